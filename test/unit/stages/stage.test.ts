@@ -69,13 +69,17 @@ it("a stage that hangs is stopped, and the reason is reported", async () => {
   );
 });
 
-it("an interrupted stage is stopped together with its child processes", async () => {
-  const { failures } = await runStage(
-    { name: "suite", command: ["sh", "-c", "sleep 1000000 & wait"] },
-    around({ signal: AbortSignal.abort() }),
-  );
-  expect(failures).toEqual([{ title: "suite", message: "it was interrupted" }]);
-});
+// Windows has neither process groups nor `sh`.
+it.skipIf(process.platform === "win32")(
+  "an interrupted stage is stopped together with its child processes",
+  async () => {
+    const { failures } = await runStage(
+      { name: "suite", command: ["sh", "-c", "sleep 1000000 & wait"] },
+      around({ signal: AbortSignal.abort() }),
+    );
+    expect(failures).toEqual([{ title: "suite", message: "it was interrupted" }]);
+  },
+);
 
 it("a results line that was truncated by a kill is ignored", () => {
   const results = readResults(`${lineOf({ is: "started", title: "one" })}{"is":"pas`);

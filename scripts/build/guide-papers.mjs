@@ -6,6 +6,7 @@ import { root } from "../project.mjs";
 
 function guides() {
   return readdirSync(join(root, "sessions"))
+    .filter((name) => !name.startsWith("."))
     .toSorted()
     .flatMap((season) =>
       readdirSync(join(root, "sessions", season))

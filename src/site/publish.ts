@@ -42,9 +42,9 @@ export interface PreparedSite extends Disclosure {
 /** Writes nothing. Rejects with one "FILE:LINE: message" line for each error in the sources. */
 export async function prepareSite({ folders, out, installation, isCancelled }: PublishRequest): Promise<PreparedSite> {
   await checkOutputFolder(out);
-  const shipped = (await listFolder(join(installation, "sessions"))).map((name) =>
-    resolve(installation, "sessions", name),
-  );
+  const shipped = (await listFolder(join(installation, "sessions")))
+    .filter((name) => !name.startsWith(".")) // such as macOS's .DS_Store
+    .map((name) => resolve(installation, "sessions", name));
   const listed = folders.length > 0 ? folders : shipped;
   const projects = [...new Set(folders.map(projectRootOf))];
   const userLabs = await findUserLabs(projects);

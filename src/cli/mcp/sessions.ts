@@ -44,10 +44,10 @@ export class SessionLibrary {
   readonly #entries: ReadonlyMap<string, SessionEntry>;
   #index: SearchIndex | undefined;
 
-  /** `folder` contains one folder per season. */
+  /** `folder` contains one folder per season, and may contain stray files such as macOS's .DS_Store. */
   constructor(folder: string) {
     const entries = (existsSync(folder) ? readdirSync(folder) : []).flatMap((name) =>
-      loadSeason(join(folder, name), name),
+      existsSync(join(folder, name, "season.md")) ? loadSeason(join(folder, name), name) : [],
     );
     if (entries.length === 0) throw new Error(`The guides are missing from this installation: ${folder} has none.`);
     this.#entries = new Map(entries.map((entry) => [keyOf(entry), entry]));

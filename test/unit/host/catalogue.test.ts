@@ -36,9 +36,10 @@ describe("isSessionFile", () => {
 describe("builtInSeasons", () => {
   it("lists exactly the files in sessions/", () => {
     const root = join(import.meta.dirname, "../../../sessions");
-    const found = readdirSync(root).map((folder) => ({
+    const visible = (folder: string): string[] => readdirSync(folder).filter((name) => !name.startsWith("."));
+    const found = visible(root).map((folder) => ({
       folder,
-      sessions: readdirSync(join(root, folder))
+      sessions: visible(join(root, folder))
         .filter((name) => name !== "season.md")
         .toSorted((a, b) => a.localeCompare(b, "en", { numeric: true })),
     }));

@@ -69,6 +69,12 @@ describe("publishing a season", () => {
     expect(withheld.join("\n")).toMatch(/^2 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/);
   });
 
+  it("does not take a .DS_Store among the built-in seasons for a season", async () => {
+    const site = project();
+    site.write("installation/sessions/.DS_Store", "");
+    await expect(site.prepare()).resolves.toBeDefined();
+  });
+
   it("warns of notes only once Git tracks them", async () => {
     const site = project();
     const git = (...args: string[]): unknown => execFileSync("git", args, { cwd: site.root, stdio: "pipe" });

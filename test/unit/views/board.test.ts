@@ -46,7 +46,7 @@ it.each(Object.entries({ ...samples, ...readyMade }))(
       const shot = shotOf(picture, size);
       expect(defectsOf(shot, shotOf(picture, size, play()))).toEqual([]);
       expect(textsOf(shot)).toContain("Ping 1");
-      expect([shot.nodes.length, shot.links.length, shot.dots.length]).toEqual([3, 3, 2]);
+      expect([shot.nodes.length, shot.links().length, shot.dots.length]).toEqual([3, 3, 2]);
     }
   },
 );

@@ -37,7 +37,7 @@ export const causes: Readonly<Record<Rules, (run: Run) => Phrase>> = {
     const other = others.find(({ value }) => value !== first?.value);
     if (!first || !other) return [];
     const { by, round, value } = first;
-    return phrase`In round ${round}, ${nodeList(votersFor(run, round, other.value))} voted for ${valueName(other.value)}, and ${nodeList(votersFor(run, round, value))} voted for ${valueName(value)}. ${nodeRef(by)} counted two votes for ${valueName(value)} and decided, whereas ${nodeRef(other.by)} saw one vote for each value, kept ${valueName(other.value)} and later decided on it.`;
+    return phrase`In round ${round}, ${nodeList(votersFor(run, round, other.value))} voted for ${valueName(other.value)}, and ${nodeList(votersFor(run, round, value))} voted for ${valueName(value)}. ${nodeRef(by)} counted two votes for ${valueName(value)} and decided, but ${nodeRef(other.by)} saw one vote for each value, kept ${valueName(other.value)} and later decided on it.`;
   },
   two: (run) => {
     const [first, ...others] = decisions(run);

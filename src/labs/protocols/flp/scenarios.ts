@@ -159,7 +159,7 @@ export const scenarios: Readonly<Record<string, Scenario<FlpTypes>>> = {
       same: decisionMoment(1, "P2", "P3"),
     },
     claim:
-      "With P1 slow, the decision is coffee, whereas a slow P2 leads to tea from the same inputs. The initial configuration is therefore bivalent.",
+      "With P1 slow, the decision is coffee. With P2 slow, the same inputs lead to tea. The initial configuration is therefore bivalent.",
     tryNext: { text: "Make every process wait for both others", scenario: "no-crash" },
     shows: (last) => haveDecided(last, 1, "P2", "P3"),
   },

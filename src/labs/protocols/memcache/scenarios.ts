@@ -54,7 +54,7 @@ export const scenarios: Readonly<Record<string, Scenario<MemcacheTypes>>> = {
       voided: { title: "A delete cancels the permit", when: receives("Cache", "Delete") },
       refused: {
         title: "Bob's set arrives",
-        meanwhile: "Ann sends a delete of her own, and her write is complete.",
+        meanwhile: "Ann also sends a delete, and her write is complete.",
         when: receives("Cache", "Set"),
       },
       refilled: {

@@ -22,7 +22,7 @@ const script = [
 
 export const openingScenario: Scenario<Parliament> = {
   title: "A shopping list: one election, three entries",
-  question: "Does every entry in a list need an election of its own?",
+  question: "Does every entry in a list need a new election?",
   opens: true,
   poster: "third",
   settings: { names: "plain", priests: 3 },

@@ -234,7 +234,7 @@ export const handlers: Handlers = {
       if (!hasPresident) return here.send(from, { type: "PreVoteOK" });
       here.explain(
         () =>
-          phrase`${nodeRef(here.self)} ${reign ? "has a ballot of its own" : "has recently heard from a leader"}, so it does not reply.`,
+          phrase`${nodeRef(here.self)} ${reign ? "has already opened a ballot" : "has recently heard from a leader"}, so it does not reply.`,
         { section: thesisCitation },
       );
     },

@@ -8,7 +8,7 @@ import { loadUserLab, type CompiledScript } from "../lab-kit/public/kit";
 import type { UserLab } from "../lab-kit/public/user-lab";
 import type { Lab } from "../lab-kit/lab";
 import { findLab } from "../labs/index";
-import { SourceError } from "../lab-kit/public/source-error";
+import { isSourceError, SourceError } from "../lab-kit/public/source-error";
 
 export interface UserFile {
   readonly path: string;
@@ -57,6 +57,6 @@ export const isLabFilePath = (path: string): boolean => path.endsWith(".lab.ts")
 
 /** Rebases an error's path, which is relative to the simulation's folder, onto the path that the user gave. */
 export const withUserPath = (path: string, error: unknown): unknown =>
-  error instanceof SourceError && error.place
+  isSourceError(error) && error.place
     ? new SourceError(error.reason, { ...error.place, path: join(dirname(path), error.place.path) })
     : error;

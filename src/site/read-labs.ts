@@ -1,6 +1,6 @@
 // Finds and compiles the group's own simulations, `labs/NAME.lab.ts`. Nothing is executed here.
 import { join } from "node:path";
-import { SourceError } from "../lab-kit/public/source-error";
+import { isSourceError, SourceError } from "../lab-kit/public/source-error";
 import { labDescriptions, labSummaries } from "../labs/descriptions";
 import { exercises } from "../labs/exercises";
 import type { LabRegistry } from "../reading/session/session";
@@ -77,9 +77,8 @@ export async function compileUserLab(
       throw new SourceError(`It imports ${answer}, an exercise answer. Add "answers" to "publish" in season.md.`);
     return `export default ${JSON.stringify({ lab: id, version: 1, code })};\n`;
   } catch (error) {
-    // The compiler is a separate bundle with its own copy of the class, so `instanceof` would fail.
-    if (!(error instanceof Error && "reason" in error)) throw error;
-    const { reason, place = { path: id + extension, line: 1 } } = error as SourceError;
+    if (!isSourceError(error)) throw error;
+    const { reason, place = { path: id + extension, line: 1 } } = error;
     throw new Error(`${join(folder, place.path)}:${place.line}: ${reason}`, { cause: error });
   }
 }

@@ -3,7 +3,7 @@
 import * as vscode from "vscode";
 import { baseName, listFolder } from "../files";
 import type { LabDescription } from "../../labs/descriptions";
-import type { SourceError } from "../../lab-kit/public/source-error";
+import { isSourceError } from "../../lab-kit/public/source-error";
 import { decodeText } from "../../reading/decode-text";
 import type { UserLabCode } from "../../wire/user-lab-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "../labs/known-labs";
@@ -210,9 +210,7 @@ export class UserLabs implements vscode.Disposable {
   }
 }
 
-/** The lazily loaded compiler has its own copy of `SourceError`, so `instanceof` would not recognise it. */
-const problemIn = (error: unknown): UserLabProblem =>
-  error instanceof Error && "reason" in error ? (error as SourceError) : { reason: String(error) };
+const problemIn = (error: unknown): UserLabProblem => (isSourceError(error) ? error : { reason: String(error) });
 
 /** Returns the message for an untrusted workspace. */
 export const untrustedWorkspaceMessage = (): string =>

@@ -24,5 +24,8 @@ export class SourceError extends Error {
   }
 }
 
+/** The compiler is a separate bundle with its own copy of the class, so `instanceof` would not recognise its errors. */
+export const isSourceError = (error: unknown): error is SourceError => error instanceof Error && "reason" in error;
+
 export const describeError = ({ reason, place }: SourceError): string =>
   place ? `${reason} (${place.path}:${place.line})` : reason;

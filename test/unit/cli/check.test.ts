@@ -1,12 +1,11 @@
-// Runs the CLI as a subprocess to test its output, exit codes and parallel workers.
+// Runs the built CLI as a subprocess to test its output, exit codes and parallel workers.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { buildSync } from "esbuild";
-import { beforeAll, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { runCommandLine } from "../../../src/cli/command-line";
 import { wrapWithHangingIndent } from "../../../src/cli/hanging-indent";
 import { searchThreadCount } from "../../../src/cli/workers";
@@ -16,22 +15,7 @@ import { shortestCounterexample } from "../../labs/transcript";
 // With fewer than three cores, no search would start a thread.
 vi.mock("node:os", async (original) => ({ ...(await original<object>()), availableParallelism: () => 4 }));
 
-const root = join(import.meta.dirname, "../../..");
-const program = join(root, "out/cli-under-test.js");
-
-beforeAll(() => {
-  buildSync({
-    absWorkingDir: root,
-    entryPoints: ["src/cli/main.ts"],
-    outfile: program,
-    bundle: true,
-    platform: "node",
-    format: "cjs",
-    target: "node20",
-    jsx: "automatic",
-    jsxImportSource: "preact",
-  });
-});
+const program = join(import.meta.dirname, "../../../dist/cli.js");
 
 function call(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], {

@@ -3,30 +3,15 @@
 import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
-import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readLink } from "../../../src/wire/link-text";
 
 const root = join(import.meta.dirname, "../../..");
 const client = new Client({ name: "test", version: "1" });
 
-beforeAll(async () => {
-  // One level below the root, as in the package, so that the server finds `sessions/`.
-  const outfile = join(root, "out/mcp-under-test.js");
-  await build({
-    absWorkingDir: root,
-    entryPoints: ["src/cli/main.ts"],
-    outfile,
-    bundle: true,
-    platform: "node",
-    format: "cjs",
-    target: "node20",
-    mainFields: ["module", "main"],
-    jsx: "automatic",
-    jsxImportSource: "preact",
-  });
-  await client.connect(new StdioClientTransport({ command: process.execPath, args: [outfile, "mcp"] }));
-});
+beforeAll(() =>
+  client.connect(new StdioClientTransport({ command: process.execPath, args: [join(root, "dist/cli.js"), "mcp"] })),
+);
 afterAll(() => client.close());
 
 type Arguments = Readonly<Record<string, unknown>>;

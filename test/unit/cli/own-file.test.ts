@@ -1,36 +1,17 @@
-// Runs the CLI on users' simulation files. Each file runs in a separate process, so the CLI has to be bundled first.
+// Runs the built CLI on users' simulation files, each of which it runs in a separate process.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buildSync } from "esbuild";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { readRunFile } from "../../../src/wire/run-text";
 import { labFrom, template } from "../../own-lab";
 
-const root = join(import.meta.dirname, "../../..");
-const program = join(root, "out/own-files-under-test.js");
+const program = join(import.meta.dirname, "../../../dist/cli.js");
 const folder = mkdtempSync(join(tmpdir(), "own-files-"));
 const commit = template("two-phase-commit");
 const counted = "const yes = [...state.yes, from].sort();";
-
-beforeAll(() => {
-  buildSync({
-    absWorkingDir: root,
-    entryPoints: ["src/cli/main.ts"],
-    outfile: program,
-    bundle: true,
-    platform: "node",
-    format: "cjs",
-    target: "node20",
-    // Minified as in the release, because the watchdog thread runs a function from its source text.
-    minify: true,
-    mainFields: ["module", "main"],
-    jsx: "automatic",
-    jsxImportSource: "preact",
-  });
-});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function call(...args: readonly string[]) {
@@ -128,6 +109,13 @@ it("grades a folder with one line per file, and stops a file that hangs", () => 
     "right.lab.ts   correct in all 1,368 states",
     `typing.lab.ts  line ${line}: Unexpected token.`,
   ]);
+});
+
+it("names a file with a syntax error by the path that the user gave", () => {
+  mkdirSync(join(folder, "drafts"));
+  write("drafts/typing.lab.ts", "const yes = [;");
+  const path = join("drafts", "typing.lab.ts");
+  expect(call("run", path)).toEqual({ code: 2, out: "", err: `${path}:1: Unexpected token.\n` });
 });
 
 it("denies a user's file write access to the file system", () => {

@@ -140,8 +140,12 @@ test("the find widget opens from the command and the keyboard shortcut", async (
   await reader.locator("h1").click();
   await page.keyboard.press("ControlOrMeta+F");
   await find.locator("input:focus").waitFor();
-  await page.keyboard.type("olives");
+  await page.keyboard.type("Archeology");
+  // The editor loses the focus if its widget is closed while a search is pending.
+  await eventually(() => reader.evaluate(() => getSelection()?.toString())).toBe("Archeology");
   await page.keyboard.press("Escape");
+  await find.waitFor({ state: "hidden" });
+  await keyboardIn(reader);
 });
 
 test("an HTML export is self-contained and includes figures and notes", async () => {

@@ -5,13 +5,13 @@ import { builtSource } from "./stages/built-source";
 import { ResultsReporter } from "./stages/reporter";
 
 export default defineConfig({
-  plugins: [builtSource("unit")],
+  plugins: [builtSource()],
   root: projectRoot,
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   test: {
     include: ["test/{unit,labs,property}/**/*.test.{ts,tsx}", "test/fence.test.ts"],
     environment: "node",
-    setupFiles: ["test/seed.ts"],
+    setupFiles: ["test/seed.ts", "test/restore-builtins.ts"],
     // The code under test keeps no state between tests, so files can share loaded modules, which halves the run time.
     isolate: false,
     // The simulations allocate many short-lived objects, which a large young generation collects more cheaply.

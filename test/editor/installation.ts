@@ -24,7 +24,7 @@ export interface Editor {
   readonly node: string;
 }
 
-function locateEditor(home: string): Editor {
+export function locateEditor(home: string): Editor {
   return {
     vscode: join(home, "node_modules/code-server/lib/vscode"),
     node: join(home, "node_modules", NODE_PACKAGE, "bin/node"),

@@ -6,6 +6,7 @@ import { createServer } from "node:net";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { Editor } from "./installation";
+import { outPath } from "./paths";
 import { START_MS } from "./timeouts";
 import { QUIET, WANTED_BUILTINS, type Settings } from "./settings";
 
@@ -75,6 +76,7 @@ export async function startServer(options: ServerOptions): Promise<Server> {
     "--port",
     String(port),
     "--without-connection-token",
+    "--disable-websocket-compression",
     ...LICENSE,
     ...STILL,
     "--server-data-dir",
@@ -147,7 +149,12 @@ function signalGroup(group: number, signal: NodeJS.Signals): void {
 
 function environment(dataFolder: string): NodeJS.ProcessEnv {
   // Disabling the gallery prevents network lookups. The sockets are created in the runtime folder.
-  return { ...process.env, XDG_RUNTIME_DIR: dataFolder, EXTENSIONS_GALLERY: '{"serviceUrl":""}' };
+  return {
+    ...process.env,
+    XDG_RUNTIME_DIR: dataFolder,
+    EXTENSIONS_GALLERY: '{"serviceUrl":""}',
+    NODE_COMPILE_CACHE: outPath("compile-cache"),
+  };
 }
 
 /** Resets the server's user settings and storage. New windows use `settings` on top of QUIET. */

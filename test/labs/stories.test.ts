@@ -1,6 +1,6 @@
 // Plays every scenario with the player's narration, which groups steps under captions.
-import { describe, expect, it } from "vitest";
-import type { Lab } from "../../src/lab-kit/lab";
+import { afterAll, describe, expect, it } from "vitest";
+import type { Lab, Scenario } from "../../src/lab-kit/lab";
 import { openingScenario } from "../../src/lab-kit/story/poster";
 import { posterSvg } from "../../src/lab-kit/story/poster-svg";
 import { labs } from "../../src/labs/index";
@@ -41,10 +41,16 @@ function defectsOf({ state, headline, shot, motion }: FilmFrame): readonly strin
 
 describe.each(labs as readonly Lab[])("the stories of $id", (lab) => {
   const opening = openingScenario(lab);
+  let openingFilm: readonly FilmFrame[] | undefined;
+  const filmFor = (scenario: Scenario): readonly FilmFrame[] =>
+    scenario === opening
+      ? (openingFilm ??= filmOf(openAtStart(lab, scenario, {}), size))
+      : filmOf(openAtStart(lab, scenario, {}), size, FRAMES_MAX);
+  afterAll(() => (openingFilm = undefined));
 
   it("have a caption at every moment, named waves, truthful timers and marked violations", () => {
     const defects = lab.scenarios.flatMap((scenario) =>
-      filmOf(openAtStart(lab, scenario, {}), size, scenario === opening ? Infinity : FRAMES_MAX)
+      filmFor(scenario)
         .flatMap(defectsOf)
         .map((defect) => `${scenario.id}: ${defect}`),
     );
@@ -53,7 +59,7 @@ describe.each(labs as readonly Lab[])("the stories of $id", (lab) => {
 
   it("open with a question, and reach their conclusion within a minute", () => {
     if (!opening) throw new Error(`${lab.id} has no scenario.`);
-    const film = filmOf(openAtStart(lab, opening, {}), size);
+    const film = filmFor(opening);
     const [first, last] = [film[0]?.headline, film.at(-1)?.headline];
     expect([first?.kind, formatPhrase(first?.phrase ?? [], lab.presenter).at(-1)]).toEqual(["poster", "?"]);
     expect(["conclusion", "violation"]).toContain(last?.kind);

@@ -2,7 +2,8 @@
 // line is always "N passed, N failed", even after an interruption.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { findChromium } from "../editor/chromium";
-import { outPath, projectRoot } from "../editor/paths";
+import { locateEditor } from "../editor/installation";
+import { editorHome, outPath, projectRoot } from "../editor/paths";
 import type { Counts } from "./results";
 import { oneFailure, runStage, type Stage, total } from "./stage";
 import { type Machine, quickTier, remainingTier } from "./tiers";
@@ -50,8 +51,9 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
     for (const stage of stages) await run(stage);
   };
   const isLinux = process.platform === "linux";
+  const editorNode = isLinux ? locateEditor(editorHome()).node : process.execPath;
   // On Linux a missing browser is installed, or else reported as a failure.
-  const machine = { npm, isLinux, hasBrowser: isLinux || findChromium() !== undefined };
+  const machine = { npm, editorNode, isLinux, hasBrowser: isLinux || findChromium() !== undefined };
   if (selection !== "remaining") {
     for (const lanes of quickTier(machine)) await Promise.all(lanes.map(runInTurn));
     writeFileSync(quickFile, JSON.stringify([...outcomes]));

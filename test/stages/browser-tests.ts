@@ -8,7 +8,7 @@ import { ResultsReporter } from "./reporter";
 
 /** Page tests run two files at a time. End-to-end files run in turn, because each replaces the editor's user data. */
 export const browserTests = (name: "pages" | "e2e"): ViteUserConfig => ({
-  plugins: [builtSource(name)],
+  plugins: [builtSource()],
   root: fileURLToPath(new URL("../..", import.meta.url)),
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   test: {

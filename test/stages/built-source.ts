@@ -1,7 +1,8 @@
 // Bundles the source as native Node modules. Vitest's own modules look up every import on an object at each use, which
 // makes the tests 25% slower.
-import { readdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { createHash } from "node:crypto";
+import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "vitest/config";
 import { outPath, projectRoot } from "../editor/paths";
@@ -11,20 +12,12 @@ const source = join(projectRoot, "src");
 /** The layers that need neither an editor nor a browser. */
 const FOLDERS = ["base", "checker", "compiling", "histories", "kernel", "lab-kit", "labs", "reading", "views", "wire"];
 
-/** `stage` names a separate folder in out/source, because two stages start at the same time. */
-export async function builtSource(stage: string): Promise<Plugin> {
-  const built = outPath("source", stage);
-  const entryPoints = FOLDERS.flatMap((folder) =>
-    readdirSync(join(source, folder), { recursive: true, encoding: "utf8" })
-      .filter((name) => /\.tsx?$/.test(name) && !name.endsWith(".d.ts"))
-      .map((name) => join(source, folder, name)),
-  );
-  rmSync(built, { recursive: true, force: true });
+async function bundle(entryPoints: string[], outdir: string): Promise<void> {
   await build({
     absWorkingDir: projectRoot,
     entryPoints,
     outbase: source,
-    outdir: built,
+    outdir,
     outExtension: { ".js": ".mjs" },
     bundle: true,
     splitting: true,
@@ -47,6 +40,42 @@ export async function builtSource(stage: string): Promise<Plugin> {
       },
     ],
   });
+}
+
+/** Returns a name that changes whenever the source, a package or this file does. */
+function versionOfSource(): string {
+  const inputs = readdirSync(source, { recursive: true, encoding: "utf8" }).map((name) => join("src", name));
+  const hash = createHash("sha256");
+  for (const name of [...inputs.toSorted(), "package-lock.json", "test/stages/built-source.ts"])
+    hash.update(`${name} ${statSync(join(projectRoot, name)).ctimeMs}\n`);
+  return hash.digest("hex").slice(0, 16);
+}
+
+/** Returns the folder of the bundles, which the stages share for as long as the source is unchanged. */
+async function snapshot(entryPoints: string[]): Promise<string> {
+  const built = outPath("source", versionOfSource());
+  if (existsSync(built)) return built;
+  for (const name of readdirSync(dirname(built)))
+    if (name !== basename(built)) rmSync(join(dirname(built), name), { recursive: true, force: true });
+  const draft = mkdtempSync(outPath("source-drafts", "draft-"));
+  await bundle(entryPoints, draft);
+  // Two stages start at the same time, so the other may have finished first.
+  try {
+    renameSync(draft, built);
+  } catch (error) {
+    if (!existsSync(built)) throw error;
+    rmSync(draft, { recursive: true });
+  }
+  return built;
+}
+
+export async function builtSource(): Promise<Plugin> {
+  const entryPoints = FOLDERS.flatMap((folder) =>
+    readdirSync(join(source, folder), { recursive: true, encoding: "utf8" })
+      .filter((name) => /\.tsx?$/.test(name) && !name.endsWith(".d.ts"))
+      .map((name) => join(source, folder, name)),
+  );
+  const built = await snapshot(entryPoints);
   const known = new Set(entryPoints.map((path) => path.replace(/\.tsx?$/, "")));
   return {
     name: "built source",

@@ -7,6 +7,8 @@ export type Plan = readonly (readonly (readonly Stage[])[])[];
 export interface Machine {
   /** The command that runs npm. */
   readonly npm: readonly [string, ...string[]];
+  /** The Node that the editor runs extensions on, which the quick tier installs. Elsewhere than Linux, this one. */
+  readonly editorNode: string;
   /** The editor that the end-to-end tests drive is packaged for Linux only. */
   readonly isLinux: boolean;
   readonly hasBrowser: boolean;
@@ -15,7 +17,7 @@ export interface Machine {
 /** The files of test/pages and test/e2e that belong to the quick tier. */
 const SAMPLE = { pages: ["reader", "player", "motion"], e2e: ["smoke"] } as const;
 
-/** The slowest pure tests, which visit every simulation or start many processes. They belong to the remaining tier. */
+/** The slowest pure tests, which visit every simulation. They belong to the remaining tier. */
 const EXHAUSTIVE = [
   "test/labs/copied-sources.test.ts",
   "test/labs/figures.test.ts",
@@ -25,10 +27,11 @@ const EXHAUSTIVE = [
   "test/labs/study-pictures.test.ts",
   "test/labs/templates.test.ts",
   "test/labs/transcripts.test.ts",
-  "test/unit/cli/check.test.ts",
-  "test/unit/cli/own-file.test.ts",
   "test/unit/views/scene.test.ts",
 ] as const;
+
+/** The pure tests that start many processes. They too belong to the remaining tier. */
+const TERMINAL = ["test/unit/cli/check.test.ts", "test/unit/cli/own-file.test.ts"] as const;
 
 const node = (...args: readonly string[]): Stage["command"] => [process.execPath, ...args];
 const vitest = (config: string, ...args: readonly string[]): Stage["command"] =>
@@ -71,7 +74,7 @@ export function quickTier(machine: Machine): Plan {
       ],
     ],
     [
-      [pureStage("pure tests", ...excluding(EXHAUSTIVE))],
+      [pureStage("pure tests", ...excluding([...EXHAUSTIVE, ...TERMINAL]))],
       [...(machine.isLinux ? [install] : []), browserStage("sample of pages", "pages", "sample", machine), smoke],
     ],
   ];
@@ -80,18 +83,26 @@ export function quickTier(machine: Machine): Plan {
 /**
  * Uses the build, the package and the editor that the quick tier leaves behind. A third lane makes the tier slower on
  * two cores, because a browser that waits for its turn keeps polling and drawing.
+ *
+ * The editor's Node runs the simulations a third faster than Node 20, which is the oldest that we support. The quick
+ * tier and the terminal tests stay on the Node that started them.
  */
 export function remainingTier(machine: Machine): Plan {
   const results = machine.isLinux ? ["host", "web"] : ["host"];
+  const onEditorNode = ({ command: [, ...args], ...stage }: Stage): Stage => ({
+    ...stage,
+    command: [machine.editorNode, ...args],
+  });
   return [
     [
       [
-        browserStage("end to end", "e2e", "rest", machine),
+        onEditorNode(browserStage("end to end", "e2e", "rest", machine)),
         { name: "host suites", command: node("out/editor/run-host.mjs"), needs: "build", results },
       ],
       [
-        pureStage("exhaustive tests", "--maxWorkers=1", ...EXHAUSTIVE),
-        browserStage("other pages", "pages", "rest", machine),
+        pureStage("terminal tests", "--maxWorkers=1", ...TERMINAL),
+        onEditorNode(pureStage("exhaustive tests", "--maxWorkers=1", ...EXHAUSTIVE)),
+        onEditorNode(browserStage("other pages", "pages", "rest", machine)),
       ],
     ],
   ];

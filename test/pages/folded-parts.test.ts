@@ -58,3 +58,20 @@ test("folded sections take no space, indicate their notes and open when navigate
   await takePicture(page, "folded-parts");
   await close();
 });
+
+test("the Find of an editor in a browser opens only the folded section with the match, and scrolls to it", async () => {
+  const { page, close } = await openBarePage(await sharedBrowser(), shipped(2));
+  const find = (words: string) =>
+    page.evaluate((text) => {
+      const isFound = (window as unknown as { find(...args: unknown[]): boolean }).find(text, false, false, true);
+      const { top = -1, bottom = -1 } = getSelection()?.getRangeAt(0).getBoundingClientRect() ?? {};
+      const open = [...document.querySelectorAll("details.folded[open] > summary h3")].map(
+        (title) => title.textContent,
+      );
+      return { isFound, selected: String(getSelection()), isInView: top > 0 && bottom < innerHeight, open };
+    }, words);
+  const shown = { selected: "olive-day", isInView: true, open: ["From one decree to a log (Multi-Paxos)"] };
+  expect(await find("olive-day")).toEqual({ isFound: true, ...shown });
+  expect(await find("phlogiston")).toEqual({ isFound: false, ...shown });
+  await close();
+});

@@ -23,3 +23,27 @@ export function onFoldedPartsChange(onToggle: (anchors: readonly string[]) => vo
 function openParts(): readonly string[] {
   return [...document.querySelectorAll("details.folded[open] > summary > [id]")].map(({ id }) => id);
 }
+
+type Find = (...args: readonly unknown[]) => boolean;
+
+/**
+ * Makes Find open the part that holds its match, as it does on the desktop. An editor in a browser searches with
+ * `window.find`, which cannot select text in a closed part.
+ */
+export function unfoldOnFind(): void {
+  const page = window as Window & { find?: Find };
+  const find = page.find?.bind(window);
+  if (!find) return;
+  page.find = (...args) => {
+    const closed = [...document.querySelectorAll<HTMLDetailsElement>("details.folded:not([open])")];
+    const top = scrollY;
+    for (const part of closed) part.open = true;
+    const isFound = find(...args);
+    const match = isFound ? getSelection()?.anchorNode?.parentElement : undefined;
+    for (const part of closed) part.open = match ? part.contains(match) : false;
+    // The search scrolled while every part was open.
+    scrollTo({ top, behavior: "instant" });
+    match?.scrollIntoView({ block: "center", behavior: "instant" });
+    return isFound;
+  };
+}

@@ -17,17 +17,26 @@ export interface Machine {
 /** The files of test/pages and test/e2e that belong to the quick tier. */
 const SAMPLE = { pages: ["reader", "player", "motion"], e2e: ["smoke"] } as const;
 
-/** The slowest pure tests, which visit every simulation. They belong to the remaining tier. */
+/** The slowest pure tests, which visit every simulation or search at length. They belong to the remaining tier. */
 const EXHAUSTIVE = [
   "test/labs/copied-sources.test.ts",
   "test/labs/figures.test.ts",
+  "test/labs/progress.test.ts",
+  "test/labs/shared-runs.test.ts",
   "test/labs/single-fault.test.ts",
+  "test/labs/spanner.test.ts",
   "test/labs/stories.test.ts",
   "test/labs/studies.test.ts",
   "test/labs/study-pictures.test.ts",
   "test/labs/templates.test.ts",
   "test/labs/transcripts.test.ts",
+  "test/property/histories.test.ts",
+  "test/property/transactions.test.ts",
+  "test/unit/checker/oracles.test.ts",
+  "test/unit/reading/notes/anchors.test.ts",
   "test/unit/views/scene.test.ts",
+  "test/unit/views/spacing.test.ts",
+  "test/unit/webview/lab/headline-limits.test.ts",
 ] as const;
 
 /** The pure tests that start many processes. They too belong to the remaining tier. */
@@ -66,9 +75,11 @@ export function quickTier(machine: Machine): Plan {
     : { name: "smoke test", command: node("out/editor/run-host.mjs", "--smoke"), needs: "build", results: ["host"] };
   return [
     [
-      [{ name: "type check", command: script("typecheck") }],
       [
         { name: "lint", command: script("lint") },
+        { name: "type check", command: script("typecheck") },
+      ],
+      [
         { name: "build", command: node("scripts/build.mjs", "--test") },
         { name: "package", command: node("scripts/package.mjs"), needs: "build" },
       ],

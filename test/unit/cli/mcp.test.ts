@@ -7,11 +7,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readLink } from "../../../src/wire/link-text";
 
 const root = join(import.meta.dirname, "../../..");
+const args = [join(root, "dist/cli.js"), "mcp"];
 const client = new Client({ name: "test", version: "1" });
 
-beforeAll(() =>
-  client.connect(new StdioClientTransport({ command: process.execPath, args: [join(root, "dist/cli.js"), "mcp"] })),
-);
+beforeAll(() => client.connect(new StdioClientTransport({ command: process.execPath, args })));
 afterAll(() => client.close());
 
 type Arguments = Readonly<Record<string, unknown>>;
@@ -40,7 +39,6 @@ describe("MCP tools", () => {
 
   it("link to the editor that started the server", async () => {
     const other = new Client({ name: "test", version: "1" });
-    const args = [join(root, "out/mcp-under-test.js"), "mcp"];
     const env = { IDSRG_URI_SCHEME: "vscodium" };
     await other.connect(new StdioClientTransport({ command: process.execPath, args, env }));
     const answer = await other.callTool({ name: "run_simulation", arguments: { simulation: "paxos" } });

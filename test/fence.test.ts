@@ -20,6 +20,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   "season-import": ["reading", "importer"],
   wire: ["kernel", "lab-kit", "reading", "importer"],
   "real-programs": ["lab-kit"],
+  watching: [],
   site: ["reading", "wire", "labs", "lab-kit", "compiling"],
   host: [
     "site",
@@ -32,6 +33,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     "lab-kit",
     "kernel",
     "real-programs",
+    "watching",
   ],
   webview: ["wire", "views", "labs", "lab-kit", "checker", "histories", "kernel", "reading", "importer"],
   cli: [
@@ -65,6 +67,7 @@ const packages: Readonly<Record<string, readonly RegExp[]>> = {
   "season-import": [],
   wire: [/^zod\/mini$/],
   "real-programs": [/^node:/, /^@grpc\/grpc-js(\/package\.json)?$/, /^hpack\.js$/],
+  watching: [/^node:/],
   site: [/^node:/, /^preact(-render-to-string)?$/],
   host: [/^vscode$/, /^zod\/mini$/],
   webview: [/^preact(\/hooks)?$/, /^pdfjs-dist\//, /^pdf-lib$/, /^zod\/mini$/, /^gpt-tokenizer\//],

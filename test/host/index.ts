@@ -22,6 +22,7 @@ const FILES: readonly (() => Promise<unknown>)[] = [
   () => import("./authoring.test"),
   () => import("./sharing.test"),
   () => import("./own-simulations.test"),
+  () => import("./checkouts.test"),
   () => import("./real-programs.test"),
 ];
 

@@ -8,16 +8,7 @@ import { SharedPaperNotes } from "../../src/host/papers/shared-paper-notes";
 import type { SessionEntry } from "../../src/host/sessions/catalogue";
 import { ledger } from "../papers/ledger";
 import { assert, assertEqual } from "./assert";
-import {
-  closeAll,
-  eventually,
-  read,
-  shippedSession,
-  theReader,
-  watchedFolder,
-  workspaceFolder,
-  write,
-} from "./the-reader";
+import { closeAll, eventually, read, shippedSession, theReader, workspaceFolder, write } from "./the-reader";
 
 const inWorkspace = (path: string): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), path);
 const [paxos, parliament] = ["The Part-Time Parliament", "lamport-parliament"];
@@ -35,9 +26,6 @@ async function create(title: string, file: vscode.Uri): Promise<SessionEntry> {
   await fs.writeFile(file, ledger(title));
   return openAs(title, file);
 }
-
-/** Lets the editor deliver the file events so far. */
-const pause = (): Promise<void> => new Promise((resume) => void setTimeout(resume, 1500));
 
 const noteOn = (reading: string, body: string) =>
   ({ kind: "note", done: false, citation: { reading, page: "1", quotation: "The keeper" }, body }) as const;
@@ -141,23 +129,6 @@ describe("a paper's identity", () => {
         undefined
       );
     });
-  });
-
-  it("follows the notes after their folder was removed and restored", async () => {
-    const { notes } = await theReader();
-    const guide = await shippedSession(2);
-    await notes.add(guide, { session: "" }, noteOn(parliament, "First"));
-    const file = await notes.fileFor(guide);
-    const text = await read(file);
-    await fs.delete(inWorkspace("notes"), { recursive: true });
-    await pause();
-    await watchedFolder("notes", "summer-2021");
-    await write(file, text);
-    await pause();
-    let hasChanged = false;
-    const listening = notes.onDidChange(() => void (hasChanged = true));
-    await write(file, text.replace("First", "Second"));
-    await eventually("the change", () => hasChanged || undefined).finally(() => listening.dispose());
   });
 
   it("respects the permissions of a notes file", async function () {

@@ -1,6 +1,7 @@
 // Reads and writes notes. The files are the source of truth: they are read on every request, and written in a way that
 // loses no change made in another window or in an editor.
 import * as vscode from "vscode";
+import { getOrInsert } from "../../base/maps";
 import {
   parseAnchorsFile,
   mergeMissingAnchors,
@@ -361,18 +362,7 @@ export class NoteStore implements vscode.Disposable {
   }
 
   #watch(folder: vscode.Uri): void {
-    if (this.#watchers.has(folder.toString())) return;
-    const watcher = watchFolder(folder);
-    const changed = (): void => this.#scheduleChange();
-    this.#watchers.set(
-      folder.toString(),
-      vscode.Disposable.from(
-        watcher,
-        watcher.onDidCreate(changed),
-        watcher.onDidChange(changed),
-        watcher.onDidDelete(changed),
-      ),
-    );
+    getOrInsert(this.#watchers, folder.toString(), () => watchFolder(folder, () => this.#scheduleChange()));
   }
 }
 

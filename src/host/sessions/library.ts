@@ -22,6 +22,7 @@ import { awaitLatest } from "./latest-only";
 import { migrateUri } from "./moved-uris";
 import { mayBeSession } from "./session-path";
 import { lazy } from "../lazy";
+import { watchInWorkspace } from "../watch-file";
 
 const debounceMs = 150;
 
@@ -33,7 +34,6 @@ export class SessionLibrary implements vscode.Disposable {
   /** Like `onDidRead`, but does not fire for the first load. */
   readonly onDidChange = this.#changed.event;
   readonly #subscriptions: vscode.Disposable[] = [this.#loaded, this.#changed];
-  #watchers: vscode.Disposable[] = [];
   #latestLoad: Promise<Snapshot> | undefined;
   /** The last published snapshot. It is reused if a reload finds no change, so that derived data stays valid. */
   #published: Snapshot | undefined;
@@ -90,7 +90,7 @@ export class SessionLibrary implements vscode.Disposable {
 
   dispose(): void {
     clearTimeout(this.#timer);
-    for (const disposable of [...this.#watchers, ...this.#subscriptions]) disposable.dispose();
+    for (const disposable of this.#subscriptions) disposable.dispose();
   }
 
   #watch(): void {
@@ -100,10 +100,9 @@ export class SessionLibrary implements vscode.Disposable {
     };
     const soon = (): void => this.#scheduleRefresh();
     this.#subscriptions.push(
-      vscode.workspace.onDidChangeWorkspaceFolders(() => {
-        this.#watchFolders();
-        this.#scheduleRefresh();
-      }),
+      watchInWorkspace("sessions", soon),
+      watchInWorkspace("labs", soon),
+      vscode.workspace.onDidChangeWorkspaceFolders(soon),
       vscode.workspace.onDidChangeTextDocument(({ document }) => onDocumentEvent(document)),
       vscode.workspace.onDidCloseTextDocument(onDocumentEvent),
       // Observe this window's file operations directly, because a watcher can miss changes in a newly created folder.
@@ -115,17 +114,6 @@ export class SessionLibrary implements vscode.Disposable {
         if (focused) this.#scheduleRefresh();
       }),
     );
-    this.#watchFolders();
-  }
-
-  #watchFolders(): void {
-    for (const watcher of this.#watchers) watcher.dispose();
-    this.#watchers = (vscode.workspace.workspaceFolders ?? []).flatMap((folder) => {
-      const pattern = new vscode.RelativePattern(folder, "{sessions/**,labs/*.lab.ts}");
-      const watcher = vscode.workspace.createFileSystemWatcher(pattern);
-      const soon = (): void => this.#scheduleRefresh();
-      return [watcher, watcher.onDidCreate(soon), watcher.onDidChange(soon), watcher.onDidDelete(soon)];
-    });
   }
 
   #scheduleRefresh(): void {

@@ -1,13 +1,14 @@
 // Finds, describes and compiles the workspace's simulations, `labs/NAME.lab.ts`. They run only in webviews, and only if
 // the workspace is trusted.
 import * as vscode from "vscode";
-import { baseName, listFolder } from "../files";
+import { baseName, exists, listFolder } from "../files";
 import type { LabDescription } from "../../labs/descriptions";
 import { isSourceError } from "../../lab-kit/public/source-error";
 import { decodeText } from "../../reading/decode-text";
 import type { UserLabCode } from "../../wire/user-lab-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "../labs/known-labs";
 import { lazy } from "../lazy";
+import { watchInWorkspace } from "../watch-file";
 import { type UserLabProblem, UserLabDiagnostics } from "./user-lab-diagnostics";
 
 const labFileSuffix = ".lab.ts";
@@ -99,18 +100,18 @@ export class UserLabs implements vscode.Disposable {
 
   #watch(): void {
     this.#isWatching = true;
-    const watcher = vscode.workspace.createFileSystemWatcher("**/labs/**/*.{ts,json}", false, false, true);
     const follow = (work: () => Promise<void>): void => {
       this.#saveQueue = this.#saveQueue.catch(() => {}).then(work);
     };
-    const saved = (uri: vscode.Uri): void => follow(() => this.#onSaved(uri));
     this.#subscriptions.push(
-      watcher,
-      watcher.onDidChange(saved),
-      // Git and many editors replace a file instead of changing it.
-      watcher.onDidCreate(saved),
+      // Git and many editors delete a file before they write it again, so a deletion is not worth a compile error.
+      watchInWorkspace("labs", (uri) =>
+        follow(async () => {
+          if (await exists(uri)) await this.#onSaved(uri);
+        }),
+      ),
       // The editor's own events arrive sooner than the watcher's, and the will-save event is the earliest.
-      vscode.workspace.onDidSaveTextDocument(({ uri }) => saved(uri)),
+      vscode.workspace.onDidSaveTextDocument(({ uri }) => follow(() => this.#onSaved(uri))),
       vscode.workspace.onWillSaveTextDocument(({ document }) => {
         const text = document.getText();
         follow(async () => void (await this.#follow(document.uri, text)));

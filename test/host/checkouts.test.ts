@@ -1,0 +1,88 @@
+// Files are followed after a checkout has brought their folder, together with its subfolders, into the workspace.
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import * as vscode from "vscode";
+import { eventually, read, shippedSession, theReader, workspaceFolder } from "./the-reader";
+
+const inWorkspace = (path: string): string => join(workspaceFolder().fsPath, path);
+
+/** Runs `action`, and waits until `event` has fired. */
+async function expectEvent<T>(what: string, event: vscode.Event<T>, action: () => void): Promise<void> {
+  let hasFired = false;
+  const listening = event(() => void (hasFired = true));
+  action();
+  await eventually(what, () => hasFired || undefined).finally(() => listening.dispose());
+}
+
+/** Moves a finished folder into the workspace, so that the editor cannot see its subfolders being created. */
+async function checkOut(name: string, files: Readonly<Record<string, string>>): Promise<void> {
+  const draft = mkdtempSync(inWorkspace("../checkout-"));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(draft, path)), { recursive: true });
+    writeFileSync(join(draft, path), text);
+  }
+  const watcher = vscode.workspace.createFileSystemWatcher(`**/${name}`);
+  const reported = new vscode.EventEmitter<vscode.Uri>();
+  // The editor reports a deletion and a creation in quick succession as one change.
+  for (const event of [watcher.onDidCreate, watcher.onDidChange]) event((uri) => reported.fire(uri));
+  await expectEvent(`the editor to see ${name}`, reported.event, () => {
+    rmSync(inWorkspace(name), { recursive: true, force: true });
+    renameSync(draft, inWorkspace(name));
+  }).finally(() => watcher.dispose());
+}
+
+/** Reports are delayed, so the first edits may be noticed thanks to the checkout's own. The last cannot be. */
+const edits = ["First", "Second", "Third", "Fourth"];
+
+const session = (title: string): string => `---\nid: t1\nnumber: 1\ntitle: ${title}\n---\n\n## The idea\n\nWords.\n`;
+
+describe("after a checkout", () => {
+  const configuration = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration("idsrg.notes");
+
+  after(async () => {
+    await configuration().update("folder", undefined, vscode.ConfigurationTarget.Global);
+    for (const name of ["notes", "group", "sessions", "labs"])
+      rmSync(inWorkspace(name), { recursive: true, force: true });
+    await (await theReader()).library.refresh();
+  });
+
+  for (const folder of ["notes", "group/notes"])
+    it(`edits to the notes in ${folder} are noticed`, async () => {
+      const { notes } = await theReader();
+      await configuration().update("folder", folder, vscode.ConfigurationTarget.Global);
+      const guide = await shippedSession(2);
+      await notes.add(guide, { session: "" }, { kind: "note", done: false, body: "Original" });
+      const file = await notes.fileFor(guide);
+      const [name = "", ...inside] = vscode.workspace.asRelativePath(file).split("/");
+      const text = await read(file);
+      await checkOut(name, { [inside.join("/")]: text });
+      for (const edit of edits)
+        await expectEvent(edit, notes.onDidChange, () => writeFileSync(file.fsPath, text.replace("Original", edit)));
+    });
+
+  it("edits to a session are noticed", async () => {
+    const { library } = await theReader();
+    await checkOut("sessions", { "trial/1-trial.md": session("Original") });
+    for (const edit of edits) {
+      writeFileSync(inWorkspace("sessions/trial/1-trial.md"), session(edit));
+      await eventually(edit, async () =>
+        (await library.catalogue()).flatMap(({ sessions }) => sessions).find((entry) => entry.session.title === edit),
+      );
+    }
+  });
+
+  it("edits to a file that a simulation imports are noticed", async () => {
+    const { library } = await theReader();
+    const part = (text: string): string => `export const text = "${text}";\n`;
+    await checkOut("labs", {
+      "split.lab.ts": `import { text } from "./split/part";\nexport default { title: "Split", text };\n`,
+      "split/part.ts": part("Original"),
+    });
+    await library.refresh();
+    await library.userLabs.codeOf("split");
+    for (const edit of edits) {
+      writeFileSync(inWorkspace("labs/split/part.ts"), part(edit));
+      await eventually(edit, async () => (await library.userLabs.codeOf("split")).code.includes(edit) || undefined);
+    }
+  });
+});

@@ -48,7 +48,7 @@ export function watchFolder(folder: vscode.Uri, onChange: Listener): vscode.Disp
   );
 }
 
-/** Matches a folder's contents and its parents within the workspace, any of which a checkout may replace. */
+/** Matches everything under the top-level folder that contains `folder`, because a checkout may replace any parent. */
 function patternAround(folder: vscode.Uri): vscode.RelativePattern {
   const root = vscode.workspace.getWorkspaceFolder(folder)?.uri ?? folder;
   const outermost = folder.path.slice(root.path.length).split("/").find(Boolean);

@@ -1,9 +1,10 @@
 // On Linux, VS Code never watches a subfolder that appears together with its parent, as in a checkout
-// (https://github.com/parcel-bundler/watcher/issues/97). It also ignores requests to watch one, so we do that here.
+// (https://github.com/parcel-bundler/watcher/issues/97). It also ignores requests to watch such a subfolder, so this
+// module uses Node's own watchers.
 import { type FSWatcher, readdirSync, watch } from "node:fs";
 import { join } from "node:path";
 
-/** Changes are reported after this delay, so that a file is not read halfway through being replaced. */
+/** Changes are batched for this long, which usually lets a writer finish. */
 const delayMs = 100;
 
 export interface SubfolderWatcher {

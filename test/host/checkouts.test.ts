@@ -31,7 +31,7 @@ async function checkOut(name: string, files: Readonly<Record<string, string>>): 
   }).finally(() => watcher.dispose());
 }
 
-/** Reports are delayed, so the first edits may be noticed thanks to the checkout's own. The last cannot be. */
+/** Late events from the checkout could hide a broken watcher during the first edit, so the tests make several. */
 const edits = ["First", "Second", "Third", "Fourth"];
 
 const session = (title: string): string => `---\nid: t1\nnumber: 1\ntitle: ${title}\n---\n\n## The idea\n\nWords.\n`;
@@ -71,18 +71,26 @@ describe("after a checkout", () => {
     }
   });
 
-  it("edits to a file that a simulation imports are noticed", async () => {
+  it("a simulation is recompiled, and edits to a file that it imports are noticed", async () => {
     const { library } = await theReader();
     const part = (text: string): string => `export const text = "${text}";\n`;
-    await checkOut("labs", {
+    const version = (text: string): Readonly<Record<string, string>> => ({
       "split.lab.ts": `import { text } from "./split/part";\nexport default { title: "Split", text };\n`,
-      "split/part.ts": part("Original"),
+      "split/part.ts": part(text),
     });
-    await library.refresh();
-    await library.userLabs.codeOf("split");
+    const expectCompiled = (text: string): Promise<true> =>
+      eventually(text, async () => (await library.userLabs.codeOf("split")).code.includes(text) || undefined);
+    await checkOut("labs", version("Original"));
+    await eventually("the simulation", () => library.userLabs.fileOf("split"));
+    await expectCompiled("Original");
     for (const edit of edits) {
       writeFileSync(inWorkspace("labs/split/part.ts"), part(edit));
-      await eventually(edit, async () => (await library.userLabs.codeOf("split")).code.includes(edit) || undefined);
+      await expectCompiled(edit);
     }
+    rmSync(inWorkspace("labs"), { recursive: true });
+    await eventually("its removal", () => library.userLabs.fileOf("split") === undefined || undefined);
+    await checkOut("labs", version("Restored"));
+    await eventually("its return", () => library.userLabs.fileOf("split"));
+    await expectCompiled("Restored");
   });
 });

@@ -6,7 +6,7 @@ import { readText } from "../files";
 import type { SessionFile } from "../../reading/session/read-season";
 import { isSessionFile } from "../../reading/session/session-file";
 import type * as Typesetting from "../../reading/typesetting";
-import type { UserLabs } from "../user-labs/user-labs";
+import { affectsLabList, labsFolder, type UserLabs } from "../user-labs/user-labs";
 import { type StandalonePapers, standaloneSeasonName } from "../papers/standalone-papers";
 import type { LabIndex } from "../labs/known-labs";
 import { builtInSeasons } from "./built-in-sessions";
@@ -101,7 +101,9 @@ export class SessionLibrary implements vscode.Disposable {
     const soon = (): void => this.#scheduleRefresh();
     this.#subscriptions.push(
       watchInWorkspace("sessions", soon),
-      watchInWorkspace("labs", soon),
+      watchInWorkspace(labsFolder, (uri) => {
+        if (affectsLabList(uri)) soon();
+      }),
       vscode.workspace.onDidChangeWorkspaceFolders(soon),
       vscode.workspace.onDidChangeTextDocument(({ document }) => onDocumentEvent(document)),
       vscode.workspace.onDidCloseTextDocument(onDocumentEvent),

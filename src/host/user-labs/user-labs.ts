@@ -11,7 +11,12 @@ import { lazy } from "../lazy";
 import { watchInWorkspace } from "../watch-file";
 import { type UserLabProblem, UserLabDiagnostics } from "./user-lab-diagnostics";
 
+export const labsFolder = "labs";
 const labFileSuffix = ".lab.ts";
+
+/** Whether a change in the simulations' folder can add, remove or rename a simulation. */
+export const affectsLabList = (uri: vscode.Uri): boolean =>
+  uri.path.endsWith(labFileSuffix) || baseName(uri) === labsFolder;
 
 interface UserFile {
   readonly id: string;
@@ -61,12 +66,16 @@ export class UserLabs implements vscode.Disposable {
     if (!this.#isWatching) this.#watch();
     const found = await filesIn(vscode.workspace.workspaceFolders ?? []);
     const files = await Promise.all(found.map((uri) => this.#read(uri)));
+    const earlier = new Set(this.#files.keys());
     this.#files.clear();
     for (const file of files.filter((each) => each !== undefined)) {
       const isDuplicate = builtInLabs.some(({ id }) => id === file.id) || this.#files.has(file.id);
       if (isDuplicate) this.#problems.set(file.uri, { reason: duplicateIdMessage(file.id) });
       else this.#files.set(file.id, file);
     }
+    // A simulation that returns, as after a checkout, may have changed while it was away.
+    for (const file of this.#files.values())
+      if (!earlier.has(file.id) && this.#compilations.has(file.id)) this.#enqueue(() => this.#recompile(file));
     this.#index = indexLabs([...this.#files.values()].map(({ description }) => description));
     return this.#index;
   }
@@ -100,48 +109,51 @@ export class UserLabs implements vscode.Disposable {
 
   #watch(): void {
     this.#isWatching = true;
-    const follow = (work: () => Promise<void>): void => {
-      this.#saveQueue = this.#saveQueue.catch(() => {}).then(work);
-    };
     this.#subscriptions.push(
-      // Git and many editors delete a file before they write it again, so a deletion is not worth a compile error.
-      watchInWorkspace("labs", (uri) =>
-        follow(async () => {
-          if (await exists(uri)) await this.#onSaved(uri);
+      watchInWorkspace(labsFolder, (uri) =>
+        this.#enqueue(async () => {
+          // Ignore deletions: Git and many editors delete a file just before they write it again.
+          for (const file of this.#affectedBy(uri))
+            if ((await exists(uri)) && (await exists(file.uri))) await this.#reload(file);
         }),
       ),
       // The editor's own events arrive sooner than the watcher's, and the will-save event is the earliest.
-      vscode.workspace.onDidSaveTextDocument(({ uri }) => follow(() => this.#onSaved(uri))),
+      vscode.workspace.onDidSaveTextDocument(({ uri }) =>
+        this.#enqueue(async () => {
+          for (const file of this.#affectedBy(uri)) await this.#reload(file);
+        }),
+      ),
       vscode.workspace.onWillSaveTextDocument(({ document }) => {
-        const text = document.getText();
-        follow(async () => void (await this.#follow(document.uri, text)));
+        const [name, text] = [document.uri.toString(), document.getText()];
+        const readSource: typeof textOf = (at) => (at.toString() === name ? Promise.resolve(text) : textOf(at));
+        this.#enqueue(async () => {
+          for (const file of this.#affectedBy(document.uri)) await this.#recompile(file, readSource);
+        });
       }),
     );
   }
 
-  async #onSaved(uri: vscode.Uri): Promise<void> {
-    // Descriptions are updated only after the new code has been sent to the webview.
-    for (const { id, uri: at } of await this.#follow(uri)) {
-      const file = await this.#read(at);
-      if (file) this.#files.set(id, file);
-    }
+  #enqueue(work: () => Promise<void>): void {
+    this.#saveQueue = this.#saveQueue.catch(() => {}).then(work);
   }
 
-  /** Recompiles the simulations that depend on a file. `text` is the content that is about to be saved. */
-  async #follow(uri: vscode.Uri, text?: string): Promise<readonly UserFile[]> {
+  /** Returns the simulations that depend on a file, or on any file in a folder. */
+  #affectedBy(uri: vscode.Uri): readonly UserFile[] {
     const name = uri.toString();
-    const concerned = [...this.#files.values()].filter(
-      (file) => file.uri.toString() === name || this.#compilations.get(file.id)?.files.includes(name),
+    const isAffected = (source: string): boolean => source === name || source.startsWith(`${name}/`);
+    return [...this.#files.values()].filter(
+      (file) => file.uri.toString() === name || this.#compilations.get(file.id)?.files.some(isAffected),
     );
-    for (const file of concerned) {
-      await this.#followOne(file, (at) =>
-        text !== undefined && at.toString() === name ? Promise.resolve(text) : textOf(at),
-      );
-    }
-    return concerned;
   }
 
-  async #followOne(file: UserFile, readSource: typeof textOf): Promise<void> {
+  /** Updates the description only after the new code has been sent to the webview. */
+  async #reload(file: UserFile): Promise<void> {
+    await this.#recompile(file);
+    const reread = await this.#read(file.uri);
+    if (reread) this.#files.set(file.id, reread);
+  }
+
+  async #recompile(file: UserFile, readSource = textOf): Promise<void> {
     const before = this.#compilations.get(file.id);
     try {
       const after = await this.#compile(file, readSource);
@@ -223,7 +235,7 @@ const duplicateIdMessage = (id: string): string =>
 async function filesIn(folders: readonly vscode.WorkspaceFolder[]): Promise<readonly vscode.Uri[]> {
   const found = await Promise.all(
     folders.map(async ({ uri }) => {
-      const folder = vscode.Uri.joinPath(uri, "labs");
+      const folder = vscode.Uri.joinPath(uri, labsFolder);
       return (await listFolder(folder))
         .filter((name) => name.endsWith(labFileSuffix))
         .toSorted()

@@ -196,6 +196,21 @@ test("on a phone, a past session leads with its minutes, and the library and gal
   await page.getByText("No simulation matches.").waitFor();
 });
 
+test("the gallery applies a filter that was typed before its script arrived", async () => {
+  const { page } = await open("guides.html", phone);
+  let release = (): void => {};
+  const released = new Promise<void>((done) => (release = done));
+  await page.route("**/*.js", (route) => released.then(() => route.continue()));
+  await page.goto(`${preview.url}simulations.html`, { waitUntil: "commit" });
+  await page.getByRole("searchbox").fill("kafka");
+  await eventually(() => page.locator(".site-poster:visible").count(), "before the script").toBeGreaterThan(1);
+  release();
+  await page.waitForLoadState();
+  expect(await page.locator(".site-poster:visible .site-eyebrow").allTextContents()).toEqual([
+    expect.stringMatching(/^Kafka/),
+  ]);
+});
+
 test("the heaviest guide runs its first simulation within the transfer budget", async () => {
   const { page, transferred } = await open("guides/summer-2021/s4.html", desktop);
   await page.locator(".site-cover img").first().waitFor();

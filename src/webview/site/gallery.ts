@@ -4,11 +4,12 @@ import { formatCount } from "../../base/text";
 export function enableGalleryFilter(): void {
   const form = document.querySelector<HTMLFormElement>(".site-filter");
   if (!form) return;
+  const query = (): string => form.querySelector("input")?.value ?? "";
   const buttons = [...form.querySelectorAll("button")];
   const cards = [...document.querySelectorAll<HTMLElement>(".site-gallery li")];
   const update = (): void => {
     const kind = buttons.find(({ ariaPressed }) => ariaPressed === "true")?.value ?? "";
-    const words = (form.querySelector("input")?.value ?? "").toLowerCase().split(/\s+/);
+    const words = query().toLowerCase().split(/\s+/);
     for (const card of cards) {
       const text = `${card.textContent} ${card.dataset["summary"]}`.toLowerCase();
       card.hidden = (kind !== "" && card.dataset["kind"] !== kind) || !words.every((word) => text.includes(word));
@@ -24,6 +25,8 @@ export function enableGalleryFilter(): void {
     status?.classList.toggle("visually-hidden", count > 0);
     status?.replaceChildren(count === 0 ? "No simulation matches." : formatCount(count, "simulation"));
   };
+  // On a slow connection, the visitor may have typed before this script arrived.
+  if (query() !== "") update();
   form.addEventListener("input", update);
   form.addEventListener("submit", (event) => event.preventDefault());
   for (const button of buttons)

@@ -73,7 +73,7 @@ export class UserLabs implements vscode.Disposable {
       if (isDuplicate) this.#problems.set(file.uri, { reason: duplicateIdMessage(file.id) });
       else this.#files.set(file.id, file);
     }
-    // A simulation that returns, as after a checkout, may have changed while it was away.
+    // A simulation that reappears, for example after a checkout, may have changed while it was missing.
     for (const file of this.#files.values())
       if (!earlier.has(file.id) && this.#compilations.has(file.id)) this.#enqueue(() => this.#recompile(file));
     this.#index = indexLabs([...this.#files.values()].map(({ description }) => description));

@@ -41,6 +41,14 @@ export interface NodeEnv {
   readonly pick: Choose;
   /** The reading of this node's own clock. */
   readonly now: number;
+  /** For history variables only. Undefined in a search, where `now` is the true time. */
+  readonly trueTime?: TrueTime | undefined;
+}
+
+/** The true time of a step, and how many times faster than it the acting node's clock runs. */
+export interface TrueTime {
+  readonly at: number;
+  readonly rate: number;
 }
 
 /** The node's new state, followed by its effects. `return [state]` ignores the event. */
@@ -55,6 +63,10 @@ export interface Protocol<S, M, I> {
   recover?(before: S, self: NodeId, nodes: readonly NodeId[]): S;
   /** Returns the messages that a perfect failure detector sends when the node crashes. By default there are none. */
   detected?(self: NodeId, before: S): readonly SendEffect<M>[];
+  /** Updates the node's history variables after its clock has jumped or changed speed. It now reads `now`. */
+  clockChanged?(state: S, self: NodeId, now: number, trueTime: TrueTime): S;
+  /** Returns a state without its history variables, which record the run but have no effect on it. */
+  withoutHistory?(state: S): S;
 }
 
 /** Returns the client invocations and responses among a handler's effects. */

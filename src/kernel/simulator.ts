@@ -51,7 +51,8 @@ export class Simulator<S, M, I> {
     const { nodes, nodeIndex, protocol, channels, lastingCuts, init } = model;
     this.schedule = new EventSchedule(timing, nodes, channels);
     this.draft = new WorldDraft<S, M>(nodeIndex, init.budget, this.schedule, log);
-    this.#context = { protocol, nodeIndex, channels, lastingCuts, pick: this.#choices.pick, now: 0 };
+    const { schedule } = this;
+    this.#context = { protocol, nodeIndex, channels, lastingCuts, pick: this.#choices.pick, now: 0, schedule };
     this.#injectsFaults = faultKinds.some((kind) => timing.faults[kind] > 0);
     this.start(seed);
   }

@@ -1,12 +1,12 @@
 // The transition function: what each action does to the nodes and messages in a *draft*, a mutable copy of the
 // network's state. Used by simulations, recordings and the checker.
 import type { WorldDraft } from "./draft";
-import { isClockFault } from "./clocks";
+import { type Clock, isClockFault } from "./clocks";
 import { type ChannelSemantics, isCut, type NetAction, type Packet, sameLink } from "./world";
 import type { Choose } from "./model";
 import type { PendingEvent } from "./pending-event";
 import type { NodeIndex } from "./node-index";
-import type { Effect, NodeEnv, NodeEvent, NodeId, Protocol, HandlerResult } from "./protocol";
+import type { Effect, NodeEnv, NodeEvent, NodeId, Protocol, HandlerResult, TrueTime } from "./protocol";
 
 export interface TransitionContext<S, M, I> extends HandlerContext {
   readonly protocol: Protocol<S, M, I>;
@@ -19,7 +19,12 @@ interface HandlerContext {
   pick: Choose;
   /** The acting node's clock reading. */
   now: number;
+  /** The true time of the step, and the nodes' clocks. Without them, every clock is taken to be exact. */
+  readonly schedule?: { readonly at: number; readonly clocks: readonly Clock[] };
 }
+
+const trueTimeAt = ({ schedule }: HandlerContext, node: number): TrueTime | undefined =>
+  schedule && { at: schedule.at, rate: (schedule.clocks[node] as Clock).rate };
 
 /** The result of an action, apart from its changes to the draft. */
 interface ActionOutcome<S, M> {
@@ -48,6 +53,9 @@ class HandlerEnv implements NodeEnv {
   }
   get pick(): Choose {
     return this.context.pick;
+  }
+  get trueTime(): TrueTime | undefined {
+    return trueTimeAt(this.context, this.index);
   }
 }
 
@@ -165,13 +173,28 @@ function applyNodeAction<S, M, I>(
       const reaction = runHandler(context, draft, node, { type: "input", input: action.input });
       return applyHandlerResult(draft, node, reaction, node) ? { node, explained: reaction } : { node };
     }
-    // Clocks belong to the schedule, but the fault budget belongs to the world.
+    // Clocks belong to the schedule, but the fault budget and history variables belong to the world.
     case "skew":
     case "drift":
       if (action.type === "drift" && !(action.rate > 0)) throw new Error("a clock's speed must be positive.");
       if (isClockFault(action)) draft.spendFault(action.type);
+      draft.states[node] = afterClockChange(context, draft.states[node] as S, node, action);
       return { node };
   }
+}
+
+function afterClockChange<S, M, I>(
+  context: TransitionContext<S, M, I>,
+  state: S,
+  node: number,
+  action: Extract<NetAction<I>, { readonly type: "skew" | "drift" }>,
+): S {
+  const { protocol, now } = context;
+  if (!protocol.clockChanged) return state;
+  const { at, rate } = trueTimeAt(context, node) ?? { at: now, rate: 1 };
+  return action.type === "skew"
+    ? protocol.clockChanged(state, action.node, now + action.by, { at, rate })
+    : protocol.clockChanged(state, action.node, now, { at, rate: action.rate });
 }
 
 function applyPendingEvent<S, M, I>(

@@ -63,8 +63,8 @@ export type NetAction<I> =
   | { readonly type: "suspect"; readonly node: NodeId; readonly suspect: NodeId }
   | { readonly type: "cut" | "heal"; readonly link: Link }
   /**
-   * Moves a node's clock, or sets its rate (a rate of 1 repairs it). In the world, only the fault budget changes. A
-   * search never takes these actions.
+   * Moves a node's clock, or sets its rate (a rate of 1 repairs it). In the world, only the fault budget and
+   * history variables change. A search never takes these actions.
    */
   | { readonly type: "skew"; readonly node: NodeId; readonly by: number }
   | { readonly type: "drift"; readonly node: NodeId; readonly rate: number }

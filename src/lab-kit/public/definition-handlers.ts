@@ -13,7 +13,7 @@ import {
 } from "./definition-symmetry";
 import { HandlerContext } from "./handler-context";
 import type { UserCodeObservations } from "./user-lab";
-import { describeError } from "./source-error";
+import { describeError, type SourceError } from "./source-error";
 
 type State = object;
 type Outcome = HandlerResult<State, AnyMessage>;
@@ -32,6 +32,10 @@ export const reservedFields: readonly string[] = [errorField, startingField];
 
 export const handlerErrorOf = (state: State): string | undefined =>
   (state as { readonly [errorField]?: string })[errorField];
+export const stoppedBy = (error: SourceError, state: State = {}): State => ({
+  ...state,
+  [errorField]: describeError(error),
+});
 export const isAwaitingStart = (state: State): boolean => startingField in state;
 
 /**
@@ -60,7 +64,7 @@ export function protocolOf(
           if (calls.catchesErrors) assertSymmetricRequests(definition, state, self, run);
           return state;
         }),
-      (error) => ({ [errorField]: describeError(error) }),
+      (error) => stoppedBy(error),
     );
   return {
     init,
@@ -87,9 +91,14 @@ export function protocolOf(
   };
 }
 
+/** Fields that neither state has, such as those of another kind of node, stay absent. */
 export const resetFields = (state: State, initial: State, fields: readonly string[]): State => ({
   ...state,
-  ...Object.fromEntries(fields.map((field) => [field, (initial as Readonly<Record<string, unknown>>)[field]])),
+  ...Object.fromEntries(
+    fields
+      .filter((field) => field in state || field in initial)
+      .map((field) => [field, (initial as Readonly<Record<string, unknown>>)[field]]),
+  ),
 });
 
 function eventHandler(
@@ -176,7 +185,7 @@ function createHandlerRunner(
         calls.make(name, () => outcome[0]);
         return limitRepeats(state, outcome);
       },
-      (error) => [{ ...state, [errorField]: describeError(error) }],
+      (error) => [stoppedBy(error, state)],
     );
   };
 }

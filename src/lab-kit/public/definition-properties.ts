@@ -14,6 +14,7 @@ import type { AnyConfig, AnyDefinition, AnyMessage, AnyPresenter, AnyTypes, Node
 import { type CallGuard, callWithFallback } from "./call-guard";
 import type { ClientEvent, Goal, HistoryInvariant, Invariant, LivenessGoal, Run, Snapshot } from "./contract";
 import { handlerErrorOf, isAwaitingStart, resetFields } from "./definition-handlers";
+import { historyFields } from "./definition-history";
 import { asymmetryError, permutationGenerators } from "./definition-symmetry";
 import { oncePerRun } from "./kit-functions";
 import { toPhrase } from "./sentences";
@@ -121,7 +122,7 @@ export function adaptProperties(
     liveness: (run, init) =>
       eventually && {
         goals: Object.entries(eventually).map(([id, goal]) => goalOf(id, goal, run)),
-        ...abstractionsOf(liveness, run, init, calls),
+        ...abstractionsOf(liveness, [...(liveness.ignored ?? []), ...historyFields(definition)], run, init, calls),
       },
     violation: (id, world, event) => {
       const [error, invariant] = [errors.get(id), invariants[id]];
@@ -156,7 +157,8 @@ const running = (views: readonly NodeView[]): readonly NodeView[] => views.filte
 
 /** Converts the `liveness` options, which abstract states so that they can recur. */
 const abstractionsOf = (
-  { compared, consecutive, round, ignored = [] }: NonNullable<AnyDefinition["liveness"]>,
+  { compared, consecutive, round }: NonNullable<AnyDefinition["liveness"]>,
+  ignored: readonly string[],
   { nodes }: AnyConfig,
   init: (self: string) => object,
   calls: CallGuard,

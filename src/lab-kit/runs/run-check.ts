@@ -1,7 +1,7 @@
 // A run's checksum, which detects whether a replay still matches. It has the run's length, one character per step (or
 // per stride of a long run) and two hashes. The characters and the first hash cover actions, times and messages; they
 // are cumulative, so the first different character locates the divergence. The second hash covers node states.
-// Narration is excluded, so rewording it does not change a run.
+// Narration and history variables are excluded, so rewording a sentence or correcting a property does not change a run.
 import { canonicalJson, TextHash } from "../../kernel/canonical";
 import type { Recording } from "../../kernel/recording";
 
@@ -60,7 +60,9 @@ function eventDigest({ events }: Recording, index: number): unknown {
   ];
 }
 
-function stateDigest({ events, worlds }: Recording, index: number): unknown {
-  const node = events[index]?.node;
-  return node === undefined ? null : worlds[index + 1]?.nodes[node];
+function stateDigest({ events, worlds, model: { protocol } }: Recording, index: number): unknown {
+  const id = events[index]?.node;
+  if (id === undefined) return null;
+  const node = worlds[index + 1]?.nodes[id];
+  return node && protocol.withoutHistory ? { ...node, state: protocol.withoutHistory(node.state) } : node;
 }

@@ -1,7 +1,7 @@
 // Changes a text file that another window or an editor may be changing too. A change is an idempotent function of the
 // text. It is applied to the current content, and retried until the file reflects it.
 import { readWhenStable, replaceIfUnchanged, type SharedFile } from "./atomic-write";
-import { errorWithRemedy } from "./save-error";
+import { errorWithRemedy, isFileInUse } from "./save-error";
 
 /** Maps a file's text to its new text. Receives an empty string if the file does not exist. */
 export type Change = (text: string) => string | Promise<string>;
@@ -28,7 +28,22 @@ const refusalsMax = 5;
 /** How long to wait before verifying a write, so as to detect writers that ignore the lock. */
 const settleMs = 50;
 
+/** The waits between attempts while a virus scanner or a sync program holds the file, as they do on Windows. */
+const inUseWaitsMs = [100, 200, 400, 800, 1600];
+
 export async function applyChange(file: ChangeTarget, change: Change): Promise<void> {
+  for (const waitMs of inUseWaitsMs) {
+    try {
+      return await changeUntilApplied(file, change);
+    } catch (error) {
+      if (!isFileInUse(error)) throw error;
+      await file.sleep(waitMs);
+    }
+  }
+  return changeUntilApplied(file, change);
+}
+
+async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
   let written: string | undefined;
   let refusals = 0;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {

@@ -7,7 +7,7 @@ import { errorWithRemedy } from "./save-error";
 /** The operations on one folder. Each takes the name of a file in it. */
 export interface Folder {
   create(): Promise<void>;
-  /** Empty if the folder does not exist. */
+  /** Empty if the folder does not exist. Rejects on other errors, since an empty listing would hide a draft. */
   list(): Promise<readonly string[]>;
   /** Undefined if the file does not exist. */
   read(name: string): Promise<Uint8Array | undefined>;
@@ -63,22 +63,36 @@ export async function replaceIfUnchanged(file: SharedFile, before: string, after
   const { folder, name } = file;
   await folder.create();
   const draft = `${draftStart(file)}${file.uniqueId()}${draftEnd}`;
+  let isUnchanged: boolean;
   try {
     const mark = (await readStrictly(file)).startsWith(byteOrderMark) ? byteOrderMark : "";
     await folder.write(draft, encode(mark + after), name);
-    if (!(await hasRival(file, draft)) && ((await readNow(file)) ?? "") === before) {
-      if ((await folder.stat(name))?.isLink) {
-        await writeThroughLink(file, draft, mark + before, mark + after);
-        return true;
-      }
-      if (await folder.rename(draft, name, true)) return true;
+    isUnchanged = !(await hasRival(file, draft)) && ((await readNow(file)) ?? "") === before;
+    if (isUnchanged && (await folder.stat(name))?.isLink) {
+      await writeThroughLink(file, draft, mark + before, mark + after);
+      return true;
     }
   } catch (error) {
     await folder.discard(draft);
     throw error;
   }
+  if (isUnchanged && (await renameOver(file, draft))) return true;
   await folder.discard(draft);
   return false;
+}
+
+/**
+ * A rename that fails may already have deleted the file, which leaves the draft as the only copy. The draft is
+ * therefore discarded only if the file is known to exist, and otherwise stays for the next reader to adopt.
+ */
+async function renameOver({ folder, name }: SharedFile, draft: string): Promise<boolean> {
+  try {
+    return await folder.rename(draft, name, true);
+  } catch (error) {
+    if ((await folder.stat(name)) === undefined) return folder.rename(draft, name, false);
+    await folder.discard(draft);
+    throw error;
+  }
 }
 
 /** Rejects if the file is in another encoding than UTF-8, because rewriting it would destroy characters. */

@@ -1,6 +1,6 @@
 // Adapts the editor's file system and the real clock for the atomic writes of notes files.
 import * as vscode from "vscode";
-import { baseName, listFolder } from "./files";
+import { baseName } from "./files";
 import { randomId } from "./random-id";
 import type { Folder, SharedFile } from "./atomic-write";
 
@@ -16,7 +16,7 @@ function folderAt(folder: vscode.Uri): Folder {
   const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(folder, name);
   return {
     create: async () => fs.createDirectory(folder),
-    list: () => listFolder(folder),
+    list: async () => ((await unlessMissing(fs.readDirectory(folder))) ?? []).map(([name]) => name),
     read: (name) => unlessMissing(fs.readFile(uriOf(name))),
     stat: async (name) => {
       const stat = await unlessMissing(fs.stat(uriOf(name)));

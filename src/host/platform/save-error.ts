@@ -6,6 +6,13 @@ const remedyCode = "HasRemedy";
 /** Returns an error whose message already says what to do. */
 export const errorWithRemedy = (message: string): Error => Object.assign(new Error(message), { code: remedyCode });
 
+/** VS Code passes on the operating system's code only in the message. */
+const hasAnyCode = (error: unknown, codes: readonly string[]): boolean =>
+  codes.some((code) => fieldOf(error, "code") === code || errorMessage(error).includes(code));
+
+/** Whether another program may be holding the file. Windows reports that as EPERM too. */
+export const isFileInUse = (error: unknown): boolean => hasAnyCode(error, ["EBUSY", "EPERM"]);
+
 /**
  * Explains a failed save to the user. `location` is the file's display path, and `what` names the thing being saved.
  */
@@ -13,12 +20,17 @@ export function describeSaveError(error: unknown, location: string, what = "note
   const code = fieldOf(error, "code");
   const message = errorMessage(error);
   if (code === remedyCode) return `Could not save the ${what} in ${location}. ${message}`;
-  const hasCode = (...names: readonly string[]): boolean =>
-    names.some((name) => code === name || message.includes(name));
+  const hasCode = (...codes: readonly string[]): boolean => hasAnyCode(error, codes);
+  if (isFileInUse(error)) {
+    return (
+      `Could not save the ${what}: another program is using ${location}${hasCode("EPERM") ? ", or it is read-only" : ""}. ` +
+      `Try again in a moment.`
+    );
+  }
   if (hasCode("ENOSPC", "EDQUOT")) {
     return `Could not save the ${what}: no disk space left for ${location}. Free some space, then save the ${what} again.`;
   }
-  if (hasCode("EROFS", "NoPermissions", "EACCES", "EPERM", "read-only", "readonly")) {
+  if (hasCode("EROFS", "NoPermissions", "EACCES", "read-only", "readonly")) {
     return (
       `Could not save the ${what}: ${location} is read-only. ` +
       `Make it writable or change the setting \`idsrg.notes.folder\`, then save the ${what} again.`

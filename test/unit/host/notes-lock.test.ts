@@ -51,6 +51,40 @@ describe("in every interleaving", () => {
   });
 });
 
+describe("a rename that fails", () => {
+  /** Adds a note through a folder whose first `times` renames throw, and then adds another. */
+  async function addTwoNotes(code: string, times: number, when: "before" | "after") {
+    const window = async (file: SharedFile): Promise<string> => {
+      let left = times;
+      const rename: SharedFile["folder"]["rename"] = async (from, to, overwrite) => {
+        if (left-- <= 0) return file.folder.rename(from, to, overwrite);
+        if (overwrite && when === "after") await file.folder.discard(to);
+        throw new Error(`${code}: rename`);
+      };
+      const message = await append("A")({ ...file, folder: { ...file.folder, rename } }).then(
+        () => "saved",
+        (error: unknown) => describeSaveError(error, "notes.md"),
+      );
+      await append("B")(file);
+      return message;
+    };
+    const [ending] = await allEndings({ files: old, windows: [window] });
+    return [ending?.files, ending?.results[0]];
+  }
+
+  it.each([
+    ["EPERM", 1, "after", "OAB", /^saved$/],
+    ["EIO", 1, "after", "OAB", /^saved$/],
+    ["EIO", Infinity, "after", "OAB", /EIO/],
+    ["EIO", Infinity, "before", "OB", /EIO/],
+    ["EBUSY", 3, "before", "OAB", /^saved$/],
+    ["EBUSY", Infinity, "before", "OB", /another program is using notes\.md/],
+    ["EPERM", Infinity, "after", "OAB", /another program is using/],
+  ] as const)("with %s, %d times, %s the old file is deleted, loses no note", async (code, times, when, text, said) => {
+    expect(await addTwoNotes(code, times, when)).toEqual([{ "notes.md": text }, expect.stringMatching(said)]);
+  });
+});
+
 describe("an editor with unsaved edits", () => {
   async function addNote(refusals: number) {
     let [text, saved] = ["Typed", ""];

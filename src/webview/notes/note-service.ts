@@ -11,7 +11,7 @@ import { createStore } from "../platform/store";
 import type { announce } from "../ui/status";
 import { type ChangeWording, describeChange, type SavedChange } from "./change-messages";
 import { changeFromDraft, hasUnsavedChanges, isAlreadySaved, isEmptyDraft, newNoteId } from "./note-drafts";
-import { NoteUndo } from "./note-undo";
+import { NoteUndo, type SavedAction } from "./note-undo";
 import { isChangedBy, noNotes, type NotesState, updateNotes, visibleNotes } from "./notes-state";
 
 interface Dependencies {
@@ -122,16 +122,19 @@ export class NoteService {
   }
 
   async #perform(pending: PendingChange, further: readonly NoteChange[] = [], wording?: ChangeWording): Promise<void> {
-    const saved: SavedChange[] = [];
     let failure: string | undefined;
-    try {
-      saved.push(await this.#send(pending));
-      for (const change of further) saved.push(await this.write(this.#toStored(change)));
-    } catch (error) {
-      // A reopened editor shows the reason itself.
-      if (!pending.editor || saved.length > 0) failure = errorMessage(error);
-    }
-    if (saved[0]) this.undo.add(saved, wording ?? describeChange(saved[0]));
+    const save = async (): Promise<SavedAction | undefined> => {
+      const changes: SavedChange[] = [];
+      try {
+        changes.push(await this.#send(pending));
+        for (const change of further) changes.push(await this.write(this.#toStored(change)));
+      } catch (error) {
+        // A reopened editor shows the reason itself.
+        if (!pending.editor || changes.length > 0) failure = errorMessage(error);
+      }
+      return changes[0] && { changes, ...(wording ?? describeChange(changes[0])) };
+    };
+    await this.undo.add(save());
     if (failure !== undefined) this.#dependencies.announce(failure);
   }
 

@@ -1,15 +1,16 @@
 // Undo and redo for changes to notes.
 import { errorMessage } from "../../base/errors";
 import { inverseChange, type NoteChange } from "../../reading/notes/note-change";
+import type { UndoDirection } from "../platform/shortcuts";
 import type { announce } from "../ui/status";
 import type { ChangeWording, SavedChange } from "./change-messages";
-
-export type UndoDirection = "Undo" | "Redo";
 
 interface Step extends Pick<ChangeWording, "name"> {
   /** In the order in which they were saved. */
   readonly changes: readonly SavedChange[];
 }
+
+export type SavedAction = Step & ChangeWording;
 
 const stepsMax = 50;
 
@@ -17,24 +18,49 @@ export class NoteUndo {
   readonly #steps: Record<UndoDirection, Step[]> = { Undo: [], Redo: [] };
   readonly #save: (change: NoteChange) => Promise<SavedChange>;
   readonly #announce: typeof announce;
+  /** Settles once every action so far has been recorded, and every undo or redo so far has finished. */
+  #settled: Promise<void> = Promise.resolve();
+  /** The actions that are still being saved and that no undo is waiting for, oldest first. */
+  #saving: Promise<SavedAction | undefined>[] = [];
 
   constructor(save: (change: NoteChange) => Promise<SavedChange>, say: typeof announce) {
     this.#save = save;
     this.#announce = say;
   }
 
-  /** Records the changes of one action, and announces it with an Undo button. */
-  add(changes: readonly SavedChange[], { name, status }: ChangeWording): void {
-    this.#steps.Undo = [...this.#steps.Undo, { changes, name }].slice(-stepsMax);
-    this.#steps.Redo = [];
-    if (status !== "") this.#offer(status, "Undo");
+  /**
+   * Records an action whose save has begun, and announces it with an Undo button once it is saved. Actions and undos
+   * take effect in the order in which the reader made them, whichever save finishes first.
+   */
+  add(saving: Promise<SavedAction | undefined>): Promise<void> {
+    this.#saving.push(saving);
+    return this.#inTurn(async () => {
+      const action = await saving;
+      this.#saving = this.#saving.filter((each) => each !== saving);
+      if (!action) return;
+      this.#steps.Undo = [...this.#steps.Undo, action].slice(-stepsMax);
+      this.#steps.Redo = [];
+      if (action.status !== "") this.#offer(action.status, "Undo");
+    });
   }
 
   can(direction: UndoDirection): boolean {
-    return this.#steps[direction].length > 0;
+    return this.#saving.length > 0 ? direction === "Undo" : this.#steps[direction].length > 0;
   }
 
-  async step(direction: UndoDirection): Promise<void> {
+  step(direction: UndoDirection): Promise<void> {
+    const target = direction === "Undo" ? this.#saving.pop() : undefined;
+    return this.#inTurn(async () => {
+      // If the action has failed, there is nothing to undo, and the reader did not mean the one before it.
+      if (!target || (await target)) await this.#step(direction);
+    });
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    return (this.#settled = this.#settled.then(work));
+  }
+
+  async #step(direction: UndoDirection): Promise<void> {
     const step = this.#steps[direction].pop();
     if (!step) return;
     const opposite = direction === "Undo" ? "Redo" : "Undo";

@@ -1,6 +1,7 @@
 // Remembers the selection at the time of a keyboard shortcut. The shortcut reaches the page as a command only after a
 // round trip through the extension, by which time the user may have selected something else.
 import type { Note } from "../../wire/reader";
+import { shortcutKey } from "../platform/shortcuts";
 
 /** The second keys of the default chords, which start with Ctrl+K. */
 const chordKeys: Readonly<Record<string, Note["kind"]>> = { h: "highlight", n: "note", q: "question", t: "todo" };
@@ -11,7 +12,9 @@ const expiryMs = 15_000;
 export function trackShortcutSelection(): (kind: Note["kind"], compose: () => void) => void {
   let pressed: { readonly kind: Note["kind"]; readonly range: Range; readonly at: number }[] = [];
   let isInChord = false;
-  const onKeyDown = ({ key, ctrlKey, metaKey }: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { ctrlKey, metaKey } = event;
+    const key = shortcutKey(event);
     const [kind, range] = [isInChord && !ctrlKey && !metaKey ? chordKeys[key] : undefined, currentRange()];
     if (kind && range) pressed.push({ kind, range, at: performance.now() });
     isInChord = key === "k" && (ctrlKey || metaKey);

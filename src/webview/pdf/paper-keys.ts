@@ -1,4 +1,5 @@
 // The keyboard in a paper: Space reads on, Shift+arrows select, and Tab visits only the controls that are in view.
+import { shortcutKey } from "../platform/shortcuts";
 import type { OpenPaper } from "./paper-actions";
 
 export function enablePaperKeys(paper: OpenPaper): void {
@@ -24,9 +25,10 @@ export function enablePaperKeys(paper: OpenPaper): void {
 }
 
 /** On macOS, Ctrl+F moves the cursor in a text field. */
-function isFindShortcut({ key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent): boolean {
+function isFindShortcut(event: KeyboardEvent): boolean {
+  const { ctrlKey, metaKey, shiftKey, altKey } = event;
   const isApple = /Mac|iP/.test(navigator.platform);
-  return key === "f" && !shiftKey && !altKey && metaKey === isApple && ctrlKey !== isApple;
+  return shortcutKey(event) === "f" && !shiftKey && !altKey && metaKey === isApple && ctrlKey !== isApple;
 }
 
 /** Returns whether the key was handled. */

@@ -1,6 +1,7 @@
 // The webview's end of its RPC connection. The other end, the host, is the extension or, on a published website, the
 // script in `site/`.
 import { type RpcContract, type RpcHandlers, RpcPeer } from "../../wire/rpc";
+import { enableTextUndo } from "./shortcuts";
 
 interface WebviewApi {
   postMessage(message: unknown): void;
@@ -23,6 +24,7 @@ export function setSiteTransport(transport: Transport): void {
 
 function editorTransport(): Transport {
   const api = acquireVsCodeApi();
+  enableTextUndo();
   return {
     postMessage: (message) => api.postMessage(message),
     getState: () => api.getState(),

@@ -122,6 +122,52 @@ describe("a note", () => {
   });
 });
 
+describe("Undo, pressed while saves are in flight", () => {
+  const highlight = (id: string) => ({ kind: "add", note: { ...note, id, kind: "highlight", body: id } }) as const;
+
+  /** Saves a note, and then holds back each further save until the test lets it succeed or fail. */
+  async function withSlowHost() {
+    const saved = browserNotes("page", () => {}, new MemoryStorage());
+    const held = new Map<string, Promise<void>>();
+    const service = new NoteService({
+      drafts: openTab(new MemoryStorage()),
+      announce: () => {},
+      send: async ({ change }) => {
+        if (change.kind === "add") await held.get(change.note.id);
+        return { note: saved.change(change) };
+      },
+    });
+    await service.submit([{ kind: "add", note: { ...note, body: "typed" } }]);
+    const begin = (id: string) => {
+      const gate = { resolve: () => {}, reject: (_: Error) => {} };
+      held.set(id, new Promise((resolve, reject) => Object.assign(gate, { resolve, reject })));
+      void service.submit([highlight(id)]);
+      return gate;
+    };
+    return { undo: service.undo, begin, bodies: () => saved.all().map(({ body }) => body) };
+  }
+
+  it("undoes the last action, even if its save finishes first", async () => {
+    const { undo, begin, bodies } = await withSlowHost();
+    const [first, second] = [begin("n-first"), begin("n-second")];
+    const undone = undo.step("Undo");
+    second.resolve();
+    await settled();
+    first.resolve();
+    await undone;
+    expect(bodies()).toEqual(["typed", "n-first"]);
+  });
+
+  it("undoes nothing if the last action then fails", async () => {
+    const { undo, begin, bodies } = await withSlowHost();
+    const gate = begin("n-first");
+    const undone = undo.step("Undo");
+    gate.reject(new Error("The disk is full."));
+    await undone;
+    expect(bodies()).toEqual(["typed"]);
+  });
+});
+
 describe("an answer", () => {
   it("becomes one note, which is found without any progress even after the question is reworded", async () => {
     const { answerTo, open, bodies, storage } = setUp();

@@ -3,7 +3,7 @@
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import * as vscode from "vscode";
-import { mcpServerCommand } from "../../src/host/activation/assistants";
+import { mcpServerCommand } from "../../src/host/platform/mcp-command";
 import { ledger } from "../papers/ledger";
 import { assert, assertEqual } from "./assert";
 import { closeAll, eventually, shippedSession, theExtension, theReader, workspaceFolder } from "./the-reader";

@@ -1,6 +1,7 @@
 // Registers the CLI as a Model Context Protocol (MCP) server, so that AI assistants in the editor can run simulations.
 // The editor starts the server on first use.
 import * as vscode from "vscode";
+import { mcpServerCommand } from "../platform/mcp-command";
 
 /** The MCP API, available since VS Code 1.101. */
 interface WithAssistants {
@@ -13,6 +14,13 @@ interface WithAssistants {
       },
     ): vscode.Disposable;
   };
+  /** Cursor accepts VS Code's provider but ignores it, and has this API instead. */
+  readonly cursor?: {
+    readonly mcp?: {
+      registerServer(config: { readonly name: string; readonly server: ReturnType<typeof mcpServerCommand> }): void;
+      unregisterServer(name: string): void;
+    };
+  };
   readonly McpStdioServerDefinition: new (
     label: string,
     command: string,
@@ -22,20 +30,20 @@ interface WithAssistants {
   ) => object;
 }
 
-export const mcpServerCommand = (extensionUri: vscode.Uri) => ({
-  command: process.execPath,
-  args: [vscode.Uri.joinPath(extensionUri, "dist/cli.js").fsPath, "mcp"],
-  // On the desktop, `process.execPath` is Electron, which acts as Node only with ELECTRON_RUN_AS_NODE.
-  env: { ELECTRON_RUN_AS_NODE: "1", IDSRG_URI_SCHEME: vscode.env.uriScheme },
-});
-
 /**
  * Registers nothing if the editor lacks the MCP API or runs in a browser, which cannot start processes. The server can
  * run workspace simulations, so it is offered only in a trusted workspace.
  */
 export function registerMcpServer({ extension, extensionUri }: vscode.ExtensionContext): readonly vscode.Disposable[] {
-  const { lm, McpStdioServerDefinition } = vscode as unknown as WithAssistants;
-  if (extensionUri.scheme !== "file" || !lm?.registerMcpServerDefinitionProvider) return [];
+  const { lm, cursor, McpStdioServerDefinition } = vscode as unknown as WithAssistants;
+  if (extensionUri.scheme !== "file") return [];
+  const mcp = cursor?.mcp;
+  if (mcp) {
+    const register = (): void => mcp.registerServer({ name: "idsrg", server: mcpServerCommand(extensionUri) });
+    if (vscode.workspace.isTrusted) register();
+    return [vscode.workspace.onDidGrantWorkspaceTrust(register), { dispose: () => mcp.unregisterServer("idsrg") }];
+  }
+  if (!lm?.registerMcpServerDefinitionProvider) return [];
   const { version, displayName } = extension.packageJSON as { readonly version: string; readonly displayName: string };
   const { command, args, env } = mcpServerCommand(extensionUri);
   const definition = (): object => new McpStdioServerDefinition(displayName, command, args, env, version);

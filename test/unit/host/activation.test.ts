@@ -36,6 +36,7 @@ describe("activation", () => {
       "src/host/notes/versions/version-scheme.ts",
       "src/host/platform/commands.ts",
       "src/host/platform/lazy.ts",
+      "src/host/platform/mcp-command.ts",
       "src/host/platform/view-types.ts",
       "src/host/trees/lazy-tree.ts",
       "src/reading/lab-fences.ts",

@@ -7,6 +7,7 @@ import type { Reading } from "../../../reading/session/session";
 import { allSessions, type Catalogue, type SessionEntry } from "../../library/catalogue";
 import { readPdfContent } from "../../library/papers/identify-pdfs";
 import { homeOf } from "../../library/papers/same-paper";
+import { executeCommand } from "../../platform/commands";
 import { pickWritableFolder } from "../../platform/files";
 import { resolveOrPickSession } from "../command-subject";
 import { pickReading } from "../picks";
@@ -71,13 +72,23 @@ async function askConsent(title: string, findsNotes: boolean): Promise<boolean> 
 
 /** Puts the request in the chat box without sending it, and offers a copy for an assistant that lives elsewhere. */
 async function handOver(request: string): Promise<void> {
-  // Not every editor has a chat.
-  vscode.commands
+  const hasChat = await vscode.commands
     .executeCommand(openChat, { query: request, isPartialQuery: true, mode: "agent" })
-    .then(undefined, () => {});
-  const message = vscode.l10n.t("The paper is shared. Send the request in the chat, or copy it for another assistant.");
-  if (await vscode.window.showInformationMessage(message, vscode.l10n.t("Copy Request")))
-    await vscode.env.clipboard.writeText(request);
+    .then(
+      () => true,
+      () => false,
+    );
+  const message = hasChat
+    ? vscode.l10n.t("The paper is shared. Send the request in the chat, or copy it for another assistant.")
+    : vscode.l10n.t("The paper is shared, but no chat could be opened here. Copy the request for your assistant.");
+  const copyRequest = vscode.l10n.t("Copy Request");
+  const copyConfiguration = vscode.l10n.t("Copy MCP Configuration");
+  let choice = await vscode.window.showInformationMessage(message, copyRequest, copyConfiguration);
+  if (choice === copyConfiguration) {
+    await executeCommand("copyMcpConfiguration");
+    choice = await vscode.window.showInformationMessage(vscode.l10n.t("Then send it the request."), copyRequest);
+  }
+  if (choice === copyRequest) await vscode.env.clipboard.writeText(request);
 }
 
 /** The listeners that wait for a draft, by PDF. */

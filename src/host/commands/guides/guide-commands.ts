@@ -3,6 +3,7 @@ import type { FeatureCommands } from "../../platform/commands";
 import { loadAuthoring } from "../authoring/authoring-commands";
 import type { Services } from "../services";
 import type { GuideChecks } from "./check-guide";
+import { copyMcpConfiguration } from "./copy-mcp-configuration";
 
 export function guideCommands(
   services: Pick<Services, "context" | "library" | "paperFiles" | "progress" | "resources" | "sessions">,
@@ -11,6 +12,7 @@ export function guideCommands(
   return {
     draftGuide: async (subject) => (await loadAuthoring()).guides.draftGuide(services, subject),
     stopSharingPaper: async () => (await loadAuthoring()).guides.stopSharingPaper(),
+    copyMcpConfiguration: () => copyMcpConfiguration(services.context.extensionUri),
     checkGuide: async (subject) => {
       const { guides } = await loadAuthoring();
       await (checks ??= new guides.GuideChecks(services)).run(subject);

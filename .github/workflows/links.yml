@@ -20,3 +20,14 @@ jobs:
         with:
           # Some publishers answer every program with 403 or 429.
           args: --no-progress --accept 200..=299,403,429 readings.txt
+
+  downloads:
+    name: Download the paper works in every guide
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - run: npm run downloads

@@ -40,8 +40,8 @@ declare class Response {
   arrayBuffer(): Promise<ArrayBuffer>;
 }
 declare const URL: {
-  new (url: string, base: string): { readonly href: string };
-  canParse(url: string, base: string): boolean;
+  new (url: string, base?: string): { readonly href: string; readonly hostname: string };
+  canParse(url: string, base?: string): boolean;
   createObjectURL(blob: Blob): string;
   revokeObjectURL(url: string): void;
 };
@@ -49,6 +49,7 @@ interface AbortSignal {
   readonly aborted: boolean;
   addEventListener(type: "abort", listener: () => void): void;
 }
+declare const AbortSignal: { any(signals: readonly AbortSignal[]): AbortSignal };
 declare class AbortController {
   readonly signal: AbortSignal;
   abort(): void;
@@ -57,11 +58,10 @@ interface FetchResponse {
   readonly url: string;
   readonly ok: boolean;
   readonly status: number;
-  readonly headers: { get(name: string): string | null };
+  readonly headers: { get(name: string): string | null; getSetCookie(): string[] };
   readonly body: {
     getReader(): {
       read(): Promise<{ readonly done: false; readonly value: Uint8Array } | { readonly done: true }>;
-      cancel(): Promise<void>;
     };
   } | null;
 }
@@ -69,7 +69,7 @@ declare function fetch(
   address: string,
   options: {
     readonly signal: AbortSignal;
-    readonly redirect: "follow";
+    readonly redirect: "follow" | "manual";
     readonly headers: Readonly<Record<string, string>>;
   },
 ): Promise<FetchResponse>;

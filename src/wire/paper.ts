@@ -60,6 +60,8 @@ export type PaperDescription = z.infer<typeof paperDescriptionSchema>;
 const paperInfo = z.extend(paperDescriptionSchema, {
   /** The URL from which the host can download the paper. */
   link: z.nullable(z.string()),
+  /** Whether every address of the paper is known to refuse programs. */
+  needsBrowser: z.optional(z.boolean()),
   view: z.optional(paperViewportSchema),
   /** The user's name, for exported annotations. */
   user: z.optional(z.string()),

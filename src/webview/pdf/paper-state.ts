@@ -75,7 +75,8 @@ interface Position {
   readonly extent: LineRange | undefined;
 }
 
-export interface PaperState extends PaperDescription, Extracted, PaperTools, Position, Pick<PaperInfo, "link"> {
+export interface PaperState
+  extends PaperDescription, Extracted, PaperTools, Position, Pick<PaperInfo, "link" | "needsBrowser"> {
   readonly file: FileState;
   /** The user's name; empty if they have set none. */
   readonly user: string;

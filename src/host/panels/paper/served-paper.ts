@@ -1,8 +1,7 @@
 // The extension's side of one paper in a page: describes it, follows its file, and downloads it on request.
 import * as vscode from "vscode";
-import { errorMessage } from "../../../base/errors";
 import type { PaperIdentity } from "../../../reading/papers/identity";
-import { pdfUrls } from "../../../reading/papers/pdf-url";
+import { needsBrowser, pdfUrls } from "../../../reading/papers/pdf-url";
 import { outlineOf } from "../../../reading/path/outline";
 import type { Reading } from "../../../reading/session/session";
 import type { PaperDescription, PaperInfo } from "../../../wire/paper";
@@ -15,7 +14,8 @@ import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
 import type { ReadingProgress } from "../../library/progress";
 import { watchFile } from "../../platform/watch-file";
-import { downloadPaper } from "../../library/papers/download";
+import { downloadPaper } from "../../library/download/download";
+import { describeDownloadError } from "../../library/download/download-messages";
 import type { PaperTexts } from "../../library/papers/paper-texts";
 import type { PaperFiles } from "../../library/papers/paper-files";
 import { fileVersion, statIfExists } from "../../library/papers/read-files";
@@ -127,6 +127,7 @@ export class ServedPaper {
     return {
       ...(await this.#describe()),
       link: this.#urls[0] ?? null,
+      needsBrowser: this.#urls.every(needsBrowser),
       view: progress.paperView(this.#entry.uri, this.id),
       user: userName(),
       drafts: await drafts.of(this.#entry.uri, this.draftScope, open),
@@ -234,7 +235,7 @@ export class ServedPaper {
       return "";
     } catch (error) {
       this.#dependencies.log.info(`${link}: ${String(error)}`);
-      return download.signal.aborted ? "" : errorMessage(error);
+      return download.signal.aborted ? "" : describeDownloadError(error);
     } finally {
       if (this.#download === download) this.#download = undefined;
     }

@@ -2,7 +2,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { shortAuthors } from "../../../reading/page/citation";
-import { needsBrowser } from "../../../reading/papers/pdf-url";
 import type { PathReading, ReadStep } from "../../../reading/path/path";
 import { Icon } from "../../../views/icon";
 import type { PaperController } from "../../pdf/paper-controller";
@@ -73,7 +72,7 @@ function EditorChoices({
   };
   const byHand = hasOpened ? [choose, browse, download] : [browse, choose, download];
   const choices =
-    state.link === null ? [choose] : hasFailed || needsBrowser(state.link) ? byHand : [download, choose, browse];
+    state.link === null ? [choose] : hasFailed || state.needsBrowser ? byHand : [download, choose, browse];
   return (
     <>
       {choices.map(({ label, act }, at) => (

@@ -1,0 +1,42 @@
+// Downloads a paper at the user's request, from the first of its addresses that supplies a whole PDF.
+import { citationPdfUrl, needsBrowser } from "../../../reading/papers/pdf-url";
+import { isPdf } from "../../../wire/paper-file";
+import { CookieJar } from "./cookie-jar";
+import { DownloadError, type DownloadOptions, type FetchedFile, fetchFile } from "./fetch-file";
+
+const landingPageBytesMax = 1_000_000;
+/** Some programs write other data after a PDF's end-of-file marker. */
+const trailerBytesMax = 4096;
+
+/** Leaves the hosts that refuse programs until last. If every address fails, rejects with the first error. */
+export async function downloadPaper(urls: readonly string[], options: DownloadOptions): Promise<Uint8Array> {
+  const errors: unknown[] = [];
+  for (const url of urls.toSorted((one, other) => Number(needsBrowser(one)) - Number(needsBrowser(other)))) {
+    try {
+      return await downloadPdf(url, options);
+    } catch (error) {
+      if (options.signal.aborted) throw error;
+      errors.push(error);
+    }
+  }
+  throw errors[0];
+}
+
+/** Follows a landing page to the PDF that it names, but no further. */
+async function downloadPdf(url: string, options: DownloadOptions): Promise<Uint8Array> {
+  const cookies = new CookieJar();
+  const first = await fetchFile(url, cookies, options);
+  const linked = isPdf(first.bytes) ? undefined : linkedPdfUrl(first);
+  const file = linked === undefined ? first : await fetchFile(linked, cookies, options);
+  if (!isPdf(file.bytes)) throw new DownloadError("web page", url);
+  if (!file.hasLength && !hasEndMarker(file.bytes)) throw new DownloadError("interrupted", url);
+  return file.bytes;
+}
+
+function linkedPdfUrl({ bytes, url }: FetchedFile): string | undefined {
+  const linked = citationPdfUrl(new TextDecoder().decode(bytes.subarray(0, landingPageBytesMax)));
+  return linked !== undefined && URL.canParse(linked, url) ? new URL(linked, url).href : undefined;
+}
+
+const hasEndMarker = (bytes: Uint8Array): boolean =>
+  String.fromCharCode(...bytes.subarray(-trailerBytesMax)).includes("%%EOF");

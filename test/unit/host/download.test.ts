@@ -1,0 +1,101 @@
+// Downloading a paper from servers that misbehave as publishers' do. The servers are on the loopback interface.
+import { once } from "node:events";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { CookieJar } from "../../../src/host/library/download/cookie-jar";
+import { downloadPaper } from "../../../src/host/library/download/download";
+
+const pdf = `%PDF-1.4\n${"x".repeat(200)}\n%%EOF\n`;
+const landing = (path: string) => `<meta name="citation_pdf_url" content="${path}">`;
+const routes: Record<string, RequestListener> = {
+  "/paper": (_, response) => response.end(pdf),
+  "/silent": () => {},
+  "/stalls": (_, response) => response.write(pdf.slice(0, 100)),
+  "/cut": (_, response) => {
+    response.write(pdf.slice(0, 100));
+    response.end();
+  },
+  "/reset": (request, response) =>
+    response.writeHead(200, { "content-length": pdf.length }).write("%PDF-", () => request.socket.destroy()),
+  "/huge": (_, response) => response.writeHead(200, { "content-length": 3e8 }).write("%PDF-"),
+  "/cookie": ({ headers }, response) =>
+    headers.cookie === "seen=1"
+      ? response.end(pdf)
+      : response.writeHead(302, { "set-cookie": "seen=1; Path=/; HttpOnly", location: "/cookie" }).end(),
+  "/negotiates": ({ headers }, response) => response.end(headers.accept?.startsWith("application/pdf") ? pdf : "<p>"),
+  "/asks-who": ({ headers }, response) => response.end(headers["user-agent"] === "IDSRG-Reader" ? pdf : "<p>"),
+  "/landing": (_, response) => response.end(landing("/paper")),
+  "/two-landings": (_, response) => response.end(landing("/landing")),
+  "/loop": (_, response) => response.writeHead(302, { location: "/loop" }).end(),
+  "/to-file": (_, response) => response.writeHead(302, { location: "file:///paper.pdf" }).end(),
+  "/forbidden": (_, response) => response.writeHead(403).end(),
+};
+
+const server = createServer((request, response) => routes[request.url!]!(request, response));
+const urlOf = (path: string) => `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
+beforeAll(() => once(server.listen(0, "127.0.0.1"), "listening"));
+afterAll(() => server.close().closeAllConnections());
+
+/** Only the servers that hang get a short timeout, so that a busy machine fails no other case. */
+const optionsFor = (path: string) => ({
+  signal: new AbortController().signal,
+  progress: () => {},
+  ...(/silent|stalls/.test(path) && { idleMs: 50 }),
+});
+const download = async (...paths: string[]) =>
+  new TextDecoder().decode(await downloadPaper(paths.map(urlOf), optionsFor(paths[0]!)));
+
+describe("a download", () => {
+  it.each(["/paper", "/cookie", "/negotiates", "/asks-who", "/landing"])("gets the PDF from %s", async (path) => {
+    expect(await download(path)).toBe(pdf);
+  });
+
+  it.each([
+    ["/silent", "timeout"],
+    ["/stalls", "timeout"],
+    ["/cut", "interrupted"],
+    ["/reset", "interrupted"],
+    ["/huge", "too large"],
+    ["/two-landings", "web page"],
+    ["/loop", "redirect loop"],
+    ["/to-file", "not a URL"],
+    ["/forbidden", "status"],
+  ])("from %s fails as “%s”, even if its mirror fails too", async (path, problem) => {
+    await expect(download(path, "/forbidden")).rejects.toMatchObject({ problem });
+  });
+
+  it("falls back on the mirror, and reports its progress", async () => {
+    const progress = vi.fn();
+    await downloadPaper([urlOf("/cut"), urlOf("/paper")], { ...optionsFor(""), progress });
+    expect(progress).toHaveBeenLastCalledWith(pdf.length, pdf.length);
+  });
+
+  it("stops when it is cancelled, without trying the mirror", async () => {
+    const cancel = new AbortController();
+    const options = { signal: cancel.signal, progress: () => cancel.abort() };
+    await expect(downloadPaper([urlOf("/stalls"), urlOf("/paper")], options)).rejects.toThrow(/abort/i);
+  });
+
+  it("asks a host that refuses programs last, and prefers HTML only at doi.org", async () => {
+    const fetch = vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("fetch failed"));
+    const urls = ["https://doi.org/10.1145/1", "https://author.example/a.pdf"];
+    await downloadPaper(urls, optionsFor("")).catch(() => {});
+    const requests = fetch.mock.calls.map(([url, init]) => [
+      url,
+      new Headers(init?.headers).get("accept")?.split(",")[0],
+    ]);
+    fetch.mockRestore();
+    expect(requests).toEqual([
+      [urls[1], "application/pdf"],
+      [urls[0], "text/html"],
+    ]);
+  });
+});
+
+it("sends a cookie only within the domain that set it", () => {
+  const jar = new CookieJar();
+  jar.store("id.press.example", ["a=1; Domain=.press.example", "b=2", "c=3; Domain=other.example"]);
+  const hosts = ["id.press.example", "www.press.example", "other.example"];
+  expect(hosts.map((host) => jar.headersFor(host)["cookie"])).toEqual(["a=1; b=2", "a=1", undefined]);
+});

@@ -100,6 +100,12 @@ export interface NetworkProperty<S, M> extends Property<World<S, M>> {
    * distinguishes worlds by their histories only if some property has this method.
    */
   checkHistory?(history: readonly ClientEvent[]): boolean;
+  /** False if the invariant holds vacuously with this model's settings. */
+  isExercised?(): boolean;
+  /** If the invariant holds only because of this model's settings, says why. */
+  caveat?(): string | undefined;
+  /** False in a world that the invariant makes no claim about. `holds` is true there. */
+  applies?(world: World<S, M>): boolean;
 }
 
 interface NodeViews<S> {

@@ -6,18 +6,18 @@ import type { Recording, PropertyVerdict } from "../kernel/recording";
 import type { World } from "../kernel/world";
 import { type RenderContext, PhraseView } from "./phrase-view";
 import { applyVocabulary, type Presenter } from "./presenter";
-
-type PropertyStatus = "holds" | "violated" | "reached" | "open";
+import { type RunVerdict, type VerdictStatus, verdictsAt, verdictText } from "./verdicts";
 
 export interface PropertyReport {
   readonly id: string;
   readonly title: string;
   readonly kind: Property<unknown>["kind"];
-  readonly status: PropertyStatus;
+  readonly status: VerdictStatus;
   /** Such as "holds so far" or "violated at step 9". */
   readonly verdict: string;
-  /** The step that decided the property; undefined while it is undecided. */
+  /** The step that decided the property or ended its checking; otherwise undefined. */
   readonly step: number | undefined;
+  readonly caveat: string | undefined;
   readonly here: boolean;
   /** Describes the violation, if the property is false in this state. */
   readonly violation: Phrase;
@@ -25,60 +25,62 @@ export interface PropertyReport {
 
 /** Reports on the properties as of `state`, without revealing verdicts from later steps. */
 export function propertyReports<S, M>(
-  { model: { properties }, worlds, events }: Pick<Recording<S, M, unknown>, "model" | "worlds" | "events">,
-  verdicts: readonly PropertyVerdict[],
+  run: Pick<Recording<S, M, unknown>, "model" | "worlds" | "events">,
+  decided: readonly PropertyVerdict[],
   state: number,
   presenter: Presenter<S, M>,
 ): readonly PropertyReport[] {
-  return properties.map((property) => {
-    const decided = verdicts.find((verdict) => verdict.property === property.id)?.decidedAt;
-    const at = decided !== undefined && decided <= state ? decided : undefined;
+  const { model, worlds, events } = run;
+  const verdicts = verdictsAt(run, decided, state);
+  return model.properties.map((property, index) => {
     const { id, title, kind, checkHistory } = property;
+    const { status, step, caveat } = verdicts[index] as RunVerdict;
     // A verdict on the client history is permanent.
     const holdsNow = checkHistory
-      ? (at === undefined) === (kind === "always")
+      ? status !== "violated" && status !== "unreached"
       : property.holds(worlds[state] as World<S, M>);
     const violation =
-      holdsNow || kind === "reachable" || at === undefined
+      holdsNow || status !== "violated" || step === undefined
         ? []
-        : presenter.violation(id, worlds[at] as World<S, M>, events[at - 1]);
+        : presenter.violation(id, worlds[step] as World<S, M>, events[step - 1]);
     return {
       id,
       title: applyVocabulary(title, presenter),
       kind,
       here: holdsNow,
       violation,
-      step: at,
-      ...statusOf(kind, at),
+      status,
+      step,
+      caveat: caveat && applyVocabulary(caveat, presenter),
+      verdict: verdictSoFar(status, step),
     };
   });
 }
 
-function statusOf(
-  kind: Property<unknown>["kind"],
-  at: number | undefined,
-): { readonly status: PropertyStatus; readonly verdict: string } {
-  const position = at === 0 ? "at the start" : `at step ${at}`;
-  switch (kind) {
-    case "always":
-      return at === undefined
-        ? { status: "holds", verdict: "holds so far" }
-        : { status: "violated", verdict: `violated ${position}` };
-    case "reachable":
-      return at === undefined
-        ? { status: "open", verdict: "not yet reached" }
-        : { status: "reached", verdict: `reached ${position}` };
+/** Words a verdict for a run that may still continue. */
+function verdictSoFar(status: VerdictStatus, step: number | undefined): string {
+  switch (status) {
+    case "holds":
+      return "holds so far";
+    case "unreached":
+      return "not yet reached";
+    case "unchecked":
+      return verdictText({ status, step });
+    case "violated":
+    case "reached":
+      return `${status} ${step === 0 ? "at the start" : `at step ${step}`}`;
   }
 }
 
-const statusIconPaths: Readonly<Record<PropertyStatus, string>> = {
+const statusIconPaths: Readonly<Record<VerdictStatus, string>> = {
   holds: "M-4 0l3 3.5l5.5 -7",
   violated: "M-4 -4l8 8m0 -8l-8 8",
+  unchecked: "M-4 0h8",
   reached: "M-3.5 5v-10h7l-2 2.5l2 2.5h-7",
-  open: "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0",
+  unreached: "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0",
 };
 
-export const StatusIcon = ({ status }: { readonly status: PropertyStatus }): JSX.Element => (
+export const StatusIcon = ({ status }: { readonly status: VerdictStatus }): JSX.Element => (
   <svg class={`standing ${status}`} viewBox="-7 -7 14 14" aria-hidden="true">
     <path d={statusIconPaths[status]} />
   </svg>
@@ -100,7 +102,7 @@ export const PropertiesView = ({ reports, context, goTo }: PropertiesProps): JSX
       </tr>
     </thead>
     <tbody>
-      {reports.map(({ id, title, kind, status, verdict, step, here, violation }) => (
+      {reports.map(({ id, title, kind, status, verdict, step, caveat, here, violation }) => (
         <tr key={id} class={status}>
           <th scope="row">
             {title} <span class="quiet">{kind === "always" ? "always" : "can happen"}</span>
@@ -114,9 +116,10 @@ export const PropertiesView = ({ reports, context, goTo }: PropertiesProps): JSX
             ) : (
               verdict
             )}
+            {caveat && <span class="caveat">{caveat}</span>}
           </td>
           <td>
-            {here ? "true" : "false"}
+            {status === "unchecked" ? "–" : String(here)}
             {violation.length > 0 && (
               <span class="breach">
                 <PhraseView phrase={violation} context={context} />

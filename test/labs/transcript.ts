@@ -9,6 +9,7 @@ import { runFingerprint } from "../../src/lab-kit/runs/run-check";
 import { setupFor } from "../../src/lab-kit/settings";
 import { joinNarration, narrate } from "../../src/views/narration";
 import { formatPhrase } from "../../src/views/presenter";
+import { verdictsOf, verdictText } from "../../src/views/verdicts";
 import { projectRoot } from "../editor/paths";
 import { scenarioRun } from "./scenario-run";
 
@@ -64,8 +65,8 @@ function stepLines(lab: Lab, scenario: Scenario, { events, worlds, length }: Rec
 }
 
 const verdictLines = (run: Recording): readonly string[] =>
-  run.verdicts().map(({ property, decidedAt }) => {
-    const isInvariant = run.model.properties.some(({ id, kind }) => id === property && kind === "always");
-    if (decidedAt === undefined) return `${property}: ${isInvariant ? "holds" : "not reached"}`;
-    return `${property}: ${isInvariant ? "violated" : "reached"} at step ${decidedAt}`;
-  });
+  verdictsOf(run).map(({ property, status, step }) =>
+    status === "violated" || status === "reached"
+      ? `${property}: ${status} at step ${step}`
+      : `${property}: ${verdictText({ status, step })}`,
+  );

@@ -35,15 +35,14 @@ const faultNoun = (kind: FaultKind): string => faultParameters[kind][1].replace(
 
 export function safetyScope(lab: Lab, setup: RunSetup, result: SafetyResult): SearchScope {
   const model = lab.build(setup);
-  const vacuous = lab.unexercised?.(setup) ?? [];
   const found = new Set([...result.violations, ...result.witnesses].map(({ property }) => property));
   const unexercised = model.properties.filter(
-    ({ id, kind, checkHistory }) =>
+    ({ id, kind, checkHistory, isExercised }) =>
       !found.has(id) &&
-      (vacuous.includes(id) || (result.complete && (kind === "reachable" || (checkHistory && result.noOperations)))),
+      (isExercised?.() === false ||
+        (result.complete && (kind === "reachable" || (checkHistory && result.noOperations)))),
   );
-  const caveats =
-    result.violations.length > 0 ? [] : model.properties.flatMap(({ id }) => lab.caveat?.(id, setup) ?? []);
+  const caveats = result.violations.length > 0 ? [] : model.properties.flatMap(({ caveat }) => caveat?.() ?? []);
   const timers =
     model.times && model.timerDrift !== undefined
       ? `Timers run for their duration, on clocks that drift by at most ${Math.round(model.timerDrift * 1000) / 10}%. ` +
@@ -211,7 +210,7 @@ export function scopeSections(lab: Lab, scope: SearchScope, naming: Naming): rea
     ["Injected", scope.faults ? [faultsText(scope.faults)] : []],
     ["Bounds", [valuesText(lab, scope.bounds, naming)]],
     ["Assumed", scope.assumptions],
-    ["Not exercised", scope.unexercised.map(({ title }) => title)],
+    ["Not checked", scope.unexercised.map(({ title }) => title)],
     ["Warning", scope.warnings],
   ];
   return sections.filter(([, items]) => items.some((item) => item !== ""));

@@ -103,7 +103,9 @@ export function adaptProperties(
       holds: (views) => !isStopped(views),
     });
   const builders = [
-    ...Object.entries(invariants).map(([id, claim]) => propertyOf(id, "always", claim)),
+    ...Object.entries(invariants).map(([id, claim]) =>
+      invariantOf(claim, (part) => propertyOf(id, "always", part), calls),
+    ),
     ...(calls.catchesErrors ? [noErrors] : []),
     ...Object.entries(reachable).map(([id, claim]) => propertyOf(id, "reachable", claim)),
   ];
@@ -132,6 +134,28 @@ export function adaptProperties(
     },
     offenders: (id, world) => offendersOf(invariants[id], world, calls),
   };
+}
+
+/** Builds an invariant, with what its verdict needs to know besides whether it holds. */
+function invariantOf(
+  claim: Invariant<AnyTypes> | HistoryInvariant<AnyTypes>,
+  propertyOf: (claim: Goal<AnyTypes> | HistoryInvariant<AnyTypes>) => (run: AnyConfig) => AnyProperty,
+  calls: CallGuard,
+): (run: AnyConfig) => AnyProperty {
+  const { title, exercised, caveat } = claim;
+  const applies = "history" in claim ? undefined : claim.applies;
+  const build = propertyOf(
+    applies && "holds" in claim
+      ? { ...claim, holds: (states, run) => !applies(states, run) || claim.holds(states, run) }
+      : claim,
+  );
+  const buildScope = applies && propertyOf({ title, holds: applies });
+  return (run) => ({
+    ...build(run),
+    ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings), true) }),
+    ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings), undefined) }),
+    ...(buildScope && { applies: buildScope(run).holds }),
+  });
 }
 
 const viewFunction =

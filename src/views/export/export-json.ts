@@ -1,19 +1,14 @@
 // Exports a run's trace as JSON: each event with its causes, vector clock and narration.
 import { phraseToText } from "../../kernel/phrase";
 import type { NodeId } from "../../kernel/protocol";
-import type { PropertyVerdict } from "../../kernel/recording";
 import type { TraceEvent } from "../../kernel/trace";
 import { narrate } from "../narration";
 import type { Presenter } from "../presenter";
 import type { RunTrace } from "../run-trace";
+import type { RunVerdict } from "../verdicts";
 
 /** `run` identifies how to reproduce the run, and `verdicts` are its final ones. Steps are numbered from 1. */
-export function traceJson(
-  trace: RunTrace,
-  presenter: Presenter,
-  run: object,
-  verdicts: readonly PropertyVerdict[],
-): string {
+export function traceJson(trace: RunTrace, presenter: Presenter, run: object, verdicts: readonly RunVerdict[]): string {
   const { nodes } = trace.model;
   const events = trace.events.map((event) => eventData(event, trace, presenter));
   const head = {
@@ -21,7 +16,12 @@ export function traceJson(
     version: 1,
     run,
     nodes,
-    properties: verdicts.map(({ property, decidedAt }) => ({ property, decidedAfterStep: decidedAt ?? null })),
+    properties: verdicts.map(({ property, status, step, caveat }) => ({
+      property,
+      decidedAfterStep: status === "unchecked" ? null : (step ?? null),
+      status,
+      caveat,
+    })),
   };
   const lines = events.map((event) => `    ${JSON.stringify(event)}`).join(",\n");
   return `${JSON.stringify(head, null, 2).replace(/\n\}$/, "")},\n  "events": [\n${lines}\n  ]\n}\n`;

@@ -62,7 +62,10 @@ it("3 of 8 initial configurations are bivalent, as are the results of 16 of 64 o
 it("injects a crash in its default check, and admits that one round cannot test agreement", () => {
   const setup = modelCheckingSetup(flp as Lab);
   expect(flp.build(setup).init.budget.crash).toBe(1);
-  expect([flp.unexercised?.(setup), flp.unexercised?.(setupOf("011"))]).toEqual([["agreement"], []]);
+  const agreements = [setup, setupOf("011")].map((each) =>
+    flp.build(each).properties.find(({ id }) => id === "agreement"),
+  );
+  expect(agreements.map((agreement) => agreement?.isExercised?.())).toEqual([false, true]);
 });
 
 it("rearms a process's timeout after a restart", () => {

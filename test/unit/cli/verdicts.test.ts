@@ -141,7 +141,7 @@ describe("a safety verdict", () => {
     const { code, out, json } = await check(builtIn("raft"), { parameters: { termMax: 1, commands: 0 } });
     expect(code).toBe(0);
     expect(out).toMatch(/Settings: +servers=3.*\n +Injected: +no faults.*\n +Bounds: +termMax=1/);
-    expect(out).toMatch(/Not exercised: [^]*every read returns the latest value[^]*A command is committed/);
+    expect(out).toMatch(/Not checked: [^]*every read returns the latest value[^]*A command is committed/);
     expect(json).toMatchObject({
       searched: {
         settings: { servers: 3 },
@@ -167,7 +167,7 @@ describe("a safety verdict", () => {
 
   it("says that a history property had no operations to judge", async () => {
     const { out } = await check(greeting('invariants: { lin: { title: "Linearizable", history: "linearizable" } }'));
-    expect(out).toMatch(/Not exercised: Linearizable/);
+    expect(out).toMatch(/Not checked: Linearizable/);
   });
 
   it("warns when a handler reads the clock and the file declares no times", async () => {

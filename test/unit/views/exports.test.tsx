@@ -5,6 +5,7 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { logicalClocks, paxos } from "../../../src/labs/index";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { traceJson } from "../../../src/views/export/export-json";
+import { verdictsOf } from "../../../src/views/verdicts";
 import { chooseBySeed } from "../../../src/kernel/step-choosers";
 import { RunComparison } from "../../../src/views/compare/comparison";
 import { describeDivergence } from "../../../src/views/compare/divergence";
@@ -47,7 +48,7 @@ interface Trace {
 }
 
 describe("JSON trace", () => {
-  const trace = JSON.parse(traceJson(run, lab.presenter, { lab: "paxos" }, run.verdicts())) as Trace;
+  const trace = JSON.parse(traceJson(run, lab.presenter, { lab: "paxos" }, verdictsOf(run))) as Trace;
 
   it("includes every event with its narration, and the parameters that reproduce the run", () => {
     expect(trace.run).toEqual({ lab: "paxos" });

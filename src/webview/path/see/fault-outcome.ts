@@ -36,7 +36,9 @@ function describeSafety(reports: readonly PropertyReport[]): string {
   const invariants = reports.filter(({ kind }) => kind === "always");
   const violated = invariants.filter(({ status }) => status === "violated");
   if (violated.length > 0) return `Violated: ${quoteTitles(violated)}`;
-  return invariants.length === 0 ? "" : "No safety property was violated";
+  const lapsed = invariants.filter(({ status, step }) => status === "unchecked" && step !== undefined);
+  if (lapsed.length > 0) return `No longer checked: ${quoteTitles(lapsed)}`;
+  return invariants.some(({ status }) => status === "holds") ? "No safety property was violated" : "";
 }
 
 /** Lists the goals reached since the fault, and the missed ones that the scenario sets or reaches without the fault. */
@@ -45,7 +47,7 @@ function describeGoals(state: PlayerState, reports: readonly PropertyReport[], f
   const isExpected = (id: string): boolean =>
     id === state.scenario.goal?.property || expected.some(({ property }) => property === id);
   const reached = reports.filter(({ status, step = 0 }) => status === "reached" && step > fault);
-  const missed = reports.filter(({ status, id }) => status === "open" && isExpected(id));
+  const missed = reports.filter(({ status, id }) => status === "unreached" && isExpected(id));
   return [
     reached.length > 0 ? `Reached: ${quoteTitles(reached)}` : "",
     missed.length > 0 ? `Not reached: ${quoteTitles(missed)}` : "",

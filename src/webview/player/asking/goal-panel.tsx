@@ -45,7 +45,7 @@ export function GoalPanel({ state, goal, setState, search }: GoalProps): JSX.Ele
   return (
     <section class="goal" role="group" aria-label={goal.title}>
       <span role="status">
-        <StatusIcon status={at === undefined ? "open" : "reached"} />{" "}
+        <StatusIcon status={at === undefined ? "unreached" : "reached"} />{" "}
         {at === undefined ? "Goal not reached yet." : `Goal reached at step ${at}.`}
       </span>
       <SearchControl id={goalSearchId} search={search}>

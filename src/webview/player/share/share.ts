@@ -4,6 +4,7 @@ import type { Run } from "../../../lab-kit/runs/run";
 import { checkOf } from "../../../lab-kit/runs/run-check";
 import { shortRun, type DisplayedRun, wholeRun } from "../../../lab-kit/runs/write-run";
 import { traceJson } from "../../../views/export/export-json";
+import { verdictsOf } from "../../../views/verdicts";
 import { ComparisonPicture, type ComparisonProps, comparisonSize } from "../../../views/export/export-comparison";
 import { diagramExportSize, exportedStepRange, DiagramExport } from "../../../views/export/export-picture";
 import { ScenePicture, scenePictureSize, exportedSceneSize } from "../../../views/export/export-scene";
@@ -104,7 +105,7 @@ async function serializeExport(state: PlayerState, kind: ExportFormat): Promise<
   const presenter = presenterWithVocabulary(state.lab, state.vocabulary);
   switch (kind) {
     case "json":
-      return traceJson(recording, presenter, shortRun(displayedRunOf(state)), recording.verdicts());
+      return traceJson(recording, presenter, shortRun(displayedRunOf(state)), verdictsOf(recording));
     case "shiviz":
       return shivizLog(recording, presenter);
     case "svg":

@@ -163,7 +163,7 @@ function describeAnswer({ prediction, chosen, correct }: AnsweredQuestion) {
   const right = prediction.answers[correct];
   const [icon, verdict] =
     right === undefined
-      ? (["open", "None of the answers."] as const)
+      ? (["unreached", "None of the answers."] as const)
       : chosen === undefined
         ? (["reached", "The answer"] as const)
         : chosen === correct

@@ -1,0 +1,73 @@
+// Gives each property's verdict on a run. The terminal, JSON, MCP, the panel and the transcripts all report these.
+import { getOrInsert } from "../base/maps";
+import type { NetworkProperty } from "../kernel/network";
+import type { PropertyVerdict, Recording } from "../kernel/recording";
+import type { World } from "../kernel/world";
+
+/** An invariant is "unchecked" if it was not violated but says nothing about this run, or about the rest of it. */
+export type VerdictStatus = "holds" | "violated" | "unchecked" | "reached" | "unreached";
+
+export interface RunVerdict {
+  readonly property: string;
+  readonly title: string;
+  readonly status: VerdictStatus;
+  /** The number of steps after which the property was violated or reached, or stopped being checked. */
+  readonly step: number | undefined;
+  /** Why an invariant that has not been violated is weaker than its title suggests. */
+  readonly caveat: string | undefined;
+}
+
+type JudgedRun<S, M> = Pick<Recording<S, M, unknown>, "model" | "worlds">;
+
+/** Returns the verdicts on a whole run, in the order of the model's properties. */
+export const verdictsOf = <S, M, I>(run: Recording<S, M, I>): readonly RunVerdict[] =>
+  verdictsAt(run as JudgedRun<S, M>, run.verdicts(), run.length);
+
+/** Returns the verdicts on the first `steps` steps. `decided` comes from `Recording.verdicts`. */
+export function verdictsAt<S, M>(
+  { model, worlds }: JudgedRun<S, M>,
+  decided: readonly PropertyVerdict[],
+  steps: number,
+): readonly RunVerdict[] {
+  const soFar = (step: number | undefined): number | undefined =>
+    step !== undefined && step <= steps ? step : undefined;
+  return model.properties.map((property): RunVerdict => {
+    const { id, title, kind } = property;
+    const step = soFar(decided.find((each) => each.property === id)?.decidedAt);
+    const verdict = { property: id, title, step, caveat: undefined };
+    if (kind === "reachable") return { ...verdict, status: step === undefined ? "unreached" : "reached" };
+    if (step !== undefined) return { ...verdict, status: "violated" };
+    const caveat = property.caveat?.();
+    if (property.isExercised?.() === false) return { ...verdict, status: "unchecked", caveat };
+    const exempt = soFar(firstExemptState(property, worlds));
+    if (exempt === undefined) return { ...verdict, status: "holds", caveat };
+    return { ...verdict, status: "unchecked", step: exempt === 0 ? undefined : exempt, caveat };
+  });
+}
+
+/** For each run's worlds and each property, the number of leading worlds in which it is known to apply. */
+const applicablePrefixes = new WeakMap<object, Map<string, number>>();
+
+function firstExemptState<S, M>(property: NetworkProperty<S, M>, worlds: readonly World<S, M>[]): number | undefined {
+  if (!property.applies) return undefined;
+  const prefixes = getOrInsert(applicablePrefixes, worlds, () => new Map<string, number>());
+  let length = prefixes.get(property.id) ?? 0;
+  while (length < worlds.length && property.applies(worlds[length] as World<S, M>)) length++;
+  prefixes.set(property.id, length);
+  return length < worlds.length ? length : undefined;
+}
+
+/** Returns the verdict in words, such as "violated after step 9". */
+export function verdictText({ status, step }: Pick<RunVerdict, "status" | "step">): string {
+  switch (status) {
+    case "holds":
+      return "holds";
+    case "unreached":
+      return "not reached";
+    case "unchecked":
+      return step === undefined ? "not checked with these settings" : `no longer checked after step ${step}`;
+    case "violated":
+    case "reached":
+      return `${status} after step ${step}`;
+  }
+}

@@ -167,7 +167,7 @@ describe("a safety verdict", () => {
 
   it("says that a history property had no operations to judge", async () => {
     const { out } = await check(greeting('invariants: { lin: { title: "Linearizable", history: "linearizable" } }'));
-    expect(out).toMatch(/Not checked: Linearizable/);
+    expect(out).toMatch(/Not checked: +Linearizable/);
   });
 
   it("warns when a handler reads the clock and the file declares no times", async () => {

@@ -60,9 +60,6 @@ export async function compileWasm() {
       "",
       `export const wasmBinary = /* @__PURE__ */ Uint8Array.of(\n  ${lines},\n);`,
       "",
-      "/** The byte offset of the limits flag of the imported memory. */",
-      `export const memoryLimitsOffset = ${code.indexOf("\x06memory\x02") + 8};`,
-      "",
     ].join("\n"),
   );
 }

@@ -1,31 +1,12 @@
-// Runs an exhaustive search, a random search (`hunt`) or a parameter sweep in several threads. The main thread only
-// reports progress.
-import { availableParallelism } from "node:os";
+// Runs a random search (`hunt`) or a parameter sweep in several threads. The main thread only reports progress.
 import { parentPort, Worker } from "node:worker_threads";
-import { mapProgress, runToEnd } from "../base/generators";
-import type { SearchProgress } from "../checker/search/exploration";
-import { readSearchProgress } from "../checker/search/explore";
-import type { SearchMemory } from "../checker/search/search-memory";
-import {
-  refineResult,
-  searchSafety,
-  searchUnrefined,
-  type SafetyRequest,
-  type SafetyResult,
-  allocateSharedMemory,
-} from "../lab-kit/checks/ablation";
+import { mapProgress } from "../base/generators";
 import { type RandomSearchShard, searchShard, type RandomSearchPlan } from "../lab-kit/checks/sharded-random-search";
-import type { Lab } from "../lab-kit/lab";
 import { type Shard, splitShard } from "../lab-kit/shard";
 import { requireProtocolLab } from "./arguments";
 import { loadUserFile, loadedUserFile, type UserFile } from "./user-lab";
 import { mergeSweeps, type Sweep, runSweep, type SweepPlan } from "../lab-kit/sweeps/sweep";
 
-interface SearchTask {
-  readonly kind: "search";
-  readonly request: SafetyRequest;
-  readonly memory: SearchMemory;
-}
 interface HuntTask {
   readonly kind: "hunt";
   readonly plan: RandomSearchPlan;
@@ -38,7 +19,7 @@ interface SweepTask {
   readonly shard: Shard;
   readonly shared: Int32Array;
 }
-type Task = SearchTask | HuntTask | SweepTask;
+type Task = HuntTask | SweepTask;
 
 export interface ThreadTask {
   readonly task: Task;
@@ -50,58 +31,6 @@ export interface ThreadTask {
 
 /** The interval between progress reports, in milliseconds. */
 const progressMs = 100;
-
-/** Starting threads and warming up their code takes about this long, so they cannot speed up a shorter search. */
-const threadStartMs = 1500;
-
-/** Exchanging states costs about as much as a second thread gains (docs/contributing/measured.md). */
-const searchThreadsMin = 3;
-
-/** Returns how many threads a long search uses. Threads wait for each other in every round, so each needs a core. */
-export function searchThreadCount(workers: number, cores: number): number {
-  const threads = Math.min(workers, cores);
-  return threads < searchThreadsMin ? 1 : threads;
-}
-
-/**
- * Runs a search in the main thread, and starts over in up to `workers` threads if it runs long enough to benefit from
- * them.
- */
-export function searchWithWorkers(
-  lab: Lab,
-  request: SafetyRequest,
-  workers: number,
-  onProgress: (progress: SearchProgress) => void,
-): SafetyResult | Promise<SafetyResult> {
-  // For tests and benchmarks of the threads themselves.
-  if (process.env["IDSRG_EXACT_WORKERS"] && workers > 1) return searchInThreads(lab, request, workers, onProgress);
-  const threads = searchThreadCount(workers, availableParallelism());
-  const deadline = threads > 1 ? performance.now() + threadStartMs : Infinity;
-  const search = searchSafety(lab, request);
-  while (performance.now() < deadline) {
-    const step = search.next();
-    if (step.done) return step.value;
-    onProgress(step.value);
-  }
-  return searchInThreads(lab, request, threads, onProgress);
-}
-
-/** Runs a search in `workers` threads. If one fails, all are terminated and its error is thrown. */
-async function searchInThreads(
-  lab: Lab,
-  request: SafetyRequest,
-  workers: number,
-  onProgress: (progress: SearchProgress) => void,
-): Promise<SafetyResult> {
-  const memory = allocateSharedMemory(lab, request, workers);
-  const task: Task = { kind: "search", request, memory };
-  const result = await inThreads<SafetyResult, SafetyResult>(
-    Array.from({ length: workers }, () => task),
-    () => onProgress(readSearchProgress(memory)),
-    (results) => Promise.race(results),
-  );
-  return runToEnd(refineResult(lab, request, result));
-}
 
 /** Offsets in a hunt's shared memory: the number of runs, and the index of the lowest failing seed so far. */
 const offsets = { runs: 0, best: 1 } as const;
@@ -121,11 +50,7 @@ export async function randomSearchInThreads(
     shard: workerShard,
     shared,
   }));
-  const parts = await inThreads<RandomSearchShard, readonly RandomSearchShard[]>(
-    tasks,
-    () => onProgress(shared[offsets.runs] as number),
-    (results) => Promise.all(results),
-  );
+  const parts = await inThreads<RandomSearchShard>(tasks, () => onProgress(shared[offsets.runs] as number));
   const seeds = parts.flatMap(({ seed }) => seed ?? []);
   return { plan, shard, seed: seeds.length > 0 ? Math.min(...seeds) : null };
 }
@@ -147,26 +72,19 @@ export async function sweepInThreads(
     shard: workerShard,
     shared,
   }));
-  const parts = await inThreads<Sweep, readonly Sweep[]>(
-    tasks,
-    () => onProgress(shared[offsets.runs] as number),
-    (results) => Promise.all(results),
-  );
+  const parts = await inThreads<Sweep>(tasks, () => onProgress(shared[offsets.runs] as number));
   return { ...mergeSweeps(parts), ...(shard.of > 1 && { shard }) };
 }
 
-async function inThreads<T, R>(
-  tasks: readonly Task[],
-  onProgress: () => void,
-  combine: (results: readonly Promise<T>[]) => Promise<R>,
-): Promise<R> {
+/** Runs each task in a thread. If one fails, all are terminated and its error is thrown. */
+async function inThreads<T>(tasks: readonly Task[], onProgress: () => void): Promise<readonly T[]> {
   const threads = tasks.map((task, at) => {
     const workerData: ThreadTask = { task, userFile: loadedUserFile(), thread: at + 1 };
     return new Worker(__filename, { workerData });
   });
   const progressTimer = setInterval(onProgress, progressMs);
   try {
-    return await combine(
+    return await Promise.all(
       threads.map(
         (thread) =>
           new Promise<T>((resolve, reject) => {
@@ -192,10 +110,8 @@ export function runWorkerTask({ task, userFile, thread }: ThreadTask): void {
   }
 }
 
-function workOf(task: Task): Generator<unknown, SafetyResult | RandomSearchShard | Sweep, void> {
+function workOf(task: Task): Generator<unknown, RandomSearchShard | Sweep, void> {
   switch (task.kind) {
-    case "search":
-      return searchUnrefined(requireProtocolLab(task.request.setup.lab), task.request, task.memory);
     case "hunt":
       return runHuntTask(task);
     case "sweep":

@@ -1,7 +1,5 @@
 // `npm run bench check` measures states per second and bytes per state on one core, compared with TLC and, if
-// installed, SPIN. It also measures the speed-up from a second worker, and the time to find each rule's shortest
-// counterexample.
-import { execFile, execFileSync } from "node:child_process";
+// installed, SPIN. It also measures the time to find each rule's shortest counterexample.
 import { defaultSearchBounds } from "../../src/checker/search/bounds";
 import type { ExplorationResult } from "../../src/checker/search/exploration";
 import { exploreAll } from "../../src/checker/search/explore";
@@ -17,8 +15,6 @@ import { tlaPaxos } from "../oracles/tla-paxos";
 import { twoPhaseCommit } from "../oracles/two-phase-commit";
 
 const rounds = 3;
-/** The number of states in the parallel benchmark: the default limit of one search. */
-const { statesMax } = defaultSearchBounds;
 /** The single-core target, in states per second. */
 const asked = 800_000;
 
@@ -94,58 +90,6 @@ for (const [name, pack, model] of hasSpin()
   console.log(
     `${name}: ${count(turns[0]?.states ?? 0)} states in ${ours.toFixed(2)} CPU seconds; SPIN, breadth first, ` +
       `${count(turns[0]?.spin.states ?? 0)} in ${spins.toFixed(2)}: ${(spins / ours).toFixed(1)} times its speed (target 3)`,
-  );
-}
-
-/** Runs a CLI search of up to `states` states. The time includes start-up. */
-function inTerminal(workers: number, states: number): Promise<{ readonly states: number; readonly seconds: number }> {
-  const args = [
-    "dist/cli.js",
-    "check",
-    "paxos",
-    "--set",
-    "ballotMax=5",
-    "--states",
-    String(states),
-    "--workers",
-    String(workers),
-    "--json",
-  ];
-  // Exit code 2 is expected, because the search stops at its bound.
-  return new Promise((resolve) => {
-    execFile(process.execPath, args, { env: { ...process.env, IDSRG_EXACT_WORKERS: "1" } }, (_error, answer) =>
-      resolve(JSON.parse(answer)),
-    );
-  });
-}
-
-/**
- * Returns states per second for one worker, two workers, and two independent searches at once (the machine's upper
- * limit).
- */
-async function turn(states: number): Promise<readonly [one: number, two: number, apart: number]> {
-  const speed = (searches: readonly { readonly states: number; readonly seconds: number }[]): number =>
-    searches.reduce((sum, search) => sum + search.states / search.seconds, 0);
-  const [one, two] = [await inTerminal(1, states), await inTerminal(2, states)];
-  return [speed([one]), speed([two]), speed(await Promise.all([inTerminal(1, states), inTerminal(1, states)]))];
-}
-
-execFileSync(process.execPath, ["scripts/build.mjs"]);
-const starts = [await inTerminal(1, 1), await inTerminal(2, 1)].map(({ seconds }) => `${seconds.toFixed(2)} s`);
-console.log(`the Synod in a terminal: starting takes ${starts.join(" with one worker, ")} with two`);
-// Alternate the configurations, so that background load affects them equally. The longer search amortises each worker's
-// start-up.
-for (const [states, turns] of [
-  [statesMax, rounds],
-  [2 * statesMax, 1],
-] as const) {
-  const all: (readonly [number, number, number])[] = [];
-  while (all.length < turns) all.push(await turn(states));
-  const [one = 0, two = 0, apart = 0] = [0, 1, 2].map((at) => median(all.map((speeds) => speeds[at] ?? 0)));
-  console.log(
-    `the Synod, ballots to 5, ${count(states)} states in a terminal (median of ${turns}): by one worker ${count(one)} a second, ` +
-      `by two ${count(two)}: ${(two / asked).toFixed(2)} times the ${count(asked)} asked of one (target 1.6), ` +
-      `${(two / one).toFixed(2)} times what one does here, where two searches at once that share nothing do ${(apart / one).toFixed(2)} times as much`,
   );
 }
 

@@ -77,7 +77,7 @@ export class LocalStateTable<S, M, I> {
     this.envelopes = interners.create<Envelope<M>>();
   }
 
-  /** Assigns a code to an action. Codes are local to this worker. */
+  /** Assigns a code to an action. */
   code(action: LocalAction<M, I>, picks: readonly number[] = [], postponed: readonly LocalAction<M, I>[] = []): number {
     const step = { action, picks };
     if (postponed.length > 0)

@@ -7,18 +7,13 @@ import type { SearchAction } from "./node-states";
 import { NetworkEncoding } from "./network-encoding";
 import { networkRules } from "./network-rules";
 import type { PackedModel } from "./packed";
-import type { SharedLog } from "../parallel/shared-log";
 import { ordinalReduction } from "./renumbering";
 import { symmetryReduction } from "./symmetry";
 import { classifyTiming } from "./step-timing";
 import { fairnessKey } from "./fairness";
 
-/** Returns the encoded model. In a parallel search, the workers agree on the ids through `log`. */
-export function packNetwork<S, M, I>(
-  model: NetworkModel<S, M, I>,
-  log?: SharedLog,
-): PackedModel<World<S, M>, SearchAction<M, I>> {
-  const interners = new InternerRegistry(log);
+export function packNetwork<S, M, I>(model: NetworkModel<S, M, I>): PackedModel<World<S, M>, SearchAction<M, I>> {
+  const interners = new InternerRegistry();
   const encoding = new NetworkEncoding(model, interners);
   const evaluators = propertyEvaluators(encoding);
   // Histories mention clients and values, so symmetry applies only if the model can rename their events.

@@ -4,7 +4,6 @@ import { StructuralInterner } from "./structural-interner";
 import { type Interner, InternerRegistry } from "./interner";
 import type { PackedModel } from "./packed";
 import type { RuleOutcome } from "../search/outcome-pool";
-import type { SharedLog } from "../parallel/shared-log";
 import type { Canonicalizer } from "./symmetry";
 import type { TransitionRule } from "./transition-rule";
 import { TupleMemo, cacheMiss } from "./tuple-memo";
@@ -15,12 +14,10 @@ export interface PartsAction {
   readonly outcome: number;
 }
 
-/** Returns the encoded model. `log` is for parallel workers, and requires every part to be representable as JSON. */
 export function packPartsModel<V>(
   model: PartsModel<V>,
-  log?: SharedLog,
 ): Omit<PackedModel<Readonly<Record<string, V>>, PartsAction>, "successors" | "timing" | "postponed" | "isRequest"> {
-  const interners = new InternerRegistry(log);
+  const interners = new InternerRegistry();
   const structures = new StructuralInterner();
   const names = model.parts.map(({ name }) => name);
   const fieldOf = (name: string): number => {
@@ -34,7 +31,7 @@ export function packPartsModel<V>(
     (_, field) =>
       symmetricGroups[0]?.[symmetricGroups.find((fields) => fields.includes(field))?.indexOf(field) ?? -1] ?? field,
   );
-  const ownInterners = names.map(() => interners.create<V>(log ? undefined : (value) => String(structures.id(value))));
+  const ownInterners = names.map(() => interners.create<V>((value) => String(structures.id(value))));
   const fieldInterners = internerIndices.map((field) => ownInterners[field] as Interner<V>);
   const internerOf = (field: number): Interner<V> => fieldInterners[field] as Interner<V>;
   const valueOf = (field: number, ids: Int32Array): V => internerOf(field).value(ids[field] as number);

@@ -31,22 +31,17 @@ export class UncachedExpander implements StateExpander {
     return end;
   }
 
-  /** There is no cache to re-encode. */
-  reencode(): boolean {
-    return true;
-  }
-
-  setLayout(layout: BitLayout): void {
+  setLayout(layout: BitLayout): boolean {
     this.needsWiderLayout = false;
     this.layout = layout;
+    return true;
   }
 
   /** Writes one state's successors and returns their end offset. Those beyond `limit` are counted but not written. */
   #expandState(index: number, offset: number, limit: number): number {
     const { layout, records, table } = this;
     const { words } = layout;
-    const parent = table.number(index);
-    let [successor, siblingIndex] = [offset, 0];
+    let successor = offset;
     layout.unpack(table.memory.stateRecords, index * words, this.#ids);
     this.successors(this.#ids, (_action, next) => {
       if (!layout.fitsIds(next)) this.needsWiderLayout = true;
@@ -54,8 +49,7 @@ export class UncachedExpander implements StateExpander {
         layout.pack(next, records, successor + SuccessorRecord.state);
         records[successor + SuccessorRecord.checksum] = layout.checksum(records, successor + SuccessorRecord.state);
         records[successor + SuccessorRecord.sleepSet] = 0;
-        records[successor + SuccessorRecord.parent] = parent;
-        records[successor + SuccessorRecord.siblingIndex] = siblingIndex++;
+        records[successor + SuccessorRecord.parent] = index;
         records[successor + SuccessorRecord.affectsVerdicts] = 1;
       }
       successor += SuccessorRecord.state + words;

@@ -3,12 +3,12 @@
 import { CacheSize, HaltReason } from "./successor-record";
 import type { InnerLoops } from "./inner-loops";
 import type { BitLayout } from "./layout";
-import { type OutcomeMemory, OutcomePool } from "./outcome-pool";
+import { OutcomePool } from "./outcome-pool";
 import type { PackedModel } from "../encoding/packed";
 import { SleepSets } from "./sleep-sets";
 import type { TransitionRule } from "../encoding/transition-rule";
 
-/** Writes the successors of a worker's states. */
+/** Writes the successors of stored states. */
 export interface StateExpander {
   /** Set when an id does not fit in its field, so that a wider layout is needed. */
   needsWiderLayout: boolean;
@@ -16,29 +16,24 @@ export interface StateExpander {
   readonly written: number;
   readonly bytes: number;
   /**
-   * Writes the successors of the states with table indices in [`index`, `end`) to the send buffer, between `offset` and
+   * Writes the successors of the states with indices in [`index`, `end`) to the buffer, between `offset` and
    * `limit`. Returns the index of the first state not expanded, which is below `end` if the buffer is full or the
    * layout is too narrow.
    */
   expand(index: number, end: number, offset: number, limit: number): number;
-  /** Re-encodes the cache for a new layout, and returns false if it does not fit. Called inside the barrier. */
-  reencode(layout: BitLayout): boolean;
-  /** Switches to a new layout. */
-  setLayout(layout: BitLayout): void;
+  /** Switches to a new layout. Returns false if the cache would not fit, which ends the search. */
+  setLayout(layout: BitLayout): boolean;
 }
 
 export class CachedExpander implements StateExpander {
   needsWiderLayout = false;
   #layout: BitLayout;
-  #pool: OutcomePool;
-  /** The length of the pool's prefix that the inner loops have indexed. */
-  #indexedEnd = 0;
+  readonly #pool: OutcomePool;
   readonly #ids: Int32Array;
 
   /** `sleepSetSize` is the number of rules that may sleep. */
   constructor(
     readonly packed: Pick<PackedModel<unknown, unknown>, "rules" | "append" | "affectsVerdicts">,
-    memory: OutcomeMemory,
     readonly loops: InnerLoops,
     layout: BitLayout,
     sleepSetSize: number,
@@ -49,7 +44,7 @@ export class CachedExpander implements StateExpander {
       layout.bits.length,
       sleepSetSize,
     );
-    this.#pool = new OutcomePool(memory, layout, { readers, affectsVerdicts });
+    this.#pool = new OutcomePool(loops.regions.outcomePool, layout, { readers, affectsVerdicts });
     this.#layout = layout;
     this.#ids = new Int32Array(layout.bits.length);
     loops.regions.sleepBits.set(bit);
@@ -62,7 +57,7 @@ export class CachedExpander implements StateExpander {
     return this.loops.get("writtenEnd");
   }
   get bytes(): number {
-    return this.#pool.bytes + this.#indexedEnd * 4;
+    return this.#pool.bytes;
   }
 
   expand(index: number, end: number, offset: number, limit: number): number {
@@ -88,11 +83,8 @@ export class CachedExpander implements StateExpander {
     }
   }
 
-  reencode(layout: BitLayout): boolean {
-    return this.#pool.reencode(layout);
-  }
-
-  setLayout(layout: BitLayout): void {
+  setLayout(layout: BitLayout): boolean {
+    if (!this.#pool.reencode(layout)) return false;
     const { readMasks, fieldLayouts, recentOutcomes } = this.loops.regions;
     recentOutcomes.fill(0, 0, CacheSize.recentOutcomes * (2 + layout.words));
     this.needsWiderLayout = false;
@@ -104,14 +96,11 @@ export class CachedExpander implements StateExpander {
         field * 4,
       );
     }
-    this.#pool = this.#pool.next(layout);
-    this.#indexedEnd = 0;
-    this.#catchUp(true);
+    this.loops.indexOutcomes(this.#pool.end, true);
+    return true;
   }
 
-  /** Caches a rule's outcomes in a state, unless the pool has grown, in which case another worker may have done so. */
   #cacheOutcomes(rule: number, index: number): void {
-    if (this.#catchUp()) return;
     const { words, mask } = this.#layout;
     const { stateRecords, readMasks } = this.loops.regions;
     const ids = this.#ids;
@@ -124,24 +113,11 @@ export class CachedExpander implements StateExpander {
       (_, at) => (stateRecords[index * words + at] as number) & (readMasks[rule * words + at] as number),
     );
     this.#pool.add(rule, maskedState, ids, outcomes);
-    this.#catchUp();
+    this.loops.indexOutcomes(this.#pool.end, false);
   }
 
   #cacheAppend(field: number, id: number, item: number): void {
-    if (this.#catchUp()) return;
     this.#pool.addAppend(field, id, item, this.packed.append(field, id, item));
-    this.#catchUp();
-  }
-
-  /**
-   * Passes new pool entries to the inner loops, or all entries after a layout change. Returns false if there were none.
-   */
-  #catchUp(reset = false): boolean {
-    const { data, end } = this.#pool;
-    if (end === this.#indexedEnd && !reset) return false;
-    this.loops.regions.outcomePool.set(data.subarray(this.#indexedEnd, end), this.#indexedEnd);
-    this.loops.indexOutcomes(end, reset);
-    this.#indexedEnd = end;
-    return true;
+    this.loops.indexOutcomes(this.#pool.end, false);
   }
 }

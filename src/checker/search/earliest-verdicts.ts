@@ -1,6 +1,5 @@
 // Records the first state that decides each property, as a violation or a witness. Most states decide nothing, and one
 // bitwise test dismisses them.
-import type { SharedProgress } from "../parallel/shared-progress";
 import { anyProperty } from "./exploration";
 import { type PackedModel, propertiesMax } from "../encoding/packed";
 
@@ -11,12 +10,13 @@ export class EarliestVerdicts {
    */
   #undecided: number;
   readonly #expected: number;
-  /** Decisions that have not been published yet: a mask of properties and the table index of the deciding state. */
-  readonly #pending: (readonly [decided: number, stateIndex: number])[] = [];
+  /** For each decided property, by its position, the index of the deciding state. */
+  readonly #deciders = new Map<number, number>();
+  /** Whether a property that ends the search has been decided. */
+  hasFound = false;
 
   constructor(
     readonly properties: PackedModel<unknown, unknown>["properties"],
-    readonly progress: SharedProgress,
     readonly until: string | undefined,
   ) {
     if (properties.length > propertiesMax) throw new Error(`A model may have ${propertiesMax} properties at most.`);
@@ -28,18 +28,14 @@ export class EarliestVerdicts {
     const decided = (verdicts ^ this.#expected) & this.#undecided;
     if (decided === 0) return;
     this.#undecided &= ~decided;
-    this.#pending.push([decided, stateIndex]);
+    this.properties.forEach(({ id, kind }, at) => {
+      if ((decided & (1 << at)) === 0) return;
+      this.#deciders.set(at, stateIndex);
+      if (id === this.until || (this.until === anyProperty && kind === "always")) this.hasFound = true;
+    });
   }
 
-  /** Publishes the pending decisions. Call this once their states have been numbered. */
-  publish(numberOf: (stateIndex: number) => number): void {
-    for (const [decided, stateIndex] of this.#pending) {
-      this.properties.forEach(({ id, kind }, at) => {
-        if ((decided & (1 << at)) === 0) return;
-        this.progress.decide(at, numberOf(stateIndex));
-        if (id === this.until || (this.until === anyProperty && kind === "always")) this.progress.stop("found");
-      });
-    }
-    this.#pending.length = 0;
+  decidedBy(property: number): number | undefined {
+    return this.#deciders.get(property);
   }
 }

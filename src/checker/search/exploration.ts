@@ -1,9 +1,11 @@
 // The options and results of a safety search.
-import type { StopReason } from "../parallel/shared-progress";
 import type { SearchBounds } from "./bounds";
 
 /** A value for `until` that matches every property. */
 export const anyProperty = "*";
+
+/** Why a search ends: it visited every state, decided the property in `until`, or reached one of its bounds. */
+export type StopReason = "complete" | "found" | "states" | "bytes";
 
 export interface ExploreOptions {
   readonly bounds: SearchBounds;

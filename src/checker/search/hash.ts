@@ -1,5 +1,5 @@
-// Hashes states, for lookup and for assigning them to workers. A state's checksum does not depend on its bit layout,
-// and is cheap to update when a step changes few fields.
+// Hashes states, for lookup. A state's checksum does not depend on its bit layout, and is cheap to update when a step
+// changes few fields.
 
 /** Returns a field's multiplier in the checksum, which is odd and unrelated to those of other fields. */
 export const fieldSalt = (field: number): number => avalanche(Math.imul(field + 1, 0x9e3779b1)) | 1;

@@ -1,23 +1,19 @@
-// Instantiates the WebAssembly inner loops (`assembly/`) on one worker's memory, which is all that they can access.
+// Instantiates the WebAssembly inner loops (`assembly/`) on a search's memory, which is all that they can access.
 // They take less than half the time of the same loops in JavaScript.
-import { wasmBinary, memoryLimitsOffset } from "./compiled-loops";
+import { wasmBinary } from "./compiled-loops";
 import type { BitLayout } from "./layout";
 import { CacheSize, type HaltReason } from "./successor-record";
 
 /** The part of `WebAssembly.Memory` that the search uses. */
 interface LoopMemory {
-  readonly buffer: ArrayBuffer | SharedArrayBuffer;
+  readonly buffer: ArrayBuffer;
 }
 interface Global {
   value: number;
 }
 
 declare const WebAssembly: {
-  readonly Memory: new (size: {
-    readonly initial: number;
-    readonly maximum: number;
-    readonly shared: boolean;
-  }) => LoopMemory;
+  readonly Memory: new (size: { readonly initial: number; readonly maximum: number }) => LoopMemory;
   readonly Module: new (code: Uint8Array) => object;
   readonly Instance: new (
     module: object,
@@ -36,8 +32,6 @@ const regionNames = [
   "parents",
   "checksums",
   "sleepSets",
-  "stateNumbers",
-  "siblingIndices",
   "hashIndex",
   "fieldLayouts",
   "readMasks",
@@ -47,11 +41,7 @@ const regionNames = [
   "enabledRules",
   "outcomePool",
   "outcomeSlots",
-  "inbox",
-  "sendBuffer",
-  "inboxCursors",
-  "inboxEnds",
-  "batchAddresses",
+  "successors",
   "evaluationQueue",
   "propertyMask",
   "evaluatedCache",
@@ -59,13 +49,13 @@ const regionNames = [
 ] as const;
 export type MemoryRegions = Readonly<Record<(typeof regionNames)[number], Int32Array>>;
 
-export interface WorkerMemory {
+export interface SearchMemory {
   readonly memory: LoopMemory;
   readonly regions: MemoryRegions;
 }
 
-/** Allocates regions with the given sizes in words, in shared memory if `shared` is set. */
-export function allocateRegions(sizes: Readonly<Record<keyof MemoryRegions, number>>, shared: boolean): WorkerMemory {
+/** Allocates regions with the given sizes in words. */
+export function allocateRegions(sizes: Readonly<Record<keyof MemoryRegions, number>>): SearchMemory {
   // Address 0 means "absent", so it stays unused. Each region starts on a cache line.
   const cacheLineWords = 16;
   const starts: number[] = [];
@@ -75,7 +65,7 @@ export function allocateRegions(sizes: Readonly<Record<keyof MemoryRegions, numb
     end += Math.ceil(sizes[name] / cacheLineWords) * cacheLineWords;
   }
   const pages = Math.ceil((end * 4) / pageBytes);
-  const memory = new WebAssembly.Memory({ initial: pages, maximum: pages, shared });
+  const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
   const regions = Object.fromEntries(
     regionNames.map((name, at) => [name, new Int32Array(memory.buffer, (starts[at] as number) * 4, sizes[name])]),
   );
@@ -87,9 +77,7 @@ type InputGlobal =
   | "stateWords"
   | "ruleCount"
   | "sleepableRules"
-  | "firstNewState"
-  | "boxCount"
-  | "boxSize"
+  | "readOffset"
   | "batchSize"
   | "recordsMax"
   | "indexMax"
@@ -108,46 +96,31 @@ type OutputGlobal =
 type Exports = Readonly<Record<InputGlobal | OutputGlobal | keyof MemoryRegions, Global>> & {
   /** These functions are documented in `assembly/`. */
   expand(index: number, end: number, startOffset: number, endOffset: number): number;
-  storeSuccessors(parentLimit: number, statesMax: number): HaltReason;
+  storeSuccessors(endOffset: number, statesMax: number): HaltReason;
   indexOutcomes(end: number, reset: boolean): void;
 };
 
-const modules = new Map<boolean, object>();
-
-/**
- * The "limits" flag for shared memory with a maximum size, in the binary format of the WebAssembly threads proposal.
- */
-const sharedLimits = 3;
-
-/** Compiles the module once for all searches. */
-function moduleFor(shared: boolean): object {
-  const compiled =
-    modules.get(shared) ??
-    new WebAssembly.Module(shared ? wasmBinary.with(memoryLimitsOffset, sharedLimits) : wasmBinary);
-  modules.set(shared, compiled);
-  return compiled;
-}
+/** Compiled once for all searches. */
+let compiledModule: object | undefined;
 
 export class InnerLoops {
   readonly #exports: Exports;
   readonly regions: MemoryRegions;
 
-  constructor({ memory, regions }: WorkerMemory, workers: number) {
+  constructor({ memory, regions }: SearchMemory) {
     this.regions = regions;
-    this.#exports = new WebAssembly.Instance(moduleFor(workers > 1), { env: { memory } }).exports as Exports;
-    for (const name of regionNames) this.#exports[name].value = regions[name].length > 0 ? regions[name].byteOffset : 0;
-    const { stateRecords, hashIndex, outcomeSlots, inbox, batchAddresses } = regions;
+    compiledModule ??= new WebAssembly.Module(wasmBinary);
+    this.#exports = new WebAssembly.Instance(compiledModule, { env: { memory } }).exports as Exports;
+    for (const name of regionNames) this.#exports[name].value = regions[name].byteOffset;
+    const { stateRecords, hashIndex, outcomeSlots, evaluationQueue } = regions;
     this.set({
       recordsMax: stateRecords.length,
       indexMax: hashIndex.length,
       slotsMax: outcomeSlots.length,
-      boxCount: workers,
-      boxSize: inbox.length / workers,
-      batchSize: batchAddresses.length,
+      batchSize: evaluationQueue.length / 2,
       indexMask: Math.min(initialSlots.states, hashIndex.length) - 1,
       slotsMask: Math.min(initialSlots.outcomes, outcomeSlots.length) - 1,
     });
-    if (workers === 1) this.#exports.sendBuffer.value = inbox.byteOffset;
   }
 
   set(settings: Readonly<Partial<Record<InputGlobal, number>>>): void {
@@ -176,8 +149,8 @@ export class InnerLoops {
   expand(index: number, end: number, startOffset: number, endOffset: number): number {
     return this.#exports.expand(index, end, startOffset, endOffset);
   }
-  storeSuccessors(parentLimit: number, statesMax: number): HaltReason {
-    return this.#exports.storeSuccessors(parentLimit, statesMax);
+  storeSuccessors(endOffset: number, statesMax: number): HaltReason {
+    return this.#exports.storeSuccessors(endOffset, statesMax);
   }
   indexOutcomes(end: number, reset: boolean): void {
     this.#exports.indexOutcomes(end, reset);

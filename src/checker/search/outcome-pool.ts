@@ -1,13 +1,11 @@
-// A flat cache of rule outcomes, ready to apply to packed states. Workers share the pool, and each indexes it in its
-// own memory (`cached-expander.ts`).
+// A flat cache of rule outcomes, ready to apply to packed states. The inner loops index and read it
+// (`assembly/successors.ts`).
 //
 // Entry: end offset, rule, masked state (only the fields that the rule reads), outcome count, outcomes.
 // Outcome: words to XOR into the state, checksum delta, mask of the rules that it wakes (`sleep-sets.ts`), whether
 // verdicts may change, append count, and a (field, item) pair per append.
 // The result of an append is cached as an entry whose rule is `~field` and whose masked state is (id, item).
 import type { BitLayout } from "./layout";
-import { acquireLock, releaseLock } from "../parallel/lock";
-import { MemoryFullError } from "../parallel/shared-log";
 
 /** One possible result of a rule in a state. */
 export interface RuleOutcome {
@@ -17,15 +15,7 @@ export interface RuleOutcome {
   readonly sends: readonly (readonly [field: number, item: number])[];
 }
 
-export interface OutcomeMemory {
-  /** A lock word, followed by the end offset of each half. */
-  readonly control: Int32Array;
-  /** Double buffering: one half holds the entries, and a change of layout re-encodes them into the other. */
-  readonly halves: readonly [Int32Array, Int32Array];
-}
-
-const control = { lock: 0, ends: 1 } as const;
-export const controlWords = 3;
+export class PoolFullError extends Error {}
 
 /** The rules and properties that a change to a field affects. */
 interface FieldDependents {
@@ -39,21 +29,15 @@ interface FieldDependents {
 const entry = { next: 0, rule: 1, maskedState: 2 } as const;
 
 export class OutcomePool {
-  readonly data: Int32Array;
+  /** The end of the last entry. */
+  end = 0;
 
   constructor(
-    readonly memory: OutcomeMemory,
-    readonly layout: BitLayout,
+    readonly data: Int32Array,
+    private layout: BitLayout,
     readonly dependents: FieldDependents,
-    readonly half: 0 | 1 = 0,
-  ) {
-    this.data = memory.halves[half];
-  }
+  ) {}
 
-  /** The end of the last entry. */
-  get end(): number {
-    return Atomics.load(this.memory.control, control.ends + this.half);
-  }
   get bytes(): number {
     return this.end * 4;
   }
@@ -70,16 +54,10 @@ export class OutcomePool {
     this.#write(~field, [id, item], [nextId]);
   }
 
-  /** Returns the pool for the next layout, which `reencode` fills. */
-  next(layout: BitLayout): OutcomePool {
-    return new OutcomePool(this.memory, layout, this.dependents, this.half === 0 ? 1 : 0);
-  }
-
-  /**
-   * Re-encodes the entries for a new layout, and returns false if they do not fit. No worker may add entries meanwhile.
-   */
+  /** Re-encodes the entries for a new layout. Returns false, leaving the pool unusable, if they do not fit. */
   reencode(layout: BitLayout): boolean {
-    const [{ data: from, layout: old, end }, { data, memory, half }] = [this, this.next(layout)];
+    const { data, layout: old, end } = this;
+    const from = data.slice(0, end);
     let to = 0;
     for (let at = 0, next = 0; at < end; at = next) {
       next = from[at + entry.next] as number;
@@ -107,7 +85,8 @@ export class OutcomePool {
       }
       data[start + entry.next] = to;
     }
-    Atomics.store(memory.control, control.ends + half, to);
+    this.end = to;
+    this.layout = layout;
     return true;
   }
 
@@ -138,22 +117,14 @@ export class OutcomePool {
   }
 
   #write(rule: number, maskedState: ArrayLike<number>, block: readonly number[]): void {
-    acquireLock(this.memory.control, control.lock);
-    try {
-      const {
-        data,
-        end,
-        layout: { words },
-      } = this;
-      const next = end + entry.maskedState + words + block.length;
-      if (next > data.length) throw new MemoryFullError();
-      data[end + entry.next] = next;
-      data[end + entry.rule] = rule;
-      for (let at = 0; at < words; at++) data[end + entry.maskedState + at] = maskedState[at] ?? 0;
-      data.set(block, end + entry.maskedState + words);
-      Atomics.store(this.memory.control, control.ends + this.half, next);
-    } finally {
-      releaseLock(this.memory.control, control.lock);
-    }
+    const { data, end } = this;
+    const { words } = this.layout;
+    const next = end + entry.maskedState + words + block.length;
+    if (next > data.length) throw new PoolFullError();
+    data[end + entry.next] = next;
+    data[end + entry.rule] = rule;
+    for (let at = 0; at < words; at++) data[end + entry.maskedState + at] = maskedState[at] ?? 0;
+    data.set(block, end + entry.maskedState + words);
+    this.end = next;
   }
 }

@@ -7,14 +7,14 @@ import type { StateTable } from "./state-table";
 /** Follows parents back to the initial state, then replays the path forwards. */
 export function reconstructPath<S, A>(
   packed: PackedModel<S, A>,
-  tables: readonly StateTable[],
+  table: StateTable,
   layout: BitLayout,
   state: number,
 ): readonly A[] {
   const successors = uncachedSuccessors(packed);
   let ids = packed.init;
-  return ancestorNumbers(tables, state).map((number) => {
-    const { action, next } = stepTo(packed, successors, ids, idsOf(tables, layout, number));
+  return ancestors(table, state).map((index) => {
+    const { action, next } = stepTo(packed, successors, ids, idsOf(table, layout, index));
     ids = next;
     return action;
   });
@@ -51,25 +51,15 @@ function stepTo<A>(
   return found;
 }
 
-function ancestorNumbers(tables: readonly StateTable[], state: number): readonly number[] {
-  const numbers: number[] = [];
-  for (let at = state; at > 0; at = withState(tables, at, (table, index) => table.parent(index))) numbers.push(at);
-  return numbers.toReversed();
+/** Returns the indices of the states on the path to `state`, without the initial one. */
+function ancestors(table: StateTable, state: number): readonly number[] {
+  const indices: number[] = [];
+  for (let at = state; at > 0; at = table.parent(at)) indices.push(at);
+  return indices.toReversed();
 }
 
-function idsOf(tables: readonly StateTable[], layout: BitLayout, number: number): Int32Array {
-  const state = new Int32Array(layout.words);
+function idsOf(table: StateTable, layout: BitLayout, index: number): Int32Array {
   const ids = new Int32Array(layout.bits.length);
-  withState(tables, number, (table, index) => table.read(index, state));
-  layout.unpack(state, 0, ids);
+  layout.unpack(table.memory.stateRecords, index * layout.words, ids);
   return ids;
-}
-
-/** Finds the state with this number and calls `read` with its table and its index there. */
-function withState<T>(tables: readonly StateTable[], number: number, read: (table: StateTable, index: number) => T): T {
-  for (const table of tables) {
-    const index = table.indexOfNumber(number);
-    if (index < table.count && table.number(index) === number) return read(table, index);
-  }
-  throw new Error(`Nobody keeps a state ${number}.`);
 }

@@ -1,124 +1,89 @@
-// One worker's share of a search. In each round, the worker expands some of the states it owns, sends the successors to
-// their owners, stores the new states it has received, and numbers them.
-import { SharedProgress, maxStateNumber } from "../parallel/shared-progress";
-import type { ExplorationResult, ExploreOptions, PropertyPath, SearchProgress } from "./exploration";
+// The state of one breadth-first search. Each round expands a batch of states into a buffer of successors, and then
+// stores those that are new.
+import type { ExplorationResult, ExploreOptions, PropertyPath, SearchProgress, StopReason } from "./exploration";
 import { EarliestVerdicts } from "./earliest-verdicts";
 import { BitLayout } from "./layout";
-import { BreadthFirstNumbering } from "../parallel/breadth-first-order";
 import type { PackedModel } from "../encoding/packed";
 import { reconstructPath } from "./reconstruct-path";
-import { InnerLoops, type WorkerMemory } from "./inner-loops";
+import { InnerLoops } from "./inner-loops";
 import { HaltReason, SuccessorRecord } from "./successor-record";
-import { Mailboxes } from "../parallel/mailboxes";
-import type { SearchMemory } from "./search-memory";
-import { MemoryFullError } from "../parallel/shared-log";
+import { allocateSearchMemory } from "./search-memory";
+import { PoolFullError } from "./outcome-pool";
 import { sleepingRulesMax } from "./sleep-sets";
 import { StateTable } from "./state-table";
 import type { Canonicalizer } from "../encoding/symmetry";
 import { type StateExpander, CachedExpander } from "./cached-expander";
 import { UncachedExpander } from "../encoding/uncached-expander";
 
-/**
- * The number of states to expand per round with a single worker (few, so that it yields often) and with several
- * workers, and the number of states between checks of the shared flags.
- */
-const [batchSingle, batchShared, pollEvery] = [2_000, 2 ** 15, 2 ** 8];
+/** The number of states to expand per round: few, so that the search yields often. */
+const batchSize = 2_000;
+/** A batch is expanded in slices of this many states. A change of layout discards only the current slice. */
+const sliceSize = 2 ** 8;
 
-export class SearchWorker<S, A> {
-  readonly #progress: SharedProgress;
-  readonly #self: number;
-  /** The tables of all workers. This worker writes only to its own. */
-  readonly #tables: readonly StateTable[];
+export class Search<S, A> {
   readonly #table: StateTable;
-  readonly #mailboxes: Mailboxes;
-  readonly #numbering: BreadthFirstNumbering;
   readonly #earliestVerdicts: EarliestVerdicts;
   readonly #loops: InnerLoops;
   readonly #expander: StateExpander;
   #layout: BitLayout;
-  /** The version of the current layout. */
-  #layoutVersion = 0;
   /** Scratch space for one unpacked state. */
   readonly #scratch: Int32Array;
-  /** The table index of the next state to expand, and of the end of the current level. */
+  /** The index of the next state to expand, and of the end of the current level. */
   #nextIndex = 0;
   #levelEnd = 0;
-  #level = 0;
-  #minFrontier = 0;
+  #depth = 1;
+  /** The end of this round's successors in the buffer, and the highest end so far, in words. */
+  #written = 0;
+  #peakWritten = 0;
+  #stopReason: StopReason | undefined;
   /** The number of interned values when the bit layout was last checked to fit the results of symmetry reduction. */
   #checkedInternCount = 0;
 
   constructor(
     readonly packed: PackedModel<S, A>,
     readonly options: ExploreOptions,
-    memory: SearchMemory,
   ) {
-    const fields = packed.init.length;
-    this.#progress = new SharedProgress(memory.progress, memory.workers, fields);
-    this.#self = this.#progress.join();
-    this.#tables = memory.workerMemories.map(({ regions }) => new StateTable(regions));
-    this.#table = this.#tables[this.#self] as StateTable;
-    this.#loops = new InnerLoops(memory.workerMemories[this.#self] as WorkerMemory, memory.workers);
-    this.#mailboxes = new Mailboxes(
-      memory.workerMemories.map(({ regions }) => regions),
-      memory.mailboxPositions,
-      this.#self,
-    );
-    this.#numbering = new BreadthFirstNumbering(
-      this.#tables,
-      memory.workerMemories.map(({ regions }) => regions.siblingIndices),
-      this.#self,
-    );
-    this.#earliestVerdicts = new EarliestVerdicts(packed.properties, this.#progress, options.until);
-    this.#scratch = new Int32Array(fields);
+    this.#loops = new InnerLoops(allocateSearchMemory(options.bounds, packed));
+    const { regions } = this.#loops;
+    this.#table = new StateTable(regions);
+    this.#earliestVerdicts = new EarliestVerdicts(packed.properties, options.until);
+    this.#scratch = Int32Array.from(packed.init);
+    packed.canonicalize?.(this.#scratch);
     this.#layout = BitLayout.forSizes(packed.sizes(), 1);
     this.#expander = packed.successors
-      ? new UncachedExpander(packed.successors, this.#table, this.#mailboxes.sendBuffer, this.#layout)
-      : new CachedExpander(
-          packed,
-          memory.outcomes,
-          this.#loops,
-          this.#layout,
-          packed.canonicalize ? 0 : sleepingRulesMax,
-        );
-    this.#progress.barrier(() => this.#publishFirstLayout());
-    this.#applyPlan();
-    if (this.#self === 0) this.#sendInitialState();
+      ? new UncachedExpander(packed.successors, this.#table, regions.successors, this.#layout)
+      : new CachedExpander(packed, this.#loops, this.#layout, packed.canonicalize ? 0 : sleepingRulesMax);
+    this.#switchLayout(this.#layout);
+    this.#writeInitialState(this.#scratch);
   }
 
   get progress(): SearchProgress {
-    return { states: this.#progress.count, depth: this.#progress.depth };
+    return { states: this.#table.count, depth: this.#depth };
   }
 
   /** Runs one round. Returns false once the search has ended. */
   runRound(): boolean {
-    const progress = this.#progress;
     this.#expandBatch();
-    progress.barrier();
-    this.#storeReceived();
-    progress.barrier(() => this.#planNextRound());
-    this.#numberNewStates();
-    this.#applyPlan();
-    if (!progress.isFinished) return true;
-    // Wait for every worker to publish its verdicts, so that result() sees them all.
-    progress.barrier();
-    return false;
+    this.#storeSuccessors();
+    if (this.#stopReason !== undefined) return false;
+    if (this.#expander.needsWiderLayout) this.#widenLayout();
+    else if (this.#nextIndex === this.#levelEnd) this.#startLevel();
+    return this.#stopReason === undefined;
   }
 
   result(): ExplorationResult<A> {
-    const { stopReason = "complete", depth, count } = this.#progress;
+    const end = this.#stopReason ?? "complete";
     const pathsFor = (kind: "always" | "reachable"): readonly PropertyPath<A>[] =>
       this.packed.properties.flatMap(({ id, kind: propertyKind }, at) => {
-        const state = this.#progress.decidedBy(at);
+        const state = this.#earliestVerdicts.decidedBy(at);
         return propertyKind === kind && state !== undefined
-          ? [{ property: id, path: reconstructPath(this.packed, this.#tables, this.#layout, state) }]
+          ? [{ property: id, path: reconstructPath(this.packed, this.#table, this.#layout, state) }]
           : [];
       });
     return {
-      states: count,
-      depth,
-      complete: stopReason === "complete",
-      end: stopReason,
+      ...this.progress,
+      complete: end === "complete",
+      end,
       bytes: this.#bytes,
       alike: this.packed.alike,
       violations: pathsFor("always"),
@@ -128,74 +93,57 @@ export class SearchWorker<S, A> {
 
   get #bytes(): number {
     const { interners, bytes } = this.packed;
-    return (
-      this.#progress.workers *
-      (this.#table.bytes + this.#loops.bytes + this.#mailboxes.bytes + interners.bytes + bytes() + this.#expander.bytes)
-    );
+    const caches = interners.bytes + bytes() + this.#expander.bytes;
+    return this.#table.bytes + this.#loops.bytes + this.#peakWritten * 4 + caches;
   }
 
-  /** Publishes the first layout. One worker runs this inside the barrier. */
-  #publishFirstLayout(): void {
-    const { interners, init, canonicalize } = this.packed;
-    canonicalize?.(Int32Array.from(init));
-    interners.catchUp();
-    this.#progress.publishLayout(BitLayout.forSizes(this.packed.sizes(), 1));
+  /** Ends the search after this round. The first reason wins. */
+  #stop(reason: StopReason): void {
+    this.#stopReason ??= reason;
   }
 
-  /** Sends the initial state to its owner. */
-  #sendInitialState(): void {
-    const [{ sendBuffer, bufferStart, bufferEnd }, layout, ids] = [this.#mailboxes, this.#layout, this.#scratch];
-    const end = bufferStart + SuccessorRecord.state + layout.words;
-    if (end > bufferEnd) return this.#progress.stop("bytes");
-    ids.set(this.packed.init);
-    this.packed.canonicalize?.(ids);
-    layout.pack(ids, sendBuffer, bufferStart + SuccessorRecord.state);
-    sendBuffer[bufferStart + SuccessorRecord.checksum] = layout.checksum(
-      sendBuffer,
-      bufferStart + SuccessorRecord.state,
-    );
-    sendBuffer[bufferStart + SuccessorRecord.affectsVerdicts] = 1;
-    this.#mailboxes.send(end);
+  #writeInitialState(ids: Int32Array): void {
+    const [{ successors }, layout] = [this.#loops.regions, this.#layout];
+    const end = SuccessorRecord.state + layout.words;
+    if (end > successors.length) return this.#stop("bytes");
+    layout.pack(ids, successors, SuccessorRecord.state);
+    successors[SuccessorRecord.checksum] = layout.checksum(successors, SuccessorRecord.state);
+    successors[SuccessorRecord.affectsVerdicts] = 1;
+    this.#written = end;
   }
 
   #expandBatch(): void {
-    const progress = this.#progress;
-    this.#mailboxes.compact();
-    const end = Math.min(this.#levelEnd, this.#nextIndex + (progress.workers > 1 ? batchShared : batchSingle));
-    // Work in slices, so that a stop or a layout change requested by another worker is noticed.
-    while (this.#nextIndex < end && !progress.needsWiderLayout && progress.stopReason === undefined) {
-      const reached = this.#expand(Math.min(end, this.#nextIndex + pollEvery));
+    const end = Math.min(this.#levelEnd, this.#nextIndex + batchSize);
+    while (this.#nextIndex < end && this.#stopReason === undefined) {
+      const reached = this.#expand(Math.min(end, this.#nextIndex + sliceSize));
       if (reached === this.#nextIndex) break;
       this.#nextIndex = reached;
     }
-    progress.publishFrontier(
-      this.#self,
-      this.#nextIndex < this.#levelEnd ? this.#table.number(this.#nextIndex) : maxStateNumber,
-    );
-    this.#mailboxes.publish();
+    this.#peakWritten = Math.max(this.#peakWritten, this.#written);
   }
 
   /**
-   * Expands states up to index `end` and returns the index reached, which is lower if a mailbox is full or the layout
+   * Expands states up to index `end` and returns the index reached, which is lower if the buffer is full or the layout
    * must change. Expanding a state twice is harmless.
    */
   #expand(end: number): number {
-    const [mailboxes, expander, next] = [this.#mailboxes, this.#expander, this.#nextIndex];
-    const { bufferStart, bufferEnd } = mailboxes;
+    const [{ successors }, expander, next, start] = [
+      this.#loops.regions,
+      this.#expander,
+      this.#nextIndex,
+      this.#written,
+    ];
     try {
-      const reached = expander.expand(next, end, bufferStart, bufferEnd);
+      const reached = expander.expand(next, end, start, successors.length);
       if (this.packed.canonicalize && !expander.needsWiderLayout)
-        this.#canonicalize(this.packed.canonicalize, mailboxes.sendBuffer, bufferStart, expander.written);
-      if (expander.needsWiderLayout) {
-        this.#progress.requestWiderLayout();
-        return next;
-      }
-      if (reached === next && mailboxes.isEmpty) this.#progress.stop("bytes");
-      mailboxes.send(expander.written);
+        this.#canonicalize(this.packed.canonicalize, successors, start, expander.written);
+      if (expander.needsWiderLayout) return next;
+      if (reached === next && start === 0) this.#stop("bytes");
+      this.#written = expander.written;
       return reached;
     } catch (error) {
-      if (!(error instanceof MemoryFullError)) throw error;
-      this.#progress.stop("bytes");
+      if (!(error instanceof PoolFullError)) throw error;
+      this.#stop("bytes");
       return next;
     }
   }
@@ -217,92 +165,49 @@ export class SearchWorker<S, A> {
     }
   }
 
-  /** Stores the new states among the successors sent to this worker. */
-  #storeReceived(): void {
-    const {
-      bounds: { statesMax, bytesMax },
-    } = this.options;
-    const [progress, mailboxes, table, loops] = [this.#progress, this.#mailboxes, this.#table, this.#loops];
-    this.#minFrontier = progress.minFrontier;
+  /** Stores the new states among the successors in the buffer, and empties it. */
+  #storeSuccessors(): void {
+    const { statesMax, bytesMax } = this.options.bounds;
+    const [table, loops] = [this.#table, this.#loops];
     const { evaluationQueue } = loops.regions;
-    mailboxes.beginReceiving();
-    loops.set({ firstNewState: table.count });
-    for (let halt = HaltReason.newStates; progress.stopReason === undefined && halt === HaltReason.newStates;) {
-      halt = loops.storeSuccessors(this.#minFrontier, Math.max(0, statesMax - progress.count + table.count));
+    loops.set({ readOffset: 0 });
+    for (let halt = HaltReason.newStates; this.#stopReason === undefined && halt === HaltReason.newStates;) {
+      halt = loops.storeSuccessors(this.#written, Math.min(statesMax, 2 ** 31 - 1));
       table.count = loops.get("stateCount");
       for (let next = 0, end = 2 * loops.get("queuedCount"); next < end; next += 2)
         this.#evaluate(evaluationQueue[next] as number, evaluationQueue[next + 1] as number);
-      if (progress.workers === 1) this.#publishVerdicts();
-      progress.publishCount(this.#self, table.count);
-      if (halt === HaltReason.full) progress.stop("bytes");
-      if (progress.count > statesMax) progress.stop("states");
+      if (this.#earliestVerdicts.hasFound) this.#stop("found");
+      if (halt === HaltReason.full) this.#stop("bytes");
+      if (table.count > statesMax) this.#stop("states");
     }
-    mailboxes.endReceiving();
-    if (this.#bytes > bytesMax) progress.stop("bytes");
+    this.#written = 0;
+    if (this.#bytes > bytesMax) this.#stop("bytes");
   }
 
   /** Evaluates the properties in a new state. */
   #evaluate(stateIndex: number, successor: number): void {
-    this.#layout.unpack(
-      this.#loops.regions.inbox,
-      successor + SuccessorRecord.state,
-      this.#scratch,
-      this.packed.propertyFields,
-    );
+    const { successors } = this.#loops.regions;
+    this.#layout.unpack(successors, successor + SuccessorRecord.state, this.#scratch, this.packed.propertyFields);
     this.#earliestVerdicts.record(this.packed.verdicts(this.#scratch), stateIndex);
   }
 
-  /** Numbers the states added in this round. */
-  #numberNewStates(): void {
-    if (this.#progress.workers === 1) return;
-    this.#refreshTableCounts();
-    this.#numbering.numberNewStates();
-    this.#publishVerdicts();
+  /** Starts the next level with the states found in this one, or ends the search if there are none. */
+  #startLevel(): void {
+    if (this.#table.count === this.#levelEnd) return this.#stop("complete");
+    if (this.#levelEnd > 0) this.#depth++;
+    this.#levelEnd = this.#table.count;
   }
 
-  #publishVerdicts(): void {
-    this.#earliestVerdicts.publish((stateIndex) => this.#table.number(stateIndex));
+  #widenLayout(): void {
+    this.#switchLayout(BitLayout.forSizes(this.packed.sizes(), this.#layout.words));
   }
 
-  /** Widens the layout, starts the next level or ends the search. One worker runs this inside the barrier. */
-  #planNextRound(): void {
-    const progress = this.#progress;
-    if (progress.stopReason === undefined && progress.needsWiderLayout) {
-      this.#refreshTableCounts();
-      this.packed.interners.catchUp();
-      const layout = BitLayout.forSizes(this.packed.sizes(), this.#layout.words);
-      if (this.#tables.every((table) => table.fits(layout.words)) && this.#expander.reencode(layout))
-        progress.publishLayout(layout);
-      else progress.stop("bytes");
-    } else if (progress.stopReason === undefined && progress.minFrontier === maxStateNumber && !progress.nextLevel())
-      progress.stop("complete");
-    if (progress.stopReason !== undefined) progress.finish();
-  }
-
-  #refreshTableCounts(): void {
-    this.#tables.forEach((table, worker) => {
-      table.count = this.#progress.countOf(worker);
-    });
-  }
-
-  /** Applies the level and layout decided in the barrier. */
-  #applyPlan(): void {
-    const [progress, table] = [this.#progress, this.#table];
-    if (progress.level !== this.#level) {
-      this.#level = progress.level;
-      this.#levelEnd = table.count;
-    }
-    if (progress.layoutVersion === this.#layoutVersion) return;
-    this.#layoutVersion = progress.layoutVersion;
-    const { layout } = progress;
-    table.reencode(this.#layout, layout);
-    for (const each of this.#tables) each.setLayout(layout);
-    this.#mailboxes.setStateWords(layout.words);
+  /** Re-encodes the states and the caches, or ends the search if they would not fit. */
+  #switchLayout(layout: BitLayout): void {
+    if (!this.#table.fits(layout.words)) return this.#stop("bytes");
     this.#loops.setLayout(layout, this.packed.propertyFields);
-    this.#expander.setLayout(layout);
-    // Successors of states at or beyond the lowest frontier were discarded with the old layout, so expand those states
-    // again.
-    this.#nextIndex = Math.min(this.#nextIndex, table.indexOfNumber(this.#minFrontier));
+    if (!this.#expander.setLayout(layout)) return this.#stop("bytes");
+    this.#table.reencode(this.#layout, layout);
     this.#layout = layout;
   }
 }

@@ -2,8 +2,7 @@
 // tried. After a rule fires, the earlier rules that never change what it reads fall asleep, until a field that they
 // read changes. Rules that were disabled in the parent and see no change also sleep. No state is missed or found late:
 // the lexicographically first shortest path to a state is never pruned, because a sleeping step on it could be moved
-// earlier, giving a smaller path. A state's sleep set therefore comes from the path that first reached it, an order
-// that parallel workers preserve (`parallel/breadth-first-order.ts`).
+// earlier, giving a smaller path. A state's sleep set therefore comes from the path that first reached it.
 import type { TransitionRule } from "../encoding/transition-rule";
 
 /** A sleep set is a 32-bit mask. Rules beyond these never sleep. */

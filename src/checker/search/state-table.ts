@@ -1,15 +1,10 @@
-// One worker's distinct states, packed, each with its parent. A state's *number* is its position in breadth-first order
-// across all workers; its *table index* is its position in this table. The inner loops insert states
-// (`assembly/states.ts`), and other workers only look up parents and numbers.
-import { bisect } from "../../base/binary-search";
+// The distinct states of a search in breadth-first order, packed, each with its parent. The inner loops insert them
+// (`assembly/states.ts`).
 import type { MemoryRegions } from "./inner-loops";
 import type { BitLayout } from "./layout";
 
-/**
- * `stateRecords` holds the packed states. The other arrays hold each state's parent number, checksum (`hash.ts`), sleep
- * set and number. `stateNumbers` is empty for a single worker, whose table indices are the numbers.
- */
-type TableMemory = Pick<MemoryRegions, "stateRecords" | "parents" | "checksums" | "sleepSets" | "stateNumbers">;
+/** The packed states, and the index of each one's parent. */
+type TableMemory = Pick<MemoryRegions, "stateRecords" | "parents">;
 
 export class StateTable {
   count = 0;
@@ -17,28 +12,13 @@ export class StateTable {
 
   constructor(readonly memory: TableMemory) {}
 
+  /** Counts each state's parent, checksum (`hash.ts`) and sleep set as well. */
   get bytes(): number {
-    return this.count * (this.#words + (this.memory.stateNumbers.length > 0 ? 4 : 3)) * 4;
-  }
-
-  /** Copies a state's words to the start of `to`. */
-  read(index: number, to: Int32Array): void {
-    const words = this.#words;
-    const start = index * words;
-    for (let word = 0; word < words; word++) to[word] = this.memory.stateRecords[start + word] as number;
+    return this.count * (this.#words + 3) * 4;
   }
 
   parent(index: number): number {
     return this.memory.parents[index] as number;
-  }
-  number(index: number): number {
-    return this.memory.stateNumbers.length > 0 ? (this.memory.stateNumbers[index] as number) : index;
-  }
-
-  /** Returns the table index of the first state whose number is at least `number`. */
-  indexOfNumber(number: number): number {
-    if (this.memory.stateNumbers.length === 0) return number;
-    return bisect(0, this.count, (at) => this.number(at) >= number);
   }
 
   /** Re-encodes every state in a new layout. The hash index does not depend on the layout. */
@@ -51,11 +31,6 @@ export class StateTable {
       for (let word = 0; word < layout.words; word++) stateRecords[index * layout.words + word] = state[word] as number;
     }
     this.#words = layout.words;
-  }
-
-  /** Adopts the layout into which the table's owner has re-encoded it. */
-  setLayout({ words }: BitLayout): void {
-    this.#words = words;
   }
 
   /** Whether the states would fit at this many words each. */

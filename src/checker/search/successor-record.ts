@@ -1,14 +1,13 @@
 // Constants shared by the search and its inner loops (`assembly/`). This file is valid TypeScript and AssemblyScript.
 
 /**
- * Word offsets in a successor that is sent to its owner: checksum, sleep set, parent's number, index among the parent's
- * successors, whether its verdicts may differ from the parent's, and the packed state.
+ * Word offsets in a successor: checksum, sleep set, parent's index, whether its verdicts may differ from the parent's,
+ * and the packed state.
  */
 export enum SuccessorRecord {
   checksum,
   sleepSet,
   parent,
-  siblingIndex,
   affectsVerdicts,
   state,
 }

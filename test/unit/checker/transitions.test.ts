@@ -1,7 +1,7 @@
-// The transition cache is shared by all workers and survives a change of bit layout.
+// The transition cache survives a change of bit layout.
 import { expect, it } from "vitest";
 import { BitLayout } from "../../../src/checker/search/layout";
-import { InnerLoops, type WorkerMemory } from "../../../src/checker/search/inner-loops";
+import { InnerLoops } from "../../../src/checker/search/inner-loops";
 import { SuccessorRecord } from "../../../src/checker/search/successor-record";
 import { allocateSearchMemory } from "../../../src/checker/search/search-memory";
 import type { TransitionRule } from "../../../src/checker/encoding/transition-rule";
@@ -20,42 +20,30 @@ function counters() {
       return [1, 2].map((by) => ({ action: 0, changes: [[field, id + by]], sends: [[2, by]] }));
     },
   }));
-  const { workerMemories, outcomes } = allocateSearchMemory(
-    { statesMax: 100, bytesMax: 2 ** 20 },
-    { init: new Int32Array(3), rules, properties: [] },
-    2,
-  );
+  const memory = allocateSearchMemory({ statesMax: 100, bytesMax: 2 ** 20 }, { init: new Int32Array(3), rules });
   const append = (_field: number, id: number, item: number): number => id + item;
-  const worker = (me: number): CachedExpander =>
-    new CachedExpander(
-      { rules, append, affectsVerdicts: () => true },
-      outcomes,
-      new InnerLoops(workerMemories[me] as WorkerMemory, 2),
-      narrow,
-      0,
-    );
-  return { asked, worker };
+  const model = { rules, append, affectsVerdicts: () => true };
+  return { asked, expander: new CachedExpander(model, new InnerLoops(memory), narrow, 0) };
 }
 
-function use(worker: CachedExpander, layout: BitLayout): void {
-  worker.loops.set({ stateWords: layout.words });
-  worker.setLayout(layout);
+function use(expander: CachedExpander, layout: BitLayout): void {
+  expander.loops.set({ stateWords: layout.words });
+  expect(expander.setLayout(layout)).toBe(true);
 }
 
 /** Returns the successors of the state `ids`. */
-function after(worker: CachedExpander, layout: BitLayout, ids: readonly number[]): readonly (readonly number[])[] {
-  const { stateRecords: records, checksums: sums, sendBuffer: draft } = worker.loops.regions;
+function after(expander: CachedExpander, layout: BitLayout, ids: readonly number[]): readonly (readonly number[])[] {
+  const { stateRecords: records, checksums: sums, successors: draft } = expander.loops.regions;
   const look = new Int32Array(ids.length);
   layout.pack(Int32Array.from(ids), records, 0);
   sums[0] = layout.checksum(records, 0);
-  expect(worker.expand(0, 1, 0, 1000)).toBe(1);
+  expect(expander.expand(0, 1, 0, 1000)).toBe(1);
   const size = SuccessorRecord.state + layout.words;
-  return Array.from({ length: worker.written / size }, (_, nth) => {
+  return Array.from({ length: expander.written / size }, (_, nth) => {
     layout.unpack(draft, nth * size + SuccessorRecord.state, look);
     expect(draft[nth * size + SuccessorRecord.checksum]).toBe(
       layout.checksum(draft, nth * size + SuccessorRecord.state),
     );
-    expect(draft[nth * size + SuccessorRecord.siblingIndex]).toBe(nth);
     return [...look];
   });
 }
@@ -67,23 +55,18 @@ const next = ([a = 0, b = 0, c = 0]: readonly number[]) => [
   [a, b + 2, c + 2],
 ];
 
-it("CachedExpander evaluates a rule once per input, across workers and bit layouts", () => {
-  const { asked, worker } = counters();
-  const [one, other] = [worker(0), worker(1)];
-  for (const each of [one, other]) use(each, narrow);
+it("CachedExpander evaluates a rule once per input, across bit layouts", () => {
+  const { asked, expander } = counters();
   const states = Array.from({ length: 40 }, (_, at) => [at, at % 7, at % 5]);
   const all = [
     ...Array.from({ length: 40 }, (_, at) => `0:${at}`),
     ...Array.from({ length: 7 }, (_, at) => `1:${at}`),
   ].sort();
-  states.forEach((ids, at) => expect(after(at % 2 === 0 ? one : other, narrow, ids)).toEqual(next(ids)));
-  for (const ids of states) for (const each of [one, other]) expect(after(each, narrow, ids)).toEqual(next(ids));
-  expect(asked.toSorted()).toEqual(all);
-
   const wide = BitLayout.forSizes([2 ** 20, 2 ** 15, 2 ** 25], 1);
   expect(wide.words).toBeGreaterThan(narrow.words);
-  expect(one.reencode(wide)).toBe(true);
-  for (const each of [one, other]) use(each, wide);
-  for (const ids of states) for (const each of [other, one]) expect(after(each, wide, ids)).toEqual(next(ids));
-  expect(asked.toSorted()).toEqual(all);
+  for (const layout of [narrow, wide]) {
+    use(expander, layout);
+    for (const ids of [...states, ...states]) expect(after(expander, layout, ids)).toEqual(next(ids));
+    expect(asked.toSorted()).toEqual(all);
+  }
 });

@@ -1,4 +1,4 @@
-// Runs the built CLI as a subprocess to test its output, exit codes and parallel workers.
+// Runs the built CLI as a subprocess to test its output and exit codes.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -8,19 +8,14 @@ import { text } from "node:stream/consumers";
 import { describe, expect, it, vi } from "vitest";
 import { runCommandLine } from "../../../src/cli/command-line";
 import { wrapWithHangingIndent } from "../../../src/cli/hanging-indent";
-import { searchThreadCount } from "../../../src/cli/workers";
 import { logicalClocks } from "../../../src/labs/index";
 import { shortestCounterexample } from "../../labs/transcript";
-
-// With fewer than three cores, no search would start a thread.
-vi.mock("node:os", async (original) => ({ ...(await original<object>()), availableParallelism: () => 4 }));
 
 const program = join(import.meta.dirname, "../../../dist/cli.js");
 
 function call(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], {
     encoding: "utf8",
-    env: { ...process.env, IDSRG_EXACT_WORKERS: "1" },
   });
   return { code: status, out: stdout, err: stderr };
 }
@@ -43,27 +38,13 @@ const answer = (...args: readonly string[]) => {
 };
 
 describe("check", () => {
-  it("reports states, depth and exit code 0 when every property holds, with one worker or three", () => {
+  it("reports states, depth and exit code 0 when every property holds, and ignores --workers", () => {
     const alone = answer("paxos", "--set", "crashes=0");
     expect(alone).toMatchObject({ code: 0, states: 36_793, depth: 18, complete: true, violations: [] });
     expect(answer("paxos", "--set", "crashes=0", "--workers", "3")).toEqual(alone);
   });
 
-  it("uses at most one thread per core, and never just two", () => {
-    expect([1, 2, 3, 8].map((cores) => searchThreadCount(4, cores))).toEqual([1, 1, 3, 4]);
-    expect(searchThreadCount(2, 8)).toBe(1);
-  });
-
-  it("starts no thread for a search that ends quickly", async () => {
-    vi.spyOn(performance, "now").mockReturnValue(0);
-    const started = vi.fn();
-    process.on("worker", started);
-    const { code } = await callHere("check paxos --set crashes=0 --workers 4");
-    process.off("worker", started);
-    expect([code, started.mock.calls.length]).toEqual([0, 0]);
-  });
-
-  it("reports a violation's rule, property and length with exit code 1, with one worker or two", () => {
+  it("reports a violation's rule, property and length with exit code 1", () => {
     const violated = {
       code: 1,
       violations: [{ rule: "tie-break", property: "total-order", length: 2 }],
@@ -71,9 +52,6 @@ describe("check", () => {
     const args = ["clocks", "--off", "tie-break", "--set", "processes=2"] as const;
     const alone = answer(...args);
     expect(alone).toMatchObject({ ...violated, violations: expect.arrayContaining(violated.violations) });
-    // The search stops at the violation, and workers notice that only at the end of a round.
-    const { states: _, depth: __, ...verdict } = alone;
-    expect(answer(...args, "--workers", "2")).toMatchObject(verdict);
   });
 
   it("prints the counterexample, and attributes it to no rule when several are off", () => {
@@ -107,7 +85,7 @@ describe("check", () => {
       code: 2,
       out: expect.stringContaining("stopped at the bound on memory"),
     });
-    expect(answer("paxos", "--set", "crashes=0", "--memory", "1", "--workers", "2")).toMatchObject({
+    expect(answer("paxos", "--set", "crashes=0", "--memory", "1")).toMatchObject({
       code: 2,
       complete: false,
     });

@@ -18,7 +18,6 @@ function call(...args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], {
     cwd: folder,
     encoding: "utf8",
-    env: { ...process.env, IDSRG_EXACT_WORKERS: "1" },
   });
   return { code: status, out: stdout, err: stderr };
 }

@@ -1,18 +1,10 @@
 // Byte addresses and sizes of the regions that `../search-memory.ts` allocates. `../inner-loops.ts` sets them all.
 
-/** The columns of this worker's state table, by table index (`../state-table.ts`). */
+/** The columns of the state table (`../state-table.ts`). */
 export let stateRecords: usize = 0;
 export let parents: usize = 0;
 export let checksums: usize = 0;
 export let sleepSets: usize = 0;
-/** Each state's breadth-first number. The address is 0 for a single worker, whose table indices are the numbers. */
-export let stateNumbers: usize = 0;
-/**
- * For each state added in this round, its index among its parent's successors. Entry 0 belongs to the table index
- * `firstNewState`.
- */
-export let siblingIndices: usize = 0;
-export let firstNewState: u32 = 0;
 export let hashIndex: usize = 0;
 /** The capacities of the records and the index, in words. */
 export let recordsMax: u32 = 0;
@@ -45,20 +37,11 @@ export let outcomePool: usize = 0;
 export let outcomeSlots: usize = 0;
 export let slotsMax: u32 = 0;
 
-/**
- * The buffer for outgoing successors, and the inbox: one box of `boxSize` words per sender, each with a read position
- * and an end.
- */
-export let sendBuffer: usize = 0;
-export let inbox: usize = 0;
-export let boxSize: u32 = 0;
-export let boxCount: u32 = 1;
-export let inboxCursors: usize = 0;
-export let inboxEnds: usize = 0;
-/** The addresses of the successors in the current batch, and the batch size. */
-export let batchAddresses: usize = 0;
+/** The buffer of successors that have yet to be stored. */
+export let successors: usize = 0;
+/** The number of successors that are looked up together. */
 export let batchSize: u32 = 0;
-/** For each new state whose verdicts may have changed: its table index and the inbox offset of its successor record. */
+/** For each new state whose verdicts may have changed: its index and the offset of its successor record. */
 export let evaluationQueue: usize = 0;
 /** A state-sized mask of the fields that the properties read. */
 export let propertyMask: usize = 0;

@@ -1,29 +1,21 @@
-// Deduplicates and stores the successors sent to this worker. Each slot of the open-addressing hash index holds a
-// state's table index plus one (0 means empty) and, in the remaining bits, part of its hash, so that most mismatches
-// are detected without reading the state.
+// Deduplicates and stores successors. Each slot of the open-addressing hash index holds a state's index plus one (0
+// means empty) and, in the remaining bits, part of its hash, so that most mismatches are detected without reading the
+// state.
 import { CacheSize, HaltReason, SuccessorRecord } from "../successor-record";
 import { storeWord, avalanche, loadWord, mixHash } from "./memory";
 import {
   sleepSets,
   batchSize,
-  boxCount,
-  boxSize,
-  firstNewState,
-  inbox,
+  successors,
   hashIndex,
   indexMax,
   evaluationQueue,
   evaluatedCache,
   propertyMask,
-  siblingIndices,
-  stateNumbers,
   parents,
-  inboxCursors,
   stateRecords,
   recordsMax,
   checksums,
-  batchAddresses,
-  inboxEnds,
   stateWords,
 } from "./regions";
 
@@ -32,57 +24,27 @@ export let stateCount: u32 = 0;
 export let indexMask: u32 = 0;
 /** The number of states that the last call put in `evaluationQueue`. */
 export let queuedCount: u32 = 0;
+/** The offset of the first successor that has not been stored, in words. */
+export let readOffset: u32 = 0;
 
 /** Accumulates prefetched values, so that the compiler does not remove the loads. */
 let prefetchSink: u32 = 0;
 
 /**
- * Stores the new states among the inbox's successors, in parent order, stopping at the first parent whose number is
- * `parentLimit` or more. Returns early if states are queued for evaluation, or if more than `statesMax` are stored.
+ * Stores the new states among the successors in [`readOffset`, `endOffset`). Returns early if states are queued for
+ * evaluation, or if more than `statesMax` are stored.
  */
-export function storeSuccessors(parentLimit: u32, statesMax: u32): HaltReason {
+export function storeSuccessors(endOffset: u32, statesMax: u32): HaltReason {
+  const recordWords = <u32>SuccessorRecord.state + stateWords;
   queuedCount = 0;
   while (queuedCount === 0 && stateCount <= statesMax) {
-    const batchLength = collectBatch(parentLimit);
+    const batchLength = min(batchSize, (endOffset - readOffset) / recordWords);
     if (batchLength === 0) return HaltReason.done;
     if (!reserve(batchLength)) return HaltReason.full;
-    queuedCount = storeBatch(batchLength);
+    queuedCount = storeBatch(successors + ((<usize>readOffset) << 2), batchLength, (<usize>recordWords) << 2);
+    readOffset += batchLength * recordWords;
   }
   return HaltReason.newStates;
-}
-
-/** Merges the senders' boxes by parent, fills `batchAddresses` with the next successors and returns their count. */
-function collectBatch(parentLimit: u32): u32 {
-  const recordBytes = (<u32>SuccessorRecord.state + stateWords) << 2;
-  let count: u32 = 0;
-  while (count < batchSize) {
-    // Find the sender whose successors come first, and the parent at which another sender takes over.
-    let sender: u32 = boxCount;
-    let firstParent = parentLimit;
-    let nextSenderParent = parentLimit;
-    for (let from: u32 = 0; from < boxCount; from++) {
-      if (loadWord(inboxCursors, from) === loadWord(inboxEnds, from)) continue;
-      const parent = loadWord(inbox, from * boxSize + loadWord(inboxCursors, from) + <u32>SuccessorRecord.parent);
-      if (parent < firstParent) {
-        sender = from;
-        nextSenderParent = firstParent;
-        firstParent = parent;
-      } else if (parent < nextSenderParent) nextSenderParent = parent;
-    }
-    if (sender === boxCount) break;
-    const boxStart = inbox + ((<usize>(sender * boxSize)) << 2);
-    const boxEnd = boxStart + ((<usize>loadWord(inboxEnds, sender)) << 2);
-    const batch = batchAddresses;
-    let address = boxStart + ((<usize>loadWord(inboxCursors, sender)) << 2);
-    for (
-      ;
-      count < batchSize && address < boxEnd && loadWord(address, SuccessorRecord.parent) < nextSenderParent;
-      address += recordBytes
-    )
-      storeWord(batch, count++, address);
-    storeWord(inboxCursors, sender, <u32>((address - boxStart) >>> 2));
-  }
-  return count;
 }
 
 /** Makes room for `extraStates` more states, with the index at most 3/4 full. Returns false if it cannot. */
@@ -114,7 +76,7 @@ function growIndex(slotCount: u32): void {
 }
 
 /** Stores the batch's new states, and returns how many of them may have different verdicts. */
-function storeBatch(batchLength: u32): u32 {
+function storeBatch(batch: usize, batchLength: u32, recordBytes: usize): u32 {
   // Copy globals into locals, which are not reloaded on every use.
   const table = hashIndex;
   const slotMask = indexMask;
@@ -125,10 +87,10 @@ function storeBatch(batchLength: u32): u32 {
   let queueWords: u32 = 0;
   let prefetched = prefetchSink;
   for (let next: u32 = 0; next < batchLength; next++)
-    prefetched ^= loadWord(table, avalanche(load<u32>(loadWord(batchAddresses, next))) & slotMask);
+    prefetched ^= loadWord(table, avalanche(load<u32>(batch + next * recordBytes)) & slotMask);
   prefetchSink = prefetched;
   for (let next: u32 = 0; next < batchLength; next++) {
-    const successor: usize = loadWord(batchAddresses, next);
+    const successor = batch + next * recordBytes;
     const state = successor + ((<usize>SuccessorRecord.state) << 2);
     const checksum = loadWord(successor, SuccessorRecord.checksum);
     const hash = avalanche(checksum);
@@ -151,11 +113,9 @@ function storeBatch(batchLength: u32): u32 {
     storeWord(parents, index, loadWord(successor, SuccessorRecord.parent));
     storeWord(sleepSets, index, loadWord(successor, SuccessorRecord.sleepSet));
     storeWord(table, slot, tag | (index + 1));
-    if (stateNumbers !== 0)
-      storeWord(siblingIndices, index - firstNewState, loadWord(successor, SuccessorRecord.siblingIndex));
     if (loadWord(successor, SuccessorRecord.affectsVerdicts) !== 0 && markEvaluated(state, words)) {
       storeWord(evaluationQueue, queueWords, index);
-      storeWord(evaluationQueue, queueWords + 1, <u32>((successor - inbox) >>> 2));
+      storeWord(evaluationQueue, queueWords + 1, <u32>((successor - successors) >>> 2));
       queueWords += 2;
     }
     index++;

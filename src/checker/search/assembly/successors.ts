@@ -7,12 +7,11 @@ import {
   independent,
   sleepSets,
   sleepBits,
-  sendBuffer,
+  successors,
   enabledRules,
   fieldLayouts,
   readMasks,
   recentOutcomes,
-  stateNumbers,
   earlierIndependent,
   outcomePool,
   stateRecords,
@@ -44,18 +43,18 @@ let indexedEnd: u32 = 0;
 let checksumDelta: u32 = 0;
 
 /**
- * Expands the states with table indices in [`index`, `end`), skipping rules in their sleep sets, and writes the
- * successors to the send buffer between `startOffset` and `endOffset`. Returns the index of the first state that was
+ * Expands the states with indices in [`index`, `end`), skipping rules in their sleep sets, and writes the
+ * successors to the buffer between `startOffset` and `endOffset`. Returns the index of the first state that was
  * not expanded, and sets `haltReason`.
  */
 export function expand(index: u32, end: u32, startOffset: u32, endOffset: u32): u32 {
-  const limit = sendBuffer + ((<usize>endOffset) << 2);
+  const limit = successors + ((<usize>endOffset) << 2);
   writtenEnd = startOffset;
   haltReason = HaltReason.done;
   for (; index < end; index++) {
-    const endAddress = writeSuccessors(index, sendBuffer + ((<usize>writtenEnd) << 2), limit);
+    const endAddress = writeSuccessors(index, successors + ((<usize>writtenEnd) << 2), limit);
     if (endAddress === 0) return index;
-    writtenEnd = <u32>((endAddress - sendBuffer) >>> 2);
+    writtenEnd = <u32>((endAddress - successors) >>> 2);
   }
   return index;
 }
@@ -64,14 +63,12 @@ export function expand(index: u32, end: u32, startOffset: u32, endOffset: u32): 
 function writeSuccessors(index: u32, cursor: usize, limit: usize): usize {
   const state = stateRecords + <usize>index * stateWords * 4;
   const sleeping = loadWord(sleepSets, index);
-  const parent = stateNumbers === 0 ? index : loadWord(stateNumbers, index);
   const checksum = loadWord(checksums, index);
   const enabledWords = findEnabledRules(state, sleeping);
   if (haltReason !== HaltReason.done) return 0;
   let disabled = sleepableRules & ~sleeping;
   for (let next: u32 = 0; next < enabledWords; next += 2)
     disabled &= ~loadWord(sleepBits, loadWord(enabledRules, next));
-  let siblingIndex: u32 = 0;
   for (let next: u32 = 0; next < enabledWords; next += 2) {
     const rule = loadWord(enabledRules, next);
     const sleepSet = (sleeping & loadWord(independent, rule)) | loadWord(earlierIndependent, rule) | disabled;
@@ -89,8 +86,7 @@ function writeSuccessors(index: u32, cursor: usize, limit: usize): usize {
       for (let word: u32 = 2; word < stateWords; word++)
         storeWord(nextState, word, loadWord(state, word) ^ loadWord(outcome, word));
       outcome += (<usize>stateWords) << 2;
-      storeWord(successor, SuccessorRecord.parent, parent);
-      storeWord(successor, SuccessorRecord.siblingIndex, siblingIndex++);
+      storeWord(successor, SuccessorRecord.parent, index);
       storeWord(successor, SuccessorRecord.sleepSet, sleepSet & ~loadWord(outcome, 1));
       storeWord(successor, SuccessorRecord.affectsVerdicts, loadWord(outcome, 2));
       checksumDelta = loadWord(outcome, 0);
@@ -216,8 +212,6 @@ export function indexOutcomes(end: u32, reset: bool): void {
     const at = indexedEnd + 1;
     const slot = slotFor(at);
     indexedEnd = loadWord(outcomePool, indexedEnd);
-    // Two workers may have cached the same entry at the same time.
-    if (loadWord(outcomeSlots, slot) !== 0) continue;
     storeWord(outcomeSlots, slot, at);
     // Keep the table sparse, up to its maximum size, so that the first probe usually decides.
     if (++occupiedSlots * 8 > slotsMask && slotsMask + 1 < slotsMax) resetSlots((slotsMask + 1) * 2);
@@ -231,19 +225,11 @@ function resetSlots(slotCount: u32): void {
   indexedEnd = 0;
 }
 
-/** Whether two entries have the same key. */
-function keysEqual(one: u32, other: u32): bool {
-  for (let at: u32 = 0; at <= stateWords; at++)
-    if (loadWord(outcomePool, one + at) !== loadWord(outcomePool, other + at)) return false;
-  return true;
-}
-
-/** Returns the slot that holds an entry, or the empty slot where it belongs. */
+/** Returns the empty slot where a new entry belongs. */
 function slotFor(entry: u32): u32 {
   let hash = hashKey(loadWord(outcomePool, entry), load<u64>(outcomePool + ((<usize>entry) << 2), 4));
   for (let at: u32 = 3; at <= stateWords; at++) hash = mixHash(hash, loadWord(outcomePool, entry + at));
   let slot = hash & slotsMask;
-  while (loadWord(outcomeSlots, slot) !== 0 && !keysEqual(loadWord(outcomeSlots, slot), entry))
-    slot = (slot + 1) & slotsMask;
+  while (loadWord(outcomeSlots, slot) !== 0) slot = (slot + 1) & slotsMask;
   return slot;
 }

@@ -24,7 +24,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   wire: ["kernel", "lab-kit", "reading", "importer"],
   "host/node/real-programs": ["lab-kit"],
   "host/node/watching": [],
-  site: ["reading", "views", "views/draw", "wire", "labs", "lab-kit", "lab-kit/compiler"],
+  site: ["reading", "importer", "views", "views/draw", "wire", "labs", "lab-kit", "lab-kit/compiler"],
   host: [
     "site",
     "overview",

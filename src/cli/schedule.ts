@@ -9,6 +9,7 @@ import type { ScheduleReading } from "../importer/formats/schedule-schema";
 import { resolvePaper } from "../reading/papers/resolve-paper";
 import { bytesMax, fileTooLarge } from "../importer/limits";
 import { describeAssumptions, type GroupPage } from "../importer/page";
+import { extraColumns } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { hereAndNow, importSource, withDataFile } from "../importer/season/source";
 import { UsageError } from "./arguments";
@@ -20,13 +21,14 @@ import { writeSeason } from "./write-season";
 const previewNotice = "This is a preview, and no files were written. To create the season, add --out FOLDER.";
 
 /** Returns the exit code: 0 if there are sessions, otherwise 2. */
-export async function scheduleCommand({ out, json }: OptionValues, [file]: readonly string[]): Promise<number> {
+export async function scheduleCommand(options: OptionValues, [file]: readonly string[]): Promise<number> {
+  const { out, json, "publish-column": publicColumns = [] } = options;
   if (file === undefined) throw new UsageError(`Which file?\n${commandUsage("schedule")}`);
   const source = await withDataFile(localFiles, importSource(resolve(dirname(file)), basename(file), readInput(file)));
   const { page, report } =
     out === undefined
       ? { page: readGroupPage(source.text, source.name, hereAndNow()), report: previewNotice }
-      : await writeSeason(source, out);
+      : await writeSeason(source, out, publicColumns);
   console.log(json === true ? formatJson(page) : formatText(page));
   if (page.sessions.length === 0) return 2;
   if (json !== true) console.log(`\n${report}`);
@@ -79,12 +81,14 @@ function formatText(page: GroupPage): string {
       return source === undefined ? `    ${text}` : `    line ${source + 1}: ${text}`;
     }),
   ]);
+  const withheld = extraColumns(page).filter((name) => !page.corrections.publicColumns?.includes(name));
   return [
     `${page.season.title}: ${formatCount(page.sessions.length, "session")}`,
     ...(page.cause === undefined ? [] : [page.cause]),
     ...rows,
     // Omit a guessed year here, because it is listed with the doubts below.
     ...describeAssumptions({ ...page, guessedYear: undefined }),
+    ...(withheld.length === 0 ? [] : [`Columns that stay off the website: ${withheld.join(", ")}`]),
     ...(doubts.length === 0 ? [] : ["Doubts:", ...doubts]),
   ].join("\n");
 }

@@ -1,6 +1,8 @@
 // `site`: publishes seasons as a static website.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline/promises";
+import { type Audience, audiences } from "../reading/session/session";
 import { UsageError } from "./arguments";
 import { commandUsage } from "./help";
 import type { OptionValues } from "./options";
@@ -9,20 +11,50 @@ function printList(heading: string, lines: readonly string[]): void {
   if (lines.length > 0) console.log([heading, ...lines.map((line) => `  - ${line}`), ""].join("\n"));
 }
 
+const unaskedNotice =
+  "This season does not say who reads its website, so its minutes and the names on questions are included.\n" +
+  "To decide, add --audience public or --audience internal. The answer is saved in season.md.";
+
+/** A script cannot be asked, and keeps publishing what it always has. */
+async function askForAudience(): Promise<Audience | undefined> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY) return void console.error(unaskedNotice);
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  console.error("Who can read the website? A public one omits minutes and the names on questions unless you opt in.");
+  try {
+    for (;;) {
+      const answer = (await terminal.question("Type public or internal [public]: ")).trim().toLowerCase();
+      const audience = audiences.find((each) => each.startsWith(answer));
+      if (audience) return audience;
+    }
+  } finally {
+    terminal.close();
+  }
+}
+
 export async function siteCommand(options: OptionValues, folders: readonly string[]): Promise<number> {
   const { out, serve, workflow } = options;
   if (out === undefined || out === "")
     throw new UsageError(`Name the website's folder with --out.\n${commandUsage("site")}`);
-  const { findExposures, prepareSite, startPreviewServer, workflowPath, writeWorkflow } =
+  const given = audiences.find((each) => each === options.audience);
+  if (options.audience !== undefined && !given) throw new UsageError("--audience must be public or internal.");
+  const { findExposures, prepareSite, readAudience, recordAudience, startPreviewServer, workflowPath, writeWorkflow } =
     await import("../site/publishing");
-  const site = await prepareSite({ folders, out, installation: join(__dirname, "..") });
-  for (const warning of site.warnings) console.error(warning);
+  const isDecided = folders.length === 0 || (await readAudience(folders)) !== undefined;
+  const audience = given ?? (isDecided ? undefined : await askForAudience());
+  const site = await prepareSite({ folders, out, audience, installation: join(__dirname, "..") });
   printList("Will be public:", site.published);
   printList("Stays private:", site.withheld);
+  for (const { place, lines } of site.unseen)
+    printList(
+      `New text (${place}):`,
+      lines.map((line) => line.replace(/^[-*+] /, "")),
+    );
+  for (const warning of site.warnings) console.error(warning);
   if (options["dry-run"]) {
     console.log("Nothing was written.");
     return 0;
   }
+  if (audience) await recordAudience(folders, audience);
   console.log(await site.write());
   if (workflow) {
     await writeWorkflow(".", folders, out);

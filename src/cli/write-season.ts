@@ -2,10 +2,12 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { formatCount } from "../base/text";
+import { noCorrections } from "../importer/corrections";
 import { describeCancellation } from "../importer/merge/cancellations";
 import { matchesSeason } from "../importer/merge/match-sessions";
 import { mergeThreeWay } from "../importer/merge/merge";
 import type { GroupPage } from "../importer/page";
+import { columnNames, withPublicColumn } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { seasonFolderName } from "../importer/session-files";
 import type { FileChange } from "../reading/session/edit-front-matter";
@@ -24,7 +26,12 @@ interface ImportResult {
   readonly report: string;
 }
 
-export async function writeSeason(source: ImportSource<string>, folder: string): Promise<ImportResult> {
+/** `columns` are added to those that may appear on the website. */
+export async function writeSeason(
+  source: ImportSource<string>,
+  folder: string,
+  columns: readonly string[],
+): Promise<ImportResult> {
   if (folder === "" || statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new UsageError("--out must name a folder.");
   const season = await readSeasonIn(folder);
@@ -32,12 +39,13 @@ export async function writeSeason(source: ImportSource<string>, folder: string):
   const now = hereAndNow();
   const { title } = readGroupPage(source.text, source.name, now).season;
   const earlier = season && (await readEarlierImport(localFiles, target, source, title));
-  const pinned = readPinned(source, {
-    ...now,
-    ...(earlier && { year: earlier.year, corrections: earlier.corrections }),
-  });
+  const stored = earlier?.corrections ?? noCorrections;
+  const corrections = columns.reduce((all, name) => withPublicColumn(all, name, true), stored);
+  const pinned = readPinned(source, { ...now, year: earlier?.year, corrections });
   const { page } = pinned;
   if (page.sessions.length === 0) return { page, report: "" };
+  const unknown = columns.find((name) => !columnNames(page).includes(name));
+  if (unknown !== undefined) throw new UsageError(`The schedule has no column “${unknown}”.`);
   if (season && earlier?.title === undefined && !isVersionOf(page, season))
     throw new UsageError(`${folder} holds a different season, “${season.title}”. Name another folder with --out.`);
   const { planned, cancellations } = await planImport(localFiles, target, source, pinned, earlier);

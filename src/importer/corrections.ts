@@ -21,6 +21,8 @@ export type FieldEdit = z.infer<typeof typed>;
 export const correctionsSchema = z.object({
   /** By column name. */
   columns: z.record(z.string(), z.enum(columnKinds)),
+  /** The columns that fit no field, but whose text may appear on the website. */
+  publicColumns: z.optional(z.array(z.string())),
   /** By the text of the line. */
   lines: z.record(z.string(), z.enum(lineRoles)),
   /** By the shape of the line (see similar.ts). `lines` takes precedence. */

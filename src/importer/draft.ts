@@ -38,6 +38,8 @@ export class PageDraft {
   failure: string | undefined;
   /** The file is structured data rather than Markdown, so its lines are not searched for links. */
   isVerbatim = false;
+  /** The file is a page of text, as opposed to a spreadsheet or a data file. */
+  isProse = false;
   /** The values on each line of a table or a data file. Empty for a line that is only syntax or settings. */
   readonly cells = new Map<number, LineReport["cells"]>();
   readonly #original: readonly string[];

@@ -23,6 +23,18 @@ export function extractKeptLines(body: string): readonly string[] {
   return kept;
 }
 
+/** Removes lines from every such fence. A fence that is left empty goes too, with its heading. */
+export function filterKeptLines(body: string, isKept: (line: string) => boolean): string {
+  const section = new RegExp(
+    `^(## ${keptLinesHeading}\\s*\\n)?(\`{3,})page[ \\t]*\\n([^]*?)(?:^\\2[ \\t]*$|(?![^]))`,
+    "gm",
+  );
+  return body.replaceAll("\r\n", "\n").replace(section, (_, heading: string | undefined, _fence, content: string) => {
+    const lines = content.trimEnd().split("\n").filter(isKept);
+    return lines.join("").trim() === "" ? "" : (heading ?? "") + fenceKeptLines(lines);
+  });
+}
+
 /** Finds these fences on an exported page, where their content must not be mistaken for headings. */
 export function findKeptLineFences(lines: readonly string[]): ReadonlyMap<number, "fence" | "content"> {
   const found = new Map<number, "fence" | "content">();

@@ -120,6 +120,8 @@ export interface LineReport {
   /** The index of the line in the imported file. */
   readonly source: number;
   readonly session?: number | undefined;
+  /** False for a day off, a row of a schedule's table, and every line of a spreadsheet or a data file. */
+  readonly isProse: boolean;
   /** The role that the user gave the line. */
   readonly role?: LineRole | undefined;
   /** The content to audit, by column. Empty for syntax, settings and whatever the user has deleted or set aside. */

@@ -105,7 +105,7 @@ function draftOf(lines: readonly string[], corrections: Corrections): PageDraft 
   if ((front === 0 && rejectSourceCode(raw)) || readData(false)) return raw;
   const markdown = toMarkdown(lines, front);
   const read = (layout: PageLayout): PageDraft => {
-    const page = new PageDraft(markdown, lines, corrections);
+    const page = Object.assign(new PageDraft(markdown, lines, corrections), { isProse: true });
     if (front === 0 || findSessionHeadings(body, true).size > 0 || !readYamlSchedule(page, 1, front - 1, false))
       readFrontMatter(page, front);
     readMarkdownPage(page, front, layout);
@@ -167,6 +167,7 @@ function reportOf(page: PageDraft, held: readonly FinishedSession[]): readonly L
       line > at || allWordsOccurIn(findDates(page.line(line))[0] ?? "", draft?.when ?? "");
     const isDeleted = draft?.isOff === false && session === undefined && draft.lines.every(isOwn);
     const isSetAside = isDeleted || /text|off/.test(page.roleOf(at) ?? "");
-    return { text, source, session, role: page.roleOf(at), cells: isSetAside ? [] : page.cellsAt(at) };
+    const isProse = page.isProse && !page.cells.has(at) && draft?.isOff !== true;
+    return { text, source, session, isProse, role: page.roleOf(at), cells: isSetAside ? [] : page.cellsAt(at) };
   });
 }

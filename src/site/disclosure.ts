@@ -1,5 +1,5 @@
 // The account that an organiser gets before a website is written: what becomes public, and what does not.
-import { formatCount, joinList } from "../base/text";
+import { formatCount, joinList, plural } from "../base/text";
 import { guideAuthor } from "../reading/session/point-header";
 import type { PrivateMaterial, Season, Session } from "../reading/session/session";
 import { hasMinutes } from "./minutes";
@@ -15,17 +15,18 @@ export const joinDisclosures = (parts: readonly Disclosure[]): Disclosure => ({
   withheld: parts.flatMap(({ withheld }) => withheld),
 });
 
-export const mayPublish = (season: Season, material: PrivateMaterial): boolean =>
-  season.publish?.includes(material) ?? false;
-
 export const publishingHint = (material: PrivateMaterial): string =>
   `To publish them, add "publish: [${material}]" to season.md.`;
+
+/** Returns "sessions 1 and 3". */
+export const numberedSessions = (sessions: readonly Session[]): string =>
+  `${plural(sessions.length, "session")} ${joinList(sessions.map(({ number }) => String(number)))}`;
 
 /** Lists what the session files themselves make public. */
 export function describeSessions({ title, sessions, ask }: Season): readonly string[] {
   const ofSessions = (subject: string, holds: (session: Session) => unknown): readonly string[] => {
-    const numbers = sessions.filter(holds).map(({ number }) => String(number));
-    return numbers.length === 0 ? [] : [`${subject} session${numbers.length > 1 ? "s" : ""} ${joinList(numbers)}`];
+    const found = sessions.filter(holds);
+    return found.length === 0 ? [] : [`${subject} ${numberedSessions(found)}`];
   };
   const names = (all: readonly (string | undefined)[]): readonly string[] => [
     ...new Set(all.flatMap((name) => (name === undefined || name === guideAuthor ? [] : [name]))),

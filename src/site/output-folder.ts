@@ -9,14 +9,21 @@ const manifestName = ".idsrg-site.json";
 /** File contents by their URL-encoded path from the site's root. */
 export type SiteFiles = ReadonlyMap<string, string | Uint8Array>;
 
-/** Returns the paths of the files last written to `out`, or undefined if it holds no website. */
-export async function readManifest(out: string): Promise<readonly string[] | undefined> {
+interface Manifest {
+  readonly files: readonly string[];
+  /** The fingerprints of the group's text. Earlier releases recorded none. */
+  readonly texts: readonly string[];
+}
+
+/** Describes what was last written to `out`. Returns undefined if it holds no website. */
+export async function readManifest(out: string): Promise<Manifest | undefined> {
   try {
-    const { files } = JSON.parse((await readText(join(out, manifestName))) ?? "") as { readonly files: unknown };
+    const { files, texts } = JSON.parse((await readText(join(out, manifestName))) ?? "") as Record<string, unknown>;
     // The manifest may have been committed and edited, so a path must not be able to leave the folder.
     const isSafe = (path: unknown): path is string =>
       typeof path === "string" && path.split(/[/\\]/).every((part) => !["", ".", "..", ".git"].includes(part));
-    return Array.isArray(files) ? files.filter(isSafe) : undefined;
+    if (!Array.isArray(files)) return undefined;
+    return { files: files.filter(isSafe), texts: Array.isArray(texts) ? texts.map(String) : [] };
   } catch {
     return undefined;
   }
@@ -30,21 +37,21 @@ export async function checkOutputFolder(out: string): Promise<void> {
 }
 
 /** Returns the number of stale files that were removed. */
-export async function writeOutputFolder(out: string, files: SiteFiles): Promise<number> {
+export async function writeOutputFolder(out: string, files: SiteFiles, texts: Manifest["texts"]): Promise<number> {
   const contents = new Map([...files].map(([path, content]) => [decodeURIComponent(path), content]));
-  const stale = ((await readManifest(out)) ?? []).filter((path) => !contents.has(path));
+  const stale = ((await readManifest(out))?.files ?? []).filter((path) => !contents.has(path));
   await mkdir(out, { recursive: true });
   // List both old and new files first, so that an interrupted run leaves nothing unaccounted for.
-  await writeManifest(out, [...contents.keys(), ...stale]);
+  await writeManifest(out, { files: [...contents.keys(), ...stale], texts: [] });
   // Remove before writing, because a renamed file may differ only in case.
   for (const path of stale) await remove(out, path);
   for (const [path, content] of contents) await replace(out, path, content);
-  await writeManifest(out, [...contents.keys()]);
+  await writeManifest(out, { files: [...contents.keys()], texts });
   return stale.length;
 }
 
-const writeManifest = (out: string, files: readonly string[]): Promise<void> =>
-  replace(out, manifestName, `${JSON.stringify({ files: files.toSorted() }, undefined, 1)}\n`);
+const writeManifest = (out: string, { files, texts }: Manifest): Promise<void> =>
+  replace(out, manifestName, `${JSON.stringify({ files: files.toSorted(), texts }, undefined, 1)}\n`);
 
 /** Never writes through a symbolic link. */
 async function replace(out: string, path: string, content: string | Uint8Array): Promise<void> {

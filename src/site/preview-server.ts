@@ -45,7 +45,7 @@ export async function startPreviewServer(out: string): Promise<PreviewServer> {
 async function respond(out: string, url: string, response: ServerResponse): Promise<void> {
   if (url === "/") return void response.writeHead(302, { location: `.${basePath}` }).end();
   const path = decodeURIComponent(url.slice(basePath.length)) || "index.html";
-  if (!url.startsWith(basePath) || !(await readManifest(out))?.includes(path)) throw new Error("Not found");
+  if (!url.startsWith(basePath) || !(await readManifest(out))?.files.includes(path)) throw new Error("Not found");
   const body = await readFile(join(out, path));
   response.writeHead(200, {
     "content-type": contentTypes[extname(path).toLowerCase()] ?? "application/octet-stream",

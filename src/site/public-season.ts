@@ -5,16 +5,19 @@ import { collapseWhitespace, formatCount } from "../base/text";
 import { authorOfNotes } from "../reading/notes/note-author";
 import { readNotes } from "../reading/notes/notes";
 import { hasPrivateTag } from "../reading/notes/notes-tags";
+import { mayPublish } from "../reading/publishing/audience";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
 import type { Note } from "../wire/reader";
 import { seasonPath } from "../wire/site-links";
 import { withoutCallLinks } from "./call-links";
 import type { SiteSeason } from "./content";
-import { describeSessions, type Disclosure, joinDisclosures, mayPublish, publishingHint } from "./disclosure";
+import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import { minutesLines } from "./minutes";
 import { contentHash, isInsideFolder, listFolder, readText } from "./files";
+import type { RedactedFolder } from "./private-text";
 import { folderName, projectRootOf, readMovedCalls, type SeasonFolder } from "./read-season-folder";
+import { linesOf, type PublishedText, textsOf } from "./review";
 import { SeasonFiles } from "./season-files";
 
 /** Call the functions after rendering, which decides what is copied. */
@@ -22,17 +25,18 @@ interface PublicSeason {
   readonly content: SiteSeason;
   copies(): readonly (readonly [path: string, bytes: Uint8Array])[];
   disclosure(): Disclosure;
+  texts(): readonly PublishedText[];
 }
 
 export async function publishableSeason(
-  source: SeasonFolder,
+  source: RedactedFolder,
   registry: LabRegistry,
   builtIn: readonly Season[],
 ): Promise<PublicSeason> {
   const { folder } = source;
-  const written = { ...source.season, pages: source.pages };
-  const redacted = withoutCallLinks(written, await readMovedCalls(folder));
-  const { pages, ...own } = mayPublish(written, "call-links") ? written : redacted;
+  const written = { ...source.season, pages: source.pages, about: source.about };
+  const redacted = withoutCallLinks(written, [...source.callUrls, ...(await readMovedCalls(folder))]);
+  const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
   const isShipped = builtIn.includes(source.season);
   const season = isShipped ? own : { ...own, sessions: own.sessions.map((session) => borrowGuides(session, builtIn)) };
   const calls: Disclosure = mayPublish(written, "call-links")
@@ -42,18 +46,24 @@ export async function publishableSeason(
   const notes = await readSeasonNotes(folder, season, registry);
   const path = seasonPath(folderName(folder));
   const files = new SeasonFiles({ folder, path, season, pages });
-  const about = `${season.body}\n\n${files.about()}`.trim();
+  const about = `${ownText}\n\n${files.about()}`.trim();
+  const material = (): Disclosure =>
+    joinDisclosures([
+      notes,
+      ...(redacted === written ? [] : [calls]),
+      { published: files.descriptions, withheld: [] },
+      papers,
+    ]);
   return {
     content: { season, path, isListed: true, isShipped, about, files, pdfs: papers.pdfs, notes: notes.bySession },
     copies: () => [...papers.copies, ...files.copies],
-    disclosure: () =>
-      joinDisclosures([
-        { published: describeSessions(season), withheld: [] },
-        notes,
-        ...(redacted === written ? [] : [calls]),
-        { published: files.descriptions, withheld: [] },
-        papers,
-      ]),
+    disclosure: () => joinDisclosures([{ published: describeSessions(season), withheld: source.withheld }, material()]),
+    texts: () => [
+      ...(isShipped ? [] : textsOf(season, about)),
+      ...[...files.pages.values()].map(({ name, markdown }) => ({ place: name, lines: linesOf(markdown) })),
+      { place: "Notes", lines: [...notes.bySession.values()].flat().flatMap(({ body }) => linesOf(body)) },
+      { place: "Attached", lines: isShipped ? [] : material().published },
+    ],
   };
 }
 
@@ -94,12 +104,12 @@ export function withoutMeetings({ where: _where, minutes: _minutes, ...season }:
     ) as Partial<Session>;
     const points = session.points.map(({ by: _by, ...point }) => point);
     // Pages show no number below one.
-    return withoutMinutes({ ...(guide as Session), points, number: 0 });
+    return withBlankMinutes({ ...(guide as Session), points, number: 0 });
   });
   return { ...season, title: "Guide", sessions };
 }
 
-function withoutMinutes(session: Session): Session {
+function withBlankMinutes(session: Session): Session {
   const [start, end] = minutesLines(session) ?? [0, 0];
   const isKept = (line: number): boolean => line < start || line >= end;
   return {

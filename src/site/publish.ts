@@ -3,14 +3,17 @@ import { join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { withoutParts } from "../lab-kit/charts/study-parts";
 import { formatCount } from "../base/text";
+import { audienceOf, mayPublish } from "../reading/publishing/audience";
+import type { Audience, LabRegistry } from "../reading/session/session";
 import { referencedLabIds } from "../reading/session/referenced-labs";
 import { readAssets } from "./assets";
 import type { SiteContent, SiteLab } from "./content";
-import { type Disclosure, joinDisclosures, mayPublish, publishingHint } from "./disclosure";
+import { type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import { contentHash, listFolder, readText } from "./files";
-import { checkOutputFolder, type SiteFiles, writeOutputFolder } from "./output-folder";
+import { checkOutputFolder, readManifest, type SiteFiles, writeOutputFolder } from "./output-folder";
 import { renderSite } from "./pages/render-site";
 import { calendarPath } from "./pages/schedule";
+import { unredacted, withoutPrivateText } from "./private-text";
 import { asGuides, publishableSeason } from "./public-season";
 import {
   compileUserLab,
@@ -22,14 +25,19 @@ import {
 } from "./read-labs";
 import { folderName, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
 import { findExposures } from "./repository";
+import { contactWarnings, fingerprintsOf, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
 
-interface PublishRequest {
+export interface PublishRequest {
   /** The seasons' folders. If empty, the shipped seasons are published. */
   readonly folders: readonly string[];
   readonly out: string;
   /** The root of the npm package or the extension, which holds `dist` and `sessions`. */
   readonly installation: string;
+  /** Overrides what the seasons say. */
+  readonly audience?: Audience | undefined;
+  /** The texts that the organiser has just seen, which need no second review. */
+  readonly reviewed?: readonly string[];
   /** Polled between pages. Preparation fails once it returns true. */
   readonly isCancelled?: () => boolean;
 }
@@ -37,12 +45,15 @@ interface PublishRequest {
 /** A website that is ready to be written, with what writing it would make public. */
 export interface PreparedSite extends Disclosure {
   readonly warnings: readonly string[];
+  /** The group's text that is neither on the site yet nor among the reviewed texts. */
+  readonly unseen: readonly PublishedText[];
   /** Returns a sentence about what was written. */
   write(): Promise<string>;
 }
 
 /** Writes nothing. Rejects with one "FILE:LINE: message" line for each error in the sources. */
-export async function prepareSite({ folders, out, installation, isCancelled }: PublishRequest): Promise<PreparedSite> {
+export async function prepareSite(request: PublishRequest): Promise<PreparedSite> {
+  const { folders, out, installation, reviewed = [], isCancelled } = request;
   await checkOutputFolder(out);
   const shipped = (await listFolder(join(installation, "sessions")))
     .filter((name) => !name.startsWith(".")) // such as macOS's .DS_Store
@@ -50,7 +61,12 @@ export async function prepareSite({ folders, out, installation, isCancelled }: P
   const listed = folders.length > 0 ? folders : shipped;
   const projects = [...new Set(folders.map(projectRootOf))];
   const userLabs = await findUserLabs(projects);
-  const sources = await readSeasons(listed, userLabs);
+  const written = await readSeasons(listed, userLabs);
+  const audience = request.audience ?? audienceOf(written.map(({ season }) => season));
+  const isShipped = (folder: string): boolean => shipped.includes(resolve(folder));
+  const sources = written.map((source) =>
+    isShipped(source.folder) ? unredacted(source) : withoutPrivateText(source, audience, registryWith(userLabs)),
+  );
   const own = await publishUserLabs(userLabs, sources);
   const labs = [...own.labs, ...shippedLabs];
   const registry = createLabRegistry(labs);
@@ -58,9 +74,7 @@ export async function prepareSite({ folders, out, installation, isCancelled }: P
     shipped.filter((folder) => !listed.some((each) => resolve(each) === folder)),
     [],
   );
-  const builtInSeasons = [...sources.filter(({ folder }) => shipped.includes(resolve(folder))), ...guides].map(
-    ({ season }) => season,
-  );
+  const builtInSeasons = [...sources.filter(({ folder }) => isShipped(folder)), ...guides].map(({ season }) => season);
   const seasons = await Promise.all(sources.map((source) => publishableSeason(source, registry, builtInSeasons)));
   const assets = await readAssets(join(installation, "dist"));
   const content: SiteContent = {
@@ -75,38 +89,51 @@ export async function prepareSite({ folders, out, installation, isCancelled }: P
       seasons.map((season) => calendarPath(season.content)),
     ),
   };
-  const files = new Map<string, string | Uint8Array>();
-  for (const [path, bytes] of [...assets, ...own.modules]) files.set(content.assets + path, bytes);
+  const files = await renderFiles(content, [...assets, ...own.modules], isCancelled);
+  // Rendering decides which of a season's files are needed.
+  for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
+  const guideCount = guides.flatMap(({ season }) => season.sessions).length;
+  const builtIn = `The ${guideCount === 0 ? "" : `${formatCount(guideCount, "guide")} and `}${withoutParts(shippedLabs).length} simulations that come with IDSRG Reader`;
+  const texts = [...seasons.flatMap((season) => season.texts()), { place: "Simulations", lines: own.published }];
+  const addresses = sources.flatMap(({ season }) => season.ask ?? []);
+  return {
+    unseen: unseenTexts(texts, (await readManifest(out))?.texts ?? [], reviewed),
+    ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published: [builtIn], withheld: [] }]),
+    warnings: [
+      ...(await findExposures(folders.filter((folder) => !isShipped(folder)))).map(({ warning }) => warning),
+      ...sources.flatMap(({ warnings }) => warnings),
+      ...seasons.flatMap((season) => season.content.files.warnings),
+      ...sources.flatMap(({ season }) => seasonWarnings(season, content.now)),
+      ...(audience === "internal" ? [] : contactWarnings(texts, addresses)),
+    ],
+    write: async () => {
+      const removed = await writeOutputFolder(out, files, fingerprintsOf(texts));
+      return `Wrote ${files.size} files to ${out}${removed === 0 ? "" : ` and removed ${formatCount(removed, "stale file")}`}.`;
+    },
+  };
+}
+
+async function renderFiles(
+  content: SiteContent,
+  assets: readonly (readonly [path: string, content: string | Uint8Array])[],
+  isCancelled: PublishRequest["isCancelled"],
+): Promise<Map<string, string | Uint8Array>> {
+  const files = new Map(assets.map(([path, bytes]) => [content.assets + path, bytes]));
   for (const [path, text] of renderSite(content)) {
     files.set(path, text);
     await setImmediate();
     if (isCancelled?.()) throw new Error("Publishing was cancelled.");
   }
-  // Rendering decides which of a season's files are needed.
-  for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
-  const guideCount = guides.flatMap(({ season }) => season.sessions).length;
-  const builtIn = `The ${guideCount === 0 ? "" : `${formatCount(guideCount, "guide")} and `}${withoutParts(shippedLabs).length} simulations that come with IDSRG Reader`;
-  return {
-    ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published: [builtIn], withheld: [] }]),
-    warnings: [
-      ...(await findExposures(folders.filter((folder) => !shipped.includes(resolve(folder))))).map(
-        ({ warning }) => warning,
-      ),
-      ...sources.flatMap(({ warnings }) => warnings),
-      ...seasons.flatMap((season) => season.content.files.warnings),
-      ...sources.flatMap(({ season }) => seasonWarnings(season, content.now)),
-    ],
-    write: async () => {
-      const removed = await writeOutputFolder(out, files);
-      return `Wrote ${files.size} files to ${out}${removed === 0 ? "" : ` and removed ${formatCount(removed, "stale file")}`}.`;
-    },
-  };
+  return files;
 }
 
 async function readCalendars(out: string, paths: readonly string[]): Promise<SiteContent["previousCalendars"]> {
   const read = async (path: string) => [path, (await readText(join(out, decodeURIComponent(path)))) ?? ""] as const;
   return new Map(await Promise.all(paths.map(read)));
 }
+
+const registryWith = (userLabs: readonly UserLabSource[]): LabRegistry =>
+  createLabRegistry([...userLabs.map(({ description }) => description), ...shippedLabs]);
 
 async function readSeasons(
   folders: readonly string[],
@@ -115,7 +142,7 @@ async function readSeasons(
   const names = folders.map((folder) => folderName(folder).toLowerCase());
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice !== undefined) throw new Error(`Two seasons are in folders named “${twice}”. Rename one of them.`);
-  const registry = createLabRegistry([...userLabs.map(({ description }) => description), ...shippedLabs]);
+  const registry = registryWith(userLabs);
   const seasons = await Promise.all(folders.map((folder) => readSeasonFolder(folder, registry)));
   const errors = seasons.flatMap((season) => season.errors);
   if (errors.length > 0) throw new Error(errors.join("\n"));

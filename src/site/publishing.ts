@@ -1,5 +1,6 @@
 // The entry point of the website publisher, a bundle that the terminal and the editor both load on demand.
 export { type PreviewServer, startPreviewServer } from "./preview-server";
-export { type PreparedSite, prepareSite } from "./publish";
+export { type PreparedSite, prepareSite, type PublishRequest } from "./publish";
+export { readAudience, recordAudience } from "./record-audience";
 export { findExposures } from "./repository";
 export { workflowPath, writeWorkflow } from "./workflow";

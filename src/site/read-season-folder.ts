@@ -1,8 +1,10 @@
 // Reads a season from its folder.
 import { basename, join, resolve } from "node:path";
+import { correctionsFileName, pageFileName } from "../importer/session-files";
+import { questionsFolder } from "../reading/meeting/question-files";
 import type { Problem } from "../reading/session/problem";
 import type { LabRegistry, ParsedSession, Season } from "../reading/session/session";
-import { isSessionFile } from "../reading/session/session-file";
+import { isSessionFile, type SessionFile } from "../reading/session/session-file";
 import { readSeason } from "../reading/typesetting";
 import { callLinksFile, parseMovedCalls } from "./call-links";
 import { listFolder, readText } from "./files";
@@ -11,6 +13,11 @@ import { minutesLines } from "./minutes";
 export interface SeasonFolder {
   readonly folder: string;
   readonly season: Season;
+  /** The text of season.md, and the files of the sessions and their questions. */
+  readonly source: string | undefined;
+  readonly files: readonly SessionFile[];
+  /** The records of the last import, if there was one. */
+  readonly imported: Readonly<Record<"page" | "corrections", string | undefined>>;
   /** The Markdown files that are neither sessions nor the season's own, by name. */
   readonly pages: Readonly<Record<string, string>>;
   /** Each has the form "FILE:LINE: message". */
@@ -28,12 +35,19 @@ export const readMovedCalls = async (folder: string): Promise<readonly string[]>
 
 export const folderName = (folder: string): string => basename(resolve(folder));
 
+async function readMarkdownFiles(folder: string, prefix = ""): Promise<readonly SessionFile[]> {
+  const names = (await listFolder(join(folder, prefix))).filter((name) => /\.md$/i.test(name));
+  return Promise.all(
+    names.map(async (name) => ({
+      fileName: prefix + name,
+      source: (await readText(join(folder, prefix, name))) ?? "",
+    })),
+  );
+}
+
 export async function readSeasonFolder(folder: string, registry: LabRegistry): Promise<SeasonFolder> {
   const source = await readText(join(folder, "season.md"));
-  const names = (await listFolder(folder)).filter((name) => /\.md$/i.test(name));
-  const texts = await Promise.all(
-    names.map(async (fileName) => ({ fileName, source: (await readText(join(folder, fileName))) ?? "" })),
-  );
+  const texts = await readMarkdownFiles(folder);
   const files = texts.filter((file) => isSessionFile(file.fileName, file.source, source !== undefined));
   if (files.length === 0)
     throw new Error(
@@ -41,7 +55,8 @@ export async function readSeasonFolder(folder: string, registry: LabRegistry): P
         "To create one, run “idsrg schedule FILE --out FOLDER”, or “Import Reading Group Page…” in the editor.\n" +
         "You can also write its sessions by hand (docs/write-a-session.md).",
     );
-  const { season, problems, sessions } = readSeason(source, folderName(folder), files, registry);
+  const all = [...files, ...(await readMarkdownFiles(folder, `${questionsFolder}/`))];
+  const { season, problems, sessions } = readSeason(source, folderName(folder), all, registry);
   const located = (severity: Problem["severity"]): readonly string[] =>
     [{ session: { fileName: "season.md" }, problems }, ...sessions.map(withLenientMinutes)].flatMap((file) =>
       file.problems
@@ -50,7 +65,19 @@ export async function readSeasonFolder(folder: string, registry: LabRegistry): P
     );
   const others = texts.filter((file) => !files.includes(file) && !/^(?:season|group-page)\.md$/i.test(file.fileName));
   const pages = Object.fromEntries(others.map((file) => [file.fileName, file.source]));
-  return { folder, season, pages, errors: located("error"), warnings: located("warning") };
+  const [page, corrections] = await Promise.all(
+    [pageFileName, correctionsFileName].map((name) => readText(join(folder, name))),
+  );
+  return {
+    folder,
+    season,
+    source,
+    files: all,
+    imported: { page, corrections },
+    pages,
+    errors: located("error"),
+    warnings: located("warning"),
+  };
 }
 
 /** Turns errors in the minutes into warnings, so that nothing typed during a meeting holds up the website. */

@@ -7,6 +7,7 @@ import { appendFile } from "node:fs/promises";
 import { basename, join, relative } from "node:path";
 import { promisify } from "node:util";
 import { joinList } from "../base/text";
+import { mayPublish } from "../reading/publishing/audience";
 import { editField, quoted } from "../reading/session/edit-front-matter";
 import type { Session } from "../reading/session/session";
 import {
@@ -18,7 +19,6 @@ import {
   redactCallParagraphs,
   withoutCallLinks,
 } from "./call-links";
-import { mayPublish } from "./disclosure";
 import { isInsideFolder, listFolder, readText, replaceFile } from "./files";
 import { createLabRegistry } from "./read-labs";
 import { projectRootOf, readMovedCalls, readSeasonFolder } from "./read-season-folder";

@@ -1,9 +1,10 @@
 // The files beside a season's sessions. One is published only if a page asks for it and it lies in the season's folder.
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
+import { mayPublish } from "../reading/publishing/audience";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";
-import { mayPublish, publishingHint } from "./disclosure";
+import { publishingHint } from "./disclosure";
 import { withoutMetadata } from "./image-metadata";
 
 interface Source {

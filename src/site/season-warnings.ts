@@ -1,16 +1,13 @@
 // Points out what is valid in a season, but probably not what its organiser means to publish.
-import { hasPrivateTag } from "../reading/notes/notes-tags";
 import { parseInstant, utcOffsetOf, zoneOffsetMinutes } from "../reading/schedule/instant";
 import { meetingTimeLabels } from "../reading/schedule/meeting";
 import type { Season, Session } from "../reading/session/session";
-import { hasMinutes, minutesLines } from "./minutes";
+import { hasMinutes } from "./minutes";
 import { hasMet } from "./pages/meeting-facts";
 
 export const seasonWarnings = (season: Season, now: number): readonly string[] =>
   season.sessions.flatMap((session) => {
-    const minutes = session.body.split("\n").slice(...(minutesLines(session) ?? [0, 0]));
     const warnings = [
-      minutes.some(hasPrivateTag) && "its minutes contain #private, but will be public. That tag only withholds notes.",
       hasMinutes(session) && !hasMet(session, now) && "it has not met yet, but has minutes, which will be public.",
       hasStaleOffset(season, session) &&
         `${session.meeting} ignores a clock change, and is announced as ${meetingTimeLabels(season, session, "en-US")[0]}.`,

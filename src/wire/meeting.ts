@@ -27,11 +27,16 @@ export const meetingHostContract = {
     params: z.object({ changes: z.array(minutesChangeSchema) }),
     result: z.object({ minutes: z.record(z.string(), minutesEntrySchema) }),
   },
-  /** Adds the questions to the session's file as discussion points, skipping duplicates. */
+  /** Adds the questions to the session as discussion points, skipping duplicates. */
   addPoints: { params: z.object({ questions: z.array(newQuestionSchema) }) },
-  /** Stores the links that are given. If `publish` is set, also updates the website. */
+  /** Stores the links that are given. If `publish` is set, also updates the website with the `reviewed` text. */
   finishMeeting: {
-    params: z.object({ slides: z.optional(z.string()), recording: z.optional(z.string()), publish: z.boolean() }),
+    params: z.object({
+      slides: z.optional(z.string()),
+      recording: z.optional(z.string()),
+      publish: z.boolean(),
+      reviewed: z.array(z.string()),
+    }),
   },
   /** Offers to save the meeting as a calendar file. */
   addToCalendar: { params: emptySchema },
@@ -44,9 +49,11 @@ export const meetingHostContract = {
 const groupSchema = z.object({
   /** Absent if no group is known to read the paper. A question can still be copied. */
   name: z.optional(z.string()),
-  /** The email address or GitHub repository that receives questions. */
+  /** The email address, GitHub repository or chat channel that receives questions. */
   ask: z.optional(z.string()),
   canAddToAgenda: z.boolean(),
+  /** Whether the group shares its folder through Git, so that an added question has to be committed. */
+  isRepository: z.optional(z.boolean()),
   /** The name with which the member last signed a question. */
   member: z.string(),
 });
@@ -83,9 +90,12 @@ export type AgendaSession = z.infer<typeof agendaSessionSchema>;
 
 export const questionsHostContract = {
   ready: { params: emptySchema, result: z.object({ sessions: z.array(agendaSessionSchema) }) },
-  /** `session` is a URI. Closes the dialog on success. */
+  /** `session` is a URI. Closes the dialog on success, and updates the website if `publish` is set. */
   add: {
-    params: z.object({ questions: z.array(z.extend(newQuestionSchema, { session: z.string() })) }),
+    params: z.object({
+      questions: z.array(z.extend(newQuestionSchema, { session: z.string() })),
+      publish: z.boolean(),
+    }),
   },
   cancel: { params: emptySchema },
 } as const satisfies RpcContract;

@@ -1,4 +1,4 @@
-// The URLs of prefilled GitHub issues and emails to the organiser. Nothing is sent until the member submits one.
+// Takes a member's message to a GitHub issue, an email or a chat channel. Nothing is sent until the member submits it.
 import { collapseWhitespace } from "../base/text";
 
 /** Formats a question so that the Add Questions command can recover its author and session from an email or a chat. */
@@ -7,12 +7,30 @@ export function questionMessage(question: string, author: string, sessionUrl: st
   return `${quotation}${question.trim()}\n— ${[collapseWhitespace(author), sessionUrl].filter(Boolean).join(", ")}`;
 }
 
-/** `destination` is a GitHub repository's URL or an email address, from the `ask` field of season.md. */
+type Destination = "issue" | "email" | "channel";
+
+/** Classifies the `ask` field of season.md. Any URL that is not a repository's is taken for a chat channel. */
+function kindOf(destination: string): Destination {
+  if (!destination.startsWith("https://")) return "email";
+  return /^https:\/\/(?:[\w-]+\.)*(?:github|ghe)\.[\w.-]+(?:\/[\w.-]+){2}\/?$/i.test(destination) ? "issue" : "channel";
+}
+
+/** Returns the text of the button that sends a question, and of the receipt that follows it. */
+export const sendingWords = (destination: string): { readonly label: string; readonly receipt: string } =>
+  ({
+    issue: { label: "Send on GitHub", receipt: "Issue drafted" },
+    email: { label: "Send by email", receipt: "Email drafted" },
+    channel: { label: "Copy and open the channel", receipt: "Copied for the channel" },
+  })[kindOf(destination)];
+
+/** A channel's URL cannot carry the message. */
 function messageUrl(destination: string, title: string, message: string): string {
   const [subject, body] = [title, message.replace(/\r?\n/g, "\r\n")].map(encodeURIComponent);
-  return destination.startsWith("https://")
-    ? `${destination.replace(/(?:\.git)?\/?$/, "")}/issues/new?title=${subject}&body=${body}`
-    : `mailto:${destination}?subject=${subject}&body=${body}`;
+  return {
+    issue: `${destination.replace(/(?:\.git)?\/?$/, "")}/issues/new?title=${subject}&body=${body}`,
+    email: `mailto:${destination}?subject=${subject}&body=${body}`,
+    channel: destination,
+  }[kindOf(destination)];
 }
 
 /** Returns the URL of a message in which a member offers to lead the meeting on the date `when`. */
@@ -29,7 +47,7 @@ export function questionLink(
   message: string,
 ): { readonly url: string; readonly hasMessage: boolean } {
   const urlWith = (body: string): string => messageUrl(destination, `Question on “${sessionTitle}”`, body);
-  const hasMessage = urlWith(message).length <= urlLengthMax;
+  const hasMessage = kindOf(destination) !== "channel" && urlWith(message).length <= urlLengthMax;
   return { url: urlWith(hasMessage ? message : ""), hasMessage };
 }
 
@@ -53,7 +71,9 @@ export async function deliverQuestion(
   const { url, hasMessage } = questionLink(destination, sessionTitle, message);
   if (!hasMessage) await copy(message);
   await open(url);
-  const [verb, noun] = destination.startsWith("https:") ? ["Submit", "issue"] : ["Send", "email"];
+  if (kindOf(destination) === "channel")
+    return `Copied, but not sent yet. Paste it into the channel that has just opened, or go to ${destination}.`;
+  const [verb, noun] = kindOf(destination) === "issue" ? ["Submit", "issue"] : ["Send", "email"];
   const instruction = hasMessage ? verb : "Your question is too long for a link, so it has been copied. Paste it into";
   return `${instruction} the ${noun} that has just opened. If nothing opened, send your question to ${destination}.`;
 }

@@ -1,9 +1,9 @@
 // Running a group: publishing its website, preparing and holding a meeting, and importing its page.
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ICAL from "ical.js";
 import type { Page } from "playwright-core";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { pick, runCommand, webviewFrame } from "../editor/drive";
 import { type Session, useSession } from "./fixture";
 import { commandByKeys, takeProposed } from "./keys";
@@ -32,7 +32,7 @@ const session = useSession({
     }),
     "sessions/spring/s1/handout.txt": "Five servers",
     "sessions/spring/s1/board.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="30"/>',
-    "notes/spring/1-consensus.md": `# Notes\n\n## Note on s1.members.1 ^n-one\n\n${privateRemark}\n`,
+    "notes/spring/1-consensus.md": `# Notes\n\n## Note ^n-one\n\n${privateRemark}\n`,
   },
 });
 
@@ -40,12 +40,15 @@ beforeEach(() => clearWorkbench(session().page));
 
 test("Publish Season as Website writes the site and its workflow, and the editor opens its links", async () => {
   const { page, workspace, shot } = session();
-  onTestFinished(() => rmSync(join(workspace, "site"), { recursive: true, force: true }));
   await runCommand(page, "Publish Season as Website…");
   await page.getByText("Nothing is uploaded.").first().waitFor();
   await page.keyboard.press("Enter");
+  await pick(page, "Public");
   await page.getByText("Include this in the website that you will upload?").waitFor();
+  await shot("review");
   expect(existsSync(join(workspace, "site")), "nothing is written before the confirmation").toBe(false);
+  await page.getByRole("button", { name: "Read All of It" }).click();
+  await page.locator(".monaco-editor", { hasText: "[Handout](s1/handout.txt)" }).waitFor();
   await page.getByRole("button", { name: "Write the Website" }).click();
   const addWorkflow = page.getByRole("button", { name: "Add Pages Workflow" });
   await addWorkflow.waitFor();
@@ -74,6 +77,10 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   const path = join(workspace, sessionFile);
   const source = (): string => readFileSync(path, "utf8");
   const link = "https://club.example/sessions/spring/s1.html";
+  const season = join(workspace, "sessions/spring/season.md");
+  writeFileSync(season, readFileSync(season, "utf8").replace("audience: public", "$&\npublish: [minutes, names]"));
+
+  const typed = `- Only stale ones.\n- ${privateRemark} #private`;
 
   await runCommand(page, "IDSRG: Add Questions…");
   let dialog = await webviewFrame(page, ".questions");
@@ -87,8 +94,10 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await dialog.getByRole("checkbox", { name: "Why five servers?" }).check();
   await reload(page, "isTicked");
   dialog = await webviewFrame(page, ".questions");
-  await dialog.getByRole("button", { name: "Add 3 questions" }).click();
-  await page.getByText("Added 3 questions to 1 session.").first().waitFor();
+  await dialog.getByRole("button", { name: "Add and update the site" }).click();
+  await page.getByText("Wrote the website").first().waitFor();
+  expect(readFileSync(join(workspace, "site/sessions/spring/s1.html"), "utf8")).toContain("Why five servers?");
+  await clearWorkbench(page);
 
   await runCommand(page, "IDSRG: Open Session…");
   await pick(page, "Understandable consensus");
@@ -107,19 +116,17 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await reader.getByRole("checkbox", { name: "Answered" }).check();
   await shot("meeting");
   await reader.getByRole("button", { name: "Next question" }).click();
-  await reader.getByRole("textbox", { name: "Minutes" }).fill("- Only stale ones.");
+  await reader.getByRole("textbox", { name: "Minutes" }).fill(typed);
 
-  await reload(page, "s1.members.2");
+  await reload(page, "s1.members.");
   reader = await readerFrame(page, "Understandable consensus");
-  await eventually(() => reader.getByRole("textbox", { name: "Minutes" }).inputValue()).toBe("- Only stale ones.");
+  await eventually(() => reader.getByRole("textbox", { name: "Minutes" }).inputValue()).toBe(typed);
   await reader.getByRole("button", { name: "Finish" }).click();
-  await reader.getByText("3 questions, with the names Mei, Jonas and Ife").waitFor();
+  await reader.getByText("8 questions, with the names Mei, Jonas and Ife").waitFor();
+  await reader.locator(".meeting-outgoing", { hasText: /Only stale ones\.$/ }).waitFor();
   await reader.getByLabel("Recording").fill("https://video.example/1");
   await shot("finish");
   await reader.getByRole("button", { name: "Update the site" }).click();
-  await page.getByText("Nothing is uploaded.").first().waitFor();
-  await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "Write the Website" }).click();
   await page.getByText("Wrote the website").first().waitFor();
   await reader.getByRole("button", { name: "Close the meeting view" }).click();
   expect(await reader.getByAltText("Whiteboard").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
@@ -160,18 +167,18 @@ test("a member's exported notes reach their own season while another is open", a
 
 test("a member asks the group from the session's page, and opens the handout beside it", async () => {
   const { page, workspace } = session();
-  const asked = readFileSync(join(workspace, sessionFile), "utf8").match(/^::: point /gm)?.length ?? 0;
+  const questions = join(workspace, "sessions/spring/questions");
   await commandByKeys(page, "IDSRG: Open Session…", "Understandable consensus");
   const reader = await readerFrame(page, "Understandable consensus");
   await reader.getByRole("button", { name: "Ask the group" }).first().click();
   await reader.getByRole("textbox", { name: /^Ask / }).fill("What if two leaders meet?");
   await reader.getByRole("textbox", { name: "Your name" }).fill("Noor");
   await reader.getByRole("button", { name: "Add to the agenda" }).click();
-  await eventually(() => readFileSync(join(workspace, sessionFile), "utf8")).toContain(
-    `::: point s1.members.${asked + 1} by="Noor"\nWhat if two leaders meet?`,
-  );
   await reader.locator(".think-row, .think-card", { hasText: "What if two leaders meet?" }).waitFor();
   await reader.locator(".brief-receipt", { hasText: "On the agenda" }).waitFor();
+  expect(readFileSync(join(questions, readdirSync(questions).toSorted().at(-1)!), "utf8")).toMatch(
+    /^::: point s1\.members\.\d+ by="Noor"\nWhat if two leaders meet\?/,
+  );
   await reader.getByRole("button", { name: "Overview and guide" }).click();
   await commandByKeys(page, "IDSRG: Ask the Group…");
   await eventually(() => reader.getByRole("textbox", { name: "Your name" }).inputValue()).toBe("Noor");

@@ -164,6 +164,7 @@ async function* group({ page, folder }: Setup): Stops {
   await press(await webviewFrame(page, `h1:text-is("Plan Winter ${YEAR}")`), "Publish the website");
   await page.getByText("Nothing is uploaded.").first().waitFor();
   await page.keyboard.press("Enter");
+  await pick(page, "Public");
   await press(page, "Write the Website");
   await page.getByText("Wrote the website").first().waitFor();
   const server = await startPreviewServer(join(folder, "site"));
@@ -181,10 +182,8 @@ async function* group({ page, folder }: Setup): Stops {
   const reader = await webviewFrame(page, ".session-notes");
   await hideSidebar(page);
   await runCommand(page, "Lead the Meeting");
-  await press(reader, "Add all");
   await reader.locator(".meeting .player").waitFor();
   await reader.getByRole("textbox", { name: "Minutes" }).fill("- Requests stall for about one election timeout.");
-  await reader.getByText("Added to the agenda.").first().waitFor({ state: "hidden" });
   yield ["meeting", page];
 }
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { runCommand, webviewFrame } from "../editor/drive";
+import { pick, runCommand, webviewFrame } from "../editor/drive";
 import { useSession } from "./fixture";
 
 const session = useSession({ isEmptyWindow: true });
@@ -36,6 +36,7 @@ test("six papers, weekly dates, a week off and a preview of the website take at 
   await act((await savedPlanner()).getByRole("button", { name: "Publish the website" }).click());
   await page.getByText("Nothing is uploaded.").first().waitFor();
   await act(page.keyboard.press("Enter"));
+  await act(pick(page, "Public"));
   await act(page.getByRole("button", { name: "Write the Website" }).click());
   const opened = workbench.context.waitForEvent("page");
   await act(page.getByRole("button", { name: "Preview", exact: true }).click());

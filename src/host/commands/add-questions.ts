@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import { formatCount } from "../../base/text";
 import { questionsHostContract } from "../../wire/meeting";
 import type { CoreServices } from "./core";
+import { executeCommand } from "../platform/commands";
 import { PageConnection } from "../platform/page-connection";
 import { viewTypes } from "../platform/view-types";
 import { agendaSessions } from "../library/agenda-sessions";
@@ -36,7 +37,7 @@ export function showQuestionsDialog({ library, resources, log }: Dependencies, p
       calls: {},
       handlers: {
         ready: async () => ({ sessions: agendaSessions(await library.catalogue()) }),
-        add: async ({ questions }) => {
+        add: async ({ questions, publish }) => {
           const uris = new Set(questions.map(({ session }) => session));
           for (const uri of uris) {
             const entry = await library.session(uri);
@@ -48,6 +49,11 @@ export function showQuestionsDialog({ library, resources, log }: Dependencies, p
             );
           }
           panel.dispose();
+          if (publish) {
+            const season = (await library.session([...uris][0] ?? ""))?.folder;
+            const reviewed = questions.flatMap(({ text, by, passage = "" }) => [text, by, passage]);
+            return void executeCommand("updateSite", { season, reviewed });
+          }
           const counts = [formatCount(questions.length, "question"), formatCount(uris.size, "session")];
           void vscode.window.showInformationMessage(vscode.l10n.t("Added {0} to {1}.", ...counts));
         },

@@ -1,13 +1,16 @@
-// Publish Season as Website: says what will become public, writes the site, and offers a preview and a workflow.
+// Publish Season as Website and Update Website: say what will become public, write the site, and offer a preview.
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { exists } from "../platform/files";
 import { isObject } from "../../base/json";
-import type { PreparedSite, PreviewServer } from "../../site/publishing";
+import { audienceChange, audienceOf } from "../../reading/publishing/audience";
+import type { PreparedSite, PublishRequest, PreviewServer } from "../../site/publishing";
 import type { FeatureCommands } from "../platform/commands";
 import { lazy } from "../platform/lazy";
+import { applyChanges } from "../library/session-file";
+import { askForAudience, confirmContents, showContents } from "./publish-review";
 import type { Services } from "./services";
-import { workspaceFirst, type SeasonEntry } from "../library/catalogue";
+import { type Catalogue, workspaceFirst, type SeasonEntry } from "../library/catalogue";
 
 type Dependencies = Pick<Services, "context" | "library" | "log" | "memory">;
 
@@ -20,11 +23,17 @@ const [seasonsKey, folderKey] = ["site.seasons", "site.folder"];
 const previews = new Map<string, PreviewServer>();
 
 export function siteCommands(services: Dependencies) {
-  return { publishSeason: (subject) => publishSeason(services, subject) } satisfies FeatureCommands;
+  return {
+    publishSeason: (subject) => publishSeason(services, subject, false),
+    updateSite: (subject) => publishSeason(services, subject, true),
+  } satisfies FeatureCommands;
 }
 
-/** A task or a keybinding can skip the questions by passing `season` (a folder's URI) and `to` (a Uri). */
-async function publishSeason(services: Dependencies, subject: unknown): Promise<void> {
+/**
+ * A task or a keybinding can skip the questions by passing `season` (a folder's URI) and `to` (a Uri). An update reuses
+ * the last seasons and folder, and asks only about text that is neither on the site nor among the subject's `reviewed`.
+ */
+async function publishSeason(services: Dependencies, subject: unknown, isUpdate: boolean): Promise<void> {
   const project = vscode.workspace.workspaceFolders?.[0]?.uri;
   if (!lazy.publishing || project?.scheme !== "file")
     throw new Error(
@@ -34,18 +43,33 @@ async function publishSeason(services: Dependencies, subject: unknown): Promise<
     throw new Error(
       vscode.l10n.t("The website includes code from this workspace, so you must trust the workspace first."),
     );
-  const { season, to } = isObject(subject) ? subject : {};
+  const { season, to, reviewed } = isObject(subject) ? subject : {};
   const requestedFolder = isObject(season) ? season["folder"] : season;
+  await services.library.refresh();
   const catalogue = workspaceFirst(await services.library.catalogue());
-  const seasons =
-    to instanceof vscode.Uri
-      ? catalogue.filter(({ folder }) => folder === requestedFolder)
-      : await pickSeasons(services, catalogue, requestedFolder);
-  const out = to instanceof vscode.Uri ? to : seasons && (await askForFolder(services, project));
+  const isScripted = to instanceof vscode.Uri;
+  const { seasons, out } = isScripted
+    ? { seasons: catalogue.filter(({ folder }) => folder === requestedFolder), out: to }
+    : (isUpdate && lastSite(services, catalogue, requestedFolder, project)) ||
+      (await askForSite(services, catalogue, requestedFolder, project));
   if (seasons === undefined || out === undefined) return;
+  const own = seasons.filter(({ origin }) => origin === "workspace");
+  const mustAsk = !isScripted && own.length > 0 && audienceOf(own.map((entry) => entry.season)) === undefined;
+  const audience = mustAsk ? await askForAudience() : undefined;
+  if (mustAsk && !audience) return;
   const publisher = await lazy.publishing();
-  const publication = await prepareWithProgress(services, publisher, seasons, out);
-  if (!publication || !(to instanceof vscode.Uri || (await confirmDisclosure(services, publication)))) return;
+  const publication = await prepareWithProgress(services, publisher, {
+    folders: seasons.map(pathOf),
+    out: out.fsPath,
+    audience,
+    reviewed: Array.isArray(reviewed) ? reviewed.map(String) : [],
+  });
+  if (!publication) return;
+  const needsReview = !isUpdate || mustAsk || publication.unseen.length > 0;
+  if (!isScripted && needsReview && !(await confirmContents(publication))) return;
+  if (audience)
+    for (const entry of own)
+      await applyChanges(vscode.Uri.parse(entry.folder, true), [audienceChange(entry.season, audience)]);
   const progress = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t("Writing the website…") };
   await vscode.window.withProgress(progress, () => publication.write());
   const published = { publisher, publication, seasons, out, project };
@@ -55,40 +79,53 @@ async function publishSeason(services: Dependencies, subject: unknown): Promise<
 
 const showError = (error: unknown): void => void vscode.window.showErrorMessage(errorMessage(error));
 
-/** A dialog has room for this many lines of each list. The log has them all. */
-const DIALOG_LINES_MAX = 10;
+/** A part is undefined if the user cancelled. */
+interface Site {
+  readonly seasons: readonly SeasonEntry[] | undefined;
+  readonly out: vscode.Uri | undefined;
+}
 
-async function confirmDisclosure(services: Dependencies, site: PreparedSite): Promise<boolean> {
-  const lists = [
-    [vscode.l10n.t("Will be public:"), site.published],
-    [vscode.l10n.t("Stays private:"), site.withheld],
-    [vscode.l10n.t("Warnings:"), site.warnings],
-  ] as const;
-  const parts = lists
-    .filter(([, lines]) => lines.length > 0)
-    .map(([heading, lines]) => {
-      const rest = lines.length - DIALOG_LINES_MAX;
-      const more = rest > 0 ? [vscode.l10n.t("{0} more, listed in the Output panel", rest)] : [];
-      return [heading, ...[...lines.slice(0, DIALOG_LINES_MAX), ...more].map((line) => `• ${line}`)].join("\n");
-    });
-  if (lists.some(([, lines]) => lines.length > DIALOG_LINES_MAX)) await listContents(services, site);
-  const answer = await vscode.window.showInformationMessage(
-    vscode.l10n.t("Include this in the website that you will upload?"),
-    { modal: true, detail: parts.join("\n\n") },
-    vscode.l10n.t("Write the Website"),
-  );
-  return answer !== undefined;
+const lastSeasons = ({ memory }: Dependencies, catalogue: Catalogue): Catalogue =>
+  catalogue.filter(({ name }) => [memory.get(seasonsKey)].flat().includes(name));
+
+const resolveFolder = (project: vscode.Uri, path: string): vscode.Uri =>
+  /^(?:[/\\]|[a-z]:)/i.test(path) ? vscode.Uri.file(path) : vscode.Uri.joinPath(project, path);
+
+/** Returns undefined if no site has been published yet, or if it lacks the requested season. */
+function lastSite(
+  services: Dependencies,
+  catalogue: Catalogue,
+  requested: unknown,
+  project: vscode.Uri,
+): Site | undefined {
+  const [seasons, path] = [lastSeasons(services, catalogue), services.memory.get(folderKey)];
+  const isCovered = seasons.some(({ folder }) => requested === undefined || folder === requested);
+  return isCovered && typeof path === "string" ? { seasons, out: resolveFolder(project, path) } : undefined;
+}
+
+async function askForSite(
+  services: Dependencies,
+  catalogue: Catalogue,
+  requested: unknown,
+  project: vscode.Uri,
+): Promise<Site> {
+  const seasons = await pickSeasons(services, catalogue, requested);
+  if (seasons)
+    await services.memory.update(
+      seasonsKey,
+      seasons.map(({ name }) => name),
+    );
+  return { seasons, out: seasons && (await askForFolder(services, project)) };
 }
 
 /** Asks which seasons to publish. A site contains only the chosen seasons, so the previous choice is preselected. */
 async function pickSeasons(
-  { memory }: Dependencies,
-  catalogue: readonly SeasonEntry[],
+  services: Dependencies,
+  catalogue: Catalogue,
   requestedFolder: unknown,
 ): Promise<readonly SeasonEntry[] | undefined> {
   const workspaceSeasons = catalogue.filter(({ origin }) => origin === "workspace");
-  const last = memory.get(seasonsKey);
-  const remembered = catalogue.filter(({ name }) => Array.isArray(last) && last.includes(name));
+  const remembered = lastSeasons(services, catalogue);
   const usual = [remembered, workspaceSeasons, catalogue].find(({ length }) => length > 0) ?? [];
   const preselected = catalogue.filter((entry) => usual.includes(entry) || entry.folder === requestedFolder);
   if (workspaceSeasons.length === 1 && preselected.length === 1 && preselected[0] === workspaceSeasons[0])
@@ -101,12 +138,7 @@ async function pickSeasons(
   }));
   const title = vscode.l10n.t("Select the seasons to show on the website");
   const chosen = (await vscode.window.showQuickPick(items, { title, canPickMany: true }))?.map(({ entry }) => entry);
-  if (!chosen?.length) return undefined;
-  await memory.update(
-    seasonsKey,
-    chosen.map(({ name }) => name),
-  );
-  return chosen;
+  return chosen?.length ? chosen : undefined;
 }
 
 async function askForFolder({ memory }: Dependencies, project: vscode.Uri): Promise<vscode.Uri | undefined> {
@@ -120,7 +152,7 @@ async function askForFolder({ memory }: Dependencies, project: vscode.Uri): Prom
   const path = answer?.trim();
   if (!path) return undefined;
   await memory.update(folderKey, path);
-  return /^(?:[/\\]|[a-z]:)/i.test(path) ? vscode.Uri.file(path) : vscode.Uri.joinPath(project, path);
+  return resolveFolder(project, path);
 }
 
 const pathOf = ({ folder }: SeasonEntry): string => vscode.Uri.parse(folder, true).fsPath;
@@ -129,8 +161,7 @@ const pathOf = ({ folder }: SeasonEntry): string => vscode.Uri.parse(folder, tru
 async function prepareWithProgress(
   { context, log }: Dependencies,
   { prepareSite }: Publisher,
-  seasons: readonly SeasonEntry[],
-  out: vscode.Uri,
+  request: Omit<PublishRequest, "installation">,
 ): Promise<PreparedSite | undefined> {
   const options = {
     location: vscode.ProgressLocation.Notification,
@@ -141,8 +172,7 @@ async function prepareWithProgress(
     const isCancelled = (): boolean => token.isCancellationRequested;
     try {
       return await prepareSite({
-        folders: seasons.map(pathOf),
-        out: out.fsPath,
+        ...request,
         installation: context.extensionPath,
         isCancelled,
       });
@@ -187,13 +217,15 @@ async function offerNextSteps(services: Dependencies, published: Published): Pro
   const hasWorkflow = await exists(vscode.Uri.joinPath(project, publisher.workflowPath));
   const steps = new Map([
     [vscode.l10n.t("Preview"), () => preview(services, published)],
-    [vscode.l10n.t("List Contents"), () => listContents(services, publication)],
+    [vscode.l10n.t("List Contents"), () => showContents(publication)],
     ...(hasWorkflow ? [] : [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(published)] as const]),
   ]);
-  const hasUnsaved = unsavedFiles().length > 0;
-  const message = hasUnsaved
-    ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", vscode.workspace.asRelativePath(out))
-    : vscode.l10n.t("Wrote the website to “{0}”.", vscode.workspace.asRelativePath(out));
+  const { length: warnings } = publication.warnings;
+  const written =
+    unsavedFiles().length > 0
+      ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", vscode.workspace.asRelativePath(out))
+      : vscode.l10n.t("Wrote the website to “{0}”.", vscode.workspace.asRelativePath(out));
+  const message = warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}. See List Contents.", written, warnings);
   while (steps.size > 0) {
     const answer = await vscode.window.showInformationMessage(message, ...steps.keys());
     if (answer === undefined) return;
@@ -208,13 +240,6 @@ async function preview({ context }: Dependencies, { publisher, out }: Published)
   previews.set(out.fsPath, server);
   // On a remote machine, `openExternal` forwards the port by itself.
   await vscode.env.openExternal(vscode.Uri.parse(server.url, true));
-}
-
-async function listContents({ log }: Dependencies, { published, withheld, warnings }: PreparedSite): Promise<void> {
-  for (const warning of warnings) log.warn(warning);
-  for (const line of published) log.info(vscode.l10n.t("Public: {0}", line));
-  for (const line of withheld) log.info(vscode.l10n.t("Private: {0}", line));
-  log.show();
 }
 
 /** Omits the built-in seasons: they are not in the repository, and the CLI publishes them when given no folder. */

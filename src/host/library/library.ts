@@ -3,9 +3,9 @@
 import * as vscode from "vscode";
 import { getOrInsert } from "../../base/maps";
 import { readText } from "../platform/files";
-import type { SessionFile } from "../../reading/session/read-season";
+import { isQuestionFile, questionsFolder } from "../../reading/meeting/question-files";
 import type { Season } from "../../reading/session/session";
-import { isSessionFile } from "../../reading/session/session-file";
+import { isSessionFile, type SessionFile } from "../../reading/session/session-file";
 import { affectsLabList, labsFolder, type UserLabs } from "./simulations/user-labs";
 import type { StandalonePaper, StandalonePapers } from "./papers/standalone-papers";
 import type { LabIndex } from "./simulations/known-labs";
@@ -222,7 +222,9 @@ export class SessionLibrary implements vscode.Disposable {
       folder.names.map(async (fileName) => ({ fileName, source: await readFile(fileName) })),
     );
     const files = all.flatMap(({ fileName, source }) =>
-      source !== undefined && isSessionFile(fileName, source, folder.hasSeason) ? [{ fileName, source }] : [],
+      source !== undefined && (isQuestionFile({ fileName }) || isSessionFile(fileName, source, folder.hasSeason))
+        ? [{ fileName, source }]
+        : [],
     );
     return files.length === 0 && season === undefined ? undefined : { folder, season, files };
   }
@@ -288,7 +290,11 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
   );
   return Promise.all(
     folders.flat().map(async ({ name, uri }) => {
-      const names = (await list(uri)).map(([file]) => file).filter((file) => /\.md$/i.test(file));
+      const entries = (await list(uri)).map(([file]) => file);
+      const questions = entries.includes(questionsFolder) ? await list(vscode.Uri.joinPath(uri, questionsFolder)) : [];
+      const names = [...entries, ...questions.map(([file]) => `${questionsFolder}/${file}`)].filter((file) =>
+        /\.md$/i.test(file),
+      );
       const hasSeason = names.includes("season.md");
       const sessions = names.filter((file) => file !== "season.md").toSorted();
       return { uri, name, origin: "workspace" as const, names: sessions, hasSeason };

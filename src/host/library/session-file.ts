@@ -1,6 +1,8 @@
-// Changes a workspace session's file on behalf of its page, without opening it in an editor.
+// Changes a workspace season's files on behalf of a page, without opening them in an editor.
 import * as vscode from "vscode";
-import { type NewQuestion, withQuestion } from "../../reading/meeting/session-edits";
+import { errorMessage } from "../../base/errors";
+import { type NewQuestion, newQuestionFiles } from "../../reading/meeting/question-files";
+import type { FileChange } from "../../reading/session/edit-front-matter";
 import type { Session } from "../../reading/session/session";
 import { lazy } from "../platform/lazy";
 import { SharedTextFiles } from "../platform/shared-text-file";
@@ -11,33 +13,60 @@ const files = new SharedTextFiles();
 
 type Parse = (source: string) => Session;
 
-/** Applies an idempotent change to the file's current text, and returns the session as it then is. */
+function requireEditable({ origin }: SessionEntry): void {
+  if (origin !== "workspace") throw new Error(vscode.l10n.t("The supplied sessions cannot be changed."));
+}
+
+async function parserFor({ known }: SessionLibrary, { session, seasonName }: SessionEntry): Promise<Parse> {
+  const { readSeason } = await lazy.typesetting();
+  return (source) =>
+    readSeason(undefined, seasonName, [{ fileName: session.fileName, source }], known).season.sessions[0] ?? session;
+}
+
+/** Returns what the session's own file holds, without the questions that have files of their own. */
+export const sessionAsWritten = async (library: SessionLibrary, entry: SessionEntry): Promise<Session> =>
+  (await parserFor(library, entry))(await files.read(vscode.Uri.parse(entry.uri, true)));
+
+/** Applies an idempotent change to the file's current text, and returns what the file then holds. */
 export async function changeSession(
   library: SessionLibrary,
-  { uri, origin, session, seasonName }: SessionEntry,
+  entry: SessionEntry,
   change: (source: string, parse: Parse) => string,
 ): Promise<Session> {
-  if (origin !== "workspace") throw new Error(vscode.l10n.t("The supplied sessions cannot be changed."));
-  const { readSeason } = await lazy.typesetting();
-  const parse: Parse = (source) =>
-    readSeason(undefined, seasonName, [{ fileName: session.fileName, source }], library.known).season.sessions[0] ??
-    session;
+  requireEditable(entry);
+  const parse = await parserFor(library, entry);
   let result = "";
-  await files.change(vscode.Uri.parse(uri, true), (source) => {
-    if (source === "") throw new Error(vscode.l10n.t("{0} is empty or no longer exists.", session.fileName));
+  await files.change(vscode.Uri.parse(entry.uri, true), (source) => {
+    if (source === "") throw new Error(vscode.l10n.t("{0} is empty or no longer exists.", entry.session.fileName));
     result = change(source, parse);
     return result;
   });
   return parse(result);
 }
 
+/** Skips the questions that the session has already. */
 export async function addQuestionsTo(
   library: SessionLibrary,
   entry: SessionEntry,
   questions: readonly NewQuestion[],
 ): Promise<void> {
-  await changeSession(library, entry, (source, parse) =>
-    questions.reduce((text, question) => withQuestion(text, question, parse), source),
-  );
+  requireEditable(entry);
   await library.refresh();
+  const session = (await library.session(entry.uri))?.session;
+  if (!session) throw new Error(vscode.l10n.t("{0} is empty or no longer exists.", entry.session.fileName));
+  for (const { fileName, source } of newQuestionFiles(session, questions, Date.now()))
+    await files.change(vscode.Uri.joinPath(vscode.Uri.parse(entry.folder, true), fileName), () => source);
+  await library.refresh();
+}
+
+/** Tries every change before writing any, so that one broken file does not leave the season half changed. */
+export async function applyChanges(folder: vscode.Uri, changes: readonly FileChange[]): Promise<void> {
+  for (const { name, change } of changes) {
+    try {
+      change(await files.read(vscode.Uri.joinPath(folder, name)));
+    } catch (cause) {
+      throw new Error(vscode.l10n.t("{0} cannot be changed. {1}", name, errorMessage(cause)), { cause });
+    }
+  }
+  for (const { name, change } of changes) await files.change(vscode.Uri.joinPath(folder, name), change);
 }

@@ -25,7 +25,9 @@ interface OldPoint {
 /** `session` is the prefix of the point ids, and `before` is the existing session. */
 export function assignPointIds(session: string, groups: readonly PagePointGroup[], before?: Session): PointIds {
   const known =
-    before?.points.map((each) => ({ ...each, text: pointMarkdown(before, each), plainText: each.text })) ?? [];
+    before?.points
+      .filter(({ file }) => file === undefined)
+      .map((each) => ({ ...each, text: pointMarkdown(before, each), plainText: each.text })) ?? [];
   // A point that returns regains its id, and with it its notes.
   const groupOf = (id: string): string => id.split(".")[1] ?? "";
   const gone = (before?.retired ?? []).map((each) => ({ ...each, plainText: each.text, group: groupOf(each.id) }));

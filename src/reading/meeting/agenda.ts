@@ -1,10 +1,10 @@
-// The data from which a page builds its meeting view. All of it is public.
-import { labHref } from "../page/destination";
+// A meeting's agenda, as the overview, the meeting view and the website all show it.
 import { outlineOf } from "../path/outline";
+import type { PublishingSettings } from "../publishing/audience";
 import { guideAuthor } from "../session/point-header";
 import type { LabReference, LabRegistry, Season, Session } from "../session/session";
 import { type Minutes, readMinutes } from "./minutes";
-import type { NewQuestion } from "./session-edits";
+import { questionKey } from "./question-key";
 
 export interface AgendaQuestion {
   readonly id: string;
@@ -14,6 +14,8 @@ export interface AgendaQuestion {
   readonly under?: string | undefined;
   /** The first simulation that the question embeds or links to. */
   readonly lab?: LabReference | undefined;
+  /** For a question of a paper's guide: the guide's name, and the id of the point there. */
+  readonly guide?: { readonly name: string; readonly point: string };
 }
 
 export interface Agenda {
@@ -26,36 +28,37 @@ export interface Agenda {
   readonly lab: LabReference | Session["picture"];
   /** The simulations to choose from, with the session's own first. */
   readonly labs: readonly { readonly id: string; readonly title: string }[];
-  /** The questions of the papers' guides, which the meeting may adopt. */
-  readonly suggestions: readonly NewQuestion[];
   /** The path of the group's logo in the season's folder. */
   readonly logo?: string | undefined;
   /** Present if the user can change the session's file. */
-  readonly file?: { readonly slides: string; readonly recording: string; readonly publishesNotes: boolean };
+  readonly file?: { readonly slides: string; readonly recording: string; readonly publishing: PublishingSettings };
 }
 
 const defaultLengthMinutes = 60;
 
 export function agendaOf(season: Season, session: Session, registry: LabRegistry, isEditable: boolean): Agenda {
-  const { slides = "", recording = "", body, points, labs } = session;
+  const { slides = "", recording = "", body, labs } = session;
+  const { audience, publish } = season;
   const [firstLab] = labs;
+  const questions = agendaQuestions(session);
   return {
     title: session.title,
     lengthMinutes: session.minutes ?? season.minutes ?? defaultLengthMinutes,
-    questions: agendaQuestions(session),
-    minutes: readMinutes(body.replace(/<!--(?!\s*point:)[^]*?-->/g, ""), points),
+    questions,
+    minutes: readMinutes(body.replace(/<!--(?!\s*point:)[^]*?-->/g, ""), questions),
     lab: outlineOf(session).picture ?? (firstLab === undefined ? undefined : { lab: firstLab }),
     labs: [...new Set([...labs, ...registry.ids])].flatMap((id) => {
       const title = registry.lab(id)?.title;
       return title === undefined ? [] : [{ id, title }];
     }),
     logo: season.logo,
-    suggestions: suggestedQuestions(session),
-    ...(isEditable && { file: { slides, recording, publishesNotes: season.publish?.includes("notes") ?? false } }),
+    ...(isEditable && {
+      file: { slides, recording, publishing: { ...(audience && { audience }), ...(publish && { publish }) } },
+    }),
   };
 }
 
-function agendaQuestions({ points, embeds, labLinks }: Session): readonly AgendaQuestion[] {
+function ownQuestions({ points, embeds, labLinks }: Session): readonly AgendaQuestion[] {
   const runs = [...embeds, ...labLinks].toSorted((one, other) => one.line - other.line);
   return points.map(({ id, text, by, under, line, end }) => {
     const lab = runs.find((run) => run.line >= line && run.line < end)?.reference;
@@ -63,12 +66,15 @@ function agendaQuestions({ points, embeds, labLinks }: Session): readonly Agenda
   });
 }
 
-/** Returns the borrowed guides' questions in the form in which a session adopts them. */
-function suggestedQuestions(session: Session): readonly NewQuestion[] {
-  const questions = (session.borrowed ?? []).flatMap((guide) => agendaQuestions(guide.session));
-  const suggested = new Map(outlineOf(session).suggestions.map(({ id, text }) => [id, text]));
-  return [...suggested].map(([id, text]) => {
-    const lab = questions.find((question) => question.id === id)?.lab;
-    return { text, by: guideAuthor, lab: lab && labHref(lab) };
+/** Returns the group's own questions, followed by those of its papers' guides. */
+export function agendaQuestions(session: Session): readonly AgendaQuestion[] {
+  const lent = (session.borrowed ?? []).flatMap((guide) => ownQuestions(guide.session));
+  const suggested = outlineOf(session).suggestions.map(({ id, text, guide }): AgendaQuestion => {
+    const lab = lent.find((question) => question.id === id)?.lab;
+    // The prefix keeps a guide's ids apart from the session's own.
+    return { id: `guide.${id}`, text, by: guideAuthor, lab, guide: { name: guide, point: id } };
   });
+  const own = ownQuestions(session);
+  const seen = new Set(own.map(({ text }) => questionKey(text)));
+  return [...own, ...suggested.filter(({ text }) => !seen.has(questionKey(text)) && seen.add(questionKey(text)))];
 }

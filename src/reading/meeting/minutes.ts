@@ -116,7 +116,9 @@ export function escapeMinutes(text: string): string {
     lines[at] === ""
       ? line
       : line
-          .replace(/^ {0,3}#{1,3}(?=[ \t]|$)/, "####")
+          // A single "#" is more often the number sign, as in "# of nodes", than a heading.
+          .replace(/^(\s*(?:(?:[-*+>]|\d+[.)])\s+)*)(?=#(?:[ \t]|$))/, "$1\\")
+          .replace(/^ {0,3}#{2,3}(?=[ \t]|$)/, "####")
           .replace(/^(\s*)(?=:{3}|<!--\s*point:)/, "$1\\")
           // Markdown would hide "[Mei]: agreed" as the definition of a link.
           .replace(/^[\s>*+-]*(?=\[[^\]^]+\]:\s*[^\s:/]*\s*(?:["'(].*)?$)/, "$&\\")

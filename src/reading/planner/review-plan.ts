@@ -42,7 +42,9 @@ export function findProblem(base: Plan, plan: Plan, isNew: boolean): string | un
     if (problem) return `Paper ${numbers.get(meeting.key)}’s ${problem}`;
   }
   const ask = plan.ask.trim();
-  return ask === "" || isAskAddress(ask) ? undefined : "Questions need an email address or a repository’s full URL";
+  return ask === "" || isAskAddress(ask)
+    ? undefined
+    : "Questions need an email address, or the full URL of a channel or repository";
 }
 
 /** Whether a saved meeting starts at another moment. A planned one keeps its local time if the time zone changes. */

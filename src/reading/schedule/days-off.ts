@@ -1,6 +1,6 @@
 // Finds days off in a season's text, such as "25 March: no meeting, Easter holidays". The importer records them there.
 import { monthPattern, parseDateTime, type PartialDate, inferDayFirst } from "../dates/parse-date-time";
-import { splitLeadingDate } from "../dates/dated-text";
+import { findDates, splitLeadingDate } from "../dates/dated-text";
 import { mentionsNoMeeting } from "../dates/no-meeting";
 import type { Season, Session } from "../session/session";
 import { parseDay } from "./instant";
@@ -24,9 +24,7 @@ export function findDayOffLines({ body, sessions = [] }: SeasonText, days: reado
   const dayFirst = inferDayFirst(lines);
   return lines
     .map((line) => line.replace(/^\s*(?:[-*+]|#+)\s+/, ""))
-    .filter((line) =>
-      [line, splitLeadingDate(line)?.rest ?? "", ...line.split("|")].some((part) => mentionsNoMeeting(part.trim())),
-    )
+    .filter(rulesOutMeeting)
     .filter((line) => spansIn(line, dayFirst).some((span) => days.some((on) => applies(span, on))))
     .map((line) =>
       line
@@ -34,6 +32,16 @@ export function findDayOffLines({ body, sessions = [] }: SeasonText, days: reado
         .replace(/\s*\|[\s|]*/g, ", ")
         .replace(/\s+/g, " "),
     );
+}
+
+const rulesOutMeeting = (line: string): boolean =>
+  [line, splitLeadingDate(line)?.rest ?? "", ...line.split(/[|,;\t]/)].some((part) => mentionsNoMeeting(part.trim()));
+
+/** Returns a line that announces the same days off and says nothing else, or undefined if `line` announces none. */
+export function dayOffWithoutReason(line: string): string | undefined {
+  const text = plainText(line).replace(/^\s*(?:[-*+]|#+)\s+/, "");
+  const days = dayRangePattern.exec(text)?.[0] ?? findDates(text)[0];
+  return days !== undefined && rulesOutMeeting(text) ? `${days}: No meeting` : undefined;
 }
 
 const halfYearMs = 182 * 86_400_000;

@@ -1,6 +1,6 @@
 // Computes the edits that add a discussion question or a simulation figure to a session's source, and the placeholder
 // to select afterwards.
-import { parsePointId } from "./point-header";
+import { parsePointId, pointIdPrefix } from "./point-header";
 import type { LineEdit } from "./problem";
 import type { PointGroup, Session } from "./session";
 
@@ -26,8 +26,7 @@ export function nextPointId(session: Session | undefined, group: string): string
   const numbers = [...(session?.points ?? []), ...(session?.retired ?? [])]
     .map(({ id }) => parsePointId(id))
     .map((parts) => (parts?.group === group ? parts.number : 0));
-  const owner = session !== undefined && /^[\w-]+$/.test(session.id) ? session.id : `s${session?.number ?? 1}`;
-  return `${owner}.${group}.${Math.max(0, ...numbers) + 1}`;
+  return `${session ? pointIdPrefix(session) : "s1"}.${group}.${Math.max(0, ...numbers) + 1}`;
 }
 
 /** Inserts a question with placeholder text. */
@@ -40,7 +39,7 @@ export function questionInsertion(lines: readonly string[], session: Session, gr
  * Inserts a discussion point after its group's last point, else after all points, else at the end of the discussion,
  * which comes before the minutes. Declares the group if need be.
  */
-export function pointInsertion(
+function pointInsertion(
   lines: readonly string[],
   session: Session,
   group: NamedGroup,

@@ -1,5 +1,6 @@
 // The opening line of a discussion point: its id and, optionally, its parent point and its author.
 import type { TextRange } from "./problem";
+import type { Session } from "./session";
 
 export interface PointHeader {
   readonly id: string;
@@ -22,6 +23,10 @@ export const escapeAuthor = (name: string): string =>
   name.replace(/&(?=quot;|amp;)/g, "&amp;").replaceAll('"', "&quot;");
 
 export const unescapeAuthor = (written: string): string => written.replaceAll("&quot;", '"').replaceAll("&amp;", "&");
+
+/** Returns the first part of the ids of a session's points. */
+export const pointIdPrefix = ({ id, number }: Pick<Session, "id" | "number">): string =>
+  /^[\w-]+$/.test(id) ? id : `s${number}`;
 
 const wellFormed = /^[\w-]+\.[\w-]+\.\d+$/;
 

@@ -1,7 +1,9 @@
 // Reads a season's file and its sessions, sorts them by number, and checks the links between them.
 import { parseMarkdown } from "../markdown/markdown";
 import type { MarkdownContext } from "../markdown/markdown-context";
+import { isQuestionFile } from "../meeting/question-files";
 import { YamlFields } from "./fields";
+import { withFiledQuestions } from "./filed-questions";
 import { normalisedSource, parseYaml, splitFrontMatter } from "./front-matter";
 import { parseDay, parseInstant, isTimeZone } from "../schedule/instant";
 import { parseSession, parseMinutes } from "./parse-session";
@@ -9,13 +11,9 @@ import { closestMatch } from "./closest-match";
 import { replacementFixes, type Problem, Problems } from "./problem";
 import { sessionFileLinkPattern } from "./parse-body";
 import { parseSiteSettings } from "./site-settings";
+import type { SessionFile } from "./session-file";
 import { linkTargetIds } from "./season-ids";
 import type { LabRegistry, ParsedSession, Season, SeasonLink, Session, NamedTimeZone } from "./session";
-
-export interface SessionFile {
-  readonly fileName: string;
-  readonly source: string;
-}
 
 export interface ParsedSeason {
   readonly season: Season;
@@ -25,15 +23,17 @@ export interface ParsedSeason {
   readonly sessions: readonly ParsedSession[];
 }
 
-/** `files` are the session files. `source` is season.md, or undefined if there is none. */
+/** `files` are the session files and the members' questions. `source` is season.md, or undefined if there is none. */
 export function readSeason(
   source: string | undefined,
   folderName: string,
   files: readonly SessionFile[],
   registry: LabRegistry,
 ): ParsedSeason {
+  const questions = files.filter(isQuestionFile);
   const parsed = files
-    .map((file) => parseSession(file.source, file.fileName, registry))
+    .filter((file) => !isQuestionFile(file))
+    .map((file) => withFiledQuestions(parseSession(file.source, file.fileName, registry), questions, registry))
     .toSorted((a, b) => a.session.number - b.session.number || (a.session.fileName < b.session.fileName ? -1 : 1));
   const { problems, ...seasonFields } = parseSeason(source, folderName);
   const season = { ...seasonFields, sessions: parsed.map(({ session }) => session) };

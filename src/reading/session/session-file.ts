@@ -1,5 +1,11 @@
 // Decides which files in a season's folder are sessions.
 
+export interface SessionFile {
+  /** The path within the season's folder. */
+  readonly fileName: string;
+  readonly source: string;
+}
+
 const sessionKeys = /^(id|number|meeting|standfirst|readings|labs|groups|discussion)[ \t]*:/gm;
 
 /**

@@ -100,6 +100,8 @@ export interface DiscussionPoint {
   readonly under?: string;
   /** The member who asked, or "guide" for a question adopted from the paper's guide. */
   readonly by?: string;
+  /** For a member's question with a file of its own, its path within the season. Its lines follow the session's. */
+  readonly file?: string;
   /** The first paragraph as plain text. */
   readonly text: string;
   readonly line: number;
@@ -261,8 +263,11 @@ export interface NamedTimeZone {
   readonly zone: string;
 }
 
-export const privateMaterials = ["call-links", "pdfs", "answers", "notes"] as const;
+export const privateMaterials = ["call-links", "pdfs", "answers", "notes", "minutes", "names"] as const;
 export type PrivateMaterial = (typeof privateMaterials)[number];
+
+export const audiences = ["public", "internal"] as const;
+export type Audience = (typeof audiences)[number];
 
 export interface Season {
   readonly id: string;
@@ -285,12 +290,14 @@ export interface Season {
   readonly daysOff?: readonly string[];
   /** The URL of the season's website, ending in a slash. */
   readonly site?: string;
-  /** Where the website sends members' questions: the URL of a GitHub repository, or an email address. */
+  /** Where the website sends members' questions: an email address, or the URL of a channel or repository. */
   readonly ask?: string;
   /** The path of the group's logo, relative to season.md. */
   readonly logo?: string;
   /** The website's colour, as "#rrggbb". */
   readonly accent?: string;
+  /** Who can read the website. Absent until the organiser has been asked. */
+  readonly audience?: Audience;
   /** The private material that the organiser has chosen to publish. */
   readonly publish?: readonly PrivateMaterial[];
   /** The Markdown below the front matter. */

@@ -1,9 +1,10 @@
 // A session's agenda, and the form with which a member adds to it.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import { outlineOf } from "../../reading/path/outline";
+import { type AgendaQuestion, agendaQuestions } from "../../reading/meeting/agenda";
 import { guideAuthor } from "../../reading/session/point-header";
 import type { DiscussionPoint, Session } from "../../reading/session/session";
+import { sendingWords } from "../../wire/question-url";
 import { withAnchor } from "../../wire/site-links";
 import { groupSetting } from "../content";
 import { Icon } from "../../views/icon";
@@ -12,43 +13,39 @@ import { Avatar, type Place } from "./parts";
 
 /** A longer agenda continues in the session's text. */
 export const AGENDA_LENGTH_MAX = 10;
-const GUIDE_QUESTIONS_MAX = 5;
 
 /** Returns the discussion points that are not nested under another. */
 export const topLevelPoints = ({ points }: Session): readonly DiscussionPoint[] =>
   points.filter(({ under }) => under === undefined);
 
-/** Lists the session's questions or, if it has none, those that its guides suggest. */
 export function Agenda({ site, root, session }: Place & { readonly session: Session }): JSX.Element | null {
-  const own = topLevelPoints(session);
-  const suggested = outlineOf(session).suggestions.flatMap(({ id, text, guide }) => {
-    const entry = guideNamed(site, guide);
-    return entry ? [{ id, text, by: guideAuthor, page: root + entryPath(entry) }] : [];
-  });
-  const shown =
-    own.length === 0
-      ? suggested.slice(0, GUIDE_QUESTIONS_MAX)
-      : own.slice(0, AGENDA_LENGTH_MAX).map((point) => ({ ...point, page: "" }));
+  const questions = agendaQuestions(session).filter(({ under }) => under === undefined);
+  const own = questions.filter(({ guide }) => !guide);
   const next = own[AGENDA_LENGTH_MAX];
-  if (shown.length === 0) return null;
+  const item = ({ id, text, by, guide }: AgendaQuestion): JSX.Element => {
+    const entry = guide && guideNamed(site, guide.name);
+    return (
+      <li>
+        <a href={withAnchor(entry ? root + entryPath(entry) : "", guide?.point ?? id)}>{withCurlyQuotes(text)}</a>
+        {by && (
+          <span class="site-by site-meta">
+            {by === guideAuthor ? <Icon name="guide" /> : <Avatar name={by} />}
+            {by === guideAuthor ? "From the guide" : by}
+          </span>
+        )}
+      </li>
+    );
+  };
+  if (questions.length === 0) return null;
   return (
     <ol class="site-agenda">
-      {shown.map(({ id, text, by, page }) => (
-        <li>
-          <a href={withAnchor(page, id)}>{withCurlyQuotes(text)}</a>
-          {by && (
-            <span class="site-by site-meta">
-              {by === guideAuthor ? <Icon name="guide" /> : <Avatar name={by} />}
-              {by === guideAuthor ? "From the guide" : by}
-            </span>
-          )}
-        </li>
-      ))}
+      {own.slice(0, AGENDA_LENGTH_MAX).map(item)}
       {next && (
         <li>
           <a href={withAnchor("", next.id)}>And {own.length - AGENDA_LENGTH_MAX} more…</a>
         </li>
       )}
+      {questions.filter(({ guide }) => guide).map(item)}
     </ol>
   );
 }
@@ -82,7 +79,7 @@ export function QuestionForm({ site, root, about }: Place & { readonly about: En
       <div class="flex-row">
         {ask && (
           <button class="primary large" value="send">
-            {ask.startsWith("https:") ? "Send on GitHub" : "Send by email"}
+            {sendingWords(ask).label}
           </button>
         )}
         <button class={ask ? "secondary large" : "primary large"} value="copy">
@@ -90,7 +87,7 @@ export function QuestionForm({ site, root, about }: Place & { readonly about: En
         </button>
       </div>
       <p class="site-meta" role="status">
-        Your question and name become public when the organiser adds them to the agenda.
+        Your question appears here once the organiser has added it to the agenda.
       </p>
     </form>
   );

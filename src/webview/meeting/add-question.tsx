@@ -1,8 +1,7 @@
-// Adds a question to the agenda during a meeting: one that somebody asks, or one from the paper's guide.
+// Adds a question to the agenda during a meeting.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { errorMessage } from "../../base/errors";
-import type { NewQuestion } from "../../reading/meeting/session-edits";
 import { authorLengthMax, questionLengthMax } from "../../wire/meeting";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
@@ -13,33 +12,27 @@ interface AddProps {
   readonly meeting: Meeting;
   /** Undefined while the agenda is empty, since there is nothing to return to. */
   readonly close: (() => void) | undefined;
-  /** Keeps the panel on screen once the agenda is no longer empty. */
-  readonly keepOpen: () => void;
 }
 
 const noQuestion = { type: "question", key: "agenda", text: "", by: "" } as const;
 
-export function AddQuestion({
-  meeting: { agenda, offered, add, pasteQuestions, drafts },
-  close,
-  keepOpen,
-}: AddProps): JSX.Element {
+export function AddQuestion({ meeting: { agenda, add, pasteQuestions, drafts }, close }: AddProps): JSX.Element {
   useStore(drafts);
   const question = drafts.get("question", noQuestion.key) ?? noQuestion;
   const [error, setError] = useState<string>();
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current?.focus(), []);
-  const submit = (questions: readonly NewQuestion[], then?: () => void): void => {
-    setError(undefined);
-    add(questions).then(then, (why: unknown) => setError(errorMessage(why)));
-  };
   const onSubmit = (event: Event): void => {
     event.preventDefault();
     if (question.text.trim() === "") return setError("Type the question first.");
-    submit([{ text: question.text.trim(), by: question.by?.trim() ?? "" }], () => {
-      drafts.discardIfUnchanged(question);
-      close?.();
-    });
+    setError(undefined);
+    add({ text: question.text.trim(), by: question.by?.trim() ?? "" }).then(
+      () => {
+        drafts.discardIfUnchanged(question);
+        close?.();
+      },
+      (why: unknown) => setError(errorMessage(why)),
+    );
   };
   return (
     <Card class="meeting-panel" aria-labelledby="meeting-add">
@@ -77,31 +70,6 @@ export function AddQuestion({
           </Button>
         </p>
       </form>
-      {offered.length > 0 && (
-        <Card as="div" class="meeting-list">
-          <div class="meeting-row">
-            <h3>From the paper’s guide</h3>
-            <Button onClick={() => submit(offered, close)}>Add all</Button>
-          </div>
-          <ul>
-            {offered.map((each) => (
-              <li key={each.text} class="meeting-row">
-                <span>{each.text}</span>
-                <Button
-                  variant="link"
-                  aria-label={`Add: ${each.text}`}
-                  onClick={() => {
-                    keepOpen();
-                    submit([each], () => field.current?.focus());
-                  }}
-                >
-                  Add
-                </Button>
-              </li>
-            ))}
-          </ul>
-        </Card>
-      )}
     </Card>
   );
 }

@@ -2,7 +2,7 @@
 import { hashText } from "../../reading/hash";
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
 import { type MinutesEntry, noMinutes, writeMinutes } from "../../reading/meeting/minutes";
-import type { NewQuestion } from "../../reading/meeting/session-edits";
+import type { NewQuestion } from "../../reading/meeting/question-files";
 import { parseLabReference } from "../../reading/page/destination";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import { questionKey } from "../../reading/meeting/question-key";
@@ -24,8 +24,8 @@ export function allQuestions({ questions, file }: Agenda, drafts: DraftStore): r
   return [...questions, ...drafted];
 }
 
-export const notYetAsked = (candidates: readonly NewQuestion[], asked: readonly AgendaQuestion[]): NewQuestion[] =>
-  candidates.filter(({ text }) => !asked.some((question) => questionKey(question.text) === questionKey(text)));
+export const isAsked = ({ text }: NewQuestion, asked: readonly AgendaQuestion[]): boolean =>
+  asked.some((question) => questionKey(question.text) === questionKey(text));
 
 /** Returns the minutes as the section that the session's file would have, where a draft's id would mean nothing. */
 export const minutesSection = (questions: readonly AgendaQuestion[], entryOf: (id: string) => MinutesEntry): string =>

@@ -1,7 +1,7 @@
 // What the meeting view's components get from their page.
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
 import type { MinutesEntry } from "../../reading/meeting/minutes";
-import type { NewQuestion } from "../../reading/meeting/session-edits";
+import type { NewQuestion } from "../../reading/meeting/question-files";
 import type { meetingHostContract } from "../../wire/meeting";
 import type { RpcParams } from "../../wire/rpc";
 import type { ReadableStore } from "../platform/store";
@@ -16,8 +16,6 @@ export interface Meeting extends MeetingActions {
   /** The URL of the group's logo. */
   readonly logo: string | undefined;
   readonly startedAt: number;
-  /** The guide's questions that are not on the agenda. */
-  readonly offered: readonly NewQuestion[];
 }
 
 export interface MeetingActions {
@@ -30,7 +28,7 @@ export interface MeetingActions {
   /** Opens the view at a point. The default is the current one, or else the first that is unanswered. */
   readonly turnTo: (point?: string) => void;
   readonly edit: (question: AgendaQuestion, change: Partial<MinutesEntry>) => void;
-  readonly add: (questions: readonly NewQuestion[]) => Promise<void>;
+  readonly add: (question: NewQuestion) => Promise<void>;
   readonly copyMinutes: () => void;
   readonly restartClock: () => void;
   readonly leave: () => void;

@@ -14,7 +14,7 @@ import type { Meeting, MeetingActions } from "./meeting-model";
 import { MinutesField } from "./minutes-field";
 import { Question } from "./question";
 import { type ShownPicture, Stage, targetOf } from "./stage";
-import { allQuestions, notYetAsked } from "./draft-questions";
+import { allQuestions } from "./draft-questions";
 
 export interface ScreenProps extends Pick<Meeting, "agenda" | "logo" | "startedAt"> {
   readonly point: string;
@@ -25,8 +25,7 @@ export function MeetingScreen({ agenda, point, logo, startedAt, actions }: Scree
   useStore(actions.revision);
   const questions = allQuestions(agenda, actions.drafts);
   const current = questions.find(({ id }) => id === point) ?? questions[0];
-  const offered = notYetAsked(agenda.suggestions, questions);
-  return <MeetingView meeting={{ ...actions, agenda: { ...agenda, questions }, current, offered, logo, startedAt }} />;
+  return <MeetingView meeting={{ ...actions, agenda: { ...agenda, questions }, current, logo, startedAt }} />;
 }
 
 function MeetingView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
@@ -97,7 +96,7 @@ function MeetingView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
         <Question meeting={meeting} show={show} />
         {current && <AgendaCard meeting={meeting} turnTo={turnTo} add={() => setPanel("add")} />}
       </div>
-      {isAdding && <AddQuestion meeting={meeting} close={current && closePanel} keepOpen={() => setPanel("add")} />}
+      {isAdding && <AddQuestion meeting={meeting} close={current && closePanel} />}
       {panel === "finish" && <Finish meeting={meeting} close={closePanel} />}
       {current && (
         <div class="meeting-main" hidden={panel !== undefined}>

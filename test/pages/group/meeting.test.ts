@@ -1,6 +1,5 @@
 // The meeting view on a page that has no file to write to, as on a website or in a shipped guide.
 import { expect, test } from "vitest";
-import { escapeHtml } from "../../../src/reading/markdown/escape";
 import type { Note } from "../../../src/wire/reader";
 import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
@@ -8,11 +7,7 @@ import { openBarePage, shipped } from "../bare-page";
 import { findings } from "../findings";
 
 test("shows one question without notes or source, and keeps a draft of the minutes that can be copied", async () => {
-  const suggesting = (suggestions: object[]): string => escapeHtml(`"suggestions":${JSON.stringify(suggestions)}}`);
-  const html = shipped(2)
-    .page()
-    .replace(suggesting([]), suggesting([{ text: "Who may propose?", by: "guide", lab: "lab:paxos" }]));
-  const entry = { ...shipped(2), page: () => html };
+  const entry = shipped(2);
   const target = { session: entry.session.id, point: "s2.metaphor.2" };
   const note: Note = {
     id: "n-one",
@@ -50,7 +45,6 @@ test("shows one question without notes or source, and keeps a draft of the minut
   await meeting.getByText("Question 3 of 9").waitFor();
 
   await press("Add a question");
-  await press("Add: Who may propose?");
   await meeting.getByLabel("Question", { exact: true }).fill("Why a majority?");
   await meeting.getByLabel("Asked by").fill("Mei");
   await page.keyboard.press("Enter");
@@ -59,7 +53,7 @@ test("shows one question without notes or source, and keeps a draft of the minut
 
   await page.reload();
   await page.getByRole("button", { name: "Open the meeting view" }).click();
-  await meeting.getByText("Question 1 of 11").waitFor();
+  await meeting.getByText("Question 1 of 10").waitFor();
   await page.evaluate(() =>
     Object.defineProperty(navigator, "clipboard", {
       value: { writeText: async (text: string) => void (window.name = text) },

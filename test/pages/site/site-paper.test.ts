@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { readPastedPapers } from "../../../src/importer/pasted-papers";
-import { withQuestion } from "../../../src/reading/meeting/session-edits";
+import { newQuestionFiles } from "../../../src/reading/meeting/question-files";
 import { editPlan, type PlanEdit } from "../../../src/reading/planner/edit-plan";
 import { emptyPlan } from "../../../src/reading/planner/plan";
 import { newSeasonChanges } from "../../../src/reading/planner/write-plan";
@@ -31,17 +31,17 @@ const parse = (source: string) => parseSession(source, "", { lab: () => undefine
 beforeAll(async () => {
   const edits: PlanEdit[] = [
     { kind: "set", field: "group", text: "Tuesday Papers" },
-    { kind: "set", field: "ask", text: "https://forge.example/club/papers" },
+    { kind: "set", field: "ask", text: "https://chat.example/archives/C0PAPERS" },
     { kind: "add", papers: readPastedPapers(titles, []) },
     { kind: "schedule", start: "2099-01-20", rhythm: "weekly" },
     { kind: "time", time: "18:00" },
   ];
   const plan = edits.reduce(editPlan, emptyPlan("2099-01-01", "Europe/Berlin"));
-  for (const { name, change } of newSeasonChanges(plan, "winter", "u1"))
-    project.write(
-      `sessions/winter/${name}`,
-      name.includes("f4") ? withQuestion(change(""), question, parse) : change(""),
-    );
+  for (const { name, change } of newSeasonChanges(plan, "winter", "u1")) {
+    project.write(`sessions/winter/${name}`, change(""));
+    for (const { fileName, source } of name.includes("f4") ? newQuestionFiles(parse(change("")), [question], 0) : [])
+      project.write(`sessions/winter/${fileName}`, source);
+  }
   project.write("sessions/spring/season.md", "---\nid: spring\ntitle: Spring\npublish: [pdfs]\n---\n");
   // The padding keeps the file's offsets valid.
   const withSymbols = printed.toString("latin1").replace("/BaseFont /Times-Roman", "/BaseFont /Symbol     ");
@@ -174,8 +174,8 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await page.locator(".read-own").getByLabel("Your name").fill("Tess");
   expect(await accessibilityOf(page)).toEqual([]);
   await takePicture(page, "site-phone-ask");
-  await tap("Send on GitHub");
-  await page.getByText("Issue drafted").waitFor();
+  await tap("Copy and open the channel");
+  await page.getByText("Copied for the channel").waitFor();
   await choose(page, printed);
   await paperIsRead(page);
   await takePicture(page, "site-phone-paper");

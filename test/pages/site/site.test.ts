@@ -151,15 +151,13 @@ test("a question from a guide names its author and the session that reads the pa
   );
 });
 
-test("the meeting view offers the guide's questions for an empty agenda, and keeps a draft of the minutes", async () => {
+test("the meeting view has the same agenda as the page, and keeps a draft of the minutes", async () => {
   const { page } = await open("sessions/spring/consensus.html", desktop);
+  const listed = await page.locator(".site-agenda li > a").allTextContents();
   await page.getByRole("link", { name: "Open the meeting view" }).click();
   const meeting = page.getByRole("region", { name: "Meeting" });
-  await meeting
-    .getByRole("button", { name: /^Add: / })
-    .first()
-    .click();
-  await meeting.getByRole("button", { name: "Back", exact: true }).click();
+  await meeting.getByText("Question 1 of 5").waitFor();
+  expect(await meeting.locator(".meeting-agenda li span:nth-child(2)").allTextContents()).toEqual(listed);
   await meeting.locator(".player svg.scene").first().waitFor();
   expect(await meeting.locator("header > img").evaluate((logo: HTMLImageElement) => logo.naturalWidth)).not.toBe(0);
   await meeting.getByRole("textbox", { name: "Minutes" }).fill("- Agreed");

@@ -107,11 +107,9 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
     await page.waitFor("//*[@class='path-stage']//*[name()='svg']");
   });
 
-  test("the meeting view adopts a question from the guide, runs its simulation and keeps the minutes", async () => {
+  test("the meeting view shows a question from the guide, runs its simulation and keeps the minutes", async () => {
     await page.goto(`${preview.url}sessions/spring/consensus.html`);
     await page.click("//a[contains(., 'Open the meeting view')]");
-    await page.click("//button[starts-with(@aria-label, 'Add: ')]");
-    await page.click("//*[@aria-label='Meeting']//button[.='Back']");
     await page.waitFor("//*[@class='meeting-player']//*[name()='svg'][contains(@class, 'scene')]");
     await page.type("//*[contains(@class, 'meeting-minutes')]//textarea", "Agreed");
     await page.goto(`${preview.url}sessions/spring/consensus.html`);

@@ -2,7 +2,7 @@
 import type { SeasonEntry, SessionEntry } from "../../../src/host/library/catalogue";
 import { seasonEntry } from "../../../src/host/library/season-entry";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
-import type { SessionFile } from "../../../src/reading/session/read-season";
+import type { SessionFile } from "../../../src/reading/session/session-file";
 import * as typesetting from "../../../src/reading/typesetting";
 import { classics, summer, systems } from "../reading/session/shipped-sessions";
 

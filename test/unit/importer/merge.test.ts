@@ -6,7 +6,6 @@ import { mergeThreeWay, type MergeResult } from "../../../src/importer/merge/mer
 import { readGroupPage } from "../../../src/importer/read-page";
 import { seasonFiles } from "../../../src/importer/session-files";
 import { noMinutes, writeMinutes } from "../../../src/reading/meeting/minutes";
-import { withQuestion } from "../../../src/reading/meeting/session-edits";
 import type { Session } from "../../../src/reading/session/session";
 import { parse } from "./imported";
 
@@ -59,7 +58,7 @@ describe("a session edited both locally and on the page", () => {
   it("keeps a member's question and its minutes when the page gains a group of points", () => {
     const read = (text: string): Session => seasonOf(text).sessions[0] as Session;
     const question = { id: "s1.members.1", text: "Why UTC?" };
-    const asked = withQuestion(before, { text: question.text, by: "Mei" }, read);
+    const asked = `${before.replace("groups:\n", "$&  - id: members\n    title: Members\n")}\n::: point ${question.id} by="Mei"\n${question.text}\n:::\n`;
     const now = writeMinutes(asked, { question, text: "- Habit.", answered: true, base: noMinutes });
     const { text } = again(now, `${page}\nOrder\n- Who goes first?\n`);
     expect(read(text).points).toContainEqual(expect.objectContaining({ ...question, by: "Mei" }));

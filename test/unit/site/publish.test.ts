@@ -131,7 +131,7 @@ describe("publishing a season", () => {
     const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace(/2001-\S+/, "2099-07-01T18:00+01:00");
     const typed = "[^1] $\\nope$ [a](lab:none) [b](session:none) #private\n\n```lab\n: :\n```\n";
     site.write("sessions/spring/3-leases.md", `${source}\n${typed}`);
-    expect((await site.publish()).warnings.join()).toMatch(/no footnote.*#private.*not met yet.*clock change.*7:00/s);
+    expect((await site.publish()).warnings.join()).toMatch(/no footnote.*not met yet.*clock change.*7:00/s);
     expect(sequences().map((sequence, at) => Math.sign(sequence - before[at]!))).toEqual([0, 0, 1]);
   });
 

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { linkSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { withoutPrivateText } from "../../../src/site/private-text";
 import { publishableSeason } from "../../../src/site/public-season";
 import { createLabRegistry } from "../../../src/site/read-labs";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
@@ -21,7 +22,10 @@ function repository(files: Readonly<Record<string, string | Uint8Array>>) {
     write,
     published: async () => {
       const labs = createLabRegistry([]);
-      return JSON.stringify((await publishableSeason(await readSeasonFolder(season, labs), labs, [])).content.season);
+      return JSON.stringify(
+        (await publishableSeason(withoutPrivateText(await readSeasonFolder(season, labs), undefined, labs), labs, []))
+          .content.season,
+      );
     },
     read: (path: string) => readFileSync(join(root, path)),
     warnings: async () => (await findExposures([season])).map(({ warning }) => warning).join(),

@@ -15,15 +15,18 @@ import { resolveSession } from "../command-subject";
 import { pickSession, pickLabTarget } from "../picks";
 import type { Services } from "../services";
 import type { SessionEntry } from "../../library/catalogue";
+import { sessionAsWritten } from "../../library/session-file";
 
 type Dependencies = Pick<Services, "library" | "progress" | "sessions">;
 
 export async function addQuestion(services: Dependencies, subject: unknown): Promise<void> {
   const entry = await editableSession(services, subject, vscode.l10n.t("Select a session to add a question to"));
-  const group = entry && (await pickGroup(entry.session));
-  if (entry === undefined || group === undefined) return;
-  await applyAddition(services, entry, (lines) => question(lines, entry.session, group));
-  await showPage(services, entry, nextPointId(entry.session, group));
+  if (entry === undefined) return;
+  const session = await sessionAsWritten(services.library, entry);
+  const group = await pickGroup(session);
+  if (group === undefined) return;
+  await applyAddition(services, entry, (lines) => question(lines, session, group));
+  await showPage(services, entry, nextPointId(session, group));
 }
 
 export async function addSimulation(services: Dependencies, subject: unknown): Promise<void> {
@@ -38,7 +41,8 @@ export async function addSimulation(services: Dependencies, subject: unknown): P
   if (run === undefined) return;
   const caption = labs.find(({ id }) => id === run.lab)?.scenarios.find(({ id }) => id === run.scenario)?.title ?? "";
   const fence = writeRunFence(run, caption);
-  await applyAddition(services, entry, (lines) => simulation(lines, entry.session, { fence, caption }, cursor));
+  const session = await sessionAsWritten(services.library, entry);
+  await applyAddition(services, entry, (lines) => simulation(lines, session, { fence, caption }, cursor));
   await showPage(services, entry, labHref(run));
 }
 

@@ -22,9 +22,9 @@ import { findEarlierImport, expectedChanges, guessImportTarget, type GuessedImpo
 import { previewImport } from "./import-preview";
 import { pickFileToImport, readImportSource } from "./import-source";
 import { formatImportCounts, formatLinesToReview } from "./import-summary";
-import { applyChanges } from "./planned-season";
+import { applyChanges } from "../../library/session-file";
 import { type PlannerDependencies, showWrittenSeason } from "./planner-panel";
-import { showReadonlyDocument } from "./readonly-document";
+import { showReadonlyDocument } from "../../platform/readonly-document";
 import { readCurrentText } from "./session-sources";
 import { workspaceFiles } from "./workspace-files";
 

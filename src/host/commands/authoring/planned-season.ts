@@ -1,6 +1,5 @@
 // Reads a workspace season for the planner, and writes its edits.
 import * as vscode from "vscode";
-import { errorMessage } from "../../../base/errors";
 import { readCorrections } from "../../../importer/corrections";
 import { hereAndNow } from "../../../importer/season/source";
 import { correctionsFileName } from "../../../importer/session-files";
@@ -11,10 +10,9 @@ import { claimUniqueName, slugify } from "../../../reading/slug";
 import { type PlanDraft, planSchema, type StoredSeason } from "../../../wire/planner";
 import { builtInSeasons, standaloneSeasonName } from "../../library/built-in-sessions";
 import type { SeasonEntry } from "../../library/catalogue";
+import { applyChanges } from "../../library/session-file";
 import { listFolder } from "../../platform/files";
 import { randomId } from "../../platform/random-id";
-import { SharedTextFiles } from "../../platform/shared-text-file";
-import type { FileChange } from "../../../reading/session/edit-front-matter";
 import { copyPlannedPdfs } from "./planned-pdfs";
 import { readCurrentText } from "./session-sources";
 
@@ -54,17 +52,4 @@ export async function createSeason(groupFolder: vscode.Uri, plan: Plan): Promise
   await copyPlannedPdfs(groupFolder, plan);
   await applyChanges(folder, newSeasonChanges(plan, id, `${id}-${randomId(16)}`));
   return folder;
-}
-
-/** Tries every change before writing any, so that one broken file does not leave the season half changed. */
-export async function applyChanges(folder: vscode.Uri, changes: readonly FileChange[]): Promise<void> {
-  const files = new SharedTextFiles();
-  for (const { name, change } of changes) {
-    try {
-      change(await files.read(vscode.Uri.joinPath(folder, name)));
-    } catch (cause) {
-      throw new Error(vscode.l10n.t("{0} cannot be changed. {1}", name, errorMessage(cause)), { cause });
-    }
-  }
-  for (const { name, change } of changes) await files.change(vscode.Uri.joinPath(folder, name), change);
 }

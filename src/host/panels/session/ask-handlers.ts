@@ -5,6 +5,7 @@ import { writePlaceLink } from "../../../wire/link-text";
 import type { askHostContract } from "../../../wire/meeting";
 import { deliverQuestion, questionMessage } from "../../../wire/question-url";
 import type { RpcHandlers } from "../../../wire/rpc";
+import { exists } from "../../platform/files";
 import { agendaSessions } from "../../library/agenda-sessions";
 import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
@@ -25,11 +26,13 @@ export const askHandlers = (
   page: () => SessionEntry,
 ): RpcHandlers<typeof askHostContract> => ({
   group: async () => {
-    const { origin, season, session } = await meetingFor(library, page());
+    const entry = await meetingFor(library, page());
+    const { origin, season, session } = entry;
     return {
       name: origin === "workspace" || session.meeting ? season.short || season.group || season.title : undefined,
       ask: season.ask,
       canAddToAgenda: origin === "workspace",
+      isRepository: origin === "workspace" && (await isInRepository(entry)),
       member: stringOrEmpty(memory.get(authorKey)),
     };
   },
@@ -39,7 +42,10 @@ export const askHandlers = (
     await memory.update(authorKey, question.by);
     if (route === "agenda") {
       await addQuestionsTo(library, entry, [question]);
-      return { outcome: vscode.l10n.t("Your question is on the agenda of “{0}”.", session.title) };
+      const outcome = (await isInRepository(entry))
+        ? vscode.l10n.t("Added to your copy of “{0}”. Commit and push the new file to share it.", session.title)
+        : vscode.l10n.t("Added to “{0}”. It reaches the website when that is next published.", session.title);
+      return { outcome };
     }
     const pageUrl =
       sessionWebLink(entry) ?? writePlaceLink(linkBase, { kind: "session", id: session.id, season: seasonName });
@@ -53,6 +59,13 @@ export const askHandlers = (
     return { outcome };
   },
 });
+
+/** Looks for a repository in the season's folder and in every folder above it. */
+async function isInRepository({ folder }: SessionEntry): Promise<boolean> {
+  const uri = vscode.Uri.parse(folder, true);
+  const candidates = uri.path.split("/").map((_, up) => vscode.Uri.joinPath(uri, "../".repeat(up), ".git"));
+  return (await Promise.all(candidates.map(exists))).includes(true);
+}
 
 /** A question on a shipped guide goes to the group's session on that paper, preferably the next one. */
 async function meetingFor(library: SessionLibrary, entry: SessionEntry): Promise<SessionEntry> {

@@ -1,5 +1,6 @@
 // Handles the requests of a page's meeting view.
 import * as vscode from "vscode";
+import { agendaQuestions } from "../../../reading/meeting/agenda";
 import { readMinutes, writeMinutes } from "../../../reading/meeting/minutes";
 import type { meetingHostContract } from "../../../wire/meeting";
 import type { RpcHandlers } from "../../../wire/rpc";
@@ -19,13 +20,14 @@ export function meetingHandlers(
   };
   return {
     syncMinutes: async ({ changes }) => {
-      const { body, points } = await changeSession(library, entry(), (source) => changes.reduce(writeMinutes, source));
-      return { minutes: readMinutes(body, [...points, ...changes.map(({ question }) => question)]) };
+      const { body } = await changeSession(library, entry(), (source) => changes.reduce(writeMinutes, source));
+      const questions = [...agendaQuestions(entry().session), ...changes.map(({ question }) => question)];
+      return { minutes: readMinutes(body, questions) };
     },
     addToCalendar: () => run("addToCalendar", { session: entry().uri }),
     changeDate: () => run("moveSeason", { season: entry().folder, session: entry().uri }),
     addPoints: ({ questions }) => addQuestionsTo(library, entry(), questions),
-    finishMeeting: async ({ publish, ...fields }) => {
+    finishMeeting: async ({ publish, reviewed, ...fields }) => {
       const { quoted, setField } = await lazy.typesetting();
       await changeSession(library, entry(), (source, parse) =>
         (["slides", "recording"] as const).reduce((text, name) => {
@@ -41,7 +43,7 @@ export function meetingHandlers(
         }, source),
       );
       await library.refresh();
-      return publish ? run("publishSeason", { season: entry().folder }) : {};
+      return publish ? run("updateSite", { season: entry().folder, reviewed }) : {};
     },
     pasteQuestions: () => run("addQuestions", {}),
   };

@@ -1,10 +1,12 @@
 // Settings that apply to the whole import, including those that the importer cannot infer from the page.
 import type { JSX } from "preact";
+import { extraColumns, withPublicColumn } from "../../../importer/public-lines";
 import type { ImportEditingProps } from "./editing";
 import { TextField } from "./text-field";
 
 export function SeasonFields({ page, corrections, change }: ImportEditingProps): JSX.Element {
   const { year, guessedYear, dateOrder, place, cause, lists } = page;
+  const extra = extraColumns(page);
   const setYear = (text: string): string | void =>
     /^(?:19[5-9]|2[01]\d)\d$/.test(text)
       ? change({ ...corrections, year: Number(text) })
@@ -63,6 +65,21 @@ export function SeasonFields({ page, corrections, change }: ImportEditingProps):
                 onChange={() => change({ ...corrections, dayFirst })}
               />
               {dayFirst ? "The day" : "The month"}
+            </label>
+          ))}
+        </p>
+      )}
+      {extra.length > 0 && (
+        <p role="group" aria-labelledby="extra-columns">
+          <span id="extra-columns">These columns stay off the website unless you tick them:</span>
+          {extra.map((name) => (
+            <label key={name}>
+              <input
+                type="checkbox"
+                checked={corrections.publicColumns?.includes(name) ?? false}
+                onChange={({ currentTarget }) => change(withPublicColumn(corrections, name, currentTarget.checked))}
+              />
+              {name}
             </label>
           ))}
         </p>

@@ -50,7 +50,7 @@ export function PlannerPage({ store, actions }: PageProps): JSX.Element {
             />
             <TextField
               label="Members send questions to"
-              placeholder="An email address or GitHub repository"
+              placeholder="A chat channel, email address or GitHub repository"
               hint="This address appears on the website."
               {...bind("ask")}
             />

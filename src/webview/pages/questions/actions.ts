@@ -11,7 +11,7 @@ export interface Actions {
   readonly start: () => void;
   readonly paste: (text: string) => void;
   readonly choose: (key: string, choice: Choice) => void;
-  readonly add: (questions: RpcParams<typeof questionsHostContract, "add">["questions"]) => void;
+  readonly add: (questions: RpcParams<typeof questionsHostContract, "add">["questions"], publish: boolean) => void;
   readonly cancel: () => void;
 }
 
@@ -24,7 +24,7 @@ export function createActions(
     start: () => void call("ready", {}).then(({ sessions }) => dispatch({ kind: "loaded", sessions }), fail),
     paste: (text) => dispatch({ kind: "pasted", text }),
     choose: (key, choice) => dispatch({ kind: "chosen", key, choice }),
-    add: (questions) => void call("add", { questions }).catch(fail),
+    add: (questions, publish) => void call("add", { questions, publish }).catch(fail),
     cancel: () => void call("cancel", {}).catch(fail),
   };
 }

@@ -53,9 +53,15 @@ export function QuestionsDialog({ store, actions }: PageProps): JSX.Element {
       <p class="meeting-actions">
         <Button onClick={actions.cancel}>Cancel</Button>
         <Button
+          aria-disabled={questions.length === 0}
+          onClick={() => questions.length > 0 && actions.add(questions, true)}
+        >
+          Add and update the site
+        </Button>
+        <Button
           variant="primary"
           aria-disabled={questions.length === 0}
-          onClick={() => questions.length > 0 && actions.add(questions)}
+          onClick={() => questions.length > 0 && actions.add(questions, false)}
         >
           Add {questions.length === 0 ? "questions" : formatCount(questions.length, "question")}
         </Button>

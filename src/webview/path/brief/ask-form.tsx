@@ -6,6 +6,7 @@ import type { PathStep } from "../../../reading/path/path";
 import { Icon } from "../../../views/icon";
 import type { DraftOf } from "../../../wire/drafts/draft";
 import { authorLengthMax, type Group, questionLengthMax, type QuestionRoute } from "../../../wire/meeting";
+import { sendingWords } from "../../../wire/question-url";
 import { newNoteId } from "../../notes/note-drafts";
 import { useStore } from "../../platform/store";
 import { announce } from "../../ui/status";
@@ -14,14 +15,18 @@ import { askKey, type PathHost, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { DraftForm } from "./draft-form";
 
-function wordingOf(route: QuestionRoute, { ask }: Group): { readonly label: string; readonly receipt: string } {
+function wordingOf(
+  route: QuestionRoute,
+  { ask = "", isRepository }: Group,
+): { readonly label: string; readonly receipt: string } {
   switch (route) {
     case "agenda":
-      return { label: "Add to the agenda", receipt: "On the agenda" };
+      return {
+        label: "Add to the agenda",
+        receipt: isRepository ? "Added. Commit and push to share it" : "On the agenda",
+      };
     case "message":
-      return ask?.startsWith("https:")
-        ? { label: "Send on GitHub", receipt: "Issue drafted" }
-        : { label: "Send by email", receipt: "Email drafted" };
+      return sendingWords(ask);
     case "copy":
       return { label: "Copy for chat", receipt: "Copied for chat" };
   }
@@ -77,7 +82,7 @@ export function AskForm({ host, group, draft, passage, takesFocus, onSent }: For
           onInput={({ currentTarget }) => void host.drafts.put({ ...draft, by: currentTarget.value })}
         />
       </div>
-      <p class="path-meta">On the agenda, your question and name are public.</p>
+      <p class="path-meta">On the agenda, your question and name can appear on the website.</p>
     </DraftForm>
   );
 }

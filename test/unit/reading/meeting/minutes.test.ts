@@ -3,7 +3,6 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { agendaOf } from "../../../../src/reading/meeting/agenda";
 import { escapeMinutes, noMinutes, readMinutes, writeMinutes } from "../../../../src/reading/meeting/minutes";
-import { withQuestion } from "../../../../src/reading/meeting/session-edits";
 import { quoted, setField } from "../../../../src/reading/session/edit-front-matter";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";
@@ -95,14 +94,19 @@ describe("minutes", () => {
   const render = (source: string): string =>
     renderMarkdown(parse(source).body, { groups: [], registry: known, home: () => undefined });
 
-  it.each(["2*f*3", "(n-1)*(f+1)*2", "log[i](term)", "log[next[i]](entry.term)", "[Mei]: agreed", "a ![b](c)"])(
-    "show %s as typed, on a line of its own",
-    (line) => {
-      const source = write(file(), one, `${line}\nSecond\nThird`);
-      expect(render(source)).toContain(`>${line}<br>\nSecond<br>\nThird</p>`);
-      expect(parsed(source).problems).toEqual([]);
-    },
-  );
+  it.each([
+    "2*f*3",
+    "(n-1)*(f+1)*2",
+    "log[i](term)",
+    "log[next[i]](entry.term)",
+    "[Mei]: agreed",
+    "a ![b](c)",
+    "# of nodes matters",
+  ])("show %s as typed, on a line of its own", (line) => {
+    const source = write(file(), one, `${line}\nSecond\nThird`);
+    expect(render(source)).toContain(`>${line}<br>\nSecond<br>\nThird</p>`);
+    expect(parsed(source).problems).toEqual([]);
+  });
 
   it("keep deliberate Markdown, and let hand-written paragraphs flow", () => {
     const typed = "- **Safe**, `2*f*3`, [proof](https://a.example) ![Board](s4/board.jpg)";
@@ -118,39 +122,13 @@ describe("minutes", () => {
 
   it("reach a page without their comments", () => {
     const source = write(
-      withQuestion(file(), { text: one.text, by: "" }, parse),
+      file("groups: [{ id: members }]\n", `::: point ${one.id}\n${one.text}\n:::\n`),
       one,
       "- Said <!-- off the record -->",
     );
     const { season } = readSeason(undefined, "club", [{ fileName: "4-time.md", source }], known);
     expect(agendaOf(season, parse(source), known, false).minutes[one.id]?.text).toBe("- Said");
   });
-});
-
-describe("adding a question", () => {
-  const point = "## Discussion\n\n::: point s4.a.1\nOld?\n:::\n";
-  it.each([
-    ["no groups", file()],
-    ["an empty list of groups", file("groups: []\n", "## Minutes\n\n- Earlier\n")],
-    ["indented groups", file("groups:\n  - id: a\n    title: A\n", point)],
-    ["unindented groups and CRLF", file("groups: # ours\n- { id: a, title: A }\n", point).replaceAll("\n", "\r\n")],
-    ["groups in flow style", file("groups: [{ id: a, title: A }]\n", point)],
-  ])("works in a file with %s, and skips a duplicate", (_, source) => {
-    const added = withQuestion(source, { text: "Is it 'safe'?", by: 'Mei "M" Li' }, parse);
-    const { session, problems } = parsed(added);
-    expect(problems).toEqual([]);
-    expect(session.points.at(-1)).toMatchObject({ id: "s4.members.1", by: 'Mei "M" Li', text: "Is it ‘safe’?" });
-    expect(session.sections[0]?.title).toBe("Discussion");
-    expect(withQuestion(added, { text: "is it safe", by: "Ife" }, parse)).toBe(added);
-  });
-
-  it.each(["::: why?", "# of nodes?", "1. Why *not* [a](b) or <b>?", "Is $5 or $6 `fair`?", "What is [^1]?"])(
-    "keeps %s as text",
-    (text) => {
-      const { session, problems } = parsed(withQuestion(file(), { text, by: "" }, parse));
-      expect([session.points.map((each) => each.text), problems]).toEqual([[text], []]);
-    },
-  );
 });
 
 it("sets, replaces and removes the slides", () => {

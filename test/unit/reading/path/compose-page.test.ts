@@ -85,8 +85,8 @@ describe("a group's session", () => {
     const { suggestions, steps, recapHtml } = compose();
     expect(new Set(suggestions.map(({ id }) => id.split(".")[1]))).toEqual(new Set(["spanner"]));
     expect(JSON.stringify([recapHtml, steps.filter(({ part }) => part === "check")])).not.toContain("Lamport");
-    expect(agendaOf(season, session, knownLabs, true).suggestions).toMatchObject(
-      suggestions.map(({ text }) => ({ text })),
+    expect(agendaOf(season, session, knownLabs, true).questions).toMatchObject(
+      [...session.points, ...suggestions].map(({ text }) => ({ text })),
     );
   });
 

@@ -1,0 +1,71 @@
+// What the organiser is asked before a website is written: who will read it, and whether its new text may go out.
+import * as vscode from "vscode";
+import { hashText } from "../../reading/hash";
+import type { Audience } from "../../reading/session/session";
+import type { PreparedSite } from "../../site/publishing";
+import { showReadonlyDocument } from "../platform/readonly-document";
+
+export async function askForAudience(): Promise<Audience | undefined> {
+  const rows = [
+    {
+      label: vscode.l10n.t("Public"),
+      detail: vscode.l10n.t(
+        "Anyone on the internet. Minutes and the names on questions stay off it unless you opt in.",
+      ),
+      audience: "public",
+    },
+    {
+      label: vscode.l10n.t("Internal"),
+      detail: vscode.l10n.t("Only members, because you host it behind a login. It includes minutes and names."),
+      audience: "internal",
+    },
+  ] as const;
+  const title = vscode.l10n.t("Who can read the website?");
+  const placeHolder = vscode.l10n.t("You can change this later, in the planner.");
+  return (await vscode.window.showQuickPick(rows, { title, placeHolder, ignoreFocusOut: true }))?.audience;
+}
+
+const listsOf = ({ published, withheld, warnings }: PreparedSite) =>
+  [
+    [vscode.l10n.t("Warnings:"), warnings],
+    [vscode.l10n.t("Will be public:"), published],
+    [vscode.l10n.t("Stays private:"), withheld],
+  ] as const;
+
+/** Opens the complete lists and the new text in an editor. */
+export function showContents(site: PreparedSite): Promise<void> {
+  const text = [...listsOf(site), ...site.unseen.map(({ place, lines }) => [`${place}:`, lines] as const)]
+    .filter(([, lines]) => lines.length > 0)
+    .map(([heading, lines]) => [heading, ...lines.map((line) => `  ${line}`), ""].join("\n"))
+    .join("\n");
+  // The editor caches a document by its name.
+  return showReadonlyDocument(`${hashText(text)}/website-contents.txt`, text);
+}
+
+/** A dialog has room for this many lines of each list, and this many characters of each line. */
+const [DIALOG_LINES_MAX, DIALOG_LINE_LENGTH_MAX] = [6, 200];
+
+function shortList(heading: string, lines: readonly string[]): string {
+  const rest = lines.length - DIALOG_LINES_MAX;
+  const shown = lines
+    .slice(0, DIALOG_LINES_MAX)
+    .map((line) => (line.length > DIALOG_LINE_LENGTH_MAX ? `${line.slice(0, DIALOG_LINE_LENGTH_MAX)}…` : line));
+  const more = rest > 0 ? [vscode.l10n.t("and {0} more", rest)] : [];
+  return [heading, ...[...shown, ...more].map((line) => `• ${line}`)].join("\n");
+}
+
+/** Returns whether the organiser lets the new text go out. */
+export async function confirmContents(site: PreparedSite): Promise<boolean> {
+  const newLines = site.unseen.flatMap(({ lines }) => lines);
+  const lists = [[vscode.l10n.t("New text:"), newLines] as const, ...listsOf(site)];
+  const detail = lists
+    .flatMap(([heading, lines]) => (lines.length === 0 ? [] : shortList(heading, lines)))
+    .join("\n\n");
+  const question = vscode.l10n.t("Include this in the website that you will upload?");
+  const [write, read] = [vscode.l10n.t("Write the Website"), vscode.l10n.t("Read All of It")];
+  const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, write, read);
+  if (answer !== read) return answer === write;
+  await showContents(site);
+  // Unlike a dialog, a notification leaves the text free to be scrolled.
+  return (await vscode.window.showWarningMessage(question, write)) === write;
+}

@@ -1,0 +1,43 @@
+// Decides which of an import's unplaced lines may appear on a website. A schedule's extra columns often hold private
+// remarks, so a line is withheld unless it is known to come from the page's prose or from a column that was understood.
+import { lettersAndDigits } from "../base/text";
+import type { Corrections } from "./corrections";
+import type { GroupPage } from "./page";
+
+export function withPublicColumn(corrections: Corrections, name: string, isPublic: boolean): Corrections {
+  const others = corrections.publicColumns?.filter((each) => each !== name) ?? [];
+  return { ...corrections, publicColumns: isPublic ? [...others, name] : others };
+}
+
+export const columnNames = ({ tables }: GroupPage): readonly string[] => [
+  ...new Set(tables.flatMap(({ columns }) => columns.map(({ name }) => name))),
+];
+
+/** Returns a function that names the column from which an unplaced line was copied, if any. */
+export function columnFinder(page: GroupPage): (line: string) => string | undefined {
+  const names = columnNames(page).toSorted((one, other) => other.length - one.length);
+  return (line) => names.find((name) => line.startsWith(`${name}: `));
+}
+
+/** Returns the columns with text that fits no field. */
+export function extraColumns(page: GroupPage): readonly string[] {
+  const columnOf = columnFinder(page);
+  const used = new Set(page.sessions.flatMap(({ kept }) => kept.map(columnOf)));
+  return columnNames(page).filter((name) => used.has(name));
+}
+
+export function publicLineTest(page: GroupPage): (line: string) => boolean {
+  const columnOf = columnFinder(page);
+  const understood = new Set(
+    page.tables.flatMap(({ columns }) => columns.flatMap(({ name, column }) => (column === "other" ? [] : name))),
+  );
+  const sources = page.importReport.flatMap(({ text, isProse, session, cells }) =>
+    isProse ? text : cells.flatMap((cell) => (session !== undefined && understood.has(cell.name) ? cell.text : [])),
+  );
+  const known = lettersAndDigits(sources.join(""));
+  return (line) => {
+    const column = columnOf(line);
+    if (column !== undefined) return page.corrections.publicColumns?.includes(column) ?? false;
+    return known.includes(lettersAndDigits(line));
+  };
+}

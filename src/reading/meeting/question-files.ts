@@ -1,0 +1,64 @@
+// Members' questions. Each is one discussion point in a file of its own, so that members who work in separate clones
+// never change the same file, and need no shared counter for their ids.
+import { collapseWhitespace } from "../../base/text";
+import { escapeMarkdown } from "../export/text-as-markdown";
+import { hashText } from "../hash";
+import { escapeAuthor, pointIdPrefix } from "../session/point-header";
+import type { SessionFile } from "../session/session-file";
+import type { Session } from "../session/session";
+import { questionKey } from "./question-key";
+
+/** All fields are plain text. */
+export interface NewQuestion {
+  readonly text: string;
+  /** Empty if the author is unknown. */
+  readonly by: string;
+  /** The passage that the question is about. */
+  readonly passage?: string | undefined;
+  /** A `lab:` link to the question's simulation. */
+  readonly lab?: string | undefined;
+}
+
+/** The subfolder of a season that holds its questions. */
+export const questionsFolder = "questions";
+export const membersGroup = { id: "members", title: "Members' questions" };
+
+export const isQuestionFile = ({ fileName }: Pick<SessionFile, "fileName">): boolean =>
+  fileName.startsWith(`${questionsFolder}/`);
+
+/** Returns the files among `files` that hold a session's questions, oldest first. */
+export const questionFilesOf = (session: Session, files: readonly SessionFile[]): readonly SessionFile[] =>
+  files
+    .filter(({ fileName }) => fileName.startsWith(`${questionsFolder}/${pointIdPrefix(session)}.`))
+    .toSorted((one, other) => (one.fileName < other.fileName ? -1 : 1));
+
+const asParagraph = (text: string): string => escapeMarkdown(collapseWhitespace(text)).replace(/^:/, "\\:");
+
+/** The time sorts the questions, and the digits of the hash distinguish those asked in the same second. */
+function questionNumber(seconds: number, question: NewQuestion): string {
+  const hash = Number.parseInt(hashText(JSON.stringify(question)).slice(-6), 36) % 100_000;
+  return `${seconds}${String(hash).padStart(5, "0")}`;
+}
+
+/** Returns a file for each question that the session lacks. `now` is in milliseconds since 1970. */
+export function newQuestionFiles(
+  session: Session,
+  questions: readonly NewQuestion[],
+  now: number,
+): readonly SessionFile[] {
+  const asked = new Set(session.points.map(({ text }) => questionKey(text)));
+  return questions
+    .filter(({ text }) => !asked.has(questionKey(text)) && asked.add(questionKey(text)))
+    .map((question, index) => {
+      const id = `${pointIdPrefix(session)}.${membersGroup.id}.${questionNumber(Math.floor(now / 1000) + index, question)}`;
+      const by = escapeAuthor(collapseWhitespace(question.by));
+      const lines = [
+        `::: point ${id}${by === "" ? "" : ` by="${by}"`}`,
+        asParagraph(question.text),
+        ...(question.passage ? ["", `> ${asParagraph(question.passage)}`] : []),
+        ...(question.lab ? ["", `[Try it](${question.lab})`] : []),
+        ":::",
+      ];
+      return { fileName: `${questionsFolder}/${id}.md`, source: `${lines.join("\n")}\n` };
+    });
+}

@@ -1,0 +1,26 @@
+// Who reads a season's website, and what that lets it show.
+import { type FileChange, setField } from "../session/edit-front-matter";
+import type { Audience, PrivateMaterial, Season } from "../session/session";
+import { quoteYaml } from "../yaml-string";
+
+export type PublishingSettings = Pick<Season, "audience" | "publish">;
+
+/** The material that needs no opting in unless the site is public. Earlier releases always published it. */
+const internalMaterials: readonly PrivateMaterial[] = ["minutes", "names"];
+
+export const mayPublish = ({ audience, publish = [] }: PublishingSettings, material: PrivateMaterial): boolean =>
+  publish.includes(material) || (audience !== "public" && internalMaterials.includes(material));
+
+/** A site is public if any of its seasons says so. Undefined if none has been asked. */
+export const audienceOf = (seasons: readonly PublishingSettings[]): Audience | undefined =>
+  (["public", "internal"] as const).find((audience) => seasons.some((season) => season.audience === audience));
+
+/** Records the answer in season.md, which is created if the season has none. */
+export const audienceChange = ({ id, title }: Pick<Season, "id" | "title">, audience: Audience): FileChange => ({
+  name: "season.md",
+  change: (text) =>
+    setField(
+      "audience",
+      audience,
+    )(/^\s*---/.test(text) ? text : `---\nid: ${quoteYaml(id)}\ntitle: ${quoteYaml(title)}\n---\n${text}`),
+});

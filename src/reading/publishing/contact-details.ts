@@ -1,0 +1,14 @@
+// Finds details that rarely belong on a public website: email addresses, telephone numbers and internal links.
+
+const email = /[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+/g;
+const url = /https?:\/\/([^\s/:?#)\]>]+)[^\s)\]>]*/gi;
+const internalHost =
+  /^[^.]+$|^(?:wiki|intranet|confluence|jira|10|192\.168)\.|(?:^|\.)(?:internal|corp|local|lan|intra)(?:\.|$)|(?:atlassian\.net|sharepoint\.com|notion\.so|slack\.com|(?:docs|drive)\.google\.com)$/i;
+/** An international number, a national one with a leading zero, or a North American one. */
+const telephone = /(?<![\w.-])(?:(?:\+|\(?00?)[1-9](?:[ ()/-]{0,2}\d){7,13}|\(?\d{3}\)?[ .-]\d{3}[ .-]\d{4})(?!\w)/g;
+
+export function findContactDetails(text: string): readonly string[] {
+  const links = [...text.matchAll(url)].flatMap(([link, host = ""]) => (internalHost.test(host) ? link : []));
+  const rest = text.replace(url, " ").replace(/\b\d\d?[/-]\d\d?[/-]\d{4}\b/g, "…");
+  return [...new Set([...(rest.match(email) ?? []), ...(rest.match(telephone) ?? []), ...links])];
+}

@@ -1,0 +1,60 @@
+// Adds the questions that have files of their own to a parsed session. They follow its text, so every line of the
+// session's own file keeps its number.
+import { membersGroup, questionFilesOf } from "../meeting/question-files";
+import { parseBody } from "./parse-body";
+import { type Problem, Problems } from "./problem";
+import type { SessionFile } from "./session-file";
+import { currentSections } from "./sections";
+import type { LabRegistry, ParsedSession, Session } from "./session";
+
+const textOf = ({ source }: SessionFile): string =>
+  source
+    .replace(/^\uFEFF/, "")
+    .replace(/\r\n?/g, "\n")
+    .trim();
+
+/** Returns the heading that separates the questions from the session's last section, unless that is the discussion. */
+function headingFor(session: Session): readonly string[] {
+  const anchors = currentSections(session).flatMap(({ level, folded, anchor }) =>
+    level <= 2 && !folded ? anchor : [],
+  );
+  const at = anchors.indexOf("section-discussion");
+  return at < 0 ? ["## Discussion"] : at < anchors.length - 1 ? ["## More questions"] : [];
+}
+
+/** A faulty question is left out with a warning, so that one member's file cannot hold up the season. */
+export function withFiledQuestions(
+  parsed: ParsedSession,
+  files: readonly SessionFile[],
+  registry: LabRegistry,
+): ParsedSession {
+  const { session } = parsed;
+  const own = questionFilesOf(session, files);
+  if (own.length === 0) return parsed;
+  const { bodyLine, paper } = session;
+  const isDeclared = session.groups.some(({ id }) => id === membersGroup.id);
+  const groups = isDeclared ? session.groups : [...session.groups, { ...membersGroup, ours: false, line: 0 }];
+  const taken = new Set([...session.points, ...session.retired].map(({ id }) => id));
+  const [accepted, warnings] = [new Map<string, SessionFile>(), new Array<Problem>()];
+  for (const file of own) {
+    const problems = new Problems();
+    const [point] = parseBody({ body: textOf(file), bodyLine: 0, groups, paper }, registry, problems).points;
+    const error = problems.all().find(({ severity }) => severity === "error");
+    if (point && !error) {
+      if (!taken.has(point.id)) accepted.set(point.id, file);
+    } else if (textOf(file) !== "") {
+      const skipped = new Problems();
+      skipped.warn({ line: 0 }, `${file.fileName} is left out. ${error?.message ?? "It holds no discussion point."}`);
+      warnings.push(...skipped.all());
+    }
+  }
+  const problems = [...parsed.problems, ...warnings];
+  if (accepted.size === 0) return { session, problems };
+  const body = `${[session.body, ...headingFor(session), ...[...accepted.values()].map(textOf)].join("\n\n")}\n`;
+  const content = parseBody({ body, bodyLine, groups, paper }, registry, new Problems());
+  const points = content.points.map((point) => {
+    const file = accepted.get(point.id)?.fileName;
+    return file === undefined ? point : { ...point, file };
+  });
+  return { session: { ...session, ...content, points, groups, body }, problems };
+}

@@ -1,0 +1,23 @@
+// Reads and stores the terminal's answer to whether a website is public.
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { audienceChange, audienceOf } from "../reading/publishing/audience";
+import type { Audience } from "../reading/session/session";
+import { readText, replaceFile } from "./files";
+import { createLabRegistry } from "./read-labs";
+import { readSeasonFolder, type SeasonFolder } from "./read-season-folder";
+
+const readAll = (folders: readonly string[]): Promise<readonly SeasonFolder[]> =>
+  Promise.all(folders.map((folder) => readSeasonFolder(folder, createLabRegistry([]))));
+
+export const readAudience = async (folders: readonly string[]): Promise<Audience | undefined> =>
+  audienceOf((await readAll(folders)).map(({ season }) => season));
+
+export async function recordAudience(folders: readonly string[], audience: Audience): Promise<void> {
+  for (const { folder, season } of await readAll(folders)) {
+    if (season.audience === audience) continue;
+    const { name, change } = audienceChange(season, audience);
+    const before = await readText(join(folder, name));
+    await (before === undefined ? writeFile : replaceFile)(join(folder, name), change(before ?? ""));
+  }
+}

@@ -1,0 +1,76 @@
+// The group's own words on a website, for the organiser to read before they go out. The site's manifest holds a
+// fingerprint of each line, so an update shows only what is new.
+import { lettersAndDigits } from "../base/text";
+import { findContactDetails } from "../reading/publishing/contact-details";
+import { guideAuthor } from "../reading/session/point-header";
+import type { Season, Session } from "../reading/session/session";
+import { contentHash } from "./files";
+
+export interface PublishedText {
+  /** For example, "Session 3". */
+  readonly place: string;
+  readonly lines: readonly string[];
+}
+
+const separator = " · ";
+const oneLine = (facts: readonly (string | undefined)[]): string => [...new Set(facts)].filter(Boolean).join(separator);
+
+/** Omits comments and the lines that are only syntax. */
+export const linesOf = (markdown: string): readonly string[] =>
+  markdown
+    .replace(/<!--[^]*?-->/g, "")
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(
+      (line) =>
+        /[\p{L}\p{N}]/u.test(line) && !/^(?::{3,}\s*point\b|`{3}|## (?:Discussion|Minutes|More questions)$)/.test(line),
+    );
+
+function sessionLines(session: Session): readonly string[] {
+  const { title, short, when, where, presenter, slides, recording, readings, points, recap = [], check = [] } = session;
+  const papers = readings.flatMap((reading) => [reading.title, reading.link, reading.why, reading.note]);
+  return [
+    oneLine([title, short, when, where, presenter, ...papers, slides, recording]),
+    oneLine([session.standfirst, ...recap, ...check.flatMap(({ ask, answer }) => [ask, answer])]),
+    ...linesOf(session.body),
+    ...new Set(points.flatMap(({ by }) => (by === undefined || by === guideAuthor ? [] : by))),
+  ].filter(Boolean);
+}
+
+export function textsOf(season: Season, about: string): readonly PublishedText[] {
+  const { title, group, description, where, ask, sessions } = season;
+  return [
+    { place: title, lines: [oneLine([group, description, where, ask]), ...linesOf(about)].filter(Boolean) },
+    ...sessions.map((session) => ({ place: `${title}, session ${session.number}`, lines: sessionLines(session) })),
+  ];
+}
+
+const fingerprintOf = (line: string): string => contentHash([line]);
+
+/** Omits the lines that the site already has, and those that the organiser has just seen among the `reviewed` texts. */
+export function unseenTexts(
+  texts: readonly PublishedText[],
+  fingerprints: readonly string[],
+  reviewed: readonly string[],
+): readonly PublishedText[] {
+  const [published, seen] = [new Set(fingerprints), reviewed.map(lettersAndDigits)];
+  const isSeen = (part: string): boolean =>
+    published.has(fingerprintOf(part)) || seen.some((text) => text.includes(lettersAndDigits(part)));
+  return texts
+    .map(({ place, lines }) => ({ place, lines: lines.filter((line) => !line.split(separator).every(isSeen)) }))
+    .filter(({ lines }) => lines.length > 0);
+}
+
+export const fingerprintsOf = (texts: readonly PublishedText[]): readonly string[] =>
+  [
+    ...new Set(texts.flatMap(({ lines }) => lines.flatMap((line) => line.split(separator)).map(fingerprintOf))),
+  ].toSorted();
+
+/** `intended` are the details that the group publishes on purpose, such as its address for questions. */
+export const contactWarnings = (texts: readonly PublishedText[], intended: readonly string[]): readonly string[] =>
+  texts.flatMap(({ place, lines }) => {
+    const details = findContactDetails(lines.join("\n")).filter((detail) => !intended.includes(detail));
+    return details.length === 0
+      ? []
+      : `${place} publishes ${details.join(", ")}. To withhold a line, add #private to it.`;
+  });

@@ -1,0 +1,191 @@
+// Plants a secret word in every private place of a season, and finds none in any file of its website.
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import * as fc from "fast-check";
+import { expect, it, onTestFinished } from "vitest";
+import { writeSeason } from "../../../src/cli/write-season";
+import { importSource } from "../../../src/importer/season/source";
+import { audienceChange } from "../../../src/reading/publishing/audience";
+import { findContactDetails } from "../../../src/reading/publishing/contact-details";
+import type { Audience } from "../../../src/reading/session/session";
+import { prepareSite } from "../../../src/site/publishing";
+import { projectRoot } from "../../editor/paths";
+import { siteProject } from "../../site-project";
+
+/** A word that ends in "qq" is secret, and one that ends in "zz" must be published. */
+const plantedWord = /[a-z]+(?:qq|zz)\b/g;
+
+const shapes = fc.record({
+  table: fc.constantFrom("csv", "tsv", "md", "html"),
+  column: fc.constantFrom("Notes", "Budget code", "Any remarks: tell us", "Status"),
+  off: fc.constantFrom("Cancelled", "Postponed", "OFF"),
+  tag: fc.constantFrom("#private", "#Private", "(#PRIVATE)"),
+  newline: fc.constantFrom("\n", "\r\n"),
+  minutes: fc.constantFrom("## Minutes", "# Minutes", "Minutes\n-------", "### Meeting minutes"),
+  audience: fc.constantFrom<Audience | undefined>("public", "internal", undefined),
+});
+type Shape = typeof shapes extends fc.Arbitrary<infer T> ? T : never;
+
+function schedule({ table, column, off }: Shape): string {
+  const rows = [
+    ["Date", "Paper", "Presenter", column, "Zoom", "Abstract"],
+    ["2099-01-08", "Tides titlezz", "Member A", "columnqq is ill", "https://zoom.us/j/1?pwd=callqq", "chosenzz"],
+    ["2099-01-15", "Lamps", "Member B", off, "", "clashes with reasonqq"],
+    ["2099-01-22", "No meeting (holidayqq)", "", "dayoffqq", "", ""],
+    ["2099-01-29", "Ferries", "Member C", "see https://wiki.example/linkqq", "", ""],
+    ["", "", "", "footerqq", "", ""],
+  ];
+  const lines = (separator: string): string[] => rows.map((row) => row.join(separator));
+  const pipes = lines(" | ").map((line) => `| ${line} |`);
+  return {
+    csv: lines(","),
+    tsv: lines("\t"),
+    md: ["# Club", "", "Welcome, prosezz.", "", ...pipes.toSpliced(1, 0, "|---|---|---|---|---|---|")],
+    html: ["<h1>Club</h1><table>", ...lines("</td><td>").map((line) => `<tr><td>${line}</td></tr>`), "</table>"],
+  }[table].join("\n");
+}
+
+function writtenFiles({ tag, minutes, audience }: Shape): Readonly<Record<string, string>> {
+  const internal = audience === "public" ? "qq" : "zz";
+  return {
+    "sessions/club/9-leases.md": `---
+id: leases
+number: 9
+title: Leases
+meeting: 2001-03-11T17:00:00Z
+where: Room roomzz and https://calls.example/whereqq
+standfirst: About fieldqq ${tag.replace(/[()]/g, "")}
+readings:
+  - { id: chubby, role: primary, kind: paper, title: Chubby, authors: [], file: ../../papers/secret.pdf }
+groups: [{ id: members, title: Members }]
+retired: [{ id: leases.members.9, text: Was it retiredqq? }]
+---
+## Plan
+
+Bring textzz. <!-- commentqq -->
+A lineqq ${tag} and [a file](hidden.txt)
+<!-- ${tag}
+blockqq -->
+
+- An itemqq ${tag}
+  - nestedqq
+
+    paragraphqq
+- An itemzz
+
+### About headingqq ${tag}
+
+A sectionqq
+
+\`\`\`
+# codeqq
+\`\`\`
+
+Still in the sectionqq.
+
+### Next afterzz
+
+See the [rules](rules.md).
+
+## Discussion
+
+::: point leases.members.1 by="name${internal}"
+Is this questionzz?
+:::
+
+::: point leases.members.2 by="askerqq" ${tag}
+Is this pointqq?
+
+An answerqq.
+:::
+
+${minutes}
+
+We agreed on minutes${internal}.
+Our customer is customerqq ${tag}
+
+<!-- point: leases.members.2 -->
+#### Is this pointqq?
+
+It is discussedqq.
+`,
+    "sessions/club/questions/leases.members.3.md": `::: point leases.members.3 by="filer${internal}"\nIs it filedzz?\n:::\n`,
+    "sessions/club/questions/leases.members.4.md": `::: point leases.members.4\nIs it filedqq? ${tag}\n:::\n`,
+    "sessions/club/about.md": `We are aboutzz.\n\nThe door code is aboutqq ${tag}\n`,
+    "sessions/club/rules.md": `# Rules\n\nBe pagezz.\n\nBe pageqq ${tag}\n`,
+    "sessions/club/hidden.txt": "attachmentqq",
+    "notes/club/9-leases.md": "# Notes\n\n## Note ^n-1\n\nA noteqq\n",
+    "papers/secret.pdf": "%PDF-1.4 pdfqq",
+  };
+}
+
+function project() {
+  const { root, out, write } = siteProject();
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  // An installation without the built-in guides, which take most of the time to render.
+  const [installation, folder] = [join(root, "installation"), join(root, "sessions/club")];
+  mkdirSync(installation);
+  symlinkSync(join(projectRoot, "dist"), join(installation, "dist"), "junction");
+  const prepare = (reviewed: string[] = []) => prepareSite({ folders: [folder], out, installation, reviewed });
+  const plant = async (shape: Shape): Promise<string> => {
+    const page = schedule(shape).replaceAll("\n", shape.newline);
+    await writeSeason(importSource(root, `club.${shape.table}`, page), folder, ["Abstract"]);
+    const files = writtenFiles(shape);
+    for (const [path, text] of Object.entries(files)) write(path, text.replaceAll("\n", shape.newline));
+    const season = readFileSync(join(folder, "season.md"), "utf8");
+    if (shape.audience)
+      write("sessions/club/season.md", audienceChange({ id: "", title: "" }, shape.audience).change(season));
+    return [page, ...Object.values(files)].join("\n");
+  };
+  return { out, write, prepare, plant };
+}
+
+const wordsIn = (text: string): string[] => [...new Set(text.toLowerCase().match(plantedWord))].toSorted();
+
+it("publishes every public word and no secret one", { timeout: 120_000 }, async () => {
+  await fc.assert(
+    fc.asyncProperty(shapes, async (shape) => {
+      const { out, prepare, plant } = project();
+      const planted = wordsIn(await plant(shape));
+      const site = await prepare();
+      await site.write();
+      const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
+        statSync(join(out, path)).isFile(),
+      );
+      expect(paths).toEqual(expect.arrayContaining(["search.json", join("sessions/club/calendar.ics")]));
+      // A calendar folds its lines, even within a word.
+      const text = paths
+        .map((path) => `${path} ${readFileSync(join(out, path), "latin1").replaceAll("\r\n ", "")}`)
+        .join()
+        .toLowerCase();
+      const expected = planted.filter((word) => word.endsWith("zz"));
+      expect(planted.filter((word) => text.includes(word))).toEqual(expected);
+      expect(wordsIn(JSON.stringify(site.unseen)), "the organiser is shown the same words").toEqual(expected);
+      expect(site.withheld.join("\n")).toContain(`“${shape.column}” and “Zoom”`);
+      expect(readFileSync(join(out, "index.html"), "utf8").match(/site-day-off/g)).toHaveLength(2);
+    }),
+    { seed: 74, numRuns: 10, endOnFailure: true },
+  );
+});
+
+it("shows only the text that is new since the last publication and has not just been reviewed", async () => {
+  const { write, prepare, plant } = project();
+  await plant({ ...fc.sample(shapes, { seed: 1, numRuns: 1 })[0]!, audience: "public" });
+  await (await prepare()).write();
+  expect((await prepare()).unseen).toEqual([]);
+  const question = "Can I ring +44 20 7946 0000?";
+  write("sessions/club/questions/leases.members.5.md", `::: point leases.members.5\n${question}\n:::\n`);
+  const { unseen, warnings } = await prepare();
+  expect(unseen.flatMap(({ lines }) => lines)).toEqual([question]);
+  expect(warnings.join()).toContain("session 9 publishes +44 20 7946 0000.");
+  expect((await prepare([question])).unseen).toEqual([]);
+});
+
+it.each([
+  ["Mail a.member@corp.example.com.", ["a.member@corp.example.com"]],
+  ["Ring 020 7946 0000 or (555) 010-0199", ["020 7946 0000", "(555) 010-0199"]],
+  ["See https://wiki.example.com/x and http://go/papers", ["https://wiki.example.com/x", "http://go/papers"]],
+  ["On 07/01/2027 12:30, 2027-01-07, 1 000 000 000 writes, https://doi.org/10.1145/0123456789", []],
+])("points out the contact details in “%s”", (text, details) => {
+  expect(findContactDetails(text)).toEqual(details);
+});

@@ -2,13 +2,12 @@
 // user through one session's reading.
 import * as z from "zod/mini";
 import type { ExportedBrief } from "../reading/export/export-brief";
-import type { LegacyRouteProgress, PathProgress } from "../reading/path/progress";
+import type { PathProgress } from "../reading/path/progress";
 import { readingDepths } from "../reading/session/session";
 import type { RpcContract } from "./rpc";
 import type { ProgressChange } from "../reading/path/progress-changes";
 
 const index = z.int().check(z.gte(0));
-const textsByStep = z.optional(z.record(z.string(), z.string()));
 
 const derivedStepSchema = z.object({
   depth: z.enum(readingDepths),
@@ -34,9 +33,7 @@ export const pathProgressSchema = z.object({
   isOpen: z.boolean(),
   done: z.readonly(z.array(z.string())),
   choices: z.optional(z.record(z.string(), index)),
-  notes: textsByStep,
-  drafts: textsByStep,
-  withoutPdf: z.optional(z.readonly(z.array(z.string()))),
+  notes: z.optional(z.record(z.string(), z.string())),
   chosen: z.optional(z.readonly(z.array(z.string()))),
   vocabulary: z.optional(z.string()),
   plans: z.optional(z.record(z.string(), z.readonly(z.array(derivedStepSchema)))),
@@ -47,18 +44,11 @@ export const progressChangeSchema = z.discriminatedUnion("field", [
   z.object({ field: z.enum(["at", "vocabulary", "abstract"]), value: z.optional(z.string()) }),
   z.object({ field: z.literal("isOpen"), value: z.optional(z.boolean()) }),
   z.object({ field: z.literal("chosen"), value: pathProgressSchema.shape.chosen }),
-  z.object({ field: z.enum(["done", "withoutPdf"]), key: z.string(), value: z.optional(z.literal(true)) }),
+  z.object({ field: z.literal("done"), key: z.string(), value: z.optional(z.literal(true)) }),
   z.object({ field: z.literal("choices"), key: z.string(), value: z.optional(index) }),
-  z.object({ field: z.enum(["notes", "drafts"]), key: z.string(), value: z.optional(z.string()) }),
+  z.object({ field: z.literal("notes"), key: z.string(), value: z.optional(z.string()) }),
   z.object({ field: z.literal("plans"), key: z.string(), value: z.optional(z.readonly(z.array(derivedStepSchema))) }),
 ]) satisfies z.ZodMiniType<ProgressChange>;
-
-/** Progress as stored by earlier releases, which called the guided path a route. */
-export const legacyRouteSchema = z.object({
-  current: index,
-  done: z.readonly(z.array(index)),
-  active: z.boolean(),
-}) satisfies z.ZodMiniType<LegacyRouteProgress>;
 
 /** The requests that the extension host handles. */
 export const pathHostContract = {

@@ -4,7 +4,7 @@
 import * as z from "zod/mini";
 import { isObject, type JsonObject } from "../base/json";
 import { type PathProgress, pathNotStarted } from "../reading/path/progress";
-import { applyProgressChange, entryName, type ProgressChange, progressEntries } from "../reading/path/progress-changes";
+import { applyProgressChange, entryName, type ProgressChange } from "../reading/path/progress-changes";
 import {
   changeInReading,
   concernsPaper,
@@ -21,15 +21,12 @@ export interface RecordAddress {
   readonly key: string;
 }
 
+export type ProgressRecord = RecordAddress & { readonly record: JsonObject };
+
 export interface ProgressSource {
   readonly scope: ProgressScope;
   /** Returns the latest stored value. */
   readonly get: (address: RecordAddress) => unknown;
-  /**
-   * The session's progress as version 0.3 stored it, which is never rewritten. Each record imports it once and notes
-   * the `id`, so that a tick that the reader removes does not come back.
-   */
-  readonly legacy: { readonly id: string; readonly progress: PathProgress };
 }
 
 interface RecordLayout extends RecordAddress {
@@ -57,20 +54,24 @@ const unnamed: StepNaming = { reading: "", checkSuffix: "" };
 
 const paperAddress = (id: string): RecordAddress => ({ area: "person", key: `paper ${id}` });
 
+/** Returns the address of a session's own record in an area. */
+export const sessionAddress = ({ session }: ProgressScope, area: RecordAddress["area"]): RecordAddress => ({
+  area,
+  key: `${area === "person" ? "session" : "screen"} ${session}`,
+});
+
 function layoutsOf({ scope, get }: ProgressSource): readonly RecordLayout[] {
   const session: RecordLayout = {
-    area: "person",
-    key: `session ${scope.session}`,
+    ...sessionAddress(scope, "person"),
     // The current step may belong to no one paper, as the last page does.
     holds: ({ field }) => field === "chosen" || (field === "at" && scope.papers.length > 1),
     naming: unnamed,
     fields: { papers: scope.papers.map(({ id, title, reading }) => ({ id, title, reading })) },
   };
   const screen: RecordLayout = {
-    area: "folder",
-    key: `screen ${scope.session}`,
+    ...sessionAddress(scope, "folder"),
     // Two folders may link one question to different answers, and each keeps its own.
-    holds: ({ field }) => field === "isOpen" || field === "notes" || field === "drafts",
+    holds: ({ field }) => field === "isOpen" || field === "notes",
     naming: unnamed,
   };
   const formerPapers = formerPapersSchema.safeParse(get(session)).data?.papers;
@@ -95,34 +96,24 @@ const storedEntries = ({ holds, naming }: RecordLayout, changes: readonly Progre
       .map((change) => [entryName(change), change.value]),
   );
 
-function loadRecords(source: ProgressSource) {
-  const { get, legacy } = source;
-  const marker = `imported ${legacy.id}`;
-  // Version 0.3 asked the standard questions once for all of a session's papers.
-  const done = legacy.progress.done.flatMap((step) => [
-    step,
-    ...source.scope.papers.flatMap(({ steps }) => steps.filter((each) => each.startsWith(`${step}@`))),
-  ]);
-  const legacyEntries = progressEntries({ ...legacy.progress, done });
-  return layoutsOf(source).map((layout) => {
-    const value = get(layout) ?? {};
-    const stored: JsonObject = { ...layout.inherited, ...(isObject(value) ? value : { unreadable: value }) };
-    const imported = stored[marker] ? {} : storedEntries(layout, legacyEntries);
-    const record: JsonObject = { ...imported, ...stored, ...layout.fields, [marker]: true };
-    const movedAt = typeof record["movedAt"] === "number" ? record["movedAt"] : 0;
-    return { layout, record, movedAt, hasImported: Object.keys(imported).length > 0 };
+const loadRecords = (source: ProgressSource) =>
+  layoutsOf(source).map((layout) => {
+    const value = source.get(layout) ?? {};
+    const record: JsonObject = {
+      ...layout.inherited,
+      ...(isObject(value) ? value : { unreadable: value }),
+      ...layout.fields,
+    };
+    return { layout, record, movedAt: typeof record["movedAt"] === "number" ? record["movedAt"] : 0 };
   });
-}
-
-const validChanges = (candidates: readonly unknown[]): readonly ProgressChange[] =>
-  candidates.flatMap((candidate) => progressChangeSchema.safeParse(candidate).data ?? []);
 
 function parseEntries({ holds, naming }: RecordLayout, record: JsonObject): readonly ProgressChange[] {
   const candidates = Object.entries(record).map(([name, value]) => {
     const [field, key] = name.split(/ (.*)/s);
     return { field, key, value };
   });
-  return validChanges(candidates)
+  return candidates
+    .flatMap((candidate) => progressChangeSchema.safeParse(candidate).data ?? [])
     .map((entry) => changeInReading(entry, unnamed, naming))
     .filter(holds);
 }
@@ -140,14 +131,14 @@ export function readProgress(source: ProgressSource): PathProgress {
 export const lastMovedAt = (source: ProgressSource): number =>
   Math.max(...loadRecords(source).map(({ movedAt }) => movedAt));
 
-/** Returns the records to store. Without changes, these are the records that have yet to import legacy progress. */
+/** Returns the records to store. */
 export function changedRecords(
   source: ProgressSource,
   changes: readonly ProgressChange[],
   now: number,
-): readonly (RecordAddress & { readonly record: JsonObject })[] {
+): readonly ProgressRecord[] {
+  if (changes.length === 0) return [];
   const records = loadRecords(source);
-  if (changes.length === 0 && !records.some(({ hasImported }) => hasImported)) return [];
   // The order of moves must survive a clock that has been set back.
   const movedAt = Math.max(now, ...records.map((each) => each.movedAt + 1));
   return records.flatMap(({ layout, record }) => {
@@ -155,17 +146,17 @@ export function changedRecords(
     const entries = Object.entries({ ...record, ...changed, ...("at" in changed && { movedAt }) });
     const { area, key } = layout;
     const after = Object.fromEntries(entries.filter(([, value]) => value !== undefined));
-    return JSON.stringify(after) === JSON.stringify(source.get(layout)) ? [] : [{ area, key, record: after }];
+    return JSON.stringify(after) === JSON.stringify(source.get(layout) ?? {}) ? [] : [{ area, key, record: after }];
   });
 }
 
-/** Reads progress in the format of version 0.3, skipping invalid entries. */
-export function parseLegacyProgress(stored: unknown): PathProgress | undefined {
-  if (!isObject(stored)) return undefined;
-  const candidates = Object.entries(stored).flatMap(([field, content]): readonly unknown[] => {
-    if (Array.isArray(content)) return content.map((key: unknown) => ({ field, key, value: true }));
-    if (isObject(content)) return Object.entries(content).map(([key, value]) => ({ field, key, value }));
-    return [{ field, value: content }];
-  });
-  return validChanges(candidates).reduce(applyProgressChange, pathNotStarted);
-}
+/** Returns all of a session's records, with the `defaults` added wherever a record has no such entry. */
+export const recordsWithDefaults = (
+  source: ProgressSource,
+  defaults: readonly ProgressChange[],
+): readonly ProgressRecord[] =>
+  loadRecords(source).map(({ layout, record }) => ({
+    area: layout.area,
+    key: layout.key,
+    record: { ...storedEntries(layout, defaults), ...record },
+  }));

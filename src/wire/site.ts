@@ -54,8 +54,11 @@ const sessionData = z.object({
   ),
   /** The data needed to migrate the reading progress that version 0.2 stored in the browser. */
   migration: z.object({
+    /** The ids of all steps. The first ones are the stops. */
     steps: z.readonly(z.array(z.string())),
+    /** For each of those stops, its index in the session's `route` at that time, or -1 if it is newer. */
     stopIndices: z.readonly(z.array(z.int())),
+    /** The anchors of the guide's main sections. */
     sections: z.readonly(z.array(z.string())),
   }),
 });

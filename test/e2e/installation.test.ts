@@ -34,15 +34,10 @@ test("the MCP server is listed, and starts only on request", async () => {
   }).toContain("Running");
 });
 
-test("drafts, read marks and open panels survive an extension update", async () => {
+test("drafts, progress and open panels survive an extension update", async () => {
   const { page, shot } = session();
   const reader = await openSession2(page);
   await fromMenu(row(page, /Session 2:/), "Mark as Read");
-  await reader
-    .getByRole("navigation", { name: "In this session" })
-    .getByRole("link", { name: /\(read\)$/ })
-    .first()
-    .waitFor();
   await row(page, /Session 2:.*\bdone\b/).waitFor();
   await reader.getByRole("button", { name: "Add note on point s2.paxos.1" }).click();
   await reader.getByRole("textbox", { name: "Note on this point" }).fill("Half a thought");

@@ -83,7 +83,6 @@ export async function openBarePage(
       mentions: [...(options.mentions ?? [])],
       place: null,
       reading: options.reading,
-      read: [],
       path: options.path ?? pathNotStarted,
       drafts: [...(options.drafts ?? []), ...drafts],
     }),

@@ -10,7 +10,7 @@ import { outPath, projectRoot } from "../editor/paths";
 const source = join(projectRoot, "src");
 
 /** The layers that need neither an editor nor a browser. */
-const FOLDERS = ["base", "checker", "histories", "kernel", "lab-kit", "labs", "reading", "views", "wire"];
+const FOLDERS = ["base", "checker", "histories", "kernel", "lab-kit", "labs", "migrations", "reading", "views", "wire"];
 
 async function bundle(entryPoints: string[], outdir: string): Promise<void> {
   await build({

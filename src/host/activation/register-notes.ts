@@ -14,10 +14,10 @@ import { connectNotesView } from "./notes-view";
 import { saveUnfinishedNotes } from "../notes/unfinished-notes";
 import { registerHomeNotice } from "../notes/home-notice";
 
-type Dependencies = Pick<Services, "context" | "log" | "library" | "memory">;
+type Dependencies = Pick<Services, "context" | "log" | "library" | "memory" | "paperProgress">;
 
 export function registerNotes(
-  { context, log, library, memory }: Dependencies,
+  { context, log, library, memory, paperProgress }: Dependencies,
   view: vscode.TreeView<NotesNode>,
 ): Pick<Services, "notes" | "drafts" | "versions" | "versionFiles" | "finder" | "notesTree"> {
   const versions = new VersionStore(context.globalStorageUri, log);
@@ -31,7 +31,8 @@ export function registerNotes(
     connectNotesView(view, { library, notes, notesTree }),
     updateRestoreContextKey(),
   );
-  const drafts = openDrafts(context, (key) => memory.get(key));
+  const earlierAnswers = paperProgress.migrate((uri) => library.session(uri));
+  const drafts = openDrafts(context, (key) => memory.get(key), earlierAnswers);
   void saveUnfinishedNotes(drafts, (reading) => new GatheredNotes(notes, library, reading), library, log);
   return { notes, drafts, versions, versionFiles: new VersionFileSystem(versions), finder, notesTree };
 }

@@ -5,10 +5,9 @@ import { PanelHistory } from "../platform/panel-history";
 import { PanelResources } from "../platform/panel-resources";
 import { StandalonePapers } from "../library/papers/standalone-papers";
 import { SessionLibrary } from "../library/library";
-import { withMigratedUris } from "../library/moved-uris";
+import { withMigratedUris } from "../../migrations/session-uris";
 import { type StateStore, ReadingProgress } from "../library/progress";
 import { PaperProgress } from "../library/paper-progress";
-import { allSessions } from "../library/catalogue";
 import { errorMessage } from "../../base/errors";
 import { NoteFolders } from "../library/note-folders";
 
@@ -45,7 +44,6 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
     log,
     library,
     userLabs,
-    library.onDidRead(async () => paperProgress.importLegacy(allSessions(await library.annotatable())).catch(warn)),
     vscode.window.onDidChangeWindowState(({ focused }) => focused && paperProgress.refresh()),
   );
   return {

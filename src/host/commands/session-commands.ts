@@ -2,7 +2,6 @@
 import * as vscode from "vscode";
 import { resumeStep, withStepOpen } from "../../reading/path/progress";
 import { withAllSteps, outlineOf, outlineSteps } from "../../reading/path/outline";
-import { formerAnchorsIn, mainSections } from "../../reading/session/sections";
 import { treeNodeOf, pointIdOf, resolveOrPickSession, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import { lazy } from "../platform/lazy";
@@ -128,17 +127,9 @@ async function navigateHistory(
   );
 }
 
-/** Marks every section of a session's guide and every step of its path. */
 async function markRead(services: Dependencies, subject: unknown, isRead: boolean): Promise<void> {
   const entry = await resolveSession(services, subject);
-  if (entry === undefined) return;
-  const sections = mainSections(entry.session);
-  services.sessions.changePath(entry, (before) => withAllSteps(before, entry.session, isRead));
-  services.progress.mark(
-    entry.uri,
-    sections.flatMap((section) => [section.anchor, ...(isRead ? [] : formerAnchorsIn(entry.session, section))]),
-    isRead,
-  );
+  if (entry) services.sessions.changePath(entry, (before) => withAllSteps(before, entry.session, isRead));
 }
 
 /** Opens the current season's glossary in the Markdown preview. */

@@ -21,7 +21,7 @@ import {
   withFormerNames,
 } from "./catalogue";
 import { awaitLatest } from "../platform/latest-only";
-import { migrateUri } from "./moved-uris";
+import { migrateUri } from "../../migrations/session-uris";
 import { mayBeSession } from "./session-path";
 import { lazy } from "../platform/lazy";
 import { watchInWorkspace } from "../platform/watch-file";

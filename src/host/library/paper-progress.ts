@@ -2,13 +2,22 @@
 // every folder. Another window may replace that state at any time and without an event, so nothing is cached.
 import { errorMessage } from "../../base/errors";
 import { getOrInsert } from "../../base/maps";
+import { earlierProgressOf, sessionsWithEarlierProgress } from "../../migrations/editor-progress";
+import { answerDraftsIn, migrateProgress } from "../../migrations/progress";
 import { hashText } from "../../reading/hash";
 import type { PathProgress } from "../../reading/path/progress";
 import type { ProgressChange } from "../../reading/path/progress-changes";
 import type { ProgressScope } from "../../reading/path/progress-scope";
-import { changedRecords, lastMovedAt, type ProgressSource, readProgress } from "../../wire/progress-records";
+import type { DraftRecord } from "../../wire/drafts/draft";
+import {
+  changedRecords,
+  lastMovedAt,
+  type ProgressRecord,
+  type ProgressSource,
+  readProgress,
+} from "../../wire/progress-records";
 import type { SessionEntry } from "./catalogue";
-import { ReadingProgress, type StateStore } from "./progress";
+import type { StateStore } from "./progress";
 import { progressScope } from "../../reading/papers/session-papers";
 
 interface ProgressStores {
@@ -32,12 +41,12 @@ const scopeOf = (entry: SessionEntry): ProgressScope =>
 
 export class PaperProgress {
   readonly #stores: ProgressStores;
-  readonly #legacy: ReadingProgress;
+  /** The scopes whose progress from earlier releases has been migrated. */
+  readonly #opened = new WeakSet<ProgressScope>();
   readonly #listeners: (() => void)[] = [];
 
   constructor(stores: ProgressStores) {
     this.#stores = stores;
-    this.#legacy = new ReadingProgress(stores.folder);
   }
 
   pathIn(entry: SessionEntry): PathProgress {
@@ -46,30 +55,39 @@ export class PaperProgress {
 
   /** Sorts sessions by when the reader last moved along their path, most recent first. */
   byRecency(entries: readonly SessionEntry[]): readonly SessionEntry[] {
-    const { legacyOrder } = this.#legacy;
     return entries
-      .map((entry) => ({ entry, time: lastMovedAt(this.#sourceOf(entry)), rank: legacyOrder.lastIndexOf(entry.uri) }))
-      .toSorted((one, other) => other.time - one.time || other.rank - one.rank)
+      .map((entry) => ({ entry, time: lastMovedAt(this.#sourceOf(entry)) }))
+      .toSorted((one, other) => other.time - one.time)
       .map(({ entry }) => entry);
   }
 
   /** Applies changes to the latest stored progress. They can be read at once. Rejects with a message for the user. */
   async change(entry: SessionEntry, changes: readonly ProgressChange[]): Promise<void> {
-    const writes = changedRecords(this.#sourceOf(entry), changes, Date.now()).map(({ area, key, record }) =>
-      this.#stores[area].update(`idsrg.${key}`, record),
-    );
-    if (writes.length > 0) this.refresh();
-    await Promise.all(writes).catch((error: unknown) => {
+    const records = changedRecords(this.#sourceOf(entry), changes, Date.now());
+    const stored = this.#store(records);
+    if (records.length > 0) this.refresh();
+    await stored.catch((error: unknown) => {
       throw new Error(`Your progress was not saved: ${errorMessage(error)}`, { cause: error });
     });
   }
 
-  /** Makes the progress that earlier releases stored, in this folder and without one, available in every folder. */
-  async importLegacy(entries: readonly SessionEntry[]): Promise<void> {
-    const { person } = this.#stores;
-    const withoutFolder = new PaperProgress({ person, folder: person, folderId: "" });
-    withoutFolder.onDidChange(() => this.refresh());
-    await Promise.all([this, withoutFolder].flatMap((progress) => entries.map((entry) => progress.change(entry, []))));
+  /**
+   * Migrates all the progress that earlier releases stored, in this folder and without one, so that it shows in every
+   * folder. Returns the unsaved answers that this folder's progress held.
+   */
+  async migrate(
+    findSession: (uri: string) => Promise<SessionEntry | undefined>,
+  ): Promise<readonly (DraftRecord & { readonly session: string })[]> {
+    const { person, folder, folderId } = this.#stores;
+    const withoutFolder = folderId === "" ? undefined : new PaperProgress({ person, folder: person, folderId: "" });
+    const uris = new Set(sessionsWithEarlierProgress((key) => folder.get(key)));
+    const entries = (await Promise.all([...uris].map(findSession))).filter((entry) => entry !== undefined);
+    const answers = entries.flatMap((entry) =>
+      answerDraftsIn(this.#sourceOf(entry)).map((record) => ({ ...record, session: entry.uri })),
+    );
+    await withoutFolder?.migrate(findSession);
+    this.refresh();
+    return answers;
   }
 
   onDidChange(listener: () => void): void {
@@ -81,12 +99,21 @@ export class PaperProgress {
     for (const listener of this.#listeners) listener();
   }
 
+  #store(records: readonly ProgressRecord[]): Promise<unknown> {
+    return Promise.all(records.map(({ area, key, record }) => this.#stores[area].update(`idsrg.${key}`, record)));
+  }
+
+  /** Opens a session's records. A restored tab may need them before `migrate` has reached its session. */
   #sourceOf(entry: SessionEntry): ProgressSource {
+    const { folder, folderId } = this.#stores;
     const scope = scopeOf(entry);
-    return {
-      scope,
-      get: ({ area, key }) => this.#stores[area].get(`idsrg.${key}`),
-      legacy: { id: hashText(`${this.#stores.folderId} ${scope.session}`), progress: this.#legacy.legacyPathIn(entry) },
-    };
+    const source: ProgressSource = { scope, get: ({ area, key }) => this.#stores[area].get(`idsrg.${key}`) };
+    if (this.#opened.has(scope)) return source;
+    this.#opened.add(scope);
+    const earlier = earlierProgressOf((key) => folder.get(key), entry.uri, entry.session);
+    if (!earlier) return source;
+    // If the write fails, the original is still there for the next window.
+    this.#store(migrateProgress(source, { ...earlier, id: hashText(`${folderId} ${scope.session}`) })).catch(() => {});
+    return source;
   }
 }

@@ -1,17 +1,11 @@
-// Where the user was in this workspace: the last session and simulation, and each session's scroll position, open folds
-// and sections marked as read. Windows without a folder share this state, so every access reads the stored value.
+// Where the user was in this workspace: the last session and simulation, and each session's scroll position and open
+// folds. Windows without a folder share this state, so every access reads the stored value.
 // Entries are validated one by one, and a write preserves those that it does not replace.
 import * as z from "zod/mini";
 import { isObject, type JsonObject } from "../../base/json";
-import { migrateProgress, type PathProgress, pathNotStarted } from "../../reading/path/progress";
-import { migrationFor } from "../../reading/path/outline";
-import { anchorsOfReadSections } from "../../reading/session/sections";
 import { paperViewportSchema, type PaperViewport } from "../../wire/paper";
-import { legacyRouteSchema } from "../../wire/path";
-import { parseLegacyProgress } from "../../wire/progress-records";
 import { readingPositionSchema, type ReadingPosition } from "../../wire/reader";
 import { savedLabSchema, type SavedLab } from "../../wire/run";
-import type { SessionEntry } from "./catalogue";
 
 /** The subset of vscode.Memento in use. */
 export interface StateStore {
@@ -19,11 +13,8 @@ export interface StateStore {
   update(key: string, value: unknown): PromiseLike<void>;
 }
 
-/**
- * The stored lists, whose rows are [session URI, value], most recent last. `papers` has a reading id before the value.
- * `routes` and `paths` hold the progress of versions 0.2 and 0.3, and are only read.
- */
-type Table = "places" | "read" | "unfolded" | "papers" | "routes" | "paths";
+/** The stored lists, whose rows are [session URI, value], most recent last. `papers` has a reading id in between. */
+type Table = "places" | "unfolded" | "papers";
 
 const storageKey = "idsrg.progress";
 const maxRows = 100;
@@ -35,7 +26,6 @@ const hasKey = (row: unknown, key: readonly string[]): row is readonly unknown[]
 export class ReadingProgress {
   readonly #memory: StateStore;
   readonly #onWriteFailed: ((error: unknown) => void) | undefined;
-  readonly #markListeners: (() => void)[] = [];
 
   constructor(memory: StateStore, onWriteFailed?: (error: unknown) => void) {
     this.#memory = memory;
@@ -72,46 +62,12 @@ export class ReadingProgress {
     this.#put("papers", [session, reading], view);
   }
 
-  /** Returns the anchors of a session's finished sections, in reading order. */
-  readIn(session: string): readonly string[] {
-    return this.#find("read", [session], anchorsSchema) ?? [];
-  }
-
   unfoldedIn(session: string): readonly string[] {
     return this.#find("unfolded", [session], anchorsSchema) ?? [];
   }
 
   unfolded(session: string, anchors: readonly string[]): void {
     this.#put("unfolded", [session], anchors);
-  }
-
-  mark(session: string, sections: readonly string[], isRead: boolean): void {
-    const before = this.readIn(session);
-    const others = before.filter((anchor) => !sections.includes(anchor));
-    const after = isRead ? [...before, ...sections.filter((anchor) => !before.includes(anchor))] : others;
-    if (after.length === before.length) return;
-    this.#put("read", [session], after);
-    for (const listener of this.#markListeners) listener();
-  }
-
-  /** Registers a listener for changes to read marks. */
-  onDidMark(listener: () => void): void {
-    this.#markListeners.push(listener);
-  }
-
-  /** Returns the progress along a session's path that an earlier release stored. */
-  legacyPathIn({ uri, session }: SessionEntry): PathProgress {
-    const path = parseLegacyProgress(this.#find("paths", [uri], z.unknown()));
-    if (path) return path;
-    const route = this.#find("routes", [uri], legacyRouteSchema);
-    const marks = this.readIn(uri);
-    if (!route && marks.length === 0) return pathNotStarted;
-    return migrateProgress(migrationFor(session), route, anchorsOfReadSections(session, marks));
-  }
-
-  /** The URIs of the sessions with progress from an earlier release, most recent last. */
-  get legacyOrder(): readonly string[] {
-    return [...this.#rows("routes"), ...this.#rows("paths")].filter(Array.isArray).map(([uri]) => String(uri));
   }
 
   ran(lab: SavedLab): void {

@@ -4,9 +4,10 @@ import * as vscode from "vscode";
 import { exists, listFolder, readText, writeText } from "../platform/files";
 import { hashText } from "../../reading/hash";
 import type { SessionEntry } from "../library/catalogue";
-import { migrateUris } from "../library/moved-uris";
+import { migrateUris } from "../../migrations/session-uris";
+import type { DraftRecord } from "../../wire/drafts/draft";
 import { type DraftFolder, Drafts } from "./drafts";
-import { releasedHostDrafts } from "./released-drafts";
+import { releasedHostDrafts } from "../../migrations/host-drafts";
 
 /** Returns a name for the workspace that is the same in every window with the same folders. */
 function workspaceName(): string {
@@ -21,9 +22,11 @@ function workspaceName(): string {
 export const pageDraftsKey = ({ seasonName, session }: SessionEntry): string =>
   [workspaceName(), seasonName, session.id, ""].join("/");
 
+/** `earlierAnswers` has the unsaved answers that earlier releases kept in the progress. */
 export function openDrafts(
   { globalStorageUri, extensionUri }: vscode.ExtensionContext,
   state: (key: string) => unknown,
+  earlierAnswers: Promise<readonly (DraftRecord & { readonly session: string })[]>,
 ): Drafts {
   const workspace = workspaceName();
   const root = vscode.Uri.joinPath(globalStorageUri, "drafts");
@@ -52,8 +55,11 @@ export function openDrafts(
         if (await exists(uriOf(name))) throw error;
       }),
   };
-  const released = read(vscode.Uri.joinPath(root, `${workspace}.json`)).then((file) =>
-    releasedHostDrafts(workspace, state, file),
+  const earlier = Promise.all([read(vscode.Uri.joinPath(root, `${workspace}.json`)), earlierAnswers]).then(
+    ([file, answers]) => [
+      ...releasedHostDrafts(workspace, state, file),
+      ...answers.map((record) => ({ ...record, workspace, scope: "" })),
+    ],
   );
-  return new Drafts(folder, workspace, released);
+  return new Drafts(folder, workspace, earlier);
 }

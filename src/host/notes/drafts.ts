@@ -1,18 +1,15 @@
 // The extension's copy of every page's drafts: one file per record, in a folder that all windows share. The invariants
 // are stated in wire/drafts/draft.ts.
-import * as z from "zod/mini";
-import { type Draft, type DraftRecord, draftRecordSchema, liveRecords } from "../../wire/drafts/draft";
-import { isReleasedId, tombstoneOf } from "../../wire/drafts/released-drafts";
+import { planDraftMigration } from "../../migrations/drafts";
+import {
+  type Draft,
+  type DraftRecord,
+  liveRecords,
+  type StoredRecord,
+  storedRecordSchema,
+} from "../../wire/drafts/draft";
 import { randomId } from "../platform/random-id";
 
-const storedRecordSchema = z.extend(draftRecordSchema, {
-  workspace: z.string(),
-  /** The session's URI. */
-  session: z.string(),
-  /** Empty for the session's own page. See `draftScope`. */
-  scope: z.string(),
-});
-export type StoredRecord = z.infer<typeof storedRecordSchema>;
 type LiveRecord = StoredRecord & { readonly draft: Draft };
 
 export interface DraftFolder {
@@ -29,18 +26,21 @@ export interface DraftFolder {
 export const draftScope = (reading: string, view: number): string => (view === 0 ? reading : `${reading}#${view}`);
 export const readingOf = (scope: string): string => scope.replace(/#\d+$/, "");
 
+const recordsIn = (files: readonly unknown[]): readonly StoredRecord[] =>
+  files.flatMap((file) => storedRecordSchema.safeParse(file).data ?? []);
+
 export class Drafts {
   readonly #folder: DraftFolder;
   readonly #workspace: string;
-  readonly #released: Promise<readonly StoredRecord[]>;
   /** The records that are queued, or whose write has failed, by id. */
   readonly #unwritten = new Map<string, StoredRecord>();
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(folder: DraftFolder, workspace: string, released: Promise<readonly StoredRecord[]>) {
+  /** `earlier` has the drafts of earlier releases. If they cannot be stored now, they are kept in memory. */
+  constructor(folder: DraftFolder, workspace: string, earlier: Promise<readonly StoredRecord[]>) {
     this.#folder = folder;
     this.#workspace = workspace;
-    this.#released = released;
+    this.#enqueue(async () => this.#migrate(await earlier)).catch(() => {});
   }
 
   /** Returns this workspace's drafts. Answers follow the reader into every workspace, as progress does. */
@@ -82,32 +82,34 @@ export class Drafts {
 
   /** Waits for this window's writes, since a file could otherwise be replaced between listing and reading it. */
   #read(): Promise<readonly StoredRecord[]> {
-    return this.#enqueue(async () => {
-      const [files, released] = await Promise.all([this.#folder.readAll(), this.#released]);
-      const stored = files.flatMap((file) => storedRecordSchema.safeParse(file).data ?? []);
-      return [...released, ...stored, ...this.#unwritten.values()];
-    });
+    return this.#enqueue(async () => [...recordsIn(await this.#folder.readAll()), ...this.#unwritten.values()]);
+  }
+
+  async #migrate(earlier: readonly StoredRecord[]): Promise<void> {
+    const files = earlier.length === 0 ? [] : await this.#folder.readAll();
+    const migration = planDraftMigration(earlier, recordsIn(files), files);
+    if (!migration) return;
+    for (const record of migration.records) this.#unwritten.set(record.id, record);
+    await this.#flush();
+    await this.#write(`migrated-${randomId(12)}`, migration.ledger);
   }
 
   /** Writes everything that is queued. A record that was replaced while it waited never reaches the disk. */
   async #flush(): Promise<void> {
     const batch = [...this.#unwritten.values()];
-    for (const record of liveRecords(batch)) await this.#write(record);
-    const remove = (id: string): Promise<void> =>
-      isReleasedId(id)
-        ? this.#write({ ...tombstoneOf(id), workspace: "", session: "", scope: "" })
-        : this.#folder.remove(`${id}.json`);
-    await Promise.all([...new Set(batch.flatMap(({ replaces }) => replaces))].map(remove));
+    for (const record of liveRecords(batch)) await this.#write(record.id, record);
+    const replaced = new Set(batch.flatMap(({ replaces }) => replaces));
+    await Promise.all([...replaced].map((id) => this.#folder.remove(`${id}.json`)));
     for (const { id } of batch) this.#unwritten.delete(id);
   }
 
   /** A record can arrive twice. Writing it in place would truncate the good file if the second write failed. */
-  async #write(record: StoredRecord): Promise<void> {
+  async #write(name: string, content: object): Promise<void> {
     const temporary = `${randomId(12)}.tmp`;
     let isRenamed = false;
     try {
-      await this.#folder.write(temporary, JSON.stringify(record));
-      isRenamed = await this.#folder.rename(temporary, `${record.id}.json`);
+      await this.#folder.write(temporary, JSON.stringify(content));
+      isRenamed = await this.#folder.rename(temporary, `${name}.json`);
     } finally {
       if (!isRenamed) await this.#folder.remove(temporary);
     }

@@ -4,7 +4,7 @@ import { hasPrivateTag } from "../notes/notes-tags";
 import { isUnresolved, type Note } from "../notes/note";
 import { answerIn, answerNoteOf, plainQuestion, viewKey, viewNoteOf } from "./answer-notes";
 import type { CheckStep, GroupQuestion, Path, ReadStep } from "./path";
-import type { PathProgress } from "./progress";
+import type { ReaderRecord } from "./compose-page";
 
 /** The place on the path at which the reader was invited to write. */
 type Prompt = CheckStep | ReadStep | (GroupQuestion & { readonly part: "discuss" });
@@ -27,7 +27,7 @@ export type Brief<N extends Note = Note> = Record<"open" | "answers" | "notes", 
 export function composeBrief<N extends Note>(
   path: Path,
   notes: readonly N[],
-  record: Pick<PathProgress, "notes" | "drafts">,
+  record: Pick<ReaderRecord, "notes" | "drafts">,
 ): Brief<N> {
   const prompts: readonly Prompt[] = [
     ...path.readings.flatMap(({ steps }) => steps),

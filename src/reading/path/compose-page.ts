@@ -6,7 +6,10 @@ import type { CheckStep, FullPath, Path, PathReading } from "./path";
 import type { PathProgress } from "./progress";
 import { discussStep, readSteps, readyStep } from "./steps";
 
-export type ReaderRecord = Partial<Pick<PathProgress, "at" | "done" | "chosen" | "plans" | "notes" | "drafts">>;
+export interface ReaderRecord extends Partial<Pick<PathProgress, "at" | "done" | "chosen" | "plans" | "notes">> {
+  /** By step id: an answer that has not been saved as a note yet. */
+  readonly drafts?: Readonly<Record<string, string>>;
+}
 
 export function composePage(full: FullPath, record: ReaderRecord): Path {
   const { recap, conclusions, ...path } = full;

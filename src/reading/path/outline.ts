@@ -1,13 +1,11 @@
 // A session's path without its texts, for the sidebar and for commands.
 import { getOrInsert } from "../../base/maps";
-import { legacyStopOrder } from "../route/legacy-order";
-import { mainSections } from "../session/sections";
 import type { Session } from "../session/session";
 import { composePage, type ReaderRecord } from "./compose-page";
 import { fullPath } from "./full-path";
 import type { FullPath, Path } from "./path";
-import { pathNotStarted, type PathProgress, type ProgressMigration, withStepDone } from "./progress";
-import { readyStep, seeSteps } from "./steps";
+import { pathNotStarted, type PathProgress, withStepDone } from "./progress";
+import { readyStep } from "./steps";
 
 const outlines = new WeakMap<Session, FullPath>();
 
@@ -25,11 +23,3 @@ export function withAllSteps(progress: PathProgress, session: Session, isDone: b
   const steps = outlineSteps(session, progress).map(({ id }) => id);
   return { ...steps.reduce(withStepDone, progress), at: readyStep.id };
 }
-
-export const migrationFor = (session: Session): ProgressMigration => ({
-  steps: outlineSteps(session).map(({ id }) => id),
-  stopIndices: seeSteps(session).map(
-    ({ id, stop }) => legacyStopOrder.get(session.title)?.indexOf(id) ?? session.route?.indexOf(stop) ?? -1,
-  ),
-  sections: mainSections(session).map(({ anchor }) => anchor),
-});

@@ -3,13 +3,12 @@
 import type { PathProgress } from "./progress";
 
 type ValueField = "at" | "isOpen" | "chosen" | "vocabulary" | "abstract";
-type SetField = "done" | "withoutPdf";
-type MapField = "choices" | "notes" | "drafts" | "plans";
+type MapField = "choices" | "notes" | "plans";
 
 /** Sets a field, or its entry for the step or reading `key`. Without a value, removes it. */
 export type ProgressChange =
   | { [F in ValueField]: Change<F, PathProgress[F]> & { readonly key?: undefined } }[ValueField]
-  | (Change<SetField, true> & { readonly key: string })
+  | (Change<"done", true> & { readonly key: string })
   | { [F in MapField]: Change<F, NonNullable<PathProgress[F]>[string]> & { readonly key: string } }[MapField];
 
 interface Change<Field, Value> {
@@ -23,9 +22,6 @@ export const entryName = ({ field, key }: ProgressChange): string => (key === un
 const mapEntries = <Field extends MapField, Value>(field: Field, map: Readonly<Record<string, Value>> = {}) =>
   Object.entries(map).map(([key, value]) => ({ field, key, value }));
 
-const setEntries = (field: SetField, keys: readonly string[] = []): readonly ProgressChange[] =>
-  keys.map((key) => ({ field, key, value: true }));
-
 /** Returns the changes that lead to `progress` from a path that has not been started. */
 export function progressEntries(progress: PathProgress): readonly ProgressChange[] {
   const byField: Record<keyof PathProgress, readonly ProgressChange[]> = {
@@ -34,11 +30,9 @@ export function progressEntries(progress: PathProgress): readonly ProgressChange
     chosen: [{ field: "chosen", value: progress.chosen }],
     vocabulary: [{ field: "vocabulary", value: progress.vocabulary }],
     abstract: [{ field: "abstract", value: progress.abstract }],
-    done: setEntries("done", progress.done),
-    withoutPdf: setEntries("withoutPdf", progress.withoutPdf),
+    done: progress.done.map((key) => ({ field: "done", key, value: true })),
     choices: mapEntries("choices", progress.choices),
     notes: mapEntries("notes", progress.notes),
-    drafts: mapEntries("drafts", progress.drafts),
     plans: mapEntries("plans", progress.plans),
   };
   return Object.values(byField).flatMap((entries) => entries.filter(({ value }) => value !== undefined));
@@ -63,14 +57,12 @@ export function applyProgressChange(progress: PathProgress, { field, key, value 
     case "vocabulary":
     case "abstract":
       return { ...progress, [field]: value };
-    case "done":
-    case "withoutPdf": {
-      const others = (progress[field] ?? []).filter((each) => each !== key);
-      return { ...progress, [field]: value ? [...others, key] : others };
+    case "done": {
+      const others = progress.done.filter((each) => each !== key);
+      return { ...progress, done: value ? [...others, key] : others };
     }
     case "choices":
     case "notes":
-    case "drafts":
     case "plans": {
       const { [key]: _, ...others } = progress[field] ?? {};
       return { ...progress, [field]: value === undefined ? others : { ...others, [key]: value } };

@@ -34,7 +34,6 @@ export function concernsPaper({ papers }: ProgressScope, paper: PaperOnPath, cha
   switch (change.field) {
     case "isOpen":
     case "chosen":
-    case "drafts":
       return false;
     case "vocabulary":
     case "abstract":
@@ -46,7 +45,6 @@ export function concernsPaper({ papers }: ProgressScope, paper: PaperOnPath, cha
     case "notes":
       return ownersOf(change.key).length === 0 || ownersOf(change.key).includes(paper);
     case "plans":
-    case "withoutPdf":
       return paper.reading === change.key;
   }
 }
@@ -67,6 +65,6 @@ export function stepInReading(step: string, from: StepNaming, to: StepNaming): s
 /** Translates a change from one naming of its paper to another. */
 export function changeInReading(change: ProgressChange, from: StepNaming, to: StepNaming): ProgressChange {
   if (change.field === "at") return { ...change, value: change.value && stepInReading(change.value, from, to) };
-  if (change.field === "plans" || change.field === "withoutPdf") return { ...change, key: to.reading };
+  if (change.field === "plans") return { ...change, key: to.reading };
   return change.key === undefined ? change : { ...change, key: stepInReading(change.key, from, to) };
 }

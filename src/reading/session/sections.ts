@@ -10,11 +10,6 @@ export function mainSections(session: Session): readonly Section[] {
   return currentSections(session).filter(({ level }) => level === 2);
 }
 
-/** Returns the anchors of the former sections that a section or one of its parts replaces. */
-export function formerAnchorsIn(session: Session, section: Section): readonly string[] {
-  return formerSectionsIn(session, section).map(({ anchor }) => anchor);
-}
-
 function formerSectionsIn({ sections }: Session, { line, level }: Section): readonly Section[] {
   const end = sections.find((next) => next.line > line && next.level <= level)?.line ?? Infinity;
   return sections.filter((each) => each.replacedBy !== undefined && each.line >= line && each.line < end);

@@ -1,7 +1,7 @@
 // The data that the browser's host needs for a session's page.
 import { formatPlainCitation } from "../../reading/page/citation";
 import { resolvePaper } from "../../reading/papers/resolve-paper";
-import { migrationFor } from "../../reading/path/outline";
+import { routeFactsOf } from "../../migrations/route-facts";
 import { guideName } from "../../reading/path/guide";
 import { referencedLabIds } from "../../reading/session/referenced-labs";
 import type { Session } from "../../reading/session/session";
@@ -55,7 +55,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     notes: [...(season.notes.get(id) ?? [])],
     scope: progressScope(sessionPath(season.path, id), session),
     samePaper: pagesOnSamePaper(site, season, session),
-    migration: migrationFor(session),
+    migration: routeFactsOf(session),
   };
 }
 

@@ -43,14 +43,10 @@ export class NoteService {
     return this.#store.state;
   }
 
-  /**
-   * Reopens the stored editors and resends unconfirmed changes. The draft store must be open. `fromPanel` has the
-   * drafts that early releases kept in the panel's state.
-   */
-  start(notes: readonly Note[], fromPanel: readonly NoteDraft[] = []): void {
+  /** Reopens the stored editors and resends unconfirmed changes. The draft store must be open. */
+  start(notes: readonly Note[]): void {
     const { drafts } = this.#dependencies;
     this.receive(notes);
-    for (const draft of fromPanel) if (!drafts.get("note", draft.key)) void drafts.put({ ...draft, type: "note" });
     for (const draft of drafts.all("note"))
       if (isAlreadySaved(draft, notes)) drafts.discard(draft);
       else this.#store.dispatch({ kind: "edited", editor: { draft } });

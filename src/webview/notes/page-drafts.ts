@@ -1,4 +1,5 @@
 // Connects a draft store to the browser: its storage, the other tabs, and a warning while text is not stored.
+import { releasedPanelDrafts } from "../../migrations/page-drafts";
 import type { DraftRecord } from "../../wire/drafts/draft";
 import { DraftStore } from "../../wire/drafts/draft-store";
 import { DraftJournal, type JournalOptions } from "../platform/draft-journal";
@@ -13,8 +14,8 @@ interface PageOptions extends Pick<JournalOptions, "send"> {
 
 export interface PageDrafts {
   readonly store: DraftStore;
-  /** Loads the stored drafts, given those that the host has. */
-  readonly open: (fromHost: readonly DraftRecord[]) => void;
+  /** Loads the stored drafts, given those that the host has and those that early releases kept in the panel. */
+  readonly open: (fromHost: readonly DraftRecord[], fromPanel?: unknown) => void;
 }
 
 export function pageDrafts({ send, paper }: PageOptions): PageDrafts {
@@ -34,7 +35,11 @@ export function pageDrafts({ send, paper }: PageOptions): PageDrafts {
     addEventListener("storage", ({ key }) => journal.ownsKey(key ?? "") && store.refresh(journal.recover([])));
     addEventListener("beforeunload", (event) => store.state.failure !== undefined && event.preventDefault());
   }
-  return { store, open: (fromHost) => store.open(journal.recover(former?.recover(fromHost) ?? fromHost)) };
+  const open: PageDrafts["open"] = (fromHost, fromPanel) => {
+    const known = former?.recover(fromHost) ?? fromHost;
+    store.open(journal.recover(known, releasedPanelDrafts(fromPanel, paper !== undefined, known)));
+  };
+  return { store, open };
 }
 
 function warnWhileUnstored(store: DraftStore): void {

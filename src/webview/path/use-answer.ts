@@ -16,7 +16,7 @@ export interface AnswerState {
 
 /** `subject` is set if the question is not the step's own. Leaving the question saves whatever was typed. */
 export function useAnswer(
-  { path, step, progress, update, host }: StepProps<PathStep>,
+  { path, step, progress, host }: StepProps<PathStep>,
   ask: string,
   subject: Omit<Question, "session" | "ask"> = { step: step.id, linkedNote: progress.notes?.[step.id] },
 ): AnswerState {
@@ -27,7 +27,6 @@ export function useAnswer(
     () => new WrittenAnswer(host.notes, host.drafts, { ...subject, session: path.session, ask }),
     [subject.step, ask, progress.notes?.[subject.step]],
   );
-  useLayoutEffect(() => void answer.adoptFrom(progress, update), [subject.step]);
   useLayoutEffect(() => () => announceFailure(answer.saveIfTyped()), [answer]);
   return { answer, error, track: (saving) => saving.then(() => undefined, errorMessage).then(setError) };
 }

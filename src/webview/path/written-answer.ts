@@ -1,9 +1,7 @@
 // The reader's written answer at one step of the guided path. It is a draft until it has been saved as a note.
 import { getOrInsert } from "../../base/maps";
 import type { NoteFields } from "../../reading/notes/note-change";
-import { mergeNoteBodies } from "../../reading/notes/merge-bodies";
 import { answerIn, answerNoteBody, answerNoteOf } from "../../reading/path/answer-notes";
-import type { PathProgress } from "../../reading/path/progress";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { Note } from "../../wire/note";
 import { newNoteId } from "../notes/note-drafts";
@@ -15,7 +13,7 @@ export interface Question {
   readonly ask: string;
   /** The discussion point to which a new note is attached. */
   readonly point?: string | undefined;
-  /** The id of the answer's note, as earlier releases recorded it in the progress. */
+  /** The id of the answer's note, if that note does not name its step. */
   readonly linkedNote?: string | undefined;
 }
 
@@ -49,25 +47,8 @@ export class WrittenAnswer {
   /** Resolves to whether the draft was stored. */
   edit(text: string): Promise<boolean> {
     this.#isTyped = true;
-    return this.#keepDraft(text);
-  }
-
-  #keepDraft(text: string): Promise<boolean> {
     const base = this.#draft?.base ?? this.note?.body ?? "";
     return this.#drafts.put({ type: "answer", key: this.#question.step, text, base });
-  }
-
-  /** Takes over a draft that an earlier release kept in the progress, and removes it there once it is stored. */
-  async adoptFrom(
-    progress: PathProgress,
-    update: (change: (before: PathProgress) => PathProgress) => void,
-  ): Promise<void> {
-    const { step } = this.#question;
-    const text = progress.drafts?.[step];
-    if (text === undefined) return;
-    // That draft has no base, and the note may be newer, so the draft starts from the text of both.
-    if (await this.#keepDraft(mergeNoteBodies("", this.text, text)))
-      update(({ drafts: { [step]: _, ...drafts } = {}, ...rest }) => ({ ...rest, drafts }));
   }
 
   /** A draft that was merely restored stays a draft, so that looking at a question changes no file. */

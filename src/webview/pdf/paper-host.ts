@@ -1,7 +1,7 @@
 // What the viewer needs from the page that shows it.
 import * as z from "zod/mini";
 import type { DraftRecord } from "../../wire/drafts/draft";
-import { type ImportedNote, type Note, noteDraftSchema } from "../../wire/note";
+import { type ImportedNote, type Note } from "../../wire/note";
 import { type PaperDescription, paperViewportSchema } from "../../wire/paper";
 import type { CitedPaper } from "../../wire/paper-aids";
 import type { PaperFile, PaperIdentityMessage } from "../../wire/paper-file";
@@ -19,7 +19,7 @@ export const savedPaperSchema = z.object({
   jumps: z.optional(historySchema(paperViewportSchema)),
   pinned: z.optional(z.string()),
   /** Only early releases stored these here. */
-  drafts: z.optional(z.array(noteDraftSchema)),
+  drafts: z.optional(z.unknown()),
 });
 export type SavedPaper = z.infer<typeof savedPaperSchema>;
 

@@ -1,16 +1,10 @@
 // A page's draft records in localStorage, one key each. On a website this is their home. In the editor it is a
 // write-ahead journal, because a message to the host is lost if the window closes first.
-import { isObject, parseJson } from "../../base/json";
+import { parseJson } from "../../base/json";
+import { planDraftMigration } from "../../migrations/drafts";
+import { releasedPageDrafts } from "../../migrations/page-drafts";
 import { type DraftRecord, draftRecordSchema } from "../../wire/drafts/draft";
 import type { WriteRecord } from "../../wire/drafts/draft-store";
-import {
-  isReleasedId,
-  releasedIdPrefix,
-  releasedMinutes,
-  releasedNotes,
-  releasedPoints,
-  tombstoneOf,
-} from "../../wire/drafts/released-drafts";
 
 export interface JournalOptions {
   /** Undefined if the browser denies access. */
@@ -35,19 +29,25 @@ export class DraftJournal {
     return key.startsWith(this.#prefix);
   }
 
-  /** Returns the host's records together with the browser's, and sends the host those that never reached it. */
-  recover(fromHost: readonly DraftRecord[]): DraftRecord[] {
-    const journaled = this.#keys(this.#prefix).flatMap((key) => draftRecordSchema.safeParse(this.#get(key)).data ?? []);
+  /**
+   * Returns the host's records together with the browser's, and sends the host those that never reached it. `earlier`
+   * has drafts that earlier releases kept outside this storage.
+   */
+  recover(fromHost: readonly DraftRecord[], earlier: readonly DraftRecord[] = []): DraftRecord[] {
+    const stored = Object.keys(this.#options.storage ?? {})
+      .filter((key) => this.ownsKey(key))
+      .flatMap((key) => draftRecordSchema.safeParse(this.#get(key)).data ?? []);
+    const journaled = [...this.#migrate(fromHost, stored, earlier), ...stored];
     // A record that the host cannot store stays here for the next page.
-    for (const record of journaled) if (!isReleasedId(record.id)) this.#handOver(record).catch(() => {});
-    return [...fromHost, ...this.#released(fromHost), ...journaled];
+    for (const record of journaled) this.#handOver(record).catch(() => {});
+    return [...fromHost, ...journaled];
   }
 
   /** Writes to localStorage before it returns, so that closing the page cannot interrupt it. */
   readonly write: WriteRecord = async (record) => {
     const { send } = this.#options;
     // A website needs no tombstone, so discarding a draft works even when storage is full.
-    const isStored = (!record.draft && !send) || this.#set(record);
+    const isStored = (!record.draft && !send) || this.#set(this.#prefix + record.id, record);
     if (isStored) this.#remove(record.replaces);
     else if (!send) throw new Error("This browser’s storage is disabled or full.");
     await this.#handOver(record);
@@ -60,41 +60,31 @@ export class DraftJournal {
     this.#remove([...record.replaces, record.id]);
   }
 
-  #released(fromHost: readonly DraftRecord[]): DraftRecord[] {
-    const { page, isOnPaper } = this.#options;
-    const stored = (name: string): unknown => this.#get(`idsrg ${page} ${name}`);
-    const notes = releasedNotes(page, stored("drafts"), isOnPaper);
-    // A released journal is newer than its host's copy of each draft that it holds or has dropped.
-    const journals = this.#keys(`idsrg.drafts ${page} `).flatMap((name) => {
-      const journal = this.#get(name);
-      const { drafts, dropped } = isObject(journal) ? journal : {};
-      const records = releasedNotes(name, drafts, isOnPaper);
-      const keys: unknown[] = [...records.map(({ draft }) => draft?.key), ...(Array.isArray(dropped) ? dropped : [])];
-      const outdated = [...fromHost, ...notes].filter(({ id }) =>
-        keys.some((key) => id.startsWith(releasedIdPrefix(String(key)))),
-      );
-      return [...records, ...outdated.map(({ id }) => tombstoneOf(id))];
-    });
-    return [
-      ...notes,
-      ...journals,
-      ...releasedMinutes(page, stored("meeting minutes")),
-      ...releasedPoints(page, stored("meeting questions")),
-    ];
-  }
-
-  #keys(prefix: string): readonly string[] {
-    return Object.keys(this.#options.storage ?? {}).filter((key) => key.startsWith(prefix));
+  /** Stores the drafts of earlier releases as records, and returns those even if storage is full. */
+  #migrate(
+    fromHost: readonly DraftRecord[],
+    stored: readonly DraftRecord[],
+    earlier: readonly DraftRecord[],
+  ): readonly DraftRecord[] {
+    const { storage, page, isOnPaper } = this.#options;
+    const get = (key: string): unknown => this.#get(key);
+    const found = releasedPageDrafts({ page, isOnPaper, keys: Object.keys(storage ?? {}), get }, fromHost);
+    const tombstones = found.superseded.map((id) => ({ id, at: 0, replaces: [id] }));
+    const ledgerKey = `idsrg.migrated ${page}`;
+    const migration = planDraftMigration([...found.records, ...earlier], [...fromHost, ...stored], [get(ledgerKey)]);
+    if (migration?.records.every((record) => this.#set(this.#prefix + record.id, record)))
+      this.#set(ledgerKey, migration.ledger);
+    return [...tombstones, ...(migration?.records ?? [])];
   }
 
   #get(key: string): unknown {
     return parseJson(this.#options.storage?.getItem(key) ?? "");
   }
 
-  #set(record: DraftRecord): boolean {
+  #set(key: string, value: object): boolean {
     const { storage } = this.#options;
     try {
-      storage?.setItem(this.#prefix + record.id, JSON.stringify(record));
+      storage?.setItem(key, JSON.stringify(value));
       return storage !== undefined;
     } catch {
       return false;
@@ -102,8 +92,6 @@ export class DraftJournal {
   }
 
   #remove(ids: readonly string[]): void {
-    for (const id of ids)
-      if (isReleasedId(id)) this.#set(tombstoneOf(id));
-      else this.#options.storage?.removeItem(this.#prefix + id);
+    for (const id of ids) this.#options.storage?.removeItem(this.#prefix + id);
   }
 }

@@ -1,11 +1,13 @@
 // A member's progress, which stays in their browser and is shared by all of a site's pages on one paper.
 import * as z from "zod/mini";
-import { migrateProgress, type PathProgress } from "../../reading/path/progress";
+import { answerDraftsIn, migrateProgress } from "../../migrations/progress";
+import { earlierPageProgress } from "../../migrations/website-progress";
+import type { PathProgress } from "../../reading/path/progress";
 import type { ProgressChange } from "../../reading/path/progress-changes";
-import { legacyRouteSchema } from "../../wire/path";
+import type { DraftRecord } from "../../wire/drafts/draft";
 import {
   changedRecords,
-  parseLegacyProgress,
+  type ProgressRecord,
   type ProgressSource,
   readProgress,
   type RecordAddress,
@@ -15,37 +17,30 @@ import { storedValue } from "../platform/stored";
 
 export interface BrowserProgress {
   readonly path: () => PathProgress;
-  /** The anchors of the sections that version 0.2 marked as read. */
-  readonly readSections: () => string[];
+  /** The unsaved answers that earlier releases kept in the progress. */
+  readonly earlierAnswers: readonly DraftRecord[];
   /** Throws if the changes could not be stored. */
   readonly change: (changes: readonly ProgressChange[]) => void;
 }
 
 /** `nameOf` returns the storage name of a page, given its path from the site's root. */
 export function browserProgress(
-  { path, scope, migration, samePaper }: Pick<SessionData, "path" | "scope" | "migration" | "samePaper">,
+  data: Pick<SessionData, "path" | "scope" | "migration" | "samePaper">,
   nameOf: (path: string) => string,
 ): BrowserProgress {
-  const recordAt = ({ key }: RecordAddress) => storedValue(`${nameOf("./")} ${key}`, z.unknown());
-  const get: ProgressSource["get"] = (address) => recordAt(address).get();
-  const store = (source: ProgressSource, changes: readonly ProgressChange[]): boolean =>
-    changedRecords(source, changes, Date.now()).every((each) => recordAt(each).set(each.record));
-  const legacyAt = (page: string) => parseLegacyProgress(storedValue(`${nameOf(page)} path`, z.unknown()).get());
-  const readSections = (): string[] => storedValue(`${nameOf(path)} read`, z.array(z.string())).get() ?? [];
-  const route = storedValue(`${nameOf(path)} route`, legacyRouteSchema).get();
-  const legacy = { id: path, progress: legacyAt(path) ?? migrateProgress(migration, route, readSections()) };
-  const source: ProgressSource = { scope, get, legacy };
-  // Imports what earlier releases stored by page. If that fails, the next visit tries again.
-  store(source, []);
-  for (const page of samePaper) {
-    const progress = legacyAt(page.path);
-    if (progress) store({ scope: page.scope, get, legacy: { id: page.path, progress } }, []);
-  }
+  const valueAt = (page: string, name: string) => storedValue(`${nameOf(page)} ${name}`, z.unknown());
+  const get = ({ key }: RecordAddress): unknown => valueAt("./", key).get();
+  const store = (records: readonly ProgressRecord[]): boolean =>
+    records.every(({ key, record }) => valueAt("./", key).set(record));
+  // If this fails, the next visit tries again.
+  for (const { scope, ...earlier } of earlierPageProgress(data, (page, name) => valueAt(page, name).get()))
+    store(migrateProgress({ scope, get }, earlier));
+  const source: ProgressSource = { scope: data.scope, get };
   return {
     path: () => readProgress(source),
-    readSections,
+    earlierAnswers: answerDraftsIn(source),
     change: (changes) => {
-      if (!store(source, changes))
+      if (!store(changedRecords(source, changes, Date.now())))
         throw new Error("Your progress was not saved, because this browser's storage is disabled or full.");
     },
   };

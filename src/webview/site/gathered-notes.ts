@@ -5,6 +5,7 @@ import { changedNoteId, type NoteChange } from "../../reading/notes/note-change"
 import { asShown, asStored, isShared, type SharedPaper } from "../../reading/notes/shared-notes";
 import type { SessionData } from "../../wire/site";
 import type { BrowserNotes } from "./browser-notes";
+import type { DraftRecord } from "../../wire/drafts/draft";
 import { sharedAnswers } from "../../wire/drafts/shared-answers";
 import { DraftJournal } from "../platform/draft-journal";
 import { localStorageIfAllowed } from "../platform/stored";
@@ -47,13 +48,15 @@ function storedChange(change: NoteChange, papers: readonly SharedPaper[], target
   }
 }
 
-/** Moves half-written answers on the page's papers here from other pages, unless the storage is full. */
+/** Moves half-written answers here from other pages on the same papers and from `earlier`, unless storage is full. */
 export function gatherAnswerDrafts(
   { path, samePaper }: Pick<SessionData, "path" | "samePaper">,
   nameOf: (path: string) => string,
+  earlier: readonly DraftRecord[],
 ): void {
   const journalAt = (page: string): DraftJournal =>
     new DraftJournal({ storage: localStorageIfAllowed(), page: nameOf(page), isOnPaper: false, send: undefined });
+  journalAt(path).recover([], earlier);
   for (const other of samePaper) {
     const journal = journalAt(other.path);
     for (const record of sharedAnswers(journal.recover([]), other.papers))

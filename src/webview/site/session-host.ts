@@ -40,8 +40,9 @@ export function startSessionHost(data: SessionData): void {
   const shownNotes = () => ({ notes: [...data.notes, ...notes.all()], papers: data.papers, mentions: [] });
   const refreshNotes = (): void => announceFailure(page.call("notes", shownNotes()));
   const notes = gatheredNotes(data, (path) => browserNotes(nameOf(path), refreshNotes));
-  gatherAnswerDrafts(data, nameOf);
-  const progress = readingProgress(browserProgress(data, nameOf));
+  const stored = browserProgress(data, nameOf);
+  gatherAnswerDrafts(data, nameOf, stored.earlierAnswers);
+  const progress = readingProgress(stored);
   const openPath = (path: string, anchor: string | undefined): void => {
     if (path !== data.path) return location.assign(withAnchor(data.root + path, anchor));
     pane.uncoverText();
@@ -135,7 +136,6 @@ function readingProgress(progress: BrowserProgress) {
     unfolded: () => {},
   };
   const current = () => ({
-    read: progress.readSections(),
     drafts: [],
     path: progress.path(),
   });

@@ -12,7 +12,6 @@
 // 4. A draft is discarded only when the user cancels it, or when its text is confirmed as saved. Until then, a note
 //    that was submitted is a `change` draft, which any page or window may resend, because changes are idempotent.
 // 5. Records are read one by one. An unreadable record is skipped and left as it is.
-// 6. Drafts in released formats are read in place and never rewritten. A tombstone hides each once it is replaced.
 //
 // A crash or a race can therefore show a text twice, but cannot lose one that was stored.
 import * as z from "zod/mini";
@@ -62,6 +61,16 @@ export const draftRecordSchema = z.object({
   draft: z.optional(draftSchema),
 });
 export type DraftRecord = z.infer<typeof draftRecordSchema>;
+
+/** A record as the extension stores it. */
+export const storedRecordSchema = z.extend(draftRecordSchema, {
+  workspace: z.string(),
+  /** The session's URI. */
+  session: z.string(),
+  /** Empty for the session's own page. See `draftScope`. */
+  scope: z.string(),
+});
+export type StoredRecord = z.infer<typeof storedRecordSchema>;
 
 /** Returns the records that hold a draft and that no other record replaces, oldest first. */
 export function liveRecords<R extends DraftRecord>(records: readonly R[]): (R & { readonly draft: Draft })[] {

@@ -9,7 +9,7 @@ import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import type { NoteChange } from "../../../src/reading/notes/note-change";
 import type { DraftRecord } from "../../../src/wire/drafts/draft";
-import { releasedNotes } from "../../../src/wire/drafts/released-drafts";
+import { releasedNotes } from "../../../src/migrations/draft-formats";
 import { openBarePage, shipped } from "../bare-page";
 import { openBarePaper } from "../bare-paper";
 import { changesTo, memoryDrafts } from "../memory-notes";

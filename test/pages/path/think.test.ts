@@ -192,15 +192,18 @@ test("the brief sends a question with its passage, and exports all but private n
 
 test("the brief offers the drafts of questions that have been deleted", async () => {
   const { page, button, notes } = await openAt(club, "ready", {
-    path: { isOpen: true, at: "ready", done: [], drafts: { "check:gone": "From an earlier release" } },
-    drafts: [{ id: "d", at: 1, replaces: [], draft: { type: "answer", key: "n-gone", text: "Half an ans", base: "" } }],
+    path: { isOpen: true, at: "ready", done: [] },
+    drafts: [
+      { id: "c", at: 1, replaces: [], draft: { type: "answer", key: "check:gone", text: "An answer", base: "" } },
+      { id: "d", at: 1, replaces: [], draft: { type: "answer", key: "n-gone", text: "Half an ans", base: "" } },
+    ],
   });
   for (const count of [2, 1]) {
     await eventually(() => page.locator(".draft-form").count()).toBe(count);
     await button("Keep as a note").click();
   }
   await page.getByText("Unsaved drafts").waitFor({ state: "hidden" });
-  expect(notes.map(({ body }) => body)).toEqual(["From an earlier release", "Half an ans"]);
+  expect(notes.map(({ body }) => body)).toEqual(["An answer", "Half an ans"]);
 });
 
 test("without a guide, each check has its own part of the paper, and the brief gives everything back", async () => {

@@ -1,6 +1,5 @@
 // What becomes of typed notes and answers when they are saved, cancelled or undone, and when that fails.
 import { describe, expect, it } from "vitest";
-import { pathNotStarted, type PathProgress } from "../../../src/reading/path/progress";
 import { draftFromNote } from "../../../src/webview/notes/note-drafts";
 import { NoteService } from "../../../src/webview/notes/note-service";
 import { WrittenAnswer } from "../../../src/webview/path/written-answer";
@@ -212,18 +211,5 @@ describe("an answer", () => {
     await answerTo().edit("Mine");
     await answerTo().save();
     expect(bodies()).toEqual(["Why?\n\nMine\n\nOld"]);
-  });
-
-  it("leaves an earlier release's progress only once the draft store has it", async () => {
-    const { answerTo, storage, open } = setUp();
-    let progress: PathProgress = { ...pathNotStarted, drafts: { q1: "Half", q2: "Other" } };
-    const adopt = () => answerTo().adoptFrom(progress, (change) => (progress = change(progress)));
-    await answerTo().edit("Newer");
-    storage.setFull(true);
-    await adopt();
-    expect(progress.drafts).toEqual({ q1: "Half", q2: "Other" });
-    storage.setFull(false);
-    await adopt();
-    expect([progress.drafts, open().answerTo().text]).toEqual([{ q2: "Other" }, "Newer\n\nHalf"]);
   });
 });

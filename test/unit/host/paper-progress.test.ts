@@ -2,8 +2,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { PaperProgress } from "../../../src/host/library/paper-progress";
+import { routeFactsOf } from "../../../src/migrations/route-facts";
 import { type PathProgress, pathNotStarted, withStepDone, withStepOpen } from "../../../src/reading/path/progress";
-import { migrationFor, outlineSteps, withAllSteps } from "../../../src/reading/path/outline";
+import { outlineSteps, withAllSteps } from "../../../src/reading/path/outline";
 import type { ProgressChange } from "../../../src/reading/path/progress-changes";
 import { progressScope, sharedPapers } from "../../../src/reading/papers/session-papers";
 import type { Note } from "../../../src/reading/notes/note";
@@ -43,7 +44,7 @@ function website(store: MemoryStore, { session } = raft): Host {
     path: `${session.id}.html`,
     samePaper: [],
     scope: progressScope(session.id, session),
-    migration: migrationFor(session),
+    migration: routeFactsOf(session),
   };
   return browserProgress(data, (path) => `/club/${path}`);
 }
@@ -156,8 +157,8 @@ describe.each([
     expect(store.get(key)).toMatchObject(unreadable);
   });
 
-  it("reads the valid entries of version 0.3, and keeps answers and drafts through Mark as Unread", async () => {
-    const text = { notes: { a: "n-one" }, drafts: { b: "Half an ans" } };
+  it("reads the valid entries of version 0.3, and keeps the links to answers through Mark as Unread", async () => {
+    const text = { notes: { a: "n-one" } };
     const original = legacy({ ...text, at: "b", isOpen: true, done: ["a", 7], choices: { a: 1, b: -1 }, plans: 3 });
     const store = new MemoryStore(structuredClone(original));
     const page = openPage(host(store));
@@ -174,9 +175,13 @@ describe("progress in several folders", () => {
 
   it("unites the ticks of version 0.3, and leaves each folder its own screen, answers and drafts", async () => {
     const person = new MemoryStore(legacyState({ done: ["without a folder"] }));
-    const own = (name: string) => ({ isOpen: true, notes: { q: `n-${name}` }, drafts: { q: name } });
-    const folders = ["a", "b"].map((name) => inFolder(person, name, { ...own(name), done: [name] }));
-    for (const folder of folders) await folder.importLegacy([raft]);
+    const own = (name: string) => ({ isOpen: true, notes: { q: `n-${name}` } });
+    const folders = ["a", "b"].map((name) =>
+      inFolder(person, name, { ...own(name), done: [name], drafts: { q: name } }),
+    );
+    expect(await Promise.all(folders.map((folder) => folder.migrate(async () => raft)))).toMatchObject(
+      ["a", "b"].map((text) => [{ session: raft.uri, draft: { type: "answer", key: "q", text } }]),
+    );
     expect(folders.map((folder) => folder.pathIn(raft))).toMatchObject([own("a"), own("b")]);
     const { done, ...rest } = inFolder(person, "c").pathIn(raft);
     expect(done.toSorted()).toEqual(["a", "b", "without a folder"]);
@@ -185,10 +190,26 @@ describe("progress in several folders", () => {
 
   it("imports again if a window that started at the same time has overwritten the import", async () => {
     const person = new MemoryStore();
-    const folder = inFolder(person, "a", { isOpen: true, done: ["a"] });
-    await folder.importLegacy([raft]);
+    const stores = { person, folder: new MemoryStore(legacyState({ isOpen: true, done: ["a"] })), folderId: "a" };
+    await new PaperProgress(stores).migrate(async () => raft);
     person.values = {};
-    expect(folder.pathIn(raft).done).toEqual(["a"]);
+    expect(new PaperProgress(stores).pathIn(raft).done).toEqual(["a"]);
+  });
+
+  it("does not pass version 0.2's read marks on to a paper that replaces the session's own", () => {
+    const [before, after] = [sessionOn("Raft"), sessionOn("The Google File System")];
+    const read = [[before.uri, routeFactsOf(before.session).sections]];
+    const store = new MemoryStore({ "idsrg.progress": { version: 1, places: [], read } });
+    expect(editor(store, before).path().at).toBe("ready");
+    expect(editor(store, after).path().done).toEqual([]);
+  });
+
+  it("keeps the order in which version 0.3's sessions were last used", () => {
+    const entries = groupSessions([groupFile(1, ["Tides"]), groupFile(2, ["Lamps"]), groupFile(3, ["Ferries"])]);
+    const paths = [entries[1]!, entries[2]!].map(({ uri }) => [uri, { at: "ready" }]);
+    const store = new MemoryStore({ "idsrg.progress": { paths } });
+    const progress = new PaperProgress({ person: store, folder: store, folderId: "" });
+    expect(progress.byRecency(entries)).toEqual(entries.toReversed());
   });
 });
 

@@ -66,34 +66,14 @@ describe("ReadingProgress", () => {
     expect(progress.lab).toBeUndefined();
   });
 
-  it("persists read marks per session, notifies only on changes, and can clear a mark", () => {
-    const box = memory();
-    const before = new ReadingProgress(box);
-    let heard = 0;
-    before.onDidMark(() => {
-      heard += 1;
-    });
-    before.mark("file:///1.md", ["section-a"], true);
-    before.mark("file:///1.md", ["section-b", "section-a"], true);
-    before.mark("file:///2.md", ["section-a"], true);
-    before.mark("file:///2.md", ["section-a"], true);
-    expect(heard).toBe(3);
-    const after = new ReadingProgress(box);
-    expect(after.readIn("file:///1.md")).toEqual(["section-a", "section-b"]);
-    after.mark("file:///1.md", ["section-a"], false);
-    expect(after.readIn("file:///1.md")).toEqual(["section-b"]);
-    expect(after.readIn("file:///2.md")).toEqual(["section-a"]);
-    expect(new ReadingProgress(memory({ version: 1, places: [] })).readIn("file:///1.md")).toEqual([]);
-  });
-
   it("keeps what another window has stored, and the entries that it cannot read", () => {
     const unreadable = { lab: { version: 99 }, paths: [["file:///1.md", { drafts: { a: "Half" } }], 7] };
-    const box = memory({ ...unreadable, read: [null, ["file:///1.md", ["section-a"]]] });
+    const box = memory({ ...unreadable, unfolded: [null, ["file:///1.md", ["section-a"]]] });
     const one = new ReadingProgress(box);
     const other = new ReadingProgress(box);
-    one.mark("file:///1.md", ["section-b"], true);
+    one.unfolded("file:///2.md", ["section-b"]);
     other.opened("file:///2.md");
-    expect(other.readIn("file:///1.md")).toEqual(["section-a", "section-b"]);
+    expect([1, 2].map((each) => other.unfoldedIn(`file:///${each}.md`))).toEqual([["section-a"], ["section-b"]]);
     expect(other.lab).toBeUndefined();
     expect(box.get("idsrg.progress")).toMatchObject(unreadable);
   });

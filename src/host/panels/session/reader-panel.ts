@@ -3,7 +3,6 @@ import * as vscode from "vscode";
 import { type Covers, prerenderBar, prerenderOverview } from "../../../overview/prerender";
 import { pathNotStarted } from "../../../reading/path/progress";
 import type { RenderedPicture } from "../../../reading/export/printable";
-import { anchorsOfReadSections } from "../../../reading/session/sections";
 import type { NoteBacklink } from "../../../wire/note-backlink";
 import { type Note, type CitablePaper, readerHostContract, readerPageContract } from "../../../wire/reader";
 import type { UserLabCode } from "../../../wire/user-lab-code";
@@ -232,13 +231,6 @@ export class ReaderPanel {
     return uniqueBy(lists.flat(), ({ id }) => id);
   }
 
-  sendReadMarks(): void {
-    const { session, uri } = this.#entry;
-    this.#link.notify("read", {
-      sections: [...anchorsOfReadSections(session, this.#dependencies.progress.readIn(uri))],
-    });
-  }
-
   toggleFocus(): void {
     this.#link.notify("toggleFocus", {});
   }
@@ -314,7 +306,6 @@ export class ReaderPanel {
       mentionsOf(this.#entry),
       this.#notes.drafts(this.#entry, drafts),
     ]);
-    const readAnchors = [...anchorsOfReadSections(session, progress.readIn(uri))];
     return {
       session: uri,
       id: session.id,
@@ -322,7 +313,6 @@ export class ReaderPanel {
       papers,
       mentions,
       place: position ?? null,
-      read: readAnchors,
       path: this.#dependencies.paperProgress.pathIn(this.#entry),
       drafts: records,
       reading: this.#shownReading,

@@ -35,9 +35,6 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   constructor(library: SessionLibrary, dependencies: ReaderPanelDependencies) {
     this.#library = library;
     this.#dependencies = dependencies;
-    dependencies.progress.onDidMark(() => {
-      for (const panel of this.#open) panel.sendReadMarks();
-    });
     dependencies.paperProgress.onDidChange(() => {
       for (const panel of this.#open) panel.refreshPath();
     });

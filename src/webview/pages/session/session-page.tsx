@@ -43,7 +43,7 @@ export function SessionPage({ store, actions, host }: PageProps): JSX.Element | 
     const path = composePage(fullPath, {
       ...progress,
       notes: { ...progress.notes, ...saved },
-      drafts: { ...progress.drafts, ...unsaved },
+      drafts: unsaved,
     });
     return { path, progress, update: actions.updateProgress, host };
   }, [fullPath, progress]);

@@ -30,8 +30,6 @@ interface HostData {
   readonly notes: readonly Note[];
   readonly papers: readonly CitablePaper[];
   readonly mentions: readonly NoteBacklink[];
-  /** The anchors of the sections that have been read. */
-  readonly read: readonly string[];
   /** The URL of the group's logo. */
   readonly logo: string | undefined;
 }
@@ -75,7 +73,6 @@ export const initialState = (content: SessionContent, saved: SavedState | undefi
   notes: [],
   papers: [],
   mentions: [],
-  read: [],
   logo: undefined,
   screen: saved?.discussion ? { kind: "meeting", point: saved.discussion.point } : { kind: "guide" },
   progress: undefined,

@@ -1,23 +1,15 @@
 // Text that the reader typed for a question that has since been deleted, or that is no longer on their path.
 import type { JSX } from "preact";
-import { useLayoutEffect } from "preact/hooks";
 import type { Brief } from "../../../reading/path/brief";
 import type { ReadyStep } from "../../../reading/path/path";
 import { askKey, type StepProps } from "../step-props";
-import { WrittenAnswer } from "../written-answer";
 import { addNote } from "./ask-form";
 import { DraftForm } from "./draft-form";
 
 export function StrayDrafts({ brief, ...props }: StepProps<ReadyStep> & { readonly brief: Brief }): JSX.Element | null {
-  const { path, progress, update, host } = props;
-  const { drafts, notes } = host;
+  const { drafts } = props.host;
   const items = Object.values(brief).flat();
   const shown = new Set([askKey(), ...items.flatMap(({ key, note }) => [key, note?.id, askKey(note?.id)])]);
-  // Earlier releases kept drafts in the progress, and no step will take these over.
-  useLayoutEffect(() => {
-    for (const step of Object.keys(progress.drafts ?? {}).filter((key) => !shown.has(key)))
-      void new WrittenAnswer(notes, drafts, { session: path.session, step, ask: "" }).adoptFrom(progress, update);
-  }, []);
   const unsent = drafts.all("question").filter(({ key, sent }) => key.startsWith(askKey()) && !sent);
   const strays = [...drafts.all("answer"), ...unsent].filter(({ key, text }) => !shown.has(key) && text.trim() !== "");
   if (strays.length === 0) return null;

@@ -3,7 +3,7 @@ import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { NoteChange } from "../../../reading/notes/note-change";
 import type { DraftRecord } from "../../../wire/drafts/draft";
 import type { PageLabels } from "../../../reading/papers/page-labels";
-import type { NoteDraft, ImportedNote, Note, NoteTarget } from "../../../wire/note";
+import type { ImportedNote, Note, NoteTarget } from "../../../wire/note";
 import { newNoteId } from "../../notes/note-drafts";
 import { NoteService } from "../../notes/note-service";
 import { visibleNotes } from "../../notes/notes-state";
@@ -120,9 +120,9 @@ export class PaperNotes {
   }
 
   /** Shows the first notes, and restores the drafts that were open when the paper was closed. */
-  start(notes: readonly Note[], drafts: readonly DraftRecord[], fromPanel: readonly NoteDraft[] | undefined): void {
-    this.#drafts.open(drafts);
-    this.#service.start(this.#onThisPaper(notes), fromPanel);
+  start(notes: readonly Note[], drafts: readonly DraftRecord[], fromPanel: unknown): void {
+    this.#drafts.open(drafts, fromPanel);
+    this.#service.start(this.#onThisPaper(notes));
   }
 
   #onThisPaper(notes: readonly Note[]): readonly Note[] {

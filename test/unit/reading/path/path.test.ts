@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
+import { parseRouteProgress } from "../../../../src/migrations/progress-formats";
+import { routeFactsOf } from "../../../../src/migrations/route-facts";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { answerIn, answerNoteBody } from "../../../../src/reading/path/answer-notes";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { withDerivedPlan } from "../../../../src/reading/path/derived-plans";
-import { currentStep, migrateProgress, minutesLeft, pathNotStarted } from "../../../../src/reading/path/progress";
-import { migrationFor, outlineSteps } from "../../../../src/reading/path/outline";
+import { currentStep, minutesLeft, pathNotStarted } from "../../../../src/reading/path/progress";
+import { outlineSteps } from "../../../../src/reading/path/outline";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { classics } from "../session/shipped-sessions";
@@ -66,7 +68,7 @@ describe("a session without a lesson", () => {
 });
 
 describe("progress from version 0.2", () => {
-  const migration = migrationFor(session);
+  const migration = routeFactsOf(session);
 
   it.each([
     ["a route in progress", { current: 2, done: [0, 1] }, { at: predict, done: [watch] }],
@@ -77,14 +79,14 @@ describe("progress from version 0.2", () => {
       { at: read, done: [watch, predict] },
     ],
   ])("keeps %s", (_, route, expected) => {
-    expect(migrateProgress(migration, route, [])).toEqual({ ...expected, isOpen: false });
+    expect(parseRouteProgress(migration, route, [])).toEqual({ ...expected, isOpen: false });
   });
 
   it("counts a session as finished only if all of it was marked as read", () => {
-    expect(minutesLeft(path.steps, migrateProgress(migration, undefined, ["section-the-idea", "section-later"]))).toBe(
-      0,
-    );
-    expect(migrateProgress(migration, undefined, ["section-the-idea"])).toEqual(pathNotStarted);
+    expect(
+      minutesLeft(path.steps, parseRouteProgress(migration, undefined, ["section-the-idea", "section-later"])),
+    ).toBe(0);
+    expect(parseRouteProgress(migration, undefined, ["section-the-idea"])).toEqual(pathNotStarted);
   });
 });
 

@@ -1,8 +1,8 @@
 // The requirements for the lesson of every built-in guide: its plan, questions, later developments and short answers.
 import { describe, expect, it } from "vitest";
+import { parseRouteProgress } from "../../../../src/migrations/progress-formats";
+import { routeFactsOf } from "../../../../src/migrations/route-facts";
 import { splitDocument } from "../../../../src/reading/path/guide";
-import { migrationFor } from "../../../../src/reading/path/outline";
-import { migrateProgress } from "../../../../src/reading/path/progress";
 import { mainReadings } from "../../../../src/reading/path/steps";
 import { classics, summer, systems } from "./shipped-sessions";
 
@@ -86,5 +86,5 @@ it.each([
   ["s4", "watch:spanner/one-write"],
   ["s5", "inject:anti-entropy/who-wins"],
 ])("keeps the tick that version 0.2 stored for the second stop of %s", (id, stop) => {
-  expect(migrateProgress(migrationFor(byId(id)), { current: 2, done: [1] }, []).done).toEqual([stop]);
+  expect(parseRouteProgress(routeFactsOf(byId(id)), { current: 2, done: [1] }, []).done).toEqual([stop]);
 });

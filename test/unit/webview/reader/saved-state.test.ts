@@ -1,5 +1,6 @@
 // A panel's saved state may come from another version of the page, or be invalid.
 import { describe, expect, it } from "vitest";
+import { releasedPanelDrafts } from "../../../../src/migrations/page-drafts";
 import { parseSavedState } from "../../../../src/webview/pages/session/saved-state";
 import { readerStateSchema } from "../../../../src/wire/reader";
 
@@ -20,15 +21,15 @@ describe("saved reader state", () => {
 
   it("defaults the kind of a draft from an earlier version to note", () => {
     const [{ kind: _, ...draft }] = kept.drafts as [(typeof kept.drafts)[number]];
-    expect(parseSavedState({ ...kept, drafts: [draft] })?.drafts).toEqual([{ ...draft, kind: "note" }]);
+    const drafts = parseSavedState({ ...kept, drafts: [{ text: "no key" }, draft] })?.drafts;
+    expect(releasedPanelDrafts(drafts, false, [])).toMatchObject([{ draft: { ...draft, kind: "note" } }]);
   });
 
   it("satisfies the schema that the host uses to restore the panel", () => {
     expect(readerStateSchema.safeParse(kept).success).toBe(true);
   });
 
-  it.each([undefined, null, "state", {}, { ...kept, version: 2 }, { ...kept, drafts: [{ text: "no key" }] }])(
-    "rejects an invalid state: %j",
-    (state) => expect(parseSavedState(state)).toBeUndefined(),
+  it.each([undefined, null, "state", {}, { ...kept, version: 2 }])("rejects an invalid state: %j", (state) =>
+    expect(parseSavedState(state)).toBeUndefined(),
   );
 });

@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Drafts } from "../../../src/host/notes/drafts";
-import { releasedHostDrafts } from "../../../src/host/notes/released-drafts";
-import { MemoryFolder, MemoryStorage, openTab } from "./memory-storage";
+import { releasedHostDrafts } from "../../../src/migrations/host-drafts";
+import { DraftJournal } from "../../../src/webview/platform/draft-journal";
+import { MemoryFolder, MemoryStorage, openTab } from "../drafts/memory-storage";
 
 const released = JSON.parse(readFileSync(new URL("released.json", import.meta.url), "utf8")) as {
   readonly localStorage: Readonly<Record<string, string>>;
@@ -78,4 +79,37 @@ it("does not bring back a change that the extension has saved", async () => {
   const host = hostWith(state, released.file, folder);
   await host.settle((await host.all()).map(({ id }) => id));
   expect(await hostWith(state, released.file, folder).all()).toEqual([]);
+});
+
+it("keeps hidden the drafts that version 0.4 had replaced, even once their tombstones are gone", async () => {
+  const folder = new MemoryFolder();
+  const [first, ...others] = await hostWith(state, undefined).all();
+  const tombstone = { ...first, replaces: [first!.id], draft: undefined };
+  await folder.write(`${first!.id}.json`, JSON.stringify(tombstone));
+  await hostWith(state, undefined, folder).settle([first!.id]);
+  expect(folder.files.has(`${first!.id}.json`)).toBe(false);
+  expect(await hostWith(state, undefined, folder).all()).toEqual(others);
+});
+
+it("shows the drafts while storage is full, and migrates them when there is room", async () => {
+  const [folder, storage] = [new MemoryFolder(), new MemoryStorage(released.localStorage)];
+  const counts = [];
+  for (const isFull of [true, false]) {
+    folder.isFull = isFull;
+    storage.setFull(isFull);
+    counts.push([(await hostWith(state, undefined, folder).all()).length, openTab(storage).state.drafts.length]);
+  }
+  expect(counts[0]).toEqual(counts[1]);
+  expect(await hostWith({}, undefined, folder).all()).toHaveLength(counts[0]![0]!);
+});
+
+it("prefers a page's journal to the extension's copy, and keeps the journal's draft on the next visit", async () => {
+  const host = hostWith(state, undefined);
+  const [{ draft } = expect.fail()] = await host.of(session);
+  const storage = new MemoryStorage({ "idsrg.drafts p 1": JSON.stringify({ drafts: [{ ...draft, text: "Half" }] }) });
+  const send = (record: Parameters<Drafts["keep"]>[2]) => host.keep(session, "", record);
+  for (let visit = 0; visit < 2; visit++) {
+    new DraftJournal({ storage, page: "p", isOnPaper: false, send }).recover(await host.of(session));
+    expect(openTab(undefined, {}, await host.of(session)).all("note")).toMatchObject([{ text: "Half" }]);
+  }
 });

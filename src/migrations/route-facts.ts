@@ -1,7 +1,12 @@
 // Version 0.2 stored progress by a stop's position, so converting it needs the order that the stops had then.
+import { outlineSteps } from "../reading/path/outline";
+import { seeSteps } from "../reading/path/steps";
+import { mainSections } from "../reading/session/sections";
+import type { Session } from "../reading/session/session";
+import type { RouteFacts } from "./progress-formats";
 
 /** By title: the former stop ids of each built-in guide that has been rearranged since. */
-export const legacyStopOrder: ReadonlyMap<string, readonly string[]> = new Map([
+const legacyStopOrder: ReadonlyMap<string, readonly string[]> = new Map([
   [
     "The Promise and the Peril of Really Big Models",
     [
@@ -33,3 +38,11 @@ export const legacyStopOrder: ReadonlyMap<string, readonly string[]> = new Map([
     ],
   ],
 ]);
+
+export const routeFactsOf = (session: Session): RouteFacts => ({
+  steps: outlineSteps(session).map(({ id }) => id),
+  stopIndices: seeSteps(session).map(
+    ({ id, stop }) => legacyStopOrder.get(session.title)?.indexOf(id) ?? session.route?.indexOf(stop) ?? -1,
+  ),
+  sections: mainSections(session).map(({ anchor }) => anchor),
+});

@@ -1,11 +1,11 @@
 // Presents drafts in the formats of earlier releases as records. Their ids derive from their content, so every tab and
 // window sees the same records.
 import * as z from "zod/mini";
-import { hashText } from "../../reading/hash";
-import type { NoteChange } from "../../reading/notes/note-change";
-import { newQuestionSchema } from "../meeting";
-import { noteDraftSchema } from "../note";
-import { type Draft, type DraftRecord, minutesDraftSchema } from "./draft";
+import { hashText } from "../reading/hash";
+import type { NoteChange } from "../reading/notes/note-change";
+import { newQuestionSchema } from "../wire/meeting";
+import { noteDraftSchema } from "../wire/note";
+import { type Draft, type DraftRecord, minutesDraftSchema } from "../wire/drafts/draft";
 
 const releasedNoteSchema = z.extend(noteDraftSchema, {
   /** The note's id, if the draft had been submitted. */
@@ -14,13 +14,8 @@ const releasedNoteSchema = z.extend(noteDraftSchema, {
 });
 type ReleasedNote = z.infer<typeof releasedNoteSchema>;
 
-export const isReleasedId = (id: string): boolean => id.startsWith("released-");
-
 /** Returns the prefix that the ids of all released drafts with this key share. */
 export const releasedIdPrefix = (key: string): string => `released-${hashText(key)}-`;
-
-/** Returns the record that hides a released draft for good. */
-export const tombstoneOf = (id: string): DraftRecord => ({ id, at: 0, replaces: [id] });
 
 /** `source` names the place where `list` is stored. */
 function recordsOf<T>(

@@ -1,8 +1,12 @@
 // Migrates stored session URIs between releases. State is keyed by file URI, and built-in sessions live in the
 // extension's install folder, whose name changes with each release.
-import { isObject } from "../../base/json";
-import { getOrInsert } from "../../base/maps";
-import type { StateStore } from "./progress";
+import { isObject } from "../base/json";
+import { getOrInsert } from "../base/maps";
+
+interface Store<Result> {
+  get(key: string): unknown;
+  update(key: string, value: unknown): Result;
+}
 
 /** Matches the extension's install folder, either local or on a web gallery. */
 const installFolderPattern =
@@ -16,7 +20,7 @@ export function migrateUri(uri: string, extension: string): string {
 }
 
 /** Wraps a state store so that reads return this release's URIs. */
-export function withMigratedUris(memory: StateStore, extension: string): StateStore {
+export function withMigratedUris<Result>(memory: Store<Result>, extension: string): Store<Result> {
   // A value may hold a long run, and is read far more often than it is replaced.
   const migrated = new WeakMap<object, unknown>();
   return {

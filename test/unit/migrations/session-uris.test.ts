@@ -1,7 +1,7 @@
 // An update installs the extension into a new folder, so stored URIs of built-in sessions must be migrated.
 import { expect, it } from "vitest";
-import { releasedHostDrafts } from "../../../src/host/notes/released-drafts";
-import { migrateUri, withMigratedUris } from "../../../src/host/library/moved-uris";
+import { releasedHostDrafts } from "../../../src/migrations/host-drafts";
+import { migrateUri, withMigratedUris } from "../../../src/migrations/session-uris";
 import { ReadingProgress } from "../../../src/host/library/progress";
 
 const extensions = "file:///home/ada/.vscode/extensions";
@@ -28,7 +28,7 @@ it("keeps reading positions, read marks and drafts across an update", () => {
   const old = `${extensions}/idsrg.reading-group-0.1.0/${file}`;
   const progress = new ReadingProgress(memory);
   progress.reached(old, { block: 7, offset: 3 });
-  progress.mark(old, ["section-the-idea"], true);
+  progress.unfolded(old, ["section-the-idea"]);
   progress.reachedInPaper(old, "lamport-parliament", { page: 3, left: 0, top: 100, scale: "page-width" });
   const draft = { key: "session", kind: "note" as const, target: { session: "s2" }, text: "Half a thou" };
   // Earlier releases stored drafts under this key.
@@ -39,7 +39,7 @@ it("keeps reading positions, read marks and drafts across an update", () => {
   expect(after.session).toBe(`${now}/${file}`);
   expect(after.placeIn(`${now}/${file}`)).toEqual({ block: 7, offset: 3 });
   expect(after.paperView(`${now}/${file}`, "lamport-parliament")?.page).toBe(3);
-  expect(after.readIn(`${now}/${file}`)).toEqual(["section-the-idea"]);
+  expect(after.unfoldedIn(`${now}/${file}`)).toEqual(["section-the-idea"]);
   expect(releasedHostDrafts("", (key) => updated.get(key), undefined)).toMatchObject([
     { session: `${now}/${file}`, draft: draft },
   ]);

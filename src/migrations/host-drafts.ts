@@ -1,8 +1,8 @@
 // Reads the note drafts that earlier releases stored for a workspace, both in the editor's state and in one file.
 import * as z from "zod/mini";
-import { isObject } from "../../base/json";
-import { releasedNotes } from "../../wire/drafts/released-drafts";
-import type { StoredRecord } from "./drafts";
+import { isObject } from "../base/json";
+import { releasedNotes } from "./draft-formats";
+import type { StoredRecord } from "../wire/drafts/draft";
 
 /** A session's URI, a scope and the page's drafts. */
 const pageSchema = z.tuple([z.string(), z.string(), z.unknown()]);

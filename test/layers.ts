@@ -1,0 +1,140 @@
+// The layers of the source, as ARCHITECTURE.md describes them. fence.test.ts enforces these tables.
+
+/** The layers that each layer may import, besides itself and `base`. */
+export const layers: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  kernel: [],
+  checker: ["kernel"],
+  histories: ["kernel"],
+  "views/draw": [],
+  views: ["kernel", "histories", "views/draw"],
+  "lab-kit": ["kernel", "checker", "histories", "views", "views/draw"],
+  labs: ["kernel", "histories", "views", "views/draw", "lab-kit"],
+  "lab-kit/compiler": ["lab-kit"],
+  reading: ["views/draw"],
+  overview: ["reading", "views", "views/draw"],
+  importer: ["reading"],
+  "importer/season": ["reading", "importer"],
+  wire: ["kernel", "lab-kit", "reading", "importer"],
+  migrations: ["reading", "wire"],
+  "host/node/real-programs": ["lab-kit"],
+  "host/node/watching": [],
+  site: ["migrations", "reading", "importer", "views", "views/draw", "wire", "labs", "lab-kit", "lab-kit/compiler"],
+  host: [
+    "migrations",
+    "site",
+    "overview",
+    "importer/season",
+    "wire",
+    "reading",
+    "importer",
+    "labs",
+    "lab-kit/compiler",
+    "lab-kit",
+    "kernel",
+    "host/node/real-programs",
+    "host/node/watching",
+  ],
+  webview: [
+    "migrations",
+    "wire",
+    "overview",
+    "views",
+    "views/draw",
+    "labs",
+    "lab-kit",
+    "checker",
+    "histories",
+    "kernel",
+    "reading",
+    "importer",
+  ],
+  cli: [
+    "site",
+    "labs",
+    "lab-kit/compiler",
+    "lab-kit",
+    "checker",
+    "histories",
+    "kernel",
+    "views",
+    "views/draw",
+    "reading",
+    "importer",
+    "importer/season",
+    "wire",
+  ],
+};
+
+/** A layer may be nested in another's folder. */
+export const layerOf = (path: string): string =>
+  Object.keys(layers).find((layer) => layer.includes("/") && path.startsWith(`src/${layer}/`)) ??
+  path.split("/")[1] ??
+  "";
+
+/** The folders of the two front ends. Each imports only those before it. */
+export const folderOrder: Readonly<Record<string, readonly string[]>> = {
+  webview: [
+    "platform",
+    "ui",
+    "player",
+    "chart",
+    "figures",
+    "notes",
+    "pdf",
+    "guide",
+    "path",
+    "meeting",
+    "pages",
+    "site",
+  ],
+  host: ["node", "platform", "library", "notes", "panels", "trees", "commands", "activation", "extension.ts"],
+};
+
+/** The packages that each layer may import. Importing a layer does not grant access to its packages. */
+export const packages: Readonly<Record<string, readonly RegExp[]>> = {
+  base: [],
+  kernel: [],
+  checker: [],
+  histories: [],
+  "views/draw": [/^preact$/],
+  views: [/^preact$/],
+  "lab-kit": [/^preact$/],
+  labs: [/^preact$/],
+  "lab-kit/compiler": [/^sucrase/],
+  reading: [/^markdown-it/, /^yaml$/, /^approx-string-match$/, /^minisearch$/, /^stemmer$/, /^temml$/],
+  migrations: [/^zod\/mini$/],
+  overview: [/^preact(-render-to-string)?$/],
+  importer: [/^yaml$/, /^papaparse$/, /^htmlparser2$/, /^@citation-js\/plugin-bibtex\/.*\.json$/, /^zod\/mini$/],
+  "importer/season": [],
+  wire: [/^zod\/mini$/],
+  "host/node/real-programs": [/^node:/, /^@grpc\/grpc-js(\/package\.json)?$/, /^hpack\.js$/],
+  "host/node/watching": [/^node:/],
+  site: [/^node:/, /^preact(-render-to-string)?$/],
+  host: [/^vscode$/, /^zod\/mini$/],
+  webview: [
+    /^preact(\/hooks)?$/,
+    /^pdfjs-dist\//,
+    /^pdf-lib$/,
+    /^@floating-ui\/dom$/,
+    /^zod\/mini$/,
+    /^gpt-tokenizer\//,
+  ],
+  cli: [/^node:/, /^@modelcontextprotocol\/server/, /^zod$/, /^pdfjs-dist\//],
+};
+
+export const pure = [
+  "migrations",
+  "base",
+  "kernel",
+  "checker",
+  "histories",
+  "views",
+  "views/draw",
+  "lab-kit",
+  "labs",
+  "lab-kit/compiler",
+  "reading",
+  "overview",
+  "importer",
+];

@@ -38,14 +38,11 @@ export function activate(context: vscode.ExtensionContext): ReaderApi {
     notesView,
     vscode.window.registerTreeDataProvider("idsrg.noNotes", notesTree),
     createSessionsView(sessionsTree),
-    onRestore(viewTypes.reader, async (panel, state) =>
-      (await services()).sessions.deserializeWebviewPanel(panel, state),
+    ...[viewTypes.reader, viewTypes.paper].map((viewType) =>
+      onRestore(viewType, async (panel, state) => (await services()).sessions.deserializeWebviewPanel(panel, state)),
     ),
     onRestore(viewTypes.questions, async (panel) => (await services()).showQuestions(panel)),
     onRestore(viewTypes.lab, async (panel, state) => (await services()).labs.deserializeWebviewPanel(panel, state)),
-    onRestore(viewTypes.paper, async (panel, state) =>
-      (await services()).sessions.deserializeWebviewPanel(panel, state),
-    ),
     onRestore(viewTypes.planner, async (panel, state) => (await services()).restorePlanner(panel, state)),
     vscode.window.registerCustomEditorProvider(viewTypes.run, {
       openCustomDocument,
@@ -68,7 +65,10 @@ export function activate(context: vscode.ExtensionContext): ReaderApi {
         openCustomDocument,
         resolveCustomEditor: async ({ uri }, panel) => (await services()).papers.showFile(uri, panel),
       },
-      { webviewOptions: { enableFindWidget: true }, supportsMultipleEditorsPerDocument: true },
+      {
+        webviewOptions: { enableFindWidget: true, retainContextWhenHidden: true },
+        supportsMultipleEditorsPerDocument: true,
+      },
     ),
     registerVersionFileSystem(async () => (await services()).versionFiles),
     vscode.window.registerUriHandler({ handleUri: async (uri) => (await services()).links.handleUri(uri) }),

@@ -111,6 +111,9 @@ export const paperHostContract = {
   /** Downloads the paper at the user's request. Returns an error message, which is empty on success. */
   download: { params: readingSchema, result: statusSchema },
   cancelDownload: { params: readingSchema },
+  /** The host holds a protected file's password in memory, until the window closes. */
+  rememberPassword: { params: z.extend(readingSchema, { password: z.string() }) },
+  recallPassword: { params: readingSchema, result: z.object({ password: z.optional(z.string()) }) },
   copyBibtex: { params: readingSchema },
 } as const satisfies RpcContract;
 

@@ -4,18 +4,20 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { runCommand, webviewFrame } from "../editor/drive";
+import { openContainer, runCommand, webviewFrame } from "../editor/drive";
 import { island } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
 import { journal, preprint, setPaper } from "../papers/set-paper";
 import { useSession } from "./fixture";
 import { commandByKeys, keyboardIn } from "./keys";
 import { reload, storedPanels } from "./memory";
-import { eventually, openNotesView, openSession2, row, showSummer } from "./panels";
+import { clearWorkbench, eventually, openNotesView, openSession2, row, showSummer } from "./panels";
 
 const session = useSession({
   files: {
     "papers/island.pdf": makePdf(setPaper(island, journal)),
+    "locked.pdf": makePdf(setPaper(island, preprint), { ...preprint, password: "olive" }),
+    "todo.txt": "Read it.",
     "notes/summer-2021/papers.json": JSON.stringify({
       version: 1,
       papers: { "lamport-parliament": "../../papers/island.pdf" },
@@ -108,4 +110,33 @@ test("a split paper shares its notes between the views, and each view keeps its 
   });
   // The editor restores panels in no particular order.
   expect((await Promise.all(drafts)).map(String).toSorted()).toEqual(["Left unfinished", "Right unfinished"]);
+});
+
+test("a PDF's tab undoes typing, is still loaded on return, and asks for its password only once", async () => {
+  const { page } = session();
+  await clearWorkbench(page);
+  await openContainer(page, "Explorer");
+  await row(page, "locked.pdf").dblclick();
+  const paper = await paperFrame();
+  await paper.getByLabel("Password of the PDF").fill("olive");
+  await paper.getByLabel("Password of the PDF").press("Enter");
+  await paper.locator(".read-paper[aria-busy=false]").waitFor();
+  const field = paper.getByRole("searchbox", { name: "Search text" });
+  await commandByKeys(page, "IDSRG: Find in Paper", field);
+  await field.pressSequentially("clerk");
+  await field.press("ControlOrMeta+a");
+  await field.press("x");
+  await field.press("ControlOrMeta+z");
+  await eventually(() => field.inputValue()).toBe("clerk");
+
+  const canvas = await paper.locator(".page canvas").first().elementHandle();
+  await row(page, "todo.txt").click();
+  await page.locator(".view-line").getByText("Read it.").waitFor();
+  await row(page, "locked.pdf").click();
+  expect(await paperFrame()).toBe(paper);
+  expect(await canvas?.evaluate((element) => element.isConnected)).toBe(true);
+
+  await clearWorkbench(page);
+  await row(page, "locked.pdf").click();
+  await webviewFrame(page, ".textLayer");
 });

@@ -109,7 +109,10 @@ function purposeOf(frame: Frame): string | null {
 async function holds(frame: Frame, selector: string): Promise<boolean> {
   try {
     // A pre-rendered page counts only once its script has taken over.
-    return (await frame.locator(selector).count()) > 0 && (await frame.locator("#first-paint").count()) === 0;
+    if ((await frame.locator(selector).count()) === 0 || (await frame.locator("#first-paint").count()) > 0)
+      return false;
+    // The page of a hidden tab may still be loaded.
+    return (await (await frame.parentFrame()?.frameElement())?.isVisible()) ?? false;
   } catch {
     return false; // the frame was detached
   }

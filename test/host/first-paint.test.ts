@@ -21,7 +21,14 @@ describe("a panel's first HTML", () => {
     const panel = sessions.panelOf(entry.uri)!;
     for (const part of ['class="cover"><svg', "Start the evening"]) assert(panel.webview.html.includes(part), part);
     sessions.changePath(entry, (path) => ({ ...path, isOpen: true }));
-    await hide(panel);
+    // The page is unloaded once four others have been opened in front of it.
+    for (const number of [3, 4, 5, 6]) {
+      const other = await shippedSession(number);
+      sessions.open(other);
+      await eventually("the other session", () => (!panel.visible && sessions.panelOf(other.uri)?.active) || undefined);
+    }
+    await eventually("no script", () => !panel.webview.html.includes("<script") || undefined);
+    sessions.open(entry);
     await eventually("the open step", () => panel.webview.html.includes('class="path open"') || undefined);
     reset();
   });

@@ -1,4 +1,4 @@
-// The extension's end of the RPC connection to one webview. VS Code discards a hidden page and reloads it when it is
+// The extension's end of the RPC connection to one webview. A hidden page may be discarded, and is reloaded when it is
 // shown again. Each page therefore starts by calling `ready`, whose answer holds all the state that it needs.
 import type * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
@@ -42,7 +42,7 @@ export class PageConnection<Serves extends RpcContract, Calls extends RpcContrac
     });
     panel.webview.onDidReceiveMessage((message: unknown) => this.#peer.receive(message));
     panel.onDidChangeViewState(() => {
-      if (!panel.visible) this.disconnect();
+      if (!panel.visible && !panel.options.retainContextWhenHidden) this.disconnect();
     });
     panel.onDidDispose(() => {
       this.#isDisposed = true;

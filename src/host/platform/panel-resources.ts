@@ -29,8 +29,8 @@ export class PanelResources {
     return { enableScripts: true, localResourceRoots: [this.#root] };
   }
 
-  panelOptions(): vscode.WebviewPanelOptions & vscode.WebviewOptions {
-    return { ...this.options(), enableFindWidget: true, retainContextWhenHidden: false };
+  panelOptions(retainContextWhenHidden = false): vscode.WebviewPanelOptions & vscode.WebviewOptions {
+    return { ...this.options(), enableFindWidget: true, retainContextWhenHidden };
   }
 
   /** Returns light and dark variants, because tab icons are rendered as images and do not get the theme's colours. */

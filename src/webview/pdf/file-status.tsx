@@ -54,7 +54,7 @@ function Locked({
       <p role="alert">
         {again
           ? "Wrong password. Try again."
-          : "This PDF is protected. Enter its password. The password is not stored."}
+          : "This PDF is protected. Enter its password. It is forgotten when this window closes."}
       </p>
       <p class="choices">
         <input type="password" name="password" aria-label="Password of the PDF" autocomplete="off" />

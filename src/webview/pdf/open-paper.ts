@@ -27,8 +27,7 @@ export async function openPaper(bytes: Uint8Array, closed: AbortSignal, paper: O
     openPdf(bytes, {
       closed,
       resource: host.resource,
-      password: (isRetry) =>
-        new Promise((unlock) => dispatch({ kind: "fileChanged", file: { kind: "locked", again: isRetry, unlock } })),
+      password: passwordPrompt(paper),
     }),
   );
   dispatch({ kind: "fileChanged", file: { kind: "shown" } });
@@ -69,4 +68,19 @@ export async function openPaper(bytes: Uint8Array, closed: AbortSignal, paper: O
   const mentioned = await unlessClosed(locateMentions(resolver, store.state.mentions));
   const embedded = await unlessClosed(readEmbeddedAnnotations(pdf));
   dispatch({ kind: "extracted", data: { mentioned, embedded, importable: notes.notImported(embedded) } });
+}
+
+/** Tries the password that last opened the file, and then asks the reader. */
+function passwordPrompt({ host, store }: OpenPaper): (isRetry: boolean) => Promise<string> {
+  let hasAsked = false;
+  return async (isRetry) => {
+    const remembered = isRetry ? undefined : await host.recallPassword().catch(() => undefined);
+    if (remembered !== undefined) return remembered;
+    const password = await new Promise<string>((unlock) =>
+      store.dispatch({ kind: "fileChanged", file: { kind: "locked", again: hasAsked, unlock } }),
+    );
+    hasAsked = true;
+    host.rememberPassword(password);
+    return password;
+  };
 }

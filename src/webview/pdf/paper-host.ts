@@ -39,6 +39,9 @@ export interface PaperHost extends CitationActions {
   readonly reading: string;
   readonly file: () => Promise<PaperFile>;
   readonly resource: OpenPdfOptions["resource"];
+  /** A website remembers no passwords. */
+  readonly rememberPassword: (password: string) => void;
+  readonly recallPassword: () => Promise<string | undefined>;
   readonly chooseFile: () => void;
   readonly save: (saved: SavedPaper) => void;
   /** Returns to the screen or the panel from which the reader came. */

@@ -11,6 +11,9 @@ import { executeCommand } from "../../platform/commands";
 import { saveExport } from "./save-export";
 import { type PaperDependencies, type PaperPage, ServedPaper } from "./served-paper";
 
+/** By file URI. They are shared by all tabs, and never stored. */
+const passwords = new Map<string, string>();
+
 export class PagePapers {
   readonly #page: PaperPage;
   readonly #dependencies: PaperDependencies;
@@ -69,6 +72,9 @@ export class PagePapers {
       }),
       download: async ({ reading }) => ({ said: await this.get(reading).download() }),
       cancelDownload: ({ reading }) => this.get(reading).cancelDownload(),
+      rememberPassword: async ({ reading, password }) =>
+        void passwords.set(String(await this.get(reading).findFile()), password),
+      recallPassword: async ({ reading }) => ({ password: passwords.get(String(await this.get(reading).findFile())) }),
       identified: ({ reading, details }) => this.get(reading).identify(details),
       saveDetails: ({ reading, details }) => this.get(reading).storeDetails(details, "user"),
       lookUpDetails: ({ link }) => paperDetails.lookUp(link),

@@ -30,7 +30,6 @@ import { PagePapers } from "../paper/page-papers";
 import type { PaperDependencies, SessionTab } from "../paper/served-paper";
 import type { PaperRequest } from "../../../wire/paper";
 import type { LabTarget } from "../../../wire/run";
-import { deepEqual } from "../../../kernel/canonical";
 import { uniqueBy } from "../../../base/maps";
 
 /** How long to wait for a page to become ready. */
@@ -76,6 +75,7 @@ export class ReaderPanel {
   /** The latest HTML. The webview's document may be older, because updates are applied in place. */
   #html = "";
   #isDocumentStale = false;
+  #isSuspended = false;
   /** The progress that the document was rendered with. */
   #renderedProgress = pathNotStarted;
 
@@ -112,8 +112,12 @@ export class ReaderPanel {
     panel.webview.options = dependencies.resources.options();
     panel.iconPath = dependencies.resources.icon("reader");
     panel.onDidChangeViewState(() => {
-      // A hidden page is discarded and later reloaded from its document, which must therefore be current.
-      if (!panel.visible && (this.#isDocumentStale || this.#hasProgressed())) this.reload();
+      // A panel that an earlier release opened cannot stay loaded while it is hidden.
+      if (!panel.visible && !panel.options.retainContextWhenHidden) this.suspend();
+      if (panel.visible && this.#isSuspended) {
+        this.#isSuspended = false;
+        this.reload();
+      }
       if (panel.active) dependencies.progress.opened(this.#entry.uri);
     });
     this.reload(tab.isNew ? "after paint" : "first");
@@ -185,18 +189,22 @@ export class ReaderPanel {
     );
   }
 
-  #hasProgressed(): boolean {
-    return !deepEqual(this.#renderedProgress, this.#dependencies.paperProgress.pathIn(this.#entry));
+  /** Frees a hidden page's memory. It is reloaded when it is next shown. */
+  suspend(): void {
+    this.#isSuspended = true;
+    this.#link.disconnect();
+    this.#showWithoutScript("");
   }
 
   /** Reloads the document. The page restores its saved state, before the first paint if possible. */
   reload(script: "first" | "after paint" = "first"): void {
+    this.panel.title = tabTitle(this.#entry);
+    if (this.#isSuspended) return;
     this.#link.disconnect();
     this.#renderedProgress = this.#dependencies.paperProgress.pathIn(this.#entry);
     const isOpen = this.#renderedProgress.isOpen || this.#shownReading !== undefined;
     this.#html = this.#page();
     this.#isDocumentStale = false;
-    this.panel.title = tabTitle(this.#entry);
     this.panel.webview.html = this.#dependencies.resources.document(this.panel.webview, "reader", {
       title: tabTitle(this.#entry),
       html: this.#html,
@@ -208,8 +216,13 @@ export class ReaderPanel {
 
   /** Handles the deletion of the session's file. A visible page stays readable until it is hidden. */
   handleFileDeleted(): void {
-    if (this.#link.listening) return;
-    const html = messagePageHtml(vscode.l10n.t("This session no longer exists at {0}.", this.#entry.uri));
+    if (this.panel.visible && this.#link.listening) return;
+    this.#isSuspended = false;
+    this.#link.disconnect();
+    this.#showWithoutScript(messagePageHtml(vscode.l10n.t("This session no longer exists at {0}.", this.#entry.uri)));
+  }
+
+  #showWithoutScript(html: string): void {
     this.panel.webview.html = this.#dependencies.resources.document(this.panel.webview, "reader", {
       title: tabTitle(this.#entry),
       html,
@@ -299,6 +312,8 @@ export class ReaderPanel {
   async #ready(): Promise<RpcResult<typeof readerHostContract, "ready">> {
     const { drafts, progress, mentionsOf } = this.#dependencies;
     const { uri, session } = this.#entry;
+    // Moving a tab to another window reloads it from its document.
+    if (this.#isDocumentStale) this.#link.notify("show", { html: this.#html });
     const position = this.#link.isWaiting("navigate") ? undefined : progress.placeIn(uri);
     const [notes, papers, mentions, records] = await Promise.all([
       this.#allNotes(),

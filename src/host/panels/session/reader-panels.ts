@@ -22,6 +22,9 @@ interface OpenOptions {
   readonly navigation?: PendingNavigation;
 }
 
+/** How many hidden pages stay loaded. One with a PDF can take 100 MB. */
+const hiddenPagesMax = 3;
+
 export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSerializer {
   readonly #library: SessionLibrary;
   readonly #dependencies: ReaderPanelDependencies;
@@ -31,6 +34,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   readonly onDidChange = this.#changed.event;
   readonly #subscriptions: readonly vscode.Disposable[];
   #last: ReaderPanel | undefined;
+  /** The hidden panels that are still loaded, most recently shown first. */
+  #hidden: readonly ReaderPanel[] = [];
 
   constructor(library: SessionLibrary, dependencies: ReaderPanelDependencies) {
     this.#library = library;
@@ -109,7 +114,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   splitPaper(): void {
     const reader = this.paperPanel;
     if (!reader) return;
-    const options = this.#dependencies.resources.panelOptions();
+    const options = this.#dependencies.resources.panelOptions(true);
     const panel = vscode.window.createWebviewPanel(
       viewTypes.paper,
       reader.panel.title,
@@ -161,7 +166,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       viewTypes.reader,
       sessionLabel(entry.session),
       showOptions,
-      resources.panelOptions(),
+      resources.panelOptions(true),
     );
     this.adopt(panel, entry, {}, true).navigate(
       options.navigation,
@@ -238,16 +243,25 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
         this.#last = reader;
         this.#dependencies.panelHistory.recordActivity(panel);
       }
+      this.#trackHidden(reader);
       this.#changed.fire();
     });
     panel.onDidDispose(() => {
       this.#open.delete(reader);
+      this.#hidden = this.#hidden.filter((each) => each !== reader);
       this.#dependencies.panelHistory.closed(panel);
       if (this.#last === reader) this.#last = [...this.#open].at(-1);
       this.#changed.fire();
     });
     this.#changed.fire();
     return reader;
+  }
+
+  #trackHidden(reader: ReaderPanel): void {
+    // The editor updates all panels before it reports any, so this also drops the one that is being revealed.
+    const hidden = [...new Set([reader, ...this.#hidden])].filter(({ panel }) => !panel.visible);
+    this.#hidden = hidden.slice(0, hiddenPagesMax);
+    for (const each of hidden.slice(hiddenPagesMax)) each.suspend();
   }
 
   #update(catalogue: Catalogue): void {

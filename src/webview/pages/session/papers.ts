@@ -82,6 +82,8 @@ const paperHost = (reading: string, { store, call, links, isWebsite }: Dependenc
   reading,
   file: async () => (await call("paperFile", { reading })).file ?? { kind: "none" },
   resource: async (request) => (await call("resource", request)).bytes,
+  rememberPassword: (password) => void (isWebsite || announceFailure(call("rememberPassword", { reading, password }))),
+  recallPassword: async () => (isWebsite ? undefined : (await call("recallPassword", { reading })).password),
   chooseFile: () => announceFailure(call("choosePaper", { reading })),
   save: (saved) => {
     store.dispatch({ kind: "paperSaved", reading, saved });

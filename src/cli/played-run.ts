@@ -10,8 +10,10 @@ import { act, advance, isAtRest, isCutShort, outlookOf, truncate, type Turn, wak
 import { replayRun } from "../lab-kit/runs/replay";
 import type { Run } from "../lab-kit/runs/run";
 import { ScriptRunner } from "../lab-kit/runs/script-runner";
-import { type Stall, stallAfterTakeover, stallLines, stallOf } from "../lab-kit/runs/stall";
+import { type Stall, stallAfterTakeover, stallOf } from "../lab-kit/runs/stall";
 import { openScenario, setupFor, type SetupOverrides } from "../lab-kit/settings";
+import { conclusionAt } from "../lab-kit/story/conclusion";
+import { accountText, describeState } from "../lab-kit/story/describe-state";
 import { findMove, type Injection, moveName } from "./injection";
 
 export interface PlayedRun extends Omit<RunPosition, "cursor"> {
@@ -48,7 +50,7 @@ function playTurn(start: Turn, { injections, steps }: Steering, notices: readonl
   const { lab, scenario, setup, run } = turn;
   const hasSettled = outcome === outlookOf(turn).headline || (isAtRest(turn) && !isCutShort(turn));
   // Some node may be left waiting in a system that works, so the simulation's own view of the situation decides.
-  const own = lab.play.situation(turn);
+  const own = lab.situation(turn, true);
   const mayBeStalled = hasSettled && (!own || own.tone === "warning" || own.tone === "bad");
   const stall = mayBeStalled ? stallAfterTakeover(lab, setup, run) : undefined;
   return { lab, scenario, setup, run, turn, notices, atStepLimit: !hasSettled, stall };
@@ -67,7 +69,8 @@ export function playScenario(lab: Lab, scenario: Scenario, overrides: SetupOverr
   if (isSteered) return playTurn(takeOver(position, Object.keys(overrides.parameters ?? {})), steering, script.misfit);
   const atStepLimit = script.next(run) !== undefined;
   const isInScript = atStepLimit && run.length < (scenario.script?.length ?? 0);
-  return { ...position, notices: script.misfit, atStepLimit, stall: isInScript ? undefined : stallOf(lab, setup, run) };
+  const stall = isInScript || conclusionAt(position) !== undefined ? undefined : stallOf(lab, setup, run);
+  return { ...position, notices: script.misfit, atStepLimit, stall };
 }
 
 /** Replays a saved run. A move replaces the rest of it, and a greater length continues it as free play. */
@@ -99,15 +102,19 @@ export function nextInjections(played: PlayedRun): readonly Injection[] {
   });
 }
 
-/** Says how the run ends. After a move, that is the sentence which the panel shows. */
-export function outcomeLines({ lab, run, turn, stall }: PlayedRun): readonly string[] {
-  if (!turn || (stall && !lab.play.situation(turn))) return stall ? stallLines(stall) : [];
-  const { headline, detail } = outlookOf(turn);
+/** Says how the run ends, in the panel's words. */
+export function outcomeLines(played: PlayedRun): readonly string[] {
+  const { run, scenario, turn, stall, atStepLimit } = played;
+  if (stall && !turn) {
+    const verdict = stall.isEndless ? "The run makes no more progress." : "The run stops unfinished.";
+    return [`${verdict} ${stall.waiting}`, stall.explanation];
+  }
+  const end = { ...played, from: run.length, cursor: run.length };
+  const account = turn ? outlookOf(turn) : describeState(end, { scenario, isAtRest: !atStepLimit });
+  // The verdicts that follow already report a scenario's violations and goals.
+  if (!turn) return account.source === "conclusion" || account.source === "situation" ? [accountText(account)] : [];
   const unanswered = historyOf(run.last).filter(({ returned }) => returned === undefined);
   const kinds = [...new Set(unanswered.map(({ kind }) => kind))];
   const counts = kinds.map((kind) => formatCount(unanswered.filter((one) => one.kind === kind).length, kind));
-  return [
-    detail === undefined ? headline : `${headline} ${detail}`,
-    ...(counts.length > 0 ? [`Unanswered: ${joinList(counts)}.`] : []),
-  ];
+  return [accountText(account), ...(counts.length > 0 ? [`Unanswered: ${joinList(counts)}.`] : [])];
 }

@@ -2,10 +2,10 @@
 import type { JSX } from "preact";
 import type { Property } from "../kernel/model";
 import type { Phrase } from "../kernel/phrase";
-import type { Recording, PropertyVerdict } from "../kernel/recording";
+import type { PropertyVerdict } from "../kernel/recording";
 import type { World } from "../kernel/world";
 import { type RenderContext, PhraseView } from "./phrase-view";
-import { applyVocabulary, type Presenter } from "./presenter";
+import { applyVocabulary, type Presenter, type ViolatingRun } from "./presenter";
 import { type RunVerdict, type VerdictStatus, verdictsAt, verdictText } from "./verdicts";
 
 export interface PropertyReport {
@@ -25,12 +25,12 @@ export interface PropertyReport {
 
 /** Reports on the properties as of `state`, without revealing verdicts from later steps. */
 export function propertyReports<S, M>(
-  run: Pick<Recording<S, M, unknown>, "model" | "worlds" | "events">,
+  run: ViolatingRun<S, M>,
   decided: readonly PropertyVerdict[],
   state: number,
   presenter: Presenter<S, M>,
 ): readonly PropertyReport[] {
-  const { model, worlds, events } = run;
+  const { model, worlds } = run;
   const verdicts = verdictsAt(run, decided, state);
   return model.properties.map((property, index) => {
     const { id, title, kind, checkHistory } = property;
@@ -39,10 +39,7 @@ export function propertyReports<S, M>(
     const holdsNow = checkHistory
       ? status !== "violated" && status !== "unreached"
       : property.holds(worlds[state] as World<S, M>);
-    const violation =
-      holdsNow || status !== "violated" || step === undefined
-        ? []
-        : presenter.violation(id, worlds[step] as World<S, M>, events[step - 1]);
+    const violation = holdsNow || status !== "violated" || step === undefined ? [] : presenter.violation(id, run, step);
     return {
       id,
       title: applyVocabulary(title, presenter),

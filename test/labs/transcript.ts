@@ -5,12 +5,15 @@ import type { Phrase } from "../../src/kernel/phrase";
 import type { Recording } from "../../src/kernel/recording";
 import type { ViolationExplanation } from "../../src/lab-kit/checks/explain-violation";
 import type { Lab, ProtocolRule, Scenario } from "../../src/lab-kit/lab";
+import { moveLabel } from "../../src/lab-kit/play/moves";
+import { settle } from "../../src/lab-kit/play/turn";
 import { runFingerprint } from "../../src/lab-kit/runs/run-check";
 import { setupFor } from "../../src/lab-kit/settings";
 import { joinNarration, narrate } from "../../src/views/narration";
 import { formatPhrase } from "../../src/views/presenter";
 import { verdictsOf, verdictText } from "../../src/views/verdicts";
 import { projectRoot } from "../editor/paths";
+import { solve } from "./play/problems";
 import { scenarioRun } from "./scenario-run";
 
 export const transcriptFolder = join(projectRoot, "test/labs/transcripts");
@@ -45,6 +48,15 @@ export function scenarioSection(lab: Lab, scenario: Scenario): string {
     ...stepLines(lab, scenario, run),
     ...verdictLines(run),
   ]);
+}
+
+/** The moves of “Show me”, and each headline that the user sees meanwhile. */
+export function challengeSection(lab: Lab, id: string): string {
+  const turn = settle(solve(lab, id));
+  const lines = turn.journal.map((entry) =>
+    entry.kind === "move" ? `> ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}` : entry.outlook.headline,
+  );
+  return section(`Challenge ${id}`, lines);
 }
 
 function stepLines(lab: Lab, scenario: Scenario, { events, worlds, length }: Recording): readonly string[] {

@@ -53,7 +53,7 @@ export async function reportSafety(
   for (const { property, path } of result.violations.toSorted((a, b) => isProtected(b) - isProtected(a))) {
     const run = runFromPath(lab, setup, path);
     const caption = [
-      phraseToText(lab.presenter.violation(property, run.last, run.events.at(-1)), displayNameLookup(lab)),
+      phraseToText(lab.presenter.violation(property, run, run.length), displayNameLookup(lab)),
       property === blamed?.protects ? describeCause(lab, run, blamed) : "",
       ...(await describeNeedlessFaults({ setup, property, run }, bounds, environment)),
     ].filter((sentence) => sentence !== "");

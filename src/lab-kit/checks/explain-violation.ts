@@ -32,10 +32,10 @@ export function explainViolation(
 ): ViolationExplanation | undefined {
   const counterexample = counterexampleIn(run, rule);
   if (!counterexample) return undefined;
-  const { events, worlds, last, missed } = counterexample;
+  const { events, worlds, missed } = counterexample;
   const cause = presenter.cause(rule.id, counterexample);
   return {
-    violation: presenter.violation(rule.protects, last, events.at(-1)),
+    violation: presenter.violation(rule.protects, run, events.length),
     // If the run failed in a way that the rule's explanation does not cover, use the nodes' own explanations.
     cause: cause.length > 0 ? cause : reasonsAt(missed),
     steps: events.map((event, index) => ({

@@ -1,25 +1,22 @@
 // Converts the invariants and goals in a simulation's definition to the kernel's properties.
 import { getOrInsert } from "../../base/maps";
-import { findUnmatchedResponse, isConsistent } from "../../histories/client-operations";
-import { emptyHistory, historyEvents } from "../../kernel/client-history";
+import { isConsistent } from "../../histories/client-operations";
 import {
   clientHistoryProperty,
   type LivenessModel,
   type NetworkProperty,
   nodeViewProperty,
 } from "../../kernel/network";
-import { type Phrase, phrase } from "../../kernel/phrase";
-import { findAnomaly } from "../checks/client-anomalies";
 import type { AnyConfig, AnyDefinition, AnyMessage, AnyPresenter, AnyTypes, NodeView } from "./any-types";
 import { type CallGuard, callWithFallback } from "./call-guard";
 import type { ClientEvent, Goal, HistoryInvariant, Invariant, LivenessGoal, Run, Snapshot } from "./contract";
 import { handlerErrorOf, isAwaitingStart, resetFields } from "./definition-handlers";
 import { historyFields } from "./definition-history";
 import { asymmetryError, permutationGenerators } from "./definition-symmetry";
+import { adaptViolations } from "./definition-violations";
 import { oncePerRun } from "./kit-functions";
-import { toPhrase } from "./sentences";
-import { describeError, type SourceError } from "./source-error";
-import { type AnyEvent, type AnyWorld, PublicWorld, stateIn, statesIn } from "./traces";
+import type { SourceError } from "./source-error";
+import { stateIn } from "./traces";
 import { noErrorsPropertyId, type UserCodeObservations } from "./user-lab";
 
 type Predicate = (views: readonly NodeView[], run: AnyConfig) => boolean;
@@ -63,7 +60,7 @@ const isIrregularState = (state: object): boolean => handlerErrorOf(state) !== u
 const isIrregular = (views: readonly NodeView[]): boolean => views.some(({ isRegular }) => !isRegular);
 
 /** A definition's properties, for any configuration. */
-interface Properties extends Required<Pick<AnyPresenter, "violation" | "offenders">> {
+interface Properties extends Required<Pick<AnyPresenter, "violation" | "callout">> {
   safety(run: AnyConfig): readonly AnyProperty[];
   liveness(run: AnyConfig, init: (self: string) => object): LivenessModel<object, AnyMessage> | undefined;
 }
@@ -76,6 +73,7 @@ export function adaptProperties(
   const { invariants, reachable = {}, eventually, liveness = {} } = definition;
   /** The first exception that each invariant threw, which is shown instead of a description of the violation. */
   const errors = new Map<string, SourceError>();
+  const configs = new WeakMap<object, AnyConfig>();
   const noteGoalError = (error: SourceError): void => void (observations.goalError ??= error);
   // All properties share one view function, so that the checker evaluates them together.
   const view = viewFunction(definition, calls);
@@ -120,19 +118,17 @@ export function adaptProperties(
     return { ...property, ...(recurrence && { recurrence }) };
   };
   return {
-    safety: (run) => builders.map((build) => build(run)),
+    safety: (run) => {
+      const properties = builders.map((build) => build(run));
+      for (const property of properties) configs.set(property, run);
+      return properties;
+    },
     liveness: (run, init) =>
       eventually && {
         goals: Object.entries(eventually).map(([id, goal]) => goalOf(id, goal, run)),
         ...abstractionsOf(liveness, [...(liveness.ignored ?? []), ...historyFields(definition)], run, init, calls),
       },
-    violation: (id, world, event) => {
-      const [error, invariant] = [errors.get(id), invariants[id]];
-      if (error) return phrase`${describeError(error)}`;
-      if (invariant) return describeInvariant(invariant, world, event, calls, observations);
-      return toPhrase(Object.values(statesIn(world)).flatMap((state) => handlerErrorOf(state) ?? [])[0] ?? "");
-    },
-    offenders: (id, world) => offendersOf(invariants[id], world, calls),
+    ...adaptViolations(invariants, { errors, configs }, calls, observations),
   };
 }
 
@@ -169,13 +165,6 @@ const viewFunction =
       isRegular,
     };
   };
-
-const offendersOf = (invariant: AnyDefinition["invariants"][string] | undefined, world: AnyWorld, calls: CallGuard) =>
-  callWithFallback(
-    calls,
-    () => invariant?.offenders?.(Object.values(statesIn(world)), new PublicWorld(world)),
-    undefined,
-  );
 
 const running = (views: readonly NodeView[]): readonly NodeView[] => views.filter(({ up }) => up);
 
@@ -239,41 +228,4 @@ function guardPredicate(predicate: Predicate, calls: CallGuard, onError: (error:
       () => calls.run(() => predicate(views, run)),
       (error) => (onError(error), false),
     );
-}
-
-/** Describes a violation. Returns an empty phrase if the invariant provides no description. */
-function describeViolation(
-  violated: HistoryInvariant<AnyTypes>["violated"],
-  world: AnyWorld,
-  event: AnyEvent | undefined,
-  calls: CallGuard,
-): Phrase {
-  if (typeof violated !== "function") return toPhrase(violated ?? "");
-  const step = event && { node: event.node, envelope: event.packet, sent: event.sent };
-  const violation = Object.assign(new PublicWorld(world), { step });
-  return toPhrase(
-    calls.attempt(() => calls.run(() => violated(Object.values(violation.states), violation) ?? ""), describeError),
-  );
-}
-
-function describeInvariant(
-  invariant: Invariant<AnyTypes> | HistoryInvariant<AnyTypes>,
-  world: AnyWorld,
-  event: AnyEvent | undefined,
-  calls: CallGuard,
-  { responseSites }: UserCodeObservations,
-): Phrase {
-  const model = "history" in invariant && typeof invariant.history === "string" ? invariant.history : undefined;
-  const unmatched = model && findUnmatchedResponse(historyEvents(world.history ?? emptyHistory));
-  const site = unmatched && responseSites?.get(unmatched);
-  if (site)
-    return toPhrase(
-      calls.attempt(() => {
-        throw site;
-      }, describeError),
-    );
-  const sentence = describeViolation(invariant.violated, world, event, calls);
-  if (sentence.length > 0) return sentence;
-  if (unmatched) return toPhrase(`${unmatched.client} gets a response, but has no operation pending.`);
-  return toPhrase(model ? (findAnomaly(world, model)?.says ?? "") : `“${invariant.title}” is violated.`);
 }

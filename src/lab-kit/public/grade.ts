@@ -25,8 +25,8 @@ export function gradeExercise(lab: UserLab, setup: Parameters<UserLab["build"]>[
   const [shortest] = violations.toSorted((a, b) => a.path.length - b.path.length);
   const violated = properties.find(({ id }) => id === shortest?.property);
   if (shortest && violated) {
-    const { last, events } = runFromPath(lab, setup, shortest.path);
-    const what = phraseToText(lab.presenter.violation(violated.id, last, events.at(-1)));
+    const run = runFromPath(lab, setup, shortest.path);
+    const what = phraseToText(lab.presenter.violation(violated.id, run, run.length));
     return { kind: "violated", property: violated, path: shortest.path, what: what || violated.title };
   }
   if (result.undecided) return { kind: "undecided" };

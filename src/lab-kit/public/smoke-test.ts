@@ -29,7 +29,7 @@ export function smokeTest(lab: UserLab, onScenario: () => void = () => {}): Sour
       lab.picture?.(world, { run, cursor, event, now: event?.at ?? 0, clocks: {}, focus: undefined }, setup);
     }
     const end = { run, setup, from: run.length, cursor: run.length };
-    lab.play.situation(end);
+    lab.situation(end, true);
     lab.play.moves(end);
     for (const node of run.model.nodes) lab.play.requests(end, node);
     const [problem] = validateSetup(lab, setupFor(lab, scenario, { parameters: lab.play.values(setup) }));

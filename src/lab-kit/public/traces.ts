@@ -10,7 +10,7 @@ import type { AnyConfig, AnyMessage, AnyTypes } from "./any-types";
 import type { NodeId, Operation, Run, Snapshot, Step, Trace, World } from "./contract";
 
 export type AnyWorld = KernelWorld<object, AnyMessage>;
-export type AnyEvent = TraceEvent<AnyMessage, object>;
+type AnyEvent = TraceEvent<AnyMessage, object>;
 type States = Snapshot<AnyTypes>["states"];
 
 /** Event `i` leads from `worlds[i]` to `worlds[i + 1]`. */
@@ -19,7 +19,7 @@ export interface RecordedRun {
   readonly worlds: readonly AnyWorld[];
   readonly schedules?: readonly Timing[];
 }
-type Timing = Pick<ScheduleState<object>, "clocks">;
+type Timing = Pick<ScheduleState<object>, "clocks" | "now">;
 
 const statesCache = new WeakMap<AnyWorld["nodes"], States>();
 
@@ -176,4 +176,13 @@ export class PublicTrace extends PublicWorld implements Trace<AnyTypes> {
       );
     return (this.#steps = steps.slice(0, this.#length));
   }
+}
+
+/** Returns the run up to a state, with its configuration and the time. */
+export function timedTrace(run: RecordedRun, cursor: number, config: AnyConfig) {
+  const { now = 0, clocks = {} } = run.schedules?.[cursor] ?? {};
+  return Object.assign(new PublicTrace(run, cursor), config, {
+    now,
+    clocks: mapValues(clocks, (clock) => readClock(clock, now)),
+  });
 }

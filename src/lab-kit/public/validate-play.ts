@@ -1,4 +1,4 @@
-// Validates what the functions in `play` return. Users' files run without type-checking.
+// Validates what `situation` and the functions in `play` return. Users' files run without type-checking.
 import { isObject } from "../../base/json";
 import type { Move, Outlook } from "./contract";
 
@@ -32,8 +32,14 @@ export function validMove(move: Move | undefined): Move | undefined {
 
 export function validOutlook(outlook: Outlook | undefined): Outlook {
   if (!outlook || !isText(outlook.headline) || !isText(outlook.detail ?? ""))
-    throw new Error("“play.situation” must return { headline }, with the headline and any detail as text.");
+    throw new Error("“situation” must return { headline }, with the headline and any detail as text.");
   if (![undefined, "good", "warning", "bad"].includes(outlook.tone))
     throw new Error(`There is no tone “${outlook.tone}”. Use one of: good, warning, bad.`);
+  if (
+    typeof (outlook.blocks ?? false) !== "boolean" ||
+    !isText(outlook.section ?? "") ||
+    !isObject(outlook.settings ?? {})
+  )
+    throw new Error("In a situation, “blocks” must be a boolean, “section” text and “settings” an object.");
   return { ...outlook, offer: validMove(outlook.offer) };
 }

@@ -29,7 +29,7 @@ function* callbackResults({ lab, scenario, setup, recording }: DisplayedRun): Ge
   for (const [at, world] of worlds.entries()) {
     for (const exhibit of lab.exhibits?.(world, setup) ?? []) yield describeExhibit(exhibit);
     for (const property of model.properties)
-      if (!property.holds(world)) yield lab.presenter.violation(property.id, world, events[at - 1]);
+      if (!property.holds(world)) yield lab.presenter.violation(property.id, recording, at);
     for (const [id, { state }] of Object.entries(world.nodes)) yield lab.presenter.node(state, id);
   }
   for (const layer of lab.layers?.(setup) ?? []) yield layer.pairs(recording);

@@ -73,7 +73,7 @@ it("waits out the lease when the user starts a Spanner election too early", () =
 
 it("names the keys that a Chord node without a live successor may misroute", () => {
   const { lab, run } = play("chord/lookup", ["1:crash N14", "2:crash N21"]);
-  const violation = lab.presenter.violation("successor", run.worlds[3]!, undefined);
+  const violation = lab.presenter.violation("successor", run, 3);
   expect(formatPhrase(violation, lab.presenter)).toBe("N8 has no live successor, so keys 9 to 32 may be misrouted.");
 });
 

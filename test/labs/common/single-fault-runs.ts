@@ -1,5 +1,4 @@
 // Fault injection: replays part of a scenario, disturbs it, and checks the invariants while the schedule carries on.
-import { phraseToText } from "../../../src/kernel/phrase";
 import { keyedRandom, uniformIndex, randomPurpose } from "../../../src/kernel/random";
 import type { Recording } from "../../../src/kernel/recording";
 import { Simulator } from "../../../src/kernel/simulator";
@@ -173,9 +172,9 @@ export function* openingCrashes(lab: Lab, { finished, steps = 300 }: Recovery): 
 
 /**
  * Follows a run for a random number of steps, then mixes its schedule with arbitrary requests, reorderings, early
- * timeouts and faults within the budget. Describes each violation.
+ * timeouts and faults within the budget. Names each violation.
  */
-export function randomViolations(lab: Lab, run: Run, seed: number): readonly string[] {
+export function randomViolations(run: Run, seed: number): readonly string[] {
   const pick = <T>(from: readonly T[], ...key: [number, number]): T | undefined =>
     from[uniformIndex(keyedRandom(seed, randomPurpose.which, ...key), from.length)];
   const start = uniformIndex(keyedRandom(seed, randomPurpose.which, 0, 2), run.length + 1);
@@ -192,7 +191,5 @@ export function randomViolations(lab: Lab, run: Run, seed: number): readonly str
     );
     if (action) branch.take(action);
   }
-  return branch
-    .violated()
-    .map((id) => `seed ${seed}, ${id}: ${phraseToText(lab.presenter.violation(id, branch.world, undefined))}`);
+  return branch.violated().map((id) => `seed ${seed}, ${id}`);
 }

@@ -66,9 +66,7 @@ describe.each(entries)("%s", (_, lab, recovery) => {
   it("violates no invariant in random runs", () => {
     const violations = random.flatMap((workload) => {
       const { run } = baseline(lab, workload);
-      return seeds.flatMap((seed) =>
-        randomViolations(lab, run, seed).map((text) => `${JSON.stringify(workload)}: ${text}`),
-      );
+      return seeds.flatMap((seed) => randomViolations(run, seed).map((text) => `${JSON.stringify(workload)}: ${text}`));
     });
     expect(violations.slice(0, shown)).toEqual([]);
   });

@@ -16,7 +16,14 @@ import { setupFor } from "../../../src/lab-kit/settings";
 import { labs } from "../../../src/labs/index";
 import { searchAllStates, searchWithoutRule } from "../../searches";
 import { defectsOfRun } from "../../unit/views/scene-defects";
-import { counterexampleSection, scenarioSection, section, transcriptFolder, transcriptPath } from "../transcript";
+import {
+  challengeSection,
+  counterexampleSection,
+  scenarioSection,
+  section,
+  transcriptFolder,
+  transcriptPath,
+} from "../transcript";
 
 function finish<T>(search: Generator<unknown, T, void>): T {
   for (;;) {
@@ -67,6 +74,7 @@ for (const lab of labs)
       ...lab.rules.map((rule) => checkWithoutRule(lab, rule)),
       ...lab.scenarios.flatMap((scenario) => (scenario.goal ? [checkGoal(lab, scenario, scenario.goal.property)] : [])),
       ...lab.scenarios.map((scenario) => scenarioSection(lab, scenario)),
+      ...lab.play.challenges.map(({ id }) => challengeSection(lab, id)),
     ];
     await expect(sections.join("\n")).toMatchFileSnapshot(transcriptPath(lab));
   });

@@ -4,7 +4,7 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { epaxos, fastPaxos, findLab, multiPaxos, paxos } from "../../../src/labs/index";
 import { lawName } from "../../../src/labs/protocols/multi-paxos/state";
-import { allMarks } from "../../../src/views/scene/board/tree";
+import { drawnBoard } from "../drawn-board";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
 /** The board `offset` steps after a key step, or at the end of the run. */
@@ -16,14 +16,11 @@ function boardAt(lab: Lab, id: string, moment?: string, offset = 0) {
     ? run.events.findIndex((event, at) => when(event, run.worlds[at + 1]!, run.worlds[at]!)) + 1
     : run.length;
   const cursor = end + offset;
-  const context = { run, cursor, event: run.events[cursor - 1], now: 0, clocks: {}, focus: undefined };
-  const board = lab.picture!(run.worlds[cursor]!, context, setupFor(lab, scenario));
-  if (typeof board !== "object") throw new Error(`${lab.id} draws no board.`);
-  const marks = allMarks(board.root);
+  const { board, marks, callout } = drawnBoard({ lab, setup: setupFor(lab, scenario), run, cursor });
   return {
     arrows: board.arrows,
     mark: (name: string) => marks.find((mark) => "id" in mark && mark.id === name),
-    callout: marks.find((mark) => mark.kind === "callout")?.focus,
+    callout,
   };
 }
 

@@ -20,5 +20,5 @@ export const claims: readonly Claim<CopsTypes>[] = [
     /(\w+) is waiting for (\w+)/,
     ({ stateOf, connected }, client, node) => stateOf(client).operation !== null && !connected(client, node),
   ],
-  [/is violated/, ({ rules }) => Object.values(rules).includes(false)],
+  [/is violated/, ({ rules }) => Object.values(rules).includes(false), { forbids: true }],
 ];

@@ -19,5 +19,6 @@ export const claims: readonly Claim<CrdtTypes>[] = [
   [
     /but disagree|no longer adds up/,
     ({ rules, settings }) => settings.type === "ordinary" || Object.values(rules).includes(false),
+    { seed: 13 },
   ],
 ];

@@ -24,6 +24,6 @@ export const claims: readonly Claim<DynamoTypes>[] = [
     /read at (\w) returns the (\w+)/,
     ({ stateOf }, id, item) => stateOf(id).seen.some(({ items }) => items.includes(item)),
   ],
-  [/Nobody has written/, ({ operations }) => operations.every(({ kind }) => kind === "read")],
-  [/(\w) has crashed/, ({ down }, id) => down.includes(id)],
+  [/Nobody has written/, ({ operations }) => operations.every(({ kind }) => kind === "read"), { seed: 43 }],
+  [/(\w) has crashed/, ({ down }, id) => down.includes(id), { seed: 25 }],
 ];

@@ -17,7 +17,7 @@ export const claims: readonly Claim<GfsTypes>[] = [
     /(S\d(?:(?:, | and )S\d)*) (?:is|are) stale/,
     ({ stateOf }, list) => namesIn(list).every((id) => stateOf(id).version < stateOf("Master").version),
   ],
-  [/still sends clients/, ({ rules }) => !rules.staleDetection],
+  [/still sends clients/, ({ rules }) => !rules.staleDetection, { forbids: true }],
   [/cannot appoint/, ({ rules }) => rules.leaseExpiry],
-  [/is violated/, ({ rules }) => Object.values(rules).includes(false)],
+  [/is violated/, ({ rules }) => Object.values(rules).includes(false), { seed: 102 }],
 ];

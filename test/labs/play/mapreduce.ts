@@ -11,7 +11,7 @@ export const claims: readonly Claim<MapReduceTypes>[] = [
         .reduce((total, n) => total + +n, 0) ===
       2 * settings.M,
   ],
-  [/counts are wrong/, ({ rules }) => Object.values(rules).includes(false)],
+  [/counts are wrong/, ({ rules }) => Object.values(rules).includes(false), { seed: 98 }],
   [/of (\d+) tasks as done/, ({ settings }, n) => +n === settings.M + settings.R],
   [/output of m(\d) was stored on (W\d)/, ({ steps }, map, id) => steps.some(({ stateOf }) => map in stateOf(id).disk)],
   [/the task runs again/, ({ rules }) => rules.redoMaps],

@@ -6,7 +6,7 @@ const reignOf = ({ nodes, stateOf }: Facts<Parliament>, name: string) =>
 const presides = (facts: Facts<Parliament>, name: string): boolean => reignOf(facts, name)?.answered === null;
 
 export const claims: readonly Claim<Parliament>[] = [
-  [/Γ|Δ/, () => false],
+  [/Γ|Δ/, () => false, { forbids: true }],
   [/(\S) (?:leads,|has been elected|has taken over|still thinks it leads|is collecting)/, presides],
   [
     /No running server is the leader/,

@@ -11,6 +11,7 @@ import { advance, isAtRest, movesOf, rewind, settle, type Turn } from "../../../
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
 import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { missingMarks } from "../drawn-board";
 import { type Claim, falseStatements } from "./claims";
 
 /** Lists the moves and headlines, for the message of a failed test. */
@@ -39,7 +40,8 @@ function replayProblems(turn: Turn): readonly string[] {
 export function turnProblems(turn: Turn, claims: readonly Claim<never>[]): readonly string[] {
   sceneOfRun(turn, { width: 832, height: 552 }, { presenter: turn.lab.presenter, live: true });
   for (let cursor = turn.from; cursor <= turn.length; cursor++) {
-    const statements = falseStatements(rewind(turn, cursor), claims);
+    const at = rewind(turn, cursor);
+    const statements = [...falseStatements(at, claims), ...missingMarks(at, true)];
     if (statements.length > 0) return statements;
   }
   return replayProblems(turn);
@@ -53,6 +55,10 @@ export function challengeProblems(solved: Turn, claims: readonly Claim<never>[])
   while (!challenge.reached(idle) && !isAtRest(idle)) idle = advance(idle);
   if (challenge.reached(idle)) return [`The goal is met at step ${idle.cursor} without any move.`];
   if (!solved.won.includes(challenge.id)) return ["“Show me” does not reach the goal."];
+  for (let cursor = solved.from; cursor < solved.length; cursor++) {
+    const failure = challenge.failed(rewind(solved, cursor), false);
+    if (failure !== undefined) return [`“Show me” succeeds, although step ${cursor} says: ${failure}`];
+  }
   const hidden = movesOf(solved).filter(({ before, move }) => {
     const at = rewind(solved, before);
     const offered = allMoves(at).flatMap((one) => actionsOf(at, one));

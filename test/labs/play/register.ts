@@ -1,4 +1,4 @@
-import type { RegisterTypes } from "../../../src/labs/protocols/register/state";
+import { displayValue, type RegisterTypes } from "../../../src/labs/protocols/register/state";
 import { type Claim, namesIn } from "./claims";
 
 export const claims: readonly Claim<RegisterTypes>[] = [
@@ -16,4 +16,16 @@ export const claims: readonly Claim<RegisterTypes>[] = [
       namesIn(list).every((id) => nodes.every((other) => stateOf(other).stored.number <= stateOf(id).stored.number)),
   ],
   [/no new read can/, ({ rules }) => rules.majority],
+  [/rest were lost/, ({ steps }) => steps.some(({ kind }) => kind === "drop")],
+  [
+    /^(R\d) value: (.+)/,
+    ({ stateOf }, id, text) => text === displayValue(stateOf(id).stored.value ?? "empty"),
+    { picture: true },
+  ],
+  [
+    /^(?:earlier|later): .*(?:from|to) (\d) of (\d) replicas/,
+    ({ nodes, rules }, quorum, all) => +all === nodes.length && (!rules.majority || 2 * +quorum > +all),
+    { picture: true },
+  ],
+  [/^later outcome: stale/, ({ rules }) => !rules.majority || !rules.writeBack, { picture: true }],
 ];

@@ -14,5 +14,5 @@ export const claims: readonly Claim<SnapshotTypes>[] = [
       ),
   ],
   [/can start at any/, ({ steps }) => steps.every(({ request }) => request?.type !== "record")],
-  [/always has one|No order of/, ({ rules }) => Object.values(rules).includes(false)],
+  [/always has one|No order of/, ({ rules }) => Object.values(rules).includes(false), { seed: 15 }],
 ];

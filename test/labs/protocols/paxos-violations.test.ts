@@ -15,7 +15,8 @@ import { type BegunBallot, newPriest, type Priest, type Vote } from "../../../sr
 import { setupFor } from "../../../src/lab-kit/settings";
 import { statesOf } from "../scenario-run";
 
-const first = paxos.build(setupFor(paxos, paxos.scenarios[0]!, { parameters: { priests: 3 } })).init;
+const model = paxos.build(setupFor(paxos, paxos.scenarios[0]!, { parameters: { priests: 3 } }));
+const first = model.init;
 
 /** Builds a world in which only the priests' chronicles are set. */
 function parliament(told: Readonly<Record<string, Partial<Priest["chronicle"]>>>): typeof first {
@@ -73,6 +74,7 @@ describe("Paxos violation messages", () => {
     ],
   ] as const)("describe a state that violates %s", (property, holds, told, said) => {
     expect(holds(priestViews(statesOf(parliament(told))))).toBe(false);
-    expect(phraseToText(paxos.presenter.violation(property, parliament(told), undefined))).toBe(said);
+    const run = { model, events: [], worlds: [parliament(told)], schedules: [] };
+    expect(phraseToText(paxos.presenter.violation(property, run, 0))).toBe(said);
   });
 });

@@ -85,7 +85,7 @@ describe("Raft", () => {
 
 it.each([
   ["raft/one-command", ["5:crash S1", "5:crash S2"], "No server can reach a majority", true, "Restart S1"],
-  ["raft/one-command", ["12:crash S1"], "from an earlier term", false, "Send the command"],
+  ["raft/one-command", ["12:crash S1"], "x=1 survived", false, "Send the command"],
   ["gfs/figure-2", ["0:crash Master"], "waiting for the master", true, "Restart Master"],
   ["gfs/figure-2", ["0:crash S1", "0:crash S2", "0:crash S3"], "an up-to-date replica", true, "Restart S"],
   ["gfs/figure-2", ["0:cut S1 S2"], "cannot get through to S1 and S2", true, "link"],
@@ -98,11 +98,12 @@ it.each([
   ["mapreduce/figure-1", ["0:crash GFS"], "waiting for GFS", false, "Restart GFS"],
   ["memcache/stale-set", ["0:crash DB"], "waiting for the database", true, "Restart Database"],
   ["spark/narrow", ["3:crash Driver"], "without the driver", true, "Restart Driver"],
-  ["cops/photo", ["0:cut W1 E1"], "W1 is waiting for E1 to acknowledge photo 1.1", true, "link"],
+  ["cops/photo", ["0:cut W1 E1"], "W1 still needs E1 to acknowledge photo 1.1", true, "link"],
   ["bitcoin/chain", ["0:crash A"], "waiting for confirmation 2 of 2", false, "Restart A"],
 ])("explains why %s stalls after %j", (name, after, waiting, blocks, next) => {
-  expect(play(name, {}, ...after).stall()).toMatchObject({
-    waiting: expect.stringContaining(waiting),
+  const stall = play(name, {}, ...after).stall();
+  expect(`${stall?.waiting} ${stall?.explanation}`).toContain(waiting);
+  expect(stall).toMatchObject({
     blocks,
     next: { label: expect.stringContaining(next) },
   });

@@ -83,16 +83,10 @@ describe("a presentation function or invariant", () => {
   it("counts as a violation when it is an invariant that throws", () => {
     const broken = labFrom({ "count.lab.ts": counting("return { n: state.n + 1 };").replace("a.n < 9", "a.no.n < 9") });
     const setup = modelCheckingSetup(broken);
-    const initial = broken.build(setup).init;
-    expect(
-      broken
-        .build(setup)
-        .properties.find(({ id }) => id === "small")
-        ?.holds(initial),
-    ).toBe(false);
-    expect(phraseToText(broken.presenter.violation("small", initial, undefined))).toMatch(
-      /undefined.*\(count.lab.ts:8\)$/,
-    );
+    const model = broken.build(setup);
+    expect(model.properties.find(({ id }) => id === "small")?.holds(model.init)).toBe(false);
+    const run = { model, events: [], worlds: [model.init], schedules: [] };
+    expect(phraseToText(broken.presenter.violation("small", run, 0))).toMatch(/undefined.*\(count.lab.ts:8\)$/);
   });
 });
 

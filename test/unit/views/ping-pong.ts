@@ -76,8 +76,8 @@ export const presenter: Presenter<Count, Ball, Serve> = {
   word: (term) => term,
   rule: (id) => `Rule ${id}`,
   cause: () => [],
-  violation: (_, world) =>
-    Object.entries(world.nodes)
+  violation: (_, { worlds }, first) =>
+    Object.entries(worlds[first]!.nodes)
       .filter(([, { state }]) => state.pings > 1)
       .flatMap(([id, { state }]) => phrase`${nodeRef(id)} has ${valueRef(state.pings)}.`),
 };

@@ -26,7 +26,7 @@ export function replayFinding(lab: Lab, finding: SafetyFinding): ReplayedViolati
       ? playWithRulesOn(lab, lab.scenarios.find(({ id }) => id === finding.scenario) as Scenario, finding.step).run
       : runFromPath(lab, finding.setup, finding.path);
   const title = run.model.properties.find(({ id }) => id === property)?.title ?? property;
-  const what = phraseToText(lab.presenter.violation(property, run.last, run.events.at(-1)), lab.presenter.word);
+  const what = phraseToText(lab.presenter.violation(property, run, run.length), lab.presenter.word);
   return { property, title, what: what || title, run };
 }
 

@@ -49,9 +49,12 @@ export function knownLimit(lab: Lab, setup: RunSetup, { goals, noWayOut, endless
       configurationKey(lab, modelCheckingSetup(lab, broken)) === configurationKey(lab, setup),
   );
   if (noWayOut || !endless || isPromised) return undefined;
-  const { last } = runFromPath(lab, setup, endless.beginning);
+  const run = runFromPath(lab, setup, endless.beginning);
+  const { last, length } = run;
   const awaitsRepair = last.cuts.length > 0 || Object.values(last.nodes).some(({ up }) => !up);
-  if (awaitsRepair && (!lab.waiting || lab.waiting(last, setup)?.blocks)) return "while a node or a link stays down";
+  const { blocks, tone } = lab.situation({ run, setup, from: length, cursor: length }, true) ?? {};
+  if (awaitsRepair && (!lab.explainsWaits || (blocks ?? tone === "warning")))
+    return "while a node or a link stays down";
   const livelock = lab.scenarios.find(({ repeatsFrom, off }) => repeatsFrom !== undefined && off.length === 0);
   return livelock && endless.loop.length > 0 ? `in an endless run, as in “${livelock.title}”` : undefined;
 }

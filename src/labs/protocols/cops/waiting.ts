@@ -24,9 +24,7 @@ export function waiting(_: unknown, situation: Situation<CopsTypes>): Wait | und
   const call = calls.find(({ from, to }) => !connected(from, to)) ?? calls[0];
   if (!call) return undefined;
   const { from, to, what } = call;
-  const who = down.includes(from)
-    ? `${to} is waiting for ${from} to return.`
-    : `${from} is waiting for ${to} to ${what}.`;
+  const who = down.includes(from) ? `${to} is waiting for ${from} to return.` : `${from} still needs ${to} to ${what}.`;
   if (down.includes(from) || down.includes(to))
     return {
       who,

@@ -23,7 +23,7 @@ export function waiting(_: unknown, world: Situation<PbftTypes>): Wait | undefin
       blocks: true,
       section: "§3",
       reason:
-        "Progress needs 2f + 1 correct replicas that can reach each other and the client. A crash counts as one of the f faults.",
+        "Progress requires 2f + 1 correct replicas that can reach each other and the client. A crash counts as one of the f faults.",
     };
   return {
     who,

@@ -1,13 +1,5 @@
 // Free play: clients read and write through any replica, while the user crashes replicas and cuts links.
-import {
-  describeObstacles,
-  findStaleRead,
-  type FreePlay,
-  joinList,
-  majority,
-  type Move,
-  type NodeId,
-} from "../lab-kit";
+import { describeObstacles, type FreePlay, joinList, majority, type Move, type NodeId } from "../lab-kit";
 import { type Outlook, type PlayView, reachableFrom, repairOf, runningNodes } from "../lab-kit";
 import { clientOf, displayValue, newerVersion, type Operation, quorumSize, type RegisterTypes } from "./state";
 
@@ -32,16 +24,18 @@ function describeOperation(id: NodeId, { kind, phase, version, heard }: Operatio
     if (nth !== view.stateOf(id).nth) return [];
     return type === request && from === id ? [to] : type === reply && to === id ? [from] : [];
   });
-  if (
-    new Set([...heard, ...reachableFrom(view, id, view.nodes).filter((other) => expected.includes(other))]).size <
-    needed
-  )
+  const reachable = reachableFrom(view, id, view.nodes);
+  if (new Set([...heard, ...reachable.filter((other) => expected.includes(other))]).size < needed) {
+    const blocks = reachable.length < needed;
+    const loss = blocks ? "" : " The rest were lost, and this simulation does not retransmit.";
     return {
       headline: `${id} is short of a quorum, so ${client}'s ${kind} has to wait.`,
-      detail: `${id} has ${heard.length} of the ${needed} replies that it needs.${describeObstacles(view, id, view.nodes)}`,
+      detail: `${id} has ${heard.length} of the ${needed} replies that it needs.${loss}${describeObstacles(view, id, view.nodes)}`,
       tone: "warning",
       offer: repairOf(view),
+      blocks,
     };
+  }
   if (phase === 1)
     return { headline: `${id} asks a quorum for the newest ${kind === "read" ? "value" : "timestamp"}.` };
   return kind === "read"
@@ -52,7 +46,7 @@ function describeOperation(id: NodeId, { kind, phase, version, heard }: Operatio
       };
 }
 
-function situation(view: Scene): Outlook<Request> {
+export function situation(view: Scene): Outlook<Request> {
   const { nodes, stateOf, rules, paused } = view;
   const running = runningNodes(view).filter(([id]) => !paused.includes(id));
   const [id, state] =
@@ -78,7 +72,6 @@ function situation(view: Scene): Outlook<Request> {
 const restoreR2R3: Move<Request> = { kind: "heal", links: [["R2", "R3"]] };
 
 export const play: FreePlay<RegisterTypes> = {
-  situation,
   values: { clients: 5, operations: 99 },
   settings: ["nodes"],
   // The paper's channels are reliable, and nothing is retransmitted.
@@ -109,7 +102,12 @@ export const play: FreePlay<RegisterTypes> = {
       lesson: "A reader who sees an unfinished write must finish it, or the next reader may miss it.",
       from: "missed-write#6",
       without: ["writeBack"],
-      reached: ({ operations }) => findStaleRead(operations) !== undefined,
+      reached: ({ violated }) => violated.includes("linearizable"),
+      failed: ({ stateOf, operations }) =>
+        stateOf("R3").stored.value === stateOf("R1").stored.value &&
+        operations.every(({ kind, returned }) => kind === "read" || returned !== undefined)
+          ? "The write reached R3 and completed, so every quorum now includes a replica that has the new value."
+          : undefined,
       showMe: [{ kind: "isolate", node: "R3" }, read("R2"), restoreR2R3, read("R3")],
     },
   },

@@ -7,9 +7,17 @@ import { useSearch } from "../../player/search/use-search";
 import type { SetState } from "../../player/state/player-state";
 import { Button } from "../../ui/button";
 import { useForward } from "../step-props";
-import { describeViolation } from "./fault-outcome";
 import { Result, StopLayout } from "./stop-layout";
-import { atEnd, type BreakStop, pausedRun, isRuleBroken, openStop, replayWithoutRule, type StopRun } from "./stop-runs";
+import {
+  atEnd,
+  type BreakStop,
+  pausedRun,
+  isRuleBroken,
+  openStop,
+  replayWithoutRule,
+  type StopRun,
+  outcomeOf,
+} from "./stop-runs";
 import { type LessonProps, plainResult, useLesson } from "./use-lesson";
 
 export function BreakLesson({ stop, ...props }: LessonProps & { readonly stop: BreakStop }): JSX.Element {
@@ -63,9 +71,7 @@ export function BreakLesson({ stop, ...props }: LessonProps & { readonly stop: B
   return (
     <StopLayout step={lesson.step} stage={lesson.player({ conceals: isWaiting })}>
       <Result
-        result={
-          isDone ? (written ?? plainResult(describeViolation(atEnd(lesson.run).state, lesson.presenter))) : undefined
-        }
+        result={isDone ? (written ?? plainResult(outcomeOf(lesson.run, lesson.presenter))) : undefined}
         isFailure
       />
       <p class="path-meta" role="status">

@@ -8,10 +8,10 @@ import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { recordingOf } from "../../player/state/player-state";
 import { Button } from "../../ui/button";
 import { useForward } from "../step-props";
-import { describeOutcome } from "./fault-outcome";
 import { chooseAnAnswer, isAnswered, Options, Result, StopLayout } from "./stop-layout";
 import {
   atEnd,
+  outcomeOf,
   type FaultStop,
   pausedRun,
   injectFault,
@@ -114,12 +114,12 @@ export function FaultLesson({ stop, ...props }: LessonProps & { readonly stop: F
     onAct: (choice: ActionChoice) =>
       lesson.play(injectFault(openStop(lab, stop), stop, choice.action) ?? usual ?? start),
   };
-  const outcome = (): string =>
-    describeOutcome({ ...atEnd(lesson.run).state, vocabulary: progress.vocabulary }, start.end);
   return (
     <StopLayout step={lesson.step} stage={lesson.player(isWaiting ? { conceals: true, ...invitation } : {})}>
       {!usual && <p role="alert">This fault cannot be injected at this point of the run.</p>}
-      <Result result={isDone ? (lesson.step.result ?? plainResult(outcome())) : undefined} />
+      <Result
+        result={isDone ? (lesson.step.result ?? plainResult(outcomeOf(lesson.run, lesson.presenter))) : undefined}
+      />
       {isDone && (
         <Button variant="link" onClick={() => lesson.play(start)}>
           Go back to before the fault

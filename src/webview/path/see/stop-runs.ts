@@ -5,9 +5,11 @@ import type { NetAction, World } from "../../../kernel/world";
 import { checkKindOf } from "../../../lab-kit/checks/check-plan";
 import type { Lab } from "../../../lab-kit/lab";
 import { setupFor } from "../../../lab-kit/settings";
+import { accountText } from "../../../lab-kit/story/describe-state";
 import { firstMatchingSteps } from "../../../lab-kit/story/step-search";
 import type { RouteStop } from "../../../reading/route/route";
 import { allActionChoices } from "../../../views/choices";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { predictionsOf } from "../../player/asking/asking";
 import { applyUserAction } from "../../player/state/branching";
 import { momentIndices } from "../../player/state/moments";
@@ -16,6 +18,7 @@ import { openTarget } from "../../player/state/opening";
 import { type PlayerState, recordingOf } from "../../player/state/player-state";
 import { comparisonOf, snapshotAtCursor } from "../../player/state/selectors";
 import { advanceBackgroundWork } from "../../player/state/work";
+import { accountOf } from "../../player/story/story";
 
 export type FaultStop = Extract<RouteStop, { kind: "inject" }>;
 export type BreakStop = Extract<RouteStop, { kind: "break" }>;
@@ -54,6 +57,10 @@ function writtenEnd(state: PlayerState, stop: RouteStop, from = state.cursor): n
 export const pausedRun = (state: PlayerState): StopRun => ({ state, end: state.cursor });
 
 export const atEnd = ({ state, end }: StopRun): StopRun => ({ state: { ...state, cursor: end }, end });
+
+/** Says how a lesson's run ends, if its author has written no result. */
+export const outcomeOf = (run: StopRun, presenter: Presenter): string =>
+  applyVocabulary(accountText(accountOf(atEnd(run).state)), presenter);
 
 export function openWatch(lab: Lab, stop: RouteStop): StopRun {
   const state = openStop(lab, stop);

@@ -4,7 +4,7 @@
 import { readingMsOf } from "../../../lab-kit/story/caption";
 import { beatAt, beatLeadingTo } from "../../../lab-kit/story/story";
 import { BEAT_EVENTS_MAX } from "../../../views/scene/beats";
-import { isAtScenarioEnd } from "../conclusion";
+import { isAtStoryEnd } from "../conclusion";
 import { animateMove, animationOf, finishAnimation } from "../state/animation";
 import { isRunOver, nextSeededStep, seek, stepForward } from "../state/moves";
 import { isInspecting, type PlayerState, recordingOf } from "../state/player-state";
@@ -47,7 +47,7 @@ export function playBeat(state: PlayerState): PlayerState {
   const stops =
     next.cursor >= Math.min(state.until ?? Infinity, state.hold?.at ?? Infinity) ||
     comingPause(next) !== undefined ||
-    (!state.hold && (storyOf(next).violations.includes(next.cursor) || isAtScenarioEnd(next))) ||
+    (!state.hold && (storyOf(next).violations.includes(next.cursor) || isAtStoryEnd(next))) ||
     isRunOver(next);
   return stops ? pause(animated) : animated;
 }
@@ -77,7 +77,7 @@ export function hasNext(state: PlayerState): boolean {
   if (state.playing || isAboutToPause(state)) return true;
   if (comingPause(state)?.kind === "outcome") return !isRunOver(state);
   const endsFinding = state.finding !== undefined && state.current === 0 && state.cursor === state.length;
-  return !(comingPause(state) ?? (endsFinding || isAtScenarioEnd(state) || isRunOver(state)));
+  return !(comingPause(state) ?? (endsFinding || isAtStoryEnd(state) || isRunOver(state)));
 }
 
 /**

@@ -12,7 +12,7 @@ import { rootBranchTitle } from "../state/moments";
 import { type Finding, isInspecting, type PlayerState, recordingOf } from "../state/player-state";
 import { isScripted, scriptedSteps } from "../state/scripted";
 import { isRunOver } from "../state/moves";
-import { situationAt } from "../../../lab-kit/play/situation";
+import { describeState, type StateAccount } from "../../../lab-kit/story/describe-state";
 import { posterCursor } from "../../../lab-kit/story/poster";
 import type { Outlook } from "../../../lab-kit/public/contract";
 
@@ -82,11 +82,17 @@ export const pauseAtCursor = (state: PlayerState): Pause | undefined =>
 
 /** Sums up the end of a run that has no conclusion. A scenario with a goal has no end, since it waits for the user. */
 function outcomeOf(state: PlayerState): Outlook | undefined {
-  const { lab, setup, scenario, cursor, length, work, finding } = state;
+  const { scenario, cursor, length, work, finding } = state;
   if (cursor === 0 || cursor !== length || scenario.goal || work || finding) return undefined;
-  const isOver = isRunOver(state);
-  if (!isOver && cursor !== scenario.steps) return undefined;
-  return situationAt({ lab, setup, run: recordingOf(state), cursor, from: cursor }, 0, isOver);
+  return isRunOver(state) || cursor === scenario.steps ? accountOf(state) : undefined;
+}
+
+/** Says what matters at the cursor of a story or a lesson. */
+export function accountOf(state: PlayerState): StateAccount {
+  const { lab, scenario, setup, cursor, length } = state;
+  const run = recordingOf(state);
+  const position = { lab, setup, run, cursor, from: cursor, verdicts: knownVerdicts(run) };
+  return describeState(position, { scenario, isAtRest: cursor === length && isRunOver(state) });
 }
 
 /** Returns the state that the picture shows. On the poster, that is later than the cursor. */

@@ -1,0 +1,106 @@
+// Converts what an invariant says about its violation to a sentence and a callout.
+import { isObject } from "../../base/json";
+import { findUnmatchedResponse } from "../../histories/client-operations";
+import { emptyHistory, historyEvents } from "../../kernel/client-history";
+import type { Phrase } from "../../kernel/phrase";
+import { violationTitle, type ViolatingRun } from "../../views/presenter";
+import type { BoardFocus } from "../../views/scene/board/contract";
+import { findAnomaly } from "../checks/client-anomalies";
+import type { AnyConfig, AnyDefinition, AnyMessage, AnyPresenter } from "./any-types";
+import { type CallGuard, callWithFallback } from "./call-guard";
+import type { Sentence, ViolationReport } from "./contract";
+import { handlerErrorOf } from "./definition-handlers";
+import { toPhrase } from "./sentences";
+import { describeError, type SourceError } from "./source-error";
+import { type AnyWorld, PublicWorld, statesIn, stepBefore, timedTrace } from "./traces";
+import type { UserCodeObservations } from "./user-lab";
+
+type AnyInvariant = AnyDefinition["invariants"][string];
+type AnyRun = ViolatingRun<object, AnyMessage, object>;
+
+interface Evaluations {
+  /** The first exception that each invariant threw, which is shown instead of a description of the violation. */
+  readonly errors: ReadonlyMap<string, SourceError>;
+  /** The configuration for which each of the kernel's properties was built. */
+  readonly configs: WeakMap<object, AnyConfig>;
+}
+
+const isReport = (said: Sentence | ViolationReport): said is ViolationReport => isObject(said) && "sentence" in said;
+
+/** Throws if a report is malformed. Users' files run without type-checking. */
+function validated(said: Sentence | ViolationReport): Sentence | ViolationReport {
+  if (!isObject(said) || Array.isArray(said)) return said;
+  const { on, callout = { title: "" } } = said as Partial<ViolationReport>;
+  const texts = Array.isArray(on) ? [...on, callout.title, callout.text ?? ""] : [undefined];
+  if (isReport(said) && texts.every((text) => typeof text === "string")) return said;
+  throw new Error("“violated” must return a sentence, or { sentence, on: [ids], callout: { title, text } }.");
+}
+
+export function adaptViolations(
+  invariants: AnyDefinition["invariants"],
+  { errors, configs }: Evaluations,
+  calls: CallGuard,
+  observations: UserCodeObservations,
+): Required<Pick<AnyPresenter, "violation" | "callout">> {
+  const ask = (id: string, run: AnyRun, cursor: number): Sentence | ViolationReport => {
+    const violated = invariants[id]?.violated;
+    if (typeof violated !== "function") return violated ?? "";
+    const config = configs.get(run.model.properties.find((property) => property.id === id) ?? run);
+    if (!config) throw new Error(`The run has no invariant “${id}”.`);
+    const view = Object.assign(timedTrace(run, cursor, config), { step: stepBefore(run, cursor) });
+    const call = () => validated(violated(Object.values(view.states), view) ?? "");
+    return calls.attempt(() => calls.run(call), describeError);
+  };
+  return {
+    violation: (id, run, cursor) => {
+      const [error, invariant, world] = [errors.get(id), invariants[id], run.worlds[cursor]];
+      if (error) return toPhrase(describeError(error));
+      if (!world) return [];
+      if (!invariant)
+        return toPhrase(Object.values(statesIn(world)).flatMap((one) => handlerErrorOf(one) ?? [])[0] ?? "");
+      return describeInvariant(invariant, world, () => ask(id, run, cursor), calls, observations);
+    },
+    callout: (id, run, first, cursor) => {
+      const [invariant, world] = [invariants[id], run.worlds[cursor]];
+      if (!invariant || !world || errors.has(id)) return undefined;
+      // A function that returns plain sentences is promised the first violating state, and may rely on it.
+      const atFirst = ask(id, run, first);
+      const said = cursor > first && isReport(atFirst) ? ask(id, run, cursor) : atFirst;
+      if (!isReport(said)) return cursor === first ? offendersOf(invariant, world, calls) : undefined;
+      const { on, callout = { title: violationTitle(invariant.title) }, conflict } = said;
+      return { on, title: callout.title, text: callout.text, violation: conflict ? "conflict" : "fault" };
+    },
+  };
+}
+
+function offendersOf({ offenders, title }: AnyInvariant, world: AnyWorld, calls: CallGuard): BoardFocus | undefined {
+  const call = (): BoardFocus | undefined => {
+    const subjects = offenders?.(Object.values(statesIn(world)), new PublicWorld(world));
+    const { shapes = [], nodes = [], callout = violationTitle(title) } = subjects ?? {};
+    return subjects && { on: [...shapes, ...nodes], title: `${callout}`, violation: "fault" };
+  };
+  return callWithFallback(calls, call, undefined);
+}
+
+function describeInvariant(
+  invariant: AnyInvariant,
+  world: AnyWorld,
+  ask: () => Sentence | ViolationReport,
+  calls: CallGuard,
+  { responseSites }: UserCodeObservations,
+): Phrase {
+  const model = "history" in invariant && typeof invariant.history === "string" ? invariant.history : undefined;
+  const unmatched = model && findUnmatchedResponse(historyEvents(world.history ?? emptyHistory));
+  const site = unmatched && responseSites?.get(unmatched);
+  if (site)
+    return toPhrase(
+      calls.attempt(() => {
+        throw site;
+      }, describeError),
+    );
+  const said = ask();
+  const sentence = toPhrase(isReport(said) ? said.sentence : said);
+  if (sentence.length > 0) return sentence;
+  if (unmatched) return toPhrase(`${unmatched.client} gets a response, but has no operation pending.`);
+  return toPhrase(model ? (findAnomaly(world, model)?.says ?? "") : `“${invariant.title}” is violated.`);
+}

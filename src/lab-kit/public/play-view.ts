@@ -1,0 +1,19 @@
+// The run so far, as `situation` and the functions in `play` see it.
+import type { PlayPosition } from "../play/lab-play";
+import type { AnyTypes, ConfigOf } from "./any-types";
+import type { PlayView } from "./contract";
+import { type RecordedRun, timedTrace } from "./traces";
+
+const trafficKinds: ReadonlySet<string> = new Set(["deliver", "timer", "suspect", "drop", "delay", "duplicate"]);
+
+export function playViewAt(at: PlayPosition, configOf: ConfigOf, isAtRest = false): PlayView<AnyTypes> {
+  const { run, from, cursor, setup } = at;
+  const trace = timedTrace(run as RecordedRun, cursor, configOf(setup));
+  const { steps } = trace;
+  const latest = steps.findLastIndex(({ kind }) => !trafficKinds.has(kind));
+  const view = Object.assign(trace, { played: steps.slice(from), recent: steps.slice(Math.max(latest, 0)), isAtRest });
+  // A getter, because checking a long client history is slow.
+  const get = (): readonly string[] =>
+    run.violations().flatMap(({ property, step }) => (from < step && step <= cursor ? property : []));
+  return Object.defineProperty(view, "violated", { get }) as typeof view & Pick<PlayView<AnyTypes>, "violated">;
+}

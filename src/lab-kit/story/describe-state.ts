@@ -1,0 +1,64 @@
+// The one account of what matters in a state. The story, free play, lessons, the terminal and assistants all show it.
+import { formatPhrase } from "../../views/presenter";
+import type { Lab, Scenario } from "../lab";
+import { isPossible, type LabPosition } from "../play/moves";
+import type { Outlook } from "../public/contract";
+import { conclusionAt } from "./conclusion";
+import { genericSituation, genericWait } from "./generic-situation";
+import { type JudgedPosition, violationsUpTo } from "./violations";
+
+export interface StateAccount extends Outlook {
+  /** Where the words come from. A conclusion's headline is the scenario's whole claim. */
+  readonly source: "conclusion" | "violation" | "situation" | "generic";
+}
+
+interface Circumstances {
+  /** Whether nothing more will happen without the user, apart from retries and heartbeats. */
+  readonly isAtRest: boolean;
+  /** The first state whose violations are still news. Defaults to the start of the run. */
+  readonly since?: number;
+  /** The scenario whose conclusion may apply. Free play has none. */
+  readonly scenario?: Scenario;
+}
+
+type Position = LabPosition & JudgedPosition;
+
+/** Returns the scenario's conclusion, a recent violation, the simulation's own situation or a generic one. */
+export function describeState(position: Position, { isAtRest, since = 0, scenario }: Circumstances): StateAccount {
+  const { lab } = position;
+  const claim = scenario && conclusionAt({ ...position, scenario });
+  if (claim !== undefined) return { source: "conclusion", headline: claim };
+  const own = lab.situation(position, isAtRest);
+  const violation = own?.tone === "bad" ? undefined : describeViolation(position, since);
+  if (violation) return violation;
+  const outlook = own ?? (isAtRest ? genericWait(position) : undefined) ?? genericSituation(position, since);
+  const isStuck = isAtRest && outlook.blocks !== undefined && outlook.tone !== "good";
+  return {
+    ...outlook,
+    source: own ? "situation" : "generic",
+    ...(isStuck && { detail: explainWait(lab, outlook) }),
+    settings: isStuck ? outlook.settings : undefined,
+    offer: outlook.offer && isPossible(position, outlook.offer) ? outlook.offer : undefined,
+  };
+}
+
+function describeViolation(position: Position, since: number): StateAccount | undefined {
+  const { lab, run } = position;
+  const recent = violationsUpTo(position).filter(({ at }) => at >= since);
+  // Later violations usually follow from the first, and the headline should not change with each of them.
+  const first = recent.find(({ at }) => at === recent.at(-1)?.at);
+  if (!first) return undefined;
+  const { id, title } = first.property;
+  const headline = formatPhrase(lab.presenter.violation(id, run, first.at), lab.presenter);
+  return { source: "violation", headline, detail: `“${title}” is violated.`, tone: "bad" };
+}
+
+/** Returns the detail of a wait, followed by whether the paper's protocol would wait too. */
+export function explainWait({ paper }: Lab, { detail, blocks, section }: Outlook): string {
+  const subject = paper === "" ? "The protocol itself" : "The paper's protocol";
+  const verdict = `${subject} ${blocks ? "blocks here too" : "would carry on"}${section ? ` (${section})` : ""}.`;
+  return [detail, blocks !== undefined && verdict].filter(Boolean).join(" ");
+}
+
+/** Returns an account as running text. */
+export const accountText = ({ headline, detail }: Outlook): string => (detail ? `${headline} ${detail}` : headline);

@@ -1,0 +1,45 @@
+// Reads a state's picture without laying it out.
+import { idsOn } from "../../src/lab-kit/public/adapt-board";
+import { type RunPosition, sceneSourceOf } from "../../src/lab-kit/scene-of-run";
+import { violationCallout } from "../../src/lab-kit/story/violations";
+import { present } from "../../src/views/scene/board/draw";
+import { allMarks } from "../../src/views/scene/board/tree";
+
+/** Returns the board, its marks, and the callout that the user sees: the violation's, or else the picture's own. */
+export function drawnBoard(position: RunPosition, live = false) {
+  const { picture: board, violation } = sceneSourceOf(position, { live });
+  if (typeof board !== "object") throw new Error(`${position.lab.id} draws no board.`);
+  const marks = allMarks(board.root);
+  return { board, marks, callout: violation ?? marks.find((mark) => mark.kind === "callout")?.focus ?? board.focus };
+}
+
+const wordFields = ["name", "role", "heading", "title", "text", "detail", "badge"];
+
+/**
+ * Returns a line for each mark, span and arrow with words, such as "S1: leader" or "S1 value: apple | 2 votes", and one
+ * that begins "callout: ". The fields are in the order of `wordFields`.
+ */
+export function labelLines(position: RunPosition, live: boolean): readonly string[] {
+  const { board, marks, callout } = drawnBoard(position, live);
+  const spans = marks.flatMap((mark) => (mark.kind === "time bar" ? mark.lanes.flat() : []));
+  const items = [
+    ...marks,
+    ...spans,
+    ...present(board.arrows),
+    ...present(board.dividers),
+    { id: "callout", ...callout },
+  ];
+  return items.flatMap((item) => {
+    const words = wordFields.map((field): unknown => Reflect.get(item, field)).filter(Boolean);
+    return "id" in item && words.length > 0 ? [`${item.id}: ${words.join(" | ")}`] : [];
+  });
+}
+
+/** Describes each mark that the callout of a violation names but the picture lacks. The player ignores such a mark. */
+export function missingMarks(position: RunPosition, live = false): readonly string[] {
+  const violation = position.lab.picture && violationCallout(position);
+  if (!violation) return [];
+  const ids = idsOn(drawnBoard(position, live).board);
+  const missing = violation.on.filter((id) => !ids.has(id));
+  return missing.map((id) => `the violation of “${violation.invariant}” names [${id}], but no mark has that id`);
+}

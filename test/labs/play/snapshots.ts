@@ -7,10 +7,13 @@ export const claims: readonly Claim<SnapshotTypes>[] = [
   [/(\w) has recorded its state/, ({ stateOf }, id) => stateOf(id).recorded !== null],
   [
     /^(\w) .* a marker from ([^.]+)/,
-    ({ steps }, id, list) =>
+    ({ steps, stateOf }, id, list) =>
       !steps.some(
         ({ node, message, envelope }) =>
-          node === id && message?.type === "Marker" && namesIn(list).includes(envelope!.from),
+          node === id &&
+          message?.type === "Marker" &&
+          message.round === stateOf(id).round &&
+          namesIn(list).includes(envelope!.from),
       ),
   ],
   [/can start at any/, ({ steps }) => steps.every(({ request }) => request?.type !== "record")],

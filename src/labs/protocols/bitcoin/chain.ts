@@ -21,9 +21,11 @@ export interface BitcoinTypes {
     readonly found: number;
     // The shop: whether it has handed over the goods.
     readonly shipped: boolean;
-    // The attacker, which makes one attempt. Its secret chain begins as a copy of its chain at the time of payment.
+    // The attacker, whose secret chain begins as a copy of its chain at the time of payment.
     readonly attack: "unpaid" | "paid" | "over";
     readonly secret: readonly Block[];
+    /** How often it has started again, which only free play allows. Absent during the first attempt. */
+    readonly restarts?: number;
   };
   message:
     | { readonly type: "Transaction" }
@@ -116,6 +118,22 @@ export function receiveBlocks(s: State, received: Chain, here: Here): State {
 export function publishBlocks(s: State, blocks: Chain, here: Here): State {
   here.broadcast({ type: "Blocks", blocks });
   return receiveBlocks(s, blocks, here);
+}
+
+/** Returns the prefix of the ids of the attacker's blocks, which differs between attempts: X, X′, X′′. */
+export const attemptName = ({ restarts = 0 }: State): string => `X${"′".repeat(restarts)}`;
+
+export const mineSecretly = (s: State): State => ({
+  ...s,
+  found: s.found + 1,
+  secret: appendBlock(s.secret, attemptName(s), s.found === 0 ? "Attacker" : null),
+});
+
+/** Begins a new secret chain from the last block in which the coin is unspent. */
+export function startAgain(s: State): State {
+  const spent = s.chain.findIndex(({ pays }) => pays !== null);
+  const secret = spent < 0 ? s.chain : s.chain.slice(0, spent);
+  return { ...s, attack: "paid", found: 0, secret, restarts: (s.restarts ?? 0) + 1 };
 }
 
 /** Returns what a node can do, given how many blocks each may find. */

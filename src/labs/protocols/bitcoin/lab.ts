@@ -4,6 +4,8 @@ import {
   formatBlockIds,
   isAttackerBlock,
   miners,
+  mineSecretly,
+  startAgain,
   publishBlocks,
   receiveBlocks,
   spendsIn,
@@ -13,21 +15,11 @@ import {
 import { capitalisedNodeName, messageLabel, narration, nodeName } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { findDoubleSpend, findLaggingNode, findReversal } from "./properties";
 import { scenarios } from "./scenarios";
 import { waiting } from "./waiting";
 import { protocol, type Snapshot } from "../lab-kit";
 
-const longerBlock = ({ chain, blocks }: State) =>
-  blocks.findLast(({ id, height }) => height > chain.length && chainTo(id, blocks));
-function findLaggingNode({ stateOf }: Snapshot<BitcoinTypes>) {
-  for (const node of honestNodes) {
-    const longer = longerBlock(stateOf(node));
-    if (longer) return { node, chain: stateOf(node).chain, longer };
-  }
-  return undefined;
-}
-const findDoubleSpend = ({ stateOf }: Snapshot<BitcoinTypes>) =>
-  honestNodes.find((node) => spendsIn(stateOf(node).chain).length > 1);
 const attackersBlocks = ({ stateOf }: Snapshot<BitcoinTypes>) =>
   formatBlockIds(stateOf("Shop").chain.filter(isAttackerBlock));
 
@@ -53,7 +45,7 @@ export default protocol<BitcoinTypes>({
   channels: "fifo",
   latency: [20, 60],
   // An attacker wins with more than z blocks, or with fewer if the honest miners have time to fork.
-  assumes: ({ z, honest, attacker }) => attacker === 0 || (attacker <= z && honest <= 1),
+  assumes: ({ z, honest, attacker }) => honest + attacker <= z || (honest <= 1 && attacker <= z && z > 1),
   smallest: { z: 2, honest: 1, attacker: 2 },
   rules: {
     work: {
@@ -109,8 +101,7 @@ export default protocol<BitcoinTypes>({
         return { ...s, attack: "paid", secret: s.chain };
       case "mine": {
         const next = { ...s, found: s.found + 1 };
-        if (here.self === "Attacker")
-          return { ...next, secret: appendBlock(s.secret, "X", s.found === 0 ? "Attacker" : null) };
+        if (here.self === "Attacker") return mineSecretly(s.attack === "over" ? startAgain(s) : s);
         const pays = s.heard && spendsIn(s.chain).length === 0 ? "Shop" : null;
         return publishBlocks(next, appendBlock(s.chain, here.self, pays).slice(-1), here);
       }
@@ -149,8 +140,11 @@ export default protocol<BitcoinTypes>({
   invariants: {
     paid: {
       title: "A payment that the shop has accepted is not taken back",
-      holds: (_, { stateOf }) => !stateOf("Shop").shipped || spendsIn(stateOf("Shop").chain)[0] !== "Attacker",
-      violated: () => "The shop has handed over the goods, and the attacker has its coin back.",
+      holds: (_, run) => !findReversal(run),
+      violated: (_, run) =>
+        spendsIn(run.stateOf(findReversal(run) ?? "Shop").chain).length > 0
+          ? "The shop has handed over the goods, and the attacker has its coin back."
+          : "The shop has handed over the goods, but the longest chain does not contain the payment.",
       caveat: ({ z, honest, attacker }) =>
         attacker > z || miners.length * honest < z
           ? undefined

@@ -11,6 +11,7 @@ import {
   type View,
 } from "../lab-kit";
 import {
+  attemptName,
   type BitcoinTypes,
   type Block,
   chainTo,
@@ -43,16 +44,19 @@ const places: readonly Extent[] = [
 const [left, bottom] = [0.17, 0.68];
 
 /** Every block in the order in which it was made, including forged ones that no node has stored. */
-function blocksOf({ steps }: Trace<BitcoinTypes>): Block[] {
-  const made = steps.flatMap(({ kind, sent, stateOf }) =>
+function blocksOf({ steps, stateOf }: Trace<BitcoinTypes>): Block[] {
+  const made = steps.flatMap(({ kind, sent, states }) =>
     kind === "request"
       ? [
           ...sent.flatMap(({ message }) => (message.type === "Blocks" ? message.blocks : [])),
-          ...stateOf("Attacker").secret,
+          ...(states["Attacker"]?.secret ?? []),
         ]
       : [],
   );
-  return [...new Map(made.map((block) => [block.id, block])).values()];
+  // The attacker has one row, so a new attempt replaces the blocks of the last.
+  const attempt = attemptName(stateOf("Attacker"));
+  const current = made.filter((block) => !isAttackerBlock(block) || block.id === `${attempt}${block.height}`);
+  return [...new Map(current.map((block) => [block.id, block])).values()];
 }
 
 /** Each miner finds at most one block per height, so two rows are enough for the honest blocks. */
@@ -150,14 +154,14 @@ function focus(blocks: readonly Block[], shown: (id: string) => string, view: Sc
 export function picture(_: unknown, view: Scene): Board<BitcoinTypes["message"]> {
   const [blocks, all] = [blocksOf(view), blocksOf(view.whole)];
   const branches = branchesOf(blocks);
-  const used = new Set(branchesOf(all).values());
+  const used = new Set([...branchesOf(all).values(), ...branches.values()]);
   const lanes: readonly Branch[] = !used.has("fork")
     ? ["main", "attacker"]
     : used.has("attacker")
       ? ["main", "fork", "attacker"]
       : ["main", "fork"];
   const tallest = (some: readonly Block[]) => Math.max(0, ...some.map(({ height }) => height));
-  const floors = clamp(tallest(all), 3, maxHeight);
+  const floors = clamp(tallest([...all, ...blocks]), 3, maxHeight);
   const sunk = Math.max(0, tallest(blocks) - floors);
   const visible = blocks.filter(({ height }) => height > sunk);
   const shown = (id: string) => (containsBlock(visible, id) ? id : genesis);

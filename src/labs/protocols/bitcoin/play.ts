@@ -9,6 +9,7 @@ import {
   pluralise,
   requestsOf,
   spendsIn,
+  type State,
   tipOf,
 } from "./chain";
 
@@ -16,6 +17,8 @@ type Scene = PlayView<BitcoinTypes>;
 type Request = BitcoinTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => ({ kind: "request", node, request: { type } });
+/** Whether an attempt has ended with none of its blocks in the attacker's own chain, so that it may try again. */
+const hasFailed = ({ attack, chain }: State): boolean => attack === "over" && !chain.some(isAttackerBlock);
 const isReversed = ({ stateOf }: Scene): boolean => spendsIn(stateOf("Shop").chain)[0] === "Attacker";
 
 function describePayment({ stateOf, settings, rules, connected }: Scene): string {
@@ -31,8 +34,8 @@ function describePayment({ stateOf, settings, rules, connected }: Scene): string
 }
 
 const describeMining = ({ stateOf }: Scene): string =>
-  stateOf("Attacker").attack === "over" && !stateOf("Shop").chain.some(isAttackerBlock)
-    ? "The attacker has made its one attempt, and none of its blocks is in the shop's chain."
+  hasFailed(stateOf("Attacker")) && !stateOf("Shop").chain.some(isAttackerBlock)
+    ? "None of the attacker's blocks is in the shop's chain, but it can start a new secret branch."
     : "Mining is a lottery, and you decide who wins each block.";
 
 function situation(view: Scene): Outlook<Request> {
@@ -97,7 +100,10 @@ function situation(view: Scene): Outlook<Request> {
 
 export const play: FreePlay<BitcoinTypes> = {
   situation,
-  requests: (node, { stateOf }) => requestsOf(stateOf(node), node, { honest: Infinity, attacker: Infinity }),
+  requests: (node, { stateOf }) =>
+    hasFailed(stateOf(node))
+      ? [{ type: "mine" }]
+      : requestsOf(stateOf(node), node, { honest: Infinity, attacker: Infinity }),
   from: "chain#7",
   settings: ["z"],
   challenges: {

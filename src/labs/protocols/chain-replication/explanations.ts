@@ -1,5 +1,6 @@
 // Describes violations of strong consistency, and explains why each rule prevents them.
 import {
+  type ClientEvent,
   type Counterexample,
   type NodeId,
   nodeRef,
@@ -7,21 +8,63 @@ import {
   operationValue,
   phrase,
   type Phrase,
+  type Snapshot,
+  type Value,
   type World,
 } from "../lab-kit";
-import { type ChainTypes, readerName, type Rules, updatesText } from "./state";
+import { type ChainTypes, master, readerName, type Rules, sequenceOf, updatesText } from "./state";
 
 type ChainWorld = World<ChainTypes>;
 
 /** Returns the updates in the value that an operation wrote or read. */
-const updatesIn = (operation: Operation): readonly number[] => {
-  const content = operationValue(operation);
-  return typeof content === "string" ? content.split(", ").map(Number) : [];
-};
+const updatesIn = (operation: Operation): readonly number[] => updatesOf(operationValue(operation));
+const updatesOf = (content: Value | undefined): readonly number[] =>
+  typeof content === "string" ? content.split(", ").map(Number) : [];
+
+/**
+ * Strong consistency for an object that only grows (§2). A query returns a history that some head has had, with every
+ * update that was confirmed or returned before. Treating updates as plain writes would let one overwrite another.
+ */
+export function isSingleCopy(events: readonly ClientEvent[]): boolean {
+  const [written, visible] = [new Set<Value>([null]), new Set<number>()];
+  const [writes, required] = [new Map<NodeId, Value>(), new Map<NodeId, readonly number[]>()];
+  for (const event of events) {
+    const { client } = event;
+    if (event.type === "answer") {
+      const content = writes.get(client) ?? event.output;
+      const updates = updatesOf(content);
+      if (!written.has(content) || required.get(client)?.some((one) => !updates.includes(one))) return false;
+      for (const update of updates) visible.add(update);
+    } else if (event.kind === "read") required.set(client, [...visible]);
+    else {
+      written.add(event.input);
+      writes.set(client, event.input);
+    }
+  }
+  return true;
+}
 
 /** Returns the sequence numbers that are missing before the last update. */
 export const missingUpdates = (updates: readonly number[]): readonly number[] =>
-  Array.from({ length: updates.at(-1) ?? 0 }, (_, at) => at + 1).filter((number) => !updates.includes(number));
+  Array.from({ length: sequenceOf(updates.at(-1) ?? 0) }, (_, at) => at + 1).filter(
+    (number) => !updates.some((update) => sequenceOf(update) === number),
+  );
+
+/** Finds an update that a server has at a position where a server before it in the chain has another, or none. */
+export function findStrayUpdate({ stateOf }: Snapshot<ChainTypes>) {
+  const servers = stateOf(master).chain.filter((id) => stateOf(id).member);
+  for (const [at, node] of servers.entries()) {
+    const before = servers[at - 1] ?? node;
+    const update = stateOf(node).history.find((one, index) => one !== stateOf(before).history[index]);
+    if (update !== undefined) return { node, before, update };
+  }
+  return undefined;
+}
+
+export function describeStrayUpdate(world: ChainWorld): Phrase {
+  const { node = "", before = "" } = findStrayUpdate(world) ?? {};
+  return phrase`${nodeRef(node)} has ${updatesText(world.stateOf(node).history)}, but ${nodeRef(before)}, which comes before it, has ${updatesText(world.stateOf(before).history)}.`;
+}
 
 interface StaleRead {
   readonly server: NodeId;

@@ -1,12 +1,20 @@
 // The chain replication simulation: a chain of servers, and a master that repairs it after a crash.
 import { protocol } from "../lab-kit";
-import { causes, describePrefixViolation, describeReadViolation, missingUpdates } from "./explanations";
+import {
+  causes,
+  describePrefixViolation,
+  describeReadViolation,
+  describeStrayUpdate,
+  findStrayUpdate,
+  isSingleCopy,
+  missingUpdates,
+} from "./explanations";
 import { picture } from "./picture";
 import { play } from "./play";
 import { presenter } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
-import { type ChainTypes, master } from "./state";
+import { type ChainTypes, master, serverNames } from "./state";
 import { waiting } from "./waiting";
 
 export default protocol<ChainTypes>({
@@ -20,7 +28,7 @@ export default protocol<ChainTypes>({
     "A single chain stores a single object, and each update appends its sequence number to that object. The updates are named after the stages of an order: “buy tea”, “paid” and so on.",
     "As in the paper, the links between servers are reliable and FIFO (§3).",
     "The master detects every crash. The paper assumes that the master never fails; here it can, and the chain then goes unrepaired until it restarts.",
-    "A crashed server never rejoins, and the chain is never extended (§3.1).",
+    "A restarted server rejoins at the tail when you tell it to. It receives the whole history in one message, and no server answers queries until that arrives. In the paper, the old tail keeps serving during the transfer (§3.1).",
     "A server forwards its pending updates in one batch, and acknowledgements are cumulative.",
     "A server ignores updates from a server that is no longer its predecessor.",
     "Clients reach servers instantly and always know the head and the tail. In the paper, the master tells them (§3.1).",
@@ -30,7 +38,7 @@ export default protocol<ChainTypes>({
   nodes: {
     setting: "servers",
     title: "Servers",
-    names: ["A", "B", "C", "D", "E"],
+    names: serverNames,
     min: 2,
     initial: 3,
     extra: () => [master],
@@ -44,6 +52,19 @@ export default protocol<ChainTypes>({
       initial: 9,
       help: "The most queries that each server can answer.",
     },
+    rejoins: {
+      title: "Rejoins per server",
+      min: 0,
+      max: 9,
+      initial: 9,
+      help: "The most times that each server can rejoin the chain after a crash.",
+    },
+    distinct: {
+      title: "A new head numbers its updates apart",
+      initial: true,
+      help: "Off only in runs that were saved when a new head reused the numbers of lost updates.",
+      applies: ({ distinct }) => !distinct,
+    },
   },
   latency: [8, 12],
   faults: { crashes: 2 },
@@ -53,7 +74,7 @@ export default protocol<ChainTypes>({
     Object.entries(states).flatMap(([id, { next }]) =>
       next === null || down.includes(id) ? [] : [[id, next] as const],
     ),
-  smallest: { servers: 3, updates: 2, reads: 1, crashes: 1 },
+  smallest: { servers: 3, updates: 2, reads: 1, crashes: 1, rejoins: 0 },
   rules: {
     tailReplies: {
       title: "Only the tail replies to updates",
@@ -94,13 +115,20 @@ export default protocol<ChainTypes>({
     oneCopy: {
       title: "Clients see a single copy (strong consistency)",
       exercised: ({ reads }) => reads > 0,
-      history: "linearizable",
+      caveat: ({ distinct }) =>
+        distinct ? undefined : "A new head reuses the numbers of lost updates, so a query cannot tell them apart.",
+      history: isSingleCopy,
       violated: (_, world) => describeReadViolation(world),
     },
     prefix: {
       title: "No server's history has a gap",
       holds: (all) => all.every(({ history }) => missingUpdates(history).length === 0),
       violated: (_, world) => describePrefixViolation(world),
+    },
+    propagation: {
+      title: "Update Propagation: a server's history is a prefix of those before it in the chain",
+      holds: (_, run) => !findStrayUpdate(run),
+      violated: (_, world) => describeStrayUpdate(world),
     },
   },
   reachable: {
@@ -114,6 +142,7 @@ export default protocol<ChainTypes>({
   waiting,
   play,
   scenarios,
+  formerDefaults: [{ settings: { distinct: false } }],
   featured: ["one-update", "middle-crashes", "gap", "wrong-removal"],
   guide: `
 # One update

@@ -9,10 +9,13 @@ import {
   type Phrase,
   type Sentence,
 } from "../lab-kit";
-import { type ChainTypes, type Message, type Request, updatesText } from "./state";
+import { type ChainNode, type ChainTypes, type Message, type Request, updatesText } from "./state";
 
 const progressText = (last: number): string =>
   last === 0 ? "has no updates" : `has everything up to ${updatesText([last])}`;
+
+const outsideText = ({ joining }: ChainNode): string =>
+  joining ? "has yet to receive the history" : "is no longer in the chain";
 
 function describeDelivery(message: Message, sender: NodeId, step: NodeStep<ChainTypes>): Phrase {
   const { before, after, sent } = step;
@@ -36,16 +39,30 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Chain
         ? phrase`The master detects that ${from} has crashed and removes it from the chain.`
         : phrase`The master detects that ${from} has crashed, but had already removed it.`;
     case "NewPredecessor":
-      if (!after.member) return phrase`${self} receives the master's instruction, but is no longer in the chain.`;
+      if (!after.member) return phrase`${self} receives the master's instruction, but ${outsideText(after)}.`;
       return message.previous === null
         ? phrase`${self} becomes the head.`
         : phrase`${self} takes ${nodeRef(message.previous)} as its predecessor and tells the master which updates it has.`;
+    case "Join":
+      return sent.length > 0
+        ? phrase`The master adds ${from} to the end of the chain.`
+        : phrase`The master has no chain that it could add ${from} to.`;
+    case "Admit":
+      return sent.length > 0
+        ? phrase`${self} takes ${nodeRef(message.previous)} as its predecessor and asks for a copy of its history.`
+        : phrase`${self} ignores an outdated reply from the master.`;
+    case "Copy":
+      return after.member && !before.member
+        ? phrase`${self} receives ${from}'s history, with ${updatesText(message.history)}, and is back in the chain.`
+        : phrase`${self} ignores an outdated copy from ${from}.`;
     case "LastUpdate":
       return sent.length > 0
         ? phrase`The master learns that ${from} ${progressText(message.last)}.`
         : phrase`The master ignores ${from}'s report, because the chain has changed again.`;
     case "NewSuccessor":
-      if (!after.member) return phrase`${self} receives the master's instruction, but is no longer in the chain.`;
+      if (!after.member) return phrase`${self} receives the master's instruction, but ${outsideText(after)}.`;
+      if (message.next !== null && message.copyFor)
+        return phrase`${self} takes ${nodeRef(message.next)} as its successor and sends it a copy of its history.`;
       return message.next === null
         ? phrase`${self} becomes the tail.`
         : phrase`${self} learns that its new successor, ${nodeRef(message.next)}, ${progressText(message.last)}${resent.length > 0 ? `, and resends ${updatesText(resent)}` : ""}.`;
@@ -68,6 +85,9 @@ function describeSend(message: Message, sender: NodeId, [receiver = ""]: readonl
     // The step's own sentence covers these.
     case "Update":
     case "Crashed":
+    case "Join":
+    case "Admit":
+    case "Copy":
     case "LastUpdate":
       return [];
   }
@@ -83,6 +103,11 @@ function actionText(request: Request, id: NodeId): ActionText {
       };
     case "read":
       return { event: phrase`The reader queries ${self}.`, command: phrase`Query ${self}` };
+    case "rejoin":
+      return {
+        event: phrase`${self} asks the master to let it rejoin.`,
+        command: phrase`Let ${self} rejoin the chain`,
+      };
     case "remove":
       return {
         event: phrase`The master wrongly declares ${nodeRef(request.server)} dead and removes it from the chain.`,
@@ -97,6 +122,7 @@ function describeRequest(request: Request, { self, after }: NodeStep<ChainTypes>
       return phrase`The writer sends the update ${updatesText([request.update])} to the head, ${nodeRef(self)}, which applies it.`;
     case "read":
       return phrase`The reader queries ${nodeRef(self)} and sees ${updatesText(after.history)}.`;
+    case "rejoin":
     case "remove":
       return actionText(request, self).event;
   }

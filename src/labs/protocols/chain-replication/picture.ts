@@ -12,14 +12,25 @@ import {
   type View,
 } from "../lab-kit";
 import { staleReadsIn } from "./explanations";
-import { type ChainNode, type ChainTypes, lastUpdate, master, type Message, updateName, updatesText } from "./state";
+import {
+  type ChainNode,
+  type ChainTypes,
+  lastUpdate,
+  master,
+  type Message,
+  nextUpdate,
+  sequenceOf,
+  updateName,
+  updatesText,
+} from "./state";
 
 const { board, callout, cell, column, person, row, server, space } = draw;
 
 type Scene = View<ChainTypes>;
 
-const slot = (node: NodeId, update: number) => `${node} ${update}`;
-const newestIn = (states: Readonly<Record<NodeId, ChainNode>>) => Math.max(...Object.values(states).map(lastUpdate));
+const slot = (node: NodeId, update: number) => `${node} ${sequenceOf(update)}`;
+const lastSequence = (server: ChainNode) => sequenceOf(lastUpdate(server));
+const newestIn = (states: Readonly<Record<NodeId, ChainNode>>) => Math.max(...Object.values(states).map(lastSequence));
 const isRead = (step: Step<ChainTypes>) => step.request?.type === "read";
 const isUpdate = (step: Step<ChainTypes>) => step.request?.type === "update";
 
@@ -36,29 +47,29 @@ function staleRead(view: Scene) {
   return query && staleReadsIn(query)[staleReadsIn(query.previous).length];
 }
 
-function updateCell(node: NodeId, update: number, view: Scene) {
+function updateCell(node: NodeId, sequence: number, view: Scene) {
   const state = view.stateOf(node);
+  const crash = view.steps.findLast(({ kind, node: other }) => kind === "crash" && other === node);
+  const held = (state.member ? state : crash?.before[node])?.history.find((one) => sequenceOf(one) === sequence);
+  const update = held ?? sequence;
   const [id, size] = [
     slot(node, update),
     view.peak(newestIn) > 2 ? "small" : view.peak(newestIn) > 1 ? "medium" : "large",
   ] as const;
   const shape = { size, width: size === "small" ? 2 : 1.3 };
-  const look = { ...shape, text: updateName(update), short: `${update}`, tint: "update" };
-  if (!state.member) {
-    const crash = view.steps.find(({ kind, node: other }) => kind === "crash" && other === node);
-    return cell(
-      id,
-      crash?.before[node]?.history.includes(update) ? { ...look, state: "discarded" } : { ...shape, state: "unused" },
-    );
-  }
-  if (state.history.includes(update)) {
+  const look = { ...shape, text: updateName(update), short: `${sequence}`, tint: "update" };
+  if (!state.member)
+    return cell(id, held === undefined ? { ...shape, state: "unused" } : { ...look, state: "discarded" });
+  if (held !== undefined) {
     const tail = view.stateOf(master).chain.at(-1) ?? node;
-    const isComplete = view.steps.some(({ stateOf }) => stateOf(tail).history.includes(update));
-    const detail = state.sent.includes(update) ? "in the Sent list" : `update ${update}`;
+    const isComplete = view.steps.some(({ stateOf }) =>
+      view.nodes.some((id) => stateOf(id).history.includes(update) && (id === tail || stateOf(id).next === null)),
+    );
+    const detail = state.sent.includes(update) ? "in the Sent list" : `update ${sequence}`;
     return cell(id, { ...look, detail, state: isComplete ? "final" : "pending" });
   }
   const stale = staleRead(view);
-  if (update < lastUpdate(state) || (stale?.server === node && stale.missing.includes(update)))
+  if (sequence < lastSequence(state) || (stale?.server === node && stale.missing.map(sequenceOf).includes(sequence)))
     return cell(id, { ...shape, text: "missing", short: "×", state: "wrong" });
   return cell(id, { ...shape, text: update <= newestIn(view.states) ? "not here yet" : "", short: "", state: "empty" });
 }
@@ -66,13 +77,15 @@ function updateCell(node: NodeId, update: number, view: Scene) {
 function roleOf(node: NodeId, view: Scene): string {
   const { member, previous, next } = view.stateOf(node);
   if (view.down.includes(node)) return "down";
+  if (view.stateOf(node).joining) return "joining";
   if (!member || !view.stateOf(master).chain.includes(node)) return "removed";
   return previous === null ? (next === null ? "alone" : "head") : next === null ? "tail" : "middle";
 }
 
 function focusOf(view: Scene): BoardFocus | undefined {
   const stale = staleRead(view);
-  const markOf = (node: NodeId, update = 0) => (shownUpdates(view).includes(update) ? slot(node, update) : node);
+  const markOf = (node: NodeId, update = 0) =>
+    shownUpdates(view).includes(sequenceOf(update)) ? slot(node, update) : node;
   if (stale) {
     const { server: node, found, missing, newer } = stale;
     const text = !newer
@@ -91,14 +104,14 @@ function focusOf(view: Scene): BoardFocus | undefined {
   }
   const { step } = view;
   if (!step?.node || !Object.values(view.rules).every(Boolean)) return undefined;
-  const next = lastUpdate(view.stateOf(step.node)) + 1;
+  const next = lastSequence(view.stateOf(step.node)) + 1;
   if (isRead(step) && next <= newestIn(view.states)) {
     const text = "By then, every server in the chain has a copy.";
     return { on: [markOf(step.node, next)], title: "Nobody sees an update until the tail has it", text };
   }
   const tail = view.stateOf(master).chain.at(-1);
   const isIntact = view.stateOf(master).chain.length === view.nodes.length && view.down.length === 0;
-  if (isIntact && tail !== undefined && lastUpdate(view.stateOf(tail)) === Math.max(newestIn(view.states), 1))
+  if (isIntact && tail !== undefined && lastSequence(view.stateOf(tail)) === Math.max(newestIn(view.states), 1))
     return {
       on: [markOf(tail, newestIn(view.states))],
       title: "The tail confirms writes and answers reads",
@@ -114,8 +127,11 @@ function focusOf(view: Scene): BoardFocus | undefined {
 const button = (label: string, prompt: string, requests: readonly object[], { live, nodes }: Scene) =>
   live && { click: { label, prompt, node: nodes, requests } };
 
-const nextUpdates = ({ nodes, stateOf }: Scene): readonly object[] =>
-  [...new Set(nodes.map((node) => lastUpdate(stateOf(node)) + 1))].map((update) => ({ type: "update", update }));
+const nextUpdates = (view: Scene): readonly object[] =>
+  [...new Set(view.nodes.map((node) => nextUpdate(view.stateOf(node), node, view)))].map((update) => ({
+    type: "update",
+    update,
+  }));
 
 /** The clients on either side of the master, and the arrows of their latest update and query. */
 function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: MarkList<BoardArrow> } {
@@ -136,7 +152,7 @@ function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: Mark
       column(
         [
           server(master, {
-            faint: chain.length === view.nodes.length && view.down.length === 0,
+            faint: chain.join() === view.nodes.join() && view.down.length === 0,
             role: chain.join(" → ") || "no chain",
           }),
           space(0.5),
@@ -203,7 +219,7 @@ export function picture(_: unknown, view: Scene): Board<Message> {
       `The chain is ${chain.join(", ") || "empty"}.`,
       ...view.nodes.map((node) => {
         const { member, history } = view.stateOf(node);
-        return member ? `${node} has ${updatesText(history)}.` : `${node} has crashed.`;
+        return member ? `${node} has ${updatesText(history)}.` : `${node} is ${roleOf(node, view)}.`;
       }),
     ].join(" "),
     arrows: [

@@ -1,21 +1,22 @@
 // Free play with a chain: whether it is whole, and how far the latest update has travelled.
 import { type FreePlay, joinList, type Move, type NodeId, type Outlook, type PlayView, repairOf } from "../lab-kit";
 import { missingUpdates, staleReadsIn } from "./explanations";
-import { type ChainTypes, lastUpdate, master, type Request, updatesText } from "./state";
+import { type ChainTypes, master, nextUpdate, type Request, updatesText } from "./state";
 
 type ChainView = PlayView<ChainTypes>;
 type Case = Outlook<Request> | undefined;
 
 const query = (node: NodeId): Move<Request> => ({ kind: "request", node, request: { type: "read" } });
 
-function sendUpdate({ stateOf }: ChainView): Move<Request> | undefined {
+function sendUpdate(view: ChainView): Move<Request> | undefined {
+  const { stateOf } = view;
   const [node] = stateOf(master).chain;
   return node === undefined
     ? undefined
-    : { kind: "request", node, request: { type: "update", update: lastUpdate(stateOf(node)) + 1 } };
+    : { kind: "request", node, request: { type: "update", update: nextUpdate(stateOf(node), node, view) } };
 }
 
-/** Restarting a server does not help, because it never rejoins the chain. */
+/** Restarting a server does not help by itself, because it comes back empty and outside the chain. */
 function repair(view: ChainView, ...nodes: readonly NodeId[]): Move<Request> | undefined {
   if (view.down.includes(master)) return { kind: "restart", node: master };
   const [paused] = view.paused;
@@ -40,17 +41,20 @@ function damage(view: ChainView, chain: readonly NodeId[]): Case {
   if (!chain.some((id) => stateOf(id).member))
     return {
       headline: "No server is left in the chain.",
-      detail: "In this simulation, a crashed server never rejoins.",
+      detail: "A server can rejoin only by copying the history from another.",
       tone: "bad",
       isOver: true,
     };
-  const dead = chain.filter((id) => !stateOf(id).member);
+  const dead = chain.filter((id) => !stateOf(id).member && stateOf(id).joining === undefined);
   if (dead.length > 0)
     return {
       headline: `The master has yet to close the gap left by ${joinList(dead)}.`,
       ...(!connected(master, master) && { detail: "The master itself is not running." }),
       ...warning,
     };
+  const joining = chain.find((id) => stateOf(id).joining);
+  if (joining !== undefined)
+    return { headline: `${joining} is rejoining, and needs a copy of the history before it can serve.`, ...warning };
   if (
     chain.some(
       (id, at) => stateOf(id).previous !== (chain[at - 1] ?? null) || stateOf(id).next !== (chain[at + 1] ?? null),
@@ -88,17 +92,22 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
     return {
       headline: `${removed} was removed, but still thinks it is ${stateOf(removed).next === null ? "the tail" : "in the chain"}.`,
       tone: "warning",
-      offer: lastUpdate(stateOf(removed)) < lastUpdate(stateOf(tail)) ? query(removed) : offer,
+      offer: stateOf(removed).history.length < stateOf(tail).history.length ? query(removed) : offer,
     };
-  const isBack = nodes.some((id) => !chain.includes(id) && !down.includes(id));
-  const detail = isBack
-    ? "In this simulation, a restarted server does not rejoin."
+  const back = nodes.find((id) => !chain.includes(id) && !down.includes(id) && !stateOf(id).joining);
+  const detail = back
+    ? `${back} has restarted empty, and can rejoin at the tail.`
     : `The tail has ${updatesText(stateOf(tail).history)}.`;
   const headline =
     head === tail
       ? `${head} is both head and tail, and holds the only copy.`
       : `${joinList(chain)} have the same updates, so any one survivor would be enough.`;
-  return { headline, detail, tone: "good", offer };
+  return {
+    headline,
+    detail,
+    tone: "good",
+    offer: back ? { kind: "request", node: back, request: { type: "rejoin" } } : offer,
+  };
 }
 
 export const play: FreePlay<ChainTypes> = {

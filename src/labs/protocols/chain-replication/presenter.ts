@@ -1,7 +1,7 @@
 // Node summaries and message labels.
 import type { Definition, MessageLook } from "../lab-kit";
 import { narration } from "./narration";
-import { type ChainNode, type ChainTypes, master, type Message, updateName, updatesText } from "./state";
+import { type ChainNode, type ChainTypes, master, type Message, sequenceOf, updateName, updatesText } from "./state";
 
 function statusOf({ member, previous, next, history }: ChainNode): string {
   if (!member) return "not in the chain";
@@ -14,18 +14,24 @@ function label(message: Message): MessageLook {
     case "Update":
       return {
         name: message.updates.length === 1 ? "Update" : "Updates",
-        detail: message.updates.join(", "),
+        detail: message.updates.map(sequenceOf).join(", "),
         says:
           message.updates.length > 2 ? `${message.updates.length} updates` : message.updates.map(updateName).join(", "),
         tint: "update",
-        sign: String(message.updates.at(-1)),
+        sign: String(sequenceOf(message.updates.at(-1) ?? 0)),
       };
     case "Acknowledgement":
       return {
         name: "Acknowledgement",
-        detail: String(message.update),
+        detail: String(sequenceOf(message.update)),
         says: `tail has “${updateName(message.update)}”`,
       };
+    case "Join":
+      return { says: "may I rejoin?" };
+    case "Admit":
+      return { detail: message.previous, says: `follow ${message.previous}` };
+    case "Copy":
+      return { detail: message.history.map(sequenceOf).join(", "), says: "my history", tint: "update" };
     case "Crashed":
       return { name: "Crash notice" };
     case "NewPredecessor":
@@ -33,13 +39,13 @@ function label(message: Message): MessageLook {
         ? { name: "New head", says: "you are the head" }
         : { name: "New predecessor", detail: message.previous };
     case "LastUpdate":
-      return { name: "Last update", detail: String(message.last || "none") };
+      return { name: "Last update", detail: String(sequenceOf(message.last) || "none") };
     case "NewSuccessor":
       return message.next === null
         ? { name: "New tail", says: "you are the tail" }
         : {
             name: "New successor",
-            detail: `${message.next} (last update: ${message.last || "none"})`,
+            detail: `${message.next} (last update: ${sequenceOf(message.last) || "none"})`,
             says: `now send to ${message.next}`,
           };
   }

@@ -1,6 +1,17 @@
 // Normal operation (§3) and repair after a crash (§3.1, Figure 3).
 import { type Definition, type NodeId, nodeRef, phrase, type Phrase, ruleRef } from "../lab-kit";
-import { type ChainNode, type ChainTypes, type Here, lastUpdate, master, readerName, updatesText } from "./state";
+import { askToRejoin, onAdmit, onCopy, onJoin, sendCopy } from "./rejoin";
+import {
+  type ChainNode,
+  type ChainTypes,
+  type Here,
+  lastUpdate,
+  master,
+  nextUpdate,
+  readerName,
+  sequenceOf,
+  updatesText,
+} from "./state";
 
 /** The timer that runs between applying an update and forwarding it. */
 const forwardTimer = "pass on";
@@ -40,6 +51,13 @@ function apply(server: ChainNode, updates: readonly number[], here: Here): Chain
       : "The head has already replied to the client.";
   here.explain(reason, { section: "§3" });
   return { ...server, history };
+}
+
+/** Returns the updates that continue a rejoined server's history. Any others were sent to it before it crashed. */
+function continuation(server: ChainNode, updates: readonly number[], { rules }: Here): readonly number[] {
+  const last = sequenceOf(lastUpdate(server));
+  const fresh = updates.filter((update) => sequenceOf(update) > last);
+  return rules.missing && sequenceOf(fresh[0] ?? 0) !== last + 1 ? [] : fresh;
 }
 
 function forward(server: ChainNode, here: Here): ChainNode {
@@ -90,7 +108,7 @@ function spliceOut(state: ChainNode, server: NodeId, here: Here, reason: () => P
 
 /** Switches to a new successor, first resending the updates that it has missed. */
 function connectToSuccessor(server: ChainNode, next: NodeId, last: number, here: Here): ChainNode {
-  const missing = server.sent.filter((update) => update > last);
+  const missing = server.sent.filter((update) => sequenceOf(update) > sequenceOf(last));
   if (missing.length === 0) {
     here.explain(() => phrase`${nodeRef(next)} has missed nothing, so there is nothing to resend.`, repair);
     return { ...server, next };
@@ -133,24 +151,25 @@ export const handlers: Pick<
     reads: 0,
     chain: self === master ? nodes : [],
   }),
-  volatile: ["member", "previous", "next", "history", "waiting", "sent"],
+  volatile: ["member", "previous", "next", "history", "waiting", "sent", "joining", "successorLife"],
   onCrash: (_, self) => (self === master ? [] : [{ to: master, message: { type: "Crashed" } }]),
   onStart: (state, { self, nodes }) => {
     const at = nodes.indexOf(self);
     if (at < 0 || state.started) return state;
     return { ...state, started: true, member: true, previous: nodes[at - 1] ?? null, next: nodes[at + 1] ?? null };
   },
-  requests: (state, self, { nodes, settings, rules }) => {
+  requests: (state, self, run) => {
+    const { nodes, settings, rules } = run;
     const { member, previous, next, reads, chain } = state;
     if (self === master)
       // With the rule "crashed" off, the master may remove a live server. Allow that once, which shows the harm.
       return rules.crashed || chain.length < nodes.length
         ? []
         : chain.map((server) => ({ type: "remove", server }) as const);
-    if (!member) return [];
-    const update = lastUpdate(state) + 1;
+    if (!member) return !state.joining && (state.life ?? 0) < settings.rejoins ? [{ type: "rejoin" }] : [];
+    const update = nextUpdate(state, self, run);
     return [
-      ...(previous === null && update <= settings.updates ? [{ type: "update", update } as const] : []),
+      ...(previous === null && sequenceOf(update) <= settings.updates ? [{ type: "update", update } as const] : []),
       ...((next === null || !rules.tailReads) && reads < settings.reads ? [{ type: "read" } as const] : []),
     ];
   },
@@ -160,6 +179,8 @@ export const handlers: Pick<
         return update(state, request.update, here);
       case "read":
         return read(state, here);
+      case "rejoin":
+        return askToRejoin(state, here);
       case "remove":
         return spliceOut(
           state,
@@ -171,7 +192,8 @@ export const handlers: Pick<
   },
   onMessage: {
     Update: (server, { updates }, from, here) => {
-      if (server.member && from === server.previous) return apply(server, updates, here);
+      const fresh = server.life === undefined ? updates : continuation(server, updates, here);
+      if (server.member && from === server.previous && fresh.length > 0) return apply(server, fresh, here);
       here.explain(
         "A server accepts updates only while it is in the chain, and only from its current predecessor.",
         repair,
@@ -181,7 +203,7 @@ export const handlers: Pick<
     Acknowledgement: (server, { update: done }, _, here) => {
       acknowledge(server, done, here);
       here.explain(() => `The tail has ${updatesText([done])}, so no server will ever need to resend it.`, repair);
-      return { ...server, sent: server.sent.filter((number) => number > done) };
+      return { ...server, sent: server.sent.filter((number) => sequenceOf(number) > sequenceOf(done)) };
     },
     Crashed: (state, _, from, here) =>
       spliceOut(
@@ -191,7 +213,9 @@ export const handlers: Pick<
         () => phrase`Servers are fail-stop, so the master can be sure that ${nodeRef(from)} has halted.`,
       ),
     NewPredecessor: (server, { previous }, from, here) => {
-      if (previous !== null) here.send(from, { type: "LastUpdate", previous, last: lastUpdate(server) });
+      const copyFor = server.joining === "admitted" ? server.life : undefined;
+      if (previous !== null)
+        here.send(from, { type: "LastUpdate", previous, last: lastUpdate(server), ...(copyFor && { copyFor }) });
       const reason =
         previous === null
           ? `Updates that only the old head had are lost, ${here.rules.tailReplies ? "but none of them was complete" : "even if it had confirmed them"}.`
@@ -199,16 +223,24 @@ export const handlers: Pick<
       here.explain(reason, repair);
       return { ...server, previous };
     },
-    LastUpdate: ({ chain }, { previous, last }, from, here) => {
+    LastUpdate: ({ chain }, { previous, last, copyFor }, from, here) => {
       if (chain[chain.indexOf(from) - 1] !== previous) return;
-      here.send(previous, { type: "NewSuccessor", next: from, last });
+      here.send(previous, { type: "NewSuccessor", next: from, last, ...(copyFor && { copyFor }) });
       here.explain(
-        () => phrase`${nodeRef(previous)} needs this number to work out which updates ${nodeRef(from)} has missed.`,
+        () =>
+          copyFor
+            ? phrase`${nodeRef(from)} needs a copy of ${nodeRef(previous)}'s whole history.`
+            : phrase`${nodeRef(previous)} needs this number to work out which updates ${nodeRef(from)} has missed.`,
         repair,
       );
     },
-    NewSuccessor: (server, { next, last }, _, here) =>
-      next === null ? becomeTail(server, here) : connectToSuccessor(server, next, last, here),
+    NewSuccessor: (server, { next, last, copyFor }, _, here) => {
+      if (next === null) return becomeTail(server, here);
+      return copyFor ? sendCopy(server, next, copyFor, here) : connectToSuccessor(server, next, last, here);
+    },
+    Join: onJoin,
+    Admit: onAdmit,
+    Copy: onCopy,
   },
   onTimer: (server, _, here) => forward(server, here),
 };

@@ -124,9 +124,9 @@ export const scenarios: Readonly<Record<string, Scenario<ChainTypes>>> = {
       again: { title: "The client retries", when: ({ kind, node }) => kind === "request" && node === "B" },
     },
     claim:
-      "The update died with the head before its client had a reply, so the client simply retried. Losing a pending update does not violate consistency.",
+      "The update died with the head before its client had a reply, so the client sent a new request to B. Losing a pending update does not violate consistency.",
     tryNext: { text: "Crash the tail", scenario: "tail-crashes" },
-    shows: (run) => historyAt(run, "C") === "1",
+    shows: (run) => run.stateOf("C").history.length === 1 && run.operations[0]?.returned === undefined,
   },
 
   "tail-crashes": {
@@ -244,7 +244,7 @@ export const scenarios: Readonly<Record<string, Scenario<ChainTypes>>> = {
     title: "Goal: a client misses an update",
     steps: 0,
     watch: "You control this run. Choose which server crashes, and when clients send updates and queries.",
-    settings: { updates: 2, reads: 1, crashes: 1 },
+    settings: { updates: 2, reads: 1, crashes: 1, rejoins: 0 },
     goal: {
       title: "Make a client miss an update that was already confirmed.",
       property: "oneCopy",

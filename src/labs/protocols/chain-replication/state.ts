@@ -1,15 +1,21 @@
 // The state of the servers and the master, and their messages (van Renesse and Schneider, §3).
-import { type Context, joinList, type NodeId } from "../lab-kit";
+import { type Context, joinList, type NodeId, type Run } from "../lab-kit";
 
 export interface ChainNode {
-  /** Survives a crash, so that a restarted server does not rejoin the chain. */
+  /** Survives a crash, so that a restarted server does not resume its old place in the chain. */
   readonly started: boolean;
+  /** How often the server has asked to rejoin, which tells messages for its former lives apart. Absent if never. */
+  readonly life?: number;
+  /** Set from a server's request to rejoin until it has received a copy of the history. */
+  readonly joining?: "asked" | "admitted" | undefined;
+  /** The life of a successor that is waiting for a copy which this server has yet to receive itself. */
+  readonly successorLife?: number | undefined;
   /** Whether the server believes that it is in the chain. */
   readonly member: boolean;
   /** The predecessor and successor; null at the head and the tail respectively. */
   readonly previous: NodeId | null;
   readonly next: NodeId | null;
-  /** The sequence numbers of the applied updates. */
+  /** The applied updates, in order (see `nextUpdate`). */
   readonly history: readonly number[];
   /** Updates that have been applied but not yet forwarded. */
   readonly waiting: readonly number[];
@@ -28,17 +34,27 @@ export type Message =
   | { readonly type: "Crashed" }
   /** Messages 1 to 3 of Figure 3; a new head has no predecessor, and a new tail no successor. */
   | { readonly type: "NewPredecessor"; readonly previous: NodeId | null }
-  | { readonly type: "LastUpdate"; readonly previous: NodeId; readonly last: number }
-  | { readonly type: "NewSuccessor"; readonly next: NodeId | null; readonly last: number };
+  /** `copyFor` is the life of a server that is rejoining, and needs the whole history. */
+  | { readonly type: "LastUpdate"; readonly previous: NodeId; readonly last: number; readonly copyFor?: number }
+  | { readonly type: "NewSuccessor"; readonly next: NodeId | null; readonly last: number; readonly copyFor?: number }
+  /** Extending the chain (§3.1): a restarted server's request, the master's reply, and the predecessor's history. */
+  | { readonly type: "Join"; readonly life: number }
+  | { readonly type: "Admit"; readonly life: number; readonly previous: NodeId }
+  | { readonly type: "Copy"; readonly life: number; readonly history: readonly number[] };
 
-/** User actions: submit an update or a query, or make the master remove a server. */
+/** User actions: submit an update or a query, let a restarted server rejoin, or make the master remove a server. */
 export type Request =
   | { readonly type: "update"; readonly update: number }
-  | { readonly type: "read" }
+  | { readonly type: "read" | "rejoin" }
   /** The master removes a server that has not crashed. */
   | { readonly type: "remove"; readonly server: NodeId };
 
-type Settings = { readonly updates: number; readonly reads: number };
+type Settings = {
+  readonly updates: number;
+  readonly reads: number;
+  readonly rejoins: number;
+  readonly distinct: boolean;
+};
 /** The ids of the protocol rules that the user can switch off. Each is described in the main file, lab.ts. */
 export type Rules = "tailReads" | "tailReplies" | "missing" | "crashed";
 export interface ChainTypes {
@@ -59,17 +75,34 @@ export const readerName = (server: NodeId): string => `reader at ${server}`;
 
 export const lastUpdate = ({ history }: Pick<ChainNode, "history">): number => history.at(-1) ?? 0;
 
+export const serverNames = ["A", "B", "C", "D", "E"] as const;
+
+/** An update's number holds its sequence number in the last two digits, and the head that accepted it in the rest. */
+export const sequenceOf = (update: number): number => update % 100;
+
+/** Returns the number for a head's next update. It differs from that of any update that an earlier head has lost. */
+export function nextUpdate(head: ChainNode, self: NodeId, { nodes, settings }: Run<ChainTypes>): number {
+  const origin = settings.distinct ? nodes.indexOf(self) + serverNames.length * (head.life ?? 0) : 0;
+  return 100 * origin + sequenceOf(lastUpdate(head)) + 1;
+}
+
 /** The stages of an order, which name the first updates. */
 const stages = ["buy tea", "paid", "packed", "shipped", "delivered", "returned", "refunded", "reviewed", "archived"];
 
-/** Returns the name under which readers see the update with this sequence number. */
-export const updateName = (update: number): string => stages[update - 1] ?? `update ${update}`;
+/** Returns the name under which readers see an update: “paid”, or “paid (B)” if it entered at the later head B. */
+export function updateName(update: number): string {
+  const [sequence, origin] = [sequenceOf(update), Math.floor(update / 100)];
+  const name = stages[sequence - 1] ?? `update ${sequence}`;
+  const [head, life] = [serverNames[origin % serverNames.length], Math.floor(origin / serverNames.length)];
+  return origin === 0 ? name : `${name} (${head}${"′".repeat(life)})`;
+}
 
 /** Formats a list of updates: “buy tea” and “paid”, or "updates 1 to 5" for a long one. */
 export function updatesText(updates: readonly number[]): string {
-  const [first] = updates;
+  const sequence = updates.map(sequenceOf);
+  const [first] = sequence;
   if (first === undefined) return "no updates";
-  const last = updates.at(-1) ?? first;
+  const last = sequence.at(-1) ?? first;
   if (updates.length > 3 && last - first === updates.length - 1) return `updates ${first} to ${last}`;
   return joinList(updates.map((update) => `“${updateName(update)}”`));
 }

@@ -13,7 +13,7 @@ type NodeStates = Readonly<Record<NodeId, ChordNode>>;
 
 /** Returns the first live entry in a node's successor list. */
 export const firstLiveSuccessor = (all: NodeStates, id: NodeId): NodeId | undefined =>
-  all[id]?.successors.find((other) => all[other]?.joined || all[other]?.joining);
+  all[id]?.successors.find((other) => all[other]?.joined || (all[other]?.joining && !all[other].hasReturned));
 
 const members = (all: NodeStates): readonly NodeId[] => Object.keys(all).filter((id) => all[id]?.joined);
 
@@ -21,14 +21,14 @@ const members = (all: NodeStates): readonly NodeId[] => Object.keys(all).filter(
 export const strandedNodes = (all: NodeStates): readonly NodeId[] =>
   members(all).filter((id) => !all[firstLiveSuccessor(all, id) ?? ""]?.joined);
 
-/** Returns the cycles that the first-successor pointers form. */
+/** Returns the cycles that each node's first live successor forms, as Zave defines the ring. */
 export const successorCycles = (all: NodeStates): readonly (readonly NodeId[])[] =>
   members(all).flatMap((id) => {
     const visited: NodeId[] = [];
     let at: NodeId | undefined = id;
     while (at !== undefined && !visited.includes(at)) {
       visited.push(at);
-      at = all[at]?.successors[0];
+      at = firstLiveSuccessor(all, at);
     }
     // Report each cycle only once, from its first member.
     return at === id && members(all).find((one) => visited.includes(one)) === id ? [visited] : [];
@@ -36,8 +36,32 @@ export const successorCycles = (all: NodeStates): readonly (readonly NodeId[])[]
 
 export const describeSplitRing = (all: NodeStates): string => {
   const [one = [], ...others] = successorCycles(all);
+  if (one.length === 0) return "The successor pointers no longer form a ring.";
   return `The ring has split: lookups from ${joinList(one)} can no longer reach ${joinList(others.flat())}.`;
 };
+
+/** Finds a node on a ring whose successor lies beyond another node of that ring. */
+export const findSkip = (all: NodeStates) =>
+  successorCycles(all).flatMap((ring) =>
+    ring.flatMap((node) => {
+      const [next, skipped] = [firstLiveSuccessor(all, node), successorOf(ringIdOf(node) + 1, ring)];
+      return next === skipped ? [] : { node, next, skipped };
+    }),
+  )[0];
+
+/**
+ * Finds a lookup whose answer lies beyond a founder that has never failed. Chord promises no more than that, because
+ * until stabilisation ends, an answer can miss a newcomer or name a node that has failed.
+ */
+export function findWrongAnswer(all: NodeStates) {
+  const founders = Object.keys(all).filter((id) => all[id]?.isFounder);
+  for (const [asker, { lookup }] of Object.entries(all)) {
+    if (!lookup?.found) continue;
+    const owner = successorOf(lookup.key, [...founders, lookup.found]);
+    if (owner !== lookup.found) return { asker, owner, ...lookup };
+  }
+  return undefined;
+}
 
 export const describeMissingSuccessor = (all: NodeStates): string => {
   const [first = ""] = strandedNodes(all);

@@ -1,6 +1,14 @@
 // The Chord simulation: a ring of nodes, each of which knows only a few others.
 import { messagesSent, protocol } from "../lab-kit";
-import { causes, describeMissingSuccessor, describeSplitRing, strandedNodes, successorCycles } from "./explanations";
+import {
+  causes,
+  describeMissingSuccessor,
+  describeSplitRing,
+  findSkip,
+  findWrongAnswer,
+  strandedNodes,
+  successorCycles,
+} from "./explanations";
 import { picture } from "./picture";
 import { play } from "./play";
 import { presenter } from "./presenter";
@@ -22,7 +30,7 @@ export default protocol<ChordTypes>({
     "As in §IV.E.3, a node that times out tries its next best finger or successor. The acknowledgements that this needs are our addition, as is falling back on a finger when the whole successor list has failed.",
     "The answer to a lookup goes straight to its origin, whereas in the paper it retraces the query's path (§IV.C).",
     "A node can time out on a neighbour that is merely slow, a case that the paper's theorems do not cover.",
-    "A failed node never rejoins the ring.",
+    "A failed node rejoins only when you tell it to, and has no fingers afterwards. The checker does not try rejoining.",
   ],
   nodes: {
     title: "Nodes on the ring",
@@ -116,16 +124,34 @@ export default protocol<ChordTypes>({
     },
   },
   ...handlers,
+  historyVariables: { isFounder: (past, { kind, after }) => (past || kind === "start") && after.joined },
   invariants: {
-    one: {
-      title: "There is only one ring",
-      holds: (_, { states }) => successorCycles(states).length < 2,
-      violated: (_, { states }) => describeSplitRing(states),
-    },
     successor: {
       title: "Every node has a successor that can answer",
       holds: (_, { states }) => strandedNodes(states).length === 0,
       violated: (_, { states }) => describeMissingSuccessor(states),
+    },
+    one: {
+      title: "There is exactly one ring",
+      holds: (_, { states }) => successorCycles(states).length === 1,
+      violated: (_, { states }) => describeSplitRing(states),
+    },
+    ordered: {
+      title: "The ring is in the order of its identifiers",
+      holds: (_, { states }) => !findSkip(states),
+      violated: (_, { states }) => {
+        const { node, next, skipped } = findSkip(states) ?? {};
+        return `The ring is out of order: it passes from ${node} to ${next} before it reaches ${skipped}.`;
+      },
+    },
+    answer: {
+      title: "A lookup never skips a node that has been on the ring from the start",
+      holds: (_, { states }) => !findWrongAnswer(states),
+      exercised: ({ lookups }) => lookups > 0,
+      violated: (_, { states }) => {
+        const { asker, key, found, owner } = findWrongAnswer(states) ?? {};
+        return `${asker} was told that ${found} has key ${key}, although ${owner} comes first and has never failed.`;
+      },
     },
   },
   reachable: {

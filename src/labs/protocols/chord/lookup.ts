@@ -75,13 +75,21 @@ export function receiveAnswer(
   const isJoin = id === ringIdOf(here.self);
   // A retried join can be answered twice.
   if (isJoin && state.joined) return state;
+  // The ring may still list a returning node, which cannot be its own successor.
+  const others = successors.filter((other) => other !== here.self);
+  if (isJoin && state.hasReturned && (others.length === 0 || !state.joining)) return state;
   if (here.settings.retries) here.clearTimer(timers.lookup);
   if (!isJoin) {
     here.explain(why, { section: "§IV.D" });
     return { ...state, lookup: { key: id, found: successors[0] ?? here.self } };
   }
   here.explain(() => `The rest of the ring learns about ${here.self} through stabilisation.`, { section: "§IV.E.1" });
-  return { ...state, joining: false, joined: true, successors: truncateSuccessors(successors, here) };
+  return {
+    ...state,
+    joining: false,
+    joined: true,
+    successors: truncateSuccessors(state.hasReturned ? others : successors, here),
+  };
 }
 
 export function startLookup(state: ChordNode, key: number, here: Here): ChordNode {
@@ -91,7 +99,7 @@ export function startLookup(state: ChordNode, key: number, here: Here): ChordNod
 
 /** Asks a member of the initial ring to find this node's successor. Each retry asks the next member. */
 export function startJoin(state: ChordNode, here: Here): ChordNode {
-  const members = initialRing(here);
+  const members = initialRing(here).filter((id) => id !== here.self);
   const contact = members[state.timeouts % members.length];
   if (contact !== undefined) here.send(contact, { type: "FindSuccessor", id: ringIdOf(here.self), asker: here.self });
   if (mayRetry(state, here)) here.setTimer(timers.lookup, LOOKUP_TIMEOUT);

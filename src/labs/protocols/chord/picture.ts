@@ -205,7 +205,7 @@ function violationIn(rings: Rings, view: Scene): BoardFocus | undefined {
   const next = firstLiveSuccessor(view.states, node);
   const text = next
     ? `${node} points to ${next}, which has not joined yet.`
-    : `${node} knew only ${joinList(view.stateOf(node).successors)}, so lookups can go no further.`;
+    : `${node} has lost every successor in its list.`;
   return { on: [node], title: "The ring is broken", text, violation: "fault" };
 }
 

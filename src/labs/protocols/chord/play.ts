@@ -2,13 +2,14 @@
 import { formatCount, type FreePlay, joinList, type Move, type NodeId, type Outlook, type PlayView } from "../lab-kit";
 import { describeMissingSuccessor, strandedNodes, successorCycles } from "./explanations";
 import { latestLookup } from "./lookup-path";
-import { type ChordTypes, type Request, ringIdOf, successorOf, timers } from "./state";
+import { type ChordNode, type ChordTypes, type Request, ringIdOf, successorOf, timers } from "./state";
 
 type ChordView = PlayView<ChordTypes>;
 type Case = Outlook<Request> | undefined;
 
 const ask = (node: NodeId, request: Request): Move<Request> => ({ kind: "request", node, request });
 const lookUp = (node: NodeId, key = 54): Move<Request> => ask(node, { type: "lookup", key });
+const hasLeft = ({ started, joined, joining }: ChordNode): boolean => started && !joined && !joining;
 const membersOf = ({ nodes, stateOf }: ChordView): readonly NodeId[] => nodes.filter((id) => stateOf(id).joined);
 
 /** Returns the owner that a lookup of the user's has just named, if it is the right one. */
@@ -111,17 +112,17 @@ function wholeRing(view: ChordView): Outlook<Request> {
 
 function situation(view: ChordView): Outlook<Request> {
   const outlook = lookupResult(view) ?? brokenRing(view) ?? wrongPointer(view) ?? wholeRing(view);
-  const restarted = view.nodes.filter((id) => {
-    const { started, joined, joining } = view.stateOf(id);
-    return started && !joined && !joining && view.connected(id, id);
-  });
+  const restarted = view.nodes.filter((id) => hasLeft(view.stateOf(id)) && view.connected(id, id));
   if (restarted.length === 0) return outlook;
-  const note = `${joinList(restarted)} ${restarted.length > 1 ? "have" : "has"} restarted, but in this simulation a crashed node never rejoins the ring.`;
-  return { ...outlook, detail: `${outlook.detail ?? ""} ${note}`.trim() };
+  const [first = ""] = restarted;
+  const note = `${joinList(restarted)} ${restarted.length > 1 ? "have" : "has"} restarted with no pointers, and can join like a new node.`;
+  const offer = outlook.tone === "good" ? ask(first, { type: "join" }) : outlook.offer;
+  return { ...outlook, detail: `${outlook.detail ?? ""} ${note}`.trim(), offer };
 }
 
 export const play: FreePlay<ChordTypes> = {
   situation,
+  requests: (node, { stateOf }) => (hasLeft(stateOf(node)) ? [{ type: "join" }] : undefined),
   values: { lookups: 99, rounds: 99, timeouts: 99 },
   // Nodes stabilise only when a neighbour crashes, so a partition or a pause would go unnoticed.
   faults: ["crash", "drop", "delay"],

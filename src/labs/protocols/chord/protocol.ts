@@ -95,6 +95,7 @@ export const handlers: Pick<
     lookups: 0,
     rounds: 0,
     timeouts: 0,
+    isFounder: false,
   }),
   volatile: ["joining", "joined", "successors", "predecessor", "fingers", "waiting", "lookup"],
   onCrash: ({ predecessor, successors: [successor] }, self, { settings }) =>
@@ -126,7 +127,7 @@ export const handlers: Pick<
   onRequest: (state, request, here) => {
     switch (request.type) {
       case "join":
-        return startJoin(state, here);
+        return startJoin(state.started ? { ...state, hasReturned: true } : state, here);
       case "lookup":
         return startLookup({ ...state, lookups: state.lookups + 1 }, request.key, here);
       case "stabilize":

@@ -342,7 +342,7 @@ export const scenarios: Readonly<Record<string, Scenario<ChordTypes>>> = {
       },
       split: {
         title: "N14 and N32 form a separate ring",
-        when: (after) => successorCycles(after.states).length === 2,
+        when: (after) => after.down.length === 3 && pointsTo(after, "N14", "N32"),
       },
     },
     claim:

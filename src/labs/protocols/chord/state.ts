@@ -2,8 +2,10 @@
 import { type Context, type NodeId, type Run } from "../lab-kit";
 
 export interface ChordNode {
-  /** Set once the node starts to join. It survives a crash, so that a failed node cannot rejoin. */
+  /** Set once the node starts to join. It survives a crash, so that a restarted node stays outside the ring. */
   readonly started: boolean;
+  /** Set once a failed node starts to join again. Pointers to its former self count as dead until it has joined. */
+  readonly hasReturned?: true;
   /** The node is waiting to learn its successor. */
   readonly joining: boolean;
   /** The successor list. Empty until the node has joined. */
@@ -20,6 +22,8 @@ export interface ChordNode {
   readonly lookups: number;
   readonly rounds: number;
   readonly timeouts: number;
+  /** A history variable: the node has been on the ring since the run began. */
+  readonly isFounder: boolean;
 }
 
 export interface Query {

@@ -1,21 +1,26 @@
 // Describes each violation, and explains the counterexample for each rule.
-import { type Counterexample, type NodeId, nodeRef, type Phrase, phrase, valueRef, type World } from "../lab-kit";
+import {
+  type Counterexample,
+  type NodeId,
+  nodeRef,
+  type Phrase,
+  phrase,
+  valueRef,
+  type Violation,
+  type World,
+} from "../lab-kit";
 import { commandPhrase } from "./phases";
+import { findChangedCommand, projectReplica } from "./properties";
 import { type Entry, entryOf, type EPaxos, type Replica, type Rules } from "./state";
 
 const entries = ({ states }: World<EPaxos>): readonly (Entry & { readonly at: NodeId })[] =>
   Object.entries(states).flatMap(([at, state]) => state.log.map((entry) => ({ at, ...entry })));
 
-export function describeChangedDependencies(_: readonly Replica[], world: World<EPaxos>): Phrase {
-  const all = entries(world);
-  const changed = all.find(
-    ({ name, after, status }) =>
-      (status === "accepted" || status === "committed") &&
-      all.some((other) => other.name === name && other.status === "committed" && other.after.join() !== after.join()),
-  );
-  return changed
-    ? phrase`${nodeRef(changed.at)} gave ${commandPhrase(changed.name)} new dependencies, although it was already committed.`
-    : [];
+export function describeChangedDependencies(all: readonly Replica[], { step }: Violation<EPaxos>): Phrase {
+  const name = findChangedCommand(all.map(projectReplica));
+  return name === undefined || step?.node === undefined
+    ? []
+    : phrase`${nodeRef(step.node)} gave ${commandPhrase(name)} new dependencies, although it was already committed.`;
 }
 
 interface Disagreement {

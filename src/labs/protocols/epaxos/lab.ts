@@ -7,46 +7,12 @@ import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
 import { inspect, label, status } from "./presenter";
+import { findChangedCommand, historyVariables, onlyProposed, projectReplica, sameOrder } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { replicas, siteLatencies } from "./sites";
-import { type EPaxos, type Replica, type ReplicaView, sharedKeys } from "./state";
+import { type EPaxos, sharedKeys } from "./state";
 import { waiting } from "./waiting";
-
-const projectReplica = ({ log, done }: Replica): ReplicaView => ({
-  fixed: log
-    .filter(({ status }) => status === "committed" || status === "accepted")
-    .map(({ name, on, seq, after, voted, status }) => ({
-      name,
-      content: `${on ?? ""} ${seq} ${after.join()}`,
-      ballot: voted,
-      isCommitted: status === "committed",
-    })),
-  done: sharedKeys.map((key) =>
-    done.filter((name) => log.some((entry) => entry.name === name && entry.on === key)).join(),
-  ),
-});
-
-/** A command commits with the same attributes everywhere, and no later ballot accepts different ones. */
-const isStable = (all: readonly ReplicaView[]): boolean => {
-  const fixed = all.flatMap((view) => view.fixed);
-  return fixed.every(
-    (one) =>
-      !one.isCommitted ||
-      fixed.every(
-        (other) =>
-          other.name !== one.name ||
-          other.content === one.content ||
-          (!other.isCommitted && other.ballot <= one.ballot),
-      ),
-  );
-};
-
-const sameOrder = (all: readonly ReplicaView[]): boolean =>
-  sharedKeys.every((_, keyIndex) => {
-    const orders = all.map(({ done }) => done[keyIndex] ?? "");
-    return orders.every((one) => orders.every((other) => one.startsWith(other) || other.startsWith(one)));
-  });
 
 export default protocol<EPaxos>({
   ...handlers,
@@ -59,6 +25,7 @@ export default protocol<EPaxos>({
     "A replica can recover another's command only if the fast quorum is all replicas but one. The extra recovery rules for the optimised quorum of §4.4 are not implemented.",
     "A lost Commit is not resent. The replica that missed it recovers the command only when another command depends on it.",
     "A command's dependencies list every earlier command on its key, rather than only the latest from each replica.",
+    "Execution linearizability (§4.2) is not checked, because the clients are not simulated.",
     "Ballot numbers are integers, assigned to the replicas in rotation. All of a replica's state survives a crash.",
   ],
   nodes: { setting: "replicas", title: "Replicas", names: replicas, min: 3, initial: 3 },
@@ -119,6 +86,12 @@ export default protocol<EPaxos>({
       initial: true,
       help: "A replica that has waited 500 to 1,000 ms for a command to commit starts to recover it.",
     },
+    widens: {
+      title: "Ask the other replicas",
+      initial: true,
+      help: "A leader whose nearest replicas do not reply in time asks the rest, and finishes on the slow path.",
+      applies: ({ patient }) => patient,
+    },
   },
   faults: { crashes: 2, drops: 2 },
   copies: "unlimited",
@@ -159,11 +132,12 @@ export default protocol<EPaxos>({
       cause: causes.twoBallots,
     },
   },
+  historyVariables,
   project: projectReplica,
   invariants: {
     stays: {
       title: "A committed command keeps its dependencies",
-      holds: isStable,
+      holds: (all) => findChangedCommand(all) === undefined,
       violated: describeChangedDependencies,
     },
     order: {
@@ -171,11 +145,16 @@ export default protocol<EPaxos>({
       holds: sameOrder,
       violated: describeDifferentOrders,
     },
+    proposed: {
+      title: "Nontriviality: only a command that a client sent is committed",
+      holds: onlyProposed,
+      violated: () => "A replica committed a write that no client had sent.",
+    },
   },
   reachable: {
     done: {
       title: "A command is executed",
-      holds: (all) => all.some(({ done }) => done.some((names) => names !== "")),
+      holds: (all) => all.some(({ done }) => done.some((names) => names.length > 0)),
     },
   },
   measures,
@@ -190,6 +169,7 @@ export default protocol<EPaxos>({
   narration,
   waiting,
   scenarios,
+  formerDefaults: [{ settings: { widens: false } }],
   guide: `
 # No leader
 The picture says *write* and *conflict* where the paper says *command* and *interfere*. Any replica can lead a command, and it needs replies only from its nearest neighbours. On the fast path, a command is

@@ -84,6 +84,8 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<EPaxo
 function startSentence({ self, sent }: NodeStep<EPaxos>, lead: string): Phrase {
   const message = sent[0]?.message;
   if (!message) return phrase`${nodeRef(self)} ${lead}has no ballot to start.`;
+  if (lead !== "" && "on" in message)
+    return phrase`${nodeRef(self)} ${lead}asks the other replicas about ${commandPhrase(message.name)}.`;
   return "on" in message
     ? phrase`${nodeRef(self)} receives a write to ${valueRef(message.on ?? "")} and leads it.`
     : phrase`${nodeRef(self)} ${lead}starts to recover ${commandPhrase(message.name)} in ballot ${message.ballot}.`;

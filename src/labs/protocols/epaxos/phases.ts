@@ -12,7 +12,7 @@ import {
   valueRef,
 } from "../lab-kit";
 import { executionOrder } from "./execution";
-import { peersByDistance } from "./sites";
+import { peersByDistance, roundTrip } from "./sites";
 import {
   type Attributes,
   type CommandBallot,
@@ -38,6 +38,8 @@ export const commandPhrase = (name: string): PhraseFragment => valueRef(titleOf(
 export const commandList = (names: readonly string[]): Phrase => listPhrase(names.map(commandPhrase));
 export const sortedUnique = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
 export const attributesOf = ({ on, seq, after }: Attributes): Attributes => ({ on, seq, after });
+export const isSame = (one: Attributes, other: Attributes): boolean =>
+  one.on === other.on && one.seq === other.seq && one.after.join() === other.after.join();
 /** Returns the log entry for a vote in a ballot. */
 export const newEntry = ({ name, ballot }: CommandBallot, content: Attributes, status: CommandStatus): Entry => ({
   name,
@@ -111,9 +113,19 @@ export function startAcceptPhase(
   rule?: Rules,
 ): Replica {
   const entry = newEntry(round, content, "accepted");
-  sendToQuorum({ type: "Accept", ...round, ...attributesOf(content) }, majority(here.nodes), here);
+  const isWidened = replica.tasks.some((task) => task.name === round.name && task.isWidened);
+  sendToQuorum(
+    { type: "Accept", ...round, ...attributesOf(content) },
+    isWidened ? here.nodes.length : majority(here.nodes),
+    here,
+  );
   here.explain(why, { section: "§4.3.1", ...(rule && { rule }) });
-  return withTask(withEntry(replica, entry), { ...round, phase: "accept", answers: [{ ...entry, from: here.self }] });
+  return withTask(withEntry(replica, entry), {
+    ...round,
+    phase: "accept",
+    answers: [{ ...entry, from: here.self }],
+    ...(isWidened && { isWidened }),
+  });
 }
 
 export function commitCommand(
@@ -157,6 +169,34 @@ export function learnCommit(
   if (here.settings.patient) here.clearTimer(name);
   awaitCommits(next, missing, here);
   return { ...next, done };
+}
+
+/** Gives a new command's nearest quorum time for the fast and the slow path, with a margin for jitter. */
+export function setReplyTimer(name: string, here: Here): void {
+  if (!here.settings.patient || !here.settings.widens) return setRecoveryTimer(name, here);
+  const farthest = peersByDistance(here)[effectiveFastQuorumSize(here) - 2] ?? here.self;
+  here.setTimer(name, 2.5 * roundTrip(here.self, farthest));
+}
+
+/**
+ * Repeats the current phase of a leader's own command to the replicas that it has not asked. Returns undefined if it
+ * has done so already, or if the command has left ballot 0.
+ */
+export function widenQuorum(replica: Replica, name: string, here: Here): Replica | undefined {
+  const task = replica.tasks.find((one) => one.name === name);
+  if (!here.settings.widens || task?.ballot !== 0 || task.isWidened) return undefined;
+  const type = task.phase === "accept" ? "Accept" : "PreAccept";
+  const nearest = peersByDistance(here).slice(
+    0,
+    (type === "Accept" ? majority(here.nodes) : effectiveFastQuorumSize(here)) - 1,
+  );
+  for (const to of here.peers)
+    if (!nearest.includes(to)) here.send(to, { type, name, ballot: 0, ...attributesOf(entryOf(replica, name)) });
+  setRecoveryTimer(name, here);
+  here.explain("Any majority will do for the slow path, so a failed replica causes no election and no recovery.", {
+    section: "§4.3.1",
+  });
+  return withTask(replica, { ...task, isWidened: true });
 }
 
 export function setRecoveryTimer(name: string, here: Here): void {

@@ -8,9 +8,12 @@ import {
   commandPhrase,
   commitCommand,
   effectiveFastQuorumSize,
+  isSame,
   learnCommit,
   newEntry,
   setRecoveryTimer,
+  setReplyTimer,
+  widenQuorum,
   sortedUnique,
   startAcceptPhase,
   startPreAcceptPhase,
@@ -37,8 +40,6 @@ import {
 /** The timer for automatic commands, and the range of the pause between them in milliseconds. */
 export const nextCommandTimer = "next command";
 const commandInterval = [20, 200] as const;
-const isSame = (one: Attributes, other: Attributes): boolean =>
-  one.on === other.on && one.seq === other.seq && one.after.join() === other.after.join();
 
 /** Explicit prepare (§4.6): opens a higher ballot for a stalled command and asks the others for their entries. */
 function startRecovery(replica: Replica, name: string, here: Here): Replica {
@@ -132,7 +133,7 @@ function chooseRecoveryPhase(replica: Replica, { name, ballot, answers }: Leader
 /** Takes the fast or the slow path once a quorum has replied to PreAccept. */
 function choosePath(
   replica: Replica,
-  { name, ballot, answers: [ownAnswer, ...others] }: LeaderTask,
+  { name, ballot, isWidened, answers: [ownAnswer, ...others] }: LeaderTask,
   here: Here,
 ): Replica {
   const [first] = others;
@@ -145,7 +146,7 @@ function choosePath(
   };
   const content = here.rules.union ? union : ownAnswer;
   const off = phrase`${ruleRef("union")} is off, so the dependencies that the others reported are ignored.`;
-  if (ballot === 0 && others.every((one) => isSame(one, first))) {
+  if (ballot === 0 && !isWidened && others.every((one) => isSame(one, first))) {
     return commitCommand(
       replica,
       { name, ballot },
@@ -165,7 +166,7 @@ function choosePath(
     here,
     () =>
       here.rules.union
-        ? phrase`${ballot === 0 ? "The replies differ" : "Recovery never uses the fast path"}, so a majority must accept the union of the dependencies.`
+        ? phrase`${ballot > 0 ? "Recovery never uses the fast path" : isWidened ? "The fast quorum did not reply in time" : "The replies differ"}, so a majority must accept the union of the dependencies.`
         : off,
     "union",
   );
@@ -189,7 +190,8 @@ function countReply(
     ...task,
     answers: [ownAnswer, ...[...others, { ...reply, from }].sort((a, b) => (a.from < b.from ? -1 : 1))],
   };
-  const quorum = phase === "pre-accept" && ballot === 0 ? effectiveFastQuorumSize(here) : majority(here.nodes);
+  const quorum =
+    phase === "pre-accept" && ballot === 0 && !task.isWidened ? effectiveFastQuorumSize(here) : majority(here.nodes);
   if (next.answers.length < quorum) return withTask(replica, next);
   switch (phase) {
     case "pre-accept":
@@ -220,7 +222,7 @@ function leadCommand(replica: Replica, keyOf: (name: string) => string, here: He
     here,
     () => phrase`${nodeRef(here.self)} asks the rest of its fast quorum for any other writes to ${valueRef(on)}.`,
   );
-  setRecoveryTimer(name, here);
+  setReplyTimer(name, here);
   return next;
 }
 
@@ -248,7 +250,7 @@ function scheduleNextCommand(replica: Replica, here: Here): Replica {
 type Handlers = Pick<Definition<EPaxos>, "init" | "requests" | "onStart" | "onRequest" | "onTimer" | "onMessage">;
 
 export const handlers: Handlers = {
-  init: () => ({ log: [], tasks: [], done: [] }),
+  init: () => ({ log: [], tasks: [], done: [], commits: [], asked: [] }),
   requests: (replica, self, config) => {
     const { settings, nodes } = config;
     const mayAsk = nodes.indexOf(self) < settings.leaders && ownCommands(replica, self) < settings.commands;
@@ -272,7 +274,7 @@ export const handlers: Handlers = {
   onTimer: (replica, name, here) =>
     name === nextCommandTimer
       ? scheduleNextCommand(leadAutomatic(replica, here), here)
-      : startRecovery(replica, name, here),
+      : (widenQuorum(replica, name, here) ?? startRecovery(replica, name, here)),
   onMessage: {
     PreAccept: (replica, message, from, here) => {
       const { name, ballot } = message;

@@ -10,7 +10,7 @@ export const siteOf = (replica: NodeId): string => siteByNode[replica] ?? "";
 export const siteLatencies = regionalLatency(sites);
 
 const oneWay = (from: NodeId, to: NodeId): number => siteLatencies.between[siteOf(from)]?.[siteOf(to)] ?? 0;
-const roundTrip = (a: NodeId, b: NodeId): number => oneWay(a, b) + oneWay(b, a);
+export const roundTrip = (a: NodeId, b: NodeId): number => oneWay(a, b) + oneWay(b, a);
 
 const byDistance = new Map<NodeId, readonly NodeId[]>(
   replicas.map((self) => [self, replicas.toSorted((a, b) => roundTrip(self, a) - roundTrip(self, b))]),

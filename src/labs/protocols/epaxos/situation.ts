@@ -66,11 +66,11 @@ function leading(id: NodeId, view: EPaxosView): Case {
   return task.phase === "accept"
     ? {
         headline: `${title} needs a second round trip.`,
-        detail: "The replies differed, so a majority must accept its dependencies.",
+        detail: `${task.isWidened ? "The nearest replicas did not all reply" : "The replies differed"}, so a majority must accept its dependencies.`,
       }
     : {
         headline: `${title} is being checked for conflicts.`,
-        detail: `${id} asks only the nearest replicas.${obstacles}`,
+        detail: `${id} ${task.isWidened ? "now asks all the" : "asks only the nearest"} replicas.${obstacles}`,
       };
 }
 

@@ -29,6 +29,8 @@ export interface LeaderTask {
   readonly ballot: number;
   readonly phase: "pre-accept" | "accept" | "prepare";
   readonly answers: readonly Answered[];
+  /** Set once the nearest quorum has timed out and the others have been asked too, which rules out the fast path. */
+  readonly isWidened?: true;
 }
 
 export interface Replica {
@@ -37,6 +39,10 @@ export interface Replica {
   readonly tasks: readonly LeaderTask[];
   /** The names of the executed commands, in order. */
   readonly done: readonly string[];
+  /** A history variable: each command that it has committed, once for every set of attributes, sorted by name. */
+  readonly commits: readonly (Attributes & { readonly name: string })[];
+  /** A history variable: the key of each command that its clients have sent. */
+  readonly asked: readonly (string | null)[];
 }
 
 export interface CommandBallot {
@@ -59,6 +65,7 @@ type Settings = {
   readonly commands: number;
   readonly ballotMax: number;
   readonly patient: boolean;
+  readonly widens: boolean;
   readonly unasked: number;
   readonly conflicts: number;
 };
@@ -68,14 +75,12 @@ export type Rules = "fastQuorum" | "union" | "order" | "twoBallots";
 /** The part of a replica's state that the properties read. */
 export interface ReplicaView {
   /** The commands that this replica has accepted or committed, with the ballot of each. */
-  readonly fixed: readonly {
-    readonly name: string;
-    readonly content: string;
-    readonly ballot: number;
-    readonly isCommitted: boolean;
-  }[];
+  readonly fixed: readonly (Attributes & CommandBallot & { readonly isCommitted: boolean })[];
+  /** Every command that this replica has ever committed, and the keys that its clients have asked it to write. */
+  readonly commits: Replica["commits"];
+  readonly asked: Replica["asked"];
   /** The execution order for each key. */
-  readonly done: readonly string[];
+  readonly done: readonly (readonly string[])[];
 }
 
 /** The protocol's types, bundled as one type argument for the lab kit (see `Types` there). */

@@ -8,7 +8,15 @@ import { inspect, label, status } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { clients, coordinator, type FastPaxos, interchangeableAcceptors, quorumSize, renameAcceptors } from "./state";
-import { acceptors, chosenValues, isCollision, laterVotesMatchChosen, learnedValue, votesInRound } from "./votes";
+import {
+  acceptors,
+  chosenValues,
+  isCollision,
+  laterVotesMatchChosen,
+  unproposedValue,
+  learnedValue,
+  votesInRound,
+} from "./votes";
 import { waiting } from "./waiting";
 
 export default protocol<FastPaxos>({
@@ -126,6 +134,11 @@ export default protocol<FastPaxos>({
       title: "Agreement: at most one value is chosen",
       holds: (states, config) => chosenValues(states, config).length <= 1,
       violated: describeTwoChosenValues,
+    },
+    validity: {
+      title: "Nontriviality: only a proposed value is chosen",
+      holds: (states, config) => unproposedValue(states, config) === undefined,
+      violated: () => "A value was chosen that no client had proposed.",
     },
     stays: {
       title: "After a value is chosen, nobody votes for another in a later round",

@@ -50,3 +50,9 @@ export function isCollision(votes: readonly string[], acceptors: number, quorum:
   const maxVotes = Math.max(0, ...votes.map((one) => votes.filter((other) => other === one).length));
   return maxVotes >= quorum ? false : maxVotes + acceptors - votes.length < quorum ? true : undefined;
 }
+
+/** Returns a chosen value that no client has proposed. */
+export const unproposedValue = (states: readonly FastPaxosNode[], config: Config): string | undefined =>
+  chosenValues(states, config).find(
+    (value) => !states.some((state) => state.role === "client" && state.proposed === value),
+  );

@@ -6,7 +6,7 @@ type Run = Counterexample<FlpTypes>;
 
 export const describeDisagreement = (_: unknown, { states }: FlpWorld): Phrase => {
   const deciders = (value: Value): Phrase =>
-    nodeList(Object.keys(states).filter((id) => states[id]?.decision === value));
+    nodeList(Object.keys(states).filter((id) => states[id]?.decisions.includes(value)));
   return phrase`${deciders(0)} decided on tea, but ${deciders(1)} decided on coffee.`;
 };
 

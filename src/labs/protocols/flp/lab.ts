@@ -76,13 +76,25 @@ export default protocol<FlpTypes>({
       cause: causes.two,
     },
   },
+  historyVariables: {
+    decisions: (past, { after: { decision } }) =>
+      decision === null || past.includes(decision) ? past : [...past, decision],
+  },
   invariants: {
     agreement: {
       title: "No two processes decide differently",
-      holds: (all) => !binaryValues.every((value) => all.some(({ decision }) => decision === value)),
+      holds: (all) => !binaryValues.every((value) => all.some(({ decisions }) => decisions.includes(value))),
       // Disagreement is possible only with differing inputs and more than one round.
       exercised: ({ rounds, start }) => rounds > 1 && new Set(start).size > 1,
       violated: describeDisagreement,
+    },
+    validity: {
+      title: "A decision is some process's input",
+      holds: (all, { settings }) =>
+        all.every(({ decisions }) => decisions.every((value) => settings.start.includes(`${value}`))),
+      // With mixed inputs, both values are valid.
+      exercised: ({ start }) => new Set(start).size === 1,
+      violated: () => "A process decided on a value that none of them had started with.",
     },
   },
   reachable: {
@@ -92,7 +104,13 @@ export default protocol<FlpTypes>({
       holds: (all) => all.every(({ round, decision }) => round > 1 && decision === null),
     },
   },
-  eventually: { decided: { title: "Every live process decides", holds: (all) => all.every(hasDecided) } },
+  eventually: {
+    decided: {
+      title: "Every live process decides",
+      recurrence: "eventually always",
+      holds: (all) => all.every(hasDecided),
+    },
+  },
   liveness: {
     settings: { rounds: 99, crashes: 0 },
     compared: ["round"],

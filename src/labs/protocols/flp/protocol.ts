@@ -85,6 +85,7 @@ export const handlers: Pick<Definition<FlpTypes>, "init" | "onStart" | "onMessag
     vote: null,
     heard: [],
     decision: null,
+    decisions: [],
   }),
   onStart(process, here) {
     if (process.round === 0) return enterPhase({ ...process, round: 1 }, here);

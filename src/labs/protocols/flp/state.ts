@@ -21,6 +21,8 @@ export interface Process extends InRound {
   /** Unprocessed messages for this phase or a later one. */
   readonly heard: readonly ReceivedValue[];
   readonly decision: Value | null;
+  /** A history variable: every value on which the process has decided. */
+  readonly decisions: readonly Value[];
 }
 
 export interface ReceivedValue extends InRound {

@@ -26,7 +26,7 @@ const replicasIn = ({ states }: PbftWorld): readonly (readonly [NodeId, Replica]
   Object.entries(states).flatMap(([id, state]) => (state.role === "replica" ? [[id, state] as const] : []));
 
 export const replicasThatExecuted = (world: PbftWorld, operation: Operation): readonly NodeId[] =>
-  replicasIn(world).flatMap(([id, { executed }]) => (executed === operation ? [id] : []));
+  replicasIn(world).flatMap(([id, { executions }]) => (executions.includes(operation) ? [id] : []));
 
 export const describeDivergence = (world: PbftWorld): Phrase =>
   phrase`${nodeList(replicasThatExecuted(world, "x"))} executed ${operationPhrase("x")}, but ${nodeList(replicasThatExecuted(world, "y"))} executed ${operationPhrase("y")}.`;
@@ -35,13 +35,13 @@ export const describeForgedRequest = (world: PbftWorld): Phrase =>
   phrase`${nodeList(replicasThatExecuted(world, "y"))} executed ${operationPhrase("y")}, which no client had requested.`;
 
 export const describeConflictingPrepares = (world: PbftWorld): Phrase => {
-  const all = replicasIn(world).flatMap(([id, { prepared }]) => (prepared ? [{ id, ...prepared }] : []));
+  const all = replicasIn(world).flatMap(([id, { certificates }]) => certificates.map((one) => ({ id, ...one })));
   const one = all.find(({ view, operation }) =>
     all.some((other) => other.view === view && other.operation !== operation),
   );
   const other = all.find(({ view, operation }) => view === one?.view && operation !== one.operation);
   return one && other
-    ? phrase`Two requests were prepared for the same sequence number: ${operationPhrase(one.operation)} at ${nodeRef(one.id)} and ${operationPhrase(other.operation)} at ${nodeRef(other.id)}.`
+    ? phrase`Two requests were prepared for the same sequence number: ${operationPhrase(one.operation)}${one.id === other.id ? "" : phrase` at ${nodeRef(one.id)}`} and ${operationPhrase(other.operation)}${one.id === other.id ? ", both" : ""} at ${nodeRef(other.id)}.`
     : [];
 };
 

@@ -1,32 +1,14 @@
 // Practical Byzantine Fault Tolerance as a simulation: four replicas, one of which may be Byzantine.
 import { messageDelays, messagesSent, protocol } from "../lab-kit";
-import {
-  causes,
-  describeConflictingPrepares,
-  describeDivergence,
-  describeForgedRequest,
-  describeWrongResult,
-  hasWrongResult,
-} from "./explanations";
+import { causes } from "./explanations";
 import { picture } from "./picture";
 import { play } from "./play";
 import { presenter } from "./presenter";
+import { correctReplicas, historyVariables, invariants } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
-import {
-  client,
-  clientRequest,
-  type PbftNode,
-  type PbftTypes,
-  renaming,
-  type Replica,
-  replicaNames,
-  symmetricBackups,
-} from "./state";
+import { client, type PbftTypes, renaming, replicaNames, symmetricBackups } from "./state";
 import { waiting } from "./waiting";
-
-const correctReplicas = (all: readonly PbftNode[]): readonly Replica[] =>
-  all.flatMap((node) => (node.role === "replica" ? [node] : []));
 
 export default protocol<PbftTypes>({
   ...handlers,
@@ -133,42 +115,8 @@ export default protocol<PbftTypes>({
       statement: "A backup accepts a pre-prepare only if a client has signed the request. Off: it accepts any request.",
     },
   },
-  invariants: {
-    agreement: {
-      title: "All correct replicas execute the same request",
-      holds: (all) => new Set(correctReplicas(all).flatMap(({ executed }) => executed ?? [])).size <= 1,
-      violated: (_, world) => describeDivergence(world),
-    },
-    prepared: {
-      title: "At most one request is prepared in each view",
-      holds: (all) => {
-        const certificates = correctReplicas(all).flatMap(({ prepared }) => prepared ?? []);
-        return certificates.every(({ view, operation }) =>
-          certificates.every((other) => other.view !== view || other.operation === operation),
-        );
-      },
-      violated: (_, world) => describeConflictingPrepares(world),
-    },
-    result: {
-      title: "The client never accepts a wrong result",
-      exercised: ({ clients }) => clients === "one",
-      holds: (all) => !all.some(hasWrongResult),
-      violated: (_, world) => describeWrongResult(world),
-    },
-    requested: {
-      title: "Only client requests are executed",
-      exercised: ({ clients }) => clients === "one",
-      holds: (all) =>
-        all.every(
-          (node) =>
-            node.role !== "client" ||
-            correctReplicas(all).every(
-              ({ executed }) => executed === null || (node.asked && executed === clientRequest),
-            ),
-        ),
-      violated: (_, world) => describeForgedRequest(world),
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     executed: {
       title: "All correct replicas have executed a request",

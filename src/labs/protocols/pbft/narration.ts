@@ -59,7 +59,10 @@ function votePhrase(step: ReplicaStep, { type, view, operation }: Of<"Prepare" |
     return phrase`${self} logs ${vote} for ${operationPhrase(operation)}, but has not been sent that proposal.`;
   if (operation !== before.accepted)
     return phrase`${self} cannot count ${vote} for ${operationPhrase(operation)}, because it has accepted ${operationPhrase(before.accepted)}.`;
-  const isSurplus = before.prepared?.view === view && (type === "Prepare" || before.executed !== null);
+  const isSurplus =
+    before.prepared?.view === view &&
+    before.prepared.operation === operation &&
+    (type === "Prepare" || before.executed !== null);
   return isSurplus ? phrase`${self} no longer needs ${vote}.` : phrase`${self} counts ${vote}${sentenceEnding(step)}`;
 }
 

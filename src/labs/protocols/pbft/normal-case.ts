@@ -25,6 +25,8 @@ export const initialReplica: Replica = {
   prepared: null,
   executed: null,
   reports: [],
+  certificates: [],
+  executions: [],
 };
 
 /** Skips the Byzantine replica, which is assumed to know everything. */

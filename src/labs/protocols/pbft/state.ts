@@ -47,6 +47,9 @@ export interface Replica {
   /** Set once a backup has received the request from the client before any pre-prepare. */
   readonly pending?: true;
   readonly reports: readonly ViewChangeReport[];
+  /** History variables: every request that the replica has prepared, and every one that it has executed. */
+  readonly certificates: readonly Omit<PreparedCertificate, "proof">[];
+  readonly executions: readonly Operation[];
 }
 
 /** A pre-prepare from a Byzantine primary. */

@@ -57,12 +57,14 @@ export const causes: Readonly<Record<Rules, (run: Run) => Phrase>> = {
   },
   disk: (run) => {
     const voter = run.steps.findLast(({ kind }) => kind === "restart")?.node;
-    const votes = run.steps.filter(
-      ({ node: at, sent }) => at === voter && sent.some(({ message }) => message.type === "Vote" && message.granted),
-    );
-    const [first, second] = votes.map(({ envelope }) => envelope?.from);
+    const [first, second] = run.steps
+      .filter(
+        (step) => step.node === voter && serverAt(step, voter)?.votedFor !== serverAt(step.previous, voter)?.votedFor,
+      )
+      .flatMap((step) => serverAt(step, voter)?.votedFor ?? [])
+      .map((id) => (id === voter ? "itself" : nodeRef(id)));
     return voter !== undefined && first !== undefined && second !== undefined
-      ? phrase`${nodeRef(voter)} voted for ${nodeRef(first)}, then crashed and forgot its vote. After restarting, it voted for ${nodeRef(second)} in the same term.`
+      ? phrase`${nodeRef(voter)} voted for ${first}, then crashed and forgot its vote. After restarting, it voted for ${second} in the same term.`
       : [];
   },
   stillLeads: (run) => {
@@ -89,6 +91,16 @@ export const causes: Readonly<Record<Rules, (run: Run) => Phrase>> = {
       : [];
   },
   conflict: lostAcknowledgedEntries("AppendEntries"),
+  lastNew: ({ missed }) => {
+    const step = missed.at(-1);
+    const request = step?.envelope?.message;
+    if (step?.node === undefined || request?.type !== "AppendEntries") return [];
+    const last = request.previous.index + request.entries.length;
+    const stray = serverAt(step, step.node)?.log[last];
+    return stray
+      ? phrase`The AppendEntries showed only that the two logs match up to index ${last}. ${nodeRef(step.node)} committed beyond that, and so applied ${entryPhrase(stray)}, a leftover from an earlier leader.`
+      : [];
+  },
   suffix: lostAcknowledgedEntries("InstallSnapshot"),
   serial: (run) => {
     const entry = serversIn(run).map(repeatedCommand).find(Boolean);

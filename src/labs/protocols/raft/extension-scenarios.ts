@@ -11,7 +11,7 @@ import {
   type RaftScenario,
   termOf,
 } from "./moments";
-import { atMostOnce } from "./properties";
+import { repeatedCommand } from "./properties";
 import {
   collectPreVotes,
   collectVotes,
@@ -142,7 +142,7 @@ export const extensionScenarios: Readonly<Record<string, RaftScenario>> = {
     },
     claim:
       "The client sent “x=50” twice, to two different leaders, but it was executed only once, because its serial number is part of the replicated state.",
-    shows: (last) => last.operations[0]?.returned !== undefined && atMostOnce(serversIn(last)),
+    shows: (last) => last.operations[0]?.returned !== undefined && !serversIn(last).some(repeatedCommand),
     tryNext: { text: "Retry without duplicate detection", scenario: "executed-twice" },
   },
 
@@ -155,11 +155,11 @@ export const extensionScenarios: Readonly<Record<string, RaftScenario>> = {
     ...scriptOnly(...untilRetry, ...replicate("S2", "S3")),
     moments: {
       ...retryMoments,
-      twice: { title: "“x=50” is executed again", when: (after) => !atMostOnce(serversIn(after)) },
+      twice: { title: "“x=50” is executed again", when: (after) => serversIn(after).some(repeatedCommand) },
     },
     claim:
       "The logs agree, yet “x=50” was executed twice. Consensus alone gives at-least-once execution; exactly once also needs duplicate detection.",
-    shows: (last) => !atMostOnce(serversIn(last)),
+    shows: (last) => serversIn(last).some(repeatedCommand),
     tryNext: { text: "See a rejoining server depose the leader", scenario: "rejoin" },
   },
 

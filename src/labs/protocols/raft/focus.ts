@@ -11,7 +11,7 @@ import {
 } from "../lab-kit";
 import { commandName, isCommand, isSameEntry, isUpToDate, lastPosition, termTint } from "./log";
 import { isQuorum } from "./members";
-import { logMatching, missingEntry, repeatedCommand } from "./properties";
+import { findIncompleteLeader, findLogMismatch, repeatedCommand } from "./properties";
 import { leadersIn, type NamedServer, serversIn } from "./servers";
 import type { Entry, RaftTypes } from "./state";
 import { describeStaleRead } from "./violations";
@@ -109,17 +109,17 @@ function conflictOf(a: NamedServer, b: NamedServer, view: View<RaftTypes>): Boar
       text: describeRivals(a, b, view),
       violation: "fault",
     };
-  const lost = missingEntry(a, b);
-  if (lost) {
+  const lost = findIncompleteLeader([a, b]);
+  if (lost?.leader === a) {
     const text = `${b.id} applied it, but the leader, ${a.id}, lacks it.`;
     return {
-      on: atIndex(b.executed.indexOf(lost) + 1),
-      title: `Committed ${nameOf(lost)} is lost`,
+      on: atIndex(lost.index),
+      title: `Committed ${nameOf(lost.entry)} is lost`,
       text,
       violation: "fault",
     };
   }
-  if (logMatching([a, b])) return undefined;
+  if (!findLogMismatch([a, b])) return undefined;
   const index = a.log.findIndex((entry, at) => !isSameEntry(entry, b.log[at])) + 1;
   return { on: atIndex(index), title: "The logs differ", text: "Yet a later entry matches.", violation: "conflict" };
 }

@@ -64,6 +64,9 @@ export function newServer(self: NodeId, config: Config): Server {
     followers: [],
     reads: [],
     asked: 0,
+    reigns: [],
+    commits: [],
+    retracted: null,
     ...(position === 0 && { recordsInitialWrites: true }),
   };
 }

@@ -1,6 +1,6 @@
 // Key steps and queries that several scenarios share.
 import type { Moment, NodeId, Scenario, Step } from "../lab-kit";
-import { electionSafety } from "./properties";
+import { findRivals } from "./properties";
 import { type RaftWorld, serverAt, serversIn } from "./servers";
 import type { Message, RaftTypes } from "./state";
 
@@ -35,5 +35,5 @@ export const elected = (id: NodeId): RaftMoment => ({
 
 export const twoLeaders: RaftMoment = {
   title: "Two servers lead the same term",
-  when: (step) => !electionSafety(serversIn(step)),
+  when: (step) => findRivals(serversIn(step)) !== undefined,
 };

@@ -2,7 +2,7 @@
 import { cue, responds } from "../lab-kit";
 import { readerName } from "./leader";
 import { commitIndex, elected, isLeader, logLength, type RaftScenario, twoLeaders } from "./moments";
-import { leaderCompleteness, stateMachineSafety } from "./properties";
+import { findDivergence, findIncompleteLeader } from "./properties";
 import { collectVotes, elect, fireElectionTimer, firstElection, replicate, scriptOnly, submitWrite } from "./script";
 import { serverAt, serversIn } from "./servers";
 import { writerName } from "./state-machine";
@@ -35,12 +35,12 @@ export const ruleOffScenarios: Readonly<Record<string, RaftScenario>> = {
       },
       violated: {
         title: "The command “x=2” is committed at the same index",
-        when: (after) => !stateMachineSafety(serversIn(after)),
+        when: (after) => findDivergence(serversIn(after)) !== undefined,
       },
     },
     claim:
       "S1 committed “x=1” by counting replicas, but S2's entry had a later term, so S2 won and overwrote it. Two servers have now applied different commands at index 1.",
-    shows: (last) => !stateMachineSafety(serversIn(last)),
+    shows: (last) => findDivergence(serversIn(last)) !== undefined,
     tryNext: { text: "See how the rule makes an old entry safe", scenario: "figure-8-safe" },
   },
 
@@ -65,11 +65,14 @@ export const ruleOffScenarios: Readonly<Record<string, RaftScenario>> = {
         title: "The delayed heartbeat makes S2 delete “x=1”",
         when: (after) => commitIndex(after, "S1") === 1 && logLength(after, "S2") === 0,
       },
-      lost: { title: "The new leader lacks “x=1”", when: (after) => !leaderCompleteness(serversIn(after)) },
+      lost: {
+        title: "The new leader lacks “x=1”",
+        when: (after) => findIncompleteLeader(serversIn(after)) !== undefined,
+      },
     },
     claim:
       "A delayed heartbeat made S2 delete an entry that it had acknowledged, and a committed command was lost. Messages can be reordered, so a follower may truncate only on a real conflict.",
-    shows: (last) => !leaderCompleteness(serversIn(last)),
+    shows: (last) => findIncompleteLeader(serversIn(last)) !== undefined,
     tryNext: { text: "Make the same mistake with a snapshot", breakRule: "suffix" },
   },
 

@@ -1,6 +1,6 @@
 // The run as a space-time diagram needs it: when each process recorded its state, and when each message travelled.
 import { type Envelope, type NodeId, type Step, type Trace } from "../lab-kit";
-import type { SnapshotTypes } from "./state";
+import { inRound, latestRound, type SnapshotTypes } from "./state";
 
 /** A message's journey from sender to receiver. Times are step counts. */
 export interface Flight extends Envelope<SnapshotTypes> {
@@ -14,18 +14,20 @@ export interface Flight extends Envelope<SnapshotTypes> {
   readonly crossing: "recorded" | "missed" | "backwards" | undefined;
 }
 
-/** When each process recorded its state, and when each message was sent and received. */
+/** When each process recorded its state for the latest snapshot, and when each message was sent and received. */
 export interface History {
   readonly recordedAt: ReadonlyMap<NodeId, number>;
   readonly flights: readonly Flight[];
 }
 
-export function historyOf({ steps, stateOf }: Trace<SnapshotTypes>): History {
+export function historyOf({ steps, states, stateOf }: Trace<SnapshotTypes>): History {
+  const round = latestRound(Object.values(states));
   const recordedAt = new Map<NodeId, number>();
   const deliveries = new Map<number, Step<SnapshotTypes>>();
   for (const step of steps) {
     const { index, node, envelope, message } = step;
-    if (node !== undefined && !recordedAt.has(node) && step.stateOf(node).recorded) recordedAt.set(node, index + 1);
+    if (node !== undefined && !recordedAt.has(node) && inRound(step.stateOf(node), round).recorded)
+      recordedAt.set(node, index + 1);
     if (envelope && message) deliveries.set(envelope.id, step);
   }
   const crossingOf = ({ id, from, to, message }: Envelope<SnapshotTypes>, sent: number): Flight["crossing"] => {

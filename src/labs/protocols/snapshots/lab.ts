@@ -19,7 +19,7 @@ export default protocol<SnapshotTypes>({
   summary:
     "Processes keep exchanging messages while their global state is recorded. Start a snapshot at any moment, and compare it with what really happened.",
   simplifications: [
-    "Every process has a channel to every other, and a run takes only one snapshot.",
+    "Every process has a channel to every other, and a new snapshot can start only when the last is complete. The checker takes a single snapshot.",
     "As in the paper, channels never lose messages (§2). The paper also has no crashes: a crashed process stalls the snapshot until it restarts.",
     "The recorded states are shown side by side rather than collected by a process (§3.3).",
     "A message that has no transition from the receiver's current state is consumed without effect.",
@@ -90,10 +90,7 @@ export default protocol<SnapshotTypes>({
     },
     consistent: {
       title: "The recorded state could have occurred (Theorem 1)",
-      // Only the "letters" system needs this search. The others conserve a token, which the invariant "total" checks.
-      holds: (all, config) =>
-        config.settings.system !== "letters" || !isSnapshotComplete(all) || isSnapshotReachable(all, config),
-      exercised: ({ system }) => system === "letters",
+      holds: (all, config) => !isSnapshotComplete(all) || isSnapshotReachable(all, config),
       violated: describeUnreachableSnapshot,
     },
   },

@@ -12,7 +12,7 @@ import {
   type Phrase,
   valueRef,
 } from "../lab-kit";
-import type { Message, Request, SnapshotTypes } from "./state";
+import { inRound, type Message, type Request, type SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
 
 /** Names a message's content within a sentence: "the token", but "M". */
@@ -39,7 +39,7 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Snaps
     if (after.underWay.length > before.underWay.length) return phrase`${receipt}, recording the message as in flight.`;
     return after.state === before.state ? phrase`${receipt}, but its state does not change.` : phrase`${receipt}.`;
   }
-  if (before.recorded === null) {
+  if (inRound(before, message.round ?? 0).recorded === null) {
     const isReplyOnly = step.sent.length === 1 && step.sent[0]?.to === sender;
     const actions = [
       phrase`receives its first marker`,

@@ -13,7 +13,7 @@ import {
 } from "../lab-kit";
 import { recordedTotal } from "./explanations";
 import { type Flight, type History, historyOf } from "./history";
-import { isSnapshotComplete, type Message, type SnapshotTypes } from "./state";
+import { isSnapshotComplete, latestSnapshot, type Message, type SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
 
 const { board, callout, cell, column, label, lanes, pin, row, server, stroke } = draw;
@@ -30,7 +30,7 @@ const markerText = (isOrder: boolean): string => (isOrder ? "“record now”" :
 
 export function picture(_: unknown, view: SnapshotView): Board<Message> {
   const { nodes, stateOf, steps } = view;
-  const history = historyOf(view);
+  const [history, snapshot] = [historyOf(view), latestSnapshot(view)];
   const span = clamp(view.whole.steps.length, 4, stepsShown);
   const start = Math.max(steps.length - span, 0);
   const flights = history.flights.filter(({ sent }) => sent > start);
@@ -71,12 +71,12 @@ export function picture(_: unknown, view: SnapshotView): Board<Message> {
     const [from, text] = [`received ${caught.id}`, `${caught.to} records it too`];
     arrows.push({ id: "caught", from, to: "channels", text, tint: contentOf(caught.message), route: "flow" });
   }
-  const recorded = nodes.map((id) => `${id}, ${stateText(stateOf(id).recorded ?? "not recorded yet")}`);
+  const recorded = nodes.map((id) => `${id}, ${stateText(snapshot[id]?.recorded ?? "not recorded yet")}`);
   return board(column([diagram, snapshotRow(view, flights), callout(focusOf(view, caught))]), {
     arrows,
     message: ({ type }, __, to, id) => ({
       ...endsOf(id),
-      ...(type === "Marker" && { quiet: true, text: markerText(isOrder(id) || stateOf(to).recorded === null) }),
+      ...(type === "Marker" && { quiet: true, text: markerText(isOrder(id) || snapshot[to]?.recorded === null) }),
     }),
     description: `Now: ${nodes.map((id) => `${id}, ${stateText(stateOf(id).state)}`).join("; ")}. Snapshot: ${recorded.join("; ")}; in flight, ${caughtText(view) || "nothing"}.`,
   });
@@ -129,14 +129,13 @@ function cameras({ recordedAt }: History, { nodes, stateOf }: SnapshotView, star
   });
 }
 
-function caughtText({ nodes, stateOf }: SnapshotView): string {
-  const caught = nodes.flatMap((id) => stateOf(id).underWay.map(({ content }) => content));
+function caughtText(view: SnapshotView): string {
+  const caught = Object.values(latestSnapshot(view)).flatMap(({ underWay }) => underWay.map(({ content }) => content));
   return caught.length > 2 ? `${caught.length} sent` : caught.join(", ");
 }
 
 function snapshotRow(view: SnapshotView, flights: readonly Flight[]): Mark {
-  const copies = view.nodes.map((id) => {
-    const { recorded } = view.stateOf(id);
+  const copies = Object.entries(latestSnapshot(view)).map(([id, { recorded }]) => {
     const tint = recorded !== null && isConserved(recorded) ? recorded : undefined;
     const state = recorded === null ? "pending" : tint ? "final" : "context";
     return cell(`${id} copy`, {

@@ -1,4 +1,4 @@
-// Free play with one snapshot. The algorithm assumes that nothing fails, so messages can only be delayed.
+// Free play with snapshots. The algorithm assumes that nothing fails, so messages can only be delayed.
 import {
   formatCount,
   type FreePlay,
@@ -10,8 +10,9 @@ import {
   repairOf,
 } from "../lab-kit";
 import { recordedTotal } from "./explanations";
+import { requestsOf } from "./protocol";
 import { isSnapshotReachable } from "./reachability";
-import { isSnapshotComplete, type Request, type SnapshotTypes } from "./state";
+import { isSnapshotComplete, latestRound, type Request, type SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
 
 type SnapshotView = PlayView<SnapshotTypes>;
@@ -61,7 +62,7 @@ function result(view: SnapshotView): Outlook<Request> {
 }
 
 function situation(view: SnapshotView): Outlook<Request> {
-  if (isComplete(view)) return { ...result(view), isOver: true };
+  if (isComplete(view)) return { ...result(view), offer: ask("Q", { type: "record" }) };
   const { nodes, stateOf, rules } = view;
   for (const id of nodes) {
     const [to] = stateOf(id).owed;
@@ -89,6 +90,11 @@ function situation(view: SnapshotView): Outlook<Request> {
 
 export const play: FreePlay<SnapshotTypes> = {
   situation,
+  requests: (node, run) => {
+    const [process, all] = [run.stateOf(node), Object.values(run.states)];
+    const mayStartNext = isSnapshotComplete(all) || (process.round ?? 0) < latestRound(all);
+    return mayStartNext ? [...requestsOf(process, node, run), { type: "record" }] : undefined;
+  },
   from: "one-token#0",
   values: { starters: 3, sends: 99 },
   faults: ["delay"],

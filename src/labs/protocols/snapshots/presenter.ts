@@ -1,18 +1,18 @@
 // Process summaries, message labels, and the table that compares the snapshot with the current state.
 import { type Definition, type Table, upperFirst, type World } from "../lab-kit";
 import { narration } from "./narration";
-import type { SnapshotTypes } from "./state";
+import { latestSnapshot, type SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
 
 const nonBreaking = (text: string): string => text.replaceAll(" ", "\u00a0");
 
 /** Tabulates the current and recorded state of each process and channel (Figure 8). */
-export function snapshotTable({ states, inFlight }: World<SnapshotTypes>): Table {
-  const all = Object.entries(states);
+export function snapshotTable(world: World<SnapshotTypes>): Table {
+  const all = Object.entries(latestSnapshot(world));
   const channels = all.flatMap(([from]) =>
     all.flatMap(([to, state]) => {
       if (from === to) return [];
-      const now = inFlight.flatMap((packet) =>
+      const now = world.inFlight.flatMap((packet) =>
         packet.from === from && packet.to === to && packet.message.type === "Message" ? [packet.message.content] : [],
       );
       const recorded = state.underWay.filter((one) => one.from === from).map(({ content }) => content);

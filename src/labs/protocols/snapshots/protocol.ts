@@ -1,11 +1,11 @@
 // The marker-sending and marker-receiving rules (§3.2), layered over the underlying computation.
 import { type Context, type Definition, type NodeId, nodeRef, phrase, ruleRef } from "../lab-kit";
-import type { Message, Process, SnapshotTypes } from "./state";
+import { type Config, inRound, type Message, type Process, type Request, type SnapshotTypes } from "./state";
 import { behaviourOf, stateAfterReceiving } from "./systems";
 
 type Here = Context<SnapshotTypes>;
 
-const marker: Message = { type: "Marker" };
+const markerOf = ({ round }: Process): Message => ({ type: "Marker", ...(round !== undefined && { round }) });
 const section = "§3.2";
 
 /** Records the process's state. `done` lists the senders whose markers have already arrived. */
@@ -23,7 +23,7 @@ function record(process: Process, done: readonly NodeId[], here: Here): Process 
     open: here.peers.filter((id) => !done.includes(id)),
   };
   if (!here.rules.first) return { ...recorded, owed: here.peers };
-  here.broadcast(marker);
+  here.broadcast(markerOf(process));
   return recorded;
 }
 
@@ -53,6 +53,23 @@ function receiveMessage(process: Process, content: string, from: NodeId, here: H
   return here.rules.underWay ? { ...next, underWay: [...process.underWay, { from, content }] } : next;
 }
 
+export function requestsOf(
+  { state, sent, recorded, owed }: Process,
+  self: NodeId,
+  { nodes, settings }: Config,
+): readonly Request[] {
+  const { sends, finishes } = behaviourOf(settings.system, self);
+  const possible = sent < settings.sends ? sends.filter(({ from }) => from === state) : [];
+  return [
+    ...possible.flatMap(({ message }) =>
+      nodes.filter((id) => id !== self).map((to) => ({ type: "send", to, content: message }) as const),
+    ),
+    ...(finishes?.from === state ? [{ type: "finish" } as const] : []),
+    ...(recorded === null && nodes.indexOf(self) < settings.starters ? [{ type: "record" } as const] : []),
+    ...owed.map((to) => ({ type: "mark", to }) as const),
+  ];
+}
+
 export const handlers: Pick<Definition<SnapshotTypes>, "init" | "requests" | "onRequest" | "onMessage"> = {
   init: (self, { settings }) => ({
     state: behaviourOf(settings.system, self).initial,
@@ -62,25 +79,14 @@ export const handlers: Pick<Definition<SnapshotTypes>, "init" | "requests" | "on
     open: [],
     owed: [],
   }),
-  requests: ({ state, sent, recorded, owed }, self, { nodes, settings }) => {
-    const { sends, finishes } = behaviourOf(settings.system, self);
-    const possible = sent < settings.sends ? sends.filter(({ from }) => from === state) : [];
-    return [
-      ...possible.flatMap(({ message }) =>
-        nodes.filter((id) => id !== self).map((to) => ({ type: "send", to, content: message }) as const),
-      ),
-      ...(finishes?.from === state ? [{ type: "finish" } as const] : []),
-      ...(recorded === null && nodes.indexOf(self) < settings.starters ? [{ type: "record" } as const] : []),
-      ...owed.map((to) => ({ type: "mark", to }) as const),
-    ];
-  },
+  requests: requestsOf,
   onRequest: (process, request, here) => {
     const { sends, finishes } = behaviourOf(here.settings.system, here.self);
     switch (request.type) {
       case "record":
-        return record(process, [], here);
+        return record(process.recorded === null ? process : inRound(process, (process.round ?? 0) + 1), [], here);
       case "mark":
-        here.send(request.to, marker);
+        here.send(request.to, markerOf(process));
         return { ...process, owed: process.owed.filter((id) => id !== request.to) };
       case "finish":
         return { ...process, state: finishes?.to ?? process.state };
@@ -92,7 +98,7 @@ export const handlers: Pick<Definition<SnapshotTypes>, "init" | "requests" | "on
     }
   },
   onMessage: {
-    Marker: (process, _, from, here) => receiveMarker(process, from, here),
+    Marker: (process, { round = 0 }, from, here) => receiveMarker(inRound(process, round), from, here),
     Message: (process, { content }, from, here) => receiveMessage(process, content, from, here),
   },
 };

@@ -31,6 +31,9 @@ function successors(
             inFlight: [...inFlight, [self, to, send.message] as const].toSorted(compareChannels),
           })),
       ),
+      ...(behaviour.finishes?.from === state
+        ? [{ processes: processes.with(index, { state: behaviour.finishes.to, sent }), inFlight }]
+        : []),
       ...inFlight.flatMap(([, to, content], position) =>
         to === self
           ? [

@@ -1,5 +1,5 @@
 // Process state and messages (Chandy and Lamport, §3.2).
-import { type NodeId, type Run } from "../lab-kit";
+import { type NodeId, type Run, type Snapshot } from "../lab-kit";
 
 export interface Process {
   /** The process's state in the underlying computation. */
@@ -13,9 +13,13 @@ export interface Process {
   readonly open: readonly NodeId[];
   /** The peers that are still owed a marker. Empty unless the rule "first" is off. */
   readonly owed: readonly NodeId[];
+  /** The number of snapshots before the one that the fields above belong to. Absent for the first. */
+  readonly round?: number;
 }
 
-export type Message = { readonly type: "Marker" } | { readonly type: "Message"; readonly content: string };
+export type Message =
+  | { readonly type: "Marker"; readonly round?: number }
+  | { readonly type: "Message"; readonly content: string };
 
 /** User actions: start a snapshot ("record"), send a message or a marker, or finish the task. */
 export type Request =
@@ -42,5 +46,17 @@ export interface SnapshotTypes {
 /** A run's fixed setup: its nodes, its settings, and which rules are on (`Run` in the lab kit). */
 export type Config = Run<SnapshotTypes>;
 
+export const latestRound = (all: readonly Process[]): number => Math.max(...all.map(({ round = 0 }) => round));
+
+/** Returns a process's part in a snapshot, which is blank if the process has yet to hear of it. */
+export const inRound = (process: Process, round: number): Process =>
+  (process.round ?? 0) < round ? { ...process, recorded: null, underWay: [], open: [], round } : process;
+
+/** Returns each process's part in the latest snapshot. */
+export function latestSnapshot({ states }: Pick<Snapshot<SnapshotTypes>, "states">): Readonly<Record<NodeId, Process>> {
+  const round = latestRound(Object.values(states));
+  return Object.fromEntries(Object.entries(states).map(([id, process]) => [id, inRound(process, round)]));
+}
+
 export const isSnapshotComplete = (all: readonly Process[]): boolean =>
-  all.every(({ recorded, open }) => recorded !== null && open.length === 0);
+  all.every(({ recorded, open, round }) => recorded !== null && open.length === 0 && round === all[0]?.round);

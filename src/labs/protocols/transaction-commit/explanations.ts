@@ -1,4 +1,4 @@
-// Explains a violation of agreement, and how each missing rule leads to one.
+// Explains how each missing rule leads to a violation.
 import {
   type Counterexample,
   type NodeId,
@@ -15,9 +15,6 @@ type CommitWorld = World<CommitTypes>;
 
 const serversIn = ({ states }: CommitWorld, participant: Server["participant"]): readonly NodeId[] =>
   Object.entries(states).flatMap(([id, state]) => (state.participant === participant ? [id] : []));
-
-export const describeDisagreement = (world: CommitWorld): Phrase =>
-  phrase`${nodeList(serversIn(world, "committed"))} committed the transaction, but ${nodeList(serversIn(world, "aborted"))} aborted it.`;
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<CommitTypes>) => Phrase>> = {
   all: (run) => {

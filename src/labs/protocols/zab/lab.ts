@@ -1,15 +1,10 @@
 // The simulation of Zab, ZooKeeper's atomic broadcast protocol: its settings, rules, properties and guide.
 import { messagesSent, protocol } from "../lab-kit";
+import { causes } from "./causes";
 import { picture } from "./picture";
 import { play } from "./play";
 import { presenter } from "./presenter";
-import {
-  causes,
-  describeLostPayment,
-  describeSkippedPayment,
-  isInPrimaryOrder,
-  preservesCommitted,
-} from "./properties";
+import { historyVariables, invariants } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import type { ZabTypes } from "./state";
@@ -108,18 +103,8 @@ export default protocol<ZabTypes>({
         "A leader proposes nothing new until a quorum has accepted its initial history and it has delivered that history. Off: it accepts payments immediately.",
     },
   },
-  invariants: {
-    kept: {
-      title: "A new leader has every committed payment",
-      holds: preservesCommitted,
-      violated: (_, world) => describeLostPayment(world),
-    },
-    order: {
-      title: "Primary order: each balance is computed from the one before",
-      holds: isInPrimaryOrder,
-      violated: (_, world) => describeSkippedPayment(world),
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     executed: {
       title: "A quorum has delivered a payment",

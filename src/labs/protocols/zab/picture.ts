@@ -10,7 +10,7 @@ import {
   type NodeId,
   type View,
 } from "../lab-kit";
-import { brokenLink, lostAt } from "./properties";
+import { findBrokenLink, lostAt } from "./properties";
 import {
   balanceBefore,
   epochTint,
@@ -82,12 +82,10 @@ function focusOf(view: Scene): BoardFocus | undefined {
       : `${loss.leader} copied the longest history, not the newest, which erases ${balanceOf(loss.lost)}.`;
     return { on: ["Client"], title: "A confirmed balance is lost", text, violation: "fault" };
   }
-  for (const node of view.nodes) {
-    const at = brokenLink(view.stateOf(node));
-    const [before, wrong] = [at - 1, at].map((index) => view.stateOf(node).delivered[index]);
-    if (!before || !wrong) continue;
-    const text = `${balanceOf(wrong)} was computed from ${euros(balanceBefore(wrong))}, not ${balanceOf(before)}.`;
-    return { on: [node], title: "A payment is overwritten", text, violation: "fault" };
+  const link = findBrokenLink(view);
+  if (link) {
+    const text = `${balanceOf(link.wrong)} was computed from ${euros(balanceBefore(link.wrong))}, not ${euros(link.before)}.`;
+    return { on: [link.node], title: "A payment is overwritten", text, violation: "fault" };
   }
   const adoption = view.rules.epoch && view.rules.whole && view.rules.promise && adoptionIn(view);
   if (!adoption) return undefined;

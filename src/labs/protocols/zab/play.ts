@@ -12,7 +12,7 @@ import {
   subjectIs,
 } from "../lab-kit";
 import { canPropose } from "./leader";
-import { isInPrimaryOrder, lostAt } from "./properties";
+import { findBrokenLink, lostAt } from "./properties";
 import {
   euros,
   hasSameZxid,
@@ -108,7 +108,7 @@ function underLeader(id: NodeId, view: ZabView): Outlook<Request> {
 }
 
 function situation(view: ZabView): Outlook<Request> {
-  const { nodes, stateOf, states } = view;
+  const { nodes, stateOf } = view;
   const loss = lostAt(view);
   if (loss)
     return {
@@ -116,7 +116,7 @@ function situation(view: ZabView): Outlook<Request> {
       tone: "bad",
       isOver: true,
     };
-  if (!isInPrimaryOrder(Object.values(states)))
+  if (findBrokenLink(view))
     return {
       headline: "A payment is lost, because a balance was not computed from the one before.",
       tone: "bad",

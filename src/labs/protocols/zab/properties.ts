@@ -1,94 +1,139 @@
-// Zab's safety properties (§III.A), with descriptions of their violations and of the causes.
-import { type Counterexample, type NodeId, nodeList, nodeRef, phrase, type Phrase, type World } from "../lab-kit";
-import { balancesPhrase } from "./histories";
+// Zab's safety properties (§III.A). They read history variables, so they outlast the leaders that they concern.
+import {
+  type Definition,
+  type HistoryVariables,
+  type NodeId,
+  nodeRef,
+  phrase,
+  type Phrase,
+  type Snapshot,
+} from "../lab-kit";
 import {
   balanceBefore,
+  eurosRef,
   hasSameZxid,
   type History,
   initialBalance,
-  type Rules,
   type Server,
   type Transaction,
   type ZabTypes,
-  eurosRef,
 } from "./state";
 
-type ZabWorld = World<ZabTypes>;
+type Servers = Pick<Snapshot<ZabTypes>, "states">;
 
-/**
- * Finds a delivered transaction that a leader lacks after selecting its history. Servers in a later epoch are exempt,
- * because they may have delivered transactions that were committed after this leader was replaced.
- */
-const findLost = (all: readonly Server[]): { readonly leader: number; readonly lost: Transaction } | undefined =>
-  all.flatMap(({ leads, history }, leader) =>
-    leads && leads.phase > 1
-      ? all
-          .filter(({ accepted }) => accepted <= leads.epoch)
-          .flatMap(({ delivered }) => delivered.filter((transaction, at) => !hasSameZxid(transaction, history[at])))
-          .map((lost) => ({ leader, lost }))
-      : [],
-  )[0];
-
-/** Returns the index of the first delivered balance that was not computed from its predecessor, or -1. */
-export const brokenLink = ({ delivered }: Server): number =>
-  delivered.findIndex((one, at) => balanceBefore(one) !== (delivered[at - 1]?.balance ?? initialBalance));
-
-export const preservesCommitted = (all: readonly Server[]): boolean => findLost(all) === undefined;
-export const isInPrimaryOrder = (all: readonly Server[]): boolean => all.every((server) => brokenLink(server) < 0);
-
-export const lostAt = ({ states }: ZabWorld): { readonly leader: NodeId; readonly lost: Transaction } | undefined => {
-  const found = findLost(Object.values(states));
-  return found && { ...found, leader: Object.keys(states)[found.leader] ?? "" };
+export const historyVariables: HistoryVariables<ZabTypes> = {
+  epochs: (past, { before, after }) =>
+    before.leads?.phase === 1 && after.leads?.phase === 2
+      ? [...past, { epoch: after.leads.epoch, history: after.history }]
+      : past,
+  proposals: (past, { request, after }) => (request?.type === "pay" ? [...past, ...after.history.slice(-1)] : past),
+  deliveries: (past, { before, after }) => {
+    const fresh = after.delivered.filter((one, at) => !hasSameZxid(one, before.delivered[at]));
+    return fresh.length === 0
+      ? past
+      : [...past, ...fresh.map((transaction) => ({ transaction, epoch: after.accepted }))];
+  },
 };
 
-export const describeLostPayment = (world: ZabWorld): Phrase => {
-  const { leader, lost } = lostAt(world) ?? {};
-  return leader !== undefined && lost
-    ? phrase`The new leader, ${nodeRef(leader)}, lacks the confirmed payment that raised the balance to ${eurosRef(lost.balance)}.`
-    : [];
-};
+const deliveredBy = ({ deliveries }: Server): History => deliveries.map(({ transaction }) => transaction);
+const indexIn = (history: History, transaction: Transaction): number =>
+  history.findIndex((one) => hasSameZxid(one, transaction) && one.balance === transaction.balance);
 
-export const describeSkippedPayment = ({ states }: ZabWorld): Phrase =>
-  Object.entries(states)
-    .map(([id, state]): Phrase => {
-      const at = brokenLink(state);
-      const [before, misordered] = [state.delivered[at - 1], state.delivered[at]];
-      return before && misordered
-        ? phrase`A payment is lost: ${nodeRef(id)} replaced the balance ${eurosRef(before.balance)} with ${eurosRef(misordered.balance)}, which was computed from ${eurosRef(balanceBefore(misordered))}.`
-        : [];
-    })
-    .find(({ length }) => length > 0) ?? [];
+/** Finds a delivered transaction that the initial history of a later epoch lacks. */
+export function lostAt({ states }: Servers): { readonly leader: NodeId; readonly lost: Transaction } | undefined {
+  for (const [leader, { epochs }] of Object.entries(states))
+    for (const { epoch, history } of epochs)
+      for (const { deliveries } of Object.values(states)) {
+        const lost = deliveries.find((one, at) => one.epoch < epoch && !hasSameZxid(one.transaction, history[at]));
+        if (lost) return { leader, lost: lost.transaction };
+      }
+  return undefined;
+}
 
-const historyAt = ({ states }: ZabWorld, id: NodeId | undefined): History => states[id ?? ""]?.history ?? [];
+/** Finds a delivered balance that was not computed from the one before it. */
+export function findBrokenLink({ states }: Servers) {
+  for (const [node, server] of Object.entries(states)) {
+    let before = initialBalance;
+    for (const wrong of deliveredBy(server)) {
+      if (balanceBefore(wrong) !== before) return { node, before, wrong };
+      before = wrong.balance;
+    }
+  }
+  return undefined;
+}
 
-export const causes: Readonly<Record<Rules, (run: Counterexample<ZabTypes>) => Phrase>> = {
-  epoch: (run) => {
-    const { leader, lost } = lostAt(run) ?? {};
-    const adopted = historyAt(run, leader);
-    const holders = Object.keys(run.states).filter((id) =>
-      [run.initial, ...run.steps].some((world) => historyAt(world, id).some((one) => hasSameZxid(one, lost))),
+/** Returns the first pair of transactions that `find` picks from the deliveries of two servers. */
+function findInPairs({ states }: Servers, find: (a: History, b: History) => readonly (Transaction | undefined)[]) {
+  const all = Object.entries(states).map(([id, server]) => [id, deliveredBy(server)] as const);
+  for (const [a, ofA] of all)
+    for (const [b, ofB] of all) {
+      const [first, second] = a === b ? [] : find(ofA, ofB);
+      if (first && second) return { a, b, first, second };
+    }
+  return undefined;
+}
+
+/** Finds two servers that have each delivered a transaction that the other has not. */
+const findDisagreement = (world: Servers) =>
+  findInPairs(world, (a, b) => [a.find((one) => indexIn(b, one) < 0), b.find((one) => indexIn(a, one) < 0)]);
+
+/** Finds two transactions that `a` delivered in order, of which `b` delivered the second without the first. */
+const findReordering = (world: Servers) =>
+  findInPairs(world, (a, b) => {
+    const at = a.findIndex(
+      (one, index) =>
+        index > 0 && indexIn(b, one) >= 0 && indexIn(b.slice(0, indexIn(b, one)), a[index - 1] ?? one) < 0,
     );
-    return leader !== undefined && lost
-      ? phrase`A quorum (${nodeList(holders)}) accepted the balance ${eurosRef(lost.balance)} in epoch ${lost.epoch}. But ${nodeRef(leader)} adopted the longest history, with ${balancesPhrase(adopted)}, instead of the most recent.`
-      : [];
+    return [a[at - 1], a[at]];
+  });
+
+function findInvented({ states }: Servers) {
+  const proposed = Object.values(states).flatMap(({ proposals }) => proposals);
+  for (const [node, server] of Object.entries(states)) {
+    const invented = deliveredBy(server).find((one) => indexIn(proposed, one) < 0);
+    if (invented) return { node, invented };
+  }
+  return undefined;
+}
+
+const invariant = <F>(title: string, find: (world: Servers) => F | undefined, describe: (found: F) => Phrase) => ({
+  title,
+  holds: (_: unknown, world: Servers) => find(world) === undefined,
+  violated: (_: unknown, world: Servers) => {
+    const found = find(world);
+    return found === undefined ? [] : describe(found);
   },
-  whole: (run) => {
-    const leader = run.missed.at(-1)?.node;
-    return leader === undefined
-      ? []
-      : phrase`${nodeRef(leader)} filled each slot separately and ended up with ${balancesPhrase(historyAt(run, leader))}. These came from two different leaders, neither of which had seen the other's transactions.`;
-  },
-  promise: ({ steps, missed }) => {
-    const { node: follower, envelope } = missed.at(-1) ?? {};
-    const next = steps.findLast((event) => event.node === follower && event.message?.type === "NEWEPOCH")?.envelope;
-    return follower !== undefined && envelope && next
-      ? phrase`${nodeRef(follower)} reported its history to ${nodeRef(next.from)} and then accepted another proposal from the old leader, ${nodeRef(envelope.from)}. That completed a quorum for a payment that ${nodeRef(next.from)} had never heard of.`
-      : [];
-  },
-  sync: ({ missed: [early] }) => {
-    const adopted = early?.previous;
-    return adopted && early.node !== undefined
-      ? phrase`${nodeRef(early.node)} had adopted ${balancesPhrase(historyAt(adopted, early.node))} but accepted a payment before delivering that history, so it computed the next balance from stale state.`
-      : [];
-  },
+});
+
+export const invariants: Definition<ZabTypes>["invariants"] = {
+  kept: invariant(
+    "A new leader has every committed payment",
+    lostAt,
+    ({ leader, lost }) =>
+      phrase`The new leader, ${nodeRef(leader)}, lacks the confirmed payment that raised the balance to ${eurosRef(lost.balance)}.`,
+  ),
+  order: invariant(
+    "Primary order: each balance is computed from the one before",
+    findBrokenLink,
+    ({ node, before, wrong }) =>
+      phrase`A payment is lost: ${nodeRef(node)} replaced the balance ${eurosRef(before)} with ${eurosRef(wrong.balance)}, which was computed from ${eurosRef(balanceBefore(wrong))}.`,
+  ),
+  agreement: invariant(
+    "Agreement: of any two servers, one has delivered everything that the other has",
+    findDisagreement,
+    ({ a, b, first, second }) =>
+      phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} and ${nodeRef(b)} delivered ${eurosRef(second.balance)}, but neither has the other's payment.`,
+  ),
+  totalOrder: invariant(
+    "Total order: all servers deliver payments in the same order",
+    findReordering,
+    ({ a, b, first, second }) =>
+      phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} before ${eurosRef(second.balance)}, but ${nodeRef(b)} did not.`,
+  ),
+  integrity: invariant(
+    "Integrity: only proposed payments are delivered",
+    findInvented,
+    ({ node, invented }) =>
+      phrase`${nodeRef(node)} delivered the balance ${eurosRef(invented.balance)}, which no leader had proposed.`,
+  ),
 };

@@ -1,6 +1,6 @@
 // Zab's scenarios. Figure numbers refer to the paper.
 import { cue, type Cue, type Moment, type NodeId, request, type Scenario, type World } from "../lab-kit";
-import { isInPrimaryOrder, preservesCommitted } from "./properties";
+import { findBrokenLink, lostAt } from "./properties";
 import type { Leadership, ZabTypes } from "./state";
 
 type ZabWorld = World<ZabTypes>;
@@ -95,7 +95,7 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
     moments: {
       lost: {
         title: "The new leader lacks the confirmed payment",
-        when: (after) => !preservesCommitted(Object.values(after.states)),
+        when: (after) => lostAt(after) !== undefined,
       },
       replaced: {
         title: "S3 has lost the payment too",
@@ -105,7 +105,7 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
     claim:
       "A confirmed payment was lost. An isolated leader can keep extending its history without committing anything, so length alone proves nothing.",
     tryNext: { text: "Combine the two histories instead", scenario: "figure-1" },
-    shows: (run) => !preservesCommitted(Object.values(run.states)),
+    shows: (run) => lostAt(run) !== undefined,
   },
 
   "figure-1": {
@@ -122,7 +122,7 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
       mixed: { title: "S1 mixes two histories", when: selectsHistory },
       lost: {
         title: "The balance falls from €150 to €130",
-        when: (after) => !isInPrimaryOrder(Object.values(after.states)),
+        when: (after) => findBrokenLink(after) !== undefined,
       },
     },
     claim:
@@ -151,7 +151,7 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
       },
       lost: {
         title: "S1 commits a payment that S2 lacks",
-        when: (after) => !preservesCommitted(Object.values(after.states)),
+        when: (after) => lostAt(after) !== undefined,
       },
     },
     claim:
@@ -181,7 +181,7 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
         title: "S1 computes from a stale balance",
         when: (after) => historyAt(after, "S1") === "150 300",
       },
-      lost: { title: "The earlier payment is lost", when: (after) => !isInPrimaryOrder(Object.values(after.states)) },
+      lost: { title: "The earlier payment is lost", when: (after) => findBrokenLink(after) !== undefined },
     },
     claim:
       "The balance should be €350, but it is €300, because S1 computed it before delivering the €150. A leader must finish synchronising before it proposes anything.",

@@ -45,6 +45,11 @@ export interface Server {
   readonly choices: number;
   /** Absent unless elections are automatic. */
   readonly monitor?: Monitor;
+  /** History variables: the epochs that it has begun as leader, with their initial histories, and its proposals. */
+  readonly epochs: readonly { readonly epoch: number; readonly history: History }[];
+  readonly proposals: History;
+  /** A history variable: each transaction delivered, and the epoch that the server was in at the time. */
+  readonly deliveries: readonly { readonly transaction: Transaction; readonly epoch: number }[];
 }
 
 /** A server's view of who is alive. It is reset on a restart. */
@@ -130,7 +135,17 @@ export function newServer(self: NodeId, { nodes, settings }: Config): Server {
   const epoch = history.at(-1)?.epoch ?? 0;
   // The leader of epoch 2 has delivered its transaction, but has not yet sent COMMIT.
   const delivered = nodes.indexOf(self) === 1 ? history : [];
-  return { promised: epoch, accepted: epoch, history, delivered, leads: null, choices: 0 };
+  return {
+    promised: epoch,
+    accepted: epoch,
+    history,
+    delivered,
+    leads: null,
+    choices: 0,
+    epochs: [],
+    proposals: history,
+    deliveries: delivered.map((transaction) => ({ transaction, epoch })),
+  };
 }
 
 export const formatZxid = ({ epoch, counter }: Transaction): string => `${epoch}.${counter}`;

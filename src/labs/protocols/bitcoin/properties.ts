@@ -1,0 +1,29 @@
+// What must hold of the honest nodes' chains, and of the payment that the shop has accepted.
+import type { Snapshot } from "../lab-kit";
+import { type BitcoinTypes, chainTo, honestNodes, spendsIn } from "./chain";
+
+type Nodes = Pick<Snapshot<BitcoinTypes>, "stateOf">;
+
+/**
+ * Finds an honest node whose chain undoes the accepted payment: the shop's own, or one that is longer than every chain
+ * with the payment, whether or not the shop has heard of it.
+ */
+export function findReversal({ stateOf }: Nodes): string | undefined {
+  if (!stateOf("Shop").shipped) return undefined;
+  const hasPayment = (node: string): boolean => spendsIn(stateOf(node).chain)[0] === "Shop";
+  if (!hasPayment("Shop")) return "Shop";
+  const longest = Math.max(...honestNodes.filter(hasPayment).map((node) => stateOf(node).chain.length));
+  return honestNodes.find((node) => stateOf(node).chain.length > longest);
+}
+
+export const findDoubleSpend = ({ stateOf }: Nodes) =>
+  honestNodes.find((node) => spendsIn(stateOf(node).chain).length > 1);
+
+export function findLaggingNode({ stateOf }: Nodes) {
+  for (const node of honestNodes) {
+    const { chain, blocks } = stateOf(node);
+    const longer = blocks.findLast(({ id, height }) => height > chain.length && chainTo(id, blocks));
+    if (longer) return { node, chain, longer };
+  }
+  return undefined;
+}

@@ -1,0 +1,117 @@
+// Runs in which a crash, an overwritten field or a look-alike value could hide a violation from its property.
+import { expect, it } from "vitest";
+import { parseInjection } from "../../../src/cli/injection";
+import { playScenario } from "../../../src/cli/played-run";
+import { phraseToText } from "../../../src/kernel/phrase";
+import type { SetupOverrides } from "../../../src/lab-kit/settings";
+import { findLab } from "../../../src/labs/index";
+import { scenarioOf } from "../scenario-run";
+import { violatedIn } from "../scripted-run";
+
+/** Plays "lab/scenario" with these values of `--after`, as the terminal does. */
+function play(name: string, overrides: SetupOverrides, after: readonly string[], steps?: number) {
+  const [id = "", scenario = ""] = name.split("/");
+  const lab = findLab(id)!;
+  return playScenario(lab, scenarioOf(lab, scenario), overrides, { injections: after.map(parseInjection), steps }).run;
+}
+
+const byHand = { servers: 3, manual: true, heartbeats: "none" };
+const stand = (step: number, node: string) => `${step}:Let ${node} stand for election`;
+
+it.each<[string, string, SetupOverrides, string[], string[]]>([
+  [
+    "two winners of a term that never lead at the same time",
+    "raft/first-election",
+    { off: ["disk"], parameters: byHand },
+    ["0:isolate S2", stand(2, "S1"), "6:crash S1", "7:restart S1", "8:reconnect S2", stand(10, "S2")],
+    ["electionSafety"],
+  ],
+  [
+    "a committed entry that a crash has erased from the state machine",
+    "raft/first-election",
+    { off: ["upToDate"], parameters: { ...byHand, replay: true } },
+    [
+      "0:isolate S2",
+      stand(2, "S3"),
+      "6:Send the command x=1 to S3",
+      "10:crash S3",
+      "11:reconnect S2",
+      stand(13, "S2"),
+      stand(13, "S2"),
+      "21:Send the command x=2 to S2",
+    ],
+    ["leaderCompleteness", "stateMachineSafety"],
+  ],
+  ["a snapshot without the token", "snapshots/out-of-order", {}, [], ["total", "consistent"]],
+  [
+    "a payment that an honest fork undoes",
+    "bitcoin/chain",
+    {},
+    [
+      "1:Drop Transaction to B",
+      "2:cut A B",
+      "4:Let A find a block",
+      "7:Let A find a block",
+      "10:Let B find a block",
+      "11:Let B find a block",
+      "12:Let B find a block",
+    ],
+    ["paid"],
+  ],
+  [
+    "different first transactions after their leader has crashed",
+    "zab/broken-promise",
+    { parameters: { elections: false } },
+    ["13:pause S1", "17:Pay in €50 at S2", "21:crash S2", "22:resume S1"],
+    ["kept", "agreement"],
+  ],
+  [
+    "a confirmed update that another has replaced",
+    "chain-replication/head-crashes",
+    { off: ["tailReplies"] },
+    ["7:Query C"],
+    ["oneCopy"],
+  ],
+  ["a history that skips an update", "chain-replication/gap", {}, [], ["oneCopy", "prefix", "propagation"]],
+  [
+    "a certificate that a second one has replaced",
+    "pbft/two-stories",
+    { off: ["once"] },
+    [
+      "1:Let R0 propose pay Bob to R3",
+      "7:Let R0 propose pay Ann to R2",
+      "11:Let R0 propose pay Bob to R2",
+      "12:isolate R1",
+    ],
+    ["prepared"],
+  ],
+  [
+    "a second ring that passes a failed node",
+    "chord/two-rings",
+    {},
+    ["22:crash N1", "27:Run stabilize at N14"],
+    ["one"],
+  ],
+  [
+    "a commit without a crashed participant's vote",
+    "transaction-commit/normal",
+    { off: ["all"] },
+    ["0:crash C", "1:Ask A to commit"],
+    ["validity"],
+  ],
+])("reports %s", (_, name, overrides, after, violated) => {
+  expect(violatedIn(play(name, overrides, after))).toEqual(violated);
+});
+
+it("lets EPaxos commit past a crashed neighbour without recovery", () => {
+  const { events } = play("epaxos/no-leader", {}, ["0:crash B", "1:Ask A to write x"]);
+  const types = events.flatMap(({ sent }) => sent.map(({ message }) => (message as { type: string }).type));
+  expect(types).toContain("Commit");
+  expect(types).not.toContain("Prepare");
+});
+
+it("lets a Raft follower reject a command", () => {
+  const run = play("raft/one-command", {}, ["8:Send the command x=1 to S3"], 9);
+  expect(run.worlds.at(-1)!.nodes).toEqual(run.worlds.at(-2)!.nodes);
+  expect(phraseToText(run.events.at(-1)!.explanations[0]!.phrase)).toContain("redirects");
+});

@@ -5,6 +5,14 @@ import { join } from "node:path";
 import { importTypeScript } from "./import-typescript.mjs";
 import { root } from "./project.mjs";
 
+// The host runs on a stand-in for the editor, which has only the parts that it needs. Splitting keeps the host's lazy
+// imports lazy, since Node cannot load all of them unbundled.
+const options = {
+  alias: { vscode: "./test/stand-in/vscode.ts" },
+  logOverride: { "import-is-undefined": "silent" },
+  splitting: true,
+};
+
 const all = readdirSync(join(root, "test/bench")).map((file) => file.replace(/\.ts$/, ""));
 const asked = process.argv.slice(2);
 const unknown = asked.filter((name) => !all.includes(name));
@@ -12,5 +20,5 @@ if (unknown.length > 0) {
   console.error(`There is no bench ${unknown.join(", ")}; there is ${all.join(", ")}.`);
   process.exitCode = 2;
 } else {
-  for (const name of asked.length > 0 ? asked : all) await importTypeScript(`test/bench/${name}.ts`);
+  for (const name of asked.length > 0 ? asked : all) await importTypeScript(`test/bench/${name}.ts`, options);
 }

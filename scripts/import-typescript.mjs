@@ -1,10 +1,10 @@
 // Bundles a TypeScript module and imports the result.
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { installPackages, root } from "./project.mjs";
 
-/** Returns the module's exports. `entry` is relative to the project root. */
-export async function importTypeScript(entry) {
+/** Returns the module's exports. `entry` is relative to the project root, and `options` are esbuild's. */
+export async function importTypeScript(entry, options = {}) {
   installPackages();
   const { build } = await import("esbuild"); // Not installed before this point in a fresh clone.
   const outfile = join(root, "out", entry.replace(/^test\//, "").replace(/\.ts$/, ".mjs"));
@@ -12,7 +12,8 @@ export async function importTypeScript(entry) {
   await build({
     absWorkingDir: root,
     entryPoints: [entry],
-    outfile,
+    outdir: dirname(outfile),
+    outExtension: { ".js": ".mjs" },
     bundle: true,
     platform: "node",
     format: "esm",
@@ -21,6 +22,7 @@ export async function importTypeScript(entry) {
     minifySyntax: true,
     sourcemap: "inline",
     logLevel: "warning",
+    ...options,
   });
   return import(pathToFileURL(outfile).href);
 }

@@ -105,6 +105,17 @@ describe("architecture rules", () => {
     expect(crossings).toEqual([]);
   });
 
+  it("keep the protocols out of the host, so that tuning a lesson cannot change what happens to users' files", () => {
+    const crossings = sources
+      .filter(({ layer }) => layer === "host")
+      .flatMap((source) =>
+        importsOf(source)
+          .filter((to) => target(source, to).startsWith("src/labs/protocols/"))
+          .map((to) => `${source.path} imports ${to}`),
+      );
+    expect(crossings).toEqual([]);
+  });
+
   it("let a protocol import only the kit and its own files, so that users can copy it", () => {
     const copied = sources.filter(({ text }) => /^export default protocol</m.test(text));
     const folders = new Set(copied.map(({ path }) => posix.dirname(path)));

@@ -7,6 +7,8 @@ declare const process: {
 };
 declare function setTimeout(work: () => void, ms: number): number;
 declare function clearTimeout(timer: number | undefined): void;
+declare function setInterval(work: () => void, ms: number): number;
+declare function clearInterval(timer: number): void;
 declare const crypto: { getRandomValues(bytes: Uint8Array): Uint8Array };
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;
@@ -62,6 +64,7 @@ interface FetchResponse {
   readonly body: {
     getReader(): {
       read(): Promise<{ readonly done: false; readonly value: Uint8Array } | { readonly done: true }>;
+      cancel(): Promise<void>;
     };
   } | null;
 }

@@ -65,7 +65,7 @@ async function followSentence(page: Page, reader: Frame): Promise<{ readonly lab
 }
 
 /** Adds a note to a point. Focus moves into the editor, and to the note once it is saved. */
-async function writeNote(page: Page, reader: Frame, workspace: string, shot: Shot): Promise<void> {
+async function writeNote(page: Page, reader: Frame, shot: Shot): Promise<void> {
   await commandByKeys(page, "View: Focus First Editor Group");
   await keyboardIn(reader);
   await keysTo(page, reader.getByRole("button", { name: "Add note on point s2.metaphor.3" }));
@@ -77,14 +77,14 @@ async function writeNote(page: Page, reader: Frame, workspace: string, shot: Sho
   await note.getByText("Concurrent is what no message links.").waitFor();
   await keysTo(page, note.getByRole("button", { name: "Edit" }), "Tab", 1);
   await shot("keyboard-2-note");
-  const file = join(workspace, "notes/summer-2021/2-part-time-parliament.md");
+  const file = join(session().home, "summer-2021/2-part-time-parliament.md");
   await eventually(() => (existsSync(file) ? readFileSync(file, "utf8") : "")).toContain(
     "Concurrent is what no message links.",
   );
 }
 
 test("a user can read, step through a run and write a note by keyboard alone", async () => {
-  const { page, workbench, workspace, shot } = session();
+  const { page, workbench, shot } = session();
   const pointers = await countPointers(workbench.context);
   const reader = await openByTree(page);
   const { lab, there } = await followSentence(page, reader);
@@ -92,7 +92,7 @@ test("a user can read, step through a run and write a note by keyboard alone", a
   await expectCursor(lab, there - 1);
   await page.keyboard.press("ArrowRight");
   await expectCursor(lab, there);
-  await writeNote(page, reader, workspace, shot);
+  await writeNote(page, reader, shot);
 
   // Open another session by name from the palette.
   await commandByKeys(page, "View: Focus First Editor Group");

@@ -160,7 +160,7 @@ test("a member's exported notes reach their own season while another is open", a
   await field.fill(join(workspace, "member.json"));
   await page.locator(".quick-input-list").getByText("member.json").waitFor();
   await page.keyboard.press("Enter");
-  await eventually(() => readFileSync(join(workspace, "notes/spring/1-consensus.md"), "utf8")).toContain(
+  await eventually(() => readFileSync(join(session().home, "spring (workspace)/1-consensus.md"), "utf8")).toContain(
     "Two servers?",
   );
 });

@@ -85,6 +85,7 @@ const session = useSession({
     "mine.pdf": "%PDF-1.4\n",
     "notes/summer-2021/papers.json": '{ "version": 1, "papers": { "lamport-parliament": "../../papers/gone.pdf" } }\n',
   },
+  settings: { "idsrg.notes.folder": "notes" },
   context: { viewport: { width: 1500, height: 1000 }, permissions: ["clipboard-read", "clipboard-write"] },
 });
 

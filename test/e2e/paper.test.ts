@@ -49,7 +49,7 @@ test("the guide and the paper link to each other, and a note on the paper surviv
     frame.getByRole("article", { name: "Your question on a passage" }).getByText("Which clerk?");
   await note(paper).waitFor();
   await shot("paper-note");
-  const file = join(workspace, "notes/summer-2021/2-part-time-parliament.md");
+  const file = join(session().home, "summer-2021/2-part-time-parliament.md");
   await eventually(() => (existsSync(file) ? readFileSync(file, "utf8") : "")).toMatch(
     /> recapitulates the outstanding requests\n>\n> — lamport-parliament, p\. 13\d\n\nWhich clerk\?/,
   );

@@ -83,7 +83,7 @@ async function ownRun(lab: Frame): Promise<number> {
 }
 
 test("a run copied as a code block reopens from a note", async () => {
-  const { page, workspace, shot } = session();
+  const { page, shot } = session();
   const { reader, lab } = await openBoth(page);
   const there = await ownRun(lab);
   await options(lab);
@@ -100,7 +100,7 @@ test("a run copied as a code block reopens from a note", async () => {
   await reader.getByRole("button", { name: "Save" }).click();
   const note = reader.getByRole("article", { name: "Your note" });
   await note.getByText("What if A leaves just then?").waitFor();
-  const notes = join(workspace, "notes/summer-2021/2-part-time-parliament.md");
+  const notes = join(session().home, "summer-2021/2-part-time-parliament.md");
   await eventually(() => (existsSync(notes) ? readFileSync(notes, "utf8") : "")).toContain(fence.trim());
   await shot("share-2-note");
   const back = async (): Promise<void> => {

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { dirname, join } from "node:path";
 import * as vscode from "vscode";
 import { eventually, read, shippedSession, theReader, workspaceFolder } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 const inWorkspace = (path: string): string => join(workspaceFolder().fsPath, path);
 
@@ -48,16 +49,18 @@ describe("after a checkout", () => {
 
   for (const folder of ["notes", "group/notes"])
     it(`edits to the notes in ${folder} are noticed`, async () => {
-      const { notes } = await theReader();
+      const notes = await theNotes();
       await configuration().update("folder", folder, vscode.ConfigurationTarget.Global);
       const guide = await shippedSession(2);
       await notes.add(guide, { session: "" }, { kind: "note", done: false, body: "Original" });
-      const file = await notes.fileFor(guide);
+      const file = notes.store.destinationOf(guide).markdown;
       const [name = "", ...inside] = vscode.workspace.asRelativePath(file).split("/");
       const text = await read(file);
       await checkOut(name, { [inside.join("/")]: text });
       for (const edit of edits)
-        await expectEvent(edit, notes.onDidChange, () => writeFileSync(file.fsPath, text.replace("Original", edit)));
+        await expectEvent(edit, notes.store.onDidChange, () =>
+          writeFileSync(file.fsPath, text.replace("Original", edit)),
+        );
     });
 
   it("edits to a session are noticed, even while the editor holds a copy of it", async () => {

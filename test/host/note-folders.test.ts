@@ -1,11 +1,10 @@
 // Where notes go when no setting names a folder, and how notes in folders that are not open are found.
 import * as vscode from "vscode";
-import { NoteFolders } from "../../src/host/library/note-folders";
 import { GatheredNotes } from "../../src/host/notes/gathered-notes";
 import { exists } from "../../src/host/platform/files";
-import { MemoryStore } from "../unit/host/memory-store";
 import { assert, assertEqual } from "./assert";
 import { read, shippedSession, theReader, workspaceFolder, write } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 const at = (path: string): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), path);
 const set = (name: string, value: string | undefined): Thenable<void> =>
@@ -16,9 +15,10 @@ const paxosNotes = "summer-2021/2-part-time-parliament.md";
 
 /** Pretends that folders beside the workspace were opened earlier. */
 async function remember(...folders: readonly string[]): Promise<void> {
-  const { context, library } = await theReader();
+  const { context, files, library } = await theReader();
   const known = folders.map((folder) => ({ notes: at(`${folder}/notes`).toString(), group: at(folder).toString() }));
   await context.globalState.update(knownKey, known);
+  await files.revalidate();
   await library.refresh();
 }
 
@@ -40,17 +40,14 @@ describe("notes folders", () => {
   });
 
   it("leave an unrelated project untouched", async () => {
-    const { notes, standalonePapers } = await theReader();
+    const notes = await theNotes();
     await notes.add(await shippedSession(2), { session: "" }, { kind: "note", done: false, body: "Mine" });
-    await write(at("../project/tides.pdf"), "%PDF-1.4\n");
-    await standalonePapers.add(at("../project/tides.pdf"));
     assert((await read(at(`../home/${paxosNotes}`))).includes("Mine"), "the note is at home");
-    assert((await read(at("../home/pdfs/papers.json"))).includes("tides"), "the paper is listed at home");
     assertEqual(await exists(at("notes")), false, "a notes folder in the project");
   });
 
   it("delete a note from both clones that hold it", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     for (const clone of ["notes", "../club/notes"]) await write(at(`${clone}/${paxosNotes}`), noteFile("Twice"));
     await remember("../club");
     const entry = await shippedSession(2);
@@ -59,25 +56,9 @@ describe("notes folders", () => {
     assert(!(await read(at(`../club/notes/${paxosNotes}`))).includes("Twice"), "the other clone's copy is gone");
   });
 
-  it("take new notes only where the folder is used for reading", async () => {
-    const folders = new NoteFolders(at("../storage"), new MemoryStore());
-    const destinations = async (...seasons: readonly vscode.Uri[]): Promise<string> => {
-      await folders.survey(seasons);
-      return ["summer-2021", "pdfs"].map((season) => folders.personalRoots(season)[0].kind).join(" ");
-    };
-    await write(at("notes/pdfs/invoice.md"), "");
-    assertEqual(await destinations(), "personal personal", "with the project's own notes");
-    assertEqual(await destinations(at("sessions/spring")), "workspace workspace", "with sessions");
-    await write(at(`notes/${paxosNotes}`), noteFile("Old"));
-    assertEqual(await destinations(), "workspace personal", "with notes on one season");
-    await set("name", "ada");
-    const asMember = await destinations();
-    await set("name", undefined);
-    assertEqual(asMember, "workspace workspace", "for a member of a group");
-  });
-
   it("that are not open contribute the reader's own notes on a paper, which are edited in place", async () => {
-    const { notes, library } = await theReader();
+    const { library } = await theReader();
+    const notes = await theNotes();
     const reading = "{ id: it, role: primary, kind: paper, title: The Part-Time Parliament }";
     await write(
       at("../club/sessions/spring/1-paxos.md"),
@@ -88,19 +69,19 @@ describe("notes folders", () => {
     await write(at(`../project/notes/${paxosNotes}`), noteFile("Project"));
     await remember("../club", "../project", "../deleted");
     const guide = await shippedSession(2);
-    const gathered = new GatheredNotes(notes, library);
+    const gathered = new GatheredNotes(notes.store, library);
     assertEqual(
       (await gathered.all(guide)).map(({ body }) => body),
       ["Project", "Club"],
       "the guide's notes",
     );
-    await gathered.edit(guide, { id: "n-club", body: "Edited" });
+    await gathered.change(guide, { kind: "edit", id: "n-club", fields: { body: "Edited" } });
     assert((await read(at("../club/notes/spring/1-paxos.md"))).includes("Edited"), "the edit is in the club's file");
     assertEqual(await Promise.all(["../home", "../deleted"].map(at).map(exists)), [false, false], "new folders");
   });
 
   it("get a note back when its deletion is undone", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     await write(at(`../project/notes/${paxosNotes}`), noteFile("Restored"));
     await remember("../project");
     const guide = await shippedSession(2);
@@ -110,7 +91,8 @@ describe("notes folders", () => {
   });
 
   it("keep two PDFs of the same name apart", async () => {
-    const { notes, library } = await theReader();
+    const { library } = await theReader();
+    const notes = await theNotes();
     for (const title of ["club", "project"]) {
       const index = { version: 1, fingerprints: { paper: title }, details: { paper: { title } } };
       await write(at(`../${title}/notes/pdfs/papers.json`), JSON.stringify(index));

@@ -1,8 +1,6 @@
 // The notes files belong to the user: other content is preserved, no note is lost and every failure is explained.
 import * as vscode from "vscode";
 import type { SessionEntry } from "../../src/host/library/catalogue";
-import { type NoteLocations, noteLocationsOf } from "../../src/host/library/note-locations";
-import { NoteStore } from "../../src/host/notes/note-store";
 import type { NoteContent } from "../../src/reading/notes/note";
 import { assert, assertEqual } from "./assert";
 import { LockedFiles } from "./locked-files";
@@ -17,29 +15,13 @@ import {
   workspaceFolder,
   write,
 } from "./the-reader";
+import { anotherWindow, theNotes, type WindowNotes } from "./window-notes";
 
 const folder = (): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), "notes/summer-2021");
 const markdown = (): vscode.Uri => vscode.Uri.joinPath(folder(), "2-part-time-parliament.md");
 const saying = (body: string): NoteContent => ({ kind: "note", done: false, body });
-const bodies = async (store: NoteStore, entry: SessionEntry): Promise<readonly string[]> =>
+const bodies = async (store: WindowNotes, entry: SessionEntry): Promise<readonly string[]> =>
   (await store.notesOf(entry)).map(({ body }) => body);
-
-function placesIn(root: vscode.Uri): () => NoteLocations {
-  return () => [{ markdown: vscode.Uri.joinPath(root, "n.md"), anchors: vscode.Uri.joinPath(root, "n.anchors.json") }];
-}
-
-/** Simulates another window: a separate store that shares only the files. */
-async function anotherStore(places: (entry: SessionEntry) => NoteLocations): Promise<NoteStore> {
-  const { log, versions } = await theReader();
-  return new NoteStore(places, log, versions);
-}
-
-const here = (): (() => NoteLocations) => () => [
-  {
-    markdown: markdown(),
-    anchors: vscode.Uri.joinPath(folder(), "2-part-time-parliament.anchors.json"),
-  },
-];
 
 describe("notes", () => {
   before(async () => {
@@ -53,18 +35,15 @@ describe("notes", () => {
 
   it("carry their author's name when they are in another member's file", async () => {
     const entry = await shippedSession(2);
-    const file = (ending: string): vscode.Uri => vscode.Uri.joinPath(folder(), `2-part-time-parliament.ada.${ending}`);
-    const ada = await anotherStore(() => [{ markdown: file("md"), anchors: file("anchors.json") }]);
-    const mine = await anotherStore(here());
+    const [ada, mine] = [await anotherWindow(folder(), "ada"), await theNotes()];
     await ada.add(entry, { session: "s2" }, saying("Hers"));
     await mine.add(entry, { session: "s2" }, saying("Mine"));
     const shown = (await mine.notesOf(entry)).map(({ author = "me", body }) => `${author}: ${body}`);
-    for (const store of [ada, mine]) store.dispose();
     assertEqual(shown.join(", "), "me: Mine, ada: Hers", "the authors");
   });
 
   it("are stored as Markdown in the workspace and read back by another window", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const quote = { exact: "Safety always", prefix: "", suffix: ", progress", start: 12 };
     const note = await notes.add(
@@ -73,20 +52,20 @@ describe("notes", () => {
       saying("Is *entropy* the right word?\n\nPerhaps."),
     );
     assert((await read(markdown())).includes("Is *entropy* the right word?\n\nPerhaps."), "the body is in the file");
-    const store = await anotherStore(here());
+    const store = await anotherWindow(folder());
     assertEqual(await store.notesOf(entry), [note], "what another window reads");
     assertEqual(note.target, { session: "s2", point: "s2.log.1", quote }, "what it is about");
   });
 
   it("leave only the Markdown and anchors files behind", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     await notes.add(await shippedSession(2), { session: "s2" }, saying("One"));
     const files = (await vscode.workspace.fs.readDirectory(folder())).map(([name]) => name).toSorted();
     assertEqual(files, ["2-part-time-parliament.anchors.json", "2-part-time-parliament.md"], "files");
   });
 
   it("by other members are read from and edited in those members' files", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const theirs = vscode.Uri.joinPath(folder(), "2-part-time-parliament.grace.md");
     await write(theirs, "## Note on s2.log.1 ^n-grace\n\nOf hers.\n");
@@ -98,7 +77,7 @@ describe("notes", () => {
   });
 
   it("are found and edited in their old file after their session's file is renamed", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const { id } = await notes.add(entry, { session: "s2" }, saying("Before"));
     for (const end of [".md", ".anchors.json"]) {
@@ -114,7 +93,8 @@ describe("notes", () => {
   });
 
   it("are found after their season's folder was renamed", async () => {
-    const { library, notes } = await theReader();
+    const { library } = await theReader();
+    const notes = await theNotes();
     const sessions = vscode.Uri.joinPath(workspaceFolder(), "sessions");
     const inFolder = async (name: string): Promise<SessionEntry> => {
       await library.refresh();
@@ -135,7 +115,7 @@ describe("notes", () => {
   });
 
   it("in a Git conflict are all shown, flagged on the line and not overwritten", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const text =
       "## Note ^n-a\n\nBefore.\n\n<<<<<<< HEAD\n## Note ^n-b\n\nMine.\n=======\n## Note ^n-c\n\nTheirs.\n>>>>>>> theirs\n";
@@ -159,7 +139,7 @@ describe("notes", () => {
   });
 
   it("preserve hand-written content in their file", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const own =
       "---\nmood: curious\n---\n\n# My own title\n\nA paragraph of mine.   \n\n- a list\n\n<!-- and a comment -->\n";
@@ -174,7 +154,7 @@ describe("notes", () => {
   });
 
   it("reflect manual edits to their file", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     await notes.add(entry, { session: "s2" }, saying("As written"));
     await write(markdown(), (await read(markdown())).replace("As written", "As mended by hand"));
@@ -182,7 +162,7 @@ describe("notes", () => {
   });
 
   it("merge with unsaved edits in an open editor", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     await notes.add(entry, { session: "s2" }, saying("First"));
     const editor = await vscode.window.showTextDocument(markdown());
@@ -199,10 +179,10 @@ describe("notes", () => {
 
   it("are all kept when two windows write concurrently", async () => {
     const entry = await shippedSession(2);
-    const windows = [await anotherStore(here()), await anotherStore(here())];
+    const windows = [await anotherWindow(folder()), await anotherWindow(folder())];
     const wanted = Array.from({ length: 12 }, (_, index) => `Thought ${index}`);
     await Promise.all(wanted.map((body, index) => windows[index % 2]?.add(entry, { session: "s2" }, saying(body))));
-    const reader = await anotherStore(here());
+    const reader = await anotherWindow(folder());
     assertEqual((await bodies(reader, entry)).toSorted(), wanted.toSorted(), "notes");
     assert(
       (await reader.notesOf(entry)).every(({ created }) => created !== ""),
@@ -211,7 +191,7 @@ describe("notes", () => {
   });
 
   it("added in quick succession are saved in order, even if one is rejected", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     const made = ["One", "", "Two", "Three"].map((body) => notes.add(entry, { session: "s2" }, saying(body)));
     const states = (await Promise.allSettled(made)).map(({ status }) => status);
@@ -220,7 +200,7 @@ describe("notes", () => {
   });
 
   it("are recovered from the temporary file after a crash during a write", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     await notes.add(entry, { session: "s2" }, saying("Nearly lost"));
     // Simulate a crash between deleting the file and renaming its replacement.
@@ -235,7 +215,7 @@ describe("notes", () => {
   });
 
   it("cannot be edited once they no longer exist", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     await assertRefused(
       notes.edit(await shippedSession(2), { id: "n-nothing", body: "x" }),
       "This note no longer exists in the notes file.",
@@ -243,14 +223,15 @@ describe("notes", () => {
   });
 
   it("notify the views when another window changes them", async () => {
-    const { notes, notesTree } = await theReader();
+    const { notesTree } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(2);
     await notes.notesOf(entry);
     let told = false;
-    const listening = notes.onDidChange(() => {
+    const listening = notes.store.onDidChange(() => {
       told = true;
     });
-    await (await anotherStore(here())).add(entry, { session: "s2" }, saying("From elsewhere"));
+    await (await anotherWindow(folder())).add(entry, { session: "s2" }, saying("From elsewhere"));
     await eventually("word of the change", () => (told ? true : undefined));
     listening.dispose();
     const [group] = await notesTree.getChildren();
@@ -261,9 +242,10 @@ describe("notes", () => {
     const left: SessionEntry = {
       ...(await shippedSession(2)),
       origin: "workspace",
+      folder: "file:///left/sessions/summer-2021",
       uri: "file:///left/sessions/summer-2021/2-part-time-parliament.md",
     };
-    const [place] = noteLocationsOf(left, (await theReader()).library.noteFolders);
+    const place = (await theReader()).notes.destinationOf(left);
     assertEqual(place.markdown.path, "/left/notes/summer-2021/2-part-time-parliament.md", "where new notes go");
   });
 });
@@ -272,13 +254,16 @@ describe("a failed note write", () => {
   const kept = "# Mine\n\n## Note ^n-old\n\nKept long ago.\n";
   let registered: vscode.Disposable;
   before(() => {
-    registered = vscode.workspace.registerFileSystemProvider("locked", new LockedFiles({ "/notes/n.md": kept }));
+    registered = vscode.workspace.registerFileSystemProvider(
+      "locked",
+      new LockedFiles({ "/notes/2-part-time-parliament.md": kept }),
+    );
   });
   after(() => registered.dispose());
 
   it("reports a read-only folder and keeps the existing notes", async () => {
     const entry = await shippedSession(2);
-    const store = await anotherStore(placesIn(vscode.Uri.parse("locked:/notes")));
+    const store = await anotherWindow(vscode.Uri.parse("locked:/notes"));
     await assertRefused(store.add(entry, { session: "s2" }, saying("New")), "is read-only");
     await assertRefused(store.edit(entry, { id: "n-old", body: "New" }), "is read-only");
     await assertRefused(store.delete(entry, "n-old"), "is read-only");
@@ -288,7 +273,7 @@ describe("a failed note write", () => {
   it("reports a file that blocks the notes folder, and leaves it intact", async () => {
     const place = vscode.Uri.joinPath(workspaceFolder(), "in-the-way");
     await write(place, "I am a file.");
-    const store = await anotherStore(placesIn(vscode.Uri.joinPath(place, "below")));
+    const store = await anotherWindow(vscode.Uri.joinPath(place, "below"));
     await assertRefused(
       store.add(await shippedSession(2), { session: "s2" }, saying("New")),
       "Could not save the note",
@@ -298,15 +283,19 @@ describe("a failed note write", () => {
 
   it("reports a damaged anchors file and modifies neither file", async () => {
     const root = vscode.Uri.joinPath(workspaceFolder(), "damaged");
-    await write(vscode.Uri.joinPath(root, "n.md"), kept);
-    await write(vscode.Uri.joinPath(root, "n.anchors.json"), "{ not json");
-    const store = await anotherStore(placesIn(root));
+    await write(vscode.Uri.joinPath(root, "2-part-time-parliament.md"), kept);
+    await write(vscode.Uri.joinPath(root, "2-part-time-parliament.anchors.json"), "{ not json");
+    const store = await anotherWindow(root);
     await assertRefused(
       store.add(await shippedSession(2), { session: "s2" }, saying("New")),
       "Could not read the anchors file",
     );
-    assertEqual(await read(vscode.Uri.joinPath(root, "n.anchors.json")), "{ not json", "the places");
-    assertEqual(await read(vscode.Uri.joinPath(root, "n.md")), kept, "the notes");
+    assertEqual(
+      await read(vscode.Uri.joinPath(root, "2-part-time-parliament.anchors.json")),
+      "{ not json",
+      "the places",
+    );
+    assertEqual(await read(vscode.Uri.joinPath(root, "2-part-time-parliament.md")), kept, "the notes");
   });
 });
 

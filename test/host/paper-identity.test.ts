@@ -8,6 +8,7 @@ import type { SessionEntry } from "../../src/host/library/catalogue";
 import { ledger } from "../papers/ledger";
 import { assert, assertEqual } from "./assert";
 import { closeAll, eventually, read, shippedSession, theReader, workspaceFolder, write } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 const inWorkspace = (path: string): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), path);
 const [paxos, parliament] = ["The Part-Time Parliament", "lamport-parliament"];
@@ -30,40 +31,44 @@ const noteOn = (reading: string, body: string) =>
   ({ kind: "note", done: false, citation: { reading, page: "1", quotation: "The keeper" }, body }) as const;
 
 async function notesOn(reading: string): Promise<GatheredNotes> {
-  const { notes, library } = await theReader();
-  return new GatheredNotes(notes, library, reading);
+  const { library } = await theReader();
+  const notes = await theNotes();
+  return new GatheredNotes(notes.store, library, reading);
 }
 
 describe("a paper's identity", () => {
   afterEach(async () => {
     await closeAll();
-    const { library, standalonePapers } = await theReader();
-    for (const entry of await library.standalone()) await standalonePapers.remove(entry);
+    const { files, library, standalonePapers } = await theReader();
+    for (const { pdf } of await library.openable()) if (pdf) await standalonePapers.remove(pdf, false);
     for (const path of ["inbox", "notes/pdfs", "notes/summer-2021"])
       await fs.delete(inWorkspace(path), { recursive: true }).then(undefined, () => {});
+    await files.revalidate();
     await library.refresh();
   });
 
   it("gives a guide the file and the notes of the PDF that was opened on its own", async () => {
-    const { notes, paperFiles } = await theReader();
+    const { paperFiles } = await theReader();
+    const notes = await theNotes();
     const [pdf, guide] = [await create(paxos, inWorkspace("inbox/a.pdf")), await shippedSession(2)];
     assertEqual((await paperFiles.find(guide, parliament))?.path, inWorkspace("inbox/a.pdf").path, "the guide's file");
-    const earlier = await notes.add(pdf, { session: "" }, noteOn("a", "Stored by an earlier release"));
-    const [fromPdf, fromGuide] = [await notesOn("a"), await notesOn(parliament)];
-    await fromPdf.add(pdf, { session: "" }, noteOn("a", "New"));
+    const { id } = pdf.session;
+    const earlier = await notes.add(pdf, { session: "" }, noteOn(id, "Stored by an earlier release"));
+    const [fromPdf, fromGuide] = [await notesOn(id), await notesOn(parliament)];
+    await fromPdf.change(pdf, { kind: "add", note: { id: "n-new", target: { session: "" }, ...noteOn(id, "New") } });
     const base = noteOn(parliament, earlier.body);
-    await fromGuide.edit(guide, { id: earlier.id, ...noteOn(parliament, "Edited"), base });
+    await fromGuide.change(guide, { kind: "edit", id: earlier.id, fields: noteOn(parliament, "Edited"), base });
 
     const summary = (all: readonly { body: string; citation?: { reading: string } | undefined }[]): readonly string[] =>
       all.map(({ body, citation }) => `${citation?.reading}: ${body}`);
-    assertEqual(summary(await fromPdf.all(pdf)), ["a: Edited", "a: New"], "notes on the PDF");
+    assertEqual(summary(await fromPdf.all(pdf)), [`${id}: Edited`, `${id}: New`], "notes on the PDF");
     assertEqual(summary(await fromGuide.all(guide)), [`${parliament}: New`, `${parliament}: Edited`], "in the guide");
-    assertEqual(summary(await notes.notesOf(pdf)), ["a: Edited"], "the PDF's notes file");
+    assertEqual(summary(await notes.notesOf(pdf)), [`${id}: Edited`], "the PDF's notes file");
     assertEqual(summary(await notes.notesOf(guide)), [`${parliament}: New`], "the session's notes file");
 
-    const inSession = new GatheredNotes(notes, (await theReader()).library);
+    const inSession = new GatheredNotes(notes.store, (await theReader()).library);
     assertEqual(summary(await inSession.all(guide)), [`${parliament}: New`, `${parliament}: Edited`], "the last page");
-    await inSession.delete(guide, earlier.id, "Edited");
+    await inSession.change(guide, { kind: "delete", id: earlier.id, seenBody: "Edited" });
     assertEqual(await notes.notesOf(pdf), [], "the PDF's notes after deleting from the session");
   });
 
@@ -87,6 +92,7 @@ describe("a paper's identity", () => {
     const { paperFiles } = await theReader();
     const papers = { [parliament]: "file:///Users/someone/Downloads/paxos.pdf" };
     await write(inWorkspace("notes/summer-2021/papers.json"), JSON.stringify({ version: 1, papers }));
+    await (await theReader()).files.revalidate();
     assertEqual(await paperFiles.find(await shippedSession(2), parliament), undefined, "the file");
   });
 
@@ -111,7 +117,7 @@ describe("a paper's identity", () => {
     await openAs(harbour, restored);
     await eventually(
       "the link",
-      async () => (await paperFiles.find(first, "paper"))?.path === restored.path || undefined,
+      async () => (await paperFiles.find(first, first.session.id))?.path === restored.path || undefined,
     );
     assertEqual((await library.standalone()).length, 2, "papers");
   });
@@ -132,10 +138,10 @@ describe("a paper's identity", () => {
 
   it("respects the permissions of a notes file", async function () {
     if (process.platform === "win32") this.skip();
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const guide = await shippedSession(2);
     await notes.add(guide, { session: "" }, noteOn(parliament, "First"));
-    const { fsPath } = await notes.fileFor(guide);
+    const { fsPath } = notes.store.destinationOf(guide).markdown;
     chmodSync(fsPath, 0o444);
     const refusal = await notes.add(guide, { session: "" }, noteOn(parliament, "Second")).then(() => "", String);
     // The superuser may write to any file.

@@ -12,6 +12,7 @@ import {
   workspaceFolder,
   write,
 } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 const lab = "idsrg.lab";
 const run = {
@@ -66,7 +67,8 @@ describe("a link", () => {
   });
 
   it("to a note opens its session, and to an unknown note shows a message", async () => {
-    const { sessions, notes } = await theReader();
+    const { sessions } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(5);
     const note = await notes.add(entry, { session: "s5" }, { kind: "question", done: false, body: "Is this so?" });
     assertEqual(await follow(`note?id=${note.id}`), [], "what was said");

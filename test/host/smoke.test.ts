@@ -34,7 +34,7 @@ describe("smoke", () => {
       (await library.standalone()).find((entry) => entry.session.title === title),
     );
     await closeAll();
-    await standalonePapers.remove(paper);
+    await standalonePapers.remove(paper.pdf!, false);
     await vscode.workspace.fs.delete(file);
   });
 

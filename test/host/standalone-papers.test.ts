@@ -5,13 +5,15 @@ import type { SessionEntry } from "../../src/host/library/catalogue";
 import { ledger } from "../papers/ledger";
 import { assert, assertEqual } from "./assert";
 import { closeAll, eventually, theReader, workspaceFolder, write } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 const inWorkspace = (path: string): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), path);
 const title = "In Search of an Understandable Consensus Algorithm";
 
 /** Opens a new PDF, waits for its title to be read, and adds a note. */
 async function annotate(file: vscode.Uri): Promise<SessionEntry> {
-  const { library, notes } = await theReader();
+  const { library } = await theReader();
+  const notes = await theNotes();
   await vscode.workspace.fs.writeFile(file, ledger(title));
   await vscode.commands.executeCommand("idsrg.readPdf", file);
   const entry = await eventually("its title", async () =>
@@ -27,7 +29,9 @@ describe("a PDF outside any session", () => {
     await closeAll();
     for (const path of ["inbox", "read", "notes/pdfs", "notes/my-papers", "sessions/my-papers"])
       await vscode.workspace.fs.delete(inWorkspace(path), { recursive: true }).then(undefined, () => {});
-    await (await theReader()).library.refresh();
+    const { files, library } = await theReader();
+    await files.revalidate();
+    await library.refresh();
   });
 
   it("keeps its notes when it is renamed, inside or outside the editor", async () => {
@@ -48,7 +52,8 @@ describe("a PDF outside any session", () => {
   });
 
   it("becomes a session with its notes, its file and the simulations of the paper", async () => {
-    const { library, notes, paperFiles } = await theReader();
+    const { library, paperFiles } = await theReader();
+    const notes = await theNotes();
     const paper = await annotate(inWorkspace("inbox/a.pdf"));
     await vscode.commands.executeCommand("idsrg.createSessionFromPaper", { session: paper.uri });
     const entry = await library.session("my-papers/a");

@@ -3,8 +3,6 @@
 import * as vscode from "vscode";
 import type { SessionEntry } from "../../src/host/library/catalogue";
 import { NoteFinder } from "../../src/host/notes/note-finder";
-import type { NoteLocations } from "../../src/host/library/note-locations";
-import { NoteStore } from "../../src/host/notes/note-store";
 import { NotesTree } from "../../src/host/trees/notes-tree";
 import { PaperFiles } from "../../src/host/library/papers/paper-files";
 import { searchablePage } from "../../src/reading/finding";
@@ -14,13 +12,14 @@ import { readAnnotations, writeAnnotations } from "../../src/reading/notes/notes
 import { assert, assertEqual } from "./assert";
 import { LockedFiles } from "./locked-files";
 import { closeAll, read, shippedSession, theReader, watchedFolder, write } from "./the-reader";
+import { anotherWindow, layoutIn, type WindowNotes } from "./window-notes";
 
 let root: vscode.Uri;
-let store: NoteStore;
+let store: WindowNotes;
 let entry: SessionEntry;
-const places = (): NoteLocations => [
-  { markdown: vscode.Uri.joinPath(root, "n.md"), anchors: vscode.Uri.joinPath(root, "n.anchors.json") },
-];
+const fileIn = (ending: string): vscode.Uri => vscode.Uri.joinPath(root, `2-part-time-parliament.${ending}`);
+const paperFiles = async (): Promise<PaperFiles> =>
+  new PaperFiles((await theReader()).paperIndexes, layoutIn(root), vscode.Uri.joinPath(root, "downloads"));
 
 /** Returns the target for a passage, quoted as the page would quote it. */
 function passage(words: string): NoteTarget {
@@ -41,18 +40,15 @@ describe("stored notes", () => {
   before(async () => {
     root = await watchedFolder("kept-notes");
     entry = await shippedSession(2);
-    const none: NoteLocations = [
-      { markdown: vscode.Uri.joinPath(root, "none.md"), anchors: vscode.Uri.joinPath(root, "none.json") },
-    ];
-    const { log, versions } = await theReader();
-    store = new NoteStore((of) => (of.uri === entry.uri ? places() : none), log, versions);
+    store = await anotherWindow(root);
   });
   beforeEach(async () => {
     for (const [name] of await vscode.workspace.fs.readDirectory(root))
       await vscode.workspace.fs.delete(vscode.Uri.joinPath(root, name));
+    await store.files.revalidate();
   });
   after(async () => {
-    store.dispose();
+    store.store.dispose();
     await closeAll();
   });
 
@@ -63,24 +59,24 @@ describe("stored notes", () => {
     const target = passage("two rounds");
     const moved = await store.edit(entry, { id: note.id, target });
     assertEqual(moved.target.quote, target.quote, "its passage");
-    assert((await read(places()[0].markdown)).includes("## [x] To-do on a passage"), "the box in the file");
-    assert((await read(places()[0].markdown)).includes("> two rounds\n"), "the passage in the file");
+    assert((await read(fileIn("md"))).includes("## [x] To-do on a passage"), "the box in the file");
+    assert((await read(fileIn("md"))).includes("> two rounds\n"), "the passage in the file");
   });
 
   it("are grouped as unattached in the Notes view when their passage is gone, and can be filtered", async () => {
     const { library } = await theReader();
-    const finder = new NoteFinder(library, store);
+    const finder = new NoteFinder(library, store.store);
     const memory = new Map<string, unknown>();
     const memento: vscode.Memento = {
       keys: () => [...memory.keys()],
       get: <T>(key: string) => memory.get(key) as T,
       update: async (key, value) => void memory.set(key, value),
     };
-    const tree = new NotesTree(library, store, finder, memento);
+    const tree = new NotesTree(library, store.store, finder, memento);
     await store.add(entry, { session: "s2", quote: gone }, { kind: "question", done: false, body: "Where? #lost" });
     await store.add(entry, passage("two rounds"), { kind: "note", done: false, body: "Found" });
     const groups = async (): Promise<readonly (readonly [string, number])[]> =>
-      (await tree.getChildren()).map((node) => [node.kind, node.kind === "note" ? 1 : node.notes.length] as const);
+      (await tree.getChildren()).map((node) => [node.kind, "notes" in node ? node.notes.length : 1] as const);
     assertEqual(
       await groups(),
       [
@@ -103,7 +99,7 @@ describe("stored notes", () => {
       { session: "s2", point: "s2.log.1" },
       { kind: "note", done: false, body: "The xylophone of consensus" },
     );
-    const search = await new NoteFinder(library, store).search(new vscode.CancellationTokenSource().token);
+    const search = await new NoteFinder(library, store.store).search(new vscode.CancellationTokenSource().token);
     assertEqual(
       search("xyloph").map(({ place }) => place.kind),
       ["note"],
@@ -120,17 +116,17 @@ describe("stored notes", () => {
     await store.add(entry, { session: "s2" }, { kind: "note", done: false, body: "All of it" });
     const notes = await store.notesOf(entry);
     const text = writeAnnotations(entry.session, notes, { season: entry.season.id, member: "" });
-    for (const { markdown, anchors } of places())
-      await Promise.all([markdown, anchors].map((uri) => vscode.workspace.fs.delete(uri)));
+    for (const ending of ["md", "anchors.json"]) await vscode.workspace.fs.delete(fileIn(ending));
+    await store.files.revalidate();
     const back = readAnnotations(text, "")?.notes ?? [];
-    assertEqual(await store.addAll(entry, back), 2, "added");
-    assertEqual(await store.addAll(entry, back), 0, "added again");
+    assertEqual(await store.store.addAll(entry, back), 2, "added");
+    assertEqual(await store.store.addAll(entry, back), 0, "added again");
     assertEqual(await store.notesOf(entry), notes, "notes");
   });
 
   it("ignore a partial temporary file left by a crash", async () => {
     await store.add(entry, { session: "s2" }, { kind: "note", done: false, body: "Whole" });
-    await write(vscode.Uri.joinPath(root, ".n.md.deadbeef.tmp"), "# Not");
+    await write(vscode.Uri.joinPath(root, ".2-part-time-parliament.md.deadbeef.tmp"), "# Not");
     assertEqual(
       (await store.notesOf(entry)).map(({ body }) => body),
       ["Whole"],
@@ -146,12 +142,12 @@ describe("stored notes", () => {
 
   it("report a full disk and keep the existing notes", async () => {
     const kept = "# Mine\n\n## Note ^n-old\n\nKept long ago.\n";
-    const full = new LockedFiles({ "/notes/n.md": kept }, "ENOSPC: no space left on device, write");
+    const full = new LockedFiles(
+      { "/notes/2-part-time-parliament.md": kept },
+      "ENOSPC: no space left on device, write",
+    );
     const registered = vscode.workspace.registerFileSystemProvider("full", full);
-    const folder = vscode.Uri.parse("full:/notes");
-    const files = { markdown: vscode.Uri.joinPath(folder, "n.md"), anchors: vscode.Uri.joinPath(folder, "n.json") };
-    const { log, versions } = await theReader();
-    const other = new NoteStore(() => [files], log, versions);
+    const other = await anotherWindow(vscode.Uri.parse("full:/notes"));
     const said = await other.add(entry, { session: "s2" }, { kind: "note", done: false, body: "New" }).then(
       () => "kept",
       (error: Error) => error.message,
@@ -168,7 +164,7 @@ describe("stored notes", () => {
 
 describe("an attached paper", () => {
   it("is recorded in papers.json with a relative path and a fingerprint, and can be detached", async () => {
-    const papers = new PaperFiles(places, vscode.Uri.joinPath(root, "downloads"));
+    const papers = await paperFiles();
     const reading = entry.session.readings[0]?.id ?? "";
     const file = vscode.Uri.joinPath(root, "../paper.pdf");
     await write(file, "%PDF-1.4\n");
@@ -187,7 +183,7 @@ describe("an attached paper", () => {
 
 describe("a downloaded paper", () => {
   it("is found again after its season's folder was renamed", async () => {
-    const papers = new PaperFiles(places, vscode.Uri.joinPath(root, "downloads"));
+    const papers = await paperFiles();
     const reading = entry.session.readings[0]?.id ?? "";
     const [before, after] = [
       { ...entry, seasonName: "spring" },

@@ -1,15 +1,17 @@
-// Earlier versions of a notes file can be read at timestamped paths and restored without losing any text.
+// Earlier versions of a notes file can be read, and restored without losing any text.
 import * as vscode from "vscode";
 import { versionUri } from "../../src/host/notes/versions/version-file-system";
 import { assert, assertEqual } from "./assert";
 import { closeAll, eventually, read, shippedSession, theReader, watchedFolder, write } from "./the-reader";
+import { theNotes } from "./window-notes";
 
 let file: vscode.Uri;
 
 /** Records the file's current state and returns all its versions, oldest first, as the editor reads them. */
 async function kept(): Promise<readonly { readonly uri: vscode.Uri; readonly text: string }[]> {
-  const { versions, notes } = await theReader();
-  await notes.recordVersion(file);
+  const { versions } = await theReader();
+  const notes = await theNotes();
+  await notes.store.recordVersion(file);
   const folder = versions.folderOf(file);
   return Promise.all(
     (await versions.list(folder)).map(async (version) => {
@@ -26,7 +28,7 @@ describe("note versions", () => {
   after(closeAll);
 
   it("are recorded for changes through the extension and for manual edits", async () => {
-    const { notes } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(4);
     const note = await notes.add(
       entry,
@@ -41,17 +43,10 @@ describe("note versions", () => {
     assertEqual(texts, ["First thought", "Second thought", "Third, by hand"], "versions");
   });
 
-  it("are exposed as a read-only folder", async () => {
+  it("are read-only", async () => {
     const all = await kept();
     const [first] = all;
     assert(first !== undefined, "there is a version");
-    const folder = vscode.Uri.joinPath(first.uri, "..");
-    const names = (await vscode.workspace.fs.readDirectory(folder)).map(([name]) => name);
-    assertEqual(
-      names,
-      all.map(({ uri }) => uri.path.split("/").at(-1)),
-      "its files",
-    );
     const refused = await write(first.uri, "changed").then(
       () => false,
       () => true,
@@ -64,12 +59,11 @@ describe("note versions", () => {
         )),
       "writing and deleting are refused",
     );
-    const later = vscode.Uri.joinPath(folder, "9999-01-01T00.00.00.000Z.md");
-    assertEqual(await read(later), all.at(-1)?.text, "what the file is at any later time");
   });
 
   it("are restored with their anchors, and the existing versions are kept", async () => {
-    const { notes, run } = await theReader();
+    const { run } = await theReader();
+    const notes = await theNotes();
     const entry = await shippedSession(4);
     const before = await notes.notesOf(entry);
     await notes.delete(entry, before[0]?.id ?? "");

@@ -4,7 +4,6 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { allSessions } from "../../src/host/library/catalogue";
 import { Drafts } from "../../src/host/notes/drafts";
-import { saveChange } from "../../src/host/notes/save-change";
 import { saveUnfinishedNotes } from "../../src/host/notes/unfinished-notes";
 import { type MinutesChange, readMinutes, writeMinutes } from "../../src/reading/meeting/minutes";
 import { MinutesStore } from "../../src/webview/meeting/minutes-store";
@@ -81,7 +80,7 @@ function openPage(machine: Machine) {
     send: ({ change, records }) =>
       call(async () => {
         if (isSite) return { note: machine.siteNotes.change(change) };
-        const note = await saveChange(files, entry, change);
+        const note = await files.change(entry, change);
         void host.settle(records);
         return { note };
       }),
@@ -95,7 +94,12 @@ function openPage(machine: Machine) {
     ({ id, text }) => new WrittenAnswer(notes, drafts, { session: "", step: id, ask: text }),
   );
   void turn().then(() =>
-    saveUnfinishedNotes(host, () => files, { annotatable: async () => catalogue }, { warn: () => {} }),
+    saveUnfinishedNotes(
+      host,
+      () => files,
+      { openable: async () => catalogue.flatMap(({ sessions }) => sessions) },
+      { warn: () => {} },
+    ),
   );
   void call(async () => [await host.of(entry.uri), machine.notes()] as const).then(([records, saved]) => {
     drafts.open(journal.recover(records));

@@ -2,6 +2,8 @@
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import type { Services } from "../commands/services";
+import { allSessions } from "../library/catalogue";
+import { GatheredNotes } from "../notes/gathered-notes";
 import type { NotesNode } from "../trees/notes-tree";
 
 export function connectNotesView(
@@ -13,10 +15,11 @@ export function connectNotesView(
     view.description = filter.length === 0 ? "" : vscode.l10n.t("filtered");
     void vscode.commands.executeCommand("setContext", "idsrg.notesFiltered", filter.length > 0);
   };
+  let annotated: string | undefined;
   // The manifest swaps in a placeholder view while there are no notes.
   const updateHasNotes = async (): Promise<void> => {
-    const hasNotes = (await notesTree.all()).some((session) => session.notes.length > 0);
-    await vscode.commands.executeCommand("setContext", "idsrg.hasNotes", hasNotes);
+    annotated = await findAnnotated(annotated, library, notes);
+    await vscode.commands.executeCommand("setContext", "idsrg.hasNotes", annotated !== undefined);
   };
   updateView();
   return vscode.Disposable.from(
@@ -27,11 +30,24 @@ export function connectNotesView(
       for (const [node, state] of items) {
         if (node.kind !== "note") continue;
         const done = state === vscode.TreeItemCheckboxState.Checked;
-        await notes.edit(node.entry, { id: node.note.id, done }).catch((error: unknown) => {
+        const change = { kind: "edit", id: node.note.id, fields: { done } } as const;
+        await new GatheredNotes(notes, library).change(node.entry, change).catch((error: unknown) => {
           void vscode.window.showErrorMessage(errorMessage(error));
           notesTree.refresh();
         });
       }
     }),
   );
+}
+
+/** Returns the URI of any session with notes. Tries `likely` first, so that most calls look at one session. */
+async function findAnnotated(
+  likely: string | undefined,
+  library: Services["library"],
+  notes: Services["notes"],
+): Promise<string | undefined> {
+  const entries = allSessions(await library.annotatable());
+  for (const entry of [...entries.filter(({ uri }) => uri === likely), ...entries])
+    if ((await notes.notesOf(entry)).length > 0) return entry.uri;
+  return undefined;
 }

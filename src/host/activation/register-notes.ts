@@ -6,27 +6,36 @@ import { VersionFileSystem } from "../notes/versions/version-file-system";
 import { VersionStore } from "../notes/versions/version-store";
 import { openDrafts } from "../notes/drafts-file";
 import { NoteFinder } from "../notes/note-finder";
-import { noteLocationsOf } from "../library/note-locations";
+import type { SessionEntry } from "../library/catalogue";
+import { joinMyPapers } from "../library/papers/my-papers";
+import { checkHomeFolder } from "../notes/home-folder";
 import { NoteStore } from "../notes/note-store";
 import { type NotesNode, NotesTree } from "../trees/notes-tree";
 import { GatheredNotes } from "../notes/gathered-notes";
 import { connectNotesView } from "./notes-view";
 import { saveUnfinishedNotes } from "../notes/unfinished-notes";
-import { registerHomeNotice } from "../notes/home-notice";
+import { registerSavedNotice } from "../notes/saved-notice";
 
-type Dependencies = Pick<Services, "context" | "log" | "library" | "memory" | "paperProgress">;
+type Dependencies = Pick<Services, "context" | "files" | "log" | "library" | "memory" | "paperProgress">;
 
 export function registerNotes(
-  { context, log, library, memory, paperProgress }: Dependencies,
+  { context, files, log, library, memory, paperProgress }: Dependencies,
   view: vscode.TreeView<NotesNode>,
 ): Pick<Services, "notes" | "drafts" | "versions" | "versionFiles" | "finder" | "notesTree"> {
   const versions = new VersionStore(context.globalStorageUri, log);
-  const notes = new NoteStore((entry) => noteLocationsOf(entry, library.noteFolders), log, versions);
+  const { noteFolders: layout } = library;
+  let homeChecked: Promise<void> | undefined;
+  const prepare = async (entry: SessionEntry): Promise<SessionEntry> => {
+    if (layout.foldersOf(entry)[0].kind === "personal")
+      await (homeChecked ??= checkHomeFolder(layout).catch((error: unknown) => log.warn(String(error))));
+    return joinMyPapers(library, entry);
+  };
+  const notes = new NoteStore({ files, layout, versions, log, prepare });
   const finder = new NoteFinder(library, notes);
   const notesTree = new NotesTree(library, notes, finder, memory);
   context.subscriptions.push(
     notes,
-    registerHomeNotice(notes, library.noteFolders),
+    registerSavedNotice(notes, library.noteFolders),
     notesTree,
     connectNotesView(view, { library, notes, notesTree }),
     updateRestoreContextKey(),

@@ -1,9 +1,9 @@
 // Creates the services for papers' files and panels.
 import * as vscode from "vscode";
-import { noteLocationsOf } from "../library/note-locations";
 import type { Services } from "../commands/services";
 import { allSessions } from "../library/catalogue";
 import { followOpenFiles } from "../library/papers/follow-open-files";
+import { currentEntry } from "../library/papers/my-papers";
 import { PaperTexts } from "../library/papers/paper-texts";
 import { PaperFiles } from "../library/papers/paper-files";
 import type { PaperDetails } from "../panels/paper/served-paper";
@@ -11,36 +11,45 @@ import { PaperPanels } from "../panels/paper/paper-panels";
 import { otherReadingsOf } from "../library/papers/same-paper";
 import { loadAuthoring } from "../commands/authoring/authoring-commands";
 
-type Dependencies = Pick<Services, "context" | "library" | "log" | "notes" | "standalonePapers">;
+type Dependencies = Pick<
+  Services,
+  "context" | "library" | "log" | "notes" | "paperIndexes" | "resources" | "standalonePapers"
+>;
 
 export function registerPapers(
   services: Dependencies,
   sessions: () => Services["sessions"],
 ): Pick<Services, "paperFiles" | "papers" | "paperTexts"> & { readonly paperDetails: PaperDetails } {
-  const { context, library, log, notes, standalonePapers } = services;
+  const { context, library, log, notes, paperIndexes, standalonePapers } = services;
   const paperFiles = new PaperFiles(
-    (entry) => noteLocationsOf(entry, library.noteFolders),
+    paperIndexes,
+    library.noteFolders,
     vscode.Uri.joinPath(context.globalStorageUri, "papers"),
     async (paper) => otherReadingsOf(paper, await library.everywhere()),
   );
-  paperFiles.onDidChange(() => notes.refresh());
+  paperFiles.onDidChange(() => notes.notify());
   const paperTexts = new PaperTexts(vscode.Uri.joinPath(context.globalStorageUri, "paper-texts"), async () =>
     paperFiles.all(allSessions(await library.annotatable())),
   );
-  const papers = new PaperPanels(library, standalonePapers, paperFiles, sessions);
+  const papers = new PaperPanels({ ...services, paperFiles }, sessions);
   const paperDetails: PaperDetails = {
     lookUp: async (link) => (await loadAuthoring()).lookUpDetails(link),
     separate: (entry, file) => papers.separate(entry, file),
-    store: async (entry, identity, source) => {
-      if (entry.origin !== "pdf") return undefined;
-      await standalonePapers[source === "user" ? "confirm" : "identify"](entry, identity);
-      await library.refresh();
-      return library.session(entry.uri);
+    identify: async (entry, identity, file) => {
+      const isNew = entry.pdf !== undefined && (await standalonePapers.identify(entry.pdf, identity));
+      const current = entry.pdf && isNew ? await currentEntry(library, entry.pdf) : entry;
+      await papers.addIfRequested(current, file);
+      return (await library.session(current.uri)) ?? current;
+    },
+    confirm: async (entry, identity) => {
+      const { pdf } = await notes.prepare(entry);
+      if (pdf) await standalonePapers.confirm(pdf, identity);
+      return pdf ? currentEntry(library, pdf) : entry;
     },
   };
   const renames = followOpenFiles(async (files) => {
     await paperFiles
-      .followRenames(files, allSessions(await library.annotatable()))
+      .followRenames(files, await library.openable())
       .catch((error: unknown) => log.warn(`A link to a renamed PDF was not updated: ${String(error)}`));
   });
   context.subscriptions.push(paperFiles, renames);

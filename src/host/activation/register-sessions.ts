@@ -10,7 +10,8 @@ import { mayBeSession } from "../library/session-path";
 import { SessionsTree } from "../trees/sessions-tree";
 import { createSessionStatusItem } from "../panels/session/status-bar";
 
-type Dependencies = Pick<Services, "context" | "papers"> & Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf">;
+type Dependencies = Pick<Services, "context" | "notesTree" | "papers"> &
+  Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf">;
 
 export function registerSessions(services: Dependencies): Pick<Services, "sessions" | "sessionsTree"> {
   const { context, library, notes, papers } = services;
@@ -25,7 +26,7 @@ export function registerSessions(services: Dependencies): Pick<Services, "sessio
       );
     },
   });
-  const sessionsTree = new SessionsTree(library, services.paperProgress);
+  const sessionsTree = new SessionsTree(library, services.paperProgress, notes);
   context.subscriptions.push(
     sessions,
     sessionsTree,
@@ -35,6 +36,7 @@ export function registerSessions(services: Dependencies): Pick<Services, "sessio
       void vscode.commands.executeCommand("setContext", "idsrg.hasSeason", hasSeason);
       void vscode.commands.executeCommand("setContext", "idsrg.hasPapers", (await library.standalone()).length > 0);
     }),
+    sessions.onDidChange(() => services.notesTree.follow(sessions.current)),
     createSessionStatusItem(sessions),
     registerSessionDiagnostics(library),
     updateContextKeys(sessions),
@@ -55,6 +57,8 @@ function updateContextKeys(sessions: ReaderPanels): vscode.Disposable {
     void vscode.commands.executeCommand("setContext", "idsrg.paperInFront", sessions.paperPanel !== undefined);
     const isStandalone = sessions.current?.origin === "pdf" && sessions.currentPanel?.panel.active;
     void vscode.commands.executeCommand("setContext", "idsrg.standalonePaperInFront", isStandalone);
+    const isUnlisted = isStandalone && sessions.current.pdf?.isInMyPapers === false;
+    void vscode.commands.executeCommand("setContext", "idsrg.viewedPaperInFront", isUnlisted);
   };
   updateContextKey();
   return vscode.Disposable.from(

@@ -24,7 +24,7 @@ export async function resolveSession(
 ): Promise<SessionEntry | undefined> {
   const node = treeNodeOf(subject);
   const uri =
-    node === undefined || node.kind === "season" || node.kind === "lost"
+    node === undefined || !("entry" in node)
       ? isObject(subject) && typeof subject["session"] === "string"
         ? subject["session"]
         : undefined

@@ -70,6 +70,7 @@ async function linkTo(base: string, node: SessionNode | NotesNode): Promise<stri
     case "season":
     case "part":
     case "lost":
+    case "earlier":
       return undefined;
   }
 }
@@ -89,6 +90,7 @@ async function webLinkTo(
     case "season":
     case "part":
     case "lost":
+    case "earlier":
       return undefined;
   }
 }

@@ -9,6 +9,9 @@ import { withMigratedUris } from "../../migrations/session-uris";
 import { type StateStore, ReadingProgress } from "../library/progress";
 import { PaperProgress } from "../library/paper-progress";
 import { errorMessage } from "../../base/errors";
+import { PaperIndexes } from "../library/papers/paper-indexes";
+import { FileCache } from "../platform/file-cache";
+import { baseName } from "../platform/files";
 import { NoteFolders } from "../library/note-folders";
 
 export interface CoreServices {
@@ -16,6 +19,9 @@ export interface CoreServices {
   readonly log: vscode.LogOutputChannel;
   readonly library: SessionLibrary;
   readonly userLabs: UserLabs;
+  /** The notes folders, in memory. */
+  readonly files: FileCache;
+  readonly paperIndexes: PaperIndexes;
   readonly standalonePapers: StandalonePapers;
   /** Workspace state, or global state if no folder is open. */
   readonly memory: StateStore;
@@ -32,7 +38,9 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
   const log = vscode.window.createOutputChannel("IDSRG Reader", { log: true });
   const userLabs = new UserLabs();
   const noteFolders = new NoteFolders(context.globalStorageUri, context.globalState);
-  const standalonePapers = new StandalonePapers(context.globalStorageUri, noteFolders);
+  const files = new FileCache(log);
+  const paperIndexes = new PaperIndexes(files, vscode.Uri.joinPath(context.globalStorageUri, "papers"));
+  const standalonePapers = new StandalonePapers(paperIndexes, noteFolders);
   const library = new SessionLibrary(extensionUri, log, userLabs, standalonePapers, noteFolders);
   const hasWorkspace = (vscode.workspace.workspaceFolders ?? []).length > 0;
   const person = withMigratedUris(context.globalState, extensionUri.toString());
@@ -44,6 +52,9 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
     log,
     library,
     userLabs,
+    noteFolders,
+    files,
+    files.onDidChange(({ uri }) => void (baseName(uri) === "papers.json" && library.refreshPapers())),
     vscode.window.onDidChangeWindowState(({ focused }) => focused && paperProgress.refresh()),
   );
   return {
@@ -51,6 +62,8 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
     log,
     library,
     userLabs,
+    files,
+    paperIndexes,
     standalonePapers,
     memory,
     progress: new ReadingProgress(memory, (error) =>

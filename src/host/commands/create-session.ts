@@ -4,7 +4,7 @@ import { listFolder, writeText } from "../platform/files";
 import { draftSessionSource, uniquePaperId } from "../../reading/papers/paper-session";
 import { pickSessionsFolder } from "./authoring/session-sources";
 import { builtInLabs } from "../library/simulations/known-labs";
-import { noteLocationsOf } from "../library/note-locations";
+import { stemOf } from "../library/note-locations";
 import type { Services } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { findShippedPaper } from "../library/papers/mentions";
@@ -15,7 +15,7 @@ import type { NoteFolders } from "../library/note-folders";
 
 type Dependencies = Pick<
   Services,
-  "drafts" | "library" | "notes" | "paperFiles" | "paperProgress" | "sessions" | "standalonePapers"
+  "drafts" | "files" | "library" | "notes" | "paperFiles" | "paperProgress" | "sessions" | "standalonePapers"
 >;
 
 const defaultSeason = "my-papers";
@@ -55,11 +55,12 @@ export async function createSession(services: Dependencies, paper: SessionEntry)
   services.sessions.close(paper);
   const before = await notes.notesOf(paper);
   await moveNoteFiles(paper, entry, library.noteFolders);
+  await services.files.revalidate();
   // Copy the notes of any file that could not be moved, or that is in a folder that is not open.
   const moved = new Set((await notes.notesOf(entry)).map((note) => note.id));
   if (before.some((note) => !moved.has(note.id))) await notes.addAll(entry, before);
-  await services.standalonePapers.remove(paper);
-  await library.refresh();
+  if (paper.pdf) await services.standalonePapers.remove(paper.pdf, (await notes.filesOf(paper)).length > 0);
+  await library.refreshPapers();
   services.sessions.open(entry);
 }
 
@@ -88,12 +89,14 @@ async function pickSeasonFolder({ library }: Dependencies): Promise<vscode.Uri |
   return root && vscode.Uri.joinPath(root, defaultSeason);
 }
 
-/** Moves whole files, other members' included, so that text written between the notes moves too. */
+/**
+ * Moves whole files, other members' included, so that text written between the notes moves too. Personal files stay
+ * personal.
+ */
 async function moveNoteFiles(from: SessionEntry, to: SessionEntry, folders: NoteFolders): Promise<void> {
-  const stemOf = ({ session }: SessionEntry): string => session.fileName.replace(/\.md$/i, "");
-  const target = vscode.Uri.joinPath(noteLocationsOf(to, folders)[0].markdown, "..");
-  for (const { markdown } of noteLocationsOf(from, folders).filter(({ isElsewhere }) => !isElsewhere)) {
-    const folder = vscode.Uri.joinPath(markdown, "..");
+  for (const { uri: folder, kind } of folders.foldersOf(from)) {
+    const target = folders.foldersOf(to).find((each) => each.kind === kind)?.uri;
+    if (kind === "elsewhere" || !target) continue;
     for (const name of await listFolder(folder)) {
       if (!name.startsWith(`${stemOf(from)}.`) || !/\.(md|anchors\.json)$/.test(name)) continue;
       const renamed = vscode.Uri.joinPath(target, stemOf(to) + name.slice(stemOf(from).length));

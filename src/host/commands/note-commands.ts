@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import { baseName, writeText } from "../platform/files";
 import { addToGroup } from "../../base/maps";
 import type { NoteKind } from "../../reading/notes/note";
+import type { NoteChange } from "../../reading/notes/note-change";
 import { hypothesisFiles } from "../../reading/notes/hypothesis-file";
 import {
   assignToSession,
@@ -20,6 +21,8 @@ import { searchNotes } from "./note-search";
 import { pickReading, pickSession } from "./picks";
 import { openNoteSource } from "../notes/open-source-file";
 import { userName } from "../library/note-folders";
+import { GatheredNotes } from "../notes/gathered-notes";
+import { chooseNotesLocation } from "./notes-location";
 import { noteChoices } from "./note-choices";
 
 type Dependencies = Pick<
@@ -50,6 +53,7 @@ export function noteCommands(services: Dependencies) {
       const node = treeNodeOf(subject);
       if (node?.kind === "note") await openNoteSource(services.notes, node.entry, node.note.id);
     },
+    chooseNotesLocation: () => chooseNotesLocation(services),
     attachNote: (subject) => attachNote(services, subject),
     deleteNote: (subject) => deleteNote(services, subject),
     attachPaper: (subject) => attachPaper(services, subject),
@@ -69,7 +73,7 @@ interface FacetItem extends vscode.QuickPickItem {
 }
 
 async function filterNotes(services: Dependencies): Promise<void> {
-  const all = await services.notesTree.all();
+  const all = await services.notes.annotated(allSessions(await services.library.annotatable()));
   const titles = new Map(
     all.map(({ entry: { uri, session, origin } }) => [
       uri,
@@ -123,6 +127,9 @@ async function openNotesFile(services: Dependencies, subject: unknown): Promise<
   if (answer === write) await compose(services, subject, "note");
 }
 
+const changeNote = ({ notes, library }: Dependencies, entry: SessionEntry, change: NoteChange): Promise<unknown> =>
+  new GatheredNotes(notes, library).change(entry, change);
+
 /** Attaches an unattached note to its closest passage. */
 async function attachNote(services: Dependencies, subject: unknown): Promise<void> {
   const node = treeNodeOf(subject);
@@ -135,7 +142,7 @@ async function attachNote(services: Dependencies, subject: unknown): Promise<voi
       ),
     );
   }
-  await services.notes.edit(node.entry, { id: node.note.id, target });
+  await changeNote(services, node.entry, { kind: "edit", id: node.note.id, fields: { target } });
   services.sessions.open(node.entry, { navigation: { kind: "note", id: node.note.id } });
 }
 
@@ -148,7 +155,7 @@ async function deleteNote(services: Dependencies, subject: unknown): Promise<voi
     { modal: true, detail: node.note.body || node.note.target.quote?.exact || "" },
     remove,
   );
-  if (answer === remove) await services.notes.delete(node.entry, node.note.id);
+  if (answer === remove) await changeNote(services, node.entry, { kind: "delete", id: node.note.id });
 }
 
 async function attachPaper(services: Dependencies, subject: unknown): Promise<void> {

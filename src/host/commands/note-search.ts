@@ -18,6 +18,9 @@ interface HitItem extends vscode.QuickPickItem {
 
 type Dependencies = Pick<Services, "finder" | "sessions" | "labs" | "library" | "papers" | "paperTexts">;
 
+/** How often the results are updated while the texts of PDFs are still loading. */
+const papersIntervalMs = 1000;
+
 const icons = {
   text: "symbol-text",
   point: "comment-discussion",
@@ -51,14 +54,19 @@ export function searchNotes(services: Dependencies, initialQuery = ""): void {
     if (unreadPdfs > 0) found.splice(above.length + inPapers.length + 1, 0, unreadItem(unreadPdfs, query, services));
     input.items = found;
   };
+  /** New items move the selection back to the top, so a list that the user is going through is left alone. */
+  const showNewPapers = (): void => {
+    if (input.activeItems[0] === input.items[0]) show();
+  };
   const loadPapers = async (): Promise<void> => {
-    unreadPdfs = await services.paperTexts.load(stopped.token);
+    const timer = setInterval(showNewPapers, papersIntervalMs);
+    unreadPdfs = await services.paperTexts.load(stopped.token).finally(() => clearInterval(timer));
     input.title = vscode.l10n.t(
       "Search sessions, simulations, notes and the PDFs that you have opened or downloaded ({0})",
       services.paperTexts.count - unreadPdfs,
     );
     input.busy = false;
-    show();
+    showNewPapers();
   };
   const report = (error: unknown): void => void vscode.window.showErrorMessage(errorMessage(error));
   services.finder

@@ -2,7 +2,6 @@
 import * as vscode from "vscode";
 import { resolveOrPickReading, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
-import { viewTypes } from "../platform/view-types";
 import type { Services } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { createSession } from "./create-session";
@@ -10,6 +9,7 @@ import { createSession } from "./create-session";
 type Dependencies = Pick<
   Services,
   | "drafts"
+  | "files"
   | "library"
   | "notes"
   | "paperFiles"
@@ -29,12 +29,14 @@ export function paperCommands(services: Dependencies) {
     openPaper: (subject) => openPaper(services, subject),
     findInPaper: () => void services.sessions.findInPaper(),
     splitPaper: () => services.sessions.splitPaper(),
-    readPdf: openPdfCommand,
+    readPdf: (subject) => openPdf(services, subject),
+    addPaper: withStandalone(async (entry) => void (await services.notes.prepare(entry))),
     createSessionFromPaper: withStandalone((entry) => createSession(services, entry)),
     removePaper: withStandalone(async (entry) => {
       services.sessions.close(entry);
-      await services.standalonePapers.remove(entry);
-      await services.library.refresh();
+      if (entry.pdf)
+        await services.standalonePapers.remove(entry.pdf, (await services.notes.filesOf(entry)).length > 0);
+      await services.library.refreshPapers();
     }),
   } satisfies FeatureCommands;
 }
@@ -46,7 +48,7 @@ async function openPaper(services: Dependencies, subject: unknown): Promise<void
   if (selection) await services.papers.open(selection.entry, selection.reading.id);
 }
 
-async function openPdfCommand(subject: unknown): Promise<void> {
+async function openPdf({ papers }: Dependencies, subject: unknown): Promise<void> {
   const [file] =
     subject instanceof vscode.Uri
       ? [subject]
@@ -54,5 +56,5 @@ async function openPdfCommand(subject: unknown): Promise<void> {
           title: vscode.l10n.t("Select a PDF to read"),
           filters: { PDF: ["pdf"] },
         })) ?? []);
-  if (file) await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { preview: false });
+  if (file) await papers.openAndAdd(file);
 }

@@ -14,7 +14,16 @@ import { openSimulation } from "./lab-commands";
 
 type Dependencies = Pick<
   Services,
-  "labs" | "library" | "linkBase" | "notes" | "panelHistory" | "paperProgress" | "papers" | "progress" | "sessions"
+  | "labs"
+  | "files"
+  | "library"
+  | "linkBase"
+  | "notes"
+  | "panelHistory"
+  | "paperProgress"
+  | "papers"
+  | "progress"
+  | "sessions"
 >;
 
 export function sessionCommands(services: Dependencies) {
@@ -43,7 +52,7 @@ export function sessionCommands(services: Dependencies) {
     showSource: () => services.sessions.current && openSessionSource(services.sessions.current),
     openGlossary: () => openGlossary(services),
     refresh: async () => {
-      services.notes.refresh();
+      await services.files.revalidate();
       await services.library.refresh();
     },
   } satisfies FeatureCommands;

@@ -5,6 +5,7 @@ import type { Poster } from "../../site/posters";
 import { commandId, executeCommand, type FeatureCommands } from "../platform/commands";
 import { viewTypes } from "../platform/view-types";
 import type { Services } from "./services";
+import { allSessions } from "../library/catalogue";
 import { featuredSession } from "../library/featured-session";
 import { forwardCommand, startPage, startPageCommands } from "../library/start-page";
 import { GatheredNotes } from "../notes/gathered-notes";
@@ -80,6 +81,7 @@ async function renderPage({ library, notes, paperProgress: progress }: Dependenc
       progress,
       posters: JSON.parse(posters) as Record<string, Poster>,
       noteCount: written.filter(({ author }) => author === undefined).length,
+      annotated: await notes.annotated(allSessions(catalogue)),
       now,
       zone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
       locale: vscode.env.language,

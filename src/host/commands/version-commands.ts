@@ -1,13 +1,12 @@
-// The commands for earlier versions of notes: compare with the current file, restore, and open as a folder.
+// The commands for earlier versions of notes: compare with the current file, and restore.
 import * as vscode from "vscode";
-import { baseName, exists } from "../platform/files";
+import { baseName } from "../platform/files";
 import type { NoteFileContents } from "../../reading/notes/notes";
 import { type FileVersion, versionAt } from "../../reading/notes/versions";
 import { resolveOrPickSession, treeNodeOf } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import { noteFilesFor } from "../library/note-locations";
 import type { Services } from "./services";
-import { allSessions } from "../library/catalogue";
 import { versionUri } from "../notes/versions/version-file-system";
 import { versionScheme } from "../notes/versions/version-scheme";
 import type { VersionStore } from "../notes/versions/version-store";
@@ -15,11 +14,13 @@ import type { VersionStore } from "../notes/versions/version-store";
 type Dependencies = Pick<Services, "library" | "notes" | "progress" | "sessions" | "versionFiles" | "versions">;
 
 export function versionCommands(services: Dependencies) {
+  // No longer in the manifest, but keybindings for it keep working.
+  const released = { openVersions: (subject: unknown) => compareVersions(services, subject) };
   return {
     compareVersions: (subject) => compareVersions(services, subject),
     bringBackVersion: (subject) =>
       bringBackVersion(services, subject instanceof vscode.Uri ? subject : activeVersionUri()),
-    openVersions: () => openVersions(services),
+    ...released,
   } satisfies FeatureCommands;
 }
 
@@ -147,21 +148,6 @@ async function textAt(versions: VersionStore, file: vscode.Uri, time: number): P
   return version === undefined ? "" : versions.read(folder, version);
 }
 
-/** Opens the versions in a new window, so that this window's workspace folders are unchanged. */
-async function openVersions({ versions, notes, sessions, library }: Dependencies): Promise<void> {
-  const all = allSessions(await library.annotatable());
-  const files = await Promise.all(all.map((entry) => notes.fileFor(entry)));
-  await Promise.all(files.map((file) => notes.recordVersion(file)));
-  const current = all.findIndex(({ uri }) => uri === sessions.current?.uri);
-  const file = files[Math.max(0, current)];
-  const folder = file && vscode.Uri.joinPath(versions.folderOf(file), "../..");
-  if (folder === undefined || !(await exists(folder))) {
-    return void vscode.window.showInformationMessage(vscode.l10n.t("No notes yet."));
-  }
-  const uri = vscode.Uri.from({ scheme: versionScheme, path: folder.path.slice(versions.root.path.length) });
-  await vscode.commands.executeCommand("vscode.openFolder", uri, { forceNewWindow: true });
-}
-
 /** Returns the notes file for a tree node, else the active file if it has versions, else a session's notes file. */
 async function notesFileOf(services: Dependencies, subject: unknown): Promise<vscode.Uri | undefined> {
   const node = treeNodeOf(subject);
@@ -173,7 +159,9 @@ async function notesFileOf(services: Dependencies, subject: unknown): Promise<vs
   )
     return activeUri;
   const entry = await resolveOrPickSession(services, subject);
-  return entry && services.notes.fileFor(entry, node?.kind === "note" ? node.note.id : undefined);
+  if (!entry) return undefined;
+  const found = await services.notes.locate(entry, node?.kind === "note" ? node.note.id : undefined);
+  return found?.uri ?? services.notes.destinationOf(entry).markdown;
 }
 
 /** Shared, because creating a formatter for each of ten thousand versions takes seconds. */

@@ -7,10 +7,11 @@ import { isQuestionFile, questionsFolder } from "../../reading/meeting/question-
 import type { Season } from "../../reading/session/session";
 import { isSessionFile, type SessionFile } from "../../reading/session/session-file";
 import { affectsLabList, labsFolder, type UserLabs } from "./simulations/user-labs";
+import { paperSeason } from "./papers/paper-seasons";
 import type { StandalonePaper, StandalonePapers } from "./papers/standalone-papers";
 import type { LabIndex } from "./simulations/known-labs";
 import { type SeasonContext, seasonEntry } from "./season-entry";
-import { builtInSeasons, standaloneSeasonName } from "./built-in-sessions";
+import { builtInSeasons } from "./built-in-sessions";
 import {
   allSessions,
   type Catalogue,
@@ -42,7 +43,7 @@ export class SessionLibrary implements vscode.Disposable {
   #published: Snapshot | undefined;
   /** The seasons of folders that are not open. They are loaded on demand, and again after each refresh. */
   #otherGroups: Promise<Catalogue> | undefined;
-  #otherSeasons: Snapshot["seasons"] = new Map();
+  #otherSeasons: Seasons["byInput"] = new Map();
   #timer: number | undefined;
   /**
    * Caches built-in files, which need a server request on the web. Only an edit in this window invalidates an entry.
@@ -62,34 +63,55 @@ export class SessionLibrary implements vscode.Disposable {
   }
 
   async catalogue(): Promise<Catalogue> {
-    return (await this.annotatable()).filter(({ origin }) => origin !== "pdf");
+    return (await this.#snapshot()).seasons.catalogue;
   }
 
-  /** Returns everything that can have notes: the catalogue, followed by a season of the standalone papers. */
+  /** Returns the catalogue, followed by My papers as a season. */
   async annotatable(): Promise<Catalogue> {
-    if (this.#latestLoad === undefined) void this.refresh();
-    return (await awaitLatest(() => this.#latestLoad))?.catalogue ?? [];
+    return (await this.#snapshot()).annotatable;
   }
 
+  /** Returns the entries of My papers. */
   async standalone(): Promise<readonly SessionEntry[]> {
-    return allSessions(await this.annotatable()).filter(({ origin }) => origin === "pdf");
+    return allSessions((await this.annotatable()).filter(({ origin }) => origin === "pdf"));
   }
 
-  /** Returns the annotatable sessions, and then those of folders that are not open, which may be on the same papers. */
+  /** Returns the annotatable sessions and the PDFs that have only been viewed. */
+  async openable(): Promise<readonly SessionEntry[]> {
+    return allSessions((await this.#snapshot()).openable);
+  }
+
+  /** Returns the openable sessions, and then those of folders that are not open, which may be on the same papers. */
   async everywhere(): Promise<readonly SessionEntry[]> {
-    const here = await this.annotatable();
-    return allSessions([...here, ...(await (this.#otherGroups ??= this.#readOtherGroups()))]);
+    const here = await this.openable();
+    return [...here, ...allSessions(await (this.#otherGroups ??= this.#readOtherGroups()))];
   }
 
   async session(name: string, origin?: SessionEntry): Promise<SessionEntry | undefined> {
-    return findSession(await this.annotatable(), migrateUri(name, this.extensionUri.toString()), origin);
+    return findSession((await this.#snapshot()).openable, migrateUri(name, this.extensionUri.toString()), origin);
   }
 
   /** Reloads all seasons. */
   async refresh(): Promise<void> {
     if (this.#latestLoad === undefined) this.#watch();
     this.#otherGroups = undefined;
-    const reading = this.#readAll();
+    await this.#publish(this.#readSeasons().then((seasons) => this.#withPapers(seasons)));
+  }
+
+  /** Catches up with the lists of standalone papers, which are in memory. Reads no session. */
+  async refreshPapers(): Promise<void> {
+    const before = this.#latestLoad;
+    await (before ? this.#publish(before.then(({ seasons }) => this.#withPapers(seasons))) : this.refresh());
+  }
+
+  async #snapshot(): Promise<Snapshot> {
+    if (this.#latestLoad === undefined) await this.refresh();
+    const snapshot = await awaitLatest(() => this.#latestLoad);
+    if (!snapshot) throw new Error("The library has not been loaded.");
+    return snapshot;
+  }
+
+  async #publish(reading: Promise<Snapshot>): Promise<void> {
     this.#latestLoad = reading;
     const snapshot = await reading;
     // A superseded load fires no event. The newer load compares against the last published snapshot, so no change is
@@ -97,7 +119,7 @@ export class SessionLibrary implements vscode.Disposable {
     if (this.#latestLoad !== reading || this.#published === snapshot) return;
     const first = this.#published === undefined;
     this.#published = snapshot;
-    const catalogue = snapshot.catalogue.filter(({ origin }) => origin !== "pdf");
+    const { catalogue } = snapshot.seasons;
     this.#loaded.fire(catalogue);
     if (!first) this.#changed.fire(catalogue);
   }
@@ -138,7 +160,7 @@ export class SessionLibrary implements vscode.Disposable {
     this.#timer = setTimeout(() => void this.refresh(), debounceMs);
   }
 
-  async #readAll(): Promise<Snapshot> {
+  async #readSeasons(): Promise<Seasons> {
     // Load the parsers in parallel with the files.
     const [sources, labIndex, typesetting] = await Promise.all([
       this.#allSources(),
@@ -146,25 +168,35 @@ export class SessionLibrary implements vscode.Disposable {
       lazy.typesetting(),
     ]);
     // The cache key includes the workspace's simulations, because sessions' links are validated against them.
-    const texts = sources.map(({ folder, season, files, papers }) =>
-      JSON.stringify([labIndex.workspace, folder.uri.toString(), season, files, papers]),
+    const texts = sources.map(({ folder, season, files }) =>
+      JSON.stringify([labIndex.workspace, folder.uri.toString(), season, files]),
     );
-    if (this.#published && texts.join() === [...this.#published.seasons.keys()].join()) return this.#published;
+    let published = this.#published?.seasons;
+    if (published && texts.join() === [...published.byInput.keys()].join()) return published;
     // Reuse unchanged seasons, so that editing a session reparses only its own season. The built-in ones come first.
-    const seasons = new Map<string, SeasonEntry>();
+    const byInput = new Map<string, SeasonEntry>();
     const guides: Season[] = [];
-    let published = this.#published;
+    const context = { guides, labIndex, typesetting };
     for (const [at, source] of sources.entries()) {
       const text = texts[at] ?? "";
       const isBuiltIn = source.folder.origin === "built-in";
-      const unchanged = published?.seasons.get(text);
-      const entry = unchanged ?? parse(source, { guides, labIndex, typesetting });
-      seasons.set(text, entry);
+      const unchanged = published?.byInput.get(text);
+      const entry = unchanged ?? parse(source, context);
+      byInput.set(text, entry);
       if (isBuiltIn) guides.push(entry.season);
       // The seasons that follow may have borrowed from the earlier version.
       if (isBuiltIn && !unchanged) published = undefined;
     }
-    return { catalogue: withFormerNames([...seasons.values()]), seasons };
+    return { catalogue: withFormerNames([...byInput.values()]), byInput, context };
+  }
+
+  async #withPapers(seasons: Seasons): Promise<Snapshot> {
+    const papers = await this.standalonePapers.seasons();
+    const published = this.#published;
+    if (published?.seasons === seasons && areSamePapers(published.papers.flat(), papers.flat())) return published;
+    const all = papers.map((some, rank) => paperSeason(some, rank, seasons.context));
+    const mine = all.map((season) => ({ ...season, sessions: season.sessions.filter(({ pdf }) => pdf?.isInMyPapers) }));
+    return { seasons, papers, annotatable: [...seasons.catalogue, ...mine], openable: [...seasons.catalogue, ...all] };
   }
 
   async #readOtherGroups(): Promise<Catalogue> {
@@ -183,17 +215,11 @@ export class SessionLibrary implements vscode.Disposable {
     return (await Promise.all([this.#sourcesIn(builtInFolders(this.extensionUri)), this.#ownSources()])).flat();
   }
 
-  /** Returns the workspace's seasons and the standalone papers. */
   async #ownSources(): Promise<readonly SeasonSource[]> {
     const workspace = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri);
     const seasons = await this.#sourcesIn(await seasonFoldersIn(workspace));
     await this.noteFolders.survey(seasons.map(({ folder }) => folder.uri));
-    const standalone = (await this.standalonePapers.seasons()).map((papers, index) => {
-      const uri = vscode.Uri.from({ scheme: "idsrg-paper", path: `/${standaloneSeasonName}${index || ""}` });
-      const folder = { uri, name: standaloneSeasonName, origin: "pdf" as const, names: [], hasSeason: false };
-      return { folder, season: undefined, files: [], papers };
-    });
-    return [...seasons, ...standalone];
+    return seasons;
   }
 
   async #sourcesIn(folders: readonly SeasonFolder[]): Promise<readonly SeasonSource[]> {
@@ -237,20 +263,30 @@ export class SessionLibrary implements vscode.Disposable {
   }
 }
 
-function parse(
-  { folder: { uri, name, origin }, season, files, papers }: SeasonSource,
-  context: SeasonContext,
-): SeasonEntry {
+function parse({ folder: { uri, name, origin }, season, files }: SeasonSource, context: SeasonContext): SeasonEntry {
   const parsed = context.typesetting.readSeason(season, name, files, context.labIndex);
-  const sessions = papers?.map((paper) => ({ ...paper, problems: [] })) ?? parsed.sessions;
   const uriOf = (fileName: string): string => vscode.Uri.joinPath(uri, fileName).toString();
-  return seasonEntry({ ...parsed, sessions }, { folder: uri.toString(), name, origin, uriOf }, context);
+  return seasonEntry(parsed, { folder: uri.toString(), name, origin, uriOf }, context);
+}
+
+const areSamePapers = (one: readonly StandalonePaper[], other: readonly StandalonePaper[]): boolean =>
+  one.length === other.length &&
+  one.every(({ session }, at) => session === other[at]?.session) &&
+  one.every(({ pdf }, at) => JSON.stringify(pdf) === JSON.stringify(other[at]?.pdf));
+
+/** The built-in seasons and the workspace's. */
+interface Seasons {
+  readonly catalogue: Catalogue;
+  /** Keyed by each season's complete input, so that a reload can detect what changed. */
+  readonly byInput: ReadonlyMap<string, SeasonEntry>;
+  readonly context: SeasonContext;
 }
 
 interface Snapshot {
-  readonly catalogue: Catalogue;
-  /** Keyed by each season's complete input, so that a reload can detect what changed. */
-  readonly seasons: ReadonlyMap<string, SeasonEntry>;
+  readonly seasons: Seasons;
+  readonly papers: readonly (readonly StandalonePaper[])[];
+  readonly annotatable: Catalogue;
+  readonly openable: Catalogue;
 }
 
 interface SeasonFolder {
@@ -265,8 +301,6 @@ interface SeasonSource {
   readonly folder: SeasonFolder;
   readonly season: string | undefined;
   readonly files: readonly SessionFile[];
-  /** Set for a season of standalone papers, which has no files. */
-  readonly papers?: readonly StandalonePaper[];
 }
 
 function builtInFolders(extensionUri: vscode.Uri): readonly SeasonFolder[] {

@@ -1,27 +1,36 @@
-// The folders that hold the reader's notes: those in the workspace, the personal one (home), and those of workspaces
-// that were open earlier. Notes are read and edited wherever they are; this only decides where new ones go.
+// The folders that hold the reader's notes: the personal one (home), those in the workspace, and those of workspaces
+// that were open earlier. Notes are read and edited wherever they are. New ones go to the home, unless the reader has
+// chosen to share them or has set a folder.
 import * as vscode from "vscode";
 import * as z from "zod/mini";
-import { uniqueBy } from "../../base/maps";
-import { isWritable, listFolder, writableFolders } from "../platform/files";
+import { getOrInsert, uniqueBy } from "../../base/maps";
+import { hashText } from "../../reading/hash";
+import { baseName, isWritable, listFolder, writableFolders } from "../platform/files";
 import { builtInSeasons, standaloneSeasonName } from "./built-in-sessions";
 import type { SessionEntry } from "./catalogue";
-import { parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
+import { type HomeFolder, parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
+import type { ListedPaper } from "./papers/paper-list";
 import type { StateStore } from "./progress";
 
-/** A folder with a subfolder of notes for each season. */
-export interface NoteRoot {
+/** A folder of notes: a root, which has a subfolder for each season, or one of those subfolders. */
+export interface NoteFolder {
   readonly uri: vscode.Uri;
-  /** A group may share a root in the "workspace" or "elsewhere", which is a folder that is not open in this window. */
+  /** A group may share a folder in the "workspace" or "elsewhere", which is not open in this window. */
   readonly kind: "workspace" | "personal" | "elsewhere";
+  /** The name that the reader's own files carry in this folder, or "" for none. */
+  readonly member: string;
 }
 
-/** New files go to the first root. */
-type NoteRoots = readonly [NoteRoot, ...NoteRoot[]];
+/** New files go to the first folder. */
+export type NoteFolderList = readonly [NoteFolder, ...NoteFolder[]];
 
 /** A root that has been in use, with its workspace folder if that has sessions. Both are URIs. */
 const knownRootSchema = z.object({ notes: z.string(), group: z.optional(z.string()) });
 type KnownRoot = z.infer<typeof knownRootSchema>;
+
+/** The reader's choice for a root. The name outlasts the sharing, because it identifies their files. */
+const sharingSchema = z.object({ isShared: z.boolean(), member: z.string() });
+type Sharing = z.infer<typeof sharingSchema>;
 
 interface FolderSurvey {
   readonly folder: vscode.Uri;
@@ -30,23 +39,32 @@ interface FolderSurvey {
   readonly seasons: readonly string[];
 }
 
-export class NoteFolders {
+export class NoteFolders implements vscode.Disposable {
+  readonly #changed = new vscode.EventEmitter<void>();
+  /** Fires when the folders of any session may have changed. */
+  readonly onDidChange = this.#changed.event;
   /** Earlier releases kept notes here if no folder was open. */
-  readonly #storage: vscode.Uri;
+  readonly #storage: NoteFolder;
   readonly #state: StateStore;
-  /** The global state is shared by all remote hosts, whose paths mean different things. */
-  readonly #stateKey = `idsrg.noteFolders ${vscode.env.remoteName ?? "local"}`;
+  readonly #subscriptions: vscode.Disposable;
   #surveys: readonly FolderSurvey[] = [];
+  /** Everything besides the settings that determined `#lists`. */
+  #inputs = "";
+  readonly #lists = new Map<string, NoteFolderList>();
 
   constructor(globalStorage: vscode.Uri, globalState: StateStore) {
-    this.#storage = vscode.Uri.joinPath(globalStorage, "notes");
+    this.#storage = personal(vscode.Uri.joinPath(globalStorage, "notes"));
     this.#state = globalState;
+    this.#subscriptions = vscode.Disposable.from(
+      this.#changed,
+      vscode.workspace.onDidChangeConfiguration((event) => event.affectsConfiguration("idsrg.notes") && this.#reset()),
+    );
   }
 
   /** In a browser, which has no home directory, this is in the extension's storage. */
   get home(): vscode.Uri {
-    const path = typeof process === "undefined" ? undefined : parseHomeFolder(settings().get("home"), process);
-    return path === undefined ? this.#storage : vscode.Uri.file(path);
+    const { path } = homeSetting();
+    return path === undefined ? this.#storage.uri : vscode.Uri.file(path);
   }
 
   /** The folders with sessions that are not open in this window. */
@@ -54,6 +72,11 @@ export class NoteFolders {
     return [...new Set(this.#known.flatMap(({ group }) => group ?? []))]
       .filter((group) => !writableFolders().some((folder) => folder.toString() === group))
       .map((group) => vscode.Uri.parse(group));
+  }
+
+  /** The workspace folders that have sessions or notes. */
+  get readingFolders(): readonly vscode.Uri[] {
+    return this.#surveys.filter(isInUse).map(({ folder }) => folder);
   }
 
   /** Finds out which workspace folders are used for reading, and records their roots for other windows. */
@@ -65,62 +88,146 @@ export class NoteFolders {
         seasons: await seasonsWithNotes(notesRoot(folder)),
       })),
     );
-    const inUse = this.#surveys
-      .filter(({ folder, hasSessions, seasons }) => hasSessions || seasons.length > 0 || hasFolderSetting(folder))
-      .map(({ folder, hasSessions }) => ({
-        notes: notesRoot(folder).toString(),
-        group: hasSessions ? folder.toString() : undefined,
-      }));
+    const inUse = this.#surveys.filter(isInUse).map(({ folder, hasSessions }) => ({
+      notes: notesRoot(folder).toString(),
+      group: hasSessions ? folder.toString() : undefined,
+    }));
     const added = [{ notes: this.home.toString(), group: undefined }, ...inUse].filter(
       ({ notes, group }) => !this.#known.some((known) => known.notes === notes && known.group === group),
     );
     // Loading does not wait for the write. If it fails or another window overwrites it, the next survey repeats it.
-    if (added.length > 0) this.#state.update(this.#stateKey, [...this.#stored, ...added]).then(undefined, () => {});
+    if (added.length > 0) this.#state.update(rootsKey(), [...this.#stored, ...added]).then(undefined, () => {});
+    const choices = this.#surveys.map(({ folder, ...survey }) => [String(folder), survey, this.sharingIn(folder)]);
+    const inputs = JSON.stringify([choices, this.#known]);
+    if (inputs !== this.#inputs) this.#reset();
+    this.#inputs = inputs;
   }
 
-  rootsOf({ origin, uri, seasonName, pdf }: SessionEntry): NoteRoots {
-    return origin === "workspace"
-      ? this.#groupRoots(vscode.Uri.parse(uri, true))
-      : this.personalRoots(seasonName, pdf?.foreignRoots);
+  /** Whether new notes on a workspace folder's sessions go into it. Until the reader chooses, the settings decide. */
+  sharingIn(folder: vscode.Uri): Sharing {
+    const member = this.#memberIn(notesRoot(folder));
+    return {
+      isShared: this.#choiceFor(notesRoot(folder))?.isShared ?? (hasFolderSetting(folder) || member !== ""),
+      member,
+    };
   }
 
-  /** Returns the roots for a built-in season or for standalone papers, except those whose URIs are `excluded`. */
-  personalRoots(season: string, excluded: readonly string[] = []): NoteRoots {
-    const inWorkspace = (folder: vscode.Uri): NoteRoot => ({ uri: notesRoot(folder), kind: "workspace" });
-    const home: NoteRoot = { uri: this.home, kind: "personal" };
-    const all: readonly NoteRoot[] = [
-      ...this.#surveys.filter((survey) => takesNotes(survey, season)).map(({ folder }) => inWorkspace(folder)),
-      home,
-      ...writableFolders().map(inWorkspace),
-      { uri: this.#storage, kind: "personal" },
-      ...this.#known.map(({ notes }): NoteRoot => ({ uri: vscode.Uri.parse(notes), kind: "elsewhere" })),
+  /** Records the choice in the reader's profile, where it cannot be committed and so made for other members. */
+  async setSharing(folder: vscode.Uri, sharing: Sharing): Promise<void> {
+    await this.#state.update(sharingKey(notesRoot(folder)), sharing);
+    this.#reset();
+  }
+
+  /** Returns the folders that may hold a session's notes. The result keeps its identity until `onDidChange`. */
+  foldersOf(entry: SessionEntry): NoteFolderList {
+    const { origin, folder, seasonName, formerSeasonName, season, pdf } = entry;
+    const key = [folder, seasonName, formerSeasonName, season.uid, pdf?.roots, pdf?.foreignRoots].join("\n");
+    return getOrInsert(this.#lists, key, () => {
+      if (origin === "workspace") return this.#groupFolders(entry);
+      const first = pdf ? this.rootForPaper(pdf) : this.#rootForGuide(seasonName);
+      const roots = [first, ...this.roots].filter(({ uri }) => !pdf?.foreignRoots.includes(uri.toString()));
+      return listOf(
+        roots.map((root) => inside(root, seasonName)),
+        inside(first, seasonName),
+      );
+    });
+  }
+
+  /** All roots that may hold notes on built-in guides and PDFs, oldest first, which is the same in every window. */
+  get roots(): readonly NoteFolder[] {
+    const known = this.#known.map(({ notes }) => notes);
+    const all = [
+      personal(this.home),
+      ...writableFolders().map((folder) => this.#shared(notesRoot(folder), "workspace")),
+      this.#storage,
+      ...known.map((notes) => this.#shared(vscode.Uri.parse(notes), "elsewhere")),
     ];
-    const [first = home, ...others] = uniqueBy(all, ({ uri }) => uri.toString()).filter(
-      ({ uri }) => !excluded.includes(uri.toString()),
+    const order = [this.#storage.uri.toString(), ...known];
+    const age = ({ uri }: NoteFolder): number => [...order, uri.toString()].indexOf(uri.toString());
+    return uniqueBy(all, ({ uri }) => uri.toString()).toSorted((one, other) => age(one) - age(other));
+  }
+
+  /** Returns the root for a standalone paper's new notes. That is a workspace's only if it has the paper already. */
+  rootForPaper({ roots, foreignRoots }: Pick<ListedPaper, "roots" | "foreignRoots">): NoteFolder {
+    const survey = this.#surveys.find(
+      (each) => this.#takesPapers(each) && roots.includes(notesRoot(each.folder).toString()),
     );
-    return [first, ...others];
+    if (survey) return this.#shared(notesRoot(survey.folder), "workspace");
+    return foreignRoots.includes(this.home.toString()) ? this.#storage : personal(this.home);
   }
 
-  /** Sorts roots by when they came into use, which is the same in every window. */
-  oldestFirst(roots: readonly NoteRoot[]): readonly NoteRoot[] {
-    const order = [this.#storage.toString(), ...this.#known.map(({ notes }) => notes)];
-    const age = ({ uri }: NoteRoot): number => [...order, uri.toString()].indexOf(uri.toString());
-    return roots.toSorted((one, other) => age(one) - age(other));
+  /** Returns the workspace root that is to list a new PDF, if any. A folder that others share takes only its own. */
+  workspaceRootFor(file: vscode.Uri | undefined): vscode.Uri | undefined {
+    const own = file && vscode.workspace.getWorkspaceFolder(file)?.uri;
+    const survey = this.#surveys
+      .filter((each) => this.#takesPapers(each))
+      .find(({ folder, hasSessions }) => {
+        const isGroup = hasSessions || this.sharingIn(folder).member !== "";
+        return isGroup ? own !== undefined && isSame(own, folder) : true;
+      });
+    return survey && notesRoot(survey.folder);
   }
 
-  /** A session's file is in <folder>/sessions/<season>/. Its notes stay in that folder, whether or not it is open. */
-  #groupRoots(session: vscode.Uri): NoteRoots {
-    const folder = vscode.Uri.joinPath(session, "../../..");
-    const storage: NoteRoot = { uri: this.#storage, kind: "personal" };
-    if (!isWritable(folder)) return [storage];
-    if (writableFolders().some((each) => isSame(each, folder)))
-      return [{ uri: notesRoot(folder), kind: "workspace" }, storage];
-    const known = this.#known.findLast(({ group }) => group === folder.toString());
-    return [{ uri: known ? vscode.Uri.parse(known.notes) : notesRoot(folder), kind: "elsewhere" }, storage];
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  #reset(): void {
+    this.#lists.clear();
+    this.#changed.fire();
+  }
+
+  /** A group without sessions of its own reads built-in guides or loose PDFs. */
+  #takesPapers({ folder, hasSessions, seasons }: FolderSurvey): boolean {
+    return this.sharingIn(folder).isShared && (hasFolderSetting(folder) || (!hasSessions && seasons.length > 0));
+  }
+
+  #rootForGuide(season: string): NoteFolder {
+    const survey = this.#surveys.find(
+      (each) => this.#takesPapers(each) || (this.sharingIn(each.folder).isShared && each.seasons.includes(season)),
+    );
+    return survey ? this.#shared(notesRoot(survey.folder), "workspace") : personal(this.home);
+  }
+
+  /** A session's file is in <folder>/sessions/<season>/. Its shared notes are in that folder, open or not. */
+  #groupFolders({ uri, seasonName, formerSeasonName, season }: SessionEntry): NoteFolderList {
+    const folder = vscode.Uri.joinPath(vscode.Uri.parse(uri, true), "../../..");
+    const names = [seasonName, ...(formerSeasonName === undefined ? [] : [formerSeasonName])];
+    const isOpen = writableFolders().some((each) => isSame(each, folder));
+    const known = isOpen ? undefined : this.#known.findLast(({ group }) => group === folder.toString());
+    const root = this.#shared(
+      known ? vscode.Uri.parse(known.notes) : notesRoot(folder),
+      isOpen ? "workspace" : "elsewhere",
+    );
+    const shared = isWritable(folder) ? names.map((name) => inside(root, name)) : [];
+    // Two groups may both have a "spring". A uid also identifies the season in a clone with another name.
+    const groups = [
+      ...(season.uid ? [hashText(season.uid).slice(0, 6)] : []),
+      baseName(folder).replaceAll(":", "") || "group",
+    ];
+    const own = uniqueBy([personal(this.home), ...this.roots], (each) => each.uri.toString())
+      .filter((each) => each.kind !== "workspace")
+      .flatMap((each) =>
+        groups.flatMap((group) => names.map((name) => inside({ ...each, member: "" }, `${name} (${group})`))),
+      );
+    const all = this.sharingIn(folder).isShared ? [...shared, ...own] : [...own, ...shared];
+    return listOf([...all, ...names.map((name) => inside(this.#storage, name))], this.#storage);
+  }
+
+  #shared(uri: vscode.Uri, kind: "workspace" | "elsewhere"): NoteFolder {
+    return { uri, kind, member: this.#memberIn(uri) };
+  }
+
+  #memberIn(root: vscode.Uri): string {
+    return parseAuthorName(this.#choiceFor(root)?.member) || userName();
+  }
+
+  #choiceFor(root: vscode.Uri): Sharing | undefined {
+    return sharingSchema.safeParse(this.#state.get(sharingKey(root))).data;
   }
 
   get #stored(): readonly unknown[] {
-    const stored = this.#state.get(this.#stateKey);
+    const stored = this.#state.get(rootsKey());
     return Array.isArray(stored) ? stored : [];
   }
 
@@ -129,12 +236,27 @@ export class NoteFolders {
   }
 }
 
+/** The global state is shared by all remote hosts, whose paths mean different things. */
+const rootsKey = (): string => `idsrg.noteFolders ${vscode.env.remoteName ?? "local"}`;
+const sharingKey = (root: vscode.Uri): string =>
+  `idsrg.noteSharing ${vscode.env.remoteName ?? "local"} ${String(root)}`;
+
+const personal = (uri: vscode.Uri): NoteFolder => ({ uri, kind: "personal", member: "" });
+const inside = (root: NoteFolder, name: string): NoteFolder => ({ ...root, uri: vscode.Uri.joinPath(root.uri, name) });
+
+function listOf(folders: readonly NoteFolder[], ifEmpty: NoteFolder): NoteFolderList {
+  const [first = ifEmpty, ...others] = uniqueBy(folders, ({ uri }) => uri.toString());
+  return [first, ...others];
+}
+
 /** Empty unless the user has set a name. */
 export const userName = (): string => parseAuthorName(settings().get("name"));
 
-/** Whether a season's new notes go to this folder. A member's name means that a group shares the folder's notes. */
-const takesNotes = ({ folder, hasSessions, seasons }: FolderSurvey, season: string): boolean =>
-  hasSessions || hasFolderSetting(folder) || seasons.includes(season) || (seasons.length > 0 && userName() !== "");
+export const homeSetting = (): HomeFolder =>
+  typeof process === "undefined" ? { path: undefined } : parseHomeFolder(settings().get("home"), process);
+
+const isInUse = ({ folder, hasSessions, seasons }: FolderSurvey): boolean =>
+  hasSessions || seasons.length > 0 || hasFolderSetting(folder);
 
 /** Recognises the files by name, because an unrelated project may have a notes/pdfs of its own. */
 async function seasonsWithNotes(root: vscode.Uri): Promise<readonly string[]> {
@@ -159,6 +281,10 @@ function hasFolderSetting(folder: vscode.Uri): boolean {
 
 const notesRoot = (folder: vscode.Uri): vscode.Uri =>
   vscode.Uri.joinPath(folder, ...parseNotesFolder(settings(folder).get("folder")));
+
+/** Returns the setting that moves the folder of a notes file or index, for error messages. */
+export const settingFor = (file: vscode.Uri): string =>
+  vscode.workspace.getWorkspaceFolder(file) ? "idsrg.notes.folder" : "idsrg.notes.home";
 
 const isSame = (one: vscode.Uri, other: vscode.Uri): boolean =>
   one.toString().replace(/\/$/, "") === other.toString().replace(/\/$/, "");

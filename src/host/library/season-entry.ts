@@ -1,6 +1,7 @@
 // Turns a parsed season into its entry in the catalogue.
+import { memoize } from "../../base/maps";
 import type { ParsedSeason } from "../../reading/session/read-season";
-import type { Season } from "../../reading/session/session";
+import type { Season, Session } from "../../reading/session/session";
 import type * as Typesetting from "../../reading/typesetting";
 import type { SeasonEntry, SessionEntry } from "./catalogue";
 import type { LabIndex } from "./simulations/known-labs";
@@ -28,6 +29,7 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
     ...rest,
   }));
   const season = { ...parsed.season, sessions: sessions.map(({ session }) => session) };
+  const rendererOf = memoize((session: Session) => typesetting.createNoteRenderer(season, session, labIndex));
   return {
     folder,
     name,
@@ -53,7 +55,7 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
           own: origin === "workspace",
           noun: origin === "pdf" ? "paper" : "session",
         }),
-      renderNote: typesetting.createNoteRenderer(season, session, labIndex),
+      renderNote: (note, runs) => rendererOf(session)(note, runs),
       asHtml: (options) => typesetting.renderHtmlExport(season, session, labIndex, options),
       asMarkdown: (options) => typesetting.renderMarkdownExport(season, session, labIndex, options),
     })),

@@ -6,11 +6,19 @@ import type { SessionEntry } from "./catalogue";
 
 /** Returns a name such as "Lamport: Paxos". A reading without a simulation uses its own title. */
 export function readingShortName(reading: Reading, { id, readings }: Session): string {
-  const [author = ""] = reading.authors;
   const lab = builtInLabs.find((each) => each.session === id && sourceReadingOf(each, readings) === reading);
-  const surname = /^[^\s,]+(?:,|$)/.test(author) ? author.replace(/,.*/, "") : author.replace(/^.*\s/, "");
-  return [surname, lab?.title.replace(/:.*/, "") ?? reading.title].filter((name) => name !== "").join(": ");
+  return [firstSurname(reading), lab?.title.replace(/:.*/, "") ?? reading.title]
+    .filter((name) => name !== "")
+    .join(": ");
 }
+
+function firstSurname({ authors: [author = ""] }: Reading): string {
+  return /^[^\s,]+(?:,|$)/.test(author) ? author.replace(/,.*/, "") : author.replace(/^.*\s/, "");
+}
+
+/** Names a standalone paper as in "Ongaro 2014", leaving out whatever is unknown. */
+export const authorAndYear = ({ readings: [reading] }: Session): string =>
+  reading ? [firstSurname(reading), reading.year].filter(Boolean).join(" ") : "";
 
 /** Returns the short names of the required and alternative readings. */
 export function readingsSummary(session: Session): string {
@@ -25,10 +33,7 @@ export function sessionLabel({ number, short, title }: Session): string {
   return number > 0 ? `${number}. ${short ?? title}` : (short ?? title);
 }
 
-/**
- * Returns the title for a session's tab. A standalone paper's number is omitted, because it only orders the list of
- * papers.
- */
+/** Returns the title for a session's tab. */
 export const tabTitle = ({ origin, session }: SessionEntry): string =>
   origin === "pdf" ? session.title : sessionLabel(session);
 

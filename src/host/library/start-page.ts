@@ -1,5 +1,6 @@
 // Decides what "Start here" offers to this reader.
-import type { SessionCard, Shortcut, StartHere } from "../../reading/page/start-here";
+import { isUnresolved, type Note } from "../../reading/notes/note";
+import type { AnnotatedCard, SessionCard, Shortcut, StartHere } from "../../reading/page/start-here";
 import { composePage } from "../../reading/path/compose-page";
 import { outlineOf } from "../../reading/path/outline";
 import { isStarted, type PathProgress } from "../../reading/path/progress";
@@ -10,7 +11,7 @@ import type { CommandName } from "../platform/commands";
 import { allSessions, type Catalogue, findSession, type SessionEntry } from "./catalogue";
 import { homeSeason, isFinished, upcomingMeetings } from "./featured-session";
 import type { PaperProgress } from "./paper-progress";
-import { tabTitle } from "./session-names";
+import { authorAndYear, tabTitle } from "./session-names";
 
 /** The only commands that the page's links may run. */
 export const startPageCommands = [
@@ -28,6 +29,8 @@ interface StartContext {
   readonly posters: Readonly<Record<string, Poster>>;
   /** The number of the reader's notes on the featured session. */
   readonly noteCount: number;
+  /** The sessions and papers with notes, the most recently annotated first. */
+  readonly annotated: readonly { readonly entry: SessionEntry; readonly notes: readonly Note[] }[];
   readonly now: number;
   readonly zone: string;
   readonly locale: string;
@@ -44,7 +47,8 @@ export const forwardCommand = ({ session }: SessionEntry, path: PathProgress): "
 export function startPage(entry: SessionEntry, context: StartContext): StartHere {
   const { catalogue, progress, noteCount, now } = context;
   const sessions = allSessions(catalogue);
-  const isNewcomer = sessions.every((each) => !isStarted(progress.pathIn(each)));
+  const annotated = annotatedCards(context, isStarted(progress.pathIn(entry)) ? entry : undefined);
+  const isNewcomer = annotated.length === 0 && sessions.every((each) => !isStarted(progress.pathIn(each)));
   const path = progress.pathIn(entry);
   const meetings = upcomingMeetings(catalogue, now);
   const later = sessions.slice(sessions.indexOf(entry) + 1).filter(({ folder }) => folder === entry.folder);
@@ -52,6 +56,7 @@ export function startPage(entry: SessionEntry, context: StartContext): StartHere
     (each) => each !== entry && isMeeting(each.session) && !isFinished(each, progress.pathIn(each)),
   );
   return {
+    annotated,
     season: isNewcomer && entry.origin === "built-in" ? entry.season : undefined,
     featured: cardOf(entry, context),
     reason:
@@ -70,6 +75,27 @@ export function startPage(entry: SessionEntry, context: StartContext): StartHere
     ],
     forwardHref: commandLink(forwardCommand(entry, path), { session: entry.uri }),
   };
+}
+
+const annotatedMax = 6;
+
+/** Leaves out other members' notes, and the session that the page already offers to resume. */
+function annotatedCards({ annotated }: StartContext, resumed: SessionEntry | undefined): readonly AnnotatedCard[] {
+  return annotated
+    .filter(({ entry, notes }) => entry !== resumed && notes.some(({ author }) => author === undefined))
+    .slice(0, annotatedMax)
+    .map(({ entry, notes }) => {
+      const own = notes.filter(({ author }) => author === undefined);
+      const open = own.filter(isUnresolved);
+      return {
+        title: tabTitle(entry),
+        href: commandLink("open", { session: entry.uri }),
+        byline: entry.origin === "pdf" ? authorAndYear(entry.session) : entry.season.title,
+        noteCount: own.length,
+        openQuestions: open.filter(({ kind }) => kind === "question").length,
+        openTodos: open.filter(({ kind }) => kind === "todo").length,
+      };
+    });
 }
 
 function describeMeeting({ season, session }: SessionEntry, { now, zone, locale }: StartContext): string | undefined {

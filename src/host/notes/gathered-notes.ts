@@ -1,8 +1,11 @@
 // The notes that a page shows: its session's own, and those on the same papers from every other session and folder.
 // Each note is edited in the file where it was written.
 import { uniqueBy } from "../../base/maps";
-import type { Note, NoteTarget } from "../../reading/notes/note";
-import { asShown, asStored, isRedundantCopy, isShared, type SharedPaper } from "../../reading/notes/shared-notes";
+import type { Note } from "../../reading/notes/note";
+import type { NoteChange } from "../../reading/notes/note-change";
+import type { NewNote } from "../../reading/notes/notes";
+import { type NoteSource, type OwnedNote, routeChange, storedChange } from "../../reading/notes/route-change";
+import { asShown, asStored, isShared, type SharedPaper } from "../../reading/notes/shared-notes";
 import { namingIn, sharedPapers } from "../../reading/papers/session-papers";
 import { pathReadings } from "../../reading/path/steps";
 import type { DraftRecord } from "../../wire/drafts/draft";
@@ -10,43 +13,47 @@ import { sharedAnswers } from "../../wire/drafts/shared-answers";
 import type { Drafts } from "./drafts";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
+import type { NoteFiles } from "../library/note-locations";
 import { homeOf, mayShare } from "../library/papers/same-paper";
-import type { EditableNotes } from "./note-handlers";
 import type { NoteStore } from "./note-store";
 import { notesWithHtml } from "./rendered-notes";
 
-type StoredNotes = EditableNotes & Pick<NoteStore, "notesOf">;
+type Store = Pick<NoteStore, "addAll" | "change" | "destinationOf" | "filesOf" | "locate" | "prepare">;
 type Library = Pick<SessionLibrary, "everywhere" | "annotatable">;
 
 /** A session that stores some of the page's notes. For the page's own session, `papers` is empty. */
-interface Source {
+interface RelatedSession {
   readonly entry: SessionEntry;
   readonly papers: readonly SharedPaper[];
 }
 
-const shownIn = (page: SessionEntry, { entry, papers }: Source, note: Note): Note =>
+/** One pair of such a session's files, with those of its notes that the page shows. */
+interface Source extends RelatedSession, NoteSource {
+  readonly files: NoteFiles;
+}
+
+const shownIn = (page: SessionEntry, { entry, papers }: RelatedSession, note: Note): Note =>
   papers.length === 0
     ? note
     : asShown(note, papers, page.session.id, entry.origin === "pdf" ? "my papers" : entry.season.title);
 
-export class GatheredNotes implements EditableNotes {
-  readonly #store: StoredNotes;
+export class GatheredNotes {
+  readonly #store: Store;
   readonly #library: Library;
   readonly #reading: string | undefined;
-  /** Where each deleted note was, by id. Undo would otherwise put a personal note among the group's. */
-  readonly #deleted = new Map<string, { readonly source: Source; readonly target: NoteTarget }>();
+  readonly #deleted = new Map<string, OwnedNote<Source>>();
 
   /** `reading` is set for a page that shows a PDF, and therefore only the notes that cite it. */
-  constructor(store: StoredNotes, library: Library, reading?: string) {
+  constructor(store: Store, library: Library, reading?: string) {
     this.#store = store;
     this.#library = library;
     this.#reading = reading;
   }
 
-  /** Returns the rendered notes. A note that was copied from one session to another appears once. */
+  /** Returns the rendered notes. A note that was copied from one file to another appears once. */
   async all(page: SessionEntry): Promise<Note[]> {
     const lists = (await this.#sources(page)).map(async (source) =>
-      (await notesWithHtml(source.entry, await this.#notesIn(source))).map((note) => shownIn(page, source, note)),
+      (await notesWithHtml(source.entry, source.notes)).map((note) => shownIn(page, source, note)),
     );
     const notes = (await Promise.all(lists)).flat();
     return uniqueBy(
@@ -57,51 +64,60 @@ export class GatheredNotes implements EditableNotes {
 
   /** Returns the page's drafts, and the half-written answers on its papers from other sessions. */
   async drafts(page: SessionEntry, drafts: Pick<Drafts, "all">): Promise<DraftRecord[]> {
-    const [records, sources] = await Promise.all([drafts.all(), this.#sources(page)]);
-    return sources.flatMap(({ entry, papers }) => {
+    const [records, related] = await Promise.all([drafts.all(), this.#related(page)]);
+    return related.flatMap(({ entry, papers }) => {
       const own = records.filter(({ session, scope }) => session === entry.uri && scope === "");
       return entry === page ? own : sharedAnswers(own, papers);
     });
   }
 
-  readonly add: EditableNotes["add"] = async (page, shownTarget, content, id) => {
-    const { source, target } = this.#deleted.get(id ?? "") ?? {
-      source: await this.#destination(page),
-      target: shownTarget,
-    };
-    return shownIn(page, source, await this.#store.add(source.entry, target, asStored(content, source.papers), id));
-  };
+  /** Returns the note as it was saved, or undefined if it was deleted. Rejects with a message for the user. */
+  async change(page: SessionEntry, change: NoteChange): Promise<Note | undefined> {
+    const route = routeChange(change, await this.#sources(page), this.#deleted);
+    if (!route && change.kind === "delete") return undefined;
+    if (!route && change.kind === "edit") throw new Error("This note no longer exists in the notes file.");
+    if (route && change.kind === "delete") this.#deleted.set(change.id, route);
+    const source = route?.source ?? (await this.destination(page));
+    const saved = await this.#store.change(
+      source.entry,
+      source.files,
+      route?.change ?? storedChange(change, source.papers),
+    );
+    for (const copy of route?.copies ?? []) await this.#store.change(copy.source.entry, copy.source.files, copy.change);
+    return saved && shownIn(page, source, saved);
+  }
 
-  readonly addAll: EditableNotes["addAll"] = async (page, notes) => {
-    const { entry, papers } = await this.#destination(page);
+  /** Returns how many of the notes were new. */
+  async addAll(page: SessionEntry, notes: readonly NewNote[]): Promise<number> {
+    const { entry, papers } = await this.destination(page);
     return this.#store.addAll(
       entry,
       notes.map((note) => asStored(note, papers)),
     );
+  }
+
+  readonly locate: NoteStore["locate"] = async (page, id) => {
+    const owner = (await this.#sources(page)).find(({ notes }) => notes.some((note) => note.id === id));
+    return this.#store.locate(owner?.entry ?? page, id);
   };
 
-  readonly edit: EditableNotes["edit"] = async (page, edit) => {
-    const source = await this.#ownerOf(page, edit.id);
-    const base = edit.base && { base: asStored(edit.base, source.papers) };
-    return shownIn(page, source, await this.#store.edit(source.entry, { ...asStored(edit, source.papers), ...base }));
-  };
+  /**
+   * Prepares for a new note, and returns where it goes: to the page's session or, on a standalone PDF, to a session
+   * that lists the paper.
+   */
+  async destination(shown: SessionEntry): Promise<Omit<Source, "notes">> {
+    const page = await this.#store.prepare(shown);
+    const to = this.#reading;
+    const own = { entry: page, papers: [], files: this.#store.destinationOf(page) };
+    if (to === undefined) return own;
+    const { entry, reading } = homeOf({ entry: page, reading: to }, allSessions(await this.#library.annotatable()));
+    if (entry === page) return own;
+    const from = namingIn(entry.session, { id: reading });
+    const paper = { from, to: namingIn(page.session, { id: to }), isSubject: true };
+    return { entry, papers: [paper], files: this.#store.destinationOf(entry) };
+  }
 
-  readonly delete: EditableNotes["delete"] = async (page, id, seenBody) => {
-    const source = await this.#ownerOf(page, id);
-    const note = (await this.#notesIn(source)).find((each) => each.id === id);
-    if (note) this.#deleted.set(id, { source, target: note.target });
-    await this.#store.delete(source.entry, id, seenBody);
-    // A copy in another session would take the note's place.
-    for (const other of await this.#sources(page)) {
-      const copy = (await this.#notesIn(other)).find((each) => note && isRedundantCopy(each, note));
-      if (copy) await this.#store.delete(other.entry, id, copy.body);
-    }
-  };
-
-  readonly locate: EditableNotes["locate"] = async (page, id) =>
-    this.#store.locate((await this.#ownerOf(page, id)).entry, id);
-
-  async #sources(page: SessionEntry): Promise<readonly Source[]> {
+  async #related(page: SessionEntry): Promise<readonly RelatedSession[]> {
     const { session } = page;
     const readings =
       this.#reading === undefined ? pathReadings(session) : session.readings.filter(({ id }) => id === this.#reading);
@@ -111,34 +127,15 @@ export class GatheredNotes implements EditableNotes {
     return [{ entry: page, papers: [] }, ...others.filter(({ papers }) => papers.length > 0)];
   }
 
-  async #notesIn({ entry, papers }: Source): Promise<readonly Note[]> {
-    return (await this.#store.notesOf(entry)).filter((note) => papers.length === 0 || isShared(note, papers));
-  }
-
-  /** New notes go to the page's session or, on a standalone PDF, to a session that lists the paper. */
-  async #destination(page: SessionEntry): Promise<Source> {
-    const to = this.#reading;
-    if (to === undefined) return { entry: page, papers: [] };
-    const { entry, reading } = homeOf({ entry: page, reading: to }, allSessions(await this.#library.annotatable()));
-    return {
-      entry,
-      papers:
-        entry === page
-          ? []
-          : [
-              {
-                from: namingIn(entry.session, { id: reading }),
-                to: namingIn(page.session, { id: to }),
-                isSubject: true,
-              },
-            ],
-    };
-  }
-
-  async #ownerOf(page: SessionEntry, id: string | undefined): Promise<Source> {
-    const sources = await this.#sources(page);
-    if (sources.length > 1)
-      for (const source of sources) if ((await this.#notesIn(source)).some((note) => note.id === id)) return source;
-    return { entry: page, papers: [] };
+  async #sources(page: SessionEntry): Promise<readonly Source[]> {
+    const lists = (await this.#related(page)).map(async ({ entry, papers }) =>
+      (await this.#store.filesOf(entry)).map((files) => ({
+        entry,
+        papers,
+        files,
+        notes: papers.length === 0 ? files.notes : files.notes.filter((note) => isShared(note, papers)),
+      })),
+    );
+    return (await Promise.all(lists)).flat();
   }
 }

@@ -25,6 +25,8 @@ export class NoteFinder {
   readonly #notes: NoteStore;
   readonly #pages = new WeakMap<SessionEntry["session"], Finding.SearchablePage>();
   readonly #lost = new WeakMap<Note, LostNote | "found">();
+  /** What the search index holds, by session URI. */
+  readonly #indexed = new Map<string, { readonly session: SessionEntry["session"]; readonly notes: readonly Note[] }>();
   #index: Finding.SearchIndex | undefined;
 
   constructor(library: SessionLibrary, notes: NoteStore) {
@@ -52,10 +54,17 @@ export class NoteFinder {
     const catalogue = await this.#library.annotatable();
     const entries = allSessions(catalogue);
     const index = (this.#index ??= new finding.SearchIndex(builtInLabs.map(searchableLab)));
-    index.keepOnly(new Set(entries.map(({ uri }) => uri)));
-    for (const entry of entries) {
+    const uris = new Set(entries.map(({ uri }) => uri));
+    const lists = await Promise.all(entries.map((entry) => this.#notes.notesOf(entry)));
+    index.keepOnly(uris);
+    for (const uri of this.#indexed.keys()) if (!uris.has(uri)) this.#indexed.delete(uri);
+    for (const [at, entry] of entries.entries()) {
       if (token.isCancellationRequested) break;
-      index.update(entry.uri, entry.session, this.#page(entry, finding), await this.#notes.notesOf(entry));
+      const notes = lists[at] ?? [];
+      const before = this.#indexed.get(entry.uri);
+      if (before?.session === entry.session && before.notes === notes) continue;
+      index.update(entry.uri, entry.session, this.#page(entry, finding), notes);
+      this.#indexed.set(entry.uri, { session: entry.session, notes });
     }
     return (query) =>
       index.search(query).flatMap((hit) => {
@@ -65,6 +74,7 @@ export class NoteFinder {
   }
 
   #page(entry: SessionEntry, { searchablePage }: typeof Finding): Finding.SearchablePage {
-    return getOrInsert(this.#pages, entry.session, () => searchablePage(entry.page()));
+    // A standalone paper has no written guide, and rendering hundreds of their pages would delay the first search.
+    return getOrInsert(this.#pages, entry.session, () => searchablePage(entry.origin === "pdf" ? "" : entry.page()));
   }
 }

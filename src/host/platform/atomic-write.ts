@@ -152,11 +152,8 @@ async function statDrafts(file: SharedFile, except?: string): Promise<readonly {
   return names.flatMap((name, at) => (stats[at] ? [{ name, mtime: stats[at].mtime }] : []));
 }
 
-/** Whether a folder's listing shows a file or a draft of it. Some file systems ignore case or decompose accents. */
-export function isListed(names: readonly string[], name: string): boolean {
-  const fold = (text: string): string => text.normalize().toLowerCase();
-  return names.map(fold).some((each) => each === fold(name) || each.startsWith(fold(draftStart({ name }))));
-}
+/** Returns the name of the file that a draft is to replace. Undefined if `name` is not a draft's. */
+export const draftTarget = (name: string): string | undefined => /^\.(.+)\.[^.]+\.tmp$/s.exec(name)?.[1];
 
 const draftsAmong = (names: readonly string[], file: SharedFile): readonly string[] =>
   names.filter((name) => name.startsWith(draftStart(file)) && name.endsWith(draftEnd));

@@ -15,8 +15,14 @@ export const isFileInUse = (error: unknown): boolean => hasAnyCode(error, ["EBUS
 
 /**
  * Explains a failed save to the user. `location` is the file's display path, and `what` names the thing being saved.
+ * `setting` is the one that chooses its folder.
  */
-export function describeSaveError(error: unknown, location: string, what = "note"): string {
+export function describeSaveError(
+  error: unknown,
+  location: string,
+  what = "note",
+  setting = "idsrg.notes.folder",
+): string {
   const code = fieldOf(error, "code");
   const message = errorMessage(error);
   if (code === remedyCode) return `Could not save the ${what} in ${location}. ${message}`;
@@ -33,13 +39,13 @@ export function describeSaveError(error: unknown, location: string, what = "note
   if (hasCode("EROFS", "NoPermissions", "EACCES", "read-only", "readonly")) {
     return (
       `Could not save the ${what}: ${location} is read-only. ` +
-      `Make it writable or change the setting \`idsrg.notes.folder\`, then save the ${what} again.`
+      `Make it writable or change the setting \`${setting}\`, then save the ${what} again.`
     );
   }
   if (hasCode("FileNotADirectory", "ENOTDIR", "FileExists", "EEXIST", "FileIsADirectory", "EISDIR")) {
     return (
       `Could not save the ${what}: ${location} is blocked by another file or folder. ` +
-      `Move it or change the setting \`idsrg.notes.folder\`, then save the ${what} again.`
+      `Move it or change the setting \`${setting}\`, then save the ${what} again.`
     );
   }
   if (hasCode("Unavailable")) {

@@ -1,7 +1,6 @@
-// The Notes view: unattached notes first, then the others by session. Sessions with no notes that pass the filter are
-// omitted.
+// The Notes view: unattached notes first, then the others by session, the most recently annotated first. Sessions with
+// no notes that pass the filter are omitted.
 import * as vscode from "vscode";
-import { deepEqual } from "../../kernel/canonical";
 import { type Facet, facetsOf, matchesFilter, parseStoredFilter } from "../../reading/notes/notes-filter";
 import type { Note } from "../../wire/reader";
 import { commandId } from "../platform/commands";
@@ -10,6 +9,7 @@ import type { SessionLibrary } from "../library/library";
 import type { StateStore } from "../library/progress";
 import type { LostNote, NoteFinder } from "../notes/note-finder";
 import { notePreview, describeNoteTarget } from "../notes/note-previews";
+import type { AnnotatedSession } from "../notes/note-index";
 import type { NoteStore } from "../notes/note-store";
 
 interface NoteNode {
@@ -19,11 +19,19 @@ interface NoteNode {
   readonly lost?: LostNote | undefined;
 }
 
+interface SessionNotesNode extends AnnotatedSession {
+  readonly kind: "notes";
+  readonly isExpanded: boolean;
+}
+
 export type NotesNode =
-  | { readonly kind: "notes"; readonly entry: SessionEntry; readonly notes: readonly Note[] }
+  | SessionNotesNode
   | { readonly kind: "lost"; readonly notes: readonly NoteNode[] }
+  | { readonly kind: "earlier"; readonly sessions: readonly SessionNotesNode[] }
   | NoteNode;
 
+/** Further sessions are folded into one row, which also keeps the cost of a refresh constant. */
+const recentMax = 12;
 const filterKey = "notes.filter";
 
 export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Disposable {
@@ -34,7 +42,10 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeTreeData = this.#changed.event;
   readonly #subscriptions: vscode.Disposable;
-  #shown: ReturnType<NotesTree["all"]> | undefined;
+  /** What the rows were built from. Undefined from a refresh until the editor asks for them, as it does if visible. */
+  #shown: Promise<readonly AnnotatedSession[]> | undefined;
+  /** The URI of the session that is being read. */
+  #current: string | undefined;
 
   constructor(library: SessionLibrary, notes: NoteStore, finder: NoteFinder, memory: StateStore) {
     this.#library = library;
@@ -43,7 +54,7 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
     this.#memory = memory;
     this.#subscriptions = vscode.Disposable.from(
       this.#changed,
-      library.onDidChange(() => this.refresh()),
+      library.onDidChange(() => this.#refreshIfChanged()),
       notes.onDidChange(() => this.#refreshIfChanged()),
     );
   }
@@ -57,21 +68,29 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
     this.refresh();
   }
 
+  /** Expands the notes of the session that is being read, and folds the others. */
+  follow(entry: SessionEntry | undefined): void {
+    if (entry === undefined || entry.uri === this.#current) return;
+    this.#current = entry.uri;
+    if (this.#shown) this.refresh();
+  }
+
   refresh(): void {
+    this.#shown = undefined;
     this.#changed.fire();
   }
 
-  /** Notes are reread whenever the window gains the focus, and a refresh makes an open context menu lose its row. */
+  /** A refresh makes an open context menu lose its row. */
   async #refreshIfChanged(): Promise<void> {
-    const lists = await Promise.all([this.#shown, this.all()]);
-    const [shown, current] = lists.map((list) => list?.map(({ entry, notes }) => [entry.uri, notes]));
-    if (!deepEqual(shown, current)) this.refresh();
+    if (!this.#shown) return;
+    const [shown, current] = await Promise.all([this.#shown, this.#annotated()]);
+    const isSame = ({ entry, notes }: AnnotatedSession, at: number): boolean =>
+      entry.session === shown[at]?.entry.session && notes === shown[at].notes;
+    if (shown.length !== current.length || !current.every(isSame)) this.refresh();
   }
 
-  /** Returns all notes by session, ignoring the filter. */
-  async all(): Promise<readonly { readonly entry: SessionEntry; readonly notes: readonly Note[] }[]> {
-    const sessions = allSessions(await this.#library.annotatable());
-    return Promise.all(sessions.map(async (entry) => ({ entry, notes: await this.#notes.notesOf(entry) })));
+  async #annotated(): Promise<readonly AnnotatedSession[]> {
+    return this.#notes.annotated(allSessions(await this.#library.annotatable()));
   }
 
   async getChildren(node?: NotesNode): Promise<NotesNode[]> {
@@ -80,6 +99,8 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
         return [];
       case "lost":
         return [...node.notes];
+      case "earlier":
+        return [...node.sessions];
       case "notes":
         return node.notes.map((note) => ({ kind: "note", entry: node.entry, note }));
       case undefined:
@@ -89,28 +110,31 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
 
   async #roots(): Promise<NotesNode[]> {
     const { filter } = this;
-    this.#shown = this.all();
+    this.#shown = this.#annotated();
     const visible = (await this.#shown)
       .map(({ entry, notes }) => ({
         entry,
         notes: filter.length === 0 ? notes : notes.filter((note) => matchesFilter(facetsOf(note, entry.uri), filter)),
       }))
       .filter(({ notes }) => notes.length > 0);
-    const sorted = await Promise.all(
-      visible.map(async ({ entry, notes }) => {
-        const lost = await this.#finder.lostNotes(entry, notes);
-        const lostNodes = notes.flatMap((note): NoteNode[] =>
-          lost.has(note.id) ? [{ kind: "note", entry, note, lost: lost.get(note.id) }] : [],
-        );
-        return { entry, strays: lostNodes, notes: notes.filter(({ id }) => !lost.has(id)) };
-      }),
+    const lost: NoteNode[] = [];
+    const attached: AnnotatedSession[] = [];
+    for (const { entry, notes } of visible) {
+      // A standalone paper has no guide whose text could change.
+      const found = entry.origin === "pdf" ? undefined : await this.#finder.lostNotes(entry, notes);
+      const rest = found?.size ? notes.filter(({ id }) => !found.has(id)) : notes;
+      for (const note of rest === notes ? [] : notes)
+        if (found?.has(note.id)) lost.push({ kind: "note", entry, note, lost: found.get(note.id) });
+      if (rest.length > 0) attached.push({ entry, notes: rest });
+    }
+    const open = attached.find(({ entry }) => entry.uri === this.#current) ?? attached[0];
+    const sessions = [...(open ? [open] : []), ...attached.filter((each) => each !== open)].map(
+      (each): SessionNotesNode => ({ ...each, kind: "notes", isExpanded: each === open || filter.length > 0 }),
     );
-    const lostNodes = sorted.flatMap((each) => each.strays);
     return [
-      ...(lostNodes.length === 0 ? [] : [{ kind: "lost" as const, notes: lostNodes }]),
-      ...sorted
-        .filter(({ notes }) => notes.length > 0)
-        .map(({ entry, notes }) => ({ kind: "notes" as const, entry, notes })),
+      ...(lost.length === 0 ? [] : [{ kind: "lost" as const, notes: lost }]),
+      ...sessions.slice(0, recentMax),
+      ...(sessions.length > recentMax ? [{ kind: "earlier" as const, sessions: sessions.slice(recentMax) }] : []),
     ];
   }
 
@@ -119,7 +143,9 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
       case "lost":
         return lostItem(node.notes.length);
       case "notes":
-        return sessionItem(node.entry, node.notes.length);
+        return sessionItem(node);
+      case "earlier":
+        return earlierItem(node.sessions.length);
       case "note":
         return noteItem(node);
     }
@@ -141,12 +167,24 @@ function lostItem(count: number): vscode.TreeItem {
   return item;
 }
 
-function sessionItem({ uri, session, origin }: SessionEntry, count: number): vscode.TreeItem {
+function earlierItem(count: number): vscode.TreeItem {
+  const item = new vscode.TreeItem(vscode.l10n.t("Earlier"), vscode.TreeItemCollapsibleState.Collapsed);
+  item.id = "earlier";
+  item.iconPath = new vscode.ThemeIcon("history");
+  item.description = String(count);
+  item.accessibilityInformation = { label: vscode.l10n.t("Earlier sessions and papers: {0}", count) };
+  return item;
+}
+
+function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: SessionNotesNode): vscode.TreeItem {
+  const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
+  const count = notes.length;
   const isPaper = origin === "pdf";
   const label = isPaper ? session.title : `${session.number}. ${session.short ?? session.title}`;
-  const item = new vscode.TreeItem(label, vscode.TreeItemCollapsibleState.Expanded);
+  const item = new vscode.TreeItem(label, isExpanded ? Expanded : Collapsed);
   item.tooltip = session.title;
-  item.id = uri;
+  // The editor remembers by id whether a row is folded.
+  item.id = isExpanded ? `${uri}#expanded` : uri;
   item.iconPath = new vscode.ThemeIcon(isPaper ? "file-pdf" : "book");
   item.description = String(count);
   item.contextValue = "notes";

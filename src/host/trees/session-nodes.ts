@@ -4,7 +4,7 @@ import type { LabDescription } from "../../labs/descriptions";
 import { outlineSteps } from "../../reading/path/outline";
 import { type PartSummary, summariseParts } from "../../reading/path/parts";
 import type { PathProgress } from "../../reading/path/progress";
-import { allSessions, type Catalogue, workspaceFirst, type SeasonEntry, type SessionEntry } from "../library/catalogue";
+import { type Catalogue, workspaceFirst, type SeasonEntry, type SessionEntry } from "../library/catalogue";
 import { homeSeason } from "../library/featured-session";
 
 /** A node that commands accept as their argument. */
@@ -18,11 +18,16 @@ export type SidebarAction = "startHere" | "readPdf" | "newSession" | "moveSeason
 
 export type SidebarNode =
   | SessionNode
-  | { readonly kind: "papers"; readonly papers: readonly SessionEntry[] }
+  | { readonly kind: "papers" }
+  /** The papers that are not among the most recent. */
+  | { readonly kind: "earlier"; readonly papers: readonly SessionEntry[] }
+  /** Says where the reader's notes on a group's season go. */
+  | { readonly kind: "sharing"; readonly season: SeasonEntry }
   /** `season` is the URI of the folder that the command acts on. */
   | { readonly kind: "action"; readonly command: SidebarAction; readonly season?: string };
 
-/** `catalogue` includes the season of standalone papers. */
+const recentPapersMax = 6;
+
 export function rootNodes(catalogue: Catalogue, now: number): readonly SidebarNode[] {
   const home = homeSeason(catalogue, now);
   return [
@@ -30,22 +35,42 @@ export function rootNodes(catalogue: Catalogue, now: number): readonly SidebarNo
     ...workspaceFirst(catalogue)
       .filter(({ origin }) => origin !== "pdf")
       .map((season) => ({ kind: "season" as const, season, isHome: season === home })),
-    { kind: "papers", papers: allSessions(catalogue).filter(({ origin }) => origin === "pdf") },
+    { kind: "papers" },
     ...(home?.origin === "workspace" ? [] : [{ kind: "action", command: "newSession" } as const]),
   ];
 }
 
 const sessionNode = (entry: SessionEntry): SidebarNode => ({ kind: "session", entry });
 
-export function childrenOf(node: SidebarNode, pathIn: (entry: SessionEntry) => PathProgress): readonly SidebarNode[] {
+/** Returns the rows of My papers. `papers` has the most recent first. */
+export function paperNodes(papers: readonly SessionEntry[]): readonly SidebarNode[] {
+  const earlier = papers.slice(recentPapersMax);
+  return [
+    { kind: "action", command: "readPdf" },
+    ...papers.slice(0, recentPapersMax).map(sessionNode),
+    ...(earlier.length === 0 ? [] : [{ kind: "earlier", papers: earlier } as const]),
+  ];
+}
+
+const titles = new Intl.Collator();
+
+export function childrenOf(
+  node: Exclude<SidebarNode, { kind: "papers" }>,
+  pathIn: (entry: SessionEntry) => PathProgress,
+): readonly SidebarNode[] {
   switch (node.kind) {
     case "season": {
       const { sessions, origin, folder } = node.season;
       const plan = { kind: "action", command: "moveSeason", season: folder } as const;
-      return [...sessions.map(sessionNode), ...(origin === "workspace" ? [plan] : [])];
+      return [
+        ...sessions.map(sessionNode),
+        ...(origin === "workspace" ? [plan, { kind: "sharing", season: node.season } as const] : []),
+      ];
     }
-    case "papers":
-      return [...node.papers.map(sessionNode), { kind: "action", command: "readPdf" }];
+    case "earlier":
+      return node.papers
+        .toSorted((one, other) => titles.compare(one.session.title, other.session.title))
+        .map(sessionNode);
     case "session": {
       const { entry } = node;
       const progress = pathIn(entry);
@@ -58,6 +83,7 @@ export function childrenOf(node: SidebarNode, pathIn: (entry: SessionEntry) => P
     case "part":
     case "lab":
     case "action":
+    case "sharing":
       return [];
   }
 }
@@ -74,7 +100,10 @@ export function nodeId(node: SidebarNode): string {
     case "lab":
       return `${node.entry.uri}?simulations/${node.lab.id}`;
     case "papers":
-      return "papers";
+    case "earlier":
+      return node.kind;
+    case "sharing":
+      return `${node.season.folder}?sharing`;
     case "action":
       return `${node.season ?? ""}?${node.command}`;
   }

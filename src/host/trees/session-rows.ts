@@ -9,7 +9,7 @@ import { isStarted, minutesLeft, type PathProgress } from "../../reading/path/pr
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { formatMeetingDay } from "../../reading/schedule/meeting-day";
 import type { SeasonEntry, SessionEntry } from "../library/catalogue";
-import { tabTitle } from "../library/session-names";
+import { authorAndYear, tabTitle } from "../library/session-names";
 import type { SidebarAction, SidebarNode } from "./session-nodes";
 
 interface Row {
@@ -23,12 +23,25 @@ interface Row {
   readonly context?: string;
 }
 
-export function rowOf(node: SidebarNode, pathIn: (entry: SessionEntry) => PathProgress): Row {
+export interface RowContext {
+  readonly pathIn: (entry: SessionEntry) => PathProgress;
+  readonly isSharing: (season: SeasonEntry) => boolean;
+}
+
+export function rowOf(node: SidebarNode, { pathIn, isSharing }: RowContext): Row {
   switch (node.kind) {
     case "season":
       return seasonRow(node.season);
     case "papers":
       return { label: vscode.l10n.t("My papers") };
+    case "earlier":
+      return {
+        label: vscode.l10n.t("Earlier papers"),
+        icon: new vscode.ThemeIcon("history"),
+        description: String(node.papers.length),
+      };
+    case "sharing":
+      return sharingRow(isSharing(node.season));
     case "session":
       return sessionRow(node.entry, pathIn(node.entry));
     case "part":
@@ -59,6 +72,19 @@ function actionRow(action: SidebarAction): Row {
   }
 }
 
+const sharingRow = (isSharing: boolean): Row =>
+  isSharing
+    ? {
+        label: vscode.l10n.t("My notes are shared…"),
+        icon: new vscode.ThemeIcon("organization"),
+        tooltip: vscode.l10n.t("Your new notes on these sessions go to the group's folder."),
+      }
+    : {
+        label: vscode.l10n.t("My notes are personal…"),
+        icon: new vscode.ThemeIcon("lock"),
+        tooltip: vscode.l10n.t("Your new notes on these sessions stay out of the group's folder."),
+      };
+
 function seasonRow({ season, origin, name, sessions }: SeasonEntry): Row {
   const { title, group, short, description } = season;
   const context = `season.${origin}`;
@@ -83,9 +109,11 @@ function sessionRow(entry: SessionEntry, path: PathProgress): Row {
   const day = origin === "workspace" ? formatMeetingDay(season, session, vscode.env.language, "short") : undefined;
   const date = session.cancelled ? vscode.l10n.t("cancelled") : day;
   const problem = problems.length === 0 ? undefined : vscode.l10n.t("Problems in this file: {0}", problems.length);
+  const byline = origin === "pdf" ? authorAndYear(session) : "";
   const name = origin === "pdf" ? session.title : vscode.l10n.t("Session {0}: {1}", session.number, session.title);
   return {
-    label: tabTitle(entry),
+    // Titles are cut off, and would hide a description.
+    label: byline === "" ? tabTitle(entry) : `${byline} · ${tabTitle(entry)}`,
     icon: problem === undefined ? statusIcon(status) : new vscode.ThemeIcon("warning"),
     description: date ?? (status === "started" ? progress : undefined),
     tooltip: paragraphs([
@@ -95,7 +123,7 @@ function sessionRow(entry: SessionEntry, path: PathProgress): Row {
       ...session.readings.filter(({ role }) => role !== "related").map((reading) => formatPlainCitation(reading)),
       problem,
     ]),
-    spoken: [name, date, progress, problem],
+    spoken: [name, byline, date, progress, problem],
     context: `session.${origin}.${status}`,
   };
 }

@@ -5,10 +5,12 @@ import type { SessionEntry } from "../library/catalogue";
 import { featuredSession } from "../library/featured-session";
 import type { SessionLibrary } from "../library/library";
 import type { PaperProgress } from "../library/paper-progress";
+import type { NoteStore } from "../notes/note-store";
+import { recentFirst } from "../notes/recent-papers";
 import { executeCommand } from "../platform/commands";
 import { RowCommands } from "./row-commands";
-import { childrenOf, nodeId, rootNodes, type SidebarNode } from "./session-nodes";
-import { rowOf } from "./session-rows";
+import { childrenOf, nodeId, paperNodes, rootNodes, type SidebarNode } from "./session-nodes";
+import { type RowContext, rowOf } from "./session-rows";
 
 export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscode.Disposable {
   readonly #library: SessionLibrary;
@@ -21,15 +23,41 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
   /** The URI of the session that starts unfolded, or "" for none. It is chosen once, so that rows do not jump. */
   #unfolded: string | undefined;
 
-  constructor(library: SessionLibrary, progress: PaperProgress) {
+  readonly #notes: NoteStore;
+  readonly #rowContext: RowContext = {
+    pathIn: this.#pathIn,
+    isSharing: ({ folder }) =>
+      this.#library.noteFolders.sharingIn(vscode.Uri.joinPath(vscode.Uri.parse(folder), "../..")).isShared,
+  };
+  /** The first row of My papers, if the editor has asked for them since the last refresh. */
+  #latestPaper: string | undefined;
+
+  constructor(library: SessionLibrary, progress: PaperProgress, notes: NoteStore) {
+    this.#notes = notes;
     this.#library = library;
     this.#progress = progress;
-    const refresh = (): void => this.#changed.fire();
-    this.#subscriptions = vscode.Disposable.from(this.#changed, this.#commands, library.onDidChange(refresh));
+    const refresh = (): void => {
+      this.#latestPaper = undefined;
+      this.#changed.fire();
+    };
+    this.#subscriptions = vscode.Disposable.from(
+      this.#changed,
+      this.#commands,
+      library.onDidChange(refresh),
+      library.noteFolders.onDidChange(refresh),
+      notes.onDidChange(async () => {
+        if (this.#latestPaper !== undefined && this.#latestPaper !== (await this.#papers())[0]?.uri) refresh();
+      }),
+    );
     progress.onDidChange(refresh);
   }
 
   async getChildren(node?: SidebarNode): Promise<SidebarNode[]> {
+    if (node?.kind === "papers") {
+      const papers = await this.#papers();
+      this.#latestPaper = papers[0]?.uri;
+      return [...paperNodes(papers)];
+    }
     if (node) return [...childrenOf(node, this.#pathIn)];
     const catalogue = await this.#library.annotatable();
     if (this.#unfolded === undefined) {
@@ -40,7 +68,7 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
   }
 
   getTreeItem(node: SidebarNode): vscode.TreeItem {
-    const { label, icon, description, tooltip, spoken = [label, description], context } = rowOf(node, this.#pathIn);
+    const { label, icon, description, tooltip, spoken = [label, description], context } = rowOf(node, this.#rowContext);
     const item = new vscode.TreeItem(label, this.#collapsibleState(node));
     item.id = nodeId(node);
     item.contextValue = context ?? "";
@@ -51,7 +79,9 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
     if (node.kind === "action") {
       const subject = node.season === undefined ? undefined : { season: node.season };
       item.command = this.#commands.bind(item.id, () => executeCommand(node.command, subject));
-    } else if ("entry" in node) item.command = this.#commands.bind(item.id, () => executeCommand("open", node));
+    } else if (node.kind === "sharing")
+      item.command = this.#commands.bind(item.id, () => executeCommand("chooseNotesLocation"));
+    else if ("entry" in node) item.command = this.#commands.bind(item.id, () => executeCommand("open", node));
     return item;
   }
 
@@ -59,14 +89,17 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
   papersOnly(): vscode.TreeDataProvider<SidebarNode> {
     return {
       onDidChangeTreeData: this.onDidChangeTreeData,
-      getChildren: async (node) =>
-        this.getChildren(node ?? { kind: "papers", papers: await this.#library.standalone() }),
+      getChildren: (node) => this.getChildren(node ?? { kind: "papers" }),
       getTreeItem: (node) => this.getTreeItem(node),
     };
   }
 
   dispose(): void {
     this.#subscriptions.dispose();
+  }
+
+  async #papers(): Promise<readonly SessionEntry[]> {
+    return recentFirst(await this.#library.standalone(), this.#notes);
   }
 
   #collapsibleState(node: SidebarNode): vscode.TreeItemCollapsibleState {
@@ -78,6 +111,9 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
         return Expanded;
       case "session":
         return node.entry.uri === this.#unfolded ? Expanded : Collapsed;
+      case "earlier":
+        return Collapsed;
+      case "sharing":
       case "part":
       case "lab":
       case "action":

@@ -18,7 +18,7 @@ export interface PaperDetails extends Publication {
 }
 
 /** The fields of the index that map reading ids to values. */
-type Field = "papers" | "fingerprints" | "details";
+type Field = "papers" | "fingerprints" | "details" | "added";
 
 const entriesOf = (json: JsonObject, field: Field): readonly (readonly [string, unknown])[] =>
   isObject(json[field]) ? Object.entries(json[field]) : [];
@@ -30,9 +30,11 @@ const papersOf = (json: JsonObject): PaperIndex => ({
   json,
 });
 
+export const emptyPaperIndex = papersOf({ version: 1 });
+
 /** Returns undefined if the text is not a valid index, in which case it must not be overwritten. */
 export function parsePapers(text: string): PaperIndex | undefined {
-  if (text.trim() === "") return papersOf({ version: 1 });
+  if (text.trim() === "") return emptyPaperIndex;
   const json = parseJson(text);
   return isObject(json) && json["version"] === 1 ? papersOf(json) : undefined;
 }
@@ -50,6 +52,10 @@ export const withPaperLink = (papers: PaperIndex, id: string, link: string | und
 
 export const fingerprintsIn = ({ json }: PaperIndex): ReadonlyMap<string, string> =>
   new Map(entriesOf(json, "fingerprints").map(([id, fingerprint]) => [id, stringOrEmpty(fingerprint)]));
+
+/** Returns when each paper was added to the index, as an ISO 8601 timestamp. */
+export const timesAddedIn = ({ json }: PaperIndex): ReadonlyMap<string, string> =>
+  new Map(entriesOf(json, "added").map(([id, time]) => [id, stringOrEmpty(time)]));
 
 /** An id becomes the name of a notes file, so entries whose id could be a path are skipped. */
 export function paperDetailsIn({ json }: PaperIndex): ReadonlyMap<string, PaperDetails> {

@@ -25,7 +25,20 @@ export interface Shortcut {
   readonly href: string;
 }
 
+/** A paper or session that the reader has annotated. */
+export interface AnnotatedCard {
+  readonly title: string;
+  readonly href: string;
+  /** The first author and the year, as far as they are known. */
+  readonly byline: string;
+  readonly noteCount: number;
+  readonly openQuestions: number;
+  readonly openTodos: number;
+}
+
 export interface StartHere {
+  /** The most recently annotated first. */
+  readonly annotated: readonly AnnotatedCard[];
   /** Set for a newcomer, who is shown the whole season. */
   readonly season: Season | undefined;
   readonly featured: SessionCard;
@@ -47,14 +60,19 @@ export function renderStartHere(page: StartHere): string {
   const step = isStarted(progress) ? resumeStep(steps, progress) : undefined;
   const heading = step
     ? `Welcome back. You stopped at <em>${escapeHtml(step.name)}${/[.?!]”?$/.test(step.name) ? "" : "."}</em>`
-    : `Read the great papers on distributed systems, <em>then try to break them.</em>`;
+    : page.annotated.length > 0
+      ? `Welcome back. <em>Pick up where your notes end.</em>`
+      : `Read the great papers on distributed systems, <em>then try to break them.</em>`;
+  const next = season
+    ? renderSeason(season, [featured, ...page.following])
+    : renderFeature(page, steps) + renderFollowing(page);
   const forward = htmlAttributes({
     class: "primary path-forward",
     href: page.forwardHref,
     "aria-keyshortcuts": "Control+Enter Meta+Enter",
   });
   return `<div class="path open"><div class="path-body"><div class="start-here"><h1>${heading}</h1>
-${season ? renderSeason(season, [featured, ...page.following]) : renderFeature(page, steps) + renderFollowing(page)}
+${step ? next + renderAnnotated(page) : renderAnnotated(page) + next}
 <ul class="start-grid start-shortcuts">${page.shortcuts.map(renderShortcut).join("")}</ul></div></div>
 <nav class="path-bar" aria-label="Path"><p class="path-hint">Your place is saved, so you can stop at any time.</p>
 <span class="path-left">${formatMinutes(minutesLeft(steps, progress))}${step ? " left" : ""}</span>
@@ -66,7 +84,7 @@ function startLabel({ season, featured: { session } }: StartHere): string {
   return name.length > BUTTON_NAME_LENGTH_MAX ? "Start reading" : `Start with ${name}`;
 }
 
-const renderLink = ({ href, title }: SessionCard | Shortcut): string =>
+const renderLink = ({ href, title }: SessionCard | Shortcut | AnnotatedCard): string =>
   `<a${htmlAttributes({ href })}>${escapeHtml(title)}</a>`;
 
 const renderSummary = ({ session }: SessionCard): string => escapeProse(outlineOf(session).summary ?? "");
@@ -118,6 +136,21 @@ function renderFollowing({ following }: StartHere): string {
     return `<li class="card">${renderPicture(card)}<div>${renderLink(card)}<p class="path-meta">${detail}</p></div></li>`;
   });
   return `<section class="start-following"><h2 class="path-label">After that</h2><ol class="start-grid">${items.join("")}</ol></section>`;
+}
+
+function renderAnnotated({ annotated }: StartHere): string {
+  if (annotated.length === 0) return "";
+  const items = annotated.map((card) => {
+    const { byline, noteCount, openQuestions, openTodos } = card;
+    const details = [
+      escapeHtml(byline),
+      formatCount(noteCount, "note"),
+      openQuestions > 0 && formatCount(openQuestions, "open question"),
+      openTodos > 0 && formatCount(openTodos, "to-do"),
+    ];
+    return `<li class="card">${renderLink(card)}<p class="path-meta">${details.filter(Boolean).join(" · ")}</p></li>`;
+  });
+  return `<section class="start-annotated"><h2 class="path-label">Recently annotated</h2><ol class="start-grid">${items.join("")}</ol></section>`;
 }
 
 const renderShortcut = (shortcut: Shortcut): string =>

@@ -1,6 +1,6 @@
 // Decides which paper a reading is. Guides, progress and notes all follow this decision, so a doubtful match only
 // suggests a simulation.
-import { getOrInsert } from "../../base/maps";
+import { getOrInsert, memoize } from "../../base/maps";
 import type { Reading } from "../session/session";
 import type { KnownPaper } from "./known-paper";
 import { knownPapers } from "./known-papers";
@@ -116,11 +116,12 @@ export function paperIdOf(reading: Citation & Pick<Reading, "id">, source: strin
   return id !== undefined && (known || reading.note !== guessNote) ? id : `file:${source}#${reading.id}`;
 }
 
+const mainId = memoize(({ title }: Citation): string => `title:${titleKey(mainTitle(title))}`);
+
 /** Whether two readings are one paper. Either title may lack its subtitle, but two guesses never confirm each other. */
 export function isSamePaper(one: Citation, other: Citation): boolean {
   const { id } = resolvePaper(one);
   const { id: otherId } = resolvePaper(other);
   if (id === undefined || otherId === undefined || (one.note === guessNote && other.note === guessNote)) return false;
-  const mainId = ({ title }: Citation): string => `title:${titleKey(mainTitle(title))}`;
   return id === otherId || id === mainId(other) || otherId === mainId(one);
 }

@@ -1,14 +1,21 @@
 // The notes that a page shows: its own, and those written on the site's other pages about the same papers.
 // Each note stays stored with the page on which it was written.
-import type { NoteTarget } from "../../reading/notes/note";
-import { changedNoteId, type NoteChange } from "../../reading/notes/note-change";
-import { asShown, asStored, isShared, type SharedPaper } from "../../reading/notes/shared-notes";
+import { uniqueBy } from "../../base/maps";
+import type { Note } from "../../reading/notes/note";
+import { type NoteSource, type OwnedNote, routeChange } from "../../reading/notes/route-change";
+import { asShown, isShared } from "../../reading/notes/shared-notes";
 import type { SessionData } from "../../wire/site";
 import type { BrowserNotes } from "./browser-notes";
 import type { DraftRecord } from "../../wire/drafts/draft";
 import { sharedAnswers } from "../../wire/drafts/shared-answers";
 import { DraftJournal } from "../platform/draft-journal";
 import { localStorageIfAllowed } from "../platform/stored";
+
+interface Source extends NoteSource {
+  readonly store: BrowserNotes;
+  /** The name of the source's page. */
+  readonly name: string;
+}
 
 /** `notesAt` opens the notes of a page, given its path from the site's root. */
 export function gatheredNotes(
@@ -17,35 +24,28 @@ export function gatheredNotes(
 ): BrowserNotes {
   const own = notesAt(path);
   const others = samePaper.map((page) => ({ ...page, store: notesAt(page.path) }));
-  const shared = () =>
-    others.flatMap(({ store, papers, name }) =>
-      store.all().flatMap((note) => (isShared(note, papers) ? [{ note, store, papers, name }] : [])),
-    );
-  /** Undo returns a deleted note to its own page and passage. */
-  const deleted: ReturnType<typeof shared> = [];
+  const sources = (): readonly Source[] => [
+    { store: own, papers: [], name: "", notes: own.all() },
+    ...others.map((page) => ({ ...page, notes: page.store.all().filter((note) => isShared(note, page.papers)) })),
+  ];
+  const shown = (note: Note, { store, papers, name }: Source): Note =>
+    store === own ? note : asShown(note, papers, id, name);
+  const deleted = new Map<string, OwnedNote<Source>>();
   return {
-    all: () => [...own.all(), ...shared().map(({ note, papers, name }) => asShown(note, papers, id, name))],
+    all: () =>
+      uniqueBy(
+        sources().flatMap((source) => source.notes.map((note) => shown(note, source))),
+        (note) => note.id,
+      ),
     change: (change) => {
-      const owner = [...shared(), ...deleted].find(({ note }) => note.id === changedNoteId(change));
-      if (!owner) return own.change(change);
-      const { note, store, papers } = owner;
-      if (change.kind === "delete") deleted.unshift(owner);
-      const saved = store.change(storedChange(change, papers, note.target));
-      return saved && asShown(saved, papers, id, owner.name);
+      const route = routeChange(change, sources(), deleted);
+      if (!route) return own.change(change);
+      if (change.kind === "delete") deleted.set(change.id, route);
+      const saved = route.source.store.change(route.change);
+      for (const copy of route.copies) copy.source.store.change(copy.change);
+      return saved && shown(saved, route.source);
     },
   };
-}
-
-/** Translates a change for the page that stores the note, where it is attached to `target`. */
-function storedChange(change: NoteChange, papers: readonly SharedPaper[], target: NoteTarget): NoteChange {
-  switch (change.kind) {
-    case "add":
-      return { ...change, note: { ...asStored(change.note, papers), target } };
-    case "edit":
-      return { ...change, fields: asStored(change.fields, papers), base: change.base && asStored(change.base, papers) };
-    case "delete":
-      return change;
-  }
 }
 
 /** Moves half-written answers here from other pages on the same papers and from `earlier`, unless storage is full. */

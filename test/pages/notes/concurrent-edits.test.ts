@@ -1,6 +1,5 @@
 // Editing, undo and redo while the notes file is also being changed elsewhere.
 import { expect, test } from "vitest";
-import { saveChange } from "../../../src/host/notes/save-change";
 import type { NoteChange } from "../../../src/reading/notes/note-change";
 import { NotesFiles } from "../../unit/drafts/notes-files";
 import { sharedBrowser } from "../../editor/browser";
@@ -12,7 +11,7 @@ const point = "s4.happened-before.2";
 function notesFiles() {
   const files = new NotesFiles(entry.session);
   const changeNote = async ({ change }: { readonly change: NoteChange }) => {
-    const note = await saveChange(files, entry, change);
+    const note = await files.change(entry, change);
     return { note: note && { ...note, html: `<p>${note.body}</p>` } };
   };
   return Object.assign(files, { answers: { changeNote }, bodies: () => files.all().map(({ body }) => body) });

@@ -1,7 +1,6 @@
 // The rules by which a change keeps or discards a note's text, in the notes files and on the website alike.
 import { describe, expect, it } from "vitest";
 import { allSessions } from "../../../src/host/library/catalogue";
-import { saveChange } from "../../../src/host/notes/save-change";
 import { inverseChange, type NoteChange } from "../../../src/reading/notes/note-change";
 import { readAnnotations, writeAnnotations } from "../../../src/reading/notes/notes-annotations";
 import { highlightChanges } from "../../../src/webview/notes/highlight-changes";
@@ -48,7 +47,7 @@ interface Home {
 
 function inFiles(): Home {
   const files = new NotesFiles(entry.session);
-  return { all: () => files.all(), change: (change) => saveChange(files, entry, change) };
+  return { all: () => files.all(), change: (change) => files.change(entry, change) };
 }
 
 /** Each change comes from a tab of its own. */

@@ -1,6 +1,6 @@
 // A session's two notes files in memory, changed with the same functions that the extension uses.
-import type { WritableNotes } from "../../../src/host/notes/save-change";
 import type { Note } from "../../../src/reading/notes/note";
+import type { NoteChange } from "../../../src/reading/notes/note-change";
 import {
   addNote,
   deleteNote,
@@ -11,7 +11,7 @@ import {
 } from "../../../src/reading/notes/notes";
 import type { Session } from "../../../src/reading/session/session";
 
-export class NotesFiles implements WritableNotes {
+export class NotesFiles {
   texts: NoteFileContents = { markdown: "", anchors: "" };
   isFull = false;
 
@@ -21,15 +21,15 @@ export class NotesFiles implements WritableNotes {
     return readNotes(this.texts.markdown, this.texts.anchors, this.session).notes;
   }
 
-  readonly add: WritableNotes["add"] = async (_, target, content, id = "n-new") =>
-    this.#write(addNote(this.texts, this.session, { ...content, id, target, at: "" }));
-
-  readonly edit: WritableNotes["edit"] = async (_, edit) =>
-    this.#write(editNote(this.texts, this.session, { ...edit, at: "" }));
-
-  readonly delete: WritableNotes["delete"] = async (_, id, seenBody) => {
-    if (this.all().some((note) => note.id === id)) this.#write(deleteNote(this.texts, this.session, id, seenBody));
-  };
+  async change(_entry: unknown, change: NoteChange): Promise<Note | undefined> {
+    const { texts, session } = this;
+    if (change.kind === "add") return this.#write(addNote(texts, session, { ...change.note, at: "" }));
+    const { id } = change;
+    if (change.kind === "edit")
+      return this.#write(editNote(texts, session, { ...change.fields, id, base: change.base, at: "" }));
+    if (this.all().some((note) => note.id === id)) this.#write(deleteNote(texts, session, id, change.seenBody));
+    return undefined;
+  }
 
   #write(result: NoteChangeResult): Note {
     if (this.isFull) throw new Error("The disk is full.");

@@ -90,7 +90,12 @@ it("completes interrupted saves without opening their page, and keeps those that
   await drafts.keep(uri, "", record("open"));
   for (const [at, change] of changes.entries())
     await drafts.keep(uri, "", record(`change-${at}`, [], { type: "change", key: String(at), change }));
-  await saveUnfinishedNotes(drafts, () => files, { annotatable: async () => catalogue }, { warn: () => {} });
+  await saveUnfinishedNotes(
+    drafts,
+    () => files,
+    { openable: async () => catalogue.flatMap(({ sessions }) => sessions) },
+    { warn: () => {} },
+  );
   expect(files.all()).toMatchObject([{ id: "n-1", body: "Sent", done: true }]);
   expect(await ids(drafts.of(uri))).toEqual(["open", "change-2"]);
 });

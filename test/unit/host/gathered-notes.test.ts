@@ -3,10 +3,9 @@ import { expect, it } from "vitest";
 import type { SeasonEntry, SessionEntry, SessionOrigin } from "../../../src/host/library/catalogue";
 import { Drafts, draftScope } from "../../../src/host/notes/drafts";
 import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
-import { saveChange } from "../../../src/host/notes/save-change";
 import { saveUnfinishedNotes } from "../../../src/host/notes/unfinished-notes";
 import type { Note } from "../../../src/reading/notes/note";
-import { type AddedNote, inverseChange } from "../../../src/reading/notes/note-change";
+import { type AddedNote, changedNoteId, inverseChange } from "../../../src/reading/notes/note-change";
 import { MemoryFolder } from "../drafts/memory-storage";
 import { parse, sessionText } from "../reading/session/session-text";
 
@@ -18,7 +17,11 @@ function entryOf(id: string, origin: SessionOrigin): SessionEntry {
 
 const [group, pdf] = [entryOf("group", "workspace"), entryOf("pdf", "pdf")];
 const sessions: readonly SessionEntry[] = [group, pdf];
-const library = { everywhere: async () => sessions, annotatable: async () => [{ sessions } as SeasonEntry] };
+const library = {
+  everywhere: async () => sessions,
+  openable: async () => sessions,
+  annotatable: async () => [{ sessions } as SeasonEntry],
+};
 const note: AddedNote = {
   id: "n-1",
   kind: "note",
@@ -28,31 +31,35 @@ const note: AddedNote = {
   citation: { reading: "pdf", page: "1", quotation: "" },
 };
 
-function memoryNotes(): ConstructorParameters<typeof GatheredNotes>[0] {
-  const files = new Map(sessions.map((entry) => [entry, new Map<string, Note>()]));
-  return {
-    notesOf: async (entry) => [...(files.get(entry)?.values() ?? [])],
-    add: async (entry, target, content, id = "") => {
-      const added = { ...content, id, target, created: "", modified: "" };
-      files.get(entry)?.set(id, added);
-      return added;
+/** Each session has one file. */
+function memoryNotes() {
+  const stored = new Map(sessions.map((entry) => [entry, new Map<string, Note>()]));
+  const notesOf = async (entry: SessionEntry): Promise<Note[]> => [...stored.get(entry)!.values()];
+  const store: ConstructorParameters<typeof GatheredNotes>[0] = {
+    filesOf: async (entry) => [{ notes: await notesOf(entry) } as never],
+    destinationOf: () => ({}) as never,
+    prepare: async (entry) => entry,
+    change: async (entry, _files, change) => {
+      if (change.kind === "add") stored.get(entry)!.set(change.note.id, { ...change.note, created: "", modified: "" });
+      if (change.kind === "delete") stored.get(entry)!.delete(change.id);
+      return stored.get(entry)!.get(changedNoteId(change));
     },
-    delete: async (entry, id) => void files.get(entry)?.delete(id),
     addAll: () => expect.unreachable(),
-    edit: () => expect.unreachable(),
     locate: () => expect.unreachable(),
   };
+  const add = (entry: SessionEntry, added: AddedNote) => store.change(entry, {} as never, { kind: "add", note: added });
+  return { ...store, notesOf, add };
 }
 
 it("keeps a personal note out of the group's files when its deletion is undone there", async () => {
   const store = memoryNotes();
-  await saveChange(store, pdf, { kind: "add", note });
+  await store.add(pdf, note);
   const gathered = new GatheredNotes(store, library);
   const deletion = { kind: "delete", id: note.id } as const;
   const undo = inverseChange(deletion, (await gathered.all(group))[0]);
-  await saveChange(gathered, group, deletion);
+  await gathered.change(group, deletion);
   expect(await store.notesOf(pdf)).toEqual([]);
-  await saveChange(gathered, group, undo);
+  await gathered.change(group, undo);
   expect(await store.notesOf(group)).toEqual([]);
   expect(await store.notesOf(pdf)).toMatchObject([note]);
 });
@@ -63,7 +70,7 @@ it("does not store a PDF's note twice when it is resent after a restart", async 
   const drafts = new Drafts(new MemoryFolder(), "", Promise.resolve([]));
   const draft = { type: "change", key: "k", change: { kind: "add", note } } as const;
   await drafts.keep(pdf.uri, draftScope("pdf", 1), { id: "r", at: 0, replaces: [], draft });
-  await saveChange(notesOn("pdf"), pdf, draft.change);
+  await notesOn("pdf").change(pdf, draft.change);
   await saveUnfinishedNotes(drafts, notesOn, library, { warn: expect.unreachable });
   expect(await Promise.all(sessions.map(store.notesOf))).toMatchObject([[{ id: note.id }], []]);
 });
@@ -73,16 +80,16 @@ it.each([
   ["no copy that says something else", "Mine, and more", ["Mine, and more"]],
 ])("deleting a note deletes %s", async (_, body, left) => {
   const store = memoryNotes();
-  await saveChange(store, pdf, { kind: "add", note: { ...note, body } });
-  await saveChange(store, group, { kind: "add", note });
+  await store.add(pdf, { ...note, body });
+  await store.add(group, note);
   const gathered = new GatheredNotes(store, library);
-  await gathered.delete(group, note.id, note.body);
+  await gathered.change(group, { kind: "delete", id: note.id, seenBody: note.body });
   expect((await gathered.all(group)).map((each) => each.body)).toEqual(left);
 });
 
 it("says where a gathered note was written", async () => {
   const store = memoryNotes();
-  await saveChange(store, pdf, { kind: "add", note });
+  await store.add(pdf, note);
   const origins = sessions.map(async (page) => (await new GatheredNotes(store, library).all(page))[0]?.origin);
   expect(await Promise.all(origins)).toEqual(["my papers", undefined]);
 });

@@ -1,7 +1,7 @@
 // The lock that protects notes, in every interleaving of two windows, and its interaction with an open editor.
 import { describe, expect, it } from "vitest";
 import { applyChange, type DirtyDocument } from "../../../src/host/platform/apply-change";
-import { isListed, readWhenStable, replaceIfUnchanged, type SharedFile } from "../../../src/host/platform/atomic-write";
+import { readWhenStable, replaceIfUnchanged, type SharedFile } from "../../../src/host/platform/atomic-write";
 import { describeSaveError } from "../../../src/host/platform/save-error";
 import { allEndings, type Scenario } from "./interleavings";
 
@@ -112,16 +112,5 @@ describe("an editor with unsaved edits", () => {
     expect(await addNote(Infinity)).toBe(
       "Could not save the note in notes.md. The file has unsaved edits that could not be saved. Save it in its editor, then try again.",
     );
-  });
-});
-
-describe("a folder's listing", () => {
-  it("shows a file that is being replaced, or whose name the file system has respelt", () => {
-    expect(isListed([".n.md.a1b2.tmp"], "n.md")).toBe(true);
-    expect(isListed(["1-Re\u0301sume\u0301.md"], "1-résumé.md")).toBe(true);
-  });
-
-  it("does not show a file through its anchors or another member's notes", () => {
-    expect(isListed(["n.anchors.json", "n.ada.md", ".n.ada.md.a1b2.tmp"], "n.md")).toBe(false);
   });
 });

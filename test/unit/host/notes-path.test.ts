@@ -46,7 +46,7 @@ describe("orphanedNoteStems", () => {
 });
 
 describe("the personal notes folder", () => {
-  const env = { HOME: "/people/reader", USERPROFILE: "C:\\Users\\reader" };
+  const env = { HOME: "/people/reader", USERPROFILE: "C:\\Users\\reader", OneDrive: "E:\\Drive" };
   it.each([
     ["", "linux", "/people/reader/IDSRG Notes"],
     [7, "win32", "C:\\Users\\reader/IDSRG Notes"],
@@ -55,11 +55,24 @@ describe("the personal notes folder", () => {
     ["papers", "linux", "/people/reader/papers"],
     ["/srv/papers", "linux", "/srv/papers"],
     ["D:\\papers", "win32", "D:\\papers"],
+    ['"D:\\My papers\\"', "win32", "D:\\My papers"],
+    ["%OneDrive%\\Notes", "win32", "E:\\Drive\\Notes"],
+    ["${env:OneDrive}/Notes", "win32", "E:\\Drive/Notes"],
+    ["${userHome}/Notes", "darwin", "/people/reader/Notes"],
+    ["$HOME/Notes", "linux", "/people/reader/Notes"],
+    ["/srv/100% done, 5% left/$x", "linux", "/srv/100% done, 5% left/$x"],
   ])("is found from %j on %s", (setting, platform, path) => {
-    expect(parseHomeFolder(setting, { platform, env })).toBe(path);
+    expect(parseHomeFolder(setting, { platform, env })).toEqual({ path });
+  });
+
+  it.each(["%Dropbox%", "${workspaceFolder}"])("is the default if %s has no value", (variable) => {
+    expect(parseHomeFolder(`${variable}/Notes`, { platform: "linux", env })).toEqual({
+      path: "/people/reader/IDSRG Notes",
+      unknownVariable: variable,
+    });
   });
 
   it("has no default without a home directory", () => {
-    expect(parseHomeFolder("", { platform: "linux", env: {} })).toBeUndefined();
+    expect(parseHomeFolder("", { platform: "linux", env: {} }).path).toBeUndefined();
   });
 });

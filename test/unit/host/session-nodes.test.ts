@@ -11,7 +11,7 @@ import { shippedCatalogue } from "./shipped-catalogue";
 const catalogue = shippedCatalogue();
 const below = (node: SidebarNode): readonly SidebarNode[] => [
   node,
-  ...childrenOf(node, () => pathNotStarted).flatMap(below),
+  ...(node.kind === "papers" ? [] : childrenOf(node, () => pathNotStarted)).flatMap(below),
 ];
 const all = rootNodes(catalogue, 0).flatMap(below);
 

@@ -15,12 +15,17 @@ const shipped = shippedCatalogue();
 const now = Date.parse("2099-01-10T23:30:00Z");
 const noProgress = (): PaperProgress =>
   new PaperProgress({ person: new MemoryStore(), folder: new MemoryStore(), folderId: "" });
-const pageFor = (catalogue: Catalogue, progress = noProgress()): StartHere =>
+const pageFor = (
+  catalogue: Catalogue,
+  progress = noProgress(),
+  annotated: Parameters<typeof startPage>[1]["annotated"] = [],
+): StartHere =>
   startPage(featuredSession(catalogue, progress, now)!, {
     catalogue,
     progress,
     posters: {},
     noteCount: 3,
+    annotated,
     now,
     zone: "UTC",
     locale: "en-GB",
@@ -30,6 +35,27 @@ const textOf = (page: StartHere): string => renderStartHere(page).replaceAll(/(?
 it("offers a newcomer all of Summer 2021", () => {
   expect(textOf(pageFor(shipped))).toMatch(
     /Summer 2021 · Six evenings.*1\. Stochastic Parrots.*6\. gRPC.*Start a group.*Try Raft One of 18.*Start with Session 1/,
+  );
+});
+
+it("leads with the reader's own annotated papers if there is no progress, as on a new computer", () => {
+  const [raft, other] = shipped[1]!.sessions;
+  const note = {
+    id: "n",
+    kind: "question",
+    done: false,
+    body: "",
+    target: { session: "" },
+    created: "",
+    modified: "",
+  } as const;
+  const annotated = [
+    { entry: other!, notes: [{ ...note, author: "ada" }] },
+    { entry: raft!, notes: [note, { ...note, kind: "todo" }, { ...note, done: true }] },
+  ] as const;
+  const text = textOf(pageFor(shipped, noProgress(), annotated));
+  expect(text).toMatch(
+    /^ Welcome back.* Recently annotated 1\. Raft [^·]*· 3 notes · 1 open question · 1 to-do Next in/,
   );
 });
 

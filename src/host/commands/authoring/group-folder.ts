@@ -17,7 +17,7 @@ export async function askForGroupFolder(): Promise<vscode.Uri | undefined> {
 
 /** Returns a folder in the user's home directory, or asks for one in a browser, which has no such directory. */
 export async function newGroupFolder(group: string): Promise<vscode.Uri | undefined> {
-  const path = typeof process === "undefined" ? undefined : parseHomeFolder(groupFolderName(group), process);
+  const path = typeof process === "undefined" ? undefined : parseHomeFolder(groupFolderName(group), process).path;
   return path === undefined ? askForGroupFolder() : vscode.Uri.file(path);
 }
 

@@ -4,23 +4,15 @@ import { citesPaper } from "../../../reading/papers/cited-entry";
 import { pictureFolder } from "../../../reading/notes/citation-block";
 import type { CitedPaper } from "../../../wire/paper-aids";
 import { builtInLabs } from "../simulations/known-labs";
-import { noteLocationsOf } from "../note-locations";
+import type { NoteFiles } from "../note-locations";
 import { allSessions } from "../catalogue";
 import type { SessionLibrary } from "../library";
 import { findShippedPaper } from "./mentions";
 import type { PaperFiles } from "./paper-files";
-import { homeOf, type SessionReading } from "./same-paper";
 
 /** Stores the image of a note's area. Returns its path, relative to the notes file. */
-export async function savePicture(
-  paper: SessionReading,
-  note: string,
-  bytes: Uint8Array,
-  library: SessionLibrary,
-): Promise<string> {
-  const home = homeOf(paper, allSessions(await library.annotatable()));
+export async function savePicture({ markdown }: NoteFiles, note: string, bytes: Uint8Array): Promise<string> {
   const path = `${pictureFolder}/${note}.png`;
-  const [{ markdown }] = noteLocationsOf(home.entry, library.noteFolders);
   await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(markdown, "..", path), bytes);
   return path;
 }

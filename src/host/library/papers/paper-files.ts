@@ -1,18 +1,17 @@
 // Locates the file of a reading. The user's own PDFs stay where they are and are linked from an index beside the
 // season's notes. Downloads go to the extension's storage, so that a shared notes folder never refers to them.
 import * as vscode from "vscode";
-import { getOrInsert } from "../../../base/maps";
-import type { NoteLocations } from "../note-locations";
+import { memoize } from "../../../base/maps";
+import { isWritable } from "../../platform/files";
 import { randomId } from "../../platform/random-id";
 import type { SessionEntry } from "../catalogue";
+import type { NoteFolderList, NoteFolders } from "../note-folders";
 import { renamedFile } from "./follow-open-files";
-import { findByFingerprint, fingerprintOf, PaperIndexes, type PaperLink } from "./paper-indexes";
+import { findByFingerprint, fingerprintOf, type PaperIndexes, type PaperLink, type PaperLinks } from "./paper-indexes";
 import { statIfExists } from "./read-files";
 import type { SessionReading } from "./same-paper";
 
-interface Attachment extends SessionReading, PaperLink {
-  readonly index: vscode.Uri;
-}
+interface Attachment extends SessionReading, PaperLink {}
 
 export interface ReadingFile extends SessionReading {
   readonly file: vscode.Uri;
@@ -20,9 +19,14 @@ export interface ReadingFile extends SessionReading {
 
 type OtherReadings = (paper: SessionReading) => Promise<readonly SessionReading[]>;
 
+const indexesIn = memoize((folders: NoteFolderList): readonly vscode.Uri[] =>
+  folders.map(({ uri }) => vscode.Uri.joinPath(uri, "papers.json")),
+);
+
 export class PaperFiles implements vscode.Disposable {
   readonly #indexes: PaperIndexes;
-  readonly #locationsOf: (entry: SessionEntry) => NoteLocations;
+  readonly #viewed: readonly vscode.Uri[];
+  readonly #folders: Pick<NoteFolders, "foldersOf">;
   readonly #downloads: vscode.Uri;
   readonly #otherReadings: OtherReadings;
   readonly #changed = new vscode.EventEmitter<string>();
@@ -31,14 +35,16 @@ export class PaperFiles implements vscode.Disposable {
 
   /** `downloads` is a folder in the extension's storage. `otherReadings` returns the readings of the same paper. */
   constructor(
-    locationsOf: (entry: SessionEntry) => NoteLocations,
+    indexes: PaperIndexes,
+    folders: Pick<NoteFolders, "foldersOf">,
     downloads: vscode.Uri,
     otherReadings: OtherReadings = async () => [],
   ) {
-    this.#locationsOf = locationsOf;
+    this.#folders = folders;
     this.#downloads = downloads;
     this.#otherReadings = otherReadings;
-    this.#indexes = new PaperIndexes(downloads);
+    this.#indexes = indexes;
+    this.#viewed = [indexes.viewed];
   }
 
   /**
@@ -56,10 +62,9 @@ export class PaperFiles implements vscode.Disposable {
 
   /** Returns each reading's own file, where it exists. Faster than `find`, because it looks for no moved files. */
   async all(entries: readonly SessionEntry[]): Promise<readonly ReadingFile[]> {
-    const attachments = await this.#attachments(entries);
     const found = entries.flatMap((entry) =>
       entry.session.readings.map(async ({ id: reading }) => {
-        const attached = attachments.filter((each) => each.entry === entry && each.reading === reading);
+        const attached = await this.#attachmentsOf({ entry, reading });
         for (const file of [...attached.map((each) => each.file), ...this.#unattachedFiles({ entry, reading })])
           if (await statIfExists(file)) return [{ entry, reading, file }];
         return [];
@@ -91,8 +96,7 @@ export class PaperFiles implements vscode.Disposable {
   /** Relinks a missing attachment if a file with the same content exists elsewhere in the workspace. */
   async #recover({ index, reading, fingerprint }: Attachment): Promise<vscode.Uri | undefined> {
     const moved = fingerprint === undefined ? undefined : await findByFingerprint(fingerprint);
-    // The paper can be read even if the index cannot be updated.
-    if (moved) await this.#indexes.link(index, reading, moved).catch(() => {});
+    if (moved) await this.#indexes.linkPrivately(index, reading, moved);
     return moved;
   }
 
@@ -111,8 +115,8 @@ export class PaperFiles implements vscode.Disposable {
     if (known) return known;
     const [moved] = sameContent;
     if (moved) {
-      if ((await fingerprintOf(moved.file)) !== fingerprint)
-        await this.#indexes.link(moved.index, moved.reading, file).catch(() => {});
+      if (isLinkable(file) && (await fingerprintOf(moved.file)) !== fingerprint)
+        await this.#indexes.linkPrivately(moved.index, moved.reading, file);
       return moved;
     }
     // The file's content has changed. Treat it as a new version of the same paper, unless the old content is found
@@ -132,15 +136,15 @@ export class PaperFiles implements vscode.Disposable {
   /** Accepts the attached file's current content as the paper, after it has changed. */
   async acceptChange(paper: SessionReading): Promise<void> {
     const [attachment] = await this.#attachmentsOf(paper);
-    if (attachment) await this.#indexes.link(attachment.index, attachment.reading, attachment.file);
+    if (attachment) await this.#indexes.linkPrivately(attachment.index, attachment.reading, attachment.file);
   }
 
   /** Updates the links to files that were renamed, or whose folder was. */
   async followRenames(renames: vscode.FileRenameEvent["files"], entries: readonly SessionEntry[]): Promise<void> {
-    for (const { index, reading, file } of await this.#attachments(entries)) {
+    for (const { index, reading, file, isPrivate } of await this.#attachments(entries)) {
       const renamed = renamedFile(file, renames);
       if (!renamed) continue;
-      await this.#indexes.link(index, reading, renamed);
+      await this.#indexes[isPrivate ? "linkPrivately" : "link"](index, reading, renamed);
       this.#changed.fire(reading);
     }
   }
@@ -185,17 +189,19 @@ export class PaperFiles implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  /** In order of precedence. Each index is read once, although all sessions of a season share it. */
+  /** In order of precedence. All sessions of a season share their indexes, which are looked up once. */
   async #attachments(entries: readonly SessionEntry[]): Promise<readonly Attachment[]> {
-    const reads = new Map<string, Promise<readonly PaperLink[]>>();
-    const all = entries.flatMap((entry) =>
-      this.#indexesOf(entry).map(async (index) =>
-        (await getOrInsert(reads, index.toString(), () => this.#indexes.links(index)))
-          .filter(({ reading }) => entry.session.readings.some(({ id }) => id === reading))
-          .map((link) => ({ ...link, entry, index })),
-      ),
-    );
-    return (await Promise.all(all)).flat();
+    const known = new Map<readonly vscode.Uri[], readonly PaperLinks[]>();
+    const found: Attachment[] = [];
+    for (const entry of entries) {
+      const indexes = this.#indexesOf(entry);
+      const all = known.get(indexes) ?? (await Promise.all(indexes.map((index) => this.#indexes.links(index))));
+      known.set(indexes, all);
+      for (const links of all)
+        for (const { id } of entry.session.readings)
+          for (const link of links.get(id) ?? []) found.push({ ...link, entry });
+    }
+    return found;
   }
 
   async #attachmentsOf({ entry, reading }: SessionReading): Promise<readonly Attachment[]> {
@@ -209,9 +215,13 @@ export class PaperFiles implements vscode.Disposable {
   }
 
   #indexesOf(entry: SessionEntry): readonly vscode.Uri[] {
-    return this.#locationsOf(entry).map(({ markdown }) => vscode.Uri.joinPath(markdown, "../papers.json"));
+    return entry.pdf?.isInMyPapers === false ? this.#viewed : indexesIn(this.#folders.foldersOf(entry));
   }
 }
+
+/** A read-only file outside the workspace, such as a commit's version of a PDF, is a view that does not last. */
+export const isLinkable = (file: vscode.Uri): boolean =>
+  isWritable(file) || vscode.workspace.getWorkspaceFolder(file) !== undefined;
 
 /** Resolves a reading's `file`. A session must not be able to open files outside its own workspace folder. */
 function groupFile({ uri, session }: SessionEntry, reading: string): vscode.Uri | undefined {

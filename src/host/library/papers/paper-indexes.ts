@@ -1,8 +1,11 @@
 // Reads and changes papers.json, the index of the user's own PDFs that each season has beside its notes. A group may
-// share that file, so a link that leads out of the workspace is kept in a private index in the extension's storage.
+// share that file, so each index has a private companion in the extension's storage. That holds the links that lead out
+// of the workspace, and whatever is learnt merely by viewing a file.
 import * as vscode from "vscode";
+import { addToGroup, getOrInsert } from "../../../base/maps";
 import { hashText } from "../../../reading/hash";
 import {
+  emptyPaperIndex,
   fingerprintsIn,
   type PaperIndex,
   parsePapers,
@@ -10,65 +13,97 @@ import {
   withPaperLink,
   serializePaperIndex,
 } from "../../../reading/notes/paper-index";
-import { describeSaveError } from "../../platform/save-error";
-import { SharedTextFiles } from "../../platform/shared-text-file";
+import type { FileCache } from "../../platform/file-cache";
+import { describeSaveError, errorWithRemedy } from "../../platform/save-error";
 import { maxPaperBytes } from "../../../wire/paper-file";
+import { settingFor } from "../note-folders";
 import { statIfExists } from "./read-files";
 import { relativePath } from "../../../base/relative-path";
 
 export interface PaperLink {
+  readonly index: vscode.Uri;
   readonly reading: string;
   readonly file: vscode.Uri;
   /** The file's fingerprint when it was linked. */
   readonly fingerprint: string | undefined;
+  /** Set if the link is in the index's private companion. */
+  readonly isPrivate: boolean;
   /** Set for an absolute path that an earlier release wrote to a shared index, possibly on another member's machine. */
   readonly mayBeForeign: boolean;
 }
 
+/** By reading id, the user's private links first. */
+export type PaperLinks = ReadonlyMap<string, readonly PaperLink[]>;
+
+type IndexChange = (papers: PaperIndex) => PaperIndex;
+
 export class PaperIndexes {
-  readonly #files = new SharedTextFiles();
+  /** Lists the PDFs that have been viewed, but have not joined My papers. */
+  readonly viewed: vscode.Uri;
+  readonly #files: FileCache;
   readonly #storage: vscode.Uri;
+  readonly #parsed = new Map<string, { readonly text: string; readonly papers: PaperIndex | undefined }>();
+  readonly #links = new Map<string, { readonly from: readonly unknown[]; readonly links: PaperLinks }>();
+  readonly #companions = new Map<string, readonly [vscode.Uri, ...vscode.Uri[]]>();
+  /** The indexes in the extension's storage that could not be written. They live on in this window. */
+  readonly #unsaved = new Map<string, PaperIndex>();
 
   /** `storage` is a folder in the extension's storage. */
-  constructor(storage: vscode.Uri) {
+  constructor(files: FileCache, storage: vscode.Uri) {
+    this.#files = files;
     this.#storage = storage;
+    this.viewed = vscode.Uri.joinPath(storage, "viewed.json");
   }
 
-  /** Undefined if the index is damaged. */
+  /** Undefined if the index is damaged. The result keeps its identity until the file changes. */
   async read(index: vscode.Uri): Promise<PaperIndex | undefined> {
-    return parsePapers(await this.#files.read(index).catch(() => ""));
+    const [key, text] = [index.toString(), await this.#files.read(index)];
+    if (this.#parsed.get(key)?.text !== text) this.#parsed.set(key, { text, papers: parsePapers(text) });
+    return this.#unsaved.get(key) ?? this.#parsed.get(key)?.papers;
+  }
+
+  /** Catches up with other windows, which no watcher reports for the extension's storage. */
+  async reloadViewed(): Promise<void> {
+    await Promise.all(this.#withPrivate(this.viewed).map((index) => this.#files.update(index)));
   }
 
   /** Writes nothing if `change` returns its argument. Rejects with a message for the user. */
-  async change(index: vscode.Uri, change: (papers: PaperIndex) => PaperIndex): Promise<void> {
-    const path = vscode.workspace.asRelativePath(index);
+  async change(index: vscode.Uri, change: IndexChange): Promise<void> {
+    const unsaved = this.#unsaved.get(index.toString());
+    if (unsaved) return void this.#unsaved.set(index.toString(), change(unsaved));
     try {
       await this.#files.change(index, (text) => {
         const before = parsePapers(text);
         if (before === undefined)
-          throw new Error(
-            vscode.l10n.t("Could not read the index {0}. Fix or delete this file, then try again.", path),
-          );
+          throw errorWithRemedy(vscode.l10n.t("The file is damaged. Fix or delete it, then try again."));
         const after = change(before);
         return after === before ? text : serializePaperIndex(after);
       });
     } catch (error) {
-      throw new Error(describeSaveError(error, path, "link to the PDF"), { cause: error });
+      const path = vscode.workspace.asRelativePath(index);
+      throw new Error(describeSaveError(error, path, "list of papers", settingFor(index)), { cause: error });
     }
   }
 
-  /** Returns an index's links, the user's private ones first. A damaged index counts as empty. */
-  async links(index: vscode.Uri): Promise<readonly PaperLink[]> {
-    const lists = this.#withPrivate(index).map(async (each) => {
-      const papers = await this.read(each);
-      return Object.entries(papers?.papers ?? {}).map(([reading, link]) => ({
-        reading,
-        file: resolveIndexLink(each, link),
-        fingerprint: papers && fingerprintsIn(papers).get(reading),
-        mayBeForeign: isAbsolute(link) && each === index && !this.#isPrivate(index),
-      }));
+  /** Changes an index in the extension's storage. Never rejects, because a PDF must open even on a full disk. */
+  async remember(index: vscode.Uri, change: IndexChange): Promise<void> {
+    await this.change(index, change).catch(async () => {
+      this.#unsaved.set(index.toString(), change((await this.read(index)) ?? emptyPaperIndex));
     });
-    return (await Promise.all(lists)).flat();
+  }
+
+  /** A damaged index counts as empty. The result keeps its identity until the links change. */
+  async links(index: vscode.Uri): Promise<PaperLinks> {
+    const uris = this.#withPrivate(index);
+    const from = await Promise.all(uris.map((each) => this.read(each)));
+    const known = this.#links.get(index.toString());
+    if (known?.from.every((papers, at) => papers === from[at])) return known.links;
+    const links = new Map<string, PaperLink[]>();
+    for (const [at, uri] of uris.entries())
+      for (const link of linksIn(index, uri, from[at], at === 0)) addToGroup(links, link.reading, link);
+    for (const [reading, link] of Object.entries(from[0]?.papers ?? {})) if (link === "") links.delete(reading);
+    this.#links.set(index.toString(), { from, links });
+    return links;
   }
 
   /** Links a reading to a file, and records the fingerprint by which the file is recognised if it moves. */
@@ -78,10 +113,14 @@ export class PaperIndexes {
     // Relative within one workspace folder, so that the folder can be moved and shared.
     const isShared = folderOf(index) !== undefined && folderOf(index) === folderOf(file);
     const link = isShared ? relativePath(index.path, file.path) : file.toString();
-    await this.change(isShared ? index : own, (papers) =>
-      withIndexField(withPaperLink(papers, id, link), "fingerprints", id, fingerprint),
-    );
+    await this.change(isShared ? index : own, (papers) => withLink(papers, id, link, fingerprint));
     if (isShared) await this.change(own, (papers) => withoutLink(papers, id, "forget"));
+  }
+
+  /** Like `link`, but writes only to the extension's storage, and never rejects. */
+  async linkPrivately(index: vscode.Uri, id: string, file: vscode.Uri): Promise<void> {
+    const fingerprint = await fingerprintOf(file);
+    await this.remember(this.#withPrivate(index)[0], (papers) => withLink(papers, id, file.toString(), fingerprint));
   }
 
   /**
@@ -90,19 +129,45 @@ export class PaperIndexes {
    */
   async unlink(index: vscode.Uri, id: string, fingerprint: "remember" | "forget"): Promise<void> {
     for (const each of this.#withPrivate(index))
-      await this.change(each, (papers) => withoutLink(papers, id, fingerprint));
+      if (Object.hasOwn((await this.read(each))?.papers ?? {}, id))
+        await this.change(each, (papers) => withoutLink(papers, id, fingerprint));
   }
 
-  #isPrivate(index: vscode.Uri): boolean {
-    const globalStorage = vscode.Uri.joinPath(this.#storage, "..");
-    return folderOf(index) === undefined && index.toString().startsWith(`${globalStorage.toString()}/`);
+  /** Hides a reading's links from this user alone, by overriding them with an empty one. Never rejects. */
+  async unlinkPrivately(index: vscode.Uri, id: string): Promise<void> {
+    if (!(await this.links(index)).has(id)) return;
+    await this.remember(this.#withPrivate(index)[0], (papers) => withPaperLink(papers, id, ""));
   }
 
+  /** An index among the notes in the extension's storage is its own companion. */
   #withPrivate(index: vscode.Uri): readonly [vscode.Uri, ...vscode.Uri[]] {
-    if (this.#isPrivate(index)) return [index];
-    return [vscode.Uri.joinPath(this.#storage, ".links", `${hashText(index.toString())}.json`), index];
+    return getOrInsert(this.#companions, index.toString(), () => {
+      const notes = `${vscode.Uri.joinPath(this.#storage, "../notes").toString()}/`;
+      if (folderOf(index) === undefined && index.toString().startsWith(notes)) return [index];
+      return [vscode.Uri.joinPath(this.#storage, ".links", `${hashText(index.toString())}.json`), index];
+    });
   }
 }
+
+function linksIn(
+  index: vscode.Uri,
+  uri: vscode.Uri,
+  papers: PaperIndex | undefined,
+  isPrivate: boolean,
+): readonly PaperLink[] {
+  const fingerprints = papers && fingerprintsIn(papers);
+  return Object.entries(papers?.papers ?? {}).map(([reading, link]) => ({
+    index,
+    reading,
+    file: resolveIndexLink(uri, link),
+    fingerprint: fingerprints?.get(reading),
+    isPrivate,
+    mayBeForeign: isAbsolute(link) && !isPrivate,
+  }));
+}
+
+const withLink = (papers: PaperIndex, id: string, link: string, fingerprint: string | undefined): PaperIndex =>
+  withIndexField(withPaperLink(papers, id, link), "fingerprints", id, fingerprint);
 
 function withoutLink(papers: PaperIndex, id: string, fingerprint: "remember" | "forget"): PaperIndex {
   if (!Object.hasOwn(papers.papers, id)) return papers;

@@ -20,6 +20,8 @@ export interface PaperSearchHit extends Finding.PaperTextHit {
 
 const cacheSchema = z.extend(paperPagesSchema, { version: z.string() });
 
+const isPdfName = ({ path }: vscode.Uri): boolean => /\.pdf$/i.test(path);
+
 export class PaperTexts {
   readonly #folder: vscode.Uri;
   readonly #list: () => Promise<readonly ReadingFile[]>;
@@ -39,16 +41,30 @@ export class PaperTexts {
   async extractMissing(extract: TextExtractor, progress?: (done: number, all: number) => void): Promise<void> {
     const files = await this.#refresh();
     for (const [done, [version, { file }]] of [...files].entries()) {
-      if (this.#claimed.has(version)) continue;
-      this.#claimed.add(version);
-      if (await this.#cached(version, file)) continue;
-      progress?.(done, files.size);
-      const content = await readPaperFile(file);
-      const text = content.kind === "bytes" ? await extract(content.bytes)?.catch(() => undefined) : { pages: [] };
-      if (!text) return void this.#claimed.delete(version);
-      this.#index?.add(version, text.pages);
-      await writeText(this.#cacheOf(file), JSON.stringify({ version, ...text }));
+      if (!(await this.#extract(version, file, extract, () => progress?.(done, files.size)))) return;
     }
+  }
+
+  /** Extracts one file's text, unless it is cached. */
+  async extract(file: vscode.Uri, extract: TextExtractor): Promise<void> {
+    if (isPdfName(file)) await this.#extract(await fileVersion(file), file, extract);
+  }
+
+  /** Returns false if the extractor's webview has closed. */
+  async #extract(version: string, file: vscode.Uri, extract: TextExtractor, onStart?: () => void): Promise<boolean> {
+    if (this.#claimed.has(version)) return true;
+    this.#claimed.add(version);
+    if (await this.#cached(version, file)) return true;
+    onStart?.();
+    const content = await readPaperFile(file);
+    const text = content.kind === "bytes" ? await extract(content.bytes)?.catch(() => undefined) : { pages: [] };
+    if (!text) {
+      this.#claimed.delete(version);
+      return false;
+    }
+    this.#index?.add(version, text.pages);
+    await writeText(this.#cacheOf(file), JSON.stringify({ version, ...text }));
+    return true;
   }
 
   /** Indexes the cached texts, one paper at a time. Returns the number of files whose text has yet to be extracted. */
@@ -78,7 +94,7 @@ export class PaperTexts {
   }
 
   async #refresh(): Promise<ReadonlyMap<string, ReadingFile>> {
-    const files = (await this.#list()).filter(({ file }) => /\.pdf$/i.test(file.path));
+    const files = (await this.#list()).filter(({ file }) => isPdfName(file));
     const versions = await Promise.all(files.map(async (each) => [await fileVersion(each.file), each] as const));
     return (this.#files = new Map(versions));
   }

@@ -1,124 +1,198 @@
-// PDFs that belong to no session. A notes folder lists them in pdfs/papers.json, and the library presents each as a
-// session with a single reading, so that their notes are stored, searched and versioned like any others.
+// PDFs that belong to no session. The library presents each as a session with a single reading, so that their notes are
+// stored, searched and versioned like any others. A PDF that has only been viewed is recorded in the extension's
+// storage. It joins My papers, which a notes folder lists in pdfs/papers.json, at its first note or on request.
 import * as vscode from "vscode";
 import { baseName } from "../../platform/files";
-import { paperDetailsIn, type PaperDetails, withIndexField } from "../../../reading/notes/paper-index";
+import {
+  fingerprintsIn,
+  paperDetailsIn,
+  type PaperDetails,
+  type PaperIndex,
+  timesAddedIn,
+  withIndexField,
+} from "../../../reading/notes/paper-index";
 import type { PaperIdentity } from "../../../reading/papers/identity";
-import { guessNote } from "../../../reading/papers/resolve-paper";
+import { guessNote, resolvePaper } from "../../../reading/papers/resolve-paper";
 import { uniquePaperId, undatedSession } from "../../../reading/papers/paper-session";
 import type { Session } from "../../../reading/session/session";
-import { fingerprintOf, PaperIndexes } from "./paper-indexes";
+import { errorWithRemedy } from "../../platform/save-error";
+import { isLinkable } from "./paper-files";
+import { fingerprintOf, type PaperIndexes } from "./paper-indexes";
 import { type ListedPaper, mergePaperLists } from "./paper-list";
 import { standaloneSeasonName } from "../built-in-sessions";
-import type { SessionEntry } from "../catalogue";
-import type { NoteFolders, NoteRoot } from "../note-folders";
+import type { NoteFolders } from "../note-folders";
 
 export interface StandalonePaper {
   readonly session: Session;
   readonly pdf: ListedPaper;
 }
 
-const indexIn = ({ uri }: NoteRoot): vscode.Uri => vscode.Uri.joinPath(uri, standaloneSeasonName, "papers.json");
+/** Of older viewed PDFs only the id and fingerprint are kept, so that no other file inherits their progress. */
+const viewedMax = 100;
+
+const indexIn = (root: vscode.Uri | string): vscode.Uri =>
+  vscode.Uri.joinPath(typeof root === "string" ? vscode.Uri.parse(root) : root, standaloneSeasonName, "papers.json");
 
 export class StandalonePapers {
   readonly #indexes: PaperIndexes;
   readonly #folders: NoteFolders;
+  /** By id and details. An unchanged paper keeps its session, and with it everything that is cached for that. */
+  #sessions = new Map<string, Session>();
 
-  constructor(globalStorage: vscode.Uri, folders: NoteFolders) {
+  constructor(indexes: PaperIndexes, folders: NoteFolders) {
+    this.#indexes = indexes;
     this.#folders = folders;
-    this.#indexes = new PaperIndexes(vscode.Uri.joinPath(globalStorage, "papers"));
   }
 
   /**
-   * Returns the papers as seasons of undated sessions, ordered by title. Ids are unique within a season, so
-   * there are several if folders use one id for different papers. The open folder's paper is then in the first.
+   * Returns the papers as seasons of undated sessions. Ids are unique within a season, so there are several if folders
+   * use one id for different papers. The open folder's paper is then in the first.
    */
   async seasons(): Promise<readonly (readonly StandalonePaper[])[]> {
-    const [{ uri }] = this.#folders.personalRoots(standaloneSeasonName);
-    const isHere = ({ roots }: ListedPaper): number => Number(roots.includes(uri.toString()));
-    const seasons: Map<string, ListedPaper & { readonly details: PaperDetails }>[] = [];
-    for (const { details, ...paper } of (await this.#papers()).toSorted((one, other) => isHere(other) - isHere(one))) {
+    const { roots, home } = this.#folders;
+    const open = roots.filter(({ kind }) => kind === "workspace").map(({ uri }) => uri.toString());
+    const rankOf = (paper: ListedPaper): number =>
+      paper.isInMyPapers
+        ? [open, [home.toString()], paper.roots].findIndex((some) => some.some((root) => paper.roots.includes(root)))
+        : 3;
+    const links = await this.#indexes.links(this.#indexes.viewed);
+    const sessions = new Map<string, Session>();
+    const seasons: Map<string, StandalonePaper>[] = [];
+    const papers = (await this.#papers()).map((paper) => ({ paper, rank: rankOf(paper) }));
+    for (const { paper } of papers.toSorted((one, other) => one.rank - other.rank)) {
+      const { id, details } = paper;
       if (!details) continue;
-      const rank = seasons.filter((season) => season.has(paper.id)).length;
-      (seasons[rank] ??= new Map()).set(paper.id, { ...paper, details });
+      const key = JSON.stringify([id, paper.fingerprint, details]);
+      const session =
+        this.#sessions.get(key) ??
+        undatedSession(id, 0, { ...details, note: details.confirmed ? undefined : guessNote });
+      sessions.set(key, session);
+      const pdf = paper.roots.length > 0 ? paper : this.#withFutureRoot(paper, links.get(id)?.[0]?.file);
+      const rank = seasons.filter((season) => season.has(id)).length;
+      (seasons[rank] ??= new Map()).set(id, { pdf, session });
     }
-    return seasons.map((season) =>
-      [...season.values()]
-        .toSorted((one, other) => one.details.title.localeCompare(other.details.title))
-        .map((pdf, index) => ({
-          pdf,
-          session: undatedSession(pdf.id, index + 1, {
-            ...pdf.details,
-            note: pdf.details.confirmed ? undefined : guessNote,
-          }),
-        })),
-    );
+    this.#sessions = sessions;
+    return seasons.map((season) => [...season.values()]);
   }
 
-  /** Lists a file under its name until `identify` supplies its title. */
-  async add(file: vscode.Uri): Promise<Pick<ListedPaper, "id" | "fingerprint">> {
+  /** Gives a viewed paper the root that it would join, so that its progress stays the same when it does. */
+  #withFutureRoot(paper: ListedPaper, file: vscode.Uri | undefined): ListedPaper {
+    const wanted = this.#folders.workspaceRootFor(file)?.toString() ?? "";
+    const { uri } = this.#folders.rootForPaper({
+      ...paper,
+      roots: paper.foreignRoots.includes(wanted) ? [] : [wanted],
+    });
+    return { ...paper, roots: [uri.toString()] };
+  }
+
+  /** Records a file as viewed, under its name until `identify` supplies its title. Never rejects. */
+  async view(file: vscode.Uri): Promise<Pick<ListedPaper, "id" | "fingerprint">> {
     const title = baseName(file).replace(/\.pdf$/i, "") || "PDF";
-    const [fingerprint, all] = await Promise.all([fingerprintOf(file), this.#papers()]);
+    const [fingerprint] = await Promise.all([fingerprintOf(file), this.#indexes.reloadViewed()]);
+    const all = await this.#papers();
     // A removed paper keeps its fingerprint, so that it gets its notes back and no other file inherits them.
     const former = all.find((paper) => fingerprint !== undefined && paper.fingerprint === fingerprint);
     const id = former?.id ?? uniquePaperId(title, new Set(all.map((paper) => paper.id)));
-    const index = indexIn(this.#folders.personalRoots(standaloneSeasonName, former?.foreignRoots)[0]);
-    await this.#indexes.link(index, id, file);
-    await this.#indexes.change(index, (papers) => {
-      // The fingerprint is shared even if the link is private, so that other members' copies are recognised.
-      const known = withIndexField(papers, "fingerprints", id, fingerprint);
-      return paperDetailsIn(papers).has(id)
-        ? known
-        : withIndexField(known, "details", id, former?.details ?? { title });
-    });
+    const { viewed } = this.#indexes;
+    const linkedIndex = former?.isInMyPapers ? indexIn(former.roots[0] ?? "") : viewed;
+    await Promise.all([
+      (isLinkable(file) || linkedIndex === viewed) && this.#indexes.linkPrivately(linkedIndex, id, file),
+      linkedIndex === viewed &&
+        this.#indexes.remember(viewed, (papers) =>
+          withListing(withoutOldest(papers), id, fingerprint, former?.details ?? { title }),
+        ),
+    ]);
     return { id, fingerprint };
+  }
+
+  /** Whether the folder that takes the paper's new notes lists it already. */
+  hasJoined(paper: ListedPaper): boolean {
+    return paper.isInMyPapers && paper.roots.includes(this.#folders.rootForPaper(paper).uri.toString());
+  }
+
+  /** Lists a paper in the folder that takes its new notes. Rejects with a message for the user. */
+  async join(paper: ListedPaper): Promise<void> {
+    const { id, fingerprint, details } = paper;
+    const { viewed } = this.#indexes;
+    const index = indexIn(this.#folders.rootForPaper(paper).uri);
+    await this.#indexes.change(index, (papers) => {
+      if (paperDetailsIn(papers).has(id) && fingerprintsIn(papers).get(id) !== fingerprint)
+        throw errorWithRemedy(vscode.l10n.t("It has another PDF of this name. Rename the PDF, then open it again."));
+      return paperDetailsIn(papers).has(id) ? papers : withListing(papers, id, fingerprint, details);
+    });
+    if (paper.isInMyPapers) return;
+    const file = (await this.#indexes.links(viewed)).get(id)?.[0]?.file;
+    if (file && isLinkable(file)) await this.#indexes.link(index, id, file);
+    await this.#indexes.remember(viewed, (papers) => withListing(papers, id, undefined, undefined));
+    await this.#indexes.unlink(viewed, id, "forget").catch(() => {}); // A leftover link is never consulted.
   }
 
   /**
    * Records the details extracted from the file, unless they would overwrite something that the user may have
-   * corrected.
+   * corrected. Returns whether they were new. Never rejects.
    */
-  async identify(entry: SessionEntry, guess: PaperIdentity): Promise<void> {
-    await this.#changeDetails(entry, (before) => {
-      if (before.confirmed || before.authors?.length) return before;
-      const isFileName = !before.authors || uniquePaperId(before.title, new Set()) === entry.session.id;
-      return { ...guess, title: (isFileName && guess.title) || before.title };
-    });
+  async identify({ id, fingerprint, details: before }: ListedPaper, guess: PaperIdentity): Promise<boolean> {
+    if (!before || before.confirmed || before.authors?.length) return false;
+    const isFileName = !before.authors || uniquePaperId(before.title, new Set()) === id;
+    const details = { ...guess, title: (isFileName && guess.title) || before.title };
+    if (before.authors && details.title === before.title && details.authors.length === 0) return false;
+    await this.#indexes.remember(this.#indexes.viewed, (papers) => withListing(papers, id, fingerprint, details));
+    return true;
   }
 
-  /** Records details that the user has confirmed. */
-  async confirm(entry: SessionEntry, details: PaperIdentity): Promise<void> {
-    await this.#changeDetails(entry, () => ({ ...details, confirmed: true }));
+  /** Records details that the user has confirmed, for a paper that has joined. */
+  async confirm(paper: ListedPaper, details: PaperIdentity): Promise<void> {
+    const index = indexIn(this.#folders.rootForPaper(paper).uri);
+    const confirmed = { ...details, confirmed: true };
+    await this.#indexes.change(index, (papers) => withIndexField(papers, "details", paper.id, confirmed));
   }
 
-  async #changeDetails(entry: SessionEntry, change: (before: PaperDetails) => PaperDetails | undefined): Promise<void> {
-    const { id } = entry.session;
-    for (const index of this.#indexesOf(entry))
-      await this.#indexes.change(index, (papers) => {
-        const before = paperDetailsIn(papers).get(id);
-        const after = before && change(before);
-        return after === before ? papers : withIndexField(papers, "details", id, after);
-      });
+  /**
+   * Removes a paper from My papers. Its file and its notes stay where they are. A paper without notes leaves no trace
+   * in the notes folders.
+   */
+  async remove({ id, fingerprint, roots, isInMyPapers }: ListedPaper, hasNotes: boolean): Promise<void> {
+    const kept = hasNotes ? fingerprint : undefined;
+    for (const index of isInMyPapers ? roots.map(indexIn) : []) {
+      await this.#indexes.unlink(index, id, "forget");
+      await this.#indexes.change(index, (papers) => withListing(papers, id, kept, undefined));
+    }
+    await this.#indexes.unlinkPrivately(this.#indexes.viewed, id);
+    await this.#indexes.remember(this.#indexes.viewed, (papers) => withListing(papers, id, fingerprint, undefined));
   }
 
-  /** Removes a paper from the list. Its file and its notes stay where they are. */
-  async remove(entry: SessionEntry): Promise<void> {
-    await this.unlink(entry);
-    await this.#changeDetails(entry, () => undefined);
-  }
-
-  /** Detaches a paper's file. The paper is relinked when a file with the same content is opened. */
-  async unlink(entry: SessionEntry): Promise<void> {
-    for (const index of this.#indexesOf(entry)) await this.#indexes.unlink(index, entry.session.id, "remember");
-  }
-
-  #indexesOf(entry: SessionEntry): readonly vscode.Uri[] {
-    return this.#folders.rootsOf(entry).map(indexIn);
+  /** Detaches a paper's file. The paper is relinked when a file with the same content is opened. Never rejects. */
+  async unlink({ id, roots }: ListedPaper): Promise<void> {
+    for (const index of [...roots.map(indexIn), this.#indexes.viewed]) await this.#indexes.unlinkPrivately(index, id);
   }
 
   async #papers(): Promise<readonly ListedPaper[]> {
-    const roots = this.#folders.oldestFirst(this.#folders.personalRoots(standaloneSeasonName));
-    const indexes = roots.map(async (root) => [root.uri.toString(), await this.#indexes.read(indexIn(root))] as const);
-    return mergePaperLists(new Map(await Promise.all(indexes)));
+    const indexes = this.#folders.roots.map(
+      async ({ uri }) => [uri.toString(), await this.#indexes.read(indexIn(uri))] as const,
+    );
+    return mergePaperLists(new Map(await Promise.all(indexes)), await this.#indexes.read(this.#indexes.viewed));
   }
+}
+
+/** The fingerprint is listed even if the link is private, so that other members' copies are recognised. */
+function withListing(
+  papers: PaperIndex,
+  id: string,
+  fingerprint: string | undefined,
+  details: PaperDetails | undefined,
+): PaperIndex {
+  const described = withIndexField(withIndexField(papers, "fingerprints", id, fingerprint), "details", id, details);
+  return withIndexField(described, "added", id, details && (timesAddedIn(papers).get(id) ?? new Date().toISOString()));
+}
+
+/** Spares the papers that have a guide, which finds its PDF here. */
+function withoutOldest(viewed: PaperIndex): PaperIndex {
+  const times = timesAddedIn(viewed);
+  const details = paperDetailsIn(viewed);
+  if (details.size < viewedMax) return viewed;
+  const [id] =
+    [...details]
+      .toSorted(([one], [other]) => (times.get(one) ?? "").localeCompare(times.get(other) ?? ""))
+      .find(([, { title }]) => !resolvePaper({ title, note: guessNote }).known) ?? [];
+  return id === undefined ? viewed : withListing(viewed, id, fingerprintsIn(viewed).get(id), undefined);
 }

@@ -1,5 +1,4 @@
-// Exposes versions of notes in the style of the Elephant file system: each notes file is a folder of versions, named by
-// timestamp. Any timestamp is valid and resolves to the file's content at that time.
+// Serves the stored versions of notes as read-only files, named by their time, so that the editor can compare them.
 import * as vscode from "vscode";
 import {
   parseFileNameTimestamp,
@@ -18,34 +17,21 @@ export class VersionFileSystem implements ReadonlyFileSystem {
   }
 
   async stat(uri: vscode.Uri): Promise<vscode.FileStat> {
-    const found = await this.find(uri);
-    const stored = found.version === undefined ? found.folder : vscode.Uri.joinPath(found.folder, found.version.name);
-    const { type, size } = await vscode.workspace.fs.stat(stored);
-    const savedAt = found.version?.time ?? 0;
-    return { type, size, ctime: savedAt, mtime: savedAt, permissions: vscode.FilePermission.Readonly };
-  }
-
-  async readDirectory(uri: vscode.Uri): Promise<[string, vscode.FileType][]> {
-    const { folder } = await this.find(uri);
-    if (partsOf(uri).length === versionsFolderDepth) {
-      return (await this.#versions.list(folder)).map((version) => [fileName(version), vscode.FileType.File]);
-    }
-    return (await vscode.workspace.fs.readDirectory(folder)).filter(([, type]) => type === vscode.FileType.Directory);
+    const { folder, version } = await this.find(uri);
+    const { type, size } = await vscode.workspace.fs.stat(vscode.Uri.joinPath(folder, version.name));
+    return { type, size, ctime: version.time, mtime: version.time, permissions: vscode.FilePermission.Readonly };
   }
 
   async readFile(uri: vscode.Uri): Promise<Uint8Array> {
     const { folder, version } = await this.find(uri);
-    if (version === undefined) throw vscode.FileSystemError.FileIsADirectory(uri);
     return new TextEncoder().encode(await this.#versions.read(folder, version));
   }
 
-  /** Resolves a URI to its storage folder and, if the path includes a timestamp, to a version. */
-  async find(uri: vscode.Uri): Promise<{ readonly folder: vscode.Uri; readonly version?: FileVersion }> {
+  /** Resolves a URI to its storage folder, and to the version that was current at the time in its name. */
+  async find(uri: vscode.Uri): Promise<{ readonly folder: vscode.Uri; readonly version: FileVersion }> {
     const parts = partsOf(uri);
     const folder = vscode.Uri.joinPath(this.#versions.root, ...parts.slice(0, versionsFolderDepth));
-    const [name] = parts.slice(versionsFolderDepth);
-    if (name === undefined) return { folder };
-    const time = parseFileNameTimestamp(name);
+    const time = parseFileNameTimestamp(parts[versionsFolderDepth] ?? "");
     const version = time === undefined ? undefined : versionAt(await this.#versions.list(folder), time);
     if (version === undefined) throw vscode.FileSystemError.FileNotFound(uri);
     return { folder, version };

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 
 export const versionScheme = "idsrg-elephant";
 
-export type ReadonlyFileSystem = Pick<vscode.FileSystemProvider, "stat" | "readDirectory" | "readFile">;
+export type ReadonlyFileSystem = Pick<vscode.FileSystemProvider, "stat" | "readFile">;
 
 export function registerVersionFileSystem(fetch: () => Promise<ReadonlyFileSystem>): vscode.Disposable {
   const refuse = (uri: vscode.Uri): never => {
@@ -16,7 +16,7 @@ export function registerVersionFileSystem(fetch: () => Promise<ReadonlyFileSyste
       onDidChangeFile: () => new vscode.Disposable(() => {}),
       watch: () => new vscode.Disposable(() => {}),
       stat: async (uri) => (await fetch()).stat(uri),
-      readDirectory: async (uri) => (await fetch()).readDirectory(uri),
+      readDirectory: refuse,
       readFile: async (uri) => (await fetch()).readFile(uri),
       createDirectory: refuse,
       writeFile: refuse,

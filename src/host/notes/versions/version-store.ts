@@ -4,12 +4,10 @@
 import * as vscode from "vscode";
 import { errorMessage } from "../../../base/errors";
 import { readText, writeText } from "../../platform/files";
-import { paperRetention, isRetained, type RetentionSettings } from "../../../labs/protocols/cleaner/retention";
 import { hashText } from "../../../reading/hash";
 import { compress, decompress } from "../../../wire/compress";
 import { isIntact, nextVersion, type FileVersion, parseVersionNames } from "../../../reading/notes/versions";
-
-const dayMs = 86_400_000;
+import { expiredVersions, type RetentionPolicy } from "./retention";
 
 export class VersionStore {
   /** The folder that contains all versions. */
@@ -111,13 +109,8 @@ export class VersionStore {
 
   /** Deletes the versions that the user's retention policy does not keep. The default policy keeps all. */
   async #prune(folder: vscode.Uri, versions: readonly FileVersion[], file: vscode.Uri): Promise<void> {
-    const retention = { ...paperRetention, policy: policyFor(file) };
-    const ages = versions.map(({ time: savedAt }, index) => ({
-      made: savedAt / dayMs,
-      replaced: (versions[index + 1]?.time ?? Infinity) / dayMs,
-    }));
-    const expired = versions.filter((_, index) => !isRetained(ages, index, retention, Date.now() / dayMs));
-    for (const { name } of expired) await vscode.workspace.fs.delete(vscode.Uri.joinPath(folder, name));
+    for (const { name } of expiredVersions(versions, policyFor(file), Date.now()))
+      await vscode.workspace.fs.delete(vscode.Uri.joinPath(folder, name));
   }
 }
 
@@ -125,7 +118,7 @@ export class VersionStore {
 const sourceFolderFileName = "folder.txt";
 
 /** Reads the retention policy. The setting is machine-scoped, so an untrusted workspace cannot change it. */
-function policyFor(file: vscode.Uri): RetentionSettings["policy"] {
+function policyFor(file: vscode.Uri): RetentionPolicy {
   const setting: unknown = vscode.workspace.getConfiguration("idsrg.notes", file).get("versions");
   return setting === "one" || setting === "safe" || setting === "landmarks" ? setting : "all";
 }

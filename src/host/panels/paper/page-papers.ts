@@ -76,11 +76,11 @@ export class PagePapers {
         void passwords.set(String(await this.get(reading).findFile()), password),
       recallPassword: async ({ reading }) => ({ password: passwords.get(String(await this.get(reading).findFile())) }),
       identified: ({ reading, details }) => this.get(reading).identify(details),
-      saveDetails: ({ reading, details }) => this.get(reading).storeDetails(details, "user"),
+      saveDetails: ({ reading, details }) => this.get(reading).confirm(details),
       lookUpDetails: ({ link }) => paperDetails.lookUp(link),
       cited: (cited) => findCitedPaper(cited.entry, library, paperFiles),
       savePicture: async ({ reading, id, bytes }) => ({
-        path: await savePicture({ entry: entry(), reading }, id, bytes, library),
+        path: await savePicture((await this.get(reading).notes.destination(entry())).files, id, bytes),
       }),
       copyBibtex: ({ reading }) => executeCommand("copyBibtex", { session: entry().uri, reading }),
     };

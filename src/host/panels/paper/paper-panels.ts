@@ -2,29 +2,46 @@
 import * as vscode from "vscode";
 import type { PaperRequest } from "../../../wire/paper";
 import type { PaperTarget } from "../../../wire/paper-target";
-import { allSessions, type SessionEntry } from "../../library/catalogue";
+import { errorMessage } from "../../../base/errors";
+import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
-import type { PaperFiles } from "../../library/papers/paper-files";
+import { currentEntry } from "../../library/papers/my-papers";
+import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
 import { readPaperFile } from "../../library/papers/read-files";
 import type { SessionReading } from "../../library/papers/same-paper";
-import type { StandalonePapers } from "../../library/papers/standalone-papers";
+import type { NoteStore } from "../../notes/note-store";
+import { baseName, exists } from "../../platform/files";
+import { showMessageInPanel } from "../../platform/message-panel";
 import { openExternal } from "../../platform/open-external";
+import type { PanelResources } from "../../platform/panel-resources";
 import { viewTypes } from "../../platform/view-types";
+import { watchFile } from "../../platform/watch-file";
 import type { ReaderPanels } from "../session/reader-panels";
 import { isOtherFile } from "./served-paper";
 
+interface Dependencies {
+  readonly library: SessionLibrary;
+  readonly notes: Pick<NoteStore, "prepare">;
+  readonly paperFiles: PaperFiles;
+  readonly resources: PanelResources;
+}
+
 export class PaperPanels {
   readonly #library: SessionLibrary;
-  readonly #standalone: StandalonePapers;
+  readonly #notes: Dependencies["notes"];
   readonly #files: PaperFiles;
+  readonly #resources: PanelResources;
   readonly #sessions: () => ReaderPanels;
-  /** Files are registered one at a time, so that two with the same name get different ids. */
-  #registrationQueue: Promise<unknown> = Promise.resolve();
+  /** Files are looked up one at a time, so that two with the same name get different ids. */
+  #lookupQueue: Promise<unknown> = Promise.resolve();
+  /** The URIs of the files that are to join My papers as soon as they have opened. */
+  readonly #requested = new Set<string>();
 
-  constructor(library: SessionLibrary, standalone: StandalonePapers, files: PaperFiles, sessions: () => ReaderPanels) {
+  constructor({ library, notes, paperFiles, resources }: Dependencies, sessions: () => ReaderPanels) {
     this.#library = library;
-    this.#standalone = standalone;
-    this.#files = files;
+    this.#notes = notes;
+    this.#files = paperFiles;
+    this.#resources = resources;
     this.#sessions = sessions;
   }
 
@@ -55,18 +72,58 @@ export class PaperPanels {
     await this.open(entry, reading, { place, note });
   }
 
-  /** Shows any PDF in a custom editor: as the reading that it belongs to, or else as a standalone paper. */
+  /**
+   * Shows any PDF in a custom editor: as the reading that it belongs to, or else as a standalone paper. Never rejects,
+   * because the editor would replace the reason with "an unexpected error".
+   */
   async showFile(file: vscode.Uri, panel: vscode.WebviewPanel): Promise<void> {
-    const registering = this.#registrationQueue.then(() => this.#register(file));
-    this.#registrationQueue = registering.catch(() => {});
-    const { entry, reading } = await registering;
-    this.#sessions().adopt(panel, entry, { reading, file });
+    let isClosed = false;
+    panel.onDidDispose(() => (isClosed = true));
+    const lookup = this.#lookupQueue.then(() => this.#readingOf(file)).catch(errorMessage);
+    this.#lookupQueue = lookup;
+    const found = await lookup;
+    if (isClosed) return;
+    if (typeof found === "string") this.#showProblem(file, panel, found);
+    else this.#sessions().adopt(panel, found.entry, { reading: found.reading, file });
+  }
+
+  /** Opens a PDF, and adds it to My papers once it has proved readable. */
+  async openAndAdd(file: vscode.Uri): Promise<void> {
+    this.#requested.add(file.toString());
+    const shown = this.#sessions().entryShowing(file);
+    if (shown?.pdf?.details?.authors) await this.addIfRequested(shown, file);
+    await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { preview: false });
+  }
+
+  /** Call this when a file has opened as `entry`. A failure is shown, and leaves the PDF readable. */
+  async addIfRequested(entry: SessionEntry, file: vscode.Uri | undefined): Promise<void> {
+    if (!this.#requested.delete(String(file))) return;
+    await this.#notes
+      .prepare(entry)
+      .catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
+  }
+
+  /** Tries again when the file changes, since the program that writes it may not have finished. */
+  #showProblem(file: vscode.Uri, panel: vscode.WebviewPanel, sentence: string): void {
+    showMessageInPanel(panel, this.#resources, {
+      heading: baseName(file),
+      sentence,
+      command: { name: "workbench.action.reopenWithEditor", title: vscode.l10n.t("Open With…") },
+    });
+    const watcher = watchFile(file);
+    const retry = (): void => {
+      watcher.dispose();
+      void this.showFile(file, panel);
+    };
+    watcher.onDidChange(retry);
+    watcher.onDidCreate(retry);
+    panel.onDidDispose(() => watcher.dispose());
   }
 
   /** Reopens a file as a standalone paper, after it was found to have replaced a different paper of the same name. */
   async separate(entry: SessionEntry, file: vscode.Uri | undefined): Promise<void> {
     const viewColumn = this.#sessions().panelOf(entry.uri)?.viewColumn;
-    await this.#standalone.unlink(entry);
+    if (entry.pdf) await this.#library.standalonePapers.unlink(entry.pdf);
     // Disposing of a panel cannot be awaited, and the editor would only reveal a tab that is still closing.
     await vscode.window.tabGroups.close(
       vscode.window.tabGroups.all
@@ -74,26 +131,32 @@ export class PaperPanels {
         .filter(({ input }) => input instanceof vscode.TabInputCustom && input.uri.toString() === file?.toString()),
     );
     this.#sessions().close(entry);
-    void vscode.window.showInformationMessage(
-      vscode.l10n.t(
-        "This file no longer holds “{0}”. That paper and its notes are still under My papers.",
-        entry.session.title,
-      ),
-    );
+    if (entry.pdf?.isInMyPapers)
+      void vscode.window.showInformationMessage(
+        vscode.l10n.t(
+          "This file no longer holds “{0}”. That paper and its notes are still under My papers.",
+          entry.session.title,
+        ),
+      );
     await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { viewColumn, preview: false });
   }
 
-  async #register(file: vscode.Uri): Promise<SessionReading> {
-    const sessionReading = await this.#files.readingOf(file, allSessions(await this.#library.annotatable()));
-    if (sessionReading) return sessionReading;
-    const content = await readPaperFile(file);
+  /** Writes only to the extension's storage. Rejects with a message for the user if the file is no PDF. */
+  async #readingOf(opened: vscode.Uri): Promise<SessionReading> {
+    const file = (await workingFileOf(opened)) ?? opened;
+    const known = await this.#files.readingOf(file, await this.#library.openable());
+    if (known) return known;
+    const content = await readPaperFile(opened);
     if (content.kind === "problem") throw new Error(content.sentence);
-    const { id, fingerprint } = await this.#standalone.add(file);
-    await this.#library.refresh();
-    const entry = (await this.#library.standalone()).find(
-      ({ pdf }) => pdf?.id === id && pdf.fingerprint === fingerprint,
-    );
-    if (entry === undefined) throw new Error(vscode.l10n.t("Session “{0}” not found.", id));
-    return { entry, reading: id };
+    const paper = await this.#library.standalonePapers.view(file);
+    return { entry: await currentEntry(this.#library, paper), reading: paper.id };
   }
+}
+
+/** Returns the file of which a read-only URI, such as Git's for a commit, is another edition. */
+async function workingFileOf(uri: vscode.Uri): Promise<vscode.Uri | undefined> {
+  if (isLinkable(uri)) return undefined;
+  const base = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file("/");
+  const file = base.with({ path: uri.path });
+  return (await exists(file)) ? file : undefined;
 }

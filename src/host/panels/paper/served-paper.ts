@@ -17,7 +17,7 @@ import { watchFile } from "../../platform/watch-file";
 import { downloadPaper } from "../../library/download/download";
 import { describeDownloadError } from "../../library/download/download-messages";
 import type { PaperTexts } from "../../library/papers/paper-texts";
-import type { PaperFiles } from "../../library/papers/paper-files";
+import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
 import { fileVersion, statIfExists } from "../../library/papers/read-files";
 import { findReading, type SessionReading } from "../../library/papers/same-paper";
 import { GatheredNotes } from "../../notes/gathered-notes";
@@ -39,8 +39,10 @@ export interface PaperDependencies extends NotesDependencies {
 
 /** Manages the titles and authors of standalone papers. */
 export interface PaperDetails {
-  /** Returns the paper's updated entry. */
-  store(entry: SessionEntry, identity: PaperIdentity, source: "file" | "user"): Promise<SessionEntry | undefined>;
+  /** Takes the details that were read from `file`, which has therefore opened. Returns the paper's current entry. */
+  identify(entry: SessionEntry, identity: PaperIdentity, file: vscode.Uri | undefined): Promise<SessionEntry>;
+  /** Stores the details that the user has entered. Returns the paper's current entry. */
+  confirm(entry: SessionEntry, identity: PaperIdentity): Promise<SessionEntry>;
   lookUp(link: string): Promise<PaperIdentityMessage>;
   /** Reopens a file as a new paper, after it was found to have replaced a different paper of the same name. */
   separate(entry: SessionEntry, file: vscode.Uri | undefined): Promise<void>;
@@ -71,7 +73,7 @@ export interface PaperPage {
  * steps.
  */
 const reloadDelayMs = 400;
-/** Lets the page finish opening its own file before it reads others for the search index. */
+/** Lets the page finish opening its file before it reads the text for the search index. */
 const indexDelayMs = 5000;
 
 export class ServedPaper {
@@ -85,6 +87,8 @@ export class ServedPaper {
   /** The version of the file that the page has. */
   #version: string | undefined;
   #isDisposed = false;
+  #indexTimer: number | undefined;
+  readonly #libraryListener: vscode.Disposable;
 
   constructor(
     readonly id: string,
@@ -96,6 +100,8 @@ export class ServedPaper {
     this.#openedFile = page.tab.reading === id ? page.tab.file : undefined;
     this.notes = new GatheredNotes(dependencies.notes, dependencies.library, id);
     this.draftScope = draftScope(id, page.tab.number);
+    // The paper may have joined My papers.
+    this.#libraryListener = dependencies.library.onDidChange(() => this.#entry.pdf && this.#indexSoon());
   }
 
   get #entry(): SessionEntry {
@@ -116,11 +122,13 @@ export class ServedPaper {
     this.#isDisposed = true;
     this.cancelDownload();
     this.#watcher?.dispose();
+    this.#libraryListener.dispose();
+    clearTimeout(this.#indexTimer);
   }
 
   /** Returns undefined if the reading is not a paper and has no PDF. */
   async info(): Promise<PaperInfo | undefined> {
-    const { drafts, progress } = this.#dependencies;
+    const { drafts, library, progress } = this.#dependencies;
     const file = await this.findFile();
     if (file ? await isOtherFile(file) : this.#reading.kind !== "paper") return undefined;
     const open = this.#page.tab.open().map((number) => draftScope(this.id, number));
@@ -129,7 +137,7 @@ export class ServedPaper {
       link: this.#urls[0] ?? null,
       needsBrowser: this.#urls.every(needsBrowser),
       view: progress.paperView(this.#entry.uri, this.id),
-      user: userName(),
+      user: library.noteFolders.foldersOf(this.#entry)[0].member || userName(),
       drafts: await drafts.of(this.#entry.uri, this.draftScope, open),
       draftScope: this.draftScope,
     };
@@ -146,7 +154,7 @@ export class ServedPaper {
     this.#version = await fileVersion(uri);
     this.#watcher?.dispose();
     this.#watcher = uri && !this.#isDisposed ? this.#reloadOnChange(uri) : undefined;
-    if (uri) setTimeout(() => this.#indexPapers(), indexDelayMs);
+    this.#indexSoon();
     return uri;
   }
 
@@ -169,30 +177,44 @@ export class ServedPaper {
   /** Handles the details that the page has read from the file. */
   async identify(identity: PaperIdentity): Promise<PaperDescription> {
     const { paperFiles, paperDetails } = this.#dependencies;
-    if (await paperFiles.hasChanged(this.#paper)) {
+    const file = await this.findFile();
+    // The title of an earlier commit's version says nothing about the working file.
+    if (file && isLinkable(file) && (await paperFiles.hasChanged(this.#paper))) {
       if (areUnrelatedTitles(identity.title, this.#reading.title)) {
-        await paperDetails.separate(this.#entry, await this.findFile());
+        await paperDetails.separate(this.#entry, file);
         return this.#describe();
       }
       await paperFiles.acceptChange(this.#paper);
     }
-    return this.storeDetails(identity, "file");
+    return this.#show(await paperDetails.identify(this.#entry, identity, file));
   }
 
-  async storeDetails(identity: PaperIdentity, source: "file" | "user"): Promise<PaperDescription> {
-    const entry = await this.#dependencies.paperDetails.store(this.#entry, identity, source);
-    if (entry && !this.#isDisposed) this.#page.update(entry);
+  async confirm(identity: PaperIdentity): Promise<PaperDescription> {
+    return this.#show(await this.#dependencies.paperDetails.confirm(this.#entry, identity));
+  }
+
+  async #show(entry: SessionEntry): Promise<PaperDescription> {
+    if (!this.#isDisposed) this.#page.update(entry);
     // The title may have revealed other readings of the paper, and with them more notes.
     this.#page.sendNotes();
     return this.#describe();
   }
 
-  #indexPapers(): void {
+  #indexSoon(): void {
+    clearTimeout(this.#indexTimer);
+    if (this.#isDisposed) return;
+    this.#indexTimer = setTimeout(() => {
+      this.#index().catch((error: unknown) => this.#dependencies.log.warn(`A PDF was not indexed: ${String(error)}`));
+    }, indexDelayMs);
+  }
+
+  /** Makes the paper searchable, unless it has only been viewed. */
+  async #index(): Promise<void> {
+    const { paperFiles, paperTexts } = this.#dependencies;
     const link = this.#page.link();
-    if (!link.listening) return;
-    this.#dependencies.paperTexts
-      .extractMissing((bytes) => link.request("extractText", { bytes }))
-      .catch((error: unknown) => this.#dependencies.log.warn(`The PDFs were not indexed: ${String(error)}`));
+    if (!link.listening || this.#entry.pdf?.isInMyPapers === false) return;
+    const file = await paperFiles.find(this.#entry, this.id);
+    if (file) await paperTexts.extract(file, (bytes) => link.request("extractText", { bytes }));
   }
 
   #reloadOnChange(uri: vscode.Uri): vscode.Disposable {

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import type { RenderedPicture } from "../../../reading/export/printable";
 import type { PathProgress } from "../../../reading/path/progress";
 import { readerStateSchema } from "../../../wire/reader";
-import { type Catalogue, findSession, type SessionEntry } from "../../library/catalogue";
+import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
 import { configuredTextSize } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
@@ -30,7 +30,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   readonly #dependencies: ReaderPanelDependencies;
   readonly #open = new Set<ReaderPanel>();
   readonly #changed = new vscode.EventEmitter<void>();
-  /** Fires when a panel is opened, closed or activated, or shows another paper. */
+  /** Fires when a panel is opened, closed or activated, or shows another paper, and when the sessions change. */
   readonly onDidChange = this.#changed.event;
   readonly #subscriptions: readonly vscode.Disposable[];
   #last: ReaderPanel | undefined;
@@ -45,7 +45,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     });
     this.#subscriptions = [
       this.#changed,
-      library.onDidChange((catalogue) => this.#update(catalogue)),
+      library.onDidChange(async () => this.#update(await library.openable())),
       dependencies.notes.onDidChange(() => {
         for (const panel of this.#open) void panel.sendNotes();
       }),
@@ -82,6 +82,11 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
 
   get all(): readonly SessionEntry[] {
     return [...this.#open].map(({ entry }) => entry);
+  }
+
+  /** Returns the session of a tab that was opened on this file. */
+  entryShowing(file: vscode.Uri): SessionEntry | undefined {
+    return [...this.#open].find(({ tab }) => tab.file?.toString() === file.toString())?.entry;
   }
 
   panelOf(uri: string): vscode.WebviewPanel | undefined {
@@ -264,12 +269,13 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     for (const each of hidden.slice(hiddenPagesMax)) each.suspend();
   }
 
-  #update(catalogue: Catalogue): void {
+  #update(entries: readonly SessionEntry[]): void {
     for (const reader of this.#open) {
-      const entry = findSession(catalogue, reader.entry.uri);
-      if (entry !== undefined) reader.update(entry);
-      // The catalogue does not list standalone papers.
-      else if (reader.entry.origin !== "pdf") reader.handleFileDeleted();
+      const entry = entries.find(({ uri }) => uri === reader.entry.uri);
+      if (entry !== undefined && entry !== reader.entry) reader.update(entry);
+      // A standalone paper has no file of its own that could be gone.
+      else if (entry === undefined && reader.entry.origin !== "pdf") reader.handleFileDeleted();
     }
+    this.#changed.fire();
   }
 }

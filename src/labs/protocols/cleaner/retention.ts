@@ -1,5 +1,4 @@
-// Elephant's retention policies, shared by the simulations and the user's own notes (Santry et al., “Deciding when to
-// forget in the Elephant file system”, SOSP 1999).
+// Elephant's retention policies (Santry et al., “Deciding when to forget in the Elephant file system”, SOSP 1999).
 
 export const retentionPolicies = {
   one: "Keep One: only the newest version",

@@ -4,7 +4,7 @@ import { briefAsHtml, briefAsMarkdown } from "../../../../src/reading/export/exp
 import { noteSelections } from "../../../../src/reading/export/note-selections";
 import type { Note } from "../../../../src/reading/notes/note";
 import { answerNoteBody, viewKey } from "../../../../src/reading/path/answer-notes";
-import { composeBrief, placeOf } from "../../../../src/reading/path/brief";
+import { composeBrief, exportedItems, placeOf } from "../../../../src/reading/path/brief";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { parsePastedQuestions } from "../../../../src/wire/pasted-questions";
@@ -73,4 +73,14 @@ it("an export includes private notes, or those from elsewhere, only by a choice 
 it("the organiser can paste a question together with its passage", () => {
   const message = questionMessage("Why?", "Noor", "https://club.example/sessions/spring/s1.html", "Two\nlines.");
   expect(parsePastedQuestions(message)).toMatchObject([{ text: "Why?", by: "Noor", passage: "Two lines." }]);
+});
+
+it.each([
+  ["an unsaved answer", "Too slow #private", undefined, 0],
+  ["an answer whose tag is not saved yet", "Too slow #private", "Too slow", 0],
+  ["a note whose tag is outside the shown text", "Too slow", "Too slow\n\n#private", 0],
+  ["nothing else", "Too slow, and not private", "Too slow", 1],
+])("the exported brief withholds %s", (_, text, saved, count) => {
+  const item = { key: "check:problem", heading: "", passage: "", text, note: saved ? note(saved) : undefined };
+  expect(exportedItems([item], () => "")).toHaveLength(count);
 });

@@ -1,0 +1,126 @@
+// A file system in memory, with the interface of `vscode.workspace.fs`. The extension's own files come from the real
+// disk.
+import { readFile } from "node:fs/promises";
+import { posix } from "node:path";
+import { getOrInsert } from "../../src/base/maps";
+import { EventEmitter, FileSystemError, Uri } from "./basics";
+
+interface File {
+  readonly bytes: Uint8Array;
+  readonly mtime: number;
+}
+
+export const extensionUri = Uri.file(process.cwd());
+
+/** A file of a read-only scheme is stored under its whole URI. */
+const keyOf = (uri: Uri): string => (uri.scheme === "file" ? uri.path : uri.toString());
+
+export class MemoryDisk {
+  /** Every request so far, such as "readFile /a/b.md", except those for the extension's own files. */
+  readonly requests: string[] = [];
+  /** Writes under these paths are refused. */
+  readonly readOnly: string[] = [];
+  /** Otherwise the extension has only the guide to Raft, because parsing them all takes most of a test's time. */
+  hasAllGuides = false;
+  readonly changed = new EventEmitter<Uri>();
+  readonly #files = new Map<string, File>();
+  readonly #folders = new Map<string, Set<string>>();
+  #clock = 0;
+
+  /** Writes a file as another program would. With "unnoticed", no watcher reports it. */
+  put(path: string, content: string | Uint8Array, watchers?: "unnoticed"): void {
+    const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
+    this.#files.set(path, { bytes, mtime: ++this.#clock });
+    if (path.startsWith("/")) this.#link(path);
+    if (!watchers) this.changed.fire(Uri.file(path));
+  }
+
+  remove(path: string): void {
+    this.#files.delete(path);
+    this.#folders.get(posix.dirname(path))?.delete(posix.basename(path));
+    this.changed.fire(Uri.file(path));
+  }
+
+  /** Returns the text of each file under a folder, by its path from there. */
+  textsUnder(folder: string): Record<string, string> {
+    return Object.fromEntries(
+      [...this.#files]
+        .filter(([path]) => path.startsWith(`${folder}/`))
+        .map(([path, { bytes }]) => [path.slice(folder.length + 1), new TextDecoder().decode(bytes)]),
+    );
+  }
+
+  get paths(): readonly string[] {
+    return [...this.#files.keys()];
+  }
+
+  isWritableFileSystem = (scheme: string): boolean => scheme === "file";
+
+  async stat(uri: Uri) {
+    this.requests.push(`stat ${uri.path}`);
+    if (this.#folders.has(keyOf(uri))) return { type: 2, mtime: 0, size: 0 };
+    const { bytes, mtime } = this.#get(uri);
+    return { type: 1, mtime, size: bytes.length };
+  }
+
+  async readDirectory(uri: Uri): Promise<[string, number][]> {
+    this.requests.push(`readDirectory ${uri.path}`);
+    const names = this.#folders.get(uri.path);
+    if (!names) throw new FileSystemError("FileNotFound", uri);
+    return [...names].map((name) => [name, name.includes(".") ? 1 : 2]);
+  }
+
+  async readFile(uri: Uri): Promise<Uint8Array> {
+    if (uri.path.startsWith(`${extensionUri.path}/`)) {
+      if (this.hasAllGuides || /classics\/(season|1-raft)\.md$/.test(uri.path)) return readFile(uri.fsPath);
+      throw new FileSystemError("FileNotFound", uri);
+    }
+    this.requests.push(`readFile ${uri.path}`);
+    return this.#get(uri).bytes;
+  }
+
+  async createDirectory(uri: Uri): Promise<void> {
+    if (this.#folders.has(uri.path)) return;
+    this.#change(uri);
+    this.#folders.set(uri.path, new Set());
+    this.#link(uri.path);
+  }
+
+  async writeFile(uri: Uri, bytes: Uint8Array): Promise<void> {
+    this.#change(uri);
+    this.put(uri.path, bytes);
+  }
+
+  async copy(from: Uri, to: Uri): Promise<void> {
+    await this.writeFile(to, this.#get(from).bytes);
+  }
+
+  async rename(from: Uri, to: Uri, { overwrite = false } = {}): Promise<void> {
+    if (!overwrite && this.#files.has(to.path)) throw new FileSystemError("FileExists", to);
+    await this.copy(from, to);
+    this.remove(from.path);
+  }
+
+  async delete(uri: Uri): Promise<void> {
+    this.#get(uri);
+    this.#change(uri);
+    this.remove(uri.path);
+  }
+
+  #get(uri: Uri): File {
+    const file = this.#files.get(keyOf(uri));
+    if (!file) throw new FileSystemError("FileNotFound", uri);
+    return file;
+  }
+
+  #change(uri: Uri): void {
+    this.requests.push(`write ${uri.path}`);
+    if (this.readOnly.some((path) => uri.path.startsWith(path))) throw new FileSystemError("NoPermissions", uri);
+  }
+
+  #link(path: string): void {
+    if (path === "/") return;
+    getOrInsert(this.#folders, posix.dirname(path), () => new Set()).add(posix.basename(path));
+    this.#link(posix.dirname(path));
+  }
+}

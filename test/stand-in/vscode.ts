@@ -1,0 +1,147 @@
+// A stand-in for the `vscode` module, with enough of the API to run the extension's services without an editor. Tests
+// and benchmarks use it where they must count file requests, or need hundreds of papers.
+import { Disposable, EventEmitter, Uri } from "./basics";
+import { MemoryDisk } from "./memory-disk";
+
+export { Disposable, EventEmitter, FileSystemError, Uri } from "./basics";
+
+/** What lies outside the extension. A test sets these before it opens a window. */
+export const world = {
+  disk: new MemoryDisk(),
+  folder: undefined as Uri | undefined,
+  settings: {} as Record<string, unknown>,
+  remoteName: undefined as string | undefined,
+  /** Answers a prompt, given the labels of its choices. */
+  answer: (_labels: readonly string[]): string | undefined => undefined,
+  messages: [] as string[],
+  context: {} as Record<string, unknown>,
+};
+
+export const events = {
+  focus: new EventEmitter<{ focused: boolean }>(),
+  save: new EventEmitter<{ uri: Uri }>(),
+  configuration: new EventEmitter<{ affectsConfiguration: (section: string) => boolean }>(),
+};
+
+const nothing = (): Disposable => new Disposable(() => {});
+
+/** Events that a test never raises, and registrations that it never uses, do nothing. */
+const withDefaults = <T extends object>(api: T): T =>
+  new Proxy(api, {
+    get: (target, name) =>
+      name in target || !/^(on|register)/.test(String(name)) ? Reflect.get(target, name) : nothing,
+  });
+
+/** An object whose methods all do nothing, such as a status bar item. */
+const inert = (): object => new Proxy({}, { get: (target, name) => Reflect.get(target, name) ?? (() => {}) });
+
+const isInside = (uri: Uri, folder: Uri): boolean =>
+  uri.scheme === folder.scheme && `${uri.path}/`.startsWith(`${folder.path}/`);
+
+export class RelativePattern {
+  constructor(
+    readonly base: Uri,
+    readonly pattern: string,
+  ) {}
+}
+
+export const workspace = withDefaults({
+  isTrusted: true,
+  textDocuments: [],
+  get fs() {
+    return world.disk;
+  },
+  get workspaceFolders() {
+    return world.folder && [{ uri: world.folder, name: "folder" }];
+  },
+  getWorkspaceFolder: (uri: Uri) => workspace.workspaceFolders?.find((folder) => isInside(uri, folder.uri)),
+  asRelativePath: ({ path }: Uri) => path.replace(`${world.folder?.path}/`, ""),
+  findFiles: async () =>
+    world.disk.paths.filter((path) => path.endsWith(".pdf") && path.startsWith(`${world.folder?.path}/`)).map(Uri.file),
+  getConfiguration: (section: string) => ({
+    get: (name: string) => world.settings[`${section}.${name}`],
+    inspect: (name: string) => ({ globalValue: world.settings[`${section}.${name}`] }),
+    update: async (name: string, value: unknown) => {
+      world.settings[`${section}.${name}`] = value;
+      events.configuration.fire({ affectsConfiguration: (asked) => section.startsWith(asked) });
+    },
+  }),
+  createFileSystemWatcher: ({ base, pattern }: RelativePattern) => {
+    const changed = new EventEmitter<Uri>();
+    const root = Uri.joinPath(base, pattern.replace(/\/?\*\*$/, ""));
+    const { dispose } = world.disk.changed.event((uri) => isInside(uri, root) && changed.fire(uri));
+    return { onDidChange: changed.event, onDidCreate: nothing, onDidDelete: nothing, dispose };
+  },
+  onDidSaveTextDocument: events.save.event,
+  onDidChangeConfiguration: events.configuration.event,
+});
+
+async function showMessage(message: string, ...rest: readonly (string | { title?: string })[]) {
+  world.messages.push(message);
+  const labelOf = (item: (typeof rest)[number]): string => (typeof item === "string" ? item : (item.title ?? ""));
+  const answer = world.answer(rest.map(labelOf));
+  return rest.find((item) => labelOf(item) === answer);
+}
+
+export const window = withDefaults({
+  tabGroups: withDefaults({ all: [], activeTabGroup: {}, close: async () => {} }),
+  createOutputChannel: inert,
+  createStatusBarItem: inert,
+  onDidChangeWindowState: events.focus.event,
+  showErrorMessage: showMessage,
+  showWarningMessage: showMessage,
+  showInformationMessage: showMessage,
+  showInputBox: async () => world.answer(["input"]),
+  showOpenDialog: async () => [world.answer(["path"])].flatMap((path) => (path ? [Uri.file(path)] : [])),
+  showQuickPick: async (items: readonly { label: string }[]) => {
+    const answer = world.answer(items.map(({ label }) => label));
+    return items.find(({ label }) => label === answer);
+  },
+});
+
+export const commands = withDefaults({
+  executeCommand: async (command: string, key: string, value: unknown) => {
+    if (command === "setContext") world.context[key] = value;
+  },
+});
+
+export const languages = withDefaults({ createDiagnosticCollection: inert });
+
+export const env = {
+  language: "en",
+  uriScheme: "vscode",
+  get remoteName() {
+    return world.remoteName;
+  },
+};
+
+export const l10n = {
+  t: (text: string, ...values: readonly unknown[]) => text.replaceAll(/\{(\d)\}/g, (_, at) => String(values[at])),
+};
+
+export class TreeItem {
+  constructor(
+    readonly label: string,
+    readonly collapsibleState = 0,
+  ) {}
+}
+
+export class ThemeIcon {
+  constructor(readonly id: string) {}
+}
+
+export const ThemeColor = ThemeIcon;
+// Nothing looks into instances of these, so any class serves.
+export const Diagnostic = ThemeIcon;
+export const Range = ThemeIcon;
+export const TabInputCustom = ThemeIcon;
+export const TabInputText = ThemeIcon;
+export const TabInputTextDiff = ThemeIcon;
+export const CodeActionKind = {};
+export const ConfigurationTarget = { Global: 1 };
+export const DiagnosticSeverity = {};
+export const FileType = { File: 1, Directory: 2, SymbolicLink: 64 };
+export const QuickPickItemKind = { Separator: -1 };
+export const StatusBarAlignment = { Right: 2 };
+export const TreeItemCheckboxState = { Unchecked: 0, Checked: 1 };
+export const TreeItemCollapsibleState = { None: 0, Collapsed: 1, Expanded: 2 };

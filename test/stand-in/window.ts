@@ -1,0 +1,127 @@
+// Runs the extension's services on the stand-in for the `vscode` module, and plays the part of their pages.
+import type * as vscode from "vscode";
+import { createServices } from "../../src/host/activation/create-services";
+import type { Services } from "../../src/host/commands/services";
+import type { SessionEntry } from "../../src/host/library/catalogue";
+import type { AddedNote } from "../../src/reading/notes/note-change";
+import { readerHostContract, readerPageContract } from "../../src/wire/reader";
+import { type RpcHandlers, RpcPeer } from "../../src/wire/rpc";
+import { MemoryStore } from "../unit/host/memory-store";
+import { Disposable, EventEmitter, Uri } from "./basics";
+import { extensionUri, MemoryDisk } from "./memory-disk";
+import { world } from "./vscode";
+
+export const home = "/reader/IDSRG Notes";
+export const storage = "/reader/storage";
+
+export const uriOf = (path: string): vscode.Uri =>
+  (path.startsWith("/") ? Uri.file(path) : Uri.parse(path)) as unknown as vscode.Uri;
+
+export const pause = (ms: number): Promise<void> => new Promise((resume) => void setTimeout(resume, ms));
+
+/** The content of a PDF, as far as the host looks at it. */
+export const pdfSaying = (text: string): string => `%PDF-1.4\n${text}\n%%EOF\n`;
+
+export const highlight = (id: string, reading: string, quotation: string, body = ""): AddedNote => ({
+  id,
+  kind: "highlight",
+  done: false,
+  body,
+  target: { session: "" },
+  citation: { reading, page: "1", quotation },
+});
+
+/** A computer, whose disk and profile outlast its windows. */
+export class Machine {
+  readonly disk = new MemoryDisk();
+  readonly settings: Record<string, unknown>;
+  readonly #state = new MemoryStore();
+  #subscriptions: { dispose(): unknown }[] = [];
+
+  constructor(files: Readonly<Record<string, string>> = {}, settings: Readonly<Record<string, unknown>> = {}) {
+    for (const [path, text] of Object.entries(files)) this.disk.put(path, text);
+    this.settings = { "idsrg.notes.home": home, ...settings };
+  }
+
+  /** Opens a window in place of the previous one, and waits for its library. */
+  async open(folder?: string, remoteName?: string): Promise<Services> {
+    this.close();
+    const { disk, settings } = this;
+    const fresh = { answer: () => undefined, messages: [], context: {} };
+    Object.assign(world, { disk, settings, remoteName, folder: folder && Uri.file(folder) }, fresh);
+    const context = {
+      extensionUri,
+      globalStorageUri: Uri.file(storage),
+      globalState: this.#state,
+      workspaceState: new MemoryStore(),
+      subscriptions: this.#subscriptions,
+      extension: { id: "idsrg.reading-group", packageJSON: { version: "0" } },
+    };
+    const view = { onDidChangeCheckboxState: () => new Disposable(() => {}) };
+    const services = await createServices(context as never, view as never);
+    await services.library.catalogue();
+    return services;
+  }
+
+  close(): void {
+    for (const each of this.#subscriptions.splice(0)) each.dispose();
+  }
+}
+
+export interface Page {
+  readonly call: RpcPeer<typeof readerPageContract, typeof readerHostContract>["call"];
+  readonly panel: vscode.WebviewPanel;
+}
+
+function createPage(): Page {
+  const received = new EventEmitter<unknown>();
+  const disposed = new EventEmitter<void>();
+  const peer = new RpcPeer({
+    serves: readerPageContract,
+    handlers: new Proxy({}, { get: () => () => ({ pages: [] }) }) as RpcHandlers<typeof readerPageContract>,
+    calls: readerHostContract,
+    post: (message) => received.fire(message),
+    log: () => {},
+  });
+  const webview = {
+    html: "",
+    cspSource: "",
+    asWebviewUri: (uri: Uri) => uri,
+    postMessage: (message: unknown) => peer.receive(message),
+    onDidReceiveMessage: received.event,
+  };
+  const panel = {
+    webview,
+    active: true,
+    visible: true,
+    onDidDispose: disposed.event,
+    onDidChangeViewState: () => new Disposable(() => {}),
+    dispose: () => disposed.fire(),
+  };
+  return { call: (method, params) => peer.call(method, params), panel: panel as unknown as vscode.WebviewPanel };
+}
+
+export async function openSession({ sessions }: Services, entry: SessionEntry): Promise<Page> {
+  const page = createPage();
+  sessions.adopt(page.panel, entry, {});
+  await page.call("ready", {});
+  return page;
+}
+
+/** Clicks a file in the Explorer. Returns before its page has started. */
+export async function clickFile({ papers }: Services, path: string): Promise<Page> {
+  const page = createPage();
+  await papers.showFile(uriOf(path), page.panel);
+  return page;
+}
+
+/** Opens a PDF, and makes the calls that its page would. Without `details`, the file turns out to be damaged. */
+export async function openPdf(services: Services, path: string, details?: { title: string; authors: string[] }) {
+  const page = await clickFile(services, path);
+  const { reading = "", notes } = await page.call("ready", {});
+  const { paper } = await page.call("paperInfo", { reading });
+  const { file } = await page.call("paperFile", { reading });
+  if (details && paper?.details) await page.call("identified", { reading, details });
+  const add = (note: AddedNote) => page.call("changeNote", { change: { kind: "add", note }, records: [], reading });
+  return { ...page, reading, notes, file, add };
+}

@@ -35,7 +35,7 @@ const REHEARSAL_STEPS = 300;
 /** Begins a demonstration: from the cursor if a rehearsal succeeds there, and otherwise from the challenge's start. */
 export function showMe(turn: Turn, id: string): Turn {
   if (turn.eligible.some((challenge) => challenge.id === id && !challenge.reached(turn))) {
-    const here = { ...truncate(turn), showing: id };
+    const here = { ...truncate(turn), challenge: id, showing: id };
     const rehearsal = demonstrate({ ...here, run: here.run.fork(here.cursor) }, REHEARSAL_STEPS);
     if (rehearsal.showing === undefined) return here;
   }

@@ -1,5 +1,6 @@
 // Converts what an invariant says about its violation to a sentence and a callout.
 import { isObject } from "../../base/json";
+import { getOrInsert } from "../../base/maps";
 import { findUnmatchedResponse } from "../../histories/client-operations";
 import { emptyHistory, historyEvents } from "../../kernel/client-history";
 import type { Phrase } from "../../kernel/phrase";
@@ -42,15 +43,23 @@ export function adaptViolations(
   calls: CallGuard,
   observations: UserCodeObservations,
 ): Required<Pick<AnyPresenter, "violation" | "callout">> {
-  const ask = (id: string, run: AnyRun, cursor: number): Sentence | ViolationReport => {
+  const ask = (id: string, run: AnyRun, cursor: number, isFirst: boolean): Sentence | ViolationReport => {
     const violated = invariants[id]?.violated;
     if (typeof violated !== "function") return violated ?? "";
     const config = configs.get(run.model.properties.find((property) => property.id === id) ?? run);
     if (!config) throw new Error(`The run has no invariant “${id}”.`);
-    const view = Object.assign(timedTrace(run, cursor, config), { step: stepBefore(run, cursor) });
+    const view = Object.assign(timedTrace(run, cursor, config), { step: stepBefore(run, cursor), isFirst });
     const call = () => validated(violated(Object.values(view.states), view) ?? "");
     return calls.attempt(() => calls.run(call), describeError);
   };
+  // Every picture asks for these, and finding an anomaly in a client history is slow.
+  const firstAnswers = new WeakMap<AnyRun["worlds"], Map<string, Sentence | ViolationReport>>();
+  const askFirst = (id: string, run: AnyRun, first: number): Sentence | ViolationReport =>
+    getOrInsert(
+      getOrInsert(firstAnswers, run.worlds, () => new Map()),
+      `${first} ${id}`,
+      () => ask(id, run, first, true),
+    );
   return {
     violation: (id, run, cursor) => {
       const [error, invariant, world] = [errors.get(id), invariants[id], run.worlds[cursor]];
@@ -58,14 +67,14 @@ export function adaptViolations(
       if (!world) return [];
       if (!invariant)
         return toPhrase(Object.values(statesIn(world)).flatMap((one) => handlerErrorOf(one) ?? [])[0] ?? "");
-      return describeInvariant(invariant, world, () => ask(id, run, cursor), calls, observations);
+      return describeInvariant(invariant, world, () => askFirst(id, run, cursor), calls, observations);
     },
     callout: (id, run, first, cursor) => {
       const [invariant, world] = [invariants[id], run.worlds[cursor]];
       if (!invariant || !world || errors.has(id)) return undefined;
       // A function that returns plain sentences is promised the first violating state, and may rely on it.
-      const atFirst = ask(id, run, first);
-      const said = cursor > first && isReport(atFirst) ? ask(id, run, cursor) : atFirst;
+      const atFirst = askFirst(id, run, first);
+      const said = cursor > first && isReport(atFirst) ? ask(id, run, cursor, false) : atFirst;
       if (!isReport(said)) return cursor === first ? offendersOf(invariant, world, calls) : undefined;
       const { on, callout = { title: violationTitle(invariant.title) }, conflict } = said;
       return { on, title: callout.title, text: callout.text, violation: conflict ? "conflict" : "fault" };

@@ -114,5 +114,5 @@ test("the ledger reveals a forged last hash when it is compared, and marks a for
   const ledger = findLab("ledger")!;
   expect(boardAt(ledger, "one-replica", "noticed", -1).mark("R1 hash 3")).toMatchObject({ text: "?" });
   expect(boardAt(ledger, "one-replica", "noticed").mark("R1 hash 3")).toMatchObject({ tint: "changed" });
-  expect(boardAt(ledger, "plain-log").callout).toMatchObject({ violation: "fault" });
+  expect(boardAt(ledger, "plain-log").callout).toMatchObject({ title: "R2 does not notice the forgery" });
 });

@@ -27,4 +27,9 @@ export const claims: readonly Claim<AntiEntropyTypes>[] = [
         facts.nodes.some((id) => facts.connected(id, id) && holdersOf(facts, name).includes(id) === hasIt),
       ),
   ],
+  [
+    /^(\w+) (x|[A-Z]\w+): .* \| version (\d+)$/,
+    ({ states }, id, key, count) => states[id]?.entries[key]?.count === +count,
+    { picture: true },
+  ],
 ];

@@ -15,4 +15,9 @@ export const claims: readonly Claim<CleanerTypes>[] = [
       [...stateOf("System").report, ...stateOf("System").budget].filter(({ freed }) => !freed).length === 2,
   ],
   [/as a landmark/, ({ settings }) => settings.policy === "landmarks"],
+  [
+    /^callout: (Report|Budget) v(\d+) is gone/,
+    ({ stateOf }, file, number) => stateOf("System")[file.toLowerCase() as "report"][+number - 1]!.freed === true,
+    { picture: true },
+  ],
 ];

@@ -16,4 +16,9 @@ export const claims: readonly Claim<ClocksTypes>[] = [
     (facts, id, other) =>
       processAt(facts, id).vector[Number(other)]! < processAt(facts, `P${other}`).vector[Number(other)]!,
   ],
+  [
+    /^callout: .* \| (P\d+) receives (\d+), so it jumps from \d+ to (\d+)/,
+    (facts, id, sent, clock) => processAt(facts, id).clock === +clock && +clock > +sent,
+    { picture: true },
+  ],
 ];

@@ -23,4 +23,12 @@ export const claims: readonly Claim<StoreTypes>[] = [
       1,
   ],
   [/holds the read/, ({ rules, settings }) => rules.carryNumber && settings.reads === "session"],
+  [
+    /^callout: (R\d) holds back its reply \| \w+ knows of version (\d+)/,
+    ({ stateOf }, id, number) => {
+      const state = stateOf(id);
+      return state.role === "replica" && state.copy.number < +number;
+    },
+    { picture: true },
+  ],
 ];

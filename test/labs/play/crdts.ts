@@ -1,3 +1,4 @@
+import { valueText } from "../../../src/labs/protocols/crdts/protocol";
 import type { CrdtTypes } from "../../../src/labs/protocols/crdts/state";
 import type { Claim, Facts } from "./claims";
 
@@ -20,5 +21,15 @@ export const claims: readonly Claim<CrdtTypes>[] = [
     /but disagree|no longer adds up/,
     ({ rules, settings }) => settings.type === "ordinary" || Object.values(rules).includes(false),
     { seed: 13 },
+  ],
+  [
+    /^(R\d) value: (milk|empty)\b/,
+    ({ stateOf }, id, text) => valueText(stateOf(id)).includes("milk") === (text === "milk"),
+    { picture: true },
+  ],
+  [
+    /^callout: (?:Same updates, different|An update was)/,
+    ({ rules, settings }) => settings.type === "ordinary" || Object.values(rules).includes(false),
+    { picture: true },
   ],
 ];

@@ -16,4 +16,10 @@ export const claims: readonly Claim<Ledger>[] = [
     ({ states }) => new Set(Object.values(states).map(({ entries }) => entries.join())).size === 1,
   ],
   [/Without the chain/, ({ rules }) => !rules.chain],
+  [/^(R\d) entry 2: (.+)/, ({ stateOf }, id, text) => stateOf(id).entries[1] === text, { picture: true }],
+  [
+    /^callout: The last hashes match/,
+    ({ states }) => new Set(Object.values(states).map(({ entries }) => entries.join())).size === 1,
+    { picture: true },
+  ],
 ];

@@ -19,4 +19,10 @@ export const claims: readonly Claim<PhysicalTypes>[] = [
     ({ nodes, connected }, id) => nodes.every((other) => other === id || !connected(id, other)),
   ],
   [/pull the slow ones forward|adopts it/, ({ rules }) => rules.forward],
+  [
+    /^callout: By the clocks, the answer precedes/,
+    ({ steps }) =>
+      steps.some(({ message, node, stateOf }) => message?.type === "call" && stateOf(node!).stamp! < message.stamp),
+    { picture: true },
+  ],
 ];

@@ -6,7 +6,17 @@ import { nodeMoves } from "../../../src/lab-kit/play/offers";
 import { restoreTurn, saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { demonstrate, showMe } from "../../../src/lab-kit/play/show-me";
 import { startChallenge, startOver, startTurn, takeOver } from "../../../src/lab-kit/play/start";
-import { act, advance, movesOf, outlookOf, rewind, settle, type Turn, undo } from "../../../src/lab-kit/play/turn";
+import {
+  act,
+  advance,
+  failureOf,
+  movesOf,
+  outlookOf,
+  rewind,
+  settle,
+  type Turn,
+  undo,
+} from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { shortRun, wholeRun } from "../../../src/lab-kit/runs/write-run";
@@ -14,11 +24,12 @@ import { multiPaxos, raft } from "../../../src/labs";
 import { readLink, writeRunLink } from "../../../src/wire/link-text";
 import { readRunFile, writeRunFile } from "../../../src/wire/run-text";
 import { projectRoot } from "../../editor/paths";
+import { violationCallout } from "../../../src/lab-kit/story/violations";
 import { challengeProblems, journalLines, solve, turnProblems } from "../../labs/play/problems";
 import { labFrom, template } from "../../own-lab";
 
 /** A pings B on request. The scenario plans a second ping and a crash, and ends before either. */
-const define = (play = "") =>
+const define = (play = "", violated = '() => "B was pinged too often."') =>
   labFrom({
     "a.lab.ts": `import { crash, protocol, request } from "./lab-kit";
 export default protocol({ title: "T", nodes: ["A", "B", "C"], init: () => ({ pings: 0, alarms: 0 }),
@@ -27,9 +38,10 @@ export default protocol({ title: "T", nodes: ["A", "B", "C"], init: () => ({ pin
   onRequest: (state, _, here) => (here.send("B", { type: "Ping", size: here.settings.size }), { ...state, pings: state.pings + 1 }),
   onCrash: (_, self) => (self === "A" ? [{ to: "B", message: { type: "Gone" } }] : []),
   onMessage: { Ping: (state) => ({ ...state, pings: state.pings + 1 }), Gone: (state) => ({ ...state, alarms: state.alarms + 1 }) },
-  invariants: { few: { title: "Few pings", holds: ([, b]) => b.pings < 3, violated: () => "B was pinged too often." } },
+  rules: { polite: { title: "Polite", statement: "", protects: "few" } },
+  invariants: { few: { title: "Few pings", holds: ([, b]) => b.pings < 3, violated: ${violated} } },
   waiting: ({ A, B }) => (A.pings > B.pings ? { who: "B lacks a ping.", blocks: true, reason: "" } : undefined),
-  scenarios: { s: { title: "S", steps: 2, schedule: [request(0, "A", { type: "ping" }), request(200, "A", { type: "ping" }), crash(300, "B")] } },
+  scenarios: { s: { title: "S", steps: 2, schedule: [request(0, "A", { type: "ping" }), request(200, "A", { type: "ping" }), crash(300, "B")] }, other: { title: "O" } },
   play: { ${play} } });`,
   });
 
@@ -143,9 +155,56 @@ it("keeps the user's settings when starting over, and ends a challenge whose rul
 
 it("solves the tutorial's challenge", () => {
   const tutorial = readFileSync(join(projectRoot, "docs/write-your-own-simulation.md"), "utf8");
-  const [section] = /^play: \{[^]*?^\},/m.exec(tutorial)!;
+  const [section] = /^situation: [^]*?^play: \{[^]*?^\},/m.exec(tutorial)!;
   const lab = labFrom({ "a.lab.ts": template("two-phase-commit").replace("  guide:", () => `${section} guide:`) });
   expect(challengeProblems(solve(lab, "block"), [])).toEqual([]);
+});
+
+const withChallenge = (fields = "") =>
+  define(`values: { limit: 9 }, challenges: { c: { title: "C", hint: "", lesson: "", showMe: [], ${fields}
+    reached: ({ violated }) => violated.includes("few"),
+    failed: ({ down, isAtRest }) => (isAtRest && down.includes("B") ? "B is gone." : undefined) } }`);
+
+it.each([
+  ["the usual terms", "", {}, undefined, true],
+  ["the challenge's own setting", "settings: { size: 2 },", { parameters: { size: 2 } }, undefined, true],
+  ["another value of its setting", "settings: { size: 2 },", {}, undefined, false],
+  ["a setting that it leaves open", "", { parameters: { size: 2 } }, undefined, true],
+  ["a rule off that it keeps on", "", { off: ["polite"] }, undefined, false],
+  ["a rule on that it switches off", 'without: ["polite"],', {}, undefined, false],
+  ["the challenge's own rules", 'without: ["polite"],', { off: ["polite"] }, undefined, true],
+  ["another scenario", "", {}, "other", false],
+  ["the usual start, when it has its own", 'from: "s#1",', {}, undefined, false],
+])("decides whether a turn meets a challenge's terms with %s", (_, fields, overrides, from, isEligible) => {
+  expect(startTurn(withChallenge(fields), overrides, from).eligible).toHaveLength(Number(isEligible));
+});
+
+it("ticks a challenge only if the user has chosen it, and says why an attempt has failed", () => {
+  const lab = withChallenge();
+  expect([startTurn(lab), startChallenge(lab, "c")].map((turn) => play(turn, ping, ping).won)).toEqual([[], ["c"]]);
+  const failed = play(startChallenge(lab, "c"), { kind: "crash", node: "B" });
+  expect([failed, startOver(failed), play(startTurn(lab), { kind: "crash", node: "B" })].map(failureOf)).toEqual([
+    "B is gone.",
+    undefined,
+    undefined,
+  ]);
+});
+
+it("draws a violation's callout for as long as it lasts, and keeps its first sentence", () => {
+  const violated = '([, b]) => ({ sentence: `${b.pings} pings.`, callout: { title: `${b.pings} now` }, on: ["B"] })';
+  const turn = play(startTurn(define("values: { limit: 9 }", violated)), ping, ping);
+  expect(outlookOf(turn).headline).toBe("3 pings.");
+  const callouts = [rewind(turn, turn.cursor - 1), turn, play(turn, ping)].map(violationCallout);
+  expect(callouts.map((callout) => callout?.title)).toEqual([undefined, "3 now", "4 now"]);
+});
+
+it("shows a released `waiting` beside a released `play.situation`", () => {
+  const turn = play(startTurn(define('situation: () => ({ headline: "Hm." })')), { kind: "crash", node: "B" }, ping);
+  expect(outlookOf(turn)).toMatchObject({
+    headline: "Hm.",
+    detail: "B lacks a ping. The protocol itself blocks here too.",
+    offer: { kind: "restart", node: "B" },
+  });
 });
 
 it("notices a false sentence", () => {

@@ -9,9 +9,11 @@ import {
   type Trace,
   valueRef,
   type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
 import { valueName } from "./hosts";
+import { valueMark } from "./picture";
 import { type AntiEntropyTypes, isNewerEntry, keyName, type Rules } from "./replica";
 
 type AntiEntropyWorld = World<AntiEntropyTypes>;
@@ -20,7 +22,7 @@ const entryPhrase = (entry: { readonly value: string } | undefined): Phrase =>
   entry ? phrase`“${valueRef(valueName(entry.value), entry.value)}”` : phrase`nothing`;
 
 /** Returns an entry that an initiator listed in its last session but that its peer still lacks. */
-export function unsharedEntry({ states }: AntiEntropyWorld) {
+function unsharedEntry({ states }: AntiEntropyWorld) {
   const nodes = Object.keys(states);
   for (const [caller, state] of Object.entries(states)) {
     const { shared } = state.seen;
@@ -32,13 +34,20 @@ export function unsharedEntry({ states }: AntiEntropyWorld) {
   return undefined;
 }
 
-export function describeStaleReplica(world: AntiEntropyWorld): Phrase {
-  const found = unsharedEntry(world);
-  return found
-    ? phrase`${nodeRef(found.caller)} offered ${entryPhrase(found.offered)} to ${nodeRef(found.peer)}, but ${nodeRef(
-        found.peer,
-      )} still has ${entryPhrase(found.held)}.`
-    : [];
+export function describeStaleReplica(view: Violation<AntiEntropyTypes>): ViolationReport | undefined {
+  const found = unsharedEntry(view);
+  if (!found) return undefined;
+  const { caller, peer, key, offered, held } = found;
+  const text =
+    held?.count === offered.count
+      ? `Both are version ${held.count}, and nothing breaks the tie.`
+      : `${peer} asked for the value, but got no push.`;
+  return {
+    sentence: phrase`${nodeRef(caller)} offered ${entryPhrase(offered)} to ${nodeRef(peer)}, but ${nodeRef(peer)} still has ${entryPhrase(held)}.`,
+    callout: { title: "They have met, and still disagree", text },
+    on: [peer, caller].map((node) => valueMark(node, key, view.nodes)),
+    conflict: true,
+  };
 }
 
 /** Returns the values before and after a step that overwrote one. */
@@ -51,18 +60,29 @@ function overwrittenValues(before: AntiEntropyWorld | undefined, after: AntiEntr
   return key === undefined ? undefined : { newer: before?.states[self]?.entries[key], older: entries[key] };
 }
 
-export function describeVersionRegression(world: Violation<AntiEntropyTypes>): Phrase {
-  const event = world.step;
-  const message = event?.envelope?.message;
-  const self = event?.node ?? "";
-  const brought = message && "entries" in message ? Object.keys(message.entries) : [];
-  const older = brought.map((key) => world.states[self]?.entries[key]).find((entry) => entry !== undefined);
-  return phrase`${nodeRef(self)} replaced a newer value with the older ${entryPhrase(older)}.`;
+/** Describes the step, if it replaced a value with an older one. */
+export function describeVersionRegression(view: Violation<AntiEntropyTypes>): ViolationReport | undefined {
+  const { node, before } = view.step ?? {};
+  if (node === undefined) return undefined;
+  const { entries } = view.stateOf(node);
+  const [key, newer] =
+    Object.entries(before?.[node]?.entries ?? {}).find(([one, had]) => isNewerEntry(had, entries[one], view)) ?? [];
+  if (key === undefined || !newer) return undefined;
+  return {
+    sentence: phrase`${nodeRef(node)} replaced a newer value with the older ${entryPhrase(entries[key])}.`,
+    callout: { title: "An older value is back", text: `A late message overwrote “${valueName(newer.value)}”.` },
+    on: [valueMark(node, key, view.nodes)],
+  };
 }
 
-export function describeStuckSession({ states }: AntiEntropyWorld): Phrase {
+export function describeStuckSession({ states }: AntiEntropyWorld): ViolationReport | undefined {
   const caller = Object.entries(states).find(([, state]) => state.session && !state.session.guarded)?.[0];
-  return caller === undefined ? [] : phrase`${nodeRef(caller)} is waiting for a reply that will never come.`;
+  if (caller === undefined) return undefined;
+  return {
+    sentence: phrase`${nodeRef(caller)} is waiting for a reply that will never come.`,
+    callout: { title: `${caller} waits for ever`, text: `No reply will come, and ${caller} set no timeout.` },
+    on: [caller],
+  };
 }
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<AntiEntropyTypes>) => Phrase>> = {

@@ -7,6 +7,7 @@ import { regionOf, replicaNames, valueName } from "./hosts";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { situation } from "./situation";
 import {
   answerPull,
   type AntiEntropyTypes,
@@ -27,7 +28,6 @@ import {
 } from "./replica";
 import { antiEntropyScenarios } from "./scenarios";
 import { topologies } from "./topology";
-import { waiting } from "./waiting";
 
 /** The label of each message in the picture. */
 const MESSAGE_LABELS: Readonly<Record<Message["type"], string>> = {
@@ -91,7 +91,6 @@ export default protocol<AntiEntropyTypes>({
   },
   faults: { drops: 2, cuts: 2, crashes: 1 },
   copies: "unlimited",
-  waiting,
   smallest: { nodes: 2, writes: 1, meetings: 1, own: false },
   readsClocks: true,
   rules: {
@@ -140,6 +139,7 @@ export default protocol<AntiEntropyTypes>({
       written: 0,
       worth: none,
       called: none,
+      regressed: false,
       seen: { shared: null, wentBack: false },
     };
   },
@@ -223,6 +223,11 @@ export default protocol<AntiEntropyTypes>({
     },
   },
 
+  historyVariables: {
+    regressed: (past, step) =>
+      past ||
+      Object.entries(step.before.entries).some(([key, had]) => isNewerEntry(had, step.after.entries[key], step)),
+  },
   invariants: {
     shared: {
       title: "After a session, the peer has everything the initiator offered, or a later version",
@@ -243,10 +248,10 @@ export default protocol<AntiEntropyTypes>({
       title: "No replica goes back to an earlier version",
       violated: (_, world) => describeVersionRegression(world),
 
-      holds: (all) => !all.some(({ seen }) => seen.wentBack),
+      holds: (all) => !all.some(({ regressed }) => regressed),
     },
     patient: {
-      title: "No replica waits indefinitely for a reply",
+      title: "Once no message is in flight, no replica waits for a reply without a timeout",
       violated: (_, world) => describeStuckSession(world),
       whenQuiet: true,
       holds: (all) => all.every(({ session }) => session === null || session.guarded),
@@ -263,6 +268,7 @@ export default protocol<AntiEntropyTypes>({
   },
   latency: regionalLatency(Object.fromEntries(replicaNames.map((replica) => [replica, regionOf(replica)]))),
   picture,
+  situation,
   play,
   featured: ["two-meet", "who-wins", "forty-five", "line"],
   tints: ["Canada 1", "Tokyo 1"],

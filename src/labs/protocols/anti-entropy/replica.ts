@@ -49,7 +49,9 @@ export interface Replica {
   /** Each peer's average reward and session count, in peer order. */
   readonly worth: readonly number[];
   readonly called: readonly number[];
-  /** History variables for the invariants: what the last session offered, and whether a version has ever regressed. */
+  /** History variable: whether any step has replaced a version with an earlier one. */
+  readonly regressed: boolean;
+  /** What the last session offered, and whether a merge has gone back. Both are part of saved runs' checksums. */
   readonly seen: {
     readonly shared: { readonly peer: NodeId; readonly entries: Entries } | null;
     readonly wentBack: boolean;

@@ -62,6 +62,8 @@ function divergence(key: string, view: GossipView): Case {
       detail: `${obstacle(holders, others, view)} Every running replica still accepts writes.`,
       tone: "warning",
       offer,
+      // A replica that is down waits for nothing.
+      blocks: others.some((id) => view.connected(id, id)) || undefined,
     };
   const how = !rules.push
     ? "Without pushes, a replica gets only the keys that it already knows."
@@ -72,6 +74,8 @@ function divergence(key: string, view: GossipView): Case {
     headline: `${quoted(newest)} has not reached every replica yet.`,
     detail: `It is on ${holders.length} of ${nodes.length} replicas. ${how}`,
     offer,
+    // Real replicas would go on choosing partners until they agree, but the settings limit the sessions.
+    blocks: repairOf(view) && false,
   };
 }
 

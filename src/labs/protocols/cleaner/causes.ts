@@ -1,13 +1,16 @@
 // Explains which version a user can no longer restore, and why the cleaner removed it.
-import { type Phrase, phrase, upperFirst, valueRef } from "../lab-kit";
-import { formatDays, guarantees, versionName } from "./narration";
+import { type Phrase, phrase, upperFirst, valueRef, type Violation, type ViolationReport } from "../lab-kit";
+import { formatDays, versionName } from "./narration";
 import {
+  type CleanerTypes,
   type FileName,
   fileNames,
   lostVersions,
   replacedAt,
+  type Guarantee,
   type Rules,
   type State,
+  system,
   ticksPerDay,
   type VersionId,
 } from "./history";
@@ -25,15 +28,31 @@ function unmarkedGap(state: State): { readonly gone: VersionId; readonly found: 
   return undefined;
 }
 
-export function describeLoss(claim: string, state: State): Phrase {
-  const promise = guarantees.find((each) => each === claim);
-  const [first] = promise ? lostVersions(promise, state) : [];
-  if (!promise || !first) {
-    const gap = unmarkedGap(state);
-    return gap
-      ? phrase`The history shows ${foundIn(gap.found)} for a time when version ${valueRef(gap.gone.version + 1)} was current.`
-      : [];
-  }
+const markOf = ({ file, version }: VersionId): string => `${file} ${version}`;
+
+export function describeGap({ stateOf }: Violation<CleanerTypes>): ViolationReport | undefined {
+  const gap = unmarkedGap(stateOf(system));
+  return (
+    gap && {
+      sentence: phrase`The history shows ${foundIn(gap.found)} for a time when version ${valueRef(gap.gone.version + 1)} was current.`,
+      callout: { title: "The history hides a gap", text: "It shows another version in its place." },
+      on: [markOf(gap.gone)],
+    }
+  );
+}
+
+export function describeLoss(promise: Guarantee, view: Violation<CleanerTypes>): ViolationReport | undefined {
+  const state = view.stateOf(system);
+  const [first] = lostVersions(promise, state);
+  if (!first) return undefined;
+  const text = view.rules.successor
+    ? "The cleaner removed a version that you need."
+    : "Its week to undo ran out before you replaced it.";
+  const title = `${upperFirst(first.file)} v${first.version + 1} is gone`;
+  return { sentence: lossSentence(promise, first, state), callout: { title, text }, on: [markOf(first)] };
+}
+
+function lossSentence(promise: Guarantee, first: VersionId, state: State): Phrase {
   const replaced = replacedAt(state[first.file], first.version);
   switch (promise) {
     case "undo":

@@ -2,7 +2,7 @@
 // 1999, §3). Retention is decided by `retention.ts`, which also prunes old versions of the user's notes, so checking
 // this simulation checks that code too.
 import { type Invariant, type Planned, protocol, request, type Step, type World } from "../lab-kit";
-import { causes, describeLoss } from "./causes";
+import { causes, describeGap, describeLoss } from "./causes";
 import {
   type Action,
   type CleanerTypes,
@@ -18,7 +18,7 @@ import {
 } from "./history";
 import { explainCleanerRun, historyTable } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 
 const actionTexts = {
   report: { event: "You save the report.", command: "Save the report" },
@@ -31,7 +31,7 @@ const guarantee = (name: Guarantee, title: string): Invariant<CleanerTypes> => (
   title,
   holds: (_, { stateOf, settings }) => lostVersions(name, stateOf(system), settings.policy).length === 0,
   exercised: ({ policy }) => name === "undo" || policy === "landmarks",
-  violated: (_, { stateOf }) => describeLoss(name, stateOf(system)),
+  violated: (_, view) => describeLoss(name, view),
 });
 
 const inTurn = (...actions: readonly Action[]): readonly Planned<CleanerTypes["request"]>[] =>
@@ -133,7 +133,7 @@ export default protocol<CleanerTypes>({
       holds: ([state], run) =>
         !state ||
         saveTimesAndNow(state).every((at) => fileNames.every((file) => showsTrueVersionAt(state[file], at, run))),
-      violated: (_, { stateOf }) => describeLoss("honest", stateOf(system)),
+      violated: (_, view) => describeGap(view),
     },
   },
   reachable: {
@@ -147,6 +147,7 @@ export default protocol<CleanerTypes>({
   picture,
   exhibits: (run) => historyTable(run.stateOf(system), run),
 
+  situation,
   play,
   featured: ["spoilt", "burst", "group"],
   scenarios: {

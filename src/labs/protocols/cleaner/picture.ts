@@ -7,7 +7,6 @@ import {
   formatCount,
   type Mark,
   type Pin,
-  upperFirst,
   type View,
 } from "../lab-kit";
 import {
@@ -225,22 +224,8 @@ function lanePins(version: Version, lane: number, today: number, end: number, { 
   ];
 }
 
-function focusOf(versions: readonly Version[], { step, rules }: View<CleanerTypes>): BoardFocus | undefined {
+function focusOf(versions: readonly Version[], { step }: View<CleanerTypes>): BoardFocus | undefined {
   const having = (status: Status): Version | undefined => versions.findLast((version) => version.status === status);
-  const [lost, hidden] = [having("lost"), having("hidden")];
-  if (lost) {
-    const text = rules.successor
-      ? "The cleaner removed a version that you need."
-      : "Its week to undo ran out before you replaced it.";
-    return { on: [lost.id], title: `${upperFirst(lost.name)} is gone`, text, violation: "fault" };
-  }
-  if (hidden)
-    return {
-      on: [hidden.id],
-      title: "The history hides a gap",
-      text: "It shows another version in its place.",
-      violation: "fault",
-    };
   if (step?.request?.type !== "clean") return undefined;
   const [restorable, grouped, landmark] = [having("restorable"), having("grouped"), having("landmark")];
   if (restorable)

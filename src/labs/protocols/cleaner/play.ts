@@ -1,22 +1,13 @@
 // Free play: the user saves files, lets time pass and runs the cleaner.
 import { formatCount, type FreePlay, type Move, type Outlook, type PlayView, upperFirst } from "../lab-kit";
-import {
-  type Action,
-  type CleanerTypes,
-  filterVersions,
-  lostVersions,
-  replacedAt,
-  runCleaner,
-  system,
-  undoPeriod,
-} from "./history";
+import { type Action, type CleanerTypes, filterVersions, replacedAt, runCleaner, system, undoPeriod } from "./history";
 import { versionName } from "./narration";
 
 type Request = CleanerTypes["request"];
 
 const move = (type: Action): Move<Request> => ({ kind: "request", node: system, request: { type } });
 
-function situation(view: PlayView<CleanerTypes>): Outlook<Request> {
+export function situation(view: PlayView<CleanerTypes>): Outlook<Request> {
   const state = view.stateOf(system);
   const old = filterVersions(state, ({ saved, history, version }) => !saved.freed && version < history.length - 1);
   const cleaned = runCleaner(state, view);
@@ -51,7 +42,6 @@ function situation(view: PlayView<CleanerTypes>): Outlook<Request> {
 }
 
 export const play: FreePlay<CleanerTypes> = {
-  situation,
   values: { saves: 99, months: 99 },
   settings: ["policy"],
   faults: [],
@@ -75,7 +65,7 @@ export const play: FreePlay<CleanerTypes> = {
       lesson: "The time allowed for undoing must start when a version is replaced, not when it is written.",
       from: "your-turn#0",
       without: ["successor"],
-      reached: ({ stateOf }) => lostVersions("undo", stateOf(system)).length > 0,
+      reached: ({ violated }) => violated.includes("undo"),
       showMe: [move("month"), move("report"), move("clean")],
     },
   },

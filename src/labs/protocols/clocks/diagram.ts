@@ -1,5 +1,5 @@
 // Selects the recent events that the picture shows, and relates them to one of them by happened-before.
-import type { View } from "../lab-kit";
+import type { Run, Trace } from "../lab-kit";
 import { type ClocksEvent, eventAt, happenedBefore } from "./events";
 import { type ClocksTypes, findProcess } from "./history-variables";
 
@@ -13,11 +13,13 @@ export interface PlottedEvent extends ClocksEvent {
   readonly holds: boolean;
 }
 
+/** The picture shows at least this many of the latest columns. */
+export const COLUMNS_MIN = 6;
 /** The number of steps read, which bounds the cost for long runs. */
 const LOOKBACK_STEPS = 60;
 
 /** Returns the recent events up to the cursor. */
-export function plotEvents({ steps, nodes }: View<ClocksTypes>): readonly PlottedEvent[] {
+export function plotEvents({ steps, nodes }: Run<ClocksTypes> & Trace<ClocksTypes>): readonly PlottedEvent[] {
   const events: PlottedEvent[] = [];
   for (const step of steps.slice(-LOOKBACK_STEPS)) {
     const event = eventAt(step, nodes);

@@ -1,6 +1,7 @@
 // The logical-clocks simulation: settings, rules, properties and guide. One protocol covers plain events, mutual
 // exclusion and telephone calls; a setting limits each, possibly to zero.
 import { type Context, type Invariant, type NodeId, protocol } from "../lab-kit";
+import { eventMarks, holderMarks, waiterMarks } from "./callouts";
 import { causes, describeStuckRequest, describeTwoHolders, violations } from "./explanations";
 import {
   type ClocksNode,
@@ -16,6 +17,7 @@ import { relationLayers } from "./layers";
 import { measures } from "./measures";
 import { picture } from "./picture";
 import { play } from "./play";
+import { situation } from "./situation";
 import { presenter, vocabularies } from "./presenter";
 import {
   enabledRequests,
@@ -30,7 +32,6 @@ import {
   telephone,
 } from "./protocol";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 
 const processes = Array.from({ length: 16 }, (_, at) => `P${at}`);
 
@@ -40,7 +41,10 @@ const processes = Array.from({ length: 16 }, (_, at) => `P${at}`);
  */
 const atEachEvent = (claim: EventProperty, title: string): Invariant<ClocksTypes> => ({
   title,
-  violated: (_, world) => violations[claim](world, world.step),
+  violated: (_, view) => {
+    const [sentence, marks] = [violations[claim](view, view.step), eventMarks(claim, view)];
+    return marks ? { sentence, ...marks } : sentence;
+  },
   holds: (all) => all.every(({ broken }) => !broken.includes(claim)),
 });
 
@@ -271,7 +275,7 @@ export default protocol<ClocksTypes>({
     vectors: atEachEvent("vectors", "Vector clocks show exactly which events happened before"),
     exclusion: {
       title: "At most one process holds the resource",
-      violated: (_, world) => describeTwoHolders(world),
+      violated: (_, view) => ({ sentence: describeTwoHolders(view), ...holderMarks(view) }),
       exercised: ({ requests }) => requests > 0,
       holds: (all) => all.filter(({ granted }) => granted).length <= 1,
     },
@@ -280,8 +284,8 @@ export default protocol<ClocksTypes>({
       exercised: ({ requests }) => requests > 0,
     },
     progress: {
-      title: "No process waits for a free resource once all messages have arrived",
-      violated: (_, world) => describeStuckRequest(world),
+      title: "No process waits for a free resource once no message is in flight",
+      violated: (_, view) => ({ sentence: describeStuckRequest(view), ...waiterMarks(view) }),
       exercised: ({ requests }) => requests > 0,
       whenQuiet: true,
       holds: (all) => all.some(({ granted }) => granted) || !all.some(({ asks }) => asks),
@@ -289,6 +293,8 @@ export default protocol<ClocksTypes>({
     "no-anomaly": {
       ...atEachEvent("no-anomaly", "No anomaly: a request caused by a call comes after the caller's request"),
       exercised: ({ calls }) => calls > 0,
+      // “After” means nothing once ⇒ contradicts →.
+      applies: (all) => all.every(({ broken }) => !broken.includes("total-order")),
     },
   },
   reachable: {
@@ -304,10 +310,10 @@ export default protocol<ClocksTypes>({
   measures,
   ...presenter,
   vocabularies,
-  waiting,
   scenarios,
 
   picture,
+  situation,
   play,
   featured: ["space-time", "three-ask", "telephone", "one-silent"],
   layers: relationLayers,

@@ -12,7 +12,7 @@ import {
   type View,
 } from "../lab-kit";
 import { focusOf } from "./callouts";
-import { type CausalRelation, causalRelation, markOf, plotEvents, type PlottedEvent } from "./diagram";
+import { type CausalRelation, causalRelation, COLUMNS_MIN, markOf, plotEvents, type PlottedEvent } from "./diagram";
 import {
   type ClocksNode,
   type ClocksStep,
@@ -70,7 +70,7 @@ function messageLooks(
 export function picture(states: Readonly<Record<string, ClocksNode>>, view: View<ClocksTypes>): Board<Message> {
   const { nodes, settings } = view;
   const [hasResource, isCrowded] = [settings.requests > 0, nodes.length > 6];
-  const columns = view.peak(highestClock) > 99 ? 6 : 8;
+  const columns = view.peak(highestClock) > 99 ? COLUMNS_MIN : 8;
   const recent = plotEvents(view);
   const [latest, last] = [recent.at(-1), recent.at(-1)?.column ?? 0];
   const first = Math.max(last - columns + 1, 0);
@@ -97,7 +97,7 @@ export function picture(states: Readonly<Record<string, ClocksNode>>, view: View
   });
   const arrows = events.map((event) => arrowInto(event, events, selected, !hasResource && !isCrowded));
   // The shading would distract from a violation.
-  const apex = pointedAt || !focus?.violation ? selected : undefined;
+  const apex = pointedAt || !view.violation ? selected : undefined;
   const shading = apex ? cones(events, apex, nodes.length, time) : holdings(events, processes, time);
   const requests = requestsInOrder(view);
 

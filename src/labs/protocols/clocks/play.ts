@@ -1,14 +1,13 @@
 // The free play and challenges of logical clocks.
 import type { FreePlay } from "../lab-kit";
-import { type ClocksTypes, processesIn, propertyHolds, resourceHolders } from "./history-variables";
+import { type ClocksTypes, processesIn, resourceHolders } from "./history-variables";
 import { telephone } from "./protocol";
-import { latestEvents, requestAt, situation } from "./situation";
+import { latestEvents, requestAt } from "./situation";
 
 /** A limit of 0 leaves a feature out of the scenario, so it stays. */
 const lifted = (limit: number): number => (limit > 0 ? 999 : 0);
 
 export const play: FreePlay<ClocksTypes> = {
-  situation,
   values: ({ settings: { events, requests, calls } }) => ({
     events: lifted(events),
     requests: lifted(requests),
@@ -48,7 +47,7 @@ export const play: FreePlay<ClocksTypes> = {
       hint: "Request the resource, then telephone someone whom the request cannot reach.",
       lesson: "Logical clocks capture only the causality that flows through the system's own messages.",
       from: "goal-anomaly#0",
-      reached: (view) => !propertyHolds(view, "no-anomaly"),
+      reached: ({ violated }) => violated.includes("no-anomaly"),
       showMe: [
         { kind: "isolate", node: "P1" },
         requestAt("P2", { type: "ask" }),

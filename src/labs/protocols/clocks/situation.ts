@@ -18,6 +18,9 @@ export function latestEvents(steps: ClocksView["steps"], nodes: readonly NodeId[
   );
 }
 
+/** A request is granted only after every other process has been heard from, so one failure halts the system. */
+const halted = { blocks: true, section: "§ Ordering the Events Totally" } as const;
+
 function resource(view: ClocksView): Outlook<Request> {
   const [order, holders, processes] = [totalOrderOf(view), resourceHolders(view), processesIn(view)];
   if (holders.length > 1) return { headline: `${joinList(holders)} hold the resource at the same time.`, tone: "bad" };
@@ -26,6 +29,7 @@ function resource(view: ClocksView): Outlook<Request> {
     .sort((a, b) => Number(precedes(order, b.own, a.own)) - Number(precedes(order, a.own, b.own)));
   const idle = processes.findLast(({ id, own }) => own === null && view.connected(id, id));
   const [ask, repair] = [idle && requestAt(idle.id, { type: "ask" }), repairOf(view)];
+  const isAnyoneWaiting = processes.some(({ id, own, granted }) => own && !granted && view.connected(id, id));
   const [holder] = holders;
   if (holder !== undefined)
     return {
@@ -34,6 +38,7 @@ function resource(view: ClocksView): Outlook<Request> {
         : `${holder} has stopped while holding the resource.`,
       detail: next ? `${next.id} is waiting, with timestamp ${next.own.clock}.` : "Nobody else is waiting for it.",
       offer: repair ?? ask,
+      ...(isAnyoneWaiting && repair && { tone: "warning", ...halted }),
     };
   if (!next) return { headline: "The resource is free, and nobody has asked for it.", offer: ask ?? repair };
   const { id, own, heard } = next;
@@ -48,6 +53,7 @@ function resource(view: ClocksView): Outlook<Request> {
     headline: `The resource is free, but ${id} cannot take it yet.`,
     detail: `${reason}${describeObstacles(view, id, view.nodes)}`,
     ...(repair && { tone: "warning", offer: repair }),
+    ...(isAnyoneWaiting && halted),
   };
 }
 

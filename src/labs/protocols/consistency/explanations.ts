@@ -96,7 +96,7 @@ export function describeDivergence({ states }: StoreWorld): Phrase {
   const [first] = copies;
   const other = copies.find((copy) => copy.value !== first?.value || copy.number !== first.number);
   const describeCopy = (copy: (typeof copies)[number]): Phrase =>
-    phrase`${nodeRef(copy.id)} has ${copy.value === null ? "no value" : phrase`“${valueRef(toDisplayText(copy.value))}”`}`;
+    phrase`${nodeRef(copy.id)} has ${copy.value === null ? "no value" : phrase`“${valueRef(toDisplayText(copy.value))}”`}${other?.value === first?.value ? ` as version ${copy.number}` : ""}`;
   return first && other
     ? phrase`No messages are in flight, but ${describeCopy(first)} and ${describeCopy(other)}.`
     : [];

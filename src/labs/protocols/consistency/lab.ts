@@ -1,11 +1,12 @@
 // The read-policy simulation: a replicated store whose histories are checked against eight consistency models.
 import { type ConsistencyModel, type HistoryInvariant, protocol } from "../lab-kit";
+import { describeAnomaly } from "./anomaly";
 import { causes, describeDivergence, isConverging, violations } from "./explanations";
 import { guide } from "./guide";
 import { measures } from "./measures";
 import { narration } from "./narration";
 import { picture, versionTint } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import {
   clientNames,
   enabledRequests,
@@ -20,7 +21,6 @@ import { handlersWithRetries } from "./retries";
 import { scenarios } from "./scenarios";
 import { storyTables } from "./screens";
 import { stories, type StoryName, toDisplayText } from "./stories";
-import { waiting } from "./waiting";
 
 const titles: Readonly<Record<ConsistencyModel, string>> = {
   linearizable: "Linearizable: every read sees all completed writes",
@@ -35,7 +35,11 @@ const titles: Readonly<Record<ConsistencyModel, string>> = {
 const models = Object.fromEntries(
   (Object.keys(titles) as ConsistencyModel[]).map((model): [string, HistoryInvariant<StoreTypes>] => [
     model,
-    { title: titles[model], history: model, violated: (_, world) => violations[model](world) },
+    {
+      title: titles[model],
+      history: model,
+      violated: model === "linearizable" ? describeAnomaly : (_, world) => violations[model](world),
+    },
   ]),
 );
 const storyTitles = Object.fromEntries(Object.entries(stories).map(([name, { title }]) => [name, title])) as Record<
@@ -190,8 +194,8 @@ export default protocol<StoreTypes>({
   label: (message) => ({ detail: versionOf(message), says: messageLabel(message), ...versionAppearance(message) }),
   picture,
 
-  waiting,
   formerDefaults: [{ settings: { retries: false } }],
+  situation,
   play,
   featured: ["back-in-time", "nearest-ledger", "number-told", "seat-sold-twice"],
   scenarios,

@@ -6,33 +6,24 @@ import {
   type BoardFocus,
   type CellState,
   draw,
-  findStaleRead,
   formatCount,
-  joinList,
   type LabelMark,
   type Mark,
   type NodeId,
   type Pin,
   type Stroke,
-  sum,
   type View,
 } from "../lab-kit";
 import { isConverging } from "./explanations";
 import { type Message, replicas, type StoreNode, type StoreTypes, type Version } from "./protocol";
-import { shortText, stories } from "./stories";
-import { copyOf, transfersIn, versionRegressions, type VersionTransfer } from "./timeline";
+import { shortText } from "./stories";
+import { copyOf, markOf, timeWindow, type VersionTransfer } from "./timeline";
 
 const { board, callout, cell, column, label, lanes, person, pin, row, server, stroke } = draw;
 
 type StoreView = View<StoreTypes>;
 
-/** How many steps the picture looks back. */
-const LOOKBACK = 150;
-/** The length of the time axis, on which each read and write takes one unit. */
-const WINDOW = 5;
-
 export const versionTint = ({ value }: Version): string | undefined => (value === null ? undefined : `value ${value}`);
-const markOf = ({ kind, completed }: VersionTransfer): string => `${kind} ${completed}`;
 const lookOf = (version: Version) => ({ text: shortText(version.value), tint: versionTint(version) });
 
 export function picture(states: Readonly<Record<NodeId, StoreNode>>, view: StoreView): Board<Message> {
@@ -41,14 +32,7 @@ export function picture(states: Readonly<Record<NodeId, StoreNode>>, view: Store
   const above = Math.ceil(people.length / 2);
   const order = [...people.slice(0, above), ...replicas, ...people.slice(above)];
   const isCrowded = people.length > 3;
-  const steps = view.steps.slice(-LOOKBACK);
-  const transfers = transfersIn(steps);
-  const xOf = (step: number): number =>
-    sum(transfers.map((one) => (one.step > step ? 0 : one.kind === "copy" ? 0.25 : 1)));
-  const now = xOf(Infinity) + 0.6;
-  const end = Math.max(now + 0.2, WINDOW);
-  const start = end - WINDOW;
-  const visible = transfers.filter(({ step, from, to }) => from !== to && xOf(step) - 0.47 >= start);
+  const { steps, transfers, xOf, now, start, end, visible } = timeWindow(view);
 
   const heads = order.map((id) => headOf(id, isCrowded, view));
   const bands = replicas.flatMap((id) => {
@@ -70,8 +54,8 @@ export function picture(states: Readonly<Record<NodeId, StoreNode>>, view: Store
   });
   const drawn = visible.map((transfer) => drawTransfer(transfer, xOf, start, order, view));
   const backlogs = isCrowded ? [] : replicas.map((id) => backlogOf(id, stateOf(id), end, order.indexOf(id)));
-  const focus = focusOf(visible, view);
-  const status = convergence(view, focus?.violation !== undefined);
+  const focus = focusOf(view);
+  const status = convergence(view, view.violation !== undefined);
   const diagram = lanes("lanes", [...bands, ...drawn.flatMap(({ items }) => items), ...backlogs], {
     heads,
     time: [start, end],
@@ -195,38 +179,7 @@ function drawTransfer(
   return { items: [entry, value(from, isPending ? "pending" : "final")], arrow };
 }
 
-function focusOf(visible: readonly VersionTransfer[], view: StoreView): BoardFocus | undefined {
-  const { stateOf, settings } = view;
-  const [newer, older] = versionRegressions(visible).at(-1) ?? [];
-  if (newer && older) {
-    const title = `${older.to} sees a new value, and then an old one`;
-    return {
-      on: [markOf(older), markOf(newer)],
-      title,
-      text: `The change had not reached ${older.from} yet.`,
-      violation: "fault",
-    };
-  }
-  const winners = visible.filter(({ kind, from, version }) => {
-    const client = stateOf(from);
-    return kind === "write" && client.role === "person" && client.seen >= version.number;
-  });
-  if (stories[settings.story].takes && winners.length > 1) {
-    const title = `${joinList(winners.map(({ from }) => from))} both get ${stories[settings.story].object}`;
-    return { on: winners.map(markOf), title, text: "Each replica decided on its own.", violation: "conflict" };
-  }
-  // Searching a long history takes longer than a frame.
-  const stale = view.steps.length > LOOKBACK ? undefined : findStaleRead(view.operations);
-  const answer = visible.findLast(
-    ({ kind, to, version }) => kind === "answer" && to === stale?.read.process && version.value === stale.read.output,
-  );
-  if (stale && answer) {
-    const text =
-      stale.newer.kind === "read"
-        ? `${stale.newer.process} had read a newer value, but ${answer.from} did not have it yet.`
-        : `${stale.newer.process}'s write was confirmed before it had reached ${answer.from}.`;
-    return { on: [markOf(answer)], title: `${answer.to}'s read is stale`, text, violation: "fault" };
-  }
+function focusOf({ stateOf }: StoreView): BoardFocus | undefined {
   for (const id of replicas) {
     const state = stateOf(id);
     const [read] = state.role === "replica" ? state.early : [];

@@ -8,7 +8,7 @@ import {
   type Outlook,
   type PlayView,
 } from "../lab-kit";
-import { repairAmong, repairOf, type Run, type Step } from "../lab-kit";
+import { reachableFrom, repairAmong, repairOf, type Run, type Step } from "../lab-kit";
 import {
   clientNames,
   enabledRequests,
@@ -58,6 +58,14 @@ function describeRegression({ node = "", message, recorded, before }: Step<Store
     : undefined;
 }
 
+/** Says whether a wait that never ends is the paper's. A real system would fail over, and resend lost messages. */
+function blockingOf(view: Scene): Partial<Outlook<Request>> {
+  if (!view.isAtRest) return {};
+  const blocks = !replicas.some((id) => 2 * reachableFrom(view, id, replicas).length > replicas.length);
+  const settings = blocks || view.settings.retries ? undefined : { retries: true };
+  return { tone: "warning", blocks, section: "§2.4", settings };
+}
+
 function describeWait(client: NodeId, view: Scene): Outlook<Request> {
   const offer = repairOf(view);
   for (const { id, early, pending, copy } of replicasIn(view)) {
@@ -84,7 +92,7 @@ function describeWait(client: NodeId, view: Scene): Outlook<Request> {
   return { headline: `${client} is waiting for a reply.`, detail, offer };
 }
 
-function situation(view: Scene): Outlook<Request> {
+export function situation(view: Scene): Outlook<Request> {
   const regression = view.recent.map(describeRegression).findLast((sentence) => sentence !== undefined);
   if (regression)
     return {
@@ -94,7 +102,11 @@ function situation(view: Scene): Outlook<Request> {
       offer: repairOf(view),
     };
   const waiting = view.operations.findLast(({ returned }) => returned === undefined);
-  if (waiting) return describeWait(waiting.process, view);
+  if (waiting)
+    return {
+      ...describeWait(waiting.process, view),
+      ...(view.connected(waiting.process, waiting.process) && blockingOf(view)),
+    };
   const all = replicasIn(view);
   const newest = all.map(({ copy }) => copy).reduce(laterVersion);
   const stale = all.filter(({ copy }) => laterVersion(copy, newest) !== copy).map(({ id }) => id);
@@ -109,6 +121,7 @@ function situation(view: Scene): Outlook<Request> {
       detail,
       tone: "warning",
       offer: repairAmong(view, [stale[0]]) ?? benReads(stale[0]),
+      ...(stale.some((id) => view.connected(id, id)) && blockingOf(view)),
     };
   const headline = newest.number === 0 ? "Nothing has been written yet." : "All three replicas hold the same version.";
   return { headline, detail, tone: "good", offer: annWrites(view) };
@@ -117,7 +130,6 @@ function situation(view: Scene): Outlook<Request> {
 const cutOffR3: Move<Request> = { kind: "isolate", node: "R3" };
 
 export const play: FreePlay<StoreTypes> = {
-  situation,
   requests,
   from: "your-turn#0",
   values: { operations: 2000, retries: true },

@@ -1,5 +1,5 @@
 // The recent writes, copies and answers of a run, which the picture draws along its lanes.
-import type { NodeId, Step } from "../lab-kit";
+import { sum, type NodeId, type Step, type Trace } from "../lab-kit";
 import type { StoreNode, StoreTypes, Version } from "./protocol";
 
 /** A version passes from one lane to another. */
@@ -20,7 +20,7 @@ export const copyOf = (state: StoreNode | undefined): Version | undefined =>
   state?.role === "replica" ? state.copy : undefined;
 
 /** Returns the transfers of these steps, ordered by position. */
-export function transfersIn(steps: readonly Step<StoreTypes>[]): readonly VersionTransfer[] {
+function transfersIn(steps: readonly Step<StoreTypes>[]): readonly VersionTransfer[] {
   const sentAt = new Map<number, number>();
   const heard = new Map<string, VersionTransfer>();
   const transfers: VersionTransfer[] = [];
@@ -65,4 +65,24 @@ export function versionRegressions(
       ? [[previous, answer] as const]
       : [];
   });
+}
+
+/** How many steps the picture looks back. */
+export const LOOKBACK = 150;
+/** The length of the time axis, on which each read and write takes one unit. */
+const WINDOW = 5;
+
+export const markOf = ({ kind, completed }: VersionTransfer): string => `${kind} ${completed}`;
+
+/** Places the recent transfers on the picture's time axis, and selects those that are in sight. */
+export function timeWindow(trace: Trace<StoreTypes>) {
+  const steps = trace.steps.slice(-LOOKBACK);
+  const transfers = transfersIn(steps);
+  const xOf = (step: number): number =>
+    sum(transfers.map((one) => (one.step > step ? 0 : one.kind === "copy" ? 0.25 : 1)));
+  const now = xOf(Infinity) + 0.6;
+  const end = Math.max(now + 0.2, WINDOW);
+  const start = end - WINDOW;
+  const visible = transfers.filter(({ step, from, to }) => from !== to && xOf(step) - 0.47 >= start);
+  return { steps, transfers, xOf, now, start, end, visible };
 }

@@ -1,15 +1,5 @@
-// Describes violations, and explains why each rule prevents them.
-import {
-  type Counterexample,
-  listPhrase,
-  type NodeId,
-  nodeRef,
-  phrase,
-  type Phrase,
-  valueRef,
-  type World,
-} from "../lab-kit";
-import { divergentPair } from "./presenter";
+// The correct value of a counter, and the cause of a violation without each rule.
+import { type Counterexample, listPhrase, type NodeId, nodeRef, phrase, type Phrase, type World } from "../lab-kit";
 import { valueText } from "./protocol";
 import { exampleElement, formatSigned } from "./sets";
 import { type CrdtTypes, includesUpdate, type Replica, type Request } from "./state";
@@ -19,19 +9,6 @@ export const expectedCount = ({ known }: Replica): number =>
   known.filter(({ does }) => does === "raise").length - known.filter(({ does }) => does === "lower").length;
 export const hasCorrectCount = (replica: Replica): boolean =>
   replica.of !== "counter" || valueText(replica) === formatSigned(expectedCount(replica));
-
-export const describeDivergence = (_: unknown, { states }: World<CrdtTypes>): Phrase => {
-  const [a = "", b = ""] = divergentPair(states) ?? [];
-  const valueAt = (id: NodeId) => valueRef(states[id] ? valueText(states[id]) : "");
-  return phrase`${nodeRef(a)} and ${nodeRef(b)} have received the same updates, yet ${nodeRef(a)} shows ${valueAt(a)} and ${nodeRef(b)} shows ${valueAt(b)}.`;
-};
-
-export const describeMiscount = (_: unknown, { states }: World<CrdtTypes>): Phrase => {
-  const [id, miscounted] = Object.entries(states).find(([, state]) => !hasCorrectCount(state)) ?? [];
-  return id === undefined || !miscounted
-    ? []
-    : phrase`${nodeRef(id)} shows ${valueRef(valueText(miscounted))} instead of ${valueRef(formatSigned(expectedCount(miscounted)))}.`;
-};
 
 /** Returns the replicas that made an update of this kind. */
 const authors = ({ states }: World<CrdtTypes>, kind: Request["type"]): readonly NodeId[] => [

@@ -1,13 +1,13 @@
 // The CRDT simulation: the same updates reach every replica in different orders, under a choice of data types.
 import { protocol } from "../lab-kit";
-import { causes, describeDivergence, describeMiscount, hasCorrectCount } from "./explanations";
+import { causes, hasCorrectCount } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { divergentPair, haveSameUpdates, presenter } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { type CrdtTypes, displayNames } from "./state";
-import { waiting } from "./waiting";
+import { describeDivergence, describeMiscount } from "./verdict";
 
 export default protocol<CrdtTypes>({
   title: "CRDTs",
@@ -103,7 +103,7 @@ export default protocol<CrdtTypes>({
   ...handlers,
   invariants: {
     same: {
-      title: "Replicas with the same updates have the same value",
+      title: "Whenever two replicas have the same updates, they have the same value",
       holds: (_, { states }) => divergentPair(states) === undefined,
       violated: describeDivergence,
     },
@@ -124,13 +124,13 @@ export default protocol<CrdtTypes>({
   picture,
   tints: ["α", "β", "γ", "δ"],
   ...presenter,
-  waiting,
   formerDefaults: [
     {
       settings: { retransmit: false },
       scenarios: { "last-euro": { steps: 9 }, "last-writer": { steps: 9 }, "book-returns": { steps: 9 } },
     },
   ],
+  situation,
   play,
   scenarios,
   featured: ["shopping-list", "plain-set", "observed-remove", "last-euro"],

@@ -9,6 +9,7 @@ import {
   type PlayView,
   reachableFrom,
   repairOf,
+  runningNodes,
 } from "../lab-kit";
 import { dataTypeNamed, isSetType } from "./data-types";
 import { hasCorrectCount } from "./explanations";
@@ -31,7 +32,7 @@ const hasConvergedOn = (view: CrdtView, value: string): boolean =>
     (one) => one.known.length === allUpdates(view).length && shortValueText(one) === value,
   );
 
-function situation(view: CrdtView): Outlook<Request> {
+export function situation(view: CrdtView): Outlook<Request> {
   const { nodes, stateOf, states, settings, inFlight } = view;
   const shown = (id: NodeId): string => shortValueText(stateOf(id)).replace("empty", "an empty list");
   const detail = `${joinList(nodes.map((id) => `${nameOf(id)} sees ${shown(id)}`))}.`;
@@ -40,13 +41,22 @@ function situation(view: CrdtView): Outlook<Request> {
     return { headline: `${joinList(divergent.map(nameOf))} have the same updates, but disagree.`, detail, tone: "bad" };
   if (!Object.values(states).every(hasCorrectCount))
     return { headline: "The counter no longer adds up to its updates.", detail, tone: "bad" };
+  const updates = allUpdates(view);
+  const behind = nodes.find((id) => stateOf(id).known.length < updates.length);
+  const running = runningNodes(view).map(([, { known }]) => known);
+  const isUnfinished =
+    behind !== undefined &&
+    running.some((known) => running.some((other) => other.some((one) => !includesUpdate(known, one))));
   const offline = nodes.find((id) => reachableFrom(view, id, nodes).length === 1);
   if (offline !== undefined) {
     const subject = nodes.length === 2 ? "The two replicas are out of touch" : `${nameOf(offline)} is offline`;
-    return { headline: `${subject}, but can go on making changes.`, detail, offer: repairOf(view) };
+    return {
+      headline: `${subject}, but can go on making changes.`,
+      detail,
+      offer: repairOf(view),
+      ...(isUnfinished && { blocks: true, section: "§2.2" }),
+    };
   }
-  const updates = allUpdates(view);
-  const behind = nodes.find((id) => stateOf(id).known.length < updates.length);
   if (behind !== undefined) {
     const { length } = updates.filter((one) => !includesUpdate(stateOf(behind).known, one));
     const isLost = !settings.retransmit && inFlight.length === 0;
@@ -56,6 +66,11 @@ function situation(view: CrdtView): Outlook<Request> {
         : "Not every update has reached everyone yet.",
       detail: `${nameOf(behind)} has yet to apply ${formatCount(length, "update")}. ${detail}`,
       offer: repairOf(view),
+      ...(view.isAtRest && { tone: "warning" }),
+      // The paper assumes that every update is resent or relayed until it has reached every replica.
+      blocks: isUnfinished ? false : undefined,
+      section: "§2.2",
+      settings: isLost ? { retransmit: true } : undefined,
     };
   }
   if (valueText(stateOf("R1")).startsWith("−"))
@@ -72,7 +87,6 @@ function situation(view: CrdtView): Outlook<Request> {
 }
 
 export const play: FreePlay<CrdtTypes> = {
-  situation,
   values: { changes: 99 },
   // A register's scripted values run out, so continue with values that nobody has written.
   requests: (node, { stateOf, steps, nodes }) => {

@@ -23,12 +23,14 @@ function updateLocally(replica: Replica, request: Request, here: Here): Replica 
   const { of, payloads, known } = replica;
   const before = changesBy(replica, here.self);
   const updateId: UpdateId = { by: here.self, nth: before + 1, does: request.type };
+  // A set type may refuse what another accepts. A register takes any value, even after its listed ones have run out.
+  const accepts = (name: string): boolean =>
+    request.type === "write" ||
+    dataTypeNamed(name)
+      .allowedUpdates(payloads[name], here.self, before)
+      .some(({ type }) => type === request.type);
   const results = comparedTypes(of)
-    .filter((name) =>
-      dataTypeNamed(name)
-        .allowedUpdates(payloads[name], here.self, before)
-        .some(({ type }) => type === request.type),
-    )
+    .filter(accepts)
     .map((name) => [name, dataTypeNamed(name).change(payloads[name], request, updateId, here)] as const);
   const next: Replica = {
     ...replica,

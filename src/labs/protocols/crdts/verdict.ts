@@ -1,5 +1,5 @@
 // Compares the replicas that have applied the same updates, and explains the result.
-import { type BoardFocus, type Run } from "../lab-kit";
+import { type BoardFocus, nodeRef, phrase, type Run, valueRef, type Violation, type ViolationReport } from "../lab-kit";
 import { isSetType } from "./data-types";
 import { expectedCount, hasCorrectCount } from "./explanations";
 import type { Row } from "./history";
@@ -8,7 +8,7 @@ import { valueText } from "./protocol";
 import { exampleElement, formatSet, formatSigned } from "./sets";
 import { type CrdtTypes, type Replica, nameOf } from "./state";
 
-export const valueId = ({ node }: Row): string => `${node} value`;
+export const valueId = ({ node }: Pick<Row, "node">): string => `${node} value`;
 
 /** How each type resolves concurrent updates. */
 const policies: Readonly<Record<string, string>> = {
@@ -29,23 +29,45 @@ function describeFlaw({ settings: { type }, rules }: Run<CrdtTypes>): string | u
   return type === "or-set" && !rules.causal ? "A removal overtook its addition." : undefined;
 }
 
-export function verdictOf(rows: readonly Row[], run: Run<CrdtTypes>): BoardFocus | undefined {
-  const miscounted = rows.find(({ replica }) => !hasCorrectCount(replica));
-  if (miscounted) {
-    const { node, replica } = miscounted;
-    const title = run.rules.merge ? "An update was lost" : "An update was counted twice";
-    const text = `${nameOf(node)} sees ${valueText(replica)}, but the updates add up to ${formatSigned(expectedCount(replica))}.`;
-    return { on: [valueId(miscounted)], title, text, violation: "fault" };
-  }
-  // Neighbouring rows come first, so that the ≠ between two rows crosses no other.
-  const pairs = rows
+/** Returns the pairs with the same updates. Neighbours come first, so that the ≠ between two rows crosses no other. */
+const comparablePairs = <R extends Pick<Row, "replica">>(rows: readonly R[]): readonly (readonly [R, R])[] =>
+  rows
     .flatMap((_, gap) => rows.slice(gap + 1).map((other, at) => [rows[at] ?? other, other] as const))
     .filter(([a, b]) => haveSameUpdates(a.replica, b.replica));
-  const divergent = pairs.find(([a, b]) => valueText(a.replica) !== valueText(b.replica));
-  if (divergent) {
-    const title = "Same updates, different results";
-    return { on: divergent.map(valueId), title, text: describeFlaw(run), violation: "conflict" };
-  }
+
+const replicasIn = ({ nodes, stateOf }: Violation<CrdtTypes>) =>
+  nodes.map((node) => ({ node, replica: stateOf(node) }));
+
+export function describeDivergence(_: unknown, view: Violation<CrdtTypes>): ViolationReport | undefined {
+  const pair = comparablePairs(replicasIn(view)).find(([a, b]) => valueText(a.replica) !== valueText(b.replica));
+  if (!pair) return undefined;
+  const [a, b] = [nodeRef(pair[0].node), nodeRef(pair[1].node)];
+  return {
+    sentence: phrase`${a} and ${b} have received the same updates, yet ${a} shows ${valueRef(valueText(pair[0].replica))} and ${b} shows ${valueRef(valueText(pair[1].replica))}.`,
+    callout: { title: "Same updates, different results", text: describeFlaw(view) },
+    on: pair.map(valueId),
+    conflict: true,
+  };
+}
+
+export function describeMiscount(_: unknown, view: Violation<CrdtTypes>): ViolationReport | undefined {
+  const miscounted = replicasIn(view).find(({ replica }) => !hasCorrectCount(replica));
+  if (!miscounted) return undefined;
+  const { node, replica } = miscounted;
+  const [shown, expected] = [valueText(replica), formatSigned(expectedCount(replica))];
+  return {
+    sentence: phrase`${nodeRef(node)} shows ${valueRef(shown)} instead of ${valueRef(expected)}.`,
+    callout: {
+      title: view.rules.merge ? "An update was lost" : "An update was counted twice",
+      text: `${nameOf(node)} sees ${shown}, but the updates add up to ${expected}.`,
+    },
+    on: [valueId(miscounted)],
+  };
+}
+
+/** Points out replicas that have converged. */
+export function verdictOf(rows: readonly Row[], run: Run<CrdtTypes>): BoardFocus | undefined {
+  const pairs = comparablePairs(rows);
   const orderOf = ({ applied }: Row) => applied.map(({ tag }) => tag).join();
   const reordered = pairs.findLast(([a, b]) => orderOf(a) !== orderOf(b));
   const isSettled = rows.every(({ applied, missing }) => applied.length > 1 && missing.length === 0);

@@ -12,10 +12,9 @@ import {
   type Table,
   type World,
 } from "../lab-kit";
-import { picture } from "./picture";
-import { play } from "./play";
+import { forgedEntryId, picture } from "./picture";
+import { play, situation } from "./play";
 import { forgedEntries, headHash, isAltered, type Ledger, originalEntries } from "./state";
-import { waiting } from "./waiting";
 
 const alteredIn = ({ states }: World<Ledger>): readonly NodeId[] =>
   Object.entries(states).flatMap(([id, state]) => (isAltered(state) ? [id] : []));
@@ -144,12 +143,16 @@ export default protocol<Ledger>({
   },
   invariants: {
     evident: {
-      violated: (_, world) => phrase`Entry 2 was changed at ${nodeList(alteredIn(world))}, and nobody noticed.`,
+      violated: (_, view) => ({
+        sentence: phrase`Entry 2 was changed at ${nodeList(alteredIn(view))}, and nobody noticed.`,
+        callout: { title: "The forgery goes unnoticed", text: "Every replica has checked, and found no difference." },
+        on: alteredIn(view).map((id) => forgedEntryId(id, view.nodes)),
+      }),
       title: "Tamper-evident: any change is noticed once all replicas have compared hashes",
       whenQuiet: true,
       holds: (all, { nodes }) =>
         !all.some(isAltered) ||
-        !all.every(({ heard }) => heard?.length === nodes.length - 1) ||
+        !all.every(({ heard }) => new Set(heard).size === nodes.length - 1) ||
         all.some(({ differs }) => differs.length > 0),
     },
   },
@@ -181,7 +184,7 @@ export default protocol<Ledger>({
           },
   },
 
-  waiting,
+  situation,
   play,
   featured: ["one-replica", "plain-log", "majority"],
   scenarios: {

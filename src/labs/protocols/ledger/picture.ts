@@ -20,10 +20,14 @@ const FORGER = "Forger";
 const hashId = (replica: NodeId, at: number): string => `${replica} hash ${at + 1}`;
 const lastHashId = (replica: NodeId): string => hashId(replica, originalEntries.length - 1);
 
+/** The mark of the entry that a forger changes. */
+export const forgedEntryId = (replica: NodeId, nodes: readonly NodeId[]): string =>
+  nodes.length <= FULL_ROWS_MAX ? `${replica} entry 2` : hashId(replica, 1);
+
 export function picture(_: World<Ledger>["states"], view: View<Ledger>): Board<Message> {
   const { nodes, stateOf, rules, step } = view;
   const isFull = nodes.length <= FULL_ROWS_MAX;
-  const entryId = (replica: NodeId): string => (isFull ? `${replica} entry 2` : hashId(replica, 1));
+  const entryId = (replica: NodeId): string => forgedEntryId(replica, nodes);
   const altered = nodes.filter((id) => isAltered(stateOf(id)));
   const checker = [view.focus, step?.node, step?.envelope?.from, ...nodes].find(
     (id) => id !== undefined && stateOf(id).heard,
@@ -154,5 +158,5 @@ function lessonOf(
         : rules.chain
           ? `${checker} compared hashes before the change.`
           : "Without the chain, the last hashes still match.";
-  return { on: [entryId(forged)], title: "The forgery goes unnoticed", text, violation: "fault" };
+  return { on: [entryId(forged)], title: `${checker} does not notice the forgery`, text };
 }

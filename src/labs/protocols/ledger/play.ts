@@ -1,12 +1,20 @@
 // Free play: the user is the forger, and chooses when the replicas compare their hashes.
-import { type FreePlay, joinList, type Move, type NodeId, type Outlook, type PlayView } from "../lab-kit";
+import {
+  describeObstacles,
+  type FreePlay,
+  joinList,
+  type Move,
+  type NodeId,
+  type Outlook,
+  type PlayView,
+} from "../lab-kit";
 import { isAltered, type Ledger, type Replica } from "./state";
 
 type Request = Ledger["request"];
 
 const ask = (type: Request["type"], node: NodeId): Move<Request> => ({ kind: "request", node, request: { type } });
 const isComparing = ({ heard }: Replica, nodes: readonly NodeId[]): boolean =>
-  heard !== null && heard.length < nodes.length - 1;
+  heard !== null && new Set(heard).size < nodes.length - 1;
 
 /** Returns the replica that the user's latest move asked to compare, once it has finished. */
 function finishedChecker({ recent: [move], stateOf, nodes }: PlayView<Ledger>): NodeId | undefined {
@@ -15,10 +23,15 @@ function finishedChecker({ recent: [move], stateOf, nodes }: PlayView<Ledger>): 
     : undefined;
 }
 
-function situation(view: PlayView<Ledger>): Outlook<Request> {
+export function situation(view: PlayView<Ledger>): Outlook<Request> {
   const { nodes, stateOf, rules } = view;
   const comparing = nodes.find((id) => isComparing(stateOf(id), nodes));
-  if (comparing) return { headline: `${comparing} is collecting the others' last hashes.` };
+  if (comparing) {
+    const headline = `${comparing} is collecting the others' last hashes.`;
+    if (!view.isAtRest || !view.connected(comparing, comparing)) return { headline };
+    const detail = `A real replica would ask again, or compare the hashes that it has.${describeObstacles(view, comparing, nodes)}`;
+    return { headline, detail, tone: "warning", blocks: false };
+  }
   const forged = nodes.filter((id) => isAltered(stateOf(id)));
   const honest = nodes.filter((id) => !forged.includes(id));
   const offer = honest[0] === undefined ? undefined : ask("alter", honest[0]);
@@ -48,7 +61,6 @@ function situation(view: PlayView<Ledger>): Outlook<Request> {
 }
 
 export const play: FreePlay<Ledger> = {
-  situation,
   from: "your-turn#0",
   settings: ["nodes"],
   faults: [],
@@ -63,6 +75,8 @@ export const play: FreePlay<Ledger> = {
       lesson: "Hashes show that copies differ, but not which one is true.",
       reached: ({ states, nodes }) =>
         Object.values(states).some((one) => !isAltered(one) && one.differs.length === nodes.length - 1),
+      failed: ({ states }) =>
+        Object.values(states).every(isAltered) ? "Every copy is forged, so no honest replica is left." : undefined,
       showMe: [ask("alter", "R1"), ask("alter", "R2"), ask("compare", "R3")],
     },
     unnoticed: {

@@ -1,5 +1,14 @@
 // Describes timestamps that contradict causality, and explains how the missing rule caused them.
-import { type Counterexample, nodeRef, type Phrase, phrase, valueRef, type Violation, type World } from "../lab-kit";
+import {
+  type Counterexample,
+  nodeRef,
+  type Phrase,
+  phrase,
+  valueRef,
+  type Violation,
+  type ViolationReport,
+  type World,
+} from "../lab-kit";
 import { type CausalityViolation, formatClock, formatSpan, type PhysicalTypes, type Rules } from "./protocol";
 
 type ClocksWorld = World<PhysicalTypes>;
@@ -12,7 +21,7 @@ const violationAt = (
   claim: CausalityViolation["claim"],
 ): CausalityViolation | undefined => states[event?.node ?? ""]?.broken.findLast((one) => one.claim === claim);
 
-export const violations: Readonly<Record<CausalityViolation["claim"], (world: ClocksWorld, event: Event) => Phrase>> = {
+const sentences: Readonly<Record<CausalityViolation["claim"], (world: ClocksWorld, event: Event) => Phrase>> = {
   order: (world, event) => {
     const violation = violationAt(world, event, "order");
     return violation && event?.node !== undefined
@@ -30,6 +39,23 @@ export const violations: Readonly<Record<CausalityViolation["claim"], (world: Cl
       : [];
   },
 };
+
+export function describeViolation(claim: CausalityViolation["claim"], view: Violation<PhysicalTypes>): ViolationReport {
+  const isBroken = (node: string): boolean => view.stateOf(node).broken.some((one) => one.claim === claim);
+  const node = view.nodes.find(isBroken) ?? "";
+  const { stamp = 0, cause = 0 } = view.stateOf(node).broken.findLast((one) => one.claim === claim) ?? {};
+  const callout =
+    claim === "anomaly"
+      ? {
+          title: "By the clocks, the answer precedes the call",
+          text: "The call was quicker than the gap between the clocks.",
+        }
+      : {
+          title: view.rules["never-back"] ? "An effect is stamped before its cause" : "Time runs backwards",
+          text: `${node} stamps ${formatClock(stamp)} after an event at ${formatClock(cause)}.`,
+        };
+  return { sentence: sentences[claim](view, view.step), callout, on: [node] };
+}
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<PhysicalTypes>) => Phrase>> = {
   "never-back": (last) => {

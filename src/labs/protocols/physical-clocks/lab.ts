@@ -1,10 +1,11 @@
 // The physical-clocks simulation: settings, rules, properties and guide.
 import { type Invariant, protocol } from "../lab-kit";
-import { causes, violations } from "./explanations";
+import { causes, describeViolation } from "./explanations";
 import { measures } from "./measures";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { situation } from "./situation";
 import {
   type CausalityViolation,
   enabledRequests,
@@ -27,7 +28,7 @@ const processes = ["P0", "P1", "P2", "P3", "P4", "P5"];
 
 const invariantFor = (claim: CausalityViolation["claim"], title: string): Invariant<PhysicalTypes> => ({
   title,
-  violated: (_, world) => violations[claim](world, world.step),
+  violated: (_, view) => describeViolation(claim, view),
   holds: (all) => all.every(({ broken }) => !broken.some((one) => one.claim === claim)),
 });
 
@@ -190,6 +191,7 @@ export default protocol<PhysicalTypes>({
       },
     },
   ],
+  situation,
   play,
   featured: ["two-clocks", "an-hour-ahead", "telephone", "set-back"],
   scenarios,

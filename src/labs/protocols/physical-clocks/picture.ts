@@ -129,7 +129,7 @@ export function picture(_: unknown, view: ClocksView): Board<Message> {
   );
   const isBusy = nodes.length > 2 || back !== undefined;
   const faces = row(nodes.map((node) => clockFace(node, view)));
-  return board(column([space(1.5), faces, chart, callout(focusOf(view, call.length === 2, back, settled))]), {
+  return board(column([space(1.5), faces, chart, callout(focusOf(view, call.length === 2, settled))]), {
     arrows: [call.length === 2 && callArrow, ...setbackArrows(back)],
     message: ({ type }, from, to) => ({ ...routeOf(type, from, to), quiet: type === "time" && isBusy }),
     description: `${lines.map(({ node, points }) => `${node} is ${formatSpan(points.at(-1)?.[1] ?? 0)} ahead of true time.`).join(" ")} ${summary}.`,
@@ -244,33 +244,8 @@ function eventsAround(step: ClocksStep | undefined) {
   });
 }
 
-function focusOf(
-  { nodes, stateOf, step }: ClocksView,
-  hasCall: boolean,
-  back: ClocksStep | undefined,
-  settled: number,
-): BoardFocus | undefined {
-  for (const node of nodes) {
-    const { claim, stamp, cause } = stateOf(node).broken.at(-1) ?? {};
-    if (stamp === undefined || cause === undefined) continue;
-    const violation = "fault";
-    if (claim === "order")
-      return {
-        on: [back ? "later" : node],
-        title: back ? "Time runs backwards" : "An effect is stamped before its cause",
-        text: back
-          ? `${back.node} copied ${back.envelope?.from}'s clock, so a later event gets an earlier time.`
-          : `${node} stamps ${formatClock(stamp)} after an event at ${formatClock(cause)}.`,
-        violation,
-      };
-    const text = "The call was quicker than the gap between the clocks.";
-    return {
-      on: hasCall ? ["effect", "cause"] : [node],
-      title: "By the clocks, the answer precedes the call",
-      text,
-      violation,
-    };
-  }
+function focusOf({ step, violation }: ClocksView, hasCall: boolean, settled: number): BoardFocus | undefined {
+  if (violation) return undefined;
   if (hasCall)
     return {
       on: ["effect"],

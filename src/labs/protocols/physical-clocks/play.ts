@@ -2,10 +2,9 @@
 import type { FreePlay } from "../lab-kit";
 import { errorOf, isGross } from "./measures";
 import { hour, type PhysicalTypes } from "./protocol";
-import { setAhead, situation, telephone } from "./situation";
+import { setAhead, telephone } from "./situation";
 
 export const play: FreePlay<PhysicalTypes> = {
-  situation,
   from: "together#again",
   values: ({ settings }) => ({ calls: 999, messages: settings.messages > 0 ? 1000 : 0 }),
   settings: ["drift", "every", "apart", "refuse"],
@@ -21,6 +20,10 @@ export const play: FreePlay<PhysicalTypes> = {
       reached: (view) =>
         view.played.filter(({ kind }) => kind === "clock").length === 1 &&
         view.nodes.every((id) => isGross(errorOf(id, view))),
+      failed: ({ played }) =>
+        played.filter(({ kind }) => kind === "clock").length > 1
+          ? "You have changed a clock twice. Once is enough."
+          : undefined,
       showMe: [setAhead("P1")],
     },
     anomaly: {
@@ -29,8 +32,7 @@ export const play: FreePlay<PhysicalTypes> = {
       lesson:
         "Timestamps respect external causality only while clock skew is smaller than the delay of an external message.",
       from: "telephone#0",
-      reached: ({ states }) =>
-        Object.values(states).some(({ broken }) => broken.some(({ claim }) => claim === "anomaly")),
+      reached: ({ violated }) => violated.includes("no-anomaly"),
       showMe: [telephone("P0", "P2")],
     },
   },

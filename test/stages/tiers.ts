@@ -26,6 +26,7 @@ const EXHAUSTIVE = [
   "test/labs/common/shared-runs.test.ts",
   "test/labs/common/single-fault.test.ts",
   "test/labs/protocols/spanner.test.ts",
+  "test/labs/referees/referees.test.ts",
   "test/labs/common/stories.test.ts",
   "test/labs/charts/studies.test.ts",
   "test/labs/charts/study-pictures.test.ts",

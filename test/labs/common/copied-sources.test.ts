@@ -7,14 +7,10 @@ import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { findLab } from "../../../src/labs/index";
 import { labFrom } from "../../own-lab";
+import { builtInSources, editedCopy } from "../edited-copy";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
-const script: string = "../../../scripts/build/lab-kit.mjs";
-const sources: Record<string, { entry: string; modules: Record<string, string> }> = (
-  await import(script)
-).simulationSources();
-
-describe.each(Object.entries(sources))("the source of %s", (id, { entry, modules }) => {
+describe.each(Object.entries(builtInSources))("the source of %s", (id, { entry, modules }) => {
   it("compiles as a user's file, and plays every scenario as the built-in simulation does", () => {
     const [copy, original] = [labFrom({ [`my-${id}.lab.ts`]: entry, ...modules }), findLab(id)!];
     expect(smokeTest(copy)).toBeUndefined();
@@ -25,18 +21,12 @@ describe.each(Object.entries(sources))("the source of %s", (id, { entry, modules
   });
 });
 
-function copyWith(id: string, before: string, after: string) {
-  const { entry, modules } = sources[id]!;
-  const [path, text] = Object.entries(modules).find(([, source]) => source.includes(before))!;
-  return labFrom({ [`my-${id}.lab.ts`]: entry, ...modules, [path]: text.replace(before, after) });
-}
-
 it.each([
   ["raft", "a vote that a crash erases", '["role", "votes"', '["votedFor", "role", "votes"', "safety"],
   ["raft", "a candidate that never retries", "resetElectionTimer(candidate, here);", "", "liveness"],
   ["paxos", "a stale promise that is counted", '"trying" && number === ledger.lastTried', '"trying"', "random"],
 ])("a survey of a copy of %s finds %s", (id, _, before, after, kind) => {
-  expect(runToEnd(surveyLab(copyWith(id, before, after), defaultSearchBounds)).finding?.kind).toBe(kind);
+  expect(runToEnd(surveyLab(editedCopy(id, before, after), defaultSearchBounds)).finding?.kind).toBe(kind);
 });
 
 it.each(["ledger", "consistency", "chord", "bitcoin", "crdts", "transaction-commit"])(
@@ -47,7 +37,7 @@ it.each(["ledger", "consistency", "chord", "bitcoin", "crdts", "transaction-comm
 );
 
 it("a copy of Raft whose commit rule was changed loses a committed entry", () => {
-  const copy = copyWith("raft", "entry.term === term || !rules.ownTerm", "true");
+  const copy = editedCopy("raft", "entry.term === term || !rules.ownTerm", "true");
   expect(runToEnd(surveyLab(copy, defaultSearchBounds)).finding).toMatchObject({ property: "leaderCompleteness" });
   // The tutorial suggests this scenario.
   const verdicts = scenarioRun(copy, scenarioOf(copy, "figure-8")).verdicts();

@@ -1,0 +1,75 @@
+// Reduces a recording to what a referee may see.
+import { mapValues } from "../../../src/base/maps";
+import { emptyHistory, historyEvents } from "../../../src/kernel/client-history";
+import { perfectClock, readClock } from "../../../src/kernel/clocks";
+import type { Recording } from "../../../src/kernel/recording";
+import type { AnyRun } from "./referee";
+
+type AnyStep = AnyRun["steps"][number];
+
+function momentsOf({ worlds, schedules, events, model }: Recording): AnyRun["moments"] {
+  let delivered = 0;
+  const firstPacket = model.init.nextPacket - model.init.packets.length;
+  return worlds.map(({ nodes, packets, timers, cuts, nextPacket }, index) => {
+    const { now, clocks } = schedules[index]!;
+    if (events[index - 1]?.action.type === "deliver") delivered++;
+    return {
+      at: now,
+      clock: (node) => readClock(clocks[node] ?? perfectClock, now),
+      states: mapValues(nodes, ({ state }) => state),
+      up: model.nodes.filter((node) => nodes[node]!.up),
+      inFlight: packets,
+      lost: nextPacket - firstPacket - delivered - packets.length,
+      timers,
+      cuts,
+    };
+  });
+}
+
+function stepsOf({ events, worlds }: Recording): readonly AnyStep[] {
+  const origins = new Map<number, AnyStep | undefined>();
+  return events.flatMap(({ index, action, node, clock = 0, packet, sent, recorded = [] }) => {
+    const origin = packet && origins.get(packet.id);
+    const step: AnyStep | undefined =
+      node === undefined
+        ? undefined
+        : {
+            index,
+            kind: action.type,
+            node,
+            clock,
+            before: worlds[index]!.nodes[node]!.state,
+            after: worlds[index + 1]!.nodes[node]!.state,
+            request: action.type === "input" ? action.input : undefined,
+            received: packet?.message,
+            from: packet?.from,
+            origin,
+            sent,
+            clientEvents: recorded,
+          };
+    // A duplicate has the origin of its original.
+    for (const { id } of sent) origins.set(id, step ?? origin);
+    return step ?? [];
+  });
+}
+
+/** Returns a function that gives the run up to any number of steps. */
+export function observe(recording: Recording): (length: number) => AnyRun {
+  const [moments, allSteps, { nodes }] = [momentsOf(recording), stepsOf(recording), recording.model];
+  const initial = moments[0]!.states;
+  return (length) => {
+    const steps = allSteps.filter(({ index }) => index < length);
+    const changes = steps.filter(({ before, after }) => after !== before);
+    return {
+      nodes,
+      initial,
+      moments: moments.slice(0, length + 1),
+      steps,
+      everHeld: [
+        ...nodes.map((node) => ({ node, state: initial[node] })),
+        ...changes.map(({ node, after }) => ({ node, state: after })),
+      ],
+      clientEvents: historyEvents(recording.worlds[length]!.history ?? emptyHistory),
+    };
+  };
+}

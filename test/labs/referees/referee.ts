@@ -1,0 +1,80 @@
+// A referee restates an invariant from its title and the paper, independently of the simulation's own predicate. These
+// types are all that it sees of a run: no rules, settings or explanations, and only the state fields that it lists.
+import type { ClientEvent } from "../../../src/kernel/client-history";
+import type { ParameterValue } from "../../../src/kernel/model";
+import type { Link, NetAction, Packet, Timer } from "../../../src/kernel/world";
+import type { RequestOf, RuleOf, SettingsOf, Types } from "../../../src/lab-kit/public/contract";
+
+/** The whole system between two steps. */
+export interface Moment<S, M> {
+  /** True time. */
+  readonly at: number;
+  /** The reading of a node's own clock. */
+  clock(node: string): number;
+  readonly states: Readonly<Record<string, S>>;
+  /** The nodes that have not crashed, including paused ones. */
+  readonly up: readonly string[];
+  readonly inFlight: readonly Packet<M>[];
+  /** The number of messages lost so far. */
+  readonly lost: number;
+  readonly timers: readonly Timer[];
+  readonly cuts: readonly Link[];
+}
+
+/** A step at a node, from `moments[index]` to `moments[index + 1]`. */
+export interface Step<S, M, R> {
+  readonly index: number;
+  readonly kind: NetAction<R>["type"];
+  readonly node: string;
+  /** The reading of the node's own clock. */
+  readonly clock: number;
+  readonly before: S;
+  readonly after: S;
+  readonly request: R | undefined;
+  readonly received: M | undefined;
+  readonly from: string | undefined;
+  /** The step that sent `received`, unless it was in flight from the start. */
+  readonly origin: Step<S, M, R> | undefined;
+  readonly sent: readonly Packet<M>[];
+  readonly clientEvents: readonly ClientEvent[];
+}
+
+export interface ObservedRun<S, M, R> {
+  readonly nodes: readonly string[];
+  readonly initial: Readonly<Record<string, S>>;
+  readonly moments: readonly Moment<S, M>[];
+  readonly steps: readonly Step<S, M, R>[];
+  /** Every state that any node has had, including those that a crash erased. */
+  readonly everHeld: readonly { readonly node: string; readonly state: S }[];
+  readonly clientEvents: readonly ClientEvent[];
+}
+
+type KeyOf<S> = S extends unknown ? keyof S : never;
+type Visible<S, K> = S extends unknown ? Pick<S, K & keyof S> : never;
+
+/** A run in which only the state fields `K` are visible. History variables must not be among them. */
+export type RunOf<T extends Types, K extends KeyOf<T["state"]>> = ObservedRun<
+  Visible<T["state"], K>,
+  T["message"],
+  RequestOf<T>
+>;
+
+/** Returns true if the run violates the invariant. It must then object to every longer run too. */
+type Objects<R> = { objects(run: R): boolean }["objects"];
+
+/**
+ * A referee for an invariant that refers to something that no run reveals, such as the size of a window. It is written
+ * for one value, and is consulted only about runs with that value.
+ */
+interface NarrowReferee<R, Settings, Rule> {
+  readonly only: { readonly settings?: Partial<Settings>; readonly without?: Rule };
+  readonly objects: Objects<R>;
+}
+
+/** A protocol's referees, by the ids of its invariants. */
+export type Referees<T extends Types, K extends KeyOf<T["state"]>> = Readonly<
+  Record<string, Objects<RunOf<T, K>> | NarrowReferee<RunOf<T, K>, SettingsOf<T>, RuleOf<T>>>
+>;
+
+export type AnyRun = ObservedRun<unknown, unknown, unknown>;
+export type AnyReferee = Objects<never> | NarrowReferee<never, Record<string, ParameterValue>, string>;

@@ -1,0 +1,39 @@
+// No simulation may say that an invariant holds in a run to which the invariant's referee objects.
+import { describe, expect, it } from "vitest";
+import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
+import { labs } from "../../../src/labs/index";
+import { editedCopy } from "../edited-copy";
+import { compare, report } from "./compare";
+import { edits } from "./edits";
+import { referees } from "./index";
+import { runsOf, runsWithEveryRule } from "./runs";
+
+const askedEffort = process.env["REFEREE_EFFORT"];
+const effort = Number(askedEffort ?? 1);
+
+describe.each(labs.filter(({ id }) => id in referees))("the referees of $id", (lab) => {
+  const own = referees[lab.id] ?? {};
+
+  it("cover every invariant", () => {
+    const invariants = lab.build(modelCheckingSetup(lab)).properties.filter(({ kind }) => kind === "always");
+    expect(Object.keys(own).sort()).toEqual(invariants.map(({ id }) => id).sort());
+  });
+
+  it("each object to some run, but never to one that is said to hold", () => {
+    const { fired, missed, unconfirmed } = compare(own, runsOf(lab, effort));
+    // Either a weak referee or a false alarm, which only a person can tell apart.
+    if (askedEffort)
+      for (const line of report(lab, `${lab.id}.unconfirmed`, unconfirmed)) console.log(`Unconfirmed: ${line}`);
+    expect(report(lab, lab.id, missed)).toEqual([]);
+    const firedByEdits = edits.filter((edit) => edit.lab === lab.id).map(({ breaks }) => breaks);
+    expect(Object.keys(own).filter((id) => !fired.has(id) && !firedByEdits.includes(id))).toEqual([]);
+  });
+
+  it.each(edits.filter((edit) => edit.lab === lab.id))("agree with a copy about $bug", ({ breaks, replace }) => {
+    const copy = editedCopy(lab.id, ...replace);
+    const { fired, missed } = compare(own, runsWithEveryRule(copy, effort));
+    // The saved run names the built-in simulation, so it replays once the same edit is made there.
+    expect(report(lab, `${lab.id}.edited`, missed), `after replacing ${replace.join(" with ")}`).toEqual([]);
+    expect(fired).toContain(breaks);
+  });
+});

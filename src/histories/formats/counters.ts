@@ -1,9 +1,11 @@
 // Interprets the events of counters: increments that return the new total, and tests that keep one counter per key and
 // read several at once, as a map.
 import { isObject } from "../../base/json";
+import { sum } from "../../base/numbers";
 import { keyName, type JsonValue } from "../history";
 import { type InterpretedEvent, type RecordedEvent } from "./events";
 import { inferOperationKind, isIncrement } from "./operation-names";
+import { candidateAccessors } from "./versioned-reads";
 
 export const incrementResultsRemark = "Each increment was taken to return the new total, which was checked too.";
 
@@ -25,6 +27,8 @@ export function interpretCounters(
   const keys = new Set(increments.flatMap(({ type, value }) => (type === "invoke" ? [counterName(value)] : [])));
   if (maps.every((map) => map !== undefined) && maps.some((map) => Object.keys(map).some((key) => keys.has(key))))
     return countersByKey(increments);
+  const stamped = stampedCounter(events, increments, valueOf);
+  if (stamped) return stamped;
   const amounts = new Map<string, JsonValue>();
   const returnsTotals = increments.some((event) => {
     if (event.type === "invoke") amounts.set(event.process, valueOf(event));
@@ -40,6 +44,33 @@ export function interpretCounters(
   return {
     refine: (_, generic) => (generic.kind === "add" ? { ...generic, total: generic.value } : generic),
     remarks: [incrementResultsRemark],
+  };
+}
+
+/** Handles reads that return a timestamp or a version with the total, as a pair or a map. */
+function stampedCounter(
+  events: readonly RecordedEvent[],
+  increments: readonly RecordedEvent[],
+  valueOf: (event: RecordedEvent) => JsonValue,
+): CounterReading | undefined {
+  const reads = events.filter(({ f }) => inferOperationKind(f, null) === "read");
+  // A read with an argument may ask for the total at an earlier time.
+  if (reads.some((event) => event.type === "invoke" && valueOf(event) !== null)) return undefined;
+  const results = reads.flatMap((event) => (event.type === "ok" && valueOf(event) !== null ? [valueOf(event)] : []));
+  if (results.length === 0) return undefined;
+  const numeric = candidateAccessors(results).filter((total) => results.every((one) => typeof total(one) === "number"));
+  // If both halves of the pairs are numbers, the timestamp is the one that the increments cannot add up to.
+  const amounts = increments.filter(({ type }) => type === "invoke").map(valueOf);
+  const most = sum(amounts.map((amount) => (typeof amount === "number" ? Math.abs(amount) : 1)));
+  const [total, rival] =
+    numeric.length > 1 ? numeric.filter((each) => results.some((one) => Number(each(one)) <= most)) : numeric;
+  if (!total || rival) return undefined;
+  return {
+    refine: (event, generic) =>
+      generic.kind === "read" && event.type === "ok" ? { ...generic, value: total(valueOf(event)) ?? null } : generic,
+    remarks: [
+      "The reads return a timestamp or a version with each total. Only the totals that were read were checked.",
+    ],
   };
 }
 

@@ -37,7 +37,7 @@ const isStructure = (value: JsonValue | undefined): boolean => typeof value === 
 type Accessor = (read: JsonValue) => JsonValue | undefined;
 
 /** Returns the candidate accessors for the value: a named field of a map, or either half of a pair. */
-function candidateAccessors(reads: readonly JsonValue[]): readonly Accessor[] {
+export function candidateAccessors(reads: readonly JsonValue[]): readonly Accessor[] {
   if (reads.every((read) => asRecord(read) !== undefined)) {
     const name = valueNames.find((field) => reads.every((read) => asRecord(read)?.[field] !== undefined));
     return name === undefined ? [] : [(read) => asRecord(read)?.[name]];

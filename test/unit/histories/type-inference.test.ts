@@ -250,3 +250,20 @@ describe("real-world history formats", () => {
     ],
   ])("%s", (_, text, expected) => expect(typeOf(text)).toBe(expected));
 });
+
+describe("a counter whose reads return a timestamp with the total", () => {
+  const verdictOf = (read: string): string => {
+    const parsed = history(`0  :inc  nil\n0  :read  nil  ${read}`);
+    return `${applicableModels(parsed.history)[0]} ${judged(parsed).verdict.type}`;
+  };
+
+  it.each(['["t2" N]', '[N "t2"]', "[1700000000 N]", "{:ts 1700000000, :value N}"])(
+    "is checked by its totals: %s",
+    (read) => {
+      expect([1, 0].map((total) => verdictOf(read.replace("N", String(total))))).toEqual([
+        "counter holds",
+        "counter violated",
+      ]);
+    },
+  );
+});

@@ -2,7 +2,7 @@
 import { join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { withoutParts } from "../lab-kit/charts/study-parts";
-import { formatCount } from "../base/text";
+import { formatCount, joinList } from "../base/text";
 import { audienceOf, mayPublish } from "../reading/publishing/audience";
 import type { Audience, LabRegistry } from "../reading/session/session";
 import { referencedLabIds } from "../reading/session/referenced-labs";
@@ -23,7 +23,7 @@ import {
   createLabRegistry,
   shippedLabs,
 } from "./read-labs";
-import { folderName, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
+import { folderName, labFoldersOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
 import { findExposures } from "./repository";
 import { contactWarnings, fingerprintsOf, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
@@ -59,9 +59,9 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     .filter((name) => !name.startsWith(".")) // such as macOS's .DS_Store
     .map((name) => resolve(installation, "sessions", name));
   const listed = folders.length > 0 ? folders : shipped;
-  const projects = [...new Set(folders.map(projectRootOf))];
-  const userLabs = await findUserLabs(projects);
-  const written = await readSeasons(listed, userLabs);
+  const labFolders = [...new Set(folders.flatMap(labFoldersOf))];
+  const userLabs = await findUserLabs(labFolders);
+  const written = await readSeasons(listed, userLabs, labFolders);
   const audience = request.audience ?? audienceOf(written.map(({ season }) => season));
   const isShipped = (folder: string): boolean => shipped.includes(resolve(folder));
   const sources = written.map((source) =>
@@ -72,6 +72,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const registry = createLabRegistry(labs);
   const guides = await readSeasons(
     shipped.filter((folder) => !listed.some((each) => resolve(each) === folder)),
+    [],
     [],
   );
   const builtInSeasons = [...sources.filter(({ folder }) => isShipped(folder)), ...guides].map(({ season }) => season);
@@ -138,6 +139,7 @@ const registryWith = (userLabs: readonly UserLabSource[]): LabRegistry =>
 async function readSeasons(
   folders: readonly string[],
   userLabs: readonly UserLabSource[],
+  labFolders: readonly string[],
 ): Promise<readonly SeasonFolder[]> {
   const names = folders.map((folder) => folderName(folder).toLowerCase());
   const twice = names.find((name, index) => names.indexOf(name) !== index);
@@ -145,7 +147,9 @@ async function readSeasons(
   const registry = registryWith(userLabs);
   const seasons = await Promise.all(folders.map((folder) => readSeasonFolder(folder, registry)));
   const errors = seasons.flatMap((season) => season.errors);
-  if (errors.length > 0) throw new Error(errors.join("\n"));
+  const lacksLab = labFolders.length > 0 && errors.some((error) => error.includes("Unknown simulation"));
+  const searched = lacksLab ? [`Your own simulations were looked for in ${joinList(labFolders)}.`] : [];
+  if (errors.length > 0) throw new Error([...errors, ...searched].join("\n"));
   return seasons;
 }
 

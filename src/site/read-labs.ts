@@ -36,10 +36,10 @@ export function createLabRegistry(labs: readonly SiteLab[]): LabRegistry {
   };
 }
 
-/** As in the editor, a shipped simulation or an earlier project wins when two have the same id. */
-export async function findUserLabs(projects: readonly string[]): Promise<readonly UserLabSource[]> {
+/** As in the editor, a shipped simulation or an earlier folder wins when two have the same id. */
+export async function findUserLabs(folders: readonly string[]): Promise<readonly UserLabSource[]> {
   const found = new Map<string, UserLabSource>();
-  for (const folder of projects.map((project) => join(project, "labs"))) {
+  for (const folder of folders) {
     for (const name of await listFolder(folder)) {
       const id = name.slice(0, -extension.length);
       const isTaken = found.has(id) || shippedLabs.some((lab) => lab.id === id);

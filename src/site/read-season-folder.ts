@@ -29,6 +29,12 @@ export interface SeasonFolder {
 export const projectRootOf = (folder: string): string =>
   basename(resolve(folder, "..")) === "sessions" ? join(folder, "../..") : folder;
 
+/** Returns the folders that may hold a season's own simulations. Outside `sessions`, `labs` may be inside or beside it. */
+export const labFoldersOf = (folder: string): readonly string[] =>
+  projectRootOf(folder) === folder
+    ? [join(folder, "labs"), join(folder, "../labs")]
+    : [join(projectRootOf(folder), "labs")];
+
 /** Returns the call links that were moved out of the files of a season's project. */
 export const readMovedCalls = async (folder: string): Promise<readonly string[]> =>
   parseMovedCalls(await readText(join(projectRootOf(folder), callLinksFile)));

@@ -228,6 +228,20 @@ describe("publishing a season", () => {
     expect(existsSync(site.out)).toBe(false);
   });
 
+  it("finds the simulations beside a season that is not in sessions/, or says where it looked", async () => {
+    const site = project();
+    const session = (lab: string): string =>
+      `---\nid: a\nnumber: 1\nmeeting: 2001-03-04\ntitle: A\nreadings: []\n---\n[run](lab:${lab})\n`;
+    const folder = join(site.root, "season");
+    site.write("season/1-a.md", session("ours"));
+    await site.publish(folder);
+    expect(site.paths().some((path) => path.includes("ours"))).toBe(true);
+    site.write("season/1-a.md", session("nothing"));
+    await expect(site.publish(folder)).rejects.toThrow(
+      `looked for in ${join(folder, "labs")} and ${join(site.root, "labs")}.`,
+    );
+  });
+
   it("copies the files and pages that a text refers to, and only from the season's folder", async () => {
     const site = project();
     const links = ["rules.md", "gone.pdf", "link.pdf", "notes/1.txt", "paper.pdf", "alias.txt", "run.js", "clip.mp4"];

@@ -61,7 +61,14 @@ export const moveName = (at: LabPosition, move: Move): string => genericNames(mo
 function namesOf(at: LabPosition, move: Move): readonly string[] {
   const [[action, another], { presenter }] = [actionsOf(at, move), at.lab];
   const commands = action && !another ? [commandPhrase(action, worldAt(at), presenter)] : [];
-  return [...genericNames(move), moveLabel(at, move), ...commands.map((command) => phraseToText(command))];
+  const names = [moveLabel(at, move), ...commands.map((command) => phraseToText(command))];
+  return [...genericNames(move), ...names, ...formerNames(move)];
+}
+
+/** Returns the names that earlier releases gave a move in some simulations. Scripts may still use them. */
+function formerNames(move: Move): readonly string[] {
+  if (move.kind === "crash") return [`Let ${move.node} leave`, `Silence ${move.node}`];
+  return move.kind === "restart" ? [`Let ${move.node} come back`] : [];
 }
 
 const SUGGESTIONS_MAX = 12;

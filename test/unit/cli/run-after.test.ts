@@ -49,3 +49,7 @@ it("lists the most similar actions first, one to a line", () => {
 it("cuts all links of a node that free play keeps connected", () => {
   expect(run("consistency", ["0:Cut all links of Ann"])).toContain("The link between R1 and Ann is cut.");
 });
+
+it("accepts the names that earlier releases gave a crash and a restart", () => {
+  expect(run("paxos", ["5:Let A leave", "6:Let A come back"])).toBe(run("paxos", ["5:crash A", "6:restart A"]));
+});

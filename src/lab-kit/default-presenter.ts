@@ -43,15 +43,29 @@ export const defaultPresenter = <S extends object, M extends { readonly type: st
 
 const [CHANGES_MAX, VALUE_LENGTH_MAX] = [4, 40];
 
+function changedFields(before: object, after: object, hidden: readonly string[]): readonly string[] {
+  const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
+  return Object.keys({ ...before, ...after }).filter(
+    (key) => !hidden.includes(key) && !deepEqual(old.get(key), now.get(key)),
+  );
+}
+
+/** Names the fields that a crash reset. */
+export function describeLoss(before: object, after: object, hidden: readonly string[]): Phrase {
+  const fields = changedFields(before, after, hidden);
+  return fields.length === 0 ? [] : phrase`It loses its ${joinList(fields)}.`;
+}
+
 /** Names the fields that a step changed, with their new values where those are short. */
 export function describeChanges(self: string, before: object, after: object, hidden: readonly string[]): Phrase {
-  const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-  const changes = Object.keys({ ...before, ...after })
-    .filter((key) => !hidden.includes(key) && !deepEqual(old.get(key), now.get(key)))
-    .map((key) => {
-      const value = JSON.stringify(now.get(key) ?? null).replaceAll(/"(\w+)"/g, "$1");
-      return value.length > VALUE_LENGTH_MAX ? `a new value of ${key}` : `${key} = ${value}`;
-    });
+  const now = new Map(Object.entries(after));
+  const changes = changedFields(before, after, hidden).map((key) => {
+    const content: unknown = now.get(key) ?? null;
+    const value = JSON.stringify(content).replaceAll(/"([\w-]+)"/g, "$1");
+    if (Array.isArray(content) && (value.length > VALUE_LENGTH_MAX || value.includes("{")))
+      return `${formatCount(content.length, "item")} in ${key}`;
+    return value.length > VALUE_LENGTH_MAX ? `a new value of ${key}` : `${key} = ${value}`;
+  });
   const more = changes.length > CHANGES_MAX ? [formatCount(changes.length - CHANGES_MAX, "other change")] : [];
   return changes.length === 0
     ? []

@@ -10,5 +10,8 @@ const LABEL_MAX = 22;
 export function messageLabel({ message }: Packet<unknown>, presenter: Presenter): string {
   const { term, detail, says } = presenter.message(message);
   const fullLabel = says ?? `${presenter.word(term)} ${detail}`.trim();
-  return fullLabel.length > LABEL_MAX ? `${wrapLines(fullLabel, 100)[0]} …` : fullLabel;
+  if (fullLabel.length <= LABEL_MAX) return fullLabel;
+  const [start] = wrapLines(fullLabel, 100);
+  // A message's name is a complete label, so it needs no ellipsis.
+  return start === presenter.word(term) ? start : `${start} …`;
 }

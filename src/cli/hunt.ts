@@ -1,4 +1,6 @@
 // `hunt`: plays random runs until one violates a property. It can also run one shard, or merge the shards.
+import { runToEnd } from "../base/generators";
+import { defaultSearchBounds } from "../checker/search/bounds";
 import { formatPathLength } from "../checker/search/replay-path";
 import { defaultStepsPerRun } from "../checker/random/random-search";
 import { deepEqual } from "../kernel/canonical";
@@ -18,6 +20,8 @@ import {
   setupForSeed,
   setupFromPlan,
 } from "../lab-kit/checks/sharded-random-search";
+import { simplifyFinding } from "../lab-kit/checks/simplify-finding";
+import type { PathFinding } from "../lab-kit/checks/survey/findings";
 import { openScenario, validateSetup, setupFor } from "../lab-kit/settings";
 import { requireProtocolLab, parseCommandArguments, resolveScenario, UsageError } from "./arguments";
 import type { OptionValues } from "./options";
@@ -94,15 +98,16 @@ function printResult({ plan, seed, shard }: RandomSearchShard): void {
   const { first, count } = plan.seeds;
   const shardNote = shard.of > 1 ? `, part ${shard.part} of ${shard.of}` : "";
   const seeds = `seeds ${first} to ${first + count - 1}${shardNote}`;
-  const setup = seed === null ? setupFromPlan(plan) : setupForSeed(lab, plan, seed);
+  const found = seed === null ? undefined : findingForSeed(lab, plan, seed);
+  const setup = found?.setup ?? setupFromPlan(plan);
   const scope = formatScope(lab, randomSearchScope(lab, setup));
-  if (seed === null) {
+  if (!found) {
     console.log(`${lab.title}: no violation in the runs of ${seeds}. Other runs may still fail.`);
     if (plan.varied) console.log("The settings and faults varied between seeds, upwards from these:");
     for (const line of scope) console.log(line);
     return;
   }
-  const { property, path } = counterexampleForSeed(lab, plan, seed);
+  const { property, path } = found;
   console.log(`${lab.title}: violated in ${formatPathLength(path)}: ${property}`);
   const run = runFromPath(lab, setup, path);
   for (const line of [...scope, ...formatSteps(lab, run), ...formatViolation(lab, run, property, run.length)])
@@ -110,8 +115,17 @@ function printResult({ plan, seed, shard }: RandomSearchShard): void {
   if (setup.off.length === 0 && !plan.varied)
     for (const line of blameSettings(lab, setup, property)) console.log(wrapWithHangingIndent(line, 0));
   console.log(
-    `This is the run of seed ${seed}, the first of ${seeds} to go wrong, without the steps that it does not need. There may be a shorter one.`,
+    plan.varied
+      ? `Seed ${seed} is the first of ${seeds} to go wrong. This is the simplest run that was found with the same failure.`
+      : `This is the run of seed ${seed}, the first of ${seeds} to go wrong, without the steps that it does not need. There may be a shorter one.`,
   );
+}
+
+/** Where the user did not choose the settings, simplifies the run as a plain check does. */
+function findingForSeed(lab: Lab, plan: RandomSearchPlan, seed: number): PathFinding {
+  const setup = setupForSeed(lab, plan, seed);
+  const finding = { kind: "random", setup, ...counterexampleForSeed(lab, plan, seed) } as const;
+  return plan.varied ? runToEnd(simplifyFinding(lab, finding, defaultSearchBounds)) : finding;
 }
 
 /**

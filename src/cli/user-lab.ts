@@ -8,6 +8,8 @@ import { loadUserLab, type CompiledScript } from "../lab-kit/public/kit";
 import type { UserLab } from "../lab-kit/public/user-lab";
 import type { Lab } from "../lab-kit/lab";
 import type { Run } from "../lab-kit/runs/run";
+import { asCopyOf, likelyOriginal } from "../lab-kit/copies";
+import { scenarioIds } from "../labs/descriptions";
 import { findLab } from "../labs/index";
 import { isSourceError, SourceError } from "../lab-kit/public/source-error";
 
@@ -31,7 +33,8 @@ export function loadUserFile(file: UserFile, thread: number): UserLab {
   const { path, code, beats } = file;
   try {
     const script = new Script(code, { filename: compiledScriptName }).runInThisContext() as CompiledScript;
-    const lab = loadUserLab(path, script, { beats: beats.subarray(thread, thread + 1) });
+    const own = loadUserLab(path, script, { beats: beats.subarray(thread, thread + 1) });
+    const lab = asCopyOf(own, findLab(likelyOriginal(own, scenarioIds) ?? ""));
     loaded = { file, lab };
     return lab;
   } catch (error) {

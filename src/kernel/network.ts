@@ -1,5 +1,6 @@
 // Builds a `Model` from a protocol that runs on every node of a network. Its state, a `World`, comprises all nodes,
 // in-flight messages and timers.
+import type { TraceEvent } from "./trace";
 import { type ClientEvent, historyEvents, emptyHistory } from "./client-history";
 import { WorldDraft } from "./draft";
 import type { Explanation } from "./phrase";
@@ -84,6 +85,12 @@ export interface NetworkModel<S, M, I> extends Model<World<S, M>, NetAction<I>>,
   readonly properties: readonly NetworkProperty<S, M>[];
   readonly symmetry?: Symmetry<S, M>;
   readonly progress?: LivenessModel<S, M>;
+  /** Replaces the explanations of a recorded step. `worlds` are those of its run, and `picks` its random choices. */
+  reviseExplanations?(
+    event: TraceEvent<M, I>,
+    worlds: readonly World<S, M>[],
+    picks: readonly number[],
+  ): readonly Explanation[];
   /** Like `next`, but also reports what the action did. `now` is the acting node's clock reading. */
   apply(world: World<S, M>, action: NetAction<I>, pick: Choose, now: number): ActionResult<S, M>;
 }
@@ -100,6 +107,8 @@ export interface NetworkProperty<S, M> extends Property<World<S, M>> {
    * distinguishes worlds by their histories only if some property has this method.
    */
   checkHistory?(history: readonly ClientEvent[]): boolean;
+  /** The invariant is a step in the protocol's proof, so violating it need not be a failure. */
+  readonly isLemma?: true;
   /** False if the invariant holds vacuously with this model's settings. */
   isExercised?(): boolean;
   /** If the invariant holds only because of this model's settings, says why. */

@@ -183,7 +183,9 @@ export class Recording<S = unknown, M = unknown, I = unknown> {
       clock: clock && readClock(clock, step.at),
       ...(recorded.length > 0 && { recorded }),
     };
-    return buildTraceEvent(details, step, this.#events, this.model.nodes, this.#causalIndex);
+    const event = buildTraceEvent(details, step, this.#events, this.model.nodes, this.#causalIndex);
+    const revised = this.model.reviseExplanations?.(event, this.worlds, step.picks ?? []);
+    return revised ? { ...event, explanations: revised } : event;
   }
 
   #nodeOf({ action }: NetStep<I>, packet: Packet<M> | undefined): NodeId | undefined {

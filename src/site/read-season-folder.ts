@@ -29,7 +29,7 @@ export interface SeasonFolder {
 export const projectRootOf = (folder: string): string =>
   basename(resolve(folder, "..")) === "sessions" ? join(folder, "../..") : folder;
 
-/** Returns the folders that may hold a season's own simulations. Outside `sessions`, `labs` may be inside or beside it. */
+/** Returns where a season's own simulations may be. Outside `sessions`, `labs` may be inside or beside it. */
 export const labFoldersOf = (folder: string): readonly string[] =>
   projectRootOf(folder) === folder
     ? [join(folder, "labs"), join(folder, "../labs")]

@@ -1,10 +1,12 @@
 // Converts a random run to a search path and removes unnecessary steps (“delta debugging”, Zeller and Hildebrandt,
 // 2002).
 import { deepEqual } from "../../kernel/canonical";
+import type { NetworkModel } from "../../kernel/network";
 import type { Packet } from "../../kernel/world";
 import type { LocalAction, SearchAction } from "../encoding/node-states";
+import { withExactTimes } from "../search/exact-times";
 import { resolveSearchAction } from "../search/replay-path";
-import type { RandomRun } from "./random-run";
+import { RandomRun } from "./random-run";
 import { similarMessageAction, type SearchPath, type RandomAction } from "./run-steps";
 
 /** Replays the first `steps` steps of a seed's run and returns them as a path. */
@@ -39,6 +41,22 @@ export function shrinkPath<S, M, I>(
     else chunkSize = Math.min(chunkSize, shortest.length);
   }
   return shortest;
+}
+
+/**
+ * Replays a counterexample in a model with other settings, skipping any impossible steps, and shrinks it.
+ * Returns undefined if it no longer violates the invariant.
+ */
+export function adaptPath<S, M, I>(
+  model: NetworkModel<S, M, I>,
+  path: SearchPath<M, I>,
+  property: string,
+): SearchPath<M, I> | undefined {
+  const run = new RandomRun(model);
+  const invariant = model.properties.find(({ id }) => id === property);
+  const isViolated = (): boolean => invariant?.holds(run.world) === false;
+  const replayed = replayUntil(run, path, isViolated);
+  return replayed && withExactTimes(model, shrinkPath(run, replayed, isViolated), property);
 }
 
 /** Replays the steps that are still enabled until `isReached` is true. Returns undefined if it never is. */

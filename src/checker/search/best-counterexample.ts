@@ -6,7 +6,7 @@ import type { SearchAction } from "../encoding/node-states";
 import { packNetwork } from "../encoding/pack-network";
 import type { SearchBounds } from "./bounds";
 import { withExactTimes } from "./exact-times";
-import type { PropertyPath } from "./exploration";
+import type { PropertyPath, SearchProgress } from "./exploration";
 import { explore } from "./explore";
 
 type Path<M, I> = readonly SearchAction<M, I>[];
@@ -26,7 +26,7 @@ export function* bestCounterexample<S, M, I>(
   model: NetworkModel<S, M, I>,
   { property, path }: PropertyPath<SearchAction<M, I>>,
   bounds: SearchBounds,
-): Generator<void, Path<M, I> | undefined, void> {
+): Generator<SearchProgress, Path<M, I> | undefined, void> {
   for (let faults = 0; faults < countFaults(path); faults++)
     for (const budget of budgetsOf(faults, model.init.budget)) {
       const found = yield* searchToDepth({ ...model, init: { ...model.init, budget } }, property, path.length, bounds);
@@ -45,12 +45,13 @@ function budgetsOf(faults: number, limit: FaultBudget, kindIndex = 0): readonly 
   );
 }
 
-function* searchToDepth<S, M, I>(
+/** Returns a shortest counterexample if it has at most `lengthMax` steps and is found within the bounds. */
+export function* searchToDepth<S, M, I>(
   model: NetworkModel<S, M, I>,
   until: string,
   lengthMax: number,
   bounds: SearchBounds,
-): Generator<void, Path<M, I> | undefined, void> {
+): Generator<SearchProgress, Path<M, I> | undefined, void> {
   const search = explore(packNetwork(model), { bounds, until });
   for (;;) {
     const step = search.next();
@@ -58,6 +59,6 @@ function* searchToDepth<S, M, I>(
       return step.value.violations.find(({ property, path }) => property === until && path.length <= lengthMax)?.path;
     // The depth also counts the initial state's level and the level being filled, hence the 2.
     if (step.value.depth > lengthMax + 2) return undefined;
-    yield;
+    yield step.value;
   }
 }

@@ -1,27 +1,27 @@
-// A plain check: searches the smallest configuration in full, and surveys everything else that the simulation declares.
+// Reports a plain check (`lab-kit/checks/plain-check.ts`).
 import { upperFirst } from "../../base/text";
 import type { SearchBounds } from "../../checker/search/bounds";
-import { anyProperty } from "../../checker/search/exploration";
 import type { RunSetup } from "../../kernel/model";
 import { modelCheckingSetup } from "../../lab-kit/checks/ablation";
+import type { PlainCheckResult } from "../../lab-kit/checks/plain-check";
 import type { Lab } from "../../lab-kit/lab";
 import { isUserLab } from "../../lab-kit/public/user-lab";
-import { randomSearchScope } from "../../lab-kit/checks/search-scope";
+import { randomSearchScope, valuesText } from "../../lab-kit/checks/search-scope";
+import { suspectSettings } from "../../lab-kit/checks/simplify-finding";
 import {
   coverageSections,
   describeFinding,
+  describeLemma,
   replayFinding,
-  type SafetyFinding,
   summarizeCoverage,
 } from "../../lab-kit/checks/survey/describe";
-import type { SurveyFinding } from "../../lab-kit/checks/survey/findings";
+import type { Coverage, SafetyFinding, SurveyFinding } from "../../lab-kit/checks/survey/findings";
+import { wrapWithHangingIndent } from "../hanging-indent";
 import { formatSteps, formatViolation } from "../run";
+import { formatFinalStates } from "./final-states";
 import { reportLiveness } from "./liveness";
 import { type CheckEnvironment, type CheckReport, formatScope, formatSections, formatStepCount } from "./report";
 import { reportSafety } from "./safety";
-
-/** A larger search waits until after the survey, because a mistake can make the state space infinite. */
-const firstSearchStatesMax = 400_000;
 
 export async function checkEverything(
   lab: Lab,
@@ -29,44 +29,61 @@ export async function checkEverything(
   environment: CheckEnvironment,
 ): Promise<CheckReport> {
   const { print } = environment;
-  const setup = modelCheckingSetup(lab);
-  const search = (statesMax: number) =>
-    environment.safety({ setup, bounds: { ...bounds, statesMax }, until: anyProperty });
-  const first = await search(Math.min(bounds.statesMax, firstSearchStatesMax));
-  const isPostponed = first[0].end === "states" && bounds.statesMax > firstSearchStatesMax;
-  const earlySurvey = isPostponed ? await environment.survey(bounds) : undefined;
-  const searched = earlySurvey && !earlySurvey[0].finding ? await search(bounds.statesMax) : first;
-  const smallest = await reportSafety(lab, { setup, rule: undefined }, searched, bounds, environment);
-  if (smallest.code === 1) return smallest;
+  const result = await environment.plain(bounds);
+  const { covered, finding, seconds } = result;
+  const plan = { setup: modelCheckingSetup(lab), rule: undefined };
+  // The run that goes on to a real failure replaces the one that stops at a lemma.
+  const isReplaced = finding !== undefined && covered === undefined;
+  const output = isReplaced ? { ...environment, print: () => {} } : environment;
+  const smallest = await reportSafety(lab, plan, [result.smallest, seconds.smallest], bounds, output);
+  if (!finding && covered && smallest.code !== 1) return reportCoverage(lab, result, covered, smallest, environment);
+  if (finding && !isReplaced) print("");
+  const report = finding ? reportFinding(lab, result, finding, smallest, environment) : smallest;
+  const lemma = describeLemma(lab, result.lemma);
+  if (lemma !== undefined) print(wrapWithHangingIndent(lemma, 0));
+  if (finding) print(`To reproduce: ${reproduceCommand(lab, result, finding)}`);
+  return { ...report, json: { ...report.json, ...(result.lemma && { lemma: result.lemma }) } };
+}
 
-  const [{ covered, finding }, seconds] = earlySurvey ?? (await environment.survey(bounds));
+function reportCoverage(
+  lab: Lab,
+  { smallest: { undecided }, seconds }: PlainCheckResult,
+  covered: Coverage,
+  smallest: CheckReport,
+  { print }: CheckEnvironment,
+): CheckReport {
+  const summary = summarizeCoverage(covered);
   print("");
-  if (!finding) {
-    const summary = summarizeCoverage(covered);
-    print(`Beyond that configuration, in ${seconds.toFixed(2)} s:`);
-    for (const line of formatSections(coverageSections(covered))) print(line);
-    print(`${upperFirst(summary)}. Other settings and longer runs were not checked.`);
-    const { verdict } = smallest.json;
-    // An inconclusive check must not end on a line that reads as a pass.
-    const { undecided } = searched[0];
-    const reason = undecided ? `times too coarse for ${undecided.join(", ")}` : "the first search reached its limit";
-    if (smallest.code === 2) print(`undecided: ${reason}`);
-    return { ...smallest, json: { ...smallest.json, ...(verdict && { verdict: `${verdict}; ${summary}` }), covered } };
-  }
+  print(`Beyond that configuration, in ${seconds.rest.toFixed(2)} s:`);
+  for (const line of formatSections(coverageSections(lab, covered, "ids"))) print(line);
+  print(`${upperFirst(summary)}. Other settings and longer runs were not checked.`);
+  const { verdict } = smallest.json;
+  // An inconclusive check must not end on a line that reads as a pass.
+  const reason = undecided ? `times too coarse for ${undecided.join(", ")}` : "the first search reached its limit";
+  if (smallest.code === 2) print(`undecided: ${reason}`);
+  return { ...smallest, json: { ...smallest.json, ...(verdict && { verdict: `${verdict}; ${summary}` }), covered } };
+}
+
+function reportFinding(
+  lab: Lab,
+  result: PlainCheckResult,
+  finding: SurveyFinding,
+  smallest: CheckReport,
+  environment: CheckEnvironment,
+): CheckReport {
   const report =
     finding.kind === "liveness"
-      ? reportLiveness(lab, finding.setup, [finding.result, seconds], environment)
+      ? reportLiveness(lab, finding.setup, [finding.result, result.seconds.rest], environment)
       : reportViolation(lab, finding, environment);
-  const reproduce = ["idsrg", ...commandFor(lab, finding).map(quote)].join(" ");
-  if (isUserLab(lab) && lab.parameters.length > 0)
-    print("If the protocol is not meant to work with these settings, exclude them with `assumes`.");
-  print(`To reproduce: ${reproduce}`);
+  const suspects = isUserLab(lab) ? valuesText(lab, suspectSettings(lab, finding.setup), "ids") : "";
+  if (suspects !== "")
+    environment.print(`This run has ${suspects}. If the protocol is not meant to work then, say so in \`assumes\`.`);
   const json = {
     ...smallest.json,
     ...(finding.kind !== "liveness" && report.json),
     verdict: describeFinding(lab, finding),
-    covered,
-    found: { kind: finding.kind, setup: finding.setup, reproduce },
+    covered: result.covered,
+    found: { kind: finding.kind, setup: finding.setup, reproduce: reproduceCommand(lab, result, finding) },
   };
   return { ...report, json };
 }
@@ -75,12 +92,13 @@ function reportViolation(lab: Lab, finding: SafetyFinding, { print }: CheckEnvir
   const { setup } = finding;
   const { property, title, what, run } = replayFinding(lab, finding);
   const scenario = lab.scenarios.find(({ id }) => finding.kind === "scenario" && id === finding.scenario);
-  const subject = finding.kind === "random" ? "A random run" : "Another configuration";
+  const subjects = { safety: "This configuration", random: "A random run", continued: "This run", scenario: "" };
   for (const line of [
-    `${scenario ? `The scenario “${scenario.title}”` : subject} fails with every rule on:`,
+    `${scenario ? `The scenario “${scenario.title}”` : subjects[finding.kind]} fails with every rule on:`,
     ...formatScope(lab, randomSearchScope(lab, setup)),
     `violated in ${formatStepCount(run.length)}: ${property}`,
     ...formatSteps(lab, run),
+    ...formatFinalStates(lab, run),
     ...formatViolation(lab, run, property, run.length),
   ])
     print(line);
@@ -90,6 +108,12 @@ function reportViolation(lab: Lab, finding: SafetyFinding, { print }: CheckEnvir
     example: { setup, run, title: `Violated: ${title}`, caption: [what], ...(scenario && { scenario }) },
   };
 }
+
+/** Any other command would stop at the lemma, so a run that goes beyond one has to be saved. */
+const reproduceCommand = (lab: Lab, { lemma }: PlainCheckResult, finding: SurveyFinding): string =>
+  ["idsrg", ...(lemma?.hasConsequence ? savingCommand(lab) : commandFor(lab, finding)).map(quote)].join(" ");
+
+const savingCommand = (lab: Lab): readonly string[] => ["check", lab.id, "--out", "violation.labrun.json"];
 
 function commandFor(lab: Lab, finding: SurveyFinding): readonly string[] {
   const changesFrom = ({ parameters }: RunSetup): readonly string[] =>
@@ -101,12 +125,14 @@ function commandFor(lab: Lab, finding: SurveyFinding): readonly string[] {
       return ["check", lab.id, ...changesFrom(modelCheckingSetup(lab))];
     case "liveness":
       return ["check", lab.id, "--progress", ...changesFrom(modelCheckingSetup(lab, lab.progress))];
+    case "continued":
+      return savingCommand(lab);
     case "random":
       return ["hunt", lab.id, "--seeds", `${finding.seed}..${finding.seed}`];
     case "scenario":
       // `run` cannot switch a scenario's rules back on, so such a run has to be saved.
       return lab.scenarios.some(({ id, off }) => id === finding.scenario && off.length > 0)
-        ? ["check", lab.id, "--out", "violation.labrun.json"]
+        ? savingCommand(lab)
         : ["run", lab.id, finding.scenario];
   }
 }

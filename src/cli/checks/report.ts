@@ -8,7 +8,7 @@ import type { SafetyRequest, SafetyResult } from "../../lab-kit/checks/ablation"
 import type { Lab, Scenario } from "../../lab-kit/lab";
 import type { LabLivenessResult } from "../../lab-kit/checks/liveness";
 import { type ScopeSection, scopeSections, type SearchScope } from "../../lab-kit/checks/search-scope";
-import type { SurveyResult } from "../../lab-kit/checks/survey/survey";
+import type { PlainCheckResult } from "../../lab-kit/checks/plain-check";
 import { wrapWithHangingIndent } from "../hanging-indent";
 
 export type Timed<T> = readonly [result: T, seconds: number];
@@ -16,7 +16,7 @@ export type Timed<T> = readonly [result: T, seconds: number];
 export interface CheckEnvironment {
   safety(request: SafetyRequest): Promise<Timed<SafetyResult>>;
   liveness(request: { readonly setup: RunSetup; readonly bounds: SearchBounds }): Promise<Timed<LabLivenessResult>>;
-  survey(bounds: SearchBounds): Promise<Timed<SurveyResult>>;
+  plain(bounds: SearchBounds): Promise<PlainCheckResult>;
   print(line: string): void;
 }
 

@@ -14,6 +14,7 @@ import { safetyScope } from "../../lab-kit/checks/search-scope";
 import { wrapWithHangingIndent } from "../hanging-indent";
 import { formatSteps, displayNameLookup } from "../run";
 import { formatSearchSummary } from "../timed-search";
+import { formatFinalStates } from "./final-states";
 import { describeNeedlessFaults } from "./needless-faults";
 import { type CheckEnvironment, type CheckExample, type CheckReport, formatScope, type Timed } from "./report";
 
@@ -69,12 +70,22 @@ export async function reportSafety(
     ...counterexamples.flatMap(({ property, path, run, caption }) => [
       `violated in ${formatPathLength(path)}: ${property}`,
       ...formatSteps(lab, run),
+      ...formatFinalStates(lab, run),
       ...caption.map((sentence) => wrapWithHangingIndent(`  ${sentence}`, 2)),
     ]),
   ];
+  const hasUnchecked = lab
+    .build(setup)
+    .properties.some(
+      ({ id, kind }) => kind === "always" && searched.unexercised.some(({ property }) => property === id),
+    );
   if (grade?.kind === "too careful") lines.push(describeGrade(grade));
   else if (counterexamples.length + undecided.length === 0)
-    lines.push(complete ? "every invariant holds in every state of this configuration" : "no violation so far");
+    lines.push(
+      complete
+        ? `every ${hasUnchecked ? "other " : ""}invariant holds in every state of this configuration`
+        : "no violation so far",
+    );
   for (const line of lines) print(line);
   const violations = result.violations.map(({ property, path }) => ({
     rule: blamed?.id ?? null,

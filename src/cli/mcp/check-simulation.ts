@@ -5,7 +5,7 @@ import type { ParameterValue } from "../../kernel/model";
 import { searchSafety } from "../../lab-kit/checks/ablation";
 import type { Scenario } from "../../lab-kit/lab";
 import { searchLabLiveness } from "../../lab-kit/checks/liveness";
-import { surveyLab } from "../../lab-kit/checks/survey/survey";
+import { plainCheck } from "../../lab-kit/checks/plain-check";
 import { requireProtocolLab, UsageError } from "../arguments";
 import { runCheck } from "../checks/run-check";
 import { runTimedSearch } from "../timed-search";
@@ -41,7 +41,7 @@ export async function checkSimulation(args: CheckArguments, context: ToolContext
     {
       safety: (request) => search(searchSafety(lab, request)),
       liveness: (request) => search(searchLabLiveness(lab, request)),
-      survey: (limits) => search(surveyLab(lab, limits)),
+      plain: async (limits) => (await search(plainCheck(lab, limits, () => performance.now())))[0],
       print: (line) => lines.push(line),
     },
   );

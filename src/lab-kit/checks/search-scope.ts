@@ -26,7 +26,7 @@ export interface SearchScope {
 }
 
 /** Whether settings and rules are named by the ids that commands take, or by the titles that the panel shows. */
-type Naming = "ids" | "titles";
+export type Naming = "ids" | "titles";
 
 const clockFaults: readonly FaultKind[] = ["skew", "drift"];
 const faultKinds = Object.keys(faultParameters) as readonly FaultKind[];
@@ -179,7 +179,7 @@ function clockWarnings(
   ];
 }
 
-function valuesText(lab: Lab, values: Values, naming: Naming): string {
+export function valuesText(lab: Lab, values: Values, naming: Naming): string {
   const texts = Object.entries(values).map(([id, value]) => {
     const parameter = lab.parameters.find((each) => each.id === id);
     if (naming === "ids" || !parameter) return `${id}=${String(value)}`;
@@ -189,6 +189,10 @@ function valuesText(lab: Lab, values: Values, naming: Naming): string {
   });
   return texts.join(naming === "ids" ? ", " : "; ");
 }
+
+/** Names kinds of fault, given the ids of their settings: "crashes", "lost messages". */
+export const faultNouns = (ids: readonly string[]): readonly string[] =>
+  faultKinds.filter((kind) => ids.includes(faultId(kind))).map(faultNoun);
 
 function faultsText(faults: NonNullable<SearchScope["faults"]>): string {
   const kinds = faultKinds.filter((kind) => faultId(kind) in faults);

@@ -138,7 +138,7 @@ function invariantOf(
   propertyOf: (claim: Goal<AnyTypes> | HistoryInvariant<AnyTypes>) => (run: AnyConfig) => AnyProperty,
   calls: CallGuard,
 ): (run: AnyConfig) => AnyProperty {
-  const { title, exercised, caveat } = claim;
+  const { title, exercised, caveat, lemma } = claim;
   const applies = "history" in claim ? undefined : claim.applies;
   const build = propertyOf(
     applies && "holds" in claim
@@ -148,6 +148,7 @@ function invariantOf(
   const buildScope = applies && propertyOf({ title, holds: applies });
   return (run) => ({
     ...build(run),
+    ...(lemma && { isLemma: true }),
     ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings), true) }),
     ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings), undefined) }),
     ...(buildScope && { applies: buildScope(run).holds }),

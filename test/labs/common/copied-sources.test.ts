@@ -5,6 +5,10 @@ import { traceHash } from "../../../src/kernel/recording";
 import { smokeTest } from "../../../src/lab-kit/public/smoke-test";
 import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
+import { formatSteps } from "../../../src/cli/run";
+import { plainCheck } from "../../../src/lab-kit/checks/plain-check";
+import { asCopyOf, likelyOriginal } from "../../../src/lab-kit/copies";
+import { scenarioIds } from "../../../src/labs/descriptions";
 import { findLab } from "../../../src/labs/index";
 import { labFrom } from "../../own-lab";
 import { builtInSources, editedCopy } from "../edited-copy";
@@ -12,7 +16,10 @@ import { scenarioOf, scenarioRun } from "../scenario-run";
 
 describe.each(Object.entries(builtInSources))("the source of %s", (id, { entry, modules }) => {
   it("compiles as a user's file, and plays every scenario as the built-in simulation does", () => {
-    const [copy, original] = [labFrom({ [`my-${id}.lab.ts`]: entry, ...modules }), findLab(id)!];
+    const [own, original] = [labFrom({ [`my-${id}.lab.ts`]: entry, ...modules }), findLab(id)!];
+    expect(likelyOriginal(own, scenarioIds)).toBe(id);
+    // The hashes below cover the explanations, so they also show that no step is taken for a departure.
+    const copy = asCopyOf(own, original);
     expect(smokeTest(copy)).toBeUndefined();
     expect(copy.checked).toEqual(original.checked);
     expect(copy.scenarios.map((scenario) => traceHash(scenarioRun(copy, scenario)))).toEqual(
@@ -42,4 +49,33 @@ it("a copy of Raft whose commit rule was changed loses a committed entry", () =>
   // The tutorial suggests this scenario.
   const verdicts = scenarioRun(copy, scenarioOf(copy, "figure-8")).verdicts();
   expect(verdicts.find(({ property }) => property === "leaderCompleteness")?.decidedAt).toBeDefined();
+});
+
+describe("an edited copy", () => {
+  const stepsOf = (before: string, after: string, scenario: string): string => {
+    const copy = asCopyOf(copyWith("raft", before, after), findLab("raft"));
+    return formatSteps(copy, scenarioRun(copy, scenarioOf(copy, scenario)))
+      .join("\n")
+      .replaceAll(/\s+/g, " ");
+  };
+
+  it("says what the original would do, and not that a rule is off", () => {
+    const steps = stepsOf("entry.term === term || !rules.ownTerm", "true", "figure-8");
+    expect(steps).toMatch(/Your version departs from the original here\. The original would go: “S\d/);
+    expect(steps).not.toContain("is off");
+  });
+
+  it("names a field that only its own crash erases", () => {
+    const steps = stepsOf('["role", "votes"', '["votedFor", "role", "votes"', "figure-8");
+    expect(steps).toMatch(/The original would go: “S\d crashes[^”]* now has votedFor = S\d/);
+  });
+
+  it("is checked beyond a lemma, until two values are chosen", () => {
+    const copy = copyWith("paxos", '"trying" && number === ledger.lastTried', '"trying"');
+    const { finding, lemma } = runToEnd(plainCheck(copy, { ...defaultSearchBounds, statesMax: 100_000 }, () => 0));
+    expect({ finding, lemma }).toMatchObject({
+      finding: { property: "agreement" },
+      lemma: { property: "B3", hasConsequence: true },
+    });
+  });
 });

@@ -50,8 +50,10 @@ async function story(lab: Frame, hand: Hand, name: string): Promise<void> {
   await hand.press(explained.getByRole("button", { name: "Back to the previous run" }));
   await hand.press(lab.getByRole("button", { name: "Options" }));
   await hand.press(lab.getByRole("button", { name: "Check every run" }));
-  await hand.press(checks.getByRole("button", { name: "Check all possible runs" }));
-  await status(lab, /Every property holds in all 36,793 states/);
+  await hand.press(checks.getByRole("button", { name: "Search for a violation" }));
+  await status(lab, /^Trying the scenarios, other settings and faults/);
+  await hand.press(checks.getByRole("button", { name: "Cancel" }));
+  await status(lab, /No violation was found so far/);
   await shot(lab, `counterexample-2-${name}`);
 }
 

@@ -108,10 +108,27 @@ describe("a workspace simulation", () => {
     const { page } = await openOwn(endless);
     await page.setViewportSize({ width: 1400, height: 1000 });
     await tool(page.mainFrame(), "Check every run");
-    await page.getByRole("button", { name: "Check all possible runs" }).click();
+    await page.getByRole("button", { name: "Search for a violation" }).click();
     await page.getByText("A counter or a list in the state may be growing without limit").waitFor();
     await page.getByRole("button", { name: "Cancel" }).click();
     await page.getByText(/^Stopped after [\d,]+ states\. No violation was found so far\.$/).waitFor();
+  });
+
+  test("finds and plays a mistake that the smallest configuration hides", async () => {
+    const { page } = await openOwn(`import { protocol } from "./lab-kit";
+export default protocol({
+  title: "Counting", nodes: ["A", "B"], init: () => ({ n: 0 }), onMessage: {}, bounds: ["limit"], smallest: { limit: 1 },
+  settings: { limit: { title: "Limit", min: 1, max: 9, initial: 9 } }, scenarios: { a: { title: "A", steps: 1 } },
+  requests: (s, _, { settings }) => (s.n < settings.limit ? [{ type: "count" }] : []), onRequest: (s) => ({ n: s.n + 1 }),
+  invariants: { low: { title: "A stays low", holds: ([a]) => a.n < 3, violated: () => "A has counted to three." } },
+});`);
+    await page.setViewportSize({ width: 1400, height: 1000 });
+    const checks = await tool(page.mainFrame(), "Check every run");
+    await checks.getByRole("button", { name: "Search for a violation" }).click();
+    await checks.getByText("Violated in 3 steps: A has counted to three.").waitFor();
+    expect(await checks.locator(".search-scope").textContent()).toContain("Limit: 3");
+    await checks.getByRole("button", { name: "Show the run" }).click();
+    await page.getByRole("heading", { name: "A has counted to three." }).waitFor();
   });
 
   test("stops code that hangs on load, and keeps the player visible", async () => {

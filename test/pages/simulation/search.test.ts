@@ -29,7 +29,7 @@ const countWorkers = (lab: Frame): Promise<void> =>
     };
   });
 
-test("Break it and Check all possible runs search in a worker, show live counts and can be cancelled", async () => {
+test("Break it and Search for a violation search in a worker, show live counts and can be cancelled", async () => {
   const lab = await openLab("lab=paxos&scenario=two-presidents&moment=second-ballot");
   await countWorkers(lab);
   const workers = (): Promise<Counted> => lab.evaluate(() => (window as unknown as Counting).counted);
@@ -37,8 +37,10 @@ test("Break it and Check all possible runs search in a worker, show live counts 
   const properties = await tool(lab, "Check every run");
   // The small configuration is checked first and completes. The run's own, with five priests and sixty ballots, does
   // not.
-  await properties.getByRole("button", { name: "Check all possible runs" }).click();
-  await properties.getByText(/^Every property holds in all 36,793 states/).waitFor();
+  await properties.getByRole("button", { name: "Search for a violation" }).click();
+  await properties
+    .getByText(/^No violation in the smallest configuration: all 36,793 states.* Beyond it, no violation in/)
+    .waitFor({ timeout: 60_000 });
   await properties.getByText(/^no faults/).waitFor();
   await properties.getByRole("button", { name: "Also check the settings of this run" }).click();
   const status = properties.locator(".search-progress").getByRole("status");
@@ -57,14 +59,14 @@ test("Break it and Check all possible runs search in a worker, show live counts 
   await expectCursor(lab, 1);
   await shot(lab, "searching");
   await properties.getByRole("button", { name: "Cancel" }).click();
-  await properties.getByRole("button", { name: "Check all possible runs" }).waitFor();
+  await properties.getByRole("button", { name: "Search for a violation" }).waitFor();
   expect(await workers()).toEqual({ started: 2, ended: 2 });
 
   // Changing the settings makes the result obsolete, so the search is cancelled.
   await properties.getByRole("button", { name: "Also check the settings of this run" }).click();
   await status.filter({ hasText: "states" }).waitFor();
   await chooseScenario(lab, "One president passes a decree");
-  await properties.getByRole("button", { name: "Check all possible runs" }).waitFor();
+  await properties.getByRole("button", { name: "Search for a violation" }).waitFor();
   expect(await workers()).toEqual({ started: 3, ended: 3 });
 
   await breakRule(lab, "B3");

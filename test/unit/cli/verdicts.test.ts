@@ -7,6 +7,7 @@ import { searchSafety, ablationRequest } from "../../../src/lab-kit/checks/ablat
 import type { Lab } from "../../../src/lab-kit/lab";
 import { searchLabLiveness } from "../../../src/lab-kit/checks/liveness";
 import { counterexampleForSeed } from "../../../src/lab-kit/checks/sharded-random-search";
+import { plainCheck } from "../../../src/lab-kit/checks/plain-check";
 import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
 import { findLab, labs } from "../../../src/labs/index";
 import { setupToCheck } from "../../../src/webview/player/search/searches";
@@ -27,7 +28,7 @@ async function check(lab: Lab, query: Partial<CheckQuery> = {}) {
         runToEnd(searchLabLiveness(lab, { ...request, prematureStates: 2000 }), () => {}),
         0,
       ],
-      survey: async (limits) => [runToEnd(surveyLab(lab, limits)), 0],
+      plain: async (limits) => runToEnd(plainCheck(lab, limits, () => 0)),
       print: (line) => lines.push(line),
     },
   );
@@ -73,7 +74,27 @@ describe("a plain check", () => {
   });
 
   it.each([
-    ["names an option that nothing uses", eager, 0, /Not tried: +eager=true/],
+    ["names an option that nothing uses", eager, 0, /Not tried: .*\n +eager=true/],
+    [
+      "names the faults that it never injected",
+      "faults: { crashes: 1, drops: 1 }",
+      0,
+      /Not tried: +duplicated messages and link cuts/,
+    ],
+    ["lists the simplifications", 'simplifications: ["No disks."]', 0, /Simplified: +No disks/],
+    [
+      "names the setting that may be the cause",
+      `${eager + scenario()} assumes: () => true`,
+      1,
+      /has eager=true.*`assumes`/,
+    ],
+    ["prints the final states", `${eager + scenario()} assumes: () => true`, 1, /Final states:\n +A +n: 0\n +B +n: 2/],
+    [
+      "says that a lemma alone shows nothing",
+      'invariants: { z: { title: "Zero", lemma: true, holds: ([, b]) => b.n < 1 } }',
+      1,
+      /“Zero” is only a lemma.*may still be safe/,
+    ],
     ["reports a scenario that fails against its claim", eager + scenario("shows: () => false"), 1, /idsrg run own b$/],
     ["guesses that another fails on purpose", eager + scenario(), 0, /“B” violates once. This is presumably intended/],
     ["does not guess if assumptions are declared", `${eager + scenario()} assumes: () => true`, 1, /“B” fails/],
@@ -88,7 +109,8 @@ describe("a plain check", () => {
     const lab = greeting(`faults: { crashes: 2 }, onStart: (s, _, restarted) => ({ n: s.n + Number(restarted) }),
       requests: () => [{ type: "greet" }], onRequest: (s, _, here) => { if (!s.sent) here.broadcast({ type: "Hi" }); return { ...s, sent: true }; },
       onMessage: { Hi: () => {} }, invariants: { low: { title: "Low", holds: (all) => all.every((s) => s.n < 2) } }`);
-    const seed = Number(/idsrg hunt own --seeds (\d+)/.exec((await check(lab)).out)?.[1]);
+    const { finding } = runToEnd(surveyLab(lab, bounds));
+    const seed = finding?.kind === "random" ? finding.seed : 0;
     const plan = {
       lab: "own",
       parameters: {},
@@ -99,6 +121,27 @@ describe("a plain check", () => {
     } as const;
     expect(seed).toBeGreaterThan(0);
     expect(counterexampleForSeed(lab, plan, seed).path).toHaveLength(4);
+  });
+
+  it("lowers the bounds and resets the settings that a random failure does not need", async () => {
+    const lab = greeting(`bounds: ["limit"], smallest: { limit: 1, noisy: false }, faults: { crashes: 1 },
+      settings: { limit: { title: "Limit", min: 1, max: 9, initial: 9 }, noisy: { title: "Noisy", initial: true } },
+      onMessage: { Hi: () => {} }, scenarios: { a: { title: "A", steps: 1 } },
+      requests: (s, _, { settings }) => (s.n < settings.limit ? [{ type: "count" }] : []), onRequest: (s) => ({ n: s.n + 1 }),
+      invariants: { low: { title: "Low", holds: ([a]) => a.n < 3 } }`);
+    expect(runToEnd(surveyLab(lab, bounds)).finding).toMatchObject({
+      kind: "random",
+      setup: { parameters: { limit: 9 } },
+    });
+    const { out, json } = await check(lab);
+    expect(json).toMatchObject({ violations: [{ length: 3 }], found: { reproduce: "idsrg check own --set limit=3" } });
+    expect(out).not.toContain("assumes");
+  });
+
+  it("says where to declare a fault that the file does not allow", async () => {
+    await expect(check(greeting(""), { parameters: { duplicates: 1 } })).rejects.toThrow(
+      "add “duplicates: 1” to “faults”",
+    );
   });
 
   it("stops at the first violation, even if the states never end", async () => {
@@ -119,7 +162,7 @@ describe("a check with a rule off", () => {
         const environment = {
           safety: (request: unknown) => Promise.reject(request),
           liveness: () => Promise.reject(),
-          survey: () => Promise.reject(),
+          plain: () => Promise.reject(),
           print: () => {},
         };
         await expect(runCheck({ lab, ...defaults, off: [rule.id] }, environment)).rejects.toEqual(breaking);

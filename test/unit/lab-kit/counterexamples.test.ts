@@ -7,7 +7,7 @@ import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { runCheck } from "../../../src/cli/checks/run-check";
 import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ablation";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
+import { plainCheck } from "../../../src/lab-kit/checks/plain-check";
 import { labFrom } from "../../own-lab";
 
 const bounds = { ...defaultSearchBounds, statesMax: 100_000, bytesMax: 2 ** 25 };
@@ -24,7 +24,7 @@ async function check(lab: Lab, rules = false) {
     {
       safety: (request) => Promise.resolve([runToEnd(searchSafety(lab, request)), 0]),
       liveness: () => Promise.reject(new Error("No liveness check is expected.")),
-      survey: () => Promise.resolve([runToEnd(surveyLab(lab, { ...bounds, statesMax: 500 })), 0]),
+      plain: (limits) => Promise.resolve(runToEnd(plainCheck(lab, limits, () => 0))),
       print: (line) => lines.push(line),
     },
   );

@@ -48,7 +48,7 @@ it.each([
 ])("gives equal replicas cells of one width: %s", (root) => {
   const { shapesAt, position } = replicated(`picture: (states, { nodes }) => draw.board(${root}, { description: "" })`);
   const widths = shapesAt(1).flatMap((shape) =>
-    /\b[ABC] 1$/.test(shape.key) && shape.kind === "box" ? shape.width : [],
+    /^[ABC] 1( |$)/.test(shape.key) && shape.kind === "box" ? shape.width : [],
   );
   expect(widths).toHaveLength(3);
   expect(Math.max(...widths) - Math.min(...widths)).toBeLessThan(1);

@@ -12,12 +12,22 @@ import type { Claims } from "./claims";
 type Values = RunSetup["parameters"];
 
 const isCosmetic = (parameter: Parameter): boolean => parameter.kind === "choice" && parameter.cosmetic === true;
-const isFault = (id: string): boolean => Object.values(faultParameters).some(([name]) => name === id);
+export const isFault = (id: string): boolean => Object.values(faultParameters).some(([name]) => name === id);
 
 export const withValues = (setup: RunSetup, values: Values): RunSetup => ({
   ...setup,
   parameters: { ...setup.parameters, ...values },
 });
+
+/** Raises each of the simulation's bounds by `by`, within its range. */
+export function withBoundsRaised(lab: Lab, setup: RunSetup, by: number): RunSetup {
+  const raised = lab.parameters.flatMap((one) =>
+    one.kind === "integer" && lab.bounds?.includes(one.id)
+      ? [[one.id, Math.min(one.max, Number(setup.parameters[one.id]) + by)] as const]
+      : [],
+  );
+  return withValues(setup, Object.fromEntries(raised));
+}
 
 /** Returns a key that is equal for setups that behave alike. */
 export const configurationKey = (lab: Lab, { parameters }: RunSetup): string =>

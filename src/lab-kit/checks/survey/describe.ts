@@ -3,11 +3,12 @@ import { formatCount, joinList } from "../../../base/text";
 import { sum } from "../../../base/numbers";
 import { phraseToText } from "../../../kernel/phrase";
 import type { Recording } from "../../../kernel/recording";
-import { runFromPath } from "../ablation";
+import { modelCheckingSetup, runFromPath } from "../ablation";
 import type { Lab, Scenario } from "../../lab";
-import { livenessVerdict, type ScopeSection } from "../search-scope";
+import { isUserLab } from "../../public/user-lab";
+import { faultNouns, livenessVerdict, type Naming, type ScopeSection, valuesText } from "../search-scope";
 import { playWithRulesOn } from "./claims";
-import type { Coverage, CoveredSearch, SurveyFinding } from "./findings";
+import type { Coverage, CoveredSearch, SafetyFinding, SurveyFinding, ViolatedLemma } from "./findings";
 
 interface ReplayedViolation {
   readonly property: string;
@@ -17,7 +18,6 @@ interface ReplayedViolation {
   /** The run, which ends at the violation. */
   readonly run: Recording;
 }
-export type SafetyFinding = Exclude<SurveyFinding, { readonly kind: "liveness" }>;
 
 export function replayFinding(lab: Lab, finding: SafetyFinding): ReplayedViolation {
   const { property } = finding;
@@ -36,18 +36,38 @@ export function describeFinding(lab: Lab, finding: SurveyFinding): string {
   return `violated in ${formatCount(run.length, "step")}: ${what}`;
 }
 
+/** Says what the violation of a lemma does or does not show. Undefined if no lemma was violated. */
+export function describeLemma(lab: Lab, lemma: ViolatedLemma | undefined): string | undefined {
+  if (!lemma) return undefined;
+  const { properties } = lab.build(modelCheckingSetup(lab));
+  const name = properties.find(({ id }) => id === lemma.property)?.title.split(":")[0] ?? lemma.property;
+  return lemma.hasConsequence
+    ? `“${name}” failed first. It is only a lemma of the proof, so the check went on to a failure that users would see.`
+    : `“${name}” is only a lemma of the proof. No run was found that violates anything else, so this version may still be safe.`;
+}
+
 /** Returns labelled sections, omitting the empty ones. */
-export function coverageSections(covered: Coverage): readonly ScopeSection[] {
-  const { scenarios, searches, runs, excluded, untried, warnings } = covered;
+export function coverageSections(lab: Lab, covered: Coverage, naming: Naming): readonly ScopeSection[] {
+  const { scenarios, searches, runs, excluded, untried, untriedFaults, warnings } = covered;
   const describeSearches = (kind: CoveredSearch["kind"], noun: string): readonly string[] => {
     const all = searches.filter((search) => search.kind === kind);
     const states = formatCount(sum(all.map((search) => search.states)), "state");
     const complete = all.filter((search) => search.complete).length;
     return all.length === 0 ? [] : [`${formatCount(all.length, noun)} (${complete} searched in full), ${states}`];
   };
+  const nameOption = (text: string): string => {
+    const [id = "", value = ""] = text.split(/=(.*)/);
+    const isSwitch = lab.parameters.some((one) => one.id === id && one.kind === "switch");
+    return valuesText(lab, { [id]: isSwitch ? value === "true" : value }, naming);
+  };
+  const nameScenario = (id: string): string =>
+    naming === "ids" ? id : `“${lab.scenarios.find((one) => one.id === id)?.title ?? id}”`;
   const skipped = [
-    ...(untried.length > 0 ? [untried.join(", ")] : []),
-    ...(excluded.length > 0 ? [`scenarios outside the protocol's assumptions: ${excluded.join(", ")}`] : []),
+    ...(untriedFaults.length > 0 ? [joinList(faultNouns(untriedFaults))] : []),
+    ...(untried.length > 0 ? [untried.map(nameOption).join(naming === "ids" ? ", " : "; ")] : []),
+    ...(excluded.length > 0
+      ? [`scenarios outside the protocol's assumptions: ${excluded.map(nameScenario).join(", ")}`]
+      : []),
   ];
   const sections = [
     ["Scenarios", [`${scenarios.length}, with every rule on`]],
@@ -55,6 +75,8 @@ export function coverageSections(covered: Coverage): readonly ScopeSection[] {
     ["Goals", describeSearches("liveness", "configuration")],
     ["Random runs", runs > 0 ? [`${runs.toLocaleString("en")}, with varied settings and faults`] : []],
     ["Not tried", skipped],
+    // Whoever edits a copy may not know what its original leaves out, although that can hide their mistake.
+    ["Simplified", isUserLab(lab) ? lab.simplifications : []],
     ["Warning", warnings],
   ] as const;
   return sections.filter(([, items]) => items.length > 0);

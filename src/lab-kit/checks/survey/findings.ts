@@ -6,10 +6,20 @@ import type { LabLivenessResult } from "../liveness";
 
 export type SurveyFinding = { readonly setup: RunSetup } & (
   | { readonly kind: "scenario"; readonly scenario: string; readonly property: string; readonly step: number }
-  | ({ readonly kind: "safety" } & SafetyResult["violations"][number])
+  // "continued" is a run that goes on from the violation of a lemma.
+  | ({ readonly kind: "safety" | "continued" } & SafetyResult["violations"][number])
   | { readonly kind: "liveness"; readonly result: LabLivenessResult }
   | ({ readonly kind: "random" } & RandomCounterexample<unknown, unknown>)
 );
+
+export type SafetyFinding = Exclude<SurveyFinding, { readonly kind: "liveness" }>;
+export type PathFinding = Exclude<SafetyFinding, { readonly kind: "scenario" }>;
+
+/** A lemma that was violated first. `hasConsequence` says whether a real failure was found as well. */
+export interface ViolatedLemma {
+  readonly property: string;
+  readonly hasConsequence: boolean;
+}
 
 export interface CoveredSearch {
   readonly kind: "safety" | "liveness";
@@ -26,6 +36,8 @@ export interface Coverage {
   readonly excluded: readonly string[];
   /** Options and switches that nothing tried, as `setting=value`. */
   readonly untried: readonly string[];
+  /** The kinds of fault that no search or random run could inject, by the ids of their settings. */
+  readonly untriedFaults: readonly string[];
   /** Failures that were not counted as mistakes. */
   readonly warnings: readonly string[];
 }

@@ -4,10 +4,12 @@
 import { mapProgress, runToEnd } from "../../../base/generators";
 import { missesGoal } from "../../../checker/liveness/search-liveness";
 import { defaultStepsPerRun, randomSearch, type RandomSearchResult } from "../../../checker/random/random-search";
+import { searchedFaults } from "../../../checker/search/best-counterexample";
 import type { SearchBounds } from "../../../checker/search/bounds";
 import { anyProperty, type SearchProgress } from "../../../checker/search/exploration";
 import type { RunSetup } from "../../../kernel/model";
 import { modelCheckingSetup, searchSafety } from "../ablation";
+import { faultParameters } from "../../fault-parameters";
 import type { Lab } from "../../lab";
 import { goalTitle, searchLabLiveness } from "../liveness";
 import { asymmetryMessage } from "../../public/definition-symmetry";
@@ -20,18 +22,13 @@ import {
   largerClusterSetups,
   singleFaultSetups,
   variedSetups,
+  withValues,
 } from "./configurations";
 import { replayFinding } from "./describe";
 import type { Coverage, CoveredSearch, SurveyFinding } from "./findings";
 import { declaredGoalSetups, knownLimit, scenarioGoalSetups } from "./goals";
 
-/** A survey, as data that can be sent to a worker. `bounds` caps each search, and the steps of all random runs. */
-export interface SurveyRequest {
-  readonly survey: true;
-  readonly bounds: SearchBounds;
-}
-
-export interface SurveyResult {
+interface SurveyResult {
   readonly covered: Coverage;
   readonly finding: SurveyFinding | undefined;
 }
@@ -48,10 +45,13 @@ const passes = [
 const setupSteps = 10;
 /** Random runs end after this many consecutive seeds whose configurations have already been searched in full. */
 const skippedSeedsMax = 200;
+/** The number of random runs whose fault budgets are inspected. A fault that none of them allows is all but untried. */
+const inspectedSetupsMax = 200;
 const bytesMax = 2 ** 27;
 
 type Stage = Generator<SearchProgress, SurveyFinding | undefined, void>;
 
+/** `bounds` caps each search, and the steps of all random runs. */
 export function* surveyLab(lab: Lab, bounds: SearchBounds): Generator<SearchProgress, SurveyResult, void> {
   const survey = new Survey(lab, claimsOf(lab), bounds);
   let finding: SurveyFinding | undefined;
@@ -175,6 +175,7 @@ class Survey {
           .filter((value) => !tried.some(({ parameters }) => parameters[one.id] === value))
           .map((value) => `${one.id}=${value}`),
       ),
+      untriedFaults: this.#untriedFaults(),
       warnings: [
         ...demonstrations.map(
           ({ scenario, violation }) =>
@@ -189,6 +190,19 @@ class Survey {
         ),
       ],
     };
+  }
+
+  #untriedFaults(): readonly string[] {
+    const { lab } = this;
+    if (lab.presenter.alone) return [];
+    const smallest = modelCheckingSetup(lab);
+    const searched = [...this.#searches.safety.values()].map(({ parameters }) => withValues(smallest, parameters));
+    const untried = new Set(searchedFaults);
+    for (const setup of [smallest, ...searched, ...this.#randomSetups.slice(0, inspectedSetupsMax)]) {
+      const { budget } = lab.build(setup).init;
+      for (const kind of untried) if (budget[kind] > 0) untried.delete(kind);
+    }
+    return [...untried].map((kind) => faultParameters[kind][0]);
   }
 
   /** The caller searches the smallest configuration for violations of invariants. */

@@ -52,8 +52,12 @@ const isWorkspaceLab = (id: string): boolean => userLabPort !== undefined && !is
 export async function loadNewVersion(code: UserLabCode): Promise<UserLab> {
   if (!userLabPort) throw new Error(`Simulation “${code.lab}” not found.`);
   const file = await importWithRetry<EngineFile>("engine.js");
-  const { timeLimitedLab } = await engineFrom(file);
-  const lab = await runUserCode(code, { text: String(file.default), timeLimitedLab }, userLabPort);
+  const { timeLimitedLab, likelyOriginal, asCopyOf } = await engineFrom(file);
+  const own = await runUserCode(code, { text: String(file.default), timeLimitedLab }, userLabPort);
+  const originalId = likelyOriginal(own, scenarioIds);
+  // A copy is still usable if its original cannot be loaded.
+  const original = originalId === undefined ? undefined : await loadLab(originalId).catch(() => undefined);
+  const lab = asCopyOf(own, original?.kind === "study" ? undefined : original);
   userLabCode.set(code.lab, code);
   loaded.set(code.lab, Promise.resolve(lab));
   return lab;

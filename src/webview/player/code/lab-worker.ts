@@ -9,6 +9,8 @@ import { protocolWorkHandler } from "../search/protocol-work";
 import { runAndReportTrial } from "./trial-worker";
 import { type WorkHandler, serveWork } from "./worker-messages";
 
+export { asCopyOf, likelyOriginal } from "../../../lab-kit/copies";
+
 /** Creates a workspace simulation whose functions are aborted if they take too long, for use while the user waits. */
 export const timeLimitedLab = (id: string, script: CompiledScript): UserLab =>
   loadUserLab(id, script, { clock: () => performance.now() });

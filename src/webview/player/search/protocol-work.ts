@@ -1,16 +1,12 @@
 // The worker's entry point for a protocol: it runs searches and checks growing histories.
 import type { Lab } from "../../../lab-kit/lab";
-import { surveyLab, type SurveyRequest } from "../../../lab-kit/checks/survey/survey";
 import type { WorkHandler } from "../code/worker-messages";
 import { runSearch, type SearchRequest } from "./run-search";
 import { type HistoryUpdate, historyUpdateHandler } from "./incremental-history-checker";
 
-export function protocolWorkHandler(
-  lab: Lab,
-): WorkHandler<SearchRequest | SurveyRequest | HistoryUpdate, unknown, unknown> {
+export function protocolWorkHandler(lab: Lab): WorkHandler<SearchRequest | HistoryUpdate, unknown, unknown> {
   const checkHistory = historyUpdateHandler(lab);
   return function* (request) {
-    if ("survey" in request) return yield* surveyLab(lab, request.bounds);
     return "events" in request ? checkHistory(request) : yield* runSearch(lab, request);
   };
 }

@@ -9,8 +9,8 @@ export const SearchScopeView = ({ lab, scope }: { readonly lab: Lab; readonly sc
 
 export const ScopeSectionsView = ({ sections }: { readonly sections: readonly ScopeSection[] }): JSX.Element => (
   <dl class="search-scope">
-    {sections.map(([label, items]) => (
-      <Fragment key={label}>
+    {sections.map(([label, items], at) => (
+      <Fragment key={at}>
         <dt>{label}</dt>
         {items.map((item) => (
           <dd key={item}>{item}</dd>

@@ -1,9 +1,9 @@
 // Shows a search's start button, or its progress with a Cancel button, and the reason if it ended without a result.
 import type { ComponentChildren, JSX } from "preact";
 import { formatCount } from "../../../base/text";
-import type { SearchProgress } from "../../../checker/search/exploration";
 import { Button } from "../../ui/button";
 import { livenessSearchId } from "./liveness";
+import type { CheckProgress } from "./run-search";
 import { formatRandomRunCount } from "./searches";
 import type { SearchController } from "./use-search";
 
@@ -33,12 +33,18 @@ export const SearchControl = ({
     </>
   );
 
-const progressText = ({ states, depth, runs = 0 }: SearchProgress): string =>
-  `${formatCount(states, "state")}, up to ${depth} steps${runs > 0 ? `, and ${formatRandomRunCount(runs)}` : ""}`;
+function progressText({ states, depth, runs = 0, stage }: CheckProgress): string {
+  const [count, random] = [formatCount(states, "state"), runs > 0 ? `, and ${formatRandomRunCount(runs)}` : ""];
+  if (stage === "simplifying") return "Found a violation. Looking for the simplest run that shows it";
+  if (stage === "survey") return `Trying the scenarios, other settings and faults: ${count}${random}`;
+  return `${count}, up to ${depth} steps${random}`;
+}
 
 /**
  * A safety search ends at its first violation, so a cancelled one has found none so far. The same cannot be said of a
  * liveness search, which may not have looked for violations yet.
  */
-const cancelledText = ({ id, states }: NonNullable<SearchController["stopped"]>): string =>
-  `Stopped after ${formatCount(states, "state")}.${id === livenessSearchId ? "" : " No violation was found so far."}`;
+function cancelledText({ id, states, stage }: NonNullable<SearchController["stopped"]>): string {
+  if (stage === "simplifying") return "A violation was found, but the check was stopped before its run was ready.";
+  return `Stopped after ${formatCount(states, "state")}.${id === livenessSearchId ? "" : " No violation was found so far."}`;
+}

@@ -172,14 +172,14 @@ export const propertyTitle = (state: PlayerState, id: string): string => {
 };
 
 /** Describes the result of a safety check, complete or not. */
-export function describeSafetyResult(result: SafetyResult, seconds: number): string {
+export function describeSafetyResult(result: SafetyResult, seconds: number, subject = "this configuration"): string {
   const { states, depth, complete, end, violations, alike, runs = 0, byChance } = result;
   if (byChance) return `A property is violated: ${describeSearchEffort(result, seconds)}.`;
   const names = alike.length > 0 ? ` (those that differ only in the names ${alike.join(", ")} counted once)` : "";
   const spent = `${formatCount(states, "state")}${names}, up to ${depth} steps, ${seconds.toFixed(1)} s`;
   if (violations.length > 0) return `A property is violated. ${spent}.`;
   if (result.undecided) return `Undecided: the times are too coarse. ${spent}.`;
-  if (complete) return `Every property holds in all ${spent}.`;
+  if (complete) return `No violation in ${subject}: all ${spent}.`;
   return (
     `No violation found, but the check is incomplete: it reached its ${end === "bytes" ? "memory limit" : "limit of states"} after ${spent}.` +
     (runs > 0 ? ` ${formatRandomRunCount(runs)} found no violation either.` : "")

@@ -1,19 +1,18 @@
 // Runs one search at a time in a worker, with progress and cancellation.
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { SearchProgress } from "../../../checker/search/exploration";
 import type { Lab } from "../../../lab-kit/lab";
 import { runInWorker } from "../code/run-in-worker";
-import type { SearchResultFor, SearchRequest } from "./run-search";
+import type { CheckProgress, SearchResultFor, SearchRequest } from "./run-search";
 import { livenessSearchId } from "./liveness";
 import { safetySearchId, goalSearchId } from "./searches";
 
 export interface SearchController {
   /** The running search and its progress, if there is one. */
-  readonly running: { readonly id: string; readonly progress: SearchProgress | undefined } | undefined;
+  readonly running: { readonly id: string; readonly progress: CheckProgress | undefined } | undefined;
   /** The error of the last search, if it failed. */
   readonly failed: { readonly id: string; readonly why: string } | undefined;
-  /** The number of states that the last search had visited, if the user cancelled it. */
-  readonly stopped: { readonly id: string; readonly states: number } | undefined;
+  /** The progress of the last search, if the user cancelled it. */
+  readonly stopped: (CheckProgress & { readonly id: string }) | undefined;
   readonly start: <Q extends SearchRequest>(
     id: string,
     question: Q,
@@ -44,7 +43,7 @@ export function useSearch(lab: Lab, settings: string): SearchController {
   };
   const cancel = (): void => {
     quit();
-    if (running?.progress) setStopped({ id: running.id, states: running.progress.states });
+    if (running?.progress) setStopped({ ...running.progress, id: running.id });
   };
   useEffect(() => () => end.current(), []);
   useEffect(() => {
@@ -55,7 +54,7 @@ export function useSearch(lab: Lab, settings: string): SearchController {
     quit();
     const started = performance.now();
     setRunning({ id, progress: undefined });
-    end.current = runInWorker<typeof question, SearchProgress, SearchResultFor<typeof question>>({
+    end.current = runInWorker<typeof question, CheckProgress, SearchResultFor<typeof question>>({
       lab: lab.id,
       question,
       hear: (message) => {

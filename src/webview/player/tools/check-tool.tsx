@@ -4,7 +4,8 @@ import { canonicalJson } from "../../../kernel/canonical";
 import type { RunSetup } from "../../../kernel/model";
 import { PhraseView } from "../../../views/phrase-view";
 import { explanationsOf } from "../explanation";
-import { safetyRequest, safetySearchId, setupToCheck, showPropertyCounterexample } from "../search/searches";
+import { plainCheckRequest } from "../search/plain-check";
+import { safetyRequest, safetySearchId, setupToCheck } from "../search/searches";
 import { seek } from "../state/moves";
 import { snapshotAtCursor } from "../state/selectors";
 import { LivenessCheck } from "./liveness-check";
@@ -16,24 +17,24 @@ export function CheckTool(props: ToolProps): JSX.Element {
   const { state, setState, context, search, checked: last, setChecked } = props;
   const { lab, setup } = state;
   const setupKey = canonicalJson(setup);
-  const checked = last && "result" in last && last.shown === setupKey ? last : undefined;
+  const checked = last && !("progress" in last) && last.shown === setupKey ? last : undefined;
   const small = setupToCheck(state);
   const check = (setupToRun: RunSetup): void =>
     search.start(safetySearchId, safetyRequest(setupToRun), (result, seconds) =>
       setChecked({ shown: setupKey, setup: setupToRun, small: setupToRun === small, result, seconds }),
     );
+  const hasRulesOff = setup.off.length > 0;
+  const checkPlainly = (): void =>
+    search.start(safetySearchId, plainCheckRequest, (plain) => setChecked({ shown: setupKey, plain }));
   return (
     <>
       <SafetyCheck
-        {...{ context, search, checked, lab }}
+        {...{ context, search, checked, lab, hasRulesOff, setState }}
         reports={snapshotAtCursor(state, context.presenter).reports}
         goTo={(at) => setState((prev) => ({ ...seek(prev, at), playing: false, tab: "" }))}
-        checkSmall={() => check(small)}
+        check={hasRulesOff ? () => check(small) : checkPlainly}
         checkOwn={canonicalJson(small) === setupKey ? undefined : () => check(setup)}
         goals={<LivenessCheck {...props} />}
-        showViolation={(property) =>
-          setState((prev) => (checked ? showPropertyCounterexample(prev, property, checked) : prev))
-        }
       />
       {explanationsOf(state, context.presenter).map((explanation) => (
         <div class="what-went-wrong" key={explanation.rule.id}>

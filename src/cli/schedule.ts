@@ -9,7 +9,7 @@ import type { ScheduleReading } from "../importer/formats/schedule-schema";
 import { resolvePaper } from "../reading/papers/resolve-paper";
 import { bytesMax, fileTooLarge } from "../importer/limits";
 import { describeAssumptions, type GroupPage } from "../importer/page";
-import { extraColumns } from "../importer/public-lines";
+import { extraColumnLabel, extraColumns } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { hereAndNow, importSource, withDataFile } from "../importer/season/source";
 import { UsageError } from "./arguments";
@@ -88,7 +88,9 @@ function formatText(page: GroupPage): string {
     ...rows,
     // Omit a guessed year here, because it is listed with the doubts below.
     ...describeAssumptions({ ...page, guessedYear: undefined }),
-    ...(withheld.length === 0 ? [] : [`Columns that stay off the website: ${withheld.join(", ")}`]),
+    ...(withheld.length === 0
+      ? []
+      : [`Columns that stay off the website: ${withheld.map((name) => extraColumnLabel(page, name)).join(", ")}`]),
     ...(doubts.length === 0 ? [] : ["Doubts:", ...doubts]),
   ].join("\n");
 }

@@ -1,5 +1,6 @@
 // Keeps what belongs to no session in the season's text, and explains an empty result.
 import { containsOneDate } from "../reading/dates/dated-text";
+import { findNumericDates } from "../reading/dates/parse-date-time";
 import { findPossibleMeetingText, cancellationReason } from "../reading/dates/no-meeting";
 import { allWordsOccurIn } from "../reading/words";
 import { referencedDataFiles } from "./data-files";
@@ -26,9 +27,12 @@ export function preserveDayOff(page: PageDraft, { draft, session }: FinishedSess
     summary !== "" &&
     allWordsOccurIn(lines.join(" ").replace(/(?<!\d)\d{1,2}(?!\d)/g, ""), summary, summary.replace(/\d/g, ""));
   const isShared = draft.isVerbatim || page.sharing(draft).length > 0;
-  page.kept.push(
-    ...(isShared ? [`${draft.when}: no meeting${draft.title && ` (${draft.title})`}`] : isComplete ? [summary] : lines),
-  );
+  // Away from the other dates, nothing would show the order of "04/02/2027", or that 46436 is a date.
+  const isUnclear =
+    findNumericDates(draft.when).some(({ dayFirst }) => dayFirst === undefined) || !lines.some(containsOneDate);
+  const day = (draft.subjects && isUnclear && session.meeting?.slice(0, 10)) || undefined;
+  const notice = `${day ?? draft.when}: no meeting${draft.title && ` (${draft.title})`}`;
+  page.kept.push(...(isShared || day ? [notice] : isComplete ? [summary] : lines));
   const plan = draft.isVerbatim ? undefined : findPossibleMeetingText(subjects.join("\n"));
   const { meeting, when } = session;
   return { title: cancellationReason(draft.title), meeting, when, line: draft.lines[0], plan };

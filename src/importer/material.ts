@@ -6,7 +6,7 @@ import { stripMarkup, withoutBullet } from "./text/plain";
 type Material = Pick<PageSession, "slides" | "recording">;
 
 const names: Readonly<Record<keyof Material, RegExp>> = {
-  slides: /^(?:(?:lecture |talk )?slides?|slide deck|pptx?|folien|diapositiv[ae]s|transparents)$/i,
+  slides: /^(?:(?:lecture |talk )?slides?|(?:slide )?deck|pptx?|folien|diapositiv[ae]s|transparents)$/i,
   recording: /^(?:(?:lecture |talk )?(?:videos?|recordings?)|youtube|watch)$/i,
 };
 const fields = ["slides", "recording"] as const;
@@ -19,8 +19,8 @@ export function extractMaterial(lines: readonly string[]): Material & Pick<PageS
     const links = findLinks(line);
     const rest = stripMarkup(withoutBullet(links.reduce((text, link) => text.replace(link.text, " "), line)));
     const caption = rest.replace(/^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu, "");
-    const used = links.filter(({ label, target }) => {
-      const field = fieldNamed(label) ?? (isGenericLabel(label) ? fieldNamed(caption) : undefined);
+    const used = links.filter(({ label, target }, at) => {
+      const field = fieldNamed(label) ?? (isGenericLabel(label) || at === 0 ? fieldNamed(caption) : undefined);
       // "Optional: [video](…)" is not a recording of the meeting.
       const isCaptioned =
         caption === "" || fieldNamed(caption) !== undefined || /^(?:links?|materials?)$/i.test(caption);

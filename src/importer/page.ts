@@ -125,7 +125,7 @@ export interface LineReport {
   /** The role that the user gave the line. */
   readonly role?: LineRole | undefined;
   /** The content to audit, by column. Empty for syntax, settings and whatever the user has deleted or set aside. */
-  readonly cells: readonly { readonly name: string; readonly text: string }[];
+  readonly cells: readonly { readonly name: string; readonly text: string; readonly written?: string }[];
 }
 
 /** Describes the guesses that affect the whole page. */

@@ -26,5 +26,5 @@ export function withKnownDetails(paper: PlannedPaper, library: readonly LibraryP
   const guide = findGuide(paper, library);
   if (!guide) return { name: "", paper: { ...paper, title: paper.title || (resolvePaper(paper).known?.title ?? "") } };
   const title = paper.title.includes("(") ? paper.title : guide.paper.title;
-  return { name: guide.name, paper: { ...guide.paper, title, link: paper.link || guide.paper.link } };
+  return { name: guide.name, paper: { ...guide.paper, title, link: paper.link || guide.paper.link, file: paper.file } };
 }

@@ -26,11 +26,16 @@ export function extraColumns(page: GroupPage): readonly string[] {
   return columnNames(page).filter((name) => used.has(name));
 }
 
+const isUnderstood = ({ tables }: GroupPage, name: string): boolean =>
+  tables.some(({ columns }) => columns.some((each) => each.name === name && each.column !== "other"));
+
+/** Of a column that was understood, only the remarks are withheld. */
+export const extraColumnLabel = (page: GroupPage, name: string): string =>
+  isUnderstood(page, name) ? `remarks in “${name}”` : `“${name}”`;
+
 export function publicLineTest(page: GroupPage): (line: string) => boolean {
   const columnOf = columnFinder(page);
-  const understood = new Set(
-    page.tables.flatMap(({ columns }) => columns.flatMap(({ name, column }) => (column === "other" ? [] : name))),
-  );
+  const understood = new Set(columnNames(page).filter((name) => isUnderstood(page, name)));
   const sources = page.importReport.flatMap(({ text, isProse, session, cells }) =>
     isProse ? text : cells.flatMap((cell) => (session !== undefined && understood.has(cell.name) ? cell.text : [])),
   );

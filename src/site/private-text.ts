@@ -3,7 +3,8 @@
 import { formatCount, joinList } from "../base/text";
 import { readCorrections } from "../importer/corrections";
 import { extractKeptLines, filterKeptLines } from "../importer/kept-lines";
-import { columnFinder, publicLineTest } from "../importer/public-lines";
+import type { GroupPage } from "../importer/page";
+import { columnFinder, extraColumnLabel, publicLineTest } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { hasPrivateTag } from "../reading/notes/notes-tags";
 import { mayPublish } from "../reading/publishing/audience";
@@ -74,7 +75,7 @@ export function withoutPrivateText(
     pages: Object.fromEntries(Object.entries(source.pages).map(([name, text]) => [name, redact(text)])),
     about: season.body,
     callUrls: callUrlsOf(written),
-    withheld: [...describeOmissions(source, written), ...describeUnplaced(unplaced, columnFinder(page))],
+    withheld: [...describeOmissions(source, written), ...describeUnplaced(unplaced, page)],
   };
 }
 
@@ -90,13 +91,16 @@ function describeOmissions({ source = "", files, pages }: SeasonFolder, season: 
   ];
 }
 
-function describeUnplaced(lines: readonly string[], columnOf: (line: string) => string | undefined): readonly string[] {
-  const columns = [...new Set(lines.flatMap((line) => columnOf(line) ?? []))].map((name) => `“${name}”`);
+function describeUnplaced(lines: readonly string[], page: GroupPage): readonly string[] {
+  const columnOf = columnFinder(page);
+  const columns = [...new Set(lines.flatMap((line) => columnOf(line) ?? []))].map((name) =>
+    extraColumnLabel(page, name),
+  );
   const others = lines.filter((line) => columnOf(line) === undefined);
   const rest = others.filter((line) => dayOffWithoutReason(line) === undefined).length;
   const hint = "To publish one, choose it in the import's preview, or import with --publish-column NAME.";
   return [
-    ...(columns.length === 0 ? [] : [`The column${columns.length > 1 ? "s" : ""} ${joinList(columns)}. ${hint}`]),
+    ...(columns.length === 0 ? [] : [`Extra columns: ${joinList(columns)}. ${hint}`]),
     ...(others.length > rest ? ["The reasons for days off and cancellations"] : []),
     ...(rest === 0 ? [] : [`${formatCount(rest, "unplaced line")} of the imported schedule`]),
   ];

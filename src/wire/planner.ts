@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { meetingStatuses } from "../reading/planner/plan";
 import { rhythms } from "../reading/planner/rhythm";
 import { isTimeZone, parseDay } from "../reading/schedule/instant";
-import { readingKinds } from "../reading/session/session";
+import { audiences, privateMaterials, readingKinds } from "../reading/session/session";
 import type { RpcContract } from "./rpc";
 
 const emptySchema = z.object({});
@@ -16,6 +16,7 @@ const paper = z.object({
   id: z.optional(text),
   title: text,
   link: text,
+  file: z.optional(text),
   kind: z.optional(z.enum(readingKinds)),
   authors: z.optional(list(text)),
   year: z.optional(z.int()),
@@ -48,6 +49,8 @@ export const planSchema = z.object({
   start: day,
   meetings: list(meeting),
   daysOff: list(day),
+  audience: z.optional(z.enum(audiences)),
+  publish: z.optional(list(z.enum(privateMaterials))),
 });
 
 /** Everything that has been entered and not saved. `plan` is an edited `base`. */
@@ -78,6 +81,10 @@ export type PlannerSetup = z.infer<typeof plannerSetup>;
 const destination = z.enum(["import", "folder", "another", "publish"]);
 export type PlannerDestination = z.infer<typeof destination>;
 
+/** The paper that a PDF is attached to, or without `index` the meeting whose paper it replaces. */
+const pdfTarget = z.object({ key: text, index: z.optional(z.int()) });
+export type PdfTarget = z.infer<typeof pdfTarget>;
+
 export const plannerHostContract = {
   ready: { params: emptySchema, result: plannerSetup },
   /** Without a draft, forgets the stored one. */
@@ -85,6 +92,8 @@ export const plannerHostContract = {
   /** Writes nothing if the files no longer match the draft's base. */
   save: { params: planDraftSchema, result: z.object({ isSaved: z.boolean(), stored: storedSeason }) },
   chooseFolder: { params: emptySchema, result: z.object({ folder: z.optional(text) }) },
+  /** Asks for the files if there are no `paths`. Reading them hides the page, so the result arrives as `addPapers`. */
+  choosePdfs: { params: z.object({ paths: list(text), target: z.optional(pdfTarget) }) },
   /** Returns SVG documents. */
   poster: { params: z.object({ lab: text }), result: z.object({ light: text, dark: text }) },
   lookUp: { params: z.object({ link: text }), result: paper },
@@ -94,6 +103,6 @@ export const plannerHostContract = {
 
 export const plannerPageContract = {
   filesChanged: { params: storedSeason },
-  addPapers: { params: z.object({ papers: list(paper) }) },
+  addPapers: { params: z.object({ papers: list(paper), target: z.optional(pdfTarget) }) },
   editMeeting: { params: z.object({ key: text }) },
 } as const satisfies RpcContract;

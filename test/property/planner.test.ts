@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { editPlan, type PlanEdit } from "../../src/reading/planner/edit-plan";
-import type { Plan } from "../../src/reading/planner/plan";
+import { findMeeting, isReplaced, type Plan, withReplacements } from "../../src/reading/planner/plan";
 import { rhythms } from "../../src/reading/planner/rhythm";
 import { calendar } from "../../src/reading/schedule/calendar";
 import { addDays } from "../../src/reading/schedule/instant";
@@ -37,7 +37,7 @@ const sessionSource = (number: number): fc.Arbitrary<string> => {
       fc.constantFrom("presenter: Ada # KEEP", "standfirst: |\n  KEEP\n  meeting: KEEP", "where: KEEP"),
       fc.constantFrom(
         "openSlot: true\nreadings: [] # KEEP",
-        "readings:\n- { id: 7, role: primary, kind: paper, title: Logs, authors: [KEEP] } # KEEP",
+        "readings:\n- { id: 7, role: primary, kind: paper, title: Logs, authors: [Ada], note: KEEP } # KEEP",
         "readings: # KEEP\n  - id: a\n    role: primary\n    kind: paper\n    title: Logs # KEEP\n    # KEEP\n" +
           "    link: https://example.org/a\n    authors: []\n    why: >\n      KEEP\n    # KEEP\n" +
           "  - { id: b, role: related, kind: paper, title: KEEP, authors: [] }",
@@ -72,7 +72,7 @@ const folders = fc
   });
 
 const typed = fc.constantFrom("Logs", "null", "1.10", 'A "b": #c', "$& \\ {a} %", "漢字", "- [x]", "---", "1984");
-const choices = fc.record({ kind: fc.noBias(fc.nat(12)), row: fc.nat(20), value: fc.nat(90), text: typed });
+const choices = fc.record({ kind: fc.noBias(fc.nat(16)), row: fc.nat(20), value: fc.nat(90), text: typed });
 
 function editFor(
   plan: Plan,
@@ -96,6 +96,16 @@ function editFor(
     { kind: "schedule", start: day, rhythm: oneOf(rhythms) },
     { kind: "add", papers: [{ name: "", paper }] },
     { kind: "fill", day: plan.daysOff[0] ?? day },
+    status === "planned" ? { kind: "replace", key, by: { name: "", paper } } : { kind: "skip", key },
+    { kind: "follow", key, from: addDays(plan.meetings.find((each) => each.key === key)!.day || day, -7) },
+    { kind: "presenters", key, names: [text, "", "Bo"] },
+    {
+      kind: "insert",
+      meetings: [
+        { status: "planned", title: text, short: "", presenter: "Bo", papers: oneOf([[], [paper]]), day, time: "" },
+      ],
+      daysOff: [],
+    },
   ];
   return edits[kind]!;
 }
@@ -104,7 +114,7 @@ const keptIn = (text = ""): readonly string[] => (text.match(/keep\d+x/g) ?? [])
 
 function identityOf(season: Season, session: Session) {
   const event = calendar(season, [{ ...session, meeting: today }], { stamp: 0, locale: "en" })!;
-  return { id: session.id, season: season.id, uid: /^UID:.*/m.exec(event)![0], body: session.body };
+  return { id: session.id, season: season.id, uid: /^UID:.*/m.exec(event)![0] };
 }
 
 /** What the page shows. Only planned meetings keep their local time when the zone changes. */
@@ -125,6 +135,7 @@ function contentOf({ group, title, where, meetings }: Plan) {
 function saveAndCheck(before: Folder, base: Plan, plan: Plan): Folder {
   const changes = changesFor(before, base, plan);
   const after = applied(before, changes);
+  const saved = withReplacements(base, plan);
   const [{ season: old }, parsed] = [parseFolder(before), parseFolder(after)];
   expect(problemsIn(parsed)).toEqual([]);
   expect(applied(after, changes), "a repeated write").toEqual(after);
@@ -135,11 +146,18 @@ function saveAndCheck(before: Folder, base: Plan, plan: Plan): Folder {
   for (const was of old.sessions) {
     const now = parsed.season.sessions.find(({ fileName }) => fileName === was.fileName)!;
     expect(identityOf(parsed.season, now)).toEqual(identityOf(old, was));
-    expect(now.readings.slice(0, was.readings.length).map(({ id }) => id)).toEqual(was.readings.map(({ id }) => id));
+    const ids = was.readings.map(({ id }) => id);
+    if (isReplaced(findMeeting(base, was.fileName)!, findMeeting(saved, was.fileName)!))
+      expect([now.readings.filter(({ id }) => ids.includes(id)), now.sections, now.standfirst]).toEqual([
+        [],
+        [],
+        undefined,
+      ]);
+    else expect([now.readings.slice(0, ids.length).map(({ id }) => id), now.body]).toEqual([ids, was.body]);
     if (plan.meetings.some(({ key, status }) => key === was.fileName && status === "past"))
       expect([now.meeting, now.number], "a past meeting").toEqual([was.meeting, was.number]);
   }
-  expect(contentOf(planOf(after, [base.zone]))).toEqual(contentOf(plan));
+  expect(contentOf(planOf(after, [base.zone]))).toEqual(contentOf(saved));
   return after;
 }
 
@@ -158,5 +176,5 @@ it("saves exactly the edited plan, and keeps all other text, every id and every 
       );
     }
   });
-  fc.assert(property, runs ? { numRuns: Number(runs) } : { numRuns: 80, seed: 1 });
+  fc.assert(property, runs ? { numRuns: Number(runs) } : { numRuns: 100, seed: 1 });
 });

@@ -8,6 +8,7 @@ import { checkDates, checkShortYears, checkTimes, checkYear, checkUnusedDates } 
 import { chapterPattern, passagesOf, type Position } from "./passages";
 import { checkPlausibility } from "./plausibility";
 import { checkReadings, checkSessions, checkStruckTitles } from "./readings";
+import { checkRows } from "./rows";
 import { findUnusedText } from "./text";
 
 export interface Finding extends Position {
@@ -28,7 +29,10 @@ export function doubtsOf(page: GroupPage): readonly Doubt[] {
   // A file that was refused has no lines.
   if (page.importReport.length === 0) return [];
   const doubts = new Map<string, ListedFinding[]>();
+  // Includes the sessions whose doubts were ignored, so that ignoring one raises no other.
+  const doubted = new Set<number | undefined>();
   const report: Audit["report"] = (problem, { line, session, list, group, aliases = [] }, text, offered = {}) => {
+    doubted.add(session);
     const keyOf = (name: string, quote: string): string =>
       hashText(`${name}\n${quote}\n${page.importReport[line ?? -1]?.text}`);
     // A link stays ignored even if it has since been recognised as a paper.
@@ -55,6 +59,7 @@ export function doubtsOf(page: GroupPage): readonly Doubt[] {
     checkPlausibility,
   ])
     check(audit);
+  checkRows(audit, ({ session }) => doubted.has(session));
   return [...doubts].map(([problem, findings]) => ({ problem, findings: withoutRepeats(problem, findings) }));
 }
 

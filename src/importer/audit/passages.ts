@@ -46,7 +46,7 @@ export const deadlinePattern = wordIn(
   "due(?! to)|deadlines?|released|posted|proposed|updated|extended to|office[ _]hours?|last day",
 );
 const material = "slides?|videos?|recordings?|homeworks?|hw|labs?|assignments?|quiz(?:zes)?|exams?|midterms?|forms?";
-const coursework = wordIn(`${material}|notebooks?`);
+const coursework = wordIn(`(?:${material}|notebooks?)(?!\\d+\\p{L}{2})`);
 /** A long title may well contain a word such as "video". */
 export const isCoursework = (text: string): boolean =>
   /^(?:lec|lecture|meeting|class|recitation|week)\W*\d/i.test(text) ||

@@ -1,9 +1,12 @@
 // Doubts results that account for all of the page's text, but that no group would plausibly have meant.
 import { addToGroup } from "../../base/maps";
 import { splitWords } from "../../reading/words";
+import { quotedTitleIn } from "../citations/citation-forms";
+import type { Corrections } from "../corrections";
+import { withFieldEdit } from "../edits";
 import { listedTitles } from "../known-titles";
 import type { PageReading } from "../page";
-import { looksLikePaper } from "../text/links";
+import { isWebUrl, looksLikePaper } from "../text/links";
 import { type Audit, deletion, type Edit, editReadings, type Entry } from "./context";
 
 const replacing = (entry: Entry, { title }: PageReading, ...replacements: readonly PageReading[]): Edit =>
@@ -15,6 +18,7 @@ export function checkPlausibility(audit: Audit): void {
     report("The season may need a name of its own", {}, page.season.title);
   checkNews(audit);
   checkRepeatedTitles(audit);
+  checkNamesAsTitles(audit);
   // A reading that the user added or marked is not in doubt.
   for (const entry of entries.filter(({ source, marked }) => source.cells.length > 0 && marked.length === 0))
     for (const reading of entry.readings)
@@ -55,6 +59,24 @@ function checkRepeatedTitles({ entries, report }: Audit): void {
   }
 }
 
+/** Members take turns, so short titles that keep coming back, on a page without presenters, may be their names. */
+function checkNamesAsTitles({ entries, report }: Audit): void {
+  const named = entries.filter(
+    ({ title, readings }) =>
+      /^\p{Lu}\p{L}+(?: \p{Lu}\p{L}*\.?)?$/u.test(title) && readings.length > 0 && title !== readings[0]?.title,
+  );
+  const titles = [...new Set(named.map(({ title }) => title))];
+  const returns = named.filter(
+    ({ title }, at) => named[at - 1]?.title !== title && named.findIndex((each) => each.title === title) < at,
+  );
+  if (entries.some(({ presenter }) => presenter) || named.length * 2 <= entries.length || returns.length < 2) return;
+  const useAsPresenter = (all: Corrections, { source, title, readings }: Entry): Corrections =>
+    withFieldEdit(withFieldEdit(all, source, "presenter", title), source, "title", readings[0]?.title ?? title);
+  report("Titles that may be the presenters’ names", {}, titles.join(", "), {
+    "Use them as presenters": (all) => named.reduce(useAsPresenter, all),
+  });
+}
+
 /** Whether the text is too long for a title, or reads like an instruction to the members. */
 const isSentence = (title: string): boolean =>
   splitWords(title).length > (/\b(?:please|attend|instead of|we will|we['’]ll|this week)\b/i.test(title) ? 7 : 24);
@@ -62,12 +84,25 @@ const isSentence = (title: string): boolean =>
 /** A product's home page or repository, or an encyclopaedia's entry. */
 const homePage = /^https?:\/\/(?:[^/]+|github\.com\/[^/]+\/[^/]+|\w+\.wikipedia\.org\/.*)\/?$/i;
 
-function checkReading({ report }: Audit, entry: Entry, reading: PageReading): void {
+/** A page or an office document within the group's own site. */
+const ownPage = /^(?!https?:).*\.(?:md|odt|docx?)$/i;
+
+function checkReading({ entries, report }: Audit, entry: Entry, reading: PageReading): void {
   const { title, link = "", authors, role } = reading;
   const parts = link === "" && authors.length === 0 && !/[,;]/.test(title) ? listedTitles(title) : [];
   const hasPaper = entry.readings.some((each) => looksLikePaper({ label: "", target: each.link ?? "" }));
-  if (isSentence(title))
+  const quoted = /\(\d{4}\)/.test(title) ? quotedTitleIn(title) : undefined;
+  if (quoted === undefined && isSentence(title))
     report("Readings whose title is a sentence", entry, title, { Remove: replacing(entry, reading) });
+  else if (ownPage.test(link) && entries.some(({ readings }) => readings.some((each) => isWebUrl(each.link ?? ""))))
+    report("Readings that may be the group’s own pages", entry, title, {
+      Remove: replacing(entry, reading),
+      ...(entry.readings.length === 1 && deletion(entry)),
+    });
+  else if (quoted !== undefined)
+    report("Readings that hold a whole citation", entry, title, {
+      "Keep only the title": replacing(entry, reading, { ...reading, title: quoted }),
+    });
   else if (parts.length > 0)
     report("Readings that mention a known paper", entry, title, {
       Split: replacing(entry, reading, ...parts.map((part) => ({ ...reading, title: part }))),

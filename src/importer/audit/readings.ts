@@ -1,6 +1,7 @@
 // Checks that the sessions and readings in the result are plausible.
 import { collapseWhitespace } from "../../base/text";
 import { mentionsNoMeeting } from "../../reading/dates/no-meeting";
+import { resolvePaper } from "../../reading/papers/resolve-paper";
 import { allWordsOccurIn, splitWords } from "../../reading/words";
 import { titleWithin } from "../citations/citation-forms";
 import { withFieldEdit, withLineRole } from "../edits";
@@ -52,7 +53,7 @@ export function checkStruckTitles({ entries, report }: Audit): void {
       .map((text) => plainText(text))
       .find((words) => words !== "" && title.includes(words));
     if (struck === undefined) continue;
-    const rest = collapseWhitespace(title.replace(struck, ""));
+    const rest = collapseWhitespace(title.replace(struck, "").replace("~~~~", ""));
     const drop: Edit = (all) => withFieldEdit(all, source, "title", rest);
     report(
       "Titles with words that the page strikes out",
@@ -168,7 +169,7 @@ export function checkReadings({ entries, report }: Audit): void {
       else if (entry.source.cells.some(({ name, text }) => !/reading/i.test(name) && findLinks(text).some(isItsAuthor)))
         doubt("may be people");
       else if (isCoursework(title)) doubt("may be course material");
-      else if (!link && !isCited && (isMostlyLinked || event.test(title)))
+      else if (!link && !isCited && !resolvePaper({ title }).known && (isMostlyLinked || event.test(title)))
         doubt("may only be remarks", { Remove: replace(), ...(entry.readings.length === 1 && deletion(entry)) });
     }
 }

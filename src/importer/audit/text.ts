@@ -237,6 +237,7 @@ function checkPassage(audit: Audit, passage: Placed): readonly string[] {
   const names = [...titles, ...[...entries, ...lines].filter(isNew)];
   const strays = links.filter((link) => {
     const { label, target } = link;
+    if (target === owner?.recording && !publisherPattern.test(target) && !isListed) return false;
     if (isCited(link) || isVenue || (hasCited && isGenericLabel(label) && /\p{L}/u.test(label))) return false;
     if ((coursePage.test(target) && !isListed) || (label === "" && isTemplateTarget(target) && !owner)) return false;
     const isOnlyLink = !hasCited && (names.length > 0 || isAssigned);

@@ -173,7 +173,9 @@ function addEntry({ readings, kept }: ClassifiedText, piece: string, evidence: E
     if (links.length > 0) kept.push(piece);
     return;
   }
-  if (!isReading(citation, text, evidence, main)) return void kept.push(piece);
+  // In "[Homework 1](…) out", the words that remain continue the link's label.
+  const isAnnouncement = main === undefined && links.length > 0 && /^\p{Ll}/u.test(text) && isCourseMaterial(piece);
+  if (isAnnouncement || !isReading(citation, text, evidence, main)) return void kept.push(piece);
   const isUntitled = citation.title === citation.link;
   const reading = isUntitled ? { ...citation, title: "" } : roundTripSafeCitation(citation);
   const { form: _, ...fields } = { form: "", ...reading };

@@ -6,6 +6,7 @@ import { classifyText } from "../citations/entries";
 import type { Corrections } from "../corrections";
 import { columnKindOf, normaliseColumnName, descriptionColumnPattern, isAsideColumn } from "../text/column-names";
 import type { ColumnKind } from "../text/column-names";
+import { isPdfPath } from "./amendments";
 import { isWebUrl, findLinks, looksLikePaper } from "../text/links";
 import { isPlaceholder, stripMarkup } from "../text/plain";
 
@@ -58,6 +59,10 @@ export function inferColumns({ names, rows }: SourceTable, { columns: chosen }: 
       index !== at && /readings?|papers/i.test(other) && columns[index] === "paper";
     if (/^(?:lecture )?title$/i.test(normaliseColumnName(name)) && names.some(isList)) columns[at] = "topic";
   });
+  // Beside a column of titles, one called "Paper" may hold only the files.
+  const files = columns.findIndex((column, at) => column === "paper" && mostly(at, isPdfPath));
+  if (files >= 0 && columns.some((column, at) => at !== files && (column === "paper" || column === "topic")))
+    columns[files] = "link";
   infer("date", ["other", "number", "time"], isOnlyDate);
   infer("date", ["other", "number", "time"], containsOneDate);
   const describes = (text: string, at: number): boolean =>

@@ -11,6 +11,7 @@ import { columnKindOf } from "../text/column-names";
 import { fieldForLabel, parseKnownLabel } from "../text/labels";
 import { callTarget, findLinks, isCourseMaterialLink, isWebUrl, looksLikePaper } from "../text/links";
 import { cleanTitle, bulletPattern, indentOf, stripMarkup, withoutBullet } from "../text/plain";
+import { withoutReplacedText } from "./amendments";
 import { parseNumberedHeading } from "./headings";
 import { splitTrailingPresenter } from "./presenters";
 import { type ScheduleCell, readCells } from "./row-cells";
@@ -56,8 +57,14 @@ export function listItemsAt(page: PageDraft, at: number, heads?: ReadonlyMap<num
   );
   return starts.flatMap((start, index) => {
     const [first, ...below] = lines.slice(start, starts[index + 1]);
-    return first === undefined ? [] : [{ ...first, text: withoutBullet(first.text), below }];
+    return first === undefined ? [] : [{ ...first, text: asCorrected(withoutBullet(first.text)), below }];
   });
+}
+
+/** Drops the struck-out parts of a dated item, if a date and a subject remain. */
+function asCorrected(text: string): string {
+  const current = withoutReplacedText(text);
+  return splitLeadingDate(current)?.rest ? current : text;
 }
 
 export const itemEndLine = (item: ListItem): number => item.below.at(-1)?.to ?? item.to;

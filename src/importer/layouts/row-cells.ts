@@ -17,6 +17,8 @@ export interface ScheduleCell {
   readonly column: ColumnKind;
   readonly name: string;
   readonly text: string;
+  /** The cell as it was written, if `text` omits a remark or a value that was replaced. */
+  readonly written?: string;
   /** A spreadsheet cell is plain text, not Markdown. */
   readonly isPlain?: boolean;
 }
@@ -58,6 +60,7 @@ export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): 
     else if (cell.column === "other" || (cell.column === "number" && number !== plain)) keepCell(session, cell);
   }
   readPapers(session, cells);
+  for (const cell of row) if (cell.written !== undefined) keepCell(session, { ...cell, text: cell.written });
 }
 
 function keepCell(session: SessionDraft, { name, text }: ScheduleCell): void {

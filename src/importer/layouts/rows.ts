@@ -8,6 +8,7 @@ import { type ColumnKind, normaliseColumnName, isAsideColumn } from "../text/col
 import { findLinks } from "../text/links";
 import { splitPipeRow, pipeTableEnd } from "../text/pipe-table";
 import { isPlaceholder, splitCellLines, stripMarkup } from "../text/plain";
+import { currentValue, withPlainValues } from "./amendments";
 import { inferColumns, isScheduleTable, type TableRow, type SourceTable } from "./columns";
 import { type ScheduleCell, hasCellContent, readCells } from "./row-cells";
 import { applyLineRole, SessionBodyReader } from "./session-body";
@@ -52,7 +53,10 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
   const isAssigned = isChosen && columns.some((column) => column !== "other");
   if (rows.length === 0 || !(isAssigned || isScheduleTable(columns, allowsUndated))) return false;
   const kinds = names.map((name, at) => ({ name, column: columns[at] ?? "other", isPlain }));
-  const cellRows = rows.map(({ cells }) => kinds.map((kind, at): ScheduleCell => ({ ...kind, text: cells[at] ?? "" })));
+  const written = rows.map(({ cells }) =>
+    kinds.map((kind, at): ScheduleCell => ({ ...kind, text: withPlainValues(cells[at] ?? "", kind.column) })),
+  );
+  const cellRows = written.map((cells) => cells.map(amended));
   rows.forEach(({ from, to }, index) => {
     // A data file may have several rows on one line.
     const earlier = rows[index - 1]?.from === from ? (page.cells.get(from) ?? []) : [];
@@ -80,6 +84,11 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
     }
   });
   return true;
+}
+
+function amended(cell: ScheduleCell): ScheduleCell {
+  const text = currentValue(cell.text, cell.column);
+  return text === cell.text.trim() ? cell : { ...cell, text, written: cell.text };
 }
 
 const textOf = (cells: readonly ScheduleCell[], ...kinds: readonly ColumnKind[]): string =>

@@ -55,7 +55,7 @@ const material = [
   "folien|vortrag|ausarbeitung|diapositiv[ae]s|transparents|rapport|apresentação|presentación|présentation",
 ].join("|");
 const materialName = new RegExp(
-  String.raw`^\W*(?:(?:lecture|class|course|same|talk|final|annotated|scribe|our|discussion|view|download)\s+)?(?:${material})(?:\s*#?\d.*|\s*[:(].*|\s+(?:${material}|out|link|pdf)\b.*|\W*)$|\s(?:due|released)(?:\W*$|\s+(?:on|by|at|today|\d))`,
+  String.raw`^\W*(?:(?:lecture|class|course|same|talk|final|annotated|scribe|our|discussion|view|download)\s+)?(?:${material})(?:\s*#?\d+(?!\d|\p{L}{2}).*|\s*[:(].*|\s+(?:${material}|out|link|pdf)\b.*|\W*)$|\s(?:due|released)(?:\W*$|\s+(?:on|by|at|today|tomorrow|next|(?:mon|tues|wednes|thurs|fri|satur|sun)day|\d))`,
   "iu",
 );
 /** Whether text names course material or a deadline: "Slides" or "Lab 2: Raft", but not "Notes on Paxos". */

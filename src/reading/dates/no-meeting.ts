@@ -2,12 +2,13 @@
 import { weekdayPattern } from "./parse-date-time";
 
 const cancellationPatterns = [
-  "cancell?ed|not held|skipped|no[ _-]?(?:meetings?|class(?:es)?|lectures?|session|reading group|seminar|group)",
+  "cancell?ed|not held|skipped|no[ _-]?(?:meetings?|class(?:es)?|lectures?|session|seminar)",
+  "no[ _-]?(?:(?:paper|journal|reading|book|study) )?(?:group|club)(?: meetings?)?|no (?:lab|team) meetings?|no jc",
   "f[äa]llt aus|entf[äa]llt|keine? (?:sitzung|treffen|seminar|kurs|vorlesung)|annulée?|pas de (?:séance|réunion)",
   "cancelad[oa]s?|(?:sin|no hay) (?:clase|reunión|sesión)|(?:sem|não há) (?:aula|reunião|encontro)",
 ].join("|");
 const reasonPatterns = [
-  "(?:spring|winter|summer|fall|autumn|thanksgiving|christmas|semester|reading week) break|holidays?|recess",
+  "(?:spring|winter|summer|fall|autumn|thanksgiving|christmas|easter|semester|mid-?term|reading week) break|holidays?|recess",
   "finals week|(?:memorial|labou?r|veterans|presidents['’]?|mlk) day",
   "ferien|feiertag|vacances|jour férié|feriados?|vacaciones|férias|recesso",
 ].join("|");
@@ -18,13 +19,17 @@ export const noMeetingPattern = new RegExp(`(?<!\\p{L})(?:${cancellationPatterns
 const dayOff =
   /^(?:break|off|adjourned|postponed|vacation|reading week|finals(?: week)?|exams?(?: week)?|good friday|easter(?: monday)?|thanksgiving|christmas|new year(?:['’]s(?: day| eve)?)?)$/i;
 
+/** Phrases that may be followed by a reason, as in "Week off (conference)". */
+const dayOffWithReason =
+  /^(?:(?:week|day) off|half[ -]term(?: break)?|skip(?:ping)? this week|skipping)(?:$|:|\s*\(|\s[–—-]\s)/i;
+
 /** Accepts "Cancelled (winter break)", but not "Holidays in a distributed calendar". */
 export function isDayOff(text: string): boolean {
   const bare = text
     .replace(/^(?:(?:session|week|meeting)\s+\d+|n\/a)\s*[:.–—-]?\s*/i, "")
     .replace(/\p{Extended_Pictographic}|^[\s–—-]+|[\s–—-]+$/gu, "")
     .trim();
-  if (dayOff.test(bare)) return true;
+  if (dayOff.test(bare) || dayOffWithReason.test(bare)) return true;
   const found = noMeetingPattern.exec(bare);
   return (
     found !== null && !/\p{L}/u.test(bare.replace(/\([^()]*\)/g, "").replace(new RegExp(noMeetingPattern, "giu"), ""))
@@ -32,7 +37,8 @@ export function isDayOff(text: string): boolean {
 }
 
 /** Like `isDayOff`, but also accepts longer text, such as "No reading group this week". */
-export const mentionsNoMeeting = (text: string): boolean => noMeetingPattern.test(text) || dayOff.test(text);
+export const mentionsNoMeeting = (text: string): boolean =>
+  [noMeetingPattern, dayOff, dayOffWithReason].some((pattern) => pattern.test(text));
 
 /** Returns the clauses that may describe a meeting: "Paxos (quiz cancelled)", but not "No class this week". */
 export function findPossibleMeetingText(text: string): string | undefined {
@@ -52,6 +58,7 @@ export function cancellationReason(text: string): string {
   const isEmbedded = new RegExp(`\\p{L} (?:${cancellationPatterns}) \\p{L}`, "iu").test(text);
   if (rest === text || isEmbedded || /\b(?:is|was|been) cancel/i.test(text)) return text;
   const reason = rest
+    .replace(/\s*\[\s*\]/g, "")
     .replace(/\s+/g, " ")
     .replace(/\s?[|,;–—-] (?=[|,;–—-])/g, "")
     .replace(/^[\s:;,.()|–—-]+(?:(?:for|due to|because of)\s)?|[\s:;,.()|–—-]+$/gu, "");

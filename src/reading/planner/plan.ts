@@ -2,8 +2,9 @@
 // An unknown day or time, like any other unset text, is empty.
 import { resolvePaper } from "../papers/resolve-paper";
 import { addDays } from "../schedule/instant";
-import type { ReadingKind } from "../session/session";
+import type { Audience, PrivateMaterial, ReadingKind } from "../session/session";
 import { slugify } from "../slug";
+import { splitWords } from "../words";
 import type { Rhythm } from "./rhythm";
 
 export interface PlannedPaper {
@@ -12,6 +13,8 @@ export interface PlannedPaper {
   readonly title: string;
   /** A URL or, until the paper is saved, the path of a PDF within the group's folder. */
   readonly link: string;
+  /** The path of the attached PDF within the group's folder. */
+  readonly file?: string | undefined;
   readonly kind?: ReadingKind | undefined;
   readonly authors?: readonly string[] | undefined;
   readonly year?: number | undefined;
@@ -57,6 +60,8 @@ export interface Plan extends Readonly<Record<(typeof seasonTexts)[number], stri
   /** In order of date, with the undated ones last. */
   readonly meetings: readonly PlannedMeeting[];
   readonly daysOff: readonly string[];
+  readonly audience?: Audience | undefined;
+  readonly publish?: readonly PrivateMaterial[] | undefined;
 }
 
 /** A paper with a built-in guide. */
@@ -123,3 +128,38 @@ export function findGuide(paper: PlannedPaper, library: readonly LibraryPaper[])
 /** Returns a link with forward slashes, if it is the relative path of a PDF that stays within the group's folder. */
 export const parsePdfPath = (link: string): string | undefined =>
   /^(?!\/|(?:.*\/)?\.\.\/)[^:]+\.pdf$/i.exec(link.trim().replaceAll("\\", "/"))?.[0];
+
+export const attachmentOf = ({ link, file }: PlannedPaper): string | undefined => parsePdfPath(link) ?? file;
+
+/** Whether a text is the full path of a PDF, which may lie anywhere on the computer. */
+export const isFullPdfPath = (text: string): boolean => /^"?(?:[/\\]|[a-z]:[/\\]|file:).*\.pdf"?$/i.test(text.trim());
+
+/** Whether typing a new title and a new link has turned a saved paper into another one. */
+function isAnotherPaper(was: PlannedPaper, now: PlannedPaper): boolean {
+  const [before, after] = [was, now].map(({ title }) => splitWords(title).filter(({ length }) => length > 3));
+  const shared = before?.filter((word) => after?.includes(word)).length ?? 0;
+  const [one, other] = [was, now].map(({ title }) => resolvePaper({ title }).id ?? title.toLowerCase());
+  const isRelinked = (was.link || was.file) !== undefined && now.link !== was.link;
+  return isRelinked && one !== other && shared * 2 <= Math.min(before?.length ?? 0, after?.length ?? 0);
+}
+
+/** Treats a paper that was overwritten in the form as a replacement. `plan` is an edited `base`. */
+export function withReplacements(base: Plan, plan: Plan): Plan {
+  const meetings = plan.meetings.map((meeting) => {
+    const was = findMeeting(base, meeting.key);
+    const [old, paper, another] = [was?.papers[0], ...meeting.papers];
+    if (!was || !old || !paper || another || paper.id !== old.id || !isAnotherPaper(old, paper)) return meeting;
+    const { title, link, file } = paper;
+    return {
+      ...meeting,
+      title: meeting.title === was.title ? title : meeting.title,
+      short: meeting.short === was.short ? "" : meeting.short,
+      papers: [{ title, link, file: file === old.file ? undefined : file }],
+    };
+  });
+  return { ...plan, meetings };
+}
+
+/** Whether a meeting has none of the papers that it was saved with. */
+export const isReplaced = (was: PlannedMeeting, now: PlannedMeeting): boolean =>
+  was.papers.length > 0 && now.papers.every(({ id }) => id === undefined);

@@ -22,8 +22,8 @@ export function readPlan(season: Season, zones: readonly string[], now: number):
   while (start < today) start = dayAfter(start, rhythm);
   const upcoming = held.filter(({ status }) => status === "planned");
   const time = commonest((upcoming.length > 0 ? upcoming : held).flatMap((each) => each.time || []));
-  const { group, title, where = "", ask = "" } = season;
-  return { group, title, where, ask, zone, rhythm, time, start, meetings, daysOff };
+  const { group, title, where = "", ask = "", audience, publish } = season;
+  return { group, title, where, ask, zone, rhythm, time, start, meetings, daysOff, audience, publish };
 }
 
 function commonest(texts: readonly string[]): string {
@@ -34,7 +34,9 @@ function commonest(texts: readonly string[]): string {
 function meetingOf(session: Session, slot: Slot, today: string): PlannedMeeting {
   const { fileName: key, number, title, short = "", presenter = "", readings } = session;
   const status = !isMeeting(session) ? "cancelled" : slot.day !== "" && slot.day < today ? "past" : "planned";
-  const papers = readings.filter(({ role }) => role !== "related").map((each) => ({ id: each.id, ...paperOf(each) }));
+  const papers = readings
+    .filter(({ role }) => role !== "related")
+    .map((each) => ({ id: each.id, ...paperOf(each), file: each.file?.replace(/^\.\.\/\.\.\//, "") }));
   return { key, number, status, title, short, presenter, papers, ...slot };
 }
 
@@ -47,12 +49,18 @@ function slotAt(instant: number, offsetMinutes: number): Slot {
   return { day: text.slice(0, 10), time: text.slice(11, 16) };
 }
 
+/** `meeting` is an instant, a day or empty. */
+export function slotInZone(meeting: string, zone: string): Slot {
+  const instant = parseInstant(meeting);
+  return instant === undefined ? { day: meeting, time: "" } : slotAt(instant, zoneOffsetMinutes(instant, zone));
+}
+
 function slotOf({ meeting = "" }: Session, { zones }: Season, zone: string): Slot {
   const instant = parseInstant(meeting);
-  if (instant === undefined) return { day: meeting, time: "" };
   // A meeting that was moved by hand may have a stale winter offset. Without a zone, pages show its time as written.
-  const isAsWritten = zones.length === 0 && !meeting.endsWith("Z") && usesOffset(zone, meeting);
-  return slotAt(instant, isAsWritten ? utcOffsetOf(meeting) : zoneOffsetMinutes(instant, zone));
+  const isAsWritten =
+    instant !== undefined && zones.length === 0 && !meeting.endsWith("Z") && usesOffset(zone, meeting);
+  return isAsWritten ? slotAt(instant, utcOffsetOf(meeting)) : slotInZone(meeting, zone);
 }
 
 /** Whether the zone has the meeting's UTC offset in January or July of that year. */

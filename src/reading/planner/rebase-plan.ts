@@ -1,5 +1,13 @@
 // Carries unsaved edits over to a season whose files have changed meanwhile. Where both changed, the file wins.
-import { findMeeting, inDateOrder, isSaved, type Plan, type PlannedMeeting, type PlannedPaper } from "./plan";
+import {
+  findMeeting,
+  inDateOrder,
+  isReplaced,
+  isSaved,
+  type Plan,
+  type PlannedMeeting,
+  type PlannedPaper,
+} from "./plan";
 
 interface RebasedPlan {
   readonly plan: Plan;
@@ -38,6 +46,12 @@ function takeRenamed(appeared: PlannedMeeting[], was: PlannedMeeting): PlannedMe
   return index < 0 ? undefined : appeared.splice(index, 1)[0];
 }
 
+/** Keeps what either side added, and drops what either side removed. */
+const mergeSets = <T>(was: readonly T[] = [], mine: readonly T[] = [], theirs: readonly T[] = []): readonly T[] =>
+  [...new Set([...mine, ...theirs])].filter(
+    (each) => !was.includes(each) || (mine.includes(each) && theirs.includes(each)),
+  );
+
 /** `plan` is an edited `base`, and `current` is what the files hold now. */
 export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
   const dropped: string[] = [];
@@ -55,8 +69,12 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
     const mergePaper = (paper: PlannedPaper): PlannedPaper => {
       const [old = paper, edited = old] = [was, mine].map(({ papers }) => papers.find(({ id }) => id === paper.id));
       const mergeField = merger(old, edited, paper, owner);
-      return { ...paper, title: mergeField("title", "the title"), link: mergeField("link", "the link") };
+      const [title, link] = [mergeField("title", "the title"), mergeField("link", "the link")];
+      // The citation goes with the link.
+      return { ...(link === paper.link ? paper : edited), title, link, file: mergeField("file", "the PDF") };
     };
+    const isKept = ({ id }: PlannedPaper): boolean =>
+      !isReplaced(was, mine) || !was.papers.some((each) => each.id === id);
     const isAdded = ({ id, title }: PlannedPaper): boolean =>
       id === undefined && !theirs.papers.some((each) => each.title === title.trim());
     // Time passing is no change to the file, so it does not override a postponement or a cancellation.
@@ -65,7 +83,7 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
       ...theirs,
       status: keepsStatus ? mine.status : merge("status"),
       ...Object.fromEntries(meetingLabels.map(([field, label]) => [field, merge(field, label)])),
-      papers: [...theirs.papers.map(mergePaper), ...mine.papers.filter(isAdded)],
+      papers: [...theirs.papers.filter(isKept).map(mergePaper), ...mine.papers.filter(isAdded)],
     };
   };
   const appeared = current.meetings.filter(({ key }) => !findMeeting(base, key));
@@ -80,8 +98,6 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
     return [];
   });
   const merge = merger(base, plan, current);
-  const isOff = (day: string): boolean =>
-    !base.daysOff.includes(day) || (plan.daysOff.includes(day) && current.daysOff.includes(day));
   const rebased = {
     group: merge("group", "the group"),
     title: merge("title", "the season"),
@@ -92,7 +108,9 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
     time: merge("time"),
     start: merge("start"),
     meetings: inDateOrder([...kept, ...appeared]),
-    daysOff: [...new Set([...plan.daysOff, ...current.daysOff])].filter(isOff).toSorted(),
+    daysOff: mergeSets(base.daysOff, plan.daysOff, current.daysOff).toSorted(),
+    audience: merge("audience", "the website’s audience"),
+    publish: mergeSets(base.publish, plan.publish, current.publish),
   };
   return { plan: rebased, dropped: [...new Set(dropped)] };
 }

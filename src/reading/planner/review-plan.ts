@@ -4,6 +4,7 @@ import { parseDay } from "../schedule/instant";
 import { isAskAddress } from "../session/site-settings";
 import {
   findMeeting,
+  isReplaced,
   isSaved,
   meetingNumbers,
   meetingTexts,
@@ -12,6 +13,7 @@ import {
   type PlannedMeeting,
   type PlannedPaper,
   seasonTexts,
+  withReplacements,
 } from "./plan";
 
 /** Returns "9 February", or "9 Feb". */
@@ -24,10 +26,10 @@ export const spellCount = (count: number, noun: string): string => `${spellNumbe
 export const needsTitle = ({ title, papers }: PlannedMeeting): boolean =>
   [title, ...papers.map((paper) => paper.title)].some((text) => text.trim() === "");
 
-function linkProblem({ id, link }: PlannedPaper): string | undefined {
+function linkProblem({ link }: PlannedPaper): string | undefined {
   if (/^(?:https?:\/\/\S+)?$/i.test(link.trim())) return undefined;
-  if (id !== undefined || link.includes("://") || !/\.pdf\s*$/i.test(link)) return "link must start with https://";
-  return parsePdfPath(link) ? undefined : "PDF needs a path within the group’s folder, such as papers/raft.pdf";
+  if (link.includes("://") || !/\.pdf\s*$/i.test(link)) return "link must start with https://";
+  return parsePdfPath(link) ? undefined : "PDF is outside the group’s folder. Use “Attach a PDF…” to copy it";
 }
 
 /** Returns the first reason why the plan cannot be saved. */
@@ -55,10 +57,17 @@ export function hasMoved(base: Plan, plan: Plan, { key, day, time, status }: Pla
 }
 
 const textsOf = (meeting: PlannedMeeting): string =>
-  JSON.stringify([meetingTexts.map((field) => meeting[field]), meeting.papers.map(({ title, link }) => [title, link])]);
+  JSON.stringify([
+    meetingTexts.map((field) => meeting[field]),
+    meeting.papers.map(({ title, link, file }) => [title, link, file]),
+  ]);
+
+const settingsOf = (plan: Plan): string =>
+  JSON.stringify([seasonTexts.map((field) => plan[field]), plan.zone, plan.audience, (plan.publish ?? []).toSorted()]);
 
 /** Returns a sentence, which is empty if there is nothing to save. */
-export function describeEdits(base: Plan, plan: Plan): string {
+export function describeEdits(base: Plan, edited: Plan): string {
+  const plan = withReplacements(base, edited);
   const numbers = meetingNumbers(base, plan);
   const meetings = (test: (now: PlannedMeeting, was: PlannedMeeting) => boolean, outcome: string): string => {
     const { length } = plan.meetings.filter((now) => test(now, findMeeting(base, now.key) ?? now));
@@ -74,10 +83,14 @@ export function describeEdits(base: Plan, plan: Plan): string {
       meetings((now) => isSaved(now) && numbers.get(now.key) !== now.number, "renumbered"),
     meetings((now, was) => now.status === "cancelled" && was.status !== "cancelled", "cancelled"),
     meetings((now, was) => now.status !== "cancelled" && was.status === "cancelled", "restored"),
-    meetings((now, was) => textsOf(now) !== textsOf(was), "edited"),
+    meetings((now, was) => isSaved(now) && isReplaced(was, now), "given another paper"),
+    meetings((now, was) => textsOf(now) !== textsOf(was) && !isReplaced(was, now), "edited"),
     days(base, plan, "skipped"),
     days(plan, base, "no longer skipped"),
-    [...seasonTexts, "zone" as const].some((field) => base[field] !== plan[field]) ? "the season’s details change" : "",
+    settingsOf(base) !== settingsOf(plan) ? "the season’s details change" : "",
   ].filter((clause) => clause !== "");
-  return clauses.length === 0 ? "" : `${upperFirst(joinList(clauses))}.`;
+  const consequence = meetings((now, was) => isSaved(now) && isReplaced(was, now), "replaced")
+    ? "Questions on a replaced paper leave the agenda."
+    : "Questions and notes stay with their papers.";
+  return clauses.length === 0 ? "" : `${upperFirst(joinList(clauses))}. ${consequence}`;
 }

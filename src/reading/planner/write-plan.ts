@@ -12,11 +12,13 @@ import {
   setValue,
   type TextEdit,
 } from "../session/edit-front-matter";
-import type { Season, Session } from "../session/session";
+import { openSlotTitle, type Season, type Session } from "../session/session";
 import { claimUniqueName, slugify } from "../slug";
 import { quoteYaml } from "../yaml-string";
 import {
+  attachmentOf,
   findMeeting,
+  isReplaced,
   meetingNumbers,
   meetingTexts,
   parsePdfPath,
@@ -25,24 +27,38 @@ import {
   type PlannedPaper,
   seasonTexts,
   type Slot,
+  withReplacements,
 } from "./plan";
+import { clearPaper } from "./replace-paper";
 import { hasMoved } from "./review-plan";
 
 type StoredSeason = Pick<Season, "id" | "uid" | "from" | "to" | "sessions">;
 
 /** Returns a new season's files. `uid` must be globally unique, because calendars identify its meetings by it. */
 export function newSeasonChanges(plan: Plan, id: string, uid: string): readonly FileChange[] {
-  const nothing = { ...plan, group: "", title: "", where: "", ask: "", zone: "", meetings: [], daysOff: [] };
+  const nothing = {
+    ...plan,
+    group: "",
+    title: "",
+    where: "",
+    ask: "",
+    zone: "",
+    meetings: [],
+    daysOff: [],
+    audience: undefined,
+    publish: [],
+  };
   return planChanges(nothing, plan, { id, uid, from: "", to: "", sessions: [] }, []);
 }
 
 /** `base` is the plan that `season` was read as, and `fileNames` lists its folder. Every change is idempotent. */
 export function planChanges(
   base: Plan,
-  plan: Plan,
+  edited: Plan,
   season: StoredSeason,
   fileNames: readonly string[],
 ): readonly FileChange[] {
+  const plan = withReplacements(base, edited);
   const numbers = meetingNumbers(base, plan);
   const stems = new Set(fileNames.map((name) => name.toLowerCase().replace(/\.md$/, "")));
   const ids = new Set(season.sessions.map(({ id }) => id));
@@ -59,7 +75,10 @@ export function planChanges(
       ...(isCancelled === (was?.status === "cancelled")
         ? []
         : [setField("cancelled", isCancelled ? "true" : undefined)]),
-      ...meeting.papers.flatMap((paper) => paperEdits(paper, was, readingIds)),
+      ...(was && session && isReplaced(was, meeting)
+        ? [replacePapers(session, meeting.papers, readingIds)]
+        : meeting.papers.flatMap((paper) => paperEdits(paper, was, readingIds))),
+      ...(was || meeting.papers.length > 0 ? [] : withoutPaper(meeting)),
     ];
     if (was) return changeOf(meeting.key, edits);
     const slug = slugify(meeting.short || meeting.title) || "session";
@@ -70,8 +89,13 @@ export function planChanges(
   return [...changeOf("season.md", seasonEdits(base, plan, season)), ...sessions];
 }
 
+const inTurn =
+  (edits: readonly TextEdit[]): TextEdit =>
+  (text) =>
+    edits.reduce((result, edit) => edit(result), text);
+
 const changeOf = (name: string, edits: readonly TextEdit[]): readonly FileChange[] =>
-  edits.length === 0 ? [] : [{ name, change: (text) => edits.reduce((result, edit) => edit(result), text) }];
+  edits.length === 0 ? [] : [{ name, change: inTurn(edits) }];
 
 const optional = (text = ""): Scalar | undefined => (text.trim() === "" ? undefined : quoted(text.trim()));
 
@@ -108,35 +132,63 @@ function listIn(fields: Document, field: string): YAMLSeq {
 const indexOfReading = (fields: Document, id: string): number =>
   listIn(fields, "readings").items.findIndex((item) => isMap(item) && item.get("id") === id);
 
-function paperEdits(paper: PlannedPaper, meeting: PlannedMeeting | undefined, ids: Set<string>): readonly TextEdit[] {
-  const was = meeting?.papers.find(({ id }) => id === paper.id);
-  const id = paper.id ?? claimUniqueName(slugify(paper.title.replace(/:.*/, "")) || "reading", ids);
-  if (was === undefined) return [addReading(id, paper), setField("openSlot", undefined)];
-  return (["title", "link"] as const)
-    .filter((field) => paper[field] !== was[field])
-    .map((field) =>
-      editField("readings", (fields) =>
-        setValue(fields, ["readings", indexOfReading(fields, id), field], optional(paper[field])),
-      ),
-    );
+const newReadingId = ({ title }: PlannedPaper, ids: Set<string>): string =>
+  claimUniqueName(slugify(title.replace(/:.*/, "")) || "reading", ids);
+
+const withoutPaper = ({ title }: PlannedMeeting): readonly TextEdit[] => [
+  editField("readings", (fields) => Object.assign(listIn(fields, "readings"), { flow: true })),
+  ...(title === openSlotTitle ? [setField("openSlot", "true")] : []),
+];
+
+function replacePapers(session: Session, papers: readonly PlannedPaper[], taken: Set<string>): TextEdit {
+  const ids = papers.map((paper) => newReadingId(paper, taken));
+  const replace = inTurn([...clearPaper(session), ...papers.map((paper, at) => addReading(ids[at] ?? "", paper))]);
+  return (text) => {
+    let isDone = false;
+    editField("readings", (fields) => (isDone = ids.some((id) => indexOfReading(fields, id) >= 0)))(text);
+    return isDone ? text : replace(text);
+  };
 }
 
-function addReading(id: string, { kind = "paper", authors = [], year, link, ...paper }: PlannedPaper): TextEdit {
+/** Returns a paper's texts as its reading stores them. */
+function readingTexts(paper: PlannedPaper) {
+  const { title, venue, link, pdf, mirror, sameAs } = paper;
+  const path = attachmentOf(paper);
+  return { title, venue, link: parsePdfPath(link) ? "" : link, file: path && `../../${path}`, pdf, mirror, sameAs };
+}
+
+const authorList = (fields: Document, { authors = [] }: PlannedPaper): unknown =>
+  fields.createNode(authors.map(quoted), { flow: true });
+
+function paperEdits(paper: PlannedPaper, meeting: PlannedMeeting | undefined, ids: Set<string>): readonly TextEdit[] {
+  const was = meeting?.papers.find(({ id }) => id === paper.id);
+  const id = paper.id ?? newReadingId(paper, ids);
+  if (was === undefined) return [addReading(id, paper), setField("openSlot", undefined)];
+  if (paper.title === was.title && paper.link === was.link && paper.file === was.file) return [];
+  const before = new Map(Object.entries(readingTexts(was)));
+  const edit = editField("readings", (fields) => {
+    const path = ["readings", indexOfReading(fields, id)];
+    for (const [field, text] of Object.entries(readingTexts(paper)))
+      if (text !== before.get(field)) setValue(fields, [...path, field], optional(text));
+    if (paper.year !== was.year) setValue(fields, [...path, "year"], paper.year?.toString());
+    if (String(paper.authors ?? "") !== String(was.authors ?? ""))
+      fields.setIn([...path, "authors"], authorList(fields, paper));
+  });
+  return [edit];
+}
+
+function addReading(id: string, paper: PlannedPaper): TextEdit {
   return editField("readings", (fields) => {
     if (indexOfReading(fields, id) >= 0) return;
-    const path = parsePdfPath(link);
+    const { title, ...texts } = readingTexts(paper);
     const reading = {
       id: quoted(id),
       role: "primary",
-      kind,
-      title: optional(paper.title),
-      authors: fields.createNode(authors.map(quoted), { flow: true }),
-      year: year?.toString(),
-      venue: optional(paper.venue),
-      ...(path ? { file: quoted(`../../${path}`) } : { link: optional(link) }),
-      pdf: optional(paper.pdf),
-      mirror: optional(paper.mirror),
-      sameAs: optional(paper.sameAs),
+      kind: paper.kind ?? "paper",
+      title: optional(title),
+      authors: authorList(fields, paper),
+      year: paper.year?.toString(),
+      ...Object.fromEntries(Object.entries(texts).map(([field, text]) => [field, optional(text)])),
     };
     listIn(fields, "readings").add(fields.createNode(reading));
   });
@@ -150,7 +202,8 @@ function seasonEdits(base: Plan, plan: Plan, season: StoredSeason): readonly Tex
       .filter((field) => /^\d{4}-\d\d$/.test(season[field]) && after[field] && after[field] !== before[field])
       .map((field) => setField(field, after[field])),
     ...(plan.zone === base.zone ? [] : [setZone(plan.zone)]),
-    ...(plan.daysOff.join() === base.daysOff.join() ? [] : [setDaysOff(base.daysOff, plan.daysOff)]),
+    ...(plan.audience === base.audience ? [] : [setField("audience", plan.audience)]),
+    ...(["daysOff", "publish"] as const).flatMap((field) => listEdits(field, base[field], plan[field])),
   ];
   // A season without a `uid` is not given one, which would change its meetings' ids in calendars.
   const uid = season.uid && `uid: ${quoteYaml(season.uid)}\n`;
@@ -171,11 +224,13 @@ const setZone = (zone: string): TextEdit =>
     setValue(fields, ["zones", 0, "zone"], zone);
   });
 
-const setDaysOff = (before: readonly string[], after: readonly string[]): TextEdit =>
-  editField("daysOff", (fields) => {
-    const list = listIn(fields, "daysOff");
-    const indexOf = (day: string): number => list.items.findIndex((item) => isScalar(item) && item.value === day);
-    for (const day of after) if (!before.includes(day) && indexOf(day) < 0) list.add(fields.createNode(day));
-    for (const day of before) if (!after.includes(day)) setValue(fields, ["daysOff", indexOf(day)], undefined);
-    if (list.items.length === 0) setValue(fields, ["daysOff"], undefined);
+function listEdits(field: string, before: readonly string[] = [], after: readonly string[] = []): readonly TextEdit[] {
+  const edit = editField(field, (fields) => {
+    const list = listIn(fields, field);
+    const indexOf = (entry: string): number => list.items.findIndex((item) => isScalar(item) && item.value === entry);
+    for (const entry of after) if (!before.includes(entry) && indexOf(entry) < 0) list.add(fields.createNode(entry));
+    for (const entry of before) if (!after.includes(entry)) setValue(fields, [field, indexOf(entry)], undefined);
+    if (list.items.length === 0) setValue(fields, [field], undefined);
   });
+  return before.toSorted().join() === after.toSorted().join() ? [] : [edit];
+}

@@ -72,7 +72,8 @@ function ReadingCard(props: SessionProps & { readonly reading: Reading; readonly
   const url = paperUrl(site, source, reading, root);
   const composed = outlineOf(props.session).readings.find(({ id }) => id === reading.id);
   const facts = [byline(composed ?? reading), reading.venue].filter(Boolean).join(", ");
-  const words = [isOption && "One of the choices.", facts && `${facts}.`, composed?.why, reading.note];
+  const unlinked = reading.file !== undefined && url === undefined && "Ask the organiser for the group’s PDF.";
+  const words = [isOption && "One of the choices.", facts && `${facts}.`, composed?.why, reading.note, unlinked];
   const guide = composed?.guide && guideNamed(site, composed.guide.session);
   const isMainGuide = guide?.session === guideAndLabOf(site, props).guide?.session;
   return (

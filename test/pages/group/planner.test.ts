@@ -57,6 +57,8 @@ async function open(folder?: Folder) {
       },
       poster: ({ lab }) => posters[lab],
       chooseFolder: () => ({}),
+      choosePdfs: ({ target }) =>
+        void call("addPapers", { papers: [{ title: "Borg", link: "", file: "papers/borg.pdf" }], target }),
       openSession: () => {},
       goTo: () => {},
     },
@@ -82,7 +84,7 @@ async function open(folder?: Folder) {
 test("adds ticked and pasted papers, asks for missing titles, and keeps everything over a reload", async () => {
   const { page, host, order, row, checkLooks } = await open();
   await page.getByLabel("Group", { exact: true }).fill("Tuesday Papers");
-  await page.getByRole("combobox", { name: "Day" }).selectOption("Every Tuesday");
+  await page.getByRole("combobox", { name: "Day" }).selectOption("Tuesday");
   for (const name of ["Raft", "Dynamo"]) await page.getByRole("checkbox", { name }).check();
   await row("Dynamo").getByRole("button", { name: "Skip this week" }).click();
   const box = page.getByLabel("Titles or links");
@@ -121,7 +123,7 @@ test("reorders by dragging and from the keyboard, and saves beside an edit to a 
   await row("Dynamo").getByRole("button", { name: "Cancel this meeting" }).click();
   await page.getByRole("button", { name: "2 Feb" }).click();
   await page.keyboard.type("02112027");
-  await page.getByLabel("Presenter").fill("Ada");
+  await page.getByLabel("Presenter of Bayou").fill("Ada");
   host.folder = edited(winter, [{ kind: "describe", key: "Bayou.md", field: "presenter", text: "Bo" }]);
   await filesChanged();
   await page.getByRole("alert").getByText("the presenter “Ada” for Bayou").waitFor();
@@ -135,4 +137,63 @@ test("reorders by dragging and from the keyboard, and saves beside an edit to a 
     { day: "2027-02-11", presenter: "Bo" },
   ]);
   await expect.poll(() => host.draft).toBeUndefined();
+});
+
+test("reads pasted rows, fills presenters down their column, and moves later meetings together", async () => {
+  const { page, host, order, checkLooks } = await open();
+  const rows = [
+    "Date\tPaper\tPresenter\tNotes",
+    "04/02/2027\tRaft\tAda\t",
+    "04/03/2027\tDynamo\t\tAsk Bo",
+    "01/04/2027\tSpanner\t\t",
+  ];
+  await page.getByLabel("Titles or links").fill(rows.join("\n"));
+  await page.getByText("Not added: “Notes”").waitFor();
+  await checkLooks("rows", "dark");
+  for (const name of ["Put the month first", "Put the day first", "Add three meetings"])
+    await page.getByRole("button", { name }).click();
+  await order().toBe("1. Raft, 2. Dynamo, 3. Spanner");
+  const meetings = () =>
+    expect.poll(() => host.draft?.plan.meetings.map(({ day, presenter }) => `${day} ${presenter}`));
+  await meetings().toEqual(["2027-02-04 Ada", "2027-03-04 ", "2027-04-01 "]);
+
+  await page.getByLabel("Presenter of Raft").press("Enter");
+  await page.keyboard.type("Bo\nCy");
+  await meetings().toEqual(["2027-02-04 Ada", "2027-03-04 Bo", "2027-04-01 Cy"]);
+  await page.getByLabel("Presenter of Dynamo").evaluate((cell) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "Di\r\nEd\r\n");
+    cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  });
+  await page.getByRole("button", { name: "4 Mar" }).click();
+  await page.keyboard.type("03112027\n");
+  await page.getByRole("group", { name: "Meeting details" }).waitFor({ state: "detached" });
+  await checkLooks("moved", "light");
+  await page.getByRole("button", { name: "Move later meetings too" }).click();
+  await meetings().toEqual(["2027-02-04 Ada", "2027-03-11 Di", "2027-04-08 Ed"]);
+});
+
+test("replaces a paper by choice, by unticking and with a PDF, and keeps the dates", async () => {
+  const { page, host, order, row, checkLooks } = await open(winter);
+  const replace = async (name: string): Promise<void> => {
+    await row(name).getByRole("button", { name: "Add a link" }).click();
+    await page.getByRole("button", { name: "Replace paper…" }).click();
+  };
+  await replace("Raft");
+  await page.keyboard.insertText("Zanzibar https://example.org/z.pdf");
+  await checkLooks("replacing", "dark");
+  await page.getByRole("button", { name: "Use this paper" }).click();
+  await page.getByRole("checkbox", { name: "Dynamo" }).uncheck();
+  await page.getByRole("checkbox", { name: "Chord" }).check();
+  await replace("Bayou");
+  await page.getByRole("button", { name: "Add a PDF…" }).click();
+  await order().toBe("1. GFS, 2. Zanzibar, 3. Chord, 4. Borg");
+  await page.getByLabel("Website").selectOption("internal");
+  await page.getByRole("checkbox", { name: "Attached PDFs" }).check();
+  await page.getByRole("button", { name: "Save changes" }).click();
+  await page.getByText("Everything is saved.").waitFor();
+  await row("Borg").getByText("PDF attached").waitFor();
+  const saved = planOf(host.folder!);
+  expect(saved.meetings.map(({ day }) => day)).toEqual(planOf(winter).meetings.map(({ day }) => day));
+  expect(saved).toMatchObject({ audience: "internal", publish: ["pdfs"] });
 });

@@ -6,18 +6,30 @@ import { readPastedPapers } from "../../../src/importer/pasted-papers";
 import { editPlan } from "../../../src/reading/planner/edit-plan";
 import { emptyPlan } from "../../../src/reading/planner/plan";
 
-const copy = vi.hoisted(() => vi.fn());
+const [copy, remove] = vi.hoisted(() => [vi.fn(), vi.fn()]);
 
 vi.mock("vscode", () => ({
   Uri: { file: String, joinPath: (...parts: string[]) => parts.join("/") },
   workspace: {
     workspaceFolders: [{ uri: "other" }, { uri: "open" }],
-    fs: { copy, stat: async (path: string) => ["open/papers/a.pdf", "open/b.pdf", "group/b.pdf"].includes(path) },
+    fs: {
+      copy,
+      delete: remove,
+      stat: async (path: string) => ["open/papers/a.pdf", "open/b.pdf", "group/b.pdf", "staging/c.pdf"].includes(path),
+    },
   },
 }));
 
 it("copies the PDFs that the group's folder lacks, and overwrites none", async () => {
-  const papers = readPastedPapers("papers\\a.pdf\nb.pdf\nmissing.pdf", []);
-  await copyPlannedPdfs(vscode.Uri.file("group"), editPlan(emptyPlan("2027-01-14", "UTC"), { kind: "add", papers }));
-  expect(copy.mock.calls).toEqual([["open/papers/a.pdf", "group/papers/a.pdf"]]);
+  const papers = readPastedPapers("papers\\a.pdf\nb.pdf\nc.pdf\nmissing.pdf", []);
+  await copyPlannedPdfs(
+    vscode.Uri.file("group"),
+    editPlan(emptyPlan("2027-01-14", "UTC"), { kind: "add", papers }),
+    vscode.Uri.file("staging"),
+  );
+  expect(copy.mock.calls).toEqual([
+    ["open/papers/a.pdf", "group/papers/a.pdf"],
+    ["staging/c.pdf", "group/c.pdf"],
+  ]);
+  expect(remove.mock.calls).toEqual([["staging/c.pdf"]]);
 });

@@ -51,8 +51,9 @@ it("doubts an unmatched bracket", () => {
 });
 
 it("doubts a title whose words the page strikes out, and can drop them", () => {
-  const rows = [`~~Exam~~ Party | Ivo | ${link("Old Logs")}`];
-  expect(table(rows, clicked(table(rows), "Drop them")).sessions[0]?.title).toBe("Party");
+  const text = `## 1 February 2027: ~~Exam~~ Party\n\n${link("Old Logs")}`;
+  const corrections = clicked(readGroupPage(text, "page"), "Drop them");
+  expect(readGroupPage(text, "page", { corrections }).sessions[0]?.title).toBe("Party");
 });
 
 it("doubts an introduction that was read as a session, and can delete it", () => {

@@ -70,6 +70,7 @@ describe("publishing a season", () => {
     const { withheld } = await site.publish();
     expect(site.secrets()).toEqual([]);
     expect(readdirSync(site.out)).not.toContain("papers");
+    expect(site.read("sessions/spring/consensus.html")).toContain("Ask the organiser for the group’s PDF.");
     expect(site.read("CNAME")).toBe("club.example");
     expect(site.read("sessions/spring/calendar.ics")).toContain("LOCATION:Room 4 (call link not published)");
     expect(withheld.join("\n")).toMatch(/^2 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/);

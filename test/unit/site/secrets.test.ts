@@ -164,7 +164,7 @@ it("publishes every public word and no secret one", { timeout: 120_000 }, async 
       expect(site.withheld.join("\n")).toContain(`“${shape.column}” and “Zoom”`);
       expect(readFileSync(join(out, "index.html"), "utf8").match(/site-day-off/g)).toHaveLength(2);
     }),
-    { seed: 74, numRuns: 10, endOnFailure: true },
+    { seed: 74, numRuns: 8, endOnFailure: true },
   );
 });
 

@@ -8,6 +8,7 @@ import { paperOf } from "../../../reading/planner/read-plan";
 import type { SeasonEntry, SessionEntry } from "../../library/catalogue";
 import { identifyPdfs } from "../../library/papers/identify-pdfs";
 import { resolveSession } from "../command-subject";
+import { stagePdf, stagingFolder } from "./planned-pdfs";
 import { openPlanner, type PlannerDependencies } from "./planner-panel";
 
 /**
@@ -52,10 +53,17 @@ function papersOf({ session }: SessionEntry, reading: unknown): readonly Planned
   return (chosen ? [chosen] : mainReadings(session)).map(paperOf);
 }
 
-async function papersNamed({ resources }: PlannerDependencies, name: unknown): Promise<readonly PlannedPaper[]> {
+async function papersNamed(
+  { context, resources }: PlannerDependencies,
+  name: unknown,
+): Promise<readonly PlannedPaper[]> {
   if (typeof name === "string") return readPastedPapers(name, []).map(({ paper }) => paper);
   if (!(name instanceof vscode.Uri) || !/\.pdf$/i.test(name.path)) return [];
   const { title = "", authors = [] } = (await identifyPdfs(resources, [name]))?.[0] ?? {};
-  const link = vscode.workspace.getWorkspaceFolder(name) ? vscode.workspace.asRelativePath(name, false) : "";
-  return [{ title, authors, link }];
+  const file = await stagePdf(
+    name,
+    vscode.workspace.getWorkspaceFolder(name)?.uri,
+    stagingFolder(context.globalStorageUri),
+  );
+  return [{ title, authors, link: "", file }];
 }

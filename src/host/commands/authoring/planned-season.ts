@@ -33,23 +33,23 @@ export async function readStoredSeason({ folder, season }: SeasonEntry): Promise
 }
 
 /** Returns false, and writes nothing, if the season is no longer the one that the draft started from. */
-export async function saveSeason(entry: SeasonEntry, { base, plan }: PlanDraft): Promise<boolean> {
+export async function saveSeason(entry: SeasonEntry, { base, plan }: PlanDraft, staging: vscode.Uri): Promise<boolean> {
   const current = (await readStoredSeason(entry)).plan;
   // Parsing puts the keys in one order.
   if (JSON.stringify(planSchema.parse(current)) !== JSON.stringify(planSchema.parse(base))) return false;
   const folder = vscode.Uri.parse(entry.folder, true);
-  await copyPlannedPdfs(vscode.Uri.joinPath(folder, "..", ".."), plan);
+  await copyPlannedPdfs(vscode.Uri.joinPath(folder, "..", ".."), plan, staging);
   await applyChanges(folder, planChanges(base, plan, entry.season, await listFolder(folder)));
   return true;
 }
 
 /** Returns the season's folder, whose name no other season has, because notes are filed under it. */
-export async function createSeason(groupFolder: vscode.Uri, plan: Plan): Promise<vscode.Uri> {
+export async function createSeason(groupFolder: vscode.Uri, plan: Plan, staging: vscode.Uri): Promise<vscode.Uri> {
   const root = vscode.Uri.joinPath(groupFolder, "sessions");
   const taken = [...(await listFolder(root)), ...builtInSeasons.map(({ folder }) => folder), standaloneSeasonName];
   const id = claimUniqueName(slugify(plan.title) || "season", new Set(taken.map((name) => name.toLowerCase())));
   const folder = vscode.Uri.joinPath(root, id);
-  await copyPlannedPdfs(groupFolder, plan);
+  await copyPlannedPdfs(groupFolder, plan, staging);
   await applyChanges(folder, newSeasonChanges(plan, id, `${id}-${randomId(16)}`));
   return folder;
 }

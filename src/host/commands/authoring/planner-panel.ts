@@ -7,6 +7,7 @@ import { libraryPapers } from "../../../reading/planner/read-plan";
 import { findProblem } from "../../../reading/planner/review-plan";
 import type { Poster } from "../../../site/posters";
 import {
+  type PdfTarget,
   type PlanDraft,
   type PlannerDestination,
   plannerHostContract,
@@ -16,6 +17,7 @@ import {
 } from "../../../wire/planner";
 import type { RpcHandlers, RpcParams } from "../../../wire/rpc";
 import type { SeasonEntry } from "../../library/catalogue";
+import { identifyPdfs } from "../../library/papers/identify-pdfs";
 import { executeCommand } from "../../platform/commands";
 import { baseName, readText, writableFolders } from "../../platform/files";
 import { PageConnection } from "../../platform/page-connection";
@@ -25,6 +27,7 @@ import { askForGroupFolder, newGroupFolder } from "./group-folder";
 import { lookUpDetails } from "./look-up-details";
 import { openGroupFolder } from "./open-group-folder";
 import { type PlanDraftFile, planDraftFile } from "./plan-draft-file";
+import { stagePdf, stagingFolder } from "./planned-pdfs";
 import { createSeason, minutesAnchor, readStoredSeason, saveSeason } from "./planned-season";
 
 export type PlannerDependencies = Pick<Services, "context" | "library" | "memory" | "resources" | "sessions">;
@@ -122,6 +125,7 @@ class PlannerPanel {
         if (chosen) await memory.update(folderKey, chosen.toString());
         return { folder: this.#groupFolder && baseName(this.#groupFolder) };
       },
+      choosePdfs: ({ paths, target }) => this.#choosePdfs(paths, target),
       poster: async ({ lab }) => {
         const file = vscode.Uri.joinPath(library.extensionUri, "dist", "posters", "posters.json");
         const poster = (await (this.#posters ??= readText(file).then((text) => JSON.parse(text))))[lab];
@@ -133,11 +137,41 @@ class PlannerPanel {
         const entry = (await this.#entry()).sessions.find(({ session }) => session.fileName === key);
         if (entry) await sessions.follow(entry.uri, entry, atMinutes ? minutesAnchor : undefined);
       },
-      goTo: ({ destination }) => void this.#goTo(destination),
+      goTo: ({ destination }) =>
+        void this.#goTo(destination).then(undefined, (why) => library.log.warn(errorMessage(why))),
     };
   }
 
-  #goTo(destination: PlannerDestination): Thenable<unknown> {
+  async #choosePdfs(paths: readonly string[], target: PdfTarget | undefined): Promise<void> {
+    const group =
+      this.#season === undefined ? this.#groupFolder : vscode.Uri.joinPath(vscode.Uri.parse(this.#season), "../..");
+    const pdfs =
+      paths.length > 0
+        ? paths.map((path) => (path.startsWith("file:") ? vscode.Uri.parse(path) : vscode.Uri.file(path)))
+        : await vscode.window.showOpenDialog({
+            ...(group && { defaultUri: group }),
+            openLabel: vscode.l10n.t("Add"),
+            canSelectMany: target === undefined,
+            filters: { PDF: ["pdf"] },
+          });
+    if (!pdfs) return;
+    const files: string[] = [];
+    for (const pdf of pdfs) files.push(await stagePdf(pdf, group, this.#staging));
+    // A paper that is planned already has its title.
+    const identities = target?.index === undefined ? await identifyPdfs(this.#services.resources, pdfs) : undefined;
+    const papers = files.map((file, at) => {
+      const { title = "", authors } = identities?.[at] ?? {};
+      return { title, authors, link: "", file };
+    });
+    this.panel.reveal();
+    this.send("addPapers", { papers, target });
+  }
+
+  get #staging(): vscode.Uri {
+    return stagingFolder(this.#services.context.globalStorageUri);
+  }
+
+  async #goTo(destination: PlannerDestination): Promise<unknown> {
     switch (destination) {
       case "import":
         return executeCommand("importPage");
@@ -145,8 +179,19 @@ class PlannerPanel {
         return vscode.commands.executeCommand("vscode.openFolder");
       case "another":
         return executeCommand("newSession", { isNew: true });
-      case "publish":
-        return executeCommand("publishSeason", { season: this.#season });
+      case "publish": {
+        const { plan } = await this.#read();
+        const shown = plan.meetings.flatMap(({ title, short, presenter, papers }) => [
+          title,
+          short,
+          presenter,
+          ...papers.flatMap((paper) => [paper.title, paper.link]),
+        ]);
+        return executeCommand("updateSite", {
+          season: this.#season,
+          reviewed: [plan.group, plan.where, plan.ask, ...shown],
+        });
+      }
     }
   }
 
@@ -190,20 +235,22 @@ class PlannerPanel {
     const { today, place } = hereAndNow();
     const blank = emptyPlan(today, place);
     const previous = (await this.#ownSeasons()).findLast(({ season }) => season.group !== "");
-    const { group, where, ask, zone, time, rhythm } = previous ? (await readStoredSeason(previous)).plan : blank;
-    return { plan: { ...blank, group, where, ask, zone, time, rhythm }, sessions: [] };
+    const { group, where, ask, zone, time, rhythm, audience } = previous
+      ? (await readStoredSeason(previous)).plan
+      : blank;
+    return { plan: { ...blank, group, where, ask, zone, time, rhythm, audience }, sessions: [] };
   }
 
   async #save(draft: PlanDraft): Promise<boolean> {
     const { library } = this.#services;
     await library.refresh();
-    return saveSeason(await this.#entry(), draft).finally(() => library.refresh());
+    return saveSeason(await this.#entry(), draft, this.#staging).finally(() => library.refresh());
   }
 
   async #create({ plan }: PlanDraft): Promise<boolean> {
     const groupFolder = this.#groupFolder ?? (await newGroupFolder(plan.group));
     if (!groupFolder) throw new Error(vscode.l10n.t("Choose a folder for the season."));
-    const season = await createSeason(groupFolder, plan);
+    const season = await createSeason(groupFolder, plan, this.#staging);
     await this.#draft.write(undefined);
     await this.#services.memory.update(folderKey, undefined);
     await showWrittenSeason(this.#services, season);

@@ -1,6 +1,6 @@
 // Settings that apply to the whole import, including those that the importer cannot infer from the page.
 import type { JSX } from "preact";
-import { extraColumns, withPublicColumn } from "../../../importer/public-lines";
+import { extraColumnLabel, extraColumns, withPublicColumn } from "../../../importer/public-lines";
 import type { ImportEditingProps } from "./editing";
 import { TextField } from "./text-field";
 
@@ -79,7 +79,7 @@ export function SeasonFields({ page, corrections, change }: ImportEditingProps):
                 checked={corrections.publicColumns?.includes(name) ?? false}
                 onChange={({ currentTarget }) => change(withPublicColumn(corrections, name, currentTarget.checked))}
               />
-              {name}
+              {extraColumnLabel(page, name)}
             </label>
           ))}
         </p>

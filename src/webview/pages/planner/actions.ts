@@ -1,24 +1,20 @@
 // What the planner can do, including every call to its host.
 import { errorMessage } from "../../../base/errors";
-import { joinList } from "../../../base/text";
-import { readPastedPapers, withKnownDetails } from "../../../importer/pasted-papers";
-import { type AddedPaper, type PlanEdit, withoutRepeats } from "../../../reading/planner/edit-plan";
-import { findMeeting, type PlannedPaper } from "../../../reading/planner/plan";
+import type { PlanEdit } from "../../../reading/planner/edit-plan";
+import { findMeeting } from "../../../reading/planner/plan";
 import type { PlanDraft, PlannerDestination, plannerHostContract } from "../../../wire/planner";
 import type { RpcResult } from "../../../wire/rpc";
 import type { HostConnection } from "../../platform/connection";
 import type { Store } from "../../platform/store";
 import { announce } from "../../ui/status";
 import { createDraftKeeper } from "./draft-keeper";
+import { createPaperActions, type PaperActions } from "./paper-actions";
 import type { PageEvent, Planning, State } from "./state";
 
-export interface Actions {
+export interface Actions extends PaperActions {
   readonly start: () => void;
   readonly edit: (edit: PlanEdit) => void;
   readonly type: (pasted: string) => void;
-  readonly addPasted: () => void;
-  /** Adds those of the papers that are not planned already. */
-  readonly addPapers: (papers: readonly PlannedPaper[]) => void;
   readonly undo: () => void;
   readonly discard: () => void;
   readonly unfold: (key: string | undefined, field?: "link") => void;
@@ -54,14 +50,6 @@ export function createActions(
     withPlan((state) => drafts.keep(state.draftName, isUntouched(state) ? undefined : draftOf(state)).catch(fail));
   };
   const edit = (planEdit: PlanEdit): void => change({ kind: "edited", edit: planEdit });
-  const add = ({ plan }: Planning, offered: readonly AddedPaper[], pasted: string): void => {
-    const papers = withoutRepeats(offered, plan);
-    const repeats = offered
-      .filter((each) => !papers.includes(each))
-      .map(({ name, paper }) => name || paper.title || paper.link);
-    if (papers.length > 0) change({ kind: "added", papers, pasted });
-    if (repeats.length > 0) announce(`Already on the schedule: ${joinList([...new Set(repeats)])}.`);
-  };
   const load = async (): Promise<void> => {
     const setup = await call("ready", {});
     saveState({ season: setup.season });
@@ -85,12 +73,11 @@ export function createActions(
     start: () => void load().catch(fail),
     edit,
     type: (pasted) => change({ kind: "typed", pasted }),
-    addPasted: () => withPlan((state) => add(state, readPastedPapers(state.pasted, state.library), "")),
-    addPapers: (offered) =>
-      withPlan((state) => {
-        const papers = offered.map((each) => withKnownDetails(each, state.library));
-        add(state, papers, state.pasted);
-      }),
+    ...createPaperActions({
+      withPlan,
+      change,
+      requestPdfs: (paths, target) => void call("choosePdfs", { paths, target }).catch(fail),
+    }),
     undo: () => change({ kind: "undone" }),
     discard: () => change({ kind: "discarded" }),
     unfold: (key, field) => dispatch({ kind: "unfolded", key, isAddingLink: field === "link" }),

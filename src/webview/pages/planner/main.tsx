@@ -13,7 +13,7 @@ const connection = connectToHost(
   plannerPageContract,
   {
     filesChanged: (stored) => store.dispatch({ kind: "filesChanged", stored }),
-    addPapers: ({ papers }) => actions.addPapers(papers),
+    addPapers: ({ papers, target }) => actions.addPapers(papers, target),
     editMeeting: ({ key }) => actions.unfold(key),
   },
   plannerHostContract,

@@ -1,7 +1,13 @@
 // The fields of one meeting, unfolded below its row.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { isSaved, type meetingTexts, type PlannedMeeting, type PlannedPaper } from "../../../reading/planner/plan";
+import {
+  attachmentOf,
+  isSaved,
+  type meetingTexts,
+  type PlannedMeeting,
+  type PlannedPaper,
+} from "../../../reading/planner/plan";
 import { Button } from "../../ui/button";
 import type { PlannerProps } from "./actions";
 import { ClockField, TextField } from "./fields";
@@ -23,6 +29,13 @@ export function MeetingDetails({ meeting, state: { plan, isAddingLink }, actions
     form.current?.parentElement?.querySelector("button")?.focus();
     actions.unfold(undefined);
   };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const isSubmit = event.key === "Enter" && event.target instanceof HTMLInputElement && !event.isComposing;
+    if (event.key !== "Escape" && !isSubmit) return;
+    // Otherwise Enter would also press the button that receives the focus.
+    event.preventDefault();
+    close();
+  };
   const text = (label: string, field: (typeof meetingTexts)[number]): JSX.Element => (
     <TextField
       label={label}
@@ -34,13 +47,7 @@ export function MeetingDetails({ meeting, state: { plan, isAddingLink }, actions
   const setDay = (value: string): void =>
     edit({ kind: "date", key, slot: { day: value, time: day ? time : plan.time } });
   return (
-    <div
-      ref={form}
-      class="card details"
-      role="group"
-      aria-label="Meeting details"
-      onKeyDown={(event) => event.key === "Escape" && close()}
-    >
+    <div ref={form} class="card details" role="group" aria-label="Meeting details" onKeyDown={onKeyDown}>
       <div class="fields">
         <ClockField label="Date" type="date" value={day} change={setDay} />
         {day !== "" && (
@@ -52,7 +59,6 @@ export function MeetingDetails({ meeting, state: { plan, isAddingLink }, actions
           />
         )}
         {text("Short name", "short")}
-        {text("Presenter", "presenter")}
       </div>
       {hasOwnTitle && text("Session title", "title")}
       {(papers.length > 0 ? papers : [{ title: "", link: "" }]).map((paper, index) => (
@@ -65,9 +71,20 @@ export function MeetingDetails({ meeting, state: { plan, isAddingLink }, actions
             value={paper.link}
             change={(link) => setPaper(index, { ...paper, link })}
           />
+          <p class="meta attachment">
+            {attachmentOf(paper) && `Attached: ${attachmentOf(paper)}`}
+            <Button variant="link" onClick={() => actions.choosePdfs({ key, index })}>
+              {attachmentOf(paper) ? "Attach another…" : "Attach a PDF…"}
+            </Button>
+          </p>
         </div>
       ))}
       <p>
+        {meeting.status === "planned" && (
+          <Button variant="link" onClick={() => actions.replace(key)}>
+            Replace paper…
+          </Button>
+        )}
         {isSaved(meeting) && (
           <Button variant="link" onClick={() => actions.openSession(key, false)}>
             Open the session

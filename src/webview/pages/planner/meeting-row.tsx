@@ -4,13 +4,23 @@ import { useState } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import { findPaperId } from "../../../importer/citations/identifiers";
 import { resolvePaper } from "../../../reading/papers/resolve-paper";
-import { findGuide, findMeeting, isSaved, type PlannedPaper, plannedMeetings } from "../../../reading/planner/plan";
+import { laterMeetings } from "../../../reading/planner/edit-plan";
+import {
+  attachmentOf,
+  findGuide,
+  findMeeting,
+  isSaved,
+  type PlannedMeeting,
+  type PlannedPaper,
+  plannedMeetings,
+} from "../../../reading/planner/plan";
 import { formatDay, needsTitle } from "../../../reading/planner/review-plan";
 import { Icon } from "../../../views/icon";
 import { Button, IconButton } from "../../ui/button";
 import { useLoaded } from "../../ui/use-loaded";
 import type { Actions } from "./actions";
 import { MeetingDetails, type MeetingProps } from "./meeting-details";
+import { PresenterCell } from "./presenter-cell";
 
 const dragType = "application/x-idsrg-meeting";
 
@@ -49,7 +59,7 @@ export function MeetingRow({ number, ...props }: MeetingProps & { readonly numbe
         <MeetingDate {...props} />
       </button>
       <div
-        class={`week ${status}${isTarget ? " target" : ""}`}
+        class={`week ${status}${isTarget || state.replacing === key ? " target" : ""}`}
         role="group"
         aria-label={`${number}. ${meeting.short || meeting.title}`}
         draggable={isPlanned && !untitled}
@@ -71,8 +81,22 @@ export function MeetingRow({ number, ...props }: MeetingProps & { readonly numbe
           </Button>
         )}
       </div>
+      <PresenterCell {...props} />
       {isUnfolded && <MeetingDetails {...props} />}
+      {state.moved?.key === key && <FollowOffer {...props} from={state.moved.from} />}
     </li>
+  );
+}
+
+function FollowOffer({ meeting, from, state, actions }: MeetingProps & { readonly from: string }): JSX.Element | null {
+  if (meeting.day === from || laterMeetings(state.plan, meeting, from).length === 0) return null;
+  return (
+    <p class="meta offer" role="status">
+      Moved from {formatDay(from)}.
+      <Button variant="link" onClick={() => actions.edit({ kind: "follow", key: meeting.key, from })}>
+        Move later meetings too
+      </Button>
+    </p>
   );
 }
 
@@ -132,14 +156,16 @@ function TitleInput({ meeting: { key }, paper, setNaming, actions }: TitleInputP
         </Button>
       )}
       <span class="meta" title={paper.link}>
-        {paper.link.replace(/^https?:\/\//, "")}
+        {paper.file ?? paper.link.replace(/^https?:\/\//, "")}
       </span>
     </>
   );
 }
 
+const lacksLink = ({ papers: [first] }: PlannedMeeting): boolean => first?.link === "" && first.file === undefined;
+
 function Subtitle({ meeting, state: { plan, stored } }: MeetingProps): JSX.Element {
-  const { key, status, papers, presenter } = meeting;
+  const { key, status, papers } = meeting;
   const name = meeting.short || meeting.title;
   const prefix = `${name.split(":")[0]}: `;
   const questions = stored.sessions.find((each) => each.key === key)?.questions ?? 0;
@@ -149,9 +175,9 @@ function Subtitle({ meeting, state: { plan, stored } }: MeetingProps): JSX.Eleme
     status === "planned" &&
       questions > 0 &&
       `${formatCount(questions, "question")} from ${questions > 1 ? "members" : "a member"}`,
-    presenter,
+    papers.some(attachmentOf) && "PDF attached",
     ...papers.map(({ title }) => title !== name && (title.startsWith(prefix) ? title.slice(prefix.length) : title)),
-    status === "planned" && papers[0]?.link === "" && "No link",
+    status === "planned" && lacksLink(meeting) && "No link",
   ].filter(Boolean);
   return (
     <span class="meta" title={facts.join("\n")}>
@@ -164,7 +190,8 @@ function Subtitle({ meeting, state: { plan, stored } }: MeetingProps): JSX.Eleme
 function GuideTag({ meeting, state: { library, stored } }: MeetingProps): JSX.Element {
   const { key, papers } = meeting;
   if (needsTitle(meeting)) return <span class="tag needed">Needs a title</span>;
-  if (stored.sessions.some((each) => each.key === key && each.hasOwnGuide))
+  const hasSavedPaper = papers.length === 0 || papers.some(({ id }) => id !== undefined);
+  if (hasSavedPaper && stored.sessions.some((each) => each.key === key && each.hasOwnGuide))
     return <span class="tag guide">Own guide</span>;
   const names = papers.flatMap((paper) => findGuide(paper, library)?.name ?? []).join(", ");
   if (names !== "")
@@ -175,15 +202,14 @@ function GuideTag({ meeting, state: { library, stored } }: MeetingProps): JSX.El
 
 function Controls({ meeting, state, actions: { edit, unfold } }: MeetingProps): JSX.Element {
   const { key } = meeting;
-  const lacksLink = meeting.papers[0]?.link === "";
-  const toggle = (): void => unfold(state.unfolded === key ? undefined : key, lacksLink ? "link" : undefined);
+  const toggle = (): void => unfold(state.unfolded === key ? undefined : key, lacksLink(meeting) ? "link" : undefined);
   const planned = plannedMeetings(state.plan);
   const index = planned.indexOf(meeting);
   const move = (to: number) => (): void => edit({ kind: "move", key, to });
   return (
     <span class="controls">
       <Button variant="link" aria-expanded={state.unfolded === key} onClick={toggle}>
-        {lacksLink ? "Add a link" : "Edit"}
+        {lacksLink(meeting) ? "Add a link" : "Edit"}
       </Button>
       {meeting.day !== "" && (
         <Button variant="link" onClick={() => edit({ kind: "skip", key })}>

@@ -12,6 +12,7 @@ import { TextField } from "./fields";
 import { PaperPicker } from "./paper-picker";
 import { Schedule } from "./schedule";
 import type { State } from "./state";
+import { WebsiteFields } from "./website-fields";
 import { WhenFields } from "./when-fields";
 
 interface PageProps {
@@ -45,7 +46,7 @@ export function PlannerPage({ store, actions }: PageProps): JSX.Element {
             <TextField
               label="Room or call link"
               placeholder="Optional"
-              hint="A call link stays off the website, but anyone who can see the group’s folder can read it."
+              hint="Anyone who can see the group’s folder can read a call link."
               {...bind("where")}
             />
             <TextField
@@ -55,6 +56,7 @@ export function PlannerPage({ store, actions }: PageProps): JSX.Element {
               {...bind("ask")}
             />
           </div>
+          <WebsiteFields {...props} />
         </div>
       </div>
       <Alert kind="banner" text={state.warning} />
@@ -115,7 +117,7 @@ function SaveBar({ state: { stored, plan, discarded, isSaving }, actions }: Plan
   return (
     <footer>
       <p class="meta" role="status">
-        {edits === "" ? settled : `${edits} Questions and notes stay with their papers.`}
+        {edits || settled}
       </p>
       {(edits !== "" || discarded) && (
         <Button variant="link" disabled={isSaving} onClick={discarded ? actions.undo : actions.discard}>

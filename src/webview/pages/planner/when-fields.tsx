@@ -14,10 +14,10 @@ const weekdays = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Satur
 function rhythmTitle(rhythm: Rhythm, day: string): string {
   const weekday = weekdays[weekdayOf(day)];
   return {
-    weekly: `Every ${weekday}`,
-    fortnightly: `Every other ${weekday}`,
-    "three-weekly": `${weekday}, every three weeks`,
-    "four-weekly": `${weekday}, every four weeks`,
+    weekly: "Every week",
+    fortnightly: "Every other week",
+    "three-weekly": "Every three weeks",
+    "four-weekly": "Every four weeks",
     monthly: `${["First", "Second", "Third", "Fourth"][weekOfMonth(day)]} ${weekday} of the month`,
     "month-end": `Last ${weekday} of the month`,
   }[rhythm];
@@ -32,30 +32,30 @@ const zoneOptions = (current: readonly string[]): SelectProps["options"] =>
 export function WhenFields({ state: { plan, stored, today }, actions: { edit } }: PlannerProps): JSX.Element {
   const next = nextDayOf(plan);
   const day = next || plan.start;
-  const choice = (rhythm: Rhythm, start: string) => ({
-    id: `${rhythm} ${weekdayOf(start)}`,
-    title: rhythmTitle(rhythm, start),
-    rhythm,
-    start: rhythm === "month-end" ? monthEndOf(start) : start,
-  });
-  const weekly = weekdays
-    .map((_, weekday) => inSameWeek(day, weekday))
-    .map((start) => choice("weekly", start < today && day >= today ? addDays(start, 7) : start));
-  const rarer = rhythms.slice(1).map((rhythm) => choice(rhythm, day));
-  const choose = (id: string): void => {
-    const chosen = [...weekly, ...rarer].find((each) => each.id === id);
-    if (chosen) edit({ kind: "schedule", start: chosen.start, rhythm: chosen.rhythm });
+  const schedule = (start: string, rhythm: Rhythm): void =>
+    edit({ kind: "schedule", start: rhythm === "month-end" ? monthEndOf(start) : start, rhythm });
+  const chooseDay = (weekday: string): void => {
+    const start = inSameWeek(day, weekdays.indexOf(weekday));
+    schedule(start < today && day >= today ? addDays(start, 7) : start, plan.rhythm);
   };
+  const days = weekdays.map((title) => ({ id: title, title }));
   const zones = useMemo(() => zoneOptions([stored.plan.zone, plan.zone]), [stored.plan.zone, plan.zone]);
   return (
     <div class="fields when">
       <label class="field">
         <span>Day</span>
         <Select
-          value={next && choice(plan.rhythm, day).id}
-          options={next === "" ? [{ id: "", title: "Not chosen yet" }, ...weekly] : weekly}
-          more={rarer}
-          choose={choose}
+          value={next && weekdays[weekdayOf(day)]}
+          options={next === "" ? [{ id: "", title: "Not chosen yet" }, ...days] : days}
+          choose={chooseDay}
+        />
+      </label>
+      <label class="field">
+        <span>How often</span>
+        <Select
+          value={plan.rhythm}
+          options={rhythms.map((id) => ({ id, title: rhythmTitle(id, day) }))}
+          choose={(id) => schedule(day, rhythms.find((each) => each === id) ?? plan.rhythm)}
         />
       </label>
       <ClockField label="Time" type="time" value={plan.time} change={(time) => edit({ kind: "time", time })} />

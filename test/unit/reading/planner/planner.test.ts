@@ -1,6 +1,7 @@
 // The planner's edits, from a season's files back to its files.
 import { describe, expect, it } from "vitest";
 import { readPastedPapers } from "../../../../src/importer/pasted-papers";
+import { readPastedRows } from "../../../../src/importer/pasted-rows";
 import { knownPapers } from "../../../../src/reading/papers/known-papers";
 import { resolvePaper } from "../../../../src/reading/papers/resolve-paper";
 import { editPlan, type PlanEdit, withoutRepeats } from "../../../../src/reading/planner/edit-plan";
@@ -116,7 +117,9 @@ describe("an existing season", () => {
   it("records a week off, says so, and takes it back", () => {
     const skipped = edited(winter, [skip]);
     expect(parseFolder(skipped).season.daysOff).toEqual(["2027-01-26"]);
-    expect(describeEdits(planOf(winter), planOf(skipped))).toBe("Two meetings are moved and 26 January is skipped.");
+    expect(describeEdits(planOf(winter), planOf(skipped))).toBe(
+      "Two meetings are moved and 26 January is skipped. Questions and notes stay with their papers.",
+    );
     expect(planOf(edited(skipped, [fill]))).toEqual(planOf(winter));
   });
 
@@ -198,4 +201,87 @@ it.each([
 ])("a day that was off: %s, is off in the plan: %s and in the files: %s, is off after merging: %s", (...isOff) => {
   const [base, mine, theirs, merged] = isOff.map((off) => ({ ...planOf(winter), daysOff: off ? ["2027-02-09"] : [] }));
   expect(rebasePlan(base!, mine!, theirs!).plan.daysOff).toEqual(merged!.daysOff);
+});
+
+describe("replacing a paper", () => {
+  const planned = [add("Spanner"), from("2027-01-19")].reduce(editPlan, emptyPlan(today, "UTC"));
+  const created = applied({}, newSeasonChanges(planned, "winter", "u1"));
+  const key = "1-spanner.md";
+  const folder = {
+    ...edited(created, [{ kind: "describe", key, field: "presenter", text: "Ada" }]),
+    "questions/spanner.members.1.md": "::: point spanner.members.1\nWhy does Spanner wait?\n:::\n",
+  };
+  const old = planOf(folder).meetings[0]!.papers[0]!;
+  const zanzibar = {
+    title: "Zanzibar: Google's Consistent, Global Authorization System",
+    link: "https://example.org/z.pdf",
+  };
+
+  it.each<[string, PlanEdit[]]>([
+    ["with Replace paper", [{ kind: "replace", key, by: { name: "", paper: zanzibar } }]],
+    [
+      "after unticking it",
+      [
+        { kind: "remove", key },
+        { kind: "replace", key, by: { name: "", paper: zanzibar } },
+      ],
+    ],
+    ["by typing over it", [{ kind: "paper", key, index: 0, paper: { ...old, ...zanzibar } }]],
+  ])("%s keeps the date and presenter, and nothing of the old paper", (_, edits) => {
+    const parsed = parseFolder(edited(folder, edits));
+    const { id: _id, fileName: _name, retired, ...session } = parsed.season.sessions[0]!;
+    expect(problemsIn(parsed)).toEqual([]);
+    expect(session).toMatchObject({
+      title: zanzibar.title,
+      presenter: "Ada",
+      meeting: "2027-01-19T18:00:00+00:00",
+      readings: [zanzibar],
+    });
+    expect(JSON.stringify(session)).not.toMatch(/spanner|corbett|2012|cancelled/i);
+    expect(retired).toEqual([{ id: "spanner.members.1", text: "Why does Spanner wait?" }]);
+    const base = planOf(folder);
+    const rebased = rebasePlan(base, edits.reduce(editPlan, base), planOf(folder)).plan;
+    expect(rebased.meetings[0]?.papers, "after a reload").toMatchObject([zanzibar]);
+  });
+
+  it("is not what a new link alone does, although that clears the old download and citation", () => {
+    const [session] = parseFolder(
+      edited(folder, [{ kind: "paper", key, index: 0, paper: { ...old, link: zanzibar.link } }]),
+    ).season.sessions;
+    expect(session?.points).toHaveLength(1);
+    expect(session?.readings).toEqual([
+      {
+        id: old.id,
+        role: "primary",
+        kind: "paper",
+        title: old.title,
+        authors: [],
+        link: zanzibar.link,
+        line: expect.any(Number),
+      },
+    ]);
+  });
+});
+
+it.each([
+  ["Date\tPaper\tPresenter\n13/05/2027\tChubby\tMember H\n27/05/2027\tWeek off\t", ["2027-05-13 Chubby Member H"]],
+  [
+    "13/05/2027\tOld Logs\tMember H\n27/05/2027\tNew Locks\tMember I",
+    ["2027-05-13 Old Logs Member H", "2027-05-27 New Locks Member I"],
+  ],
+  [
+    "13/05/2027\tChubby\tMember H\n27/05/2027\tBorg\tMember I",
+    ["2027-05-13 Chubby Member H", "2027-05-27 Borg Member I"],
+  ],
+  [
+    "13/05/2027\tPaxos Made Simple\tAda\n27/05/2027\tChain Replication\tBo",
+    ["2027-05-13 Paxos Made Simple Ada", "2027-05-27 Chain Replication Bo"],
+  ],
+  ["04/02/2027\tChubby\n04/03/2027\tBorg", ["2027-02-04 Chubby", "2027-03-04 Borg"]],
+  ["13 May 2027: Chubby\n27 May 2027: Borg", ["2027-05-13 Chubby", "2027-05-27 Borg"]],
+  ["Paper\tPresenter\nChubby\tMember H\nBorg\tMember I", ["Chubby Member H", "Borg Member I"]],
+  ["The Outage of 4 October 2021", undefined],
+])("takes the pasted text %j for the meetings %j", (text, expected) => {
+  const rows = readPastedRows(text, { library: [], today, zone: "UTC" });
+  expect(rows?.meetings.map(({ day, title, presenter }) => `${day} ${title} ${presenter}`.trim())).toEqual(expected);
 });

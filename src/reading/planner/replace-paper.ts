@@ -1,0 +1,47 @@
+// Replacing a meeting's paper. The meeting keeps its file, id, date and presenter. What was written about the old
+// paper becomes a comment, so that it is shown nowhere and yet is not lost.
+import { YAMLSeq, isSeq } from "yaml";
+import { commentOutField, editField, quoted, setField, type TextEdit } from "../session/edit-front-matter";
+import type { Reading, Session } from "../session/session";
+
+/** The fields that describe a session's paper rather than its meeting. */
+const paperFields =
+  "standfirst paper labs route picture check recap terms drafted groups discussion slides recording".split(" ");
+
+const isOnlyCitation = ({ role, why, note, plan, recap, since }: Reading): boolean =>
+  role !== "related" && [why, note, plan, recap, since].every((field) => field === undefined);
+
+/** Each line is quoted, so that nothing takes it for a heading or a point. */
+const commentOutBody: TextEdit = (text) =>
+  text.replace(
+    /^(\uFEFF?\s*---[^]*?\n---[ \t]*)(\r?\n)([^]*\S[^]*)$/,
+    (_, fields: string, newline: string, body: string) => {
+      const lines = body.trim().replaceAll("-->", "-- >").split(/\r?\n/);
+      const comment = [
+        "<!-- Written before the paper was replaced:",
+        ...lines.map((line) => `> ${line}`.trimEnd()),
+        "-->",
+      ];
+      return [fields, "", ...comment, ""].join(newline);
+    },
+  );
+
+/** Retiring a point takes a member's question off the agenda, and keeps its notes from attaching to a new one. */
+const retirePoints = ({ points }: Session): TextEdit =>
+  editField("retired", (fields) => {
+    const found = fields.get("retired");
+    const list = isSeq(found) ? found : new YAMLSeq();
+    for (const { id, text } of points) list.add(fields.createNode({ id, text: quoted(text) }));
+    if (points.length > 0) fields.set("retired", list);
+  });
+
+/** Returns the edits that remove a session's readings, and all else that concerns them. */
+export const clearPaper = (session: Session): readonly TextEdit[] => [
+  (text) => {
+    const hasRemarks = !session.readings.every(isOnlyCitation) || /(?:^|\s)#\s/.test(text);
+    return (hasRemarks ? commentOutField("readings") : setField("readings", undefined))(text);
+  },
+  ...paperFields.map(commentOutField),
+  retirePoints(session),
+  commentOutBody,
+];

@@ -1,0 +1,52 @@
+// Who can read the season's website, and which private material it includes.
+import type { JSX } from "preact";
+import { mayPublish } from "../../../reading/publishing/audience";
+import { audiences, type PrivateMaterial } from "../../../reading/session/session";
+import { Select } from "../../ui/select";
+import type { PlannerProps } from "./actions";
+
+const audienceOptions = [
+  { id: "public", title: "Public: anyone can read it" },
+  { id: "internal", title: "Internal: we host it behind a login" },
+];
+
+const materials: readonly (readonly [PrivateMaterial, string])[] = [
+  ["minutes", "Minutes"],
+  ["names", "Names on questions"],
+  ["call-links", "Call links"],
+  ["pdfs", "Attached PDFs"],
+];
+
+export function WebsiteFields({ state: { plan }, actions: { edit } }: PlannerProps): JSX.Element {
+  const { audience } = plan;
+  // An unanswered question is shown with the safer answer's boxes.
+  const shown = audience ?? "public";
+  const choose = (id: string): void =>
+    edit({ kind: "audience", audience: audiences.find((each) => each === id) ?? shown });
+  return (
+    <div class="fields contact">
+      <label class="field">
+        <span>Website</span>
+        <Select
+          value={audience ?? ""}
+          options={audience ? audienceOptions : [{ id: "", title: "Ask when publishing" }, ...audienceOptions]}
+          choose={choose}
+        />
+      </label>
+      <fieldset class="ticks">
+        <legend>It also shows</legend>
+        {materials.map(([material, title]) => (
+          <label key={material}>
+            <input
+              type="checkbox"
+              checked={mayPublish({ audience: shown, publish: plan.publish ?? [] }, material)}
+              disabled={mayPublish({ audience: shown }, material)}
+              onChange={({ currentTarget }) => edit({ kind: "publish", material, isOn: currentTarget.checked })}
+            />
+            {title}
+          </label>
+        ))}
+      </fieldset>
+    </div>
+  );
+}

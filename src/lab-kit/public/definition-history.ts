@@ -1,12 +1,6 @@
 // Maintains a definition's history variables. They are computed from each step after its handler has run, so what they
 // record does not depend on the protocol's own bookkeeping.
-import {
-  clientEventsOf,
-  type HandlerResult,
-  type NodeEvent,
-  type Protocol,
-  type TrueTime,
-} from "../../kernel/protocol";
+import { clientEventsOf, type NodeEvent, type Protocol, type TrueTime } from "../../kernel/protocol";
 import type { AnyConfig, AnyDefinition, AnyMessage, AnyTypes } from "./any-types";
 import type { CallGuard } from "./call-guard";
 import type { LocalStep, StepTime } from "./contract";
@@ -39,6 +33,7 @@ export function withHistoryVariables(
     after,
     sent: [],
     recorded: [],
+    cited: [],
   });
   return {
     ...protocol,
@@ -46,11 +41,20 @@ export function withHistoryVariables(
       const result = protocol.on(before, event, env);
       const [after, ...effects] = result;
       const { self, now, trueTime } = env;
-      const [sent, recorded, time] = [sendsOf(result), clientEventsOf(result), timeOf(now, trueTime)];
-      return [
-        record({ nodes, settings, rules, self, before, after, sent, recorded, time, ...causeOf(event) }),
-        ...effects,
-      ];
+      const step: AnyStep = {
+        nodes,
+        settings,
+        rules,
+        self,
+        before,
+        after,
+        sent: effects.filter((effect) => effect.type === "send"),
+        recorded: clientEventsOf(result),
+        cited: effects.flatMap((effect) => (effect.type === "explain" ? (effect.rule ?? []) : [])),
+        time: timeOf(now, trueTime),
+        ...causeOf(event),
+      };
+      return [record(step), ...effects];
     },
     recover: (before, self, all) =>
       record(silentStep(self, "crash", before, protocol.recover?.(before, self, all) ?? before)),
@@ -82,9 +86,6 @@ function recorder({ historyVariables = {}, sets }: AnyDefinition, calls: CallGua
         )
       : step.after;
 }
-
-const sendsOf = ([, ...effects]: HandlerResult<object, AnyMessage>): AnyStep["sent"] =>
-  effects.filter((effect) => effect.type === "send");
 
 const timeOf = (now: number, { at, rate }: TrueTime = { at: now, rate: 1 }): StepTime => ({
   at,

@@ -149,8 +149,8 @@ function invariantOf(
   return (run) => ({
     ...build(run),
     ...(lemma && { isLemma: true }),
-    ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings), true) }),
-    ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings), undefined) }),
+    ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings, run), true) }),
+    ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings, run), undefined) }),
     ...(buildScope && { applies: buildScope(run).holds }),
   });
 }

@@ -20,4 +20,17 @@ export const claims: readonly Claim<GfsTypes>[] = [
   [/still sends clients/, ({ rules }) => !rules.staleDetection, { forbids: true }],
   [/cannot appoint/, ({ rules }) => rules.leaseExpiry],
   [/is violated/, ({ rules }) => Object.values(rules).includes(false), { seed: 102 }],
+  [
+    /^(S\d) status: stale, v(\d+)/,
+    ({ stateOf }, id, version) => stateOf(id).version === +version && +version < stateOf("Master").version,
+    { picture: true },
+  ],
+  [/^(S\d) status: primary/, ({ stateOf }, id) => stateOf(id).lease !== null, { picture: true }],
+  [/^(S\d) offset (\d+): missing/, ({ stateOf }, id, offset) => stateOf(id).chunk.length <= +offset, { picture: true }],
+  [/^(Ann|Bob): done/, ({ stateOf }, id) => stateOf(id).offset !== null, { picture: true }],
+  [
+    /^Master: v(\d+), (S\d) is primary/,
+    ({ stateOf }, version, id) => stateOf("Master").version === +version && stateOf("Master").primary === id,
+    { picture: true },
+  ],
 ];

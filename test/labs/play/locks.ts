@@ -1,7 +1,8 @@
 import type { ChubbyTypes } from "../../../src/labs/protocols/locks/session";
-import type { Claim } from "./claims";
+import { articleA, type Claim } from "./claims";
 
 export const claims: readonly Claim<ChubbyTypes>[] = [
+  articleA,
   [
     /(\w) holds the lock/,
     ({ stateOf, down }, id) =>
@@ -12,4 +13,16 @@ export const claims: readonly Claim<ChubbyTypes>[] = [
   [/has rejected .* sequencer (\d+),/, ({ rules, stateOf }, n) => rules.sequencer && +n < stateOf("Files").generation],
   [/(\w)'s write has outlived/, ({ inFlight }, id) => inFlight.some(({ from, to }) => from === id && to === "Files")],
   [/(\w) cannot tell whether/, ({ stateOf, steps }, id) => stateOf(id).until <= steps.at(-1)!.at],
+  [/^Master: .*(A|B) has the lock/, ({ stateOf }, id) => stateOf("Master").holder?.client === id, { picture: true }],
+  [
+    /^(A|B): has the lock \| (\d+)/,
+    ({ stateOf }, id, generation) => stateOf(id).phase === "holding" && stateOf(id).generation === +generation,
+    { picture: true },
+  ],
+  [
+    /^note: has seen lock (\d+)/,
+    ({ steps }, seen) =>
+      Math.max(...steps.map(({ message }) => (message?.type === "Write" ? message.sequencer : 0))) === +seen,
+    { picture: true },
+  ],
 ];

@@ -1,11 +1,12 @@
 import type { Parliament } from "../../../src/labs/protocols/multi-paxos/state";
-import type { Claim, Facts } from "./claims";
+import { articleA, type Claim, type Facts } from "./claims";
 
 const reignOf = ({ nodes, stateOf }: Facts<Parliament>, name: string) =>
   stateOf(nodes["ABCDE".indexOf(name)] ?? name).reign;
 const presides = (facts: Facts<Parliament>, name: string): boolean => reignOf(facts, name)?.answered === null;
 
 export const claims: readonly Claim<Parliament>[] = [
+  articleA,
   [/Γ|Δ/, () => false, { forbids: true }],
   [/(\S) (?:leads,|has been elected|has taken over|still thinks it leads|is collecting)/, presides],
   [
@@ -23,4 +24,17 @@ export const claims: readonly Claim<Parliament>[] = [
     ({ nodes }, has, needs) => Number(has) < Number(needs) && Number(needs) === Math.floor(nodes.length / 2) + 1,
   ],
   [/which is stale/, ({ settings, rules }) => settings.reading === "any" || Object.values(rules).includes(false)],
+  [/^\S+: (\w) \| leader/, presides, { picture: true }],
+  [/^\S+: (\w) \| candidate/, (facts, name) => Boolean(reignOf(facts, name)?.answered), { picture: true }],
+  [
+    /^decree (\d+): .*\| agreed/,
+    ({ states }, number) =>
+      Object.values(states).some(({ ledger }) => ledger.passed.some((one) => one.number === +number)),
+    { picture: true },
+  ],
+  [
+    /^(\S) decree (\d+): .*\| voted/,
+    ({ stateOf }, id, number) => stateOf(id).ledger.votes.some((one) => one.number === +number),
+    { picture: true },
+  ],
 ];

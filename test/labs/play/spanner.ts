@@ -30,4 +30,13 @@ export const claims: readonly Claim<SpannerTypes>[] = [
       return members.every((a) => 2 * members.filter((b) => connected(a, b)).length <= members.length);
     },
   ],
+  [
+    /^order ([AB]\d+\.\S+): .*\| at (\d+)/,
+    ({ steps, operations }, id, at) =>
+      operations.some(({ process, input, output }) => process === id && (input === +at || output === +at)) ||
+      steps.some(({ states }) =>
+        Object.values(states).some(({ log }) => log.entries.some((entry) => entry.id === id && entry.at === +at)),
+      ),
+    { picture: true },
+  ],
 ];

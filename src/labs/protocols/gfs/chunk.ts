@@ -1,5 +1,5 @@
 // The state and messages of GFS for one chunk, and the steps that its handlers share.
-import type { Context, Run, Snapshot } from "../lab-kit";
+import type { Context, LeasePeriod, Run, Snapshot } from "../lab-kit";
 
 /** One slot for each record, which is named by `recordOf`. `null` is padding. */
 type Chunk = readonly (string | null)[];
@@ -46,6 +46,9 @@ export interface GfsTypes {
     readonly retried?: boolean;
     /** Absent until the client's first read. */
     readonly reader?: Reader;
+    // History variables: a client's successful mutations, and a chunkserver's latest lease.
+    readonly succeeded: readonly { readonly record: string; readonly offset: number }[];
+    readonly leased: LeasePeriod | null;
   };
   message:
     | { readonly type: "FindLease" | "Pushed"; readonly attempt: number }
@@ -105,9 +108,7 @@ export const addToSet = (set: readonly string[], one: string) => [...new Set([..
 const attemptsPerMutation = 1000;
 export const triesOf = (attempt: number) => attempt % attemptsPerMutation;
 export const isMutating = ({ attempt, offset }: State) => attempt > 0 && offset === null;
-const hasRetried = ({ attempt, retried = false }: State) => retried || triesOf(attempt) > 1;
-/** Whether a client has a failed or unfinished attempt, which allows the replicas to differ. */
-export const hasIncompleteAttempt = (s: State) => hasRetried(s) || isMutating(s);
+export const hasRetried = ({ attempt, retried = false }: State) => retried || triesOf(attempt) > 1;
 
 /** Identifies the record that an attempt writes: “Ann”, then “Ann 2”. */
 export const recordOf = (client: string, attempt: number) =>

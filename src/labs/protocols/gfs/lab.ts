@@ -4,13 +4,11 @@ import {
   clientsOf,
   formatRecords,
   type GfsTypes,
-  hasIncompleteAttempt,
   initialReplicas,
   isChunkserver,
   isMutating,
   leaseTime,
   recordOf,
-  replicasMissingRecord,
   startAttempt,
   startMutation,
   triesOf,
@@ -19,24 +17,13 @@ import {
 import { chunkserversOf, raiseVersion, sendLease, type State, withRecordAt } from "./chunk";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { findMissingRecord, historyVariables, invariants } from "./properties";
 import { idleReader, onReaderTimer, readHandlers, startRead } from "./reads";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
-import { joinList, protocol, type Snapshot } from "../lab-kit";
+import { protocol } from "../lab-kit";
 
 const recordsOf = ({ chunk }: State) => formatRecords(chunk);
-const leaseHolders = ({ states }: Snapshot<GfsTypes>) =>
-  Object.entries(states).flatMap(([node, { lease }]) => (lease === null ? [] : node));
-
-/** A successful append that one of the master's replicas lacks, if there is one. */
-function missingRecord(run: Snapshot<GfsTypes>) {
-  for (const [client, { offset }] of Object.entries(run.states)) {
-    const [replica] = offset === null ? [] : replicasMissingRecord(run, client, offset);
-    if (replica) return { client, offset, replica };
-  }
-  return undefined;
-}
 
 export default protocol<GfsTypes>({
   title: "The Google File System",
@@ -45,7 +32,7 @@ export default protocol<GfsTypes>({
   paper: "Ghemawat, Gobioff, Leung, “The Google File System”, SOSP 2003",
   session: "gfs",
   simplifications: [
-    "There is one chunk, which never fills up, and offsets count records. A chunkserver buffers one record per client, the invariants follow each client's latest, and a read returns the whole chunk.",
+    "There is one chunk, which never fills up, and offsets count records. A chunkserver buffers one record per client, and a read returns the whole chunk.",
     "A client caches the locations for its reads for two seconds, and the closest replica is the first in the list. For a mutation, it always asks the master.",
     "A lease lasts one second instead of 60 and is not extended. Clocks agree, and the master logs when the lease expires.",
     "There are no HeartBeats: the master notices failures, and re-replicates, only when it grants a lease.",
@@ -91,7 +78,7 @@ export default protocol<GfsTypes>({
       section: "§3.1",
       protects: "defined",
       cause: (run) =>
-        `The primary reported success without waiting for ${missingRecord(run)?.replica ?? "its secondaries"}, which has not applied the mutation.`,
+        `The primary reported success without waiting for ${findMissingRecord(run)?.replica ?? "its secondaries"}, which has not applied the mutation.`,
     },
     staleDetection: {
       title: "Detect stale replicas",
@@ -99,7 +86,7 @@ export default protocol<GfsTypes>({
       section: "§4.5",
       protects: "defined",
       cause: (run) => {
-        const { replica } = missingRecord(run) ?? {};
+        const { replica } = findMissingRecord(run) ?? {};
         return replica
           ? `${replica} still has version ${run.stateOf(replica).version}, and took no part in the append under version ${run.stateOf("Master").version}. When it reported to the master, the master listed it without comparing the two.`
           : "";
@@ -132,6 +119,8 @@ export default protocol<GfsTypes>({
     open: [],
     attempt: 0,
     offset: null,
+    succeeded: [],
+    leased: null,
   }),
   volatile: ["primary", "replicas", "spares", "granting", "waiting", "buffer", "lease", "open"],
   onStart: (s, here, restarted) => {
@@ -291,32 +280,8 @@ export default protocol<GfsTypes>({
     return raiseVersion(s, answered, here);
   },
 
-  invariants: {
-    defined: {
-      title: "A successful append is at its offset on every replica that the master lists",
-      holds: (_, run) => run.settings.mutation === "write" || !missingRecord(run),
-      exercised: ({ mutation }) => mutation === "append",
-      violated: (_, run) => {
-        const { client, replica } = missingRecord(run) ?? {};
-        return `${client}'s append succeeded, but the master would send a reader to ${replica}, which lacks the record.`;
-      },
-    },
-    consistent: {
-      title: "If no mutation fails, all replicas end up the same",
-      holds: (nodes, { stateOf }) =>
-        nodes.some(hasIncompleteAttempt) ||
-        new Set(stateOf("Master").replicas.map((replica) => recordsOf(stateOf(replica)))).size <= 1,
-      violated: () => "Every mutation succeeded, but the replicas differ.",
-    },
-    onePrimary: {
-      title: "No two leases overlap",
-      holds: (nodes) => {
-        const leases = nodes.flatMap(({ lease }) => lease ?? []);
-        return leases.every((a, i) => leases.slice(i + 1).every((b) => a.until <= b.from || b.until <= a.from));
-      },
-      violated: (_, run) => `${joinList(leaseHolders(run))} are both the primary at the same time.`,
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: { done: { title: "Ann's mutation succeeds", holds: (_, { stateOf }) => stateOf("Ann").offset !== null } },
 
   status: (s, self) => {
@@ -340,7 +305,7 @@ export default protocol<GfsTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["figure-2", "duplicate", "stale", "stale-read"],

@@ -17,7 +17,6 @@ import {
   clientsOf,
   formatRecords,
   type GfsTypes,
-  hasIncompleteAttempt,
   isChunkserver,
   recordName,
   recordOf,
@@ -36,9 +35,13 @@ type Message = GfsTypes["message"];
 const maxSlots = 3;
 const longestChunk = (states: States) => Math.max(1, ...Object.values(states).map(({ chunk }) => chunk.length));
 const slotId = (id: string, offset: number) => `${id} offset ${offset}`;
+/** Returns the mark of a replica's offset, or that of its chunkserver if the offset has scrolled out of sight. */
+export const markOf = (id: string, offset: number, states: States): string =>
+  offset >= longestChunk(states) - maxSlots ? slotId(id, offset) : id;
 /** The top of a chunkserver's card. A mark with this id is also where the node's links and messages end. */
 const portOf = (id: string) => (isChunkserver(id) ? `${id} now` : id);
-const holdsLease = (id: string, view: Scene) => (view.stateOf(id).lease?.until ?? 0) > view.now;
+const holdsLease = (id: string, view: Scene) =>
+  view.stateOf(id).lease !== null && view.now < (view.stateOf(id).leased?.until ?? 0);
 
 function offsetsOf(view: Scene): number[] {
   const count = Math.min(view.peak(longestChunk), maxSlots);
@@ -195,43 +198,6 @@ function trail(view: Scene): BoardArrow[] {
   return [...new Map(arrows.map((arrow) => [arrow.id, arrow])).values()];
 }
 
-function violation(view: Scene): BoardFocus | undefined {
-  const leases = chunkserversOf(view).flatMap((id) => {
-    const { lease } = view.stateOf(id);
-    return lease ? { id, ...lease } : [];
-  });
-  const primaries = leases.filter((a) => leases.some((b) => a !== b && a.from < b.until && b.from < a.until));
-  if (primaries.length > 0) {
-    const text = "The new lease began before the old one had expired.";
-    return { on: primaries.map(({ id }) => id), title: "Two primaries at once", text, violation: "fault" };
-  }
-  const shown = (id: string, offset: number) => (offsetsOf(view).includes(offset) ? slotId(id, offset) : id);
-  for (const id of view.settings.mutation === "append" ? clientsOf(view) : []) {
-    const { offset, attempt } = view.stateOf(id);
-    const [replica] = offset === null ? [] : replicasMissingRecord(view, id, offset);
-    if (offset === null || !replica) continue;
-    const text = `${id} was told that it succeeded, but readers may go to ${replica}.`;
-    return {
-      on: [shown(replica, offset)],
-      title: `${replica} lacks “${recordName(recordOf(id, attempt))}”`,
-      text,
-      violation: "fault",
-    };
-  }
-  const clients = clientsOf(view).map((id) => view.stateOf(id));
-  if (clients.some(hasIncompleteAttempt)) return undefined;
-  const [first, ...others] = view.stateOf("Master").replicas;
-  const other = first && others.find((id) => view.stateOf(id).chunk.join() !== view.stateOf(first).chunk.join());
-  if (!first || !other) return undefined;
-  const text = `${other} did not write them in the primary's order.`;
-  return {
-    on: [shown(other, 0), shown(first, 0)],
-    title: "Same writes, different results",
-    text,
-    violation: "conflict",
-  };
-}
-
 function remark(view: Scene): BoardFocus | undefined {
   const { replicas, version } = view.stateOf("Master");
   const stale = chunkserversOf(view).find((id) => roleOf(id, view).startsWith("stale"));
@@ -287,14 +253,13 @@ export function picture(_: States, view: Scene): Board<Message> {
     ),
     ...chunkserversOf(view).flatMap((id, i) => chunkserver(id, i, view)),
   ];
-  const fault = violation(view);
-  const root = column([plot("chunk", pins, { height: 430 }), callout(fault ?? remark(view))], {
+  const root = column([plot("chunk", pins, { height: 430 }), callout(remark(view))], {
     gap: "tight",
   });
   const contents = chunkserversOf(view).map((id) => `${id} has ${formatRecords(view.stateOf(id).chunk) || "nothing"}.`);
   return board(root, {
     description: `The master lists ${joinList(replicas) || "no replicas"}. ${contents.join(" ")}`,
-    arrows: fault ? [] : trail(view),
+    arrows: view.violation ? [] : trail(view),
     message: endsOf,
   });
 }

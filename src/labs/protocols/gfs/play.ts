@@ -24,33 +24,47 @@ type Scene = PlayView<GfsTypes>;
 type Request = GfsTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => ({ kind: "request", node, request: { type } });
-const isStale = (id: string, { stateOf }: Scene): boolean =>
-  stateOf(id).version > 0 && stateOf(id).version < stateOf("Master").version;
+const staleReplicas = (view: Scene): readonly string[] =>
+  chunkserversOf(view).filter((id) => {
+    const { version } = view.stateOf(id);
+    return view.connected(id, id) && version > 0 && version < view.stateOf("Master").version;
+  });
 
 function describeWait(client: string, view: Scene): Outlook<Request> {
   const { stateOf, connected, rules, settings } = view;
   const [own, { primary, expires, replicas, granting }] = [stateOf(client), stateOf("Master")];
-  const offer = repairAmong(view, [client, "Master"]) ?? repairOf(view);
-  const obstacles =
-    [client, "Master", ...replicas]
-      .map((id) => describeObstacles(view, id, [client, "Master", ...replicas]))
-      .find(Boolean) ?? "";
+  const involved = [client, "Master", ...replicas];
+  const obstacles = involved.map((id) => describeObstacles(view, id, involved)).find(Boolean) ?? "";
+  const live = replicas.filter((id) => connected(id, "Master"));
+  const isCutOff = live.some((replica) => [client, ...live].some((other) => !connected(replica, other)));
+  const prospect = !connected(client, "Master")
+    ? { blocks: isMutating(own), section: "§5.1.3" }
+    : { blocks: live.length === 0 || isCutOff, section: live.length === 0 ? "§4.5" : "§3.1" };
   const say = (headline: string, reason = ""): Outlook<Request> => ({
     headline,
     detail: (reason + obstacles).trim(),
-    offer,
+    offer: repairAmong(view, [client, "Master"]) ?? repairOf(view),
     ...(obstacles && { tone: "warning" }),
+    ...(connected(client, client) && prospect),
   });
-  if (!isMutating(own)) return say(`${client} is waiting for a read.`);
+  if (!isMutating(own))
+    return say(
+      `${client} is waiting for a read.`,
+      connected("Master", "Master") ? "" : "Shadow masters are not simulated.",
+    );
   if (!connected(client, "Master") && own.primary === null)
     return say(`${client} cannot ask the master which replica is the primary.`);
   const headline = `${client} is trying to ${settings.mutation} “${recordName(recordOf(client, own.attempt))}”.`;
-  if (!replicas.some((id) => connected(id, "Master")))
-    return say(headline, "The master is not in touch with any up-to-date replica.");
-  if (granting) return say(headline, "The master is raising the version number before it grants a new lease.");
+  if (live.length === 0) return say(headline, "The master is not in touch with any up-to-date replica.");
+  if (granting && !(isCutOff && view.isAtRest))
+    return say(headline, "The master is raising the version number before it grants a new lease.");
   if (primary && !connected(primary, "Master") && view.now < expires && rules.leaseExpiry)
     return say(`The master cannot appoint a new primary until ${primary}'s lease runs out.`);
-  return say(headline, triesOf(own.attempt) > 1 ? `This is attempt ${triesOf(own.attempt)}.` : "");
+  const attempt = triesOf(own.attempt) > 1 ? `This is attempt ${triesOf(own.attempt)}.` : "";
+  return say(
+    headline,
+    isCutOff ? `${attempt} The master replaces only the replicas that it cannot reach itself.` : attempt,
+  );
 }
 
 function describeReplicas(view: Scene): string {
@@ -67,7 +81,7 @@ function describeReplicas(view: Scene): string {
 
 /** Names the stale replicas that clients are still sent to or, if there are none, all that are running. */
 function describeStale(view: Scene): string | undefined {
-  const stale = chunkserversOf(view).filter((id) => view.connected(id, id) && isStale(id, view));
+  const stale = staleReplicas(view);
   const listed = stale.filter((id) => view.stateOf("Master").replicas.includes(id));
   const [named, effect] =
     listed.length > 0 ? [listed, "but the master still sends"] : [stale, "so the master no longer sends"];
@@ -88,9 +102,10 @@ function describeResult({ recent, stateOf }: Scene): string | undefined {
     : undefined;
 }
 
-function situation(view: Scene): Outlook<Request> {
+export function situation(view: Scene): Outlook<Request> {
   const { stateOf, connected } = view;
-  const client = clientsOf(view).find((id) => isMutating(stateOf(id)) || stateOf(id).reader?.waiting);
+  const busy = clientsOf(view).filter((id) => isMutating(stateOf(id)) || stateOf(id).reader?.waiting);
+  const client = busy.find((id) => connected(id, id)) ?? busy[0];
   if (client) return describeWait(client, view);
   const stale = describeStale(view);
   const obstacles = describeObstacles(view, "Master", view.nodes).trim();
@@ -104,7 +119,6 @@ function situation(view: Scene): Outlook<Request> {
 }
 
 export const play: FreePlay<GfsTypes> = {
-  situation,
   requests: (node, run) => {
     if (!clientsOf(run).includes(node)) return [];
     const state = run.stateOf(node);
@@ -123,6 +137,10 @@ export const play: FreePlay<GfsTypes> = {
         Object.values(states).some(({ chunk }) =>
           chunk.some((record, at) => record !== null && chunk.indexOf(record) < at),
         ),
+      failed: ({ recent, played }) =>
+        played.some(({ kind }) => kind === "drop") && recent.some(({ message }) => message?.type === "Success")
+          ? "The record was stored once, because no replica had written it before the client's last attempt."
+          : undefined,
       showMe: [
         ask("Ann", "append"),
         ({ inFlight }) => {
@@ -132,10 +150,17 @@ export const play: FreePlay<GfsTypes> = {
       ],
     },
     stale: {
-      title: "Make the master find a stale replica",
-      hint: "Let a chunkserver miss a write. It reports its version when it restarts.",
+      title: "Make the master drop a stale replica",
+      hint: "Let a chunkserver miss a write, and then bring it back.",
       lesson: "Each new lease raises the chunk's version number, which exposes any replica that was away.",
-      reached: ({ played }) => played.some(({ cited }) => cited.includes("staleDetection")),
+      reached: (view) => staleReplicas(view).some((id) => !view.stateOf("Master").replicas.includes(id)),
+      failed: ({ recent: [move], isAtRest, stateOf }) =>
+        isAtRest &&
+        move?.kind === "restart" &&
+        stateOf(move.node ?? "").version === stateOf("Master").version &&
+        move.node !== "Master"
+          ? `The master granted no new lease while ${move.node} was away, so its version is still current.`
+          : undefined,
       showMe: [{ kind: "crash", node: "S1" }, ask("Bob", "append"), { kind: "restart", node: "S1" }],
     },
   },

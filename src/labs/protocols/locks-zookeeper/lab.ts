@@ -1,11 +1,11 @@
 // Hunt, Konar, Junqueira and Reed, “ZooKeeper: Wait-free coordination for Internet-scale systems” (USENIX ATC 2010),
 // §2.4, “Simple Locks without Herd Effect”.
-import { protocol, type Snapshot } from "../lab-kit";
+import { protocol } from "../lab-kit";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { findOrphanWaiter, invariants } from "./properties";
 import {
-  awaitedOrphan,
   endSession,
   finishClient,
   type LockRecipeTypes,
@@ -18,10 +18,6 @@ import {
   znodeName,
 } from "./recipe";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
-
-const findOrphanWaiter = (run: Snapshot<LockRecipeTypes>) =>
-  Object.keys(run.states).find((node) => awaitedOrphan(node, run));
 
 export default protocol<LockRecipeTypes>({
   title: "ZooKeeper: a lock without herd effect",
@@ -79,9 +75,9 @@ export default protocol<LockRecipeTypes>({
       protects: "noOrphan",
       settings: { nodes: 3, heartbeats: 1, timeouts: 0, drops: 1 },
       cause: (run) => {
-        const client = findOrphanWaiter(run);
+        const { client, orphan } = findOrphanWaiter(run) ?? {};
         return client
-          ? `The reply to ${client}'s first create was lost, so it created a second znode. It does not know that ${znodeName(run.stateOf(client).p)} is its own, and its heartbeats keep that znode alive.`
+          ? `The reply to ${client}'s first create was lost, so it created a second znode. It does not know that ${orphan} is its own, and its heartbeats keep that znode alive.`
           : "";
       },
     },
@@ -118,7 +114,7 @@ export default protocol<LockRecipeTypes>({
       if (own)
         here.explain(
           here.rules.guid
-            ? `A sequential create is not idempotent, so ${from} first looks for a znode with its GUID.`
+            ? `Creating a sequential znode is not idempotent, so ${from} first looks for a znode with its GUID.`
             : "ZooKeeper cannot tell a retry from a new request, and nothing checks for a GUID.",
           { section: recipesCitation, rule: "guid" },
         );
@@ -168,22 +164,7 @@ export default protocol<LockRecipeTypes>({
     return endSession({ ...s, timeouts: s.timeouts + 1 }, timer, here);
   },
 
-  invariants: {
-    exclusive: {
-      title: "At most one client with a live session holds the lock",
-      holds: (nodes, { stateOf }) =>
-        nodes.filter(({ phase, n }) => phase === "holding" && stateOf("ZK").znodes.some((znode) => znode.n === n))
-          .length <= 1,
-      violated: () => "Two clients hold the lock, and both of their sessions are alive.",
-    },
-    noOrphan: {
-      title: "No client waits for a znode of its own",
-      holds: (_, run) => !findOrphanWaiter(run),
-      exercised: ({ heartbeats }) => heartbeats > 0,
-      violated: (_, run) =>
-        `${findOrphanWaiter(run)} waits for its own orphaned znode, which blocks the lock for as long as its session lives.`,
-    },
-  },
+  invariants,
   reachable: {
     last: {
       title: "The last client in the queue gets the lock",
@@ -208,7 +189,7 @@ export default protocol<LockRecipeTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["queue", "waiter-leaves", "holder-cut-off", "orphan"],

@@ -1,6 +1,6 @@
 // ZooKeeper holds the queue of znodes. Each is tied to its owner, and each waiter watches the znode before its own.
-import { type Board, type BoardArrow, type BoardFocus, draw, type Mark, type View } from "../lab-kit";
-import { awaitedOrphan, type LockRecipeTypes, type State, znodeName } from "./recipe";
+import { type Board, type BoardArrow, type BoardFocus, draw, type Mark, type Trace, type View } from "../lab-kit";
+import { type LockRecipeTypes, type State, znodeName } from "./recipe";
 
 const { board, callout, cell, column, person, row, server, space } = draw;
 
@@ -19,7 +19,8 @@ function shownZnodes(view: Scene): readonly number[] {
   const latest = Array.from({ length: count }, (_, i) => Math.max(last, count) - i);
   return [...new Set([...znodes.map(({ n }) => n), ...latest])].slice(0, count).sort((a, b) => a - b);
 }
-const holdsLock = (id: string, view: Scene) => view.stateOf(id).phase === "holding" && !view.down.includes(id);
+const holdsLock = (id: string, view: Trace<LockRecipeTypes>) =>
+  view.stateOf(id).phase === "holding" && !view.down.includes(id);
 
 const roles: Readonly<Record<State["phase"], string>> = {
   service: "",
@@ -64,15 +65,13 @@ function ties(view: Scene): BoardArrow[] {
 }
 
 /** A client that took the lock out of turn, and the znode whose deletion woke it. */
-function queueJumper(view: Scene) {
+export function queueJumper(view: Trace<LockRecipeTypes>) {
   const id = view
     .stateOf("ZK")
     .znodes.slice(1)
     .find(({ owner }) => holdsLock(owner, view))?.owner;
   const { message } = view.steps.findLast((step) => step.node === id && step.message?.type === "Gone") ?? {};
-  return id && message?.type === "Gone" && shownZnodes(view).includes(message.p)
-    ? { id, gone: znodeName(message.p) }
-    : undefined;
+  return id && message?.type === "Gone" ? { id, gone: message.p } : undefined;
 }
 
 function focus(view: Scene): BoardFocus | undefined {
@@ -82,21 +81,6 @@ function focus(view: Scene): BoardFocus | undefined {
   if (expired) {
     const text = "Its session has expired, but it has not been told.";
     return { on: [expired], title: `${expired} still believes that it has the lock`, text };
-  }
-  if (holders.length > 1) {
-    const { id, gone } = queueJumper(view) ?? {};
-    const text = id && `${id} woke when ${gone} left the queue, and did not check who was still ahead.`;
-    return {
-      on: holders.toSorted((a, b) => Number(b === id) - Number(a === id)),
-      title: "Two clients hold the lock",
-      text,
-      violation: "fault",
-    };
-  }
-  const stuck = clientsOf(view).find((id) => awaitedOrphan(id, view));
-  if (stuck) {
-    const text = "The queue is blocked while its session lives.";
-    return { on: [stuck], title: `${stuck} waits for its own znode`, text, violation: "fault" };
   }
   const { step } = view;
   const woken =
@@ -133,7 +117,15 @@ export function picture(_: States, view: Scene): Board<LockRecipeTypes["message"
       waiting.length > 0 ? `The queue is ${waiting.join(", ")}.` : "The queue is empty, so the lock is free.",
     arrows: [
       ...ties(view),
-      jumper && { id: "woke", from: jumper.gone, to: jumper.id, route: "straight", icon: "bell", text: "woke it" },
+      jumper &&
+        shownZnodes(view).includes(jumper.gone) && {
+          id: "woke",
+          from: znodeName(jumper.gone),
+          to: jumper.id,
+          route: "straight",
+          icon: "bell",
+          text: "woke it",
+        },
     ],
     message: (message, from, to) => {
       const route = "straight";

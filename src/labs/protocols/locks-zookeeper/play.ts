@@ -42,7 +42,7 @@ function describeQueue(view: Scene): Outlook<Request> {
   };
 }
 
-function situation(view: Scene): Outlook<Request> {
+function describeLock(view: Scene): Outlook<Request> {
   const holders = believers(view);
   const unaware = holders.find((id) => view.stateOf("ZK").ended.includes(id));
   const warning = { tone: "warning", offer: repairOf(view) } as const;
@@ -52,7 +52,7 @@ function situation(view: Scene): Outlook<Request> {
       headline: `${joinList(holders)} ${holders.length > 1 ? "each believe that they hold" : "still believes that it holds"} the lock.`,
       detail: unaware
         ? `${unaware} has not heard that its session has expired.`
-        : "A client took the lock without checking who was still ahead.",
+        : "One client took the lock without checking who was still ahead.",
     };
   if (!view.connected("ZK", "ZK"))
     return {
@@ -70,8 +70,20 @@ function situation(view: Scene): Outlook<Request> {
   };
 }
 
+export function situation(view: Scene): Outlook<Request> {
+  const { nodes, connected, stateOf, down } = view;
+  const outlook = describeLock(view);
+  const waiters = nodes.filter((id) => connected(id, id) && ["create", "list", "watch"].includes(stateOf(id).phase));
+  if (waiters.length === 0) return outlook;
+  // The ensemble would have another server, but a client that can reach none has to wait.
+  if (waiters.some((id) => !connected(id, "ZK")))
+    return { ...outlook, blocks: !down.includes("ZK"), section: "ZooKeeper §4.4" };
+  const [first] = stateOf("ZK").znodes;
+  const isHeld = first !== undefined && connected(first.owner, "ZK") && stateOf(first.owner).phase === "holding";
+  return { ...outlook, blocks: isHeld || waiters.some((id) => awaitedOrphan(id, view)), section: "ZooKeeper §2.4" };
+}
+
 export const play: FreePlay<LockRecipeTypes> = {
-  situation,
   requests: (node, { stateOf }) => (mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined),
   from: "queue#queued",
   values: { heartbeats: 99_999, timeouts: 999 },
@@ -82,19 +94,30 @@ export const play: FreePlay<LockRecipeTypes> = {
     "two-holders": {
       title: "Make two clients believe that they hold the lock",
       hint: "ZooKeeper cannot tell a slow client from a dead one.",
-      lesson: "A session can expire without its client knowing, so the lock alone cannot protect an outside resource.",
+      lesson:
+        "Sessions can expire without their clients knowing, so the lock alone cannot protect an outside resource.",
       reached: (view) => believers(view).length > 1,
+      failed: ({ recent: [move], isAtRest }) =>
+        isAtRest && move?.kind === "crash" && move.before[move.node ?? ""]?.phase === "holding"
+          ? `${move.node} has crashed, so it no longer believes anything. The holder has to stay alive, but silent.`
+          : undefined,
       showMe: [{ kind: "pause", node: "A" }],
     },
     "woken-early": {
       title: "Wake a client before its turn",
       hint: "Each client watches only the znode just before its own.",
-      lesson: "A watch says only that the client ahead has gone, so a woken client must check the queue again.",
+      lesson: "The watch says only that the client ahead has gone, so a woken client must check the queue again.",
       reached: ({ played }) =>
         played.some(
           ({ node, cited, stateOf }) =>
             cited.includes("recheck") && stateOf("ZK").znodes.findIndex(({ owner }) => owner === node) > 0,
         ),
+      failed: ({ recent }) => {
+        const woken = recent.findLast(({ cited }) => cited.includes("recheck"))?.node;
+        return (
+          woken && `${woken} was next in line, so its turn had come. Remove a client from the middle of the queue.`
+        );
+      },
       showMe: [{ kind: "crash", node: "B" }],
     },
   },

@@ -50,11 +50,13 @@ export const sessionTag = (session: number | undefined) => (session === undefine
 export const znodeName = (n: number): string => `lock-${n}`;
 
 /**
- * The znode that a client is waiting for, if that belongs to its own session. The client is then deadlocked, because
- * the znode lasts as long as the session.
+ * Returns a znode of a waiting client's own that is ahead of it in the queue, directly or not. The client is then
+ * deadlocked, because the znode lasts as long as the session.
  */
-export const awaitedOrphan = (client: string, { stateOf }: Snapshot<LockRecipeTypes>): Znode | undefined =>
-  stateOf("ZK").znodes.find(({ n, owner }) => owner === client && n === stateOf(client).p);
+export function awaitedOrphan(client: string, { stateOf }: Snapshot<LockRecipeTypes>): Znode | undefined {
+  const { phase, n: own } = stateOf(client);
+  return phase === "watch" ? stateOf("ZK").znodes.find(({ n, owner }) => owner === client && n < own) : undefined;
+}
 
 /** Sends the call on the client's current line of the recipe. Repeating that call serves as its heartbeat. */
 export function sendCurrentCall(s: State, here: Here): State {

@@ -2,9 +2,9 @@
 import { protocol, type Trace } from "../lab-kit";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { historyVariables, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 import {
   answerKeepAlive,
   type ChubbyTypes,
@@ -97,6 +97,9 @@ export default protocol<ChubbyTypes>({
     due: 0,
     wrote: false,
     overwritten: false,
+    leased: null,
+    grants: [],
+    applied: [],
   }),
   volatile: ["phase", "blocked"],
   onStart: (s, here) => {
@@ -182,22 +185,8 @@ export default protocol<ChubbyTypes>({
     return here.now >= next.due ? sendCurrentCall(next, true, here) : armLeaseTimer(next, here);
   },
 
-  invariants: {
-    exclusive: {
-      title: "Two clients' local leases on the lock never overlap",
-      holds: (_, { stateOf }) => {
-        const [a, b] = [stateOf("A"), stateOf("B")];
-        return Math.max(a.since, b.since) >= Math.min(a.until, b.until);
-      },
-      violated: () => "A and B both rely on holding the lock at the same time.",
-    },
-    ordered: {
-      title: "An earlier holder's write is never applied after a later holder's",
-      holds: (_, { stateOf }) => !stateOf("Files").overwritten,
-      violated: () => "A delayed write from the previous holder overwrote the new holder's data.",
-      exercised: ({ writes }) => writes,
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     handedOver: {
       title: "The lock passes to a second holder",
@@ -219,7 +208,7 @@ export default protocol<ChubbyTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["late-write", "keep-alive", "fail-over"],

@@ -81,7 +81,7 @@ export const narration: Narration<ChubbyTypes> = {
         ? `${self} adopts epoch ${epoch}${sent.length > 0 ? " and repeats its call" : ""}.`
         : `${self} already knows about epoch ${epoch}.`,
     Write: ({ sequencer }, from, { before, after }) =>
-      `The file server ${sequencer >= before.generation || after.overwritten ? "applies" : "rejects"} ${from}'s “${dayOf(sequencer)}” with sequencer ${sequencer}.`,
+      `The file server ${after.applied.length > before.applied.length ? "applies" : "rejects"} ${from}'s “${dayOf(sequencer)}” with sequencer ${sequencer}.`,
   },
   sending: () => "",
   timer: () => "lease timer",

@@ -1,5 +1,14 @@
 // The master's leases on a time bar, with what each client believes beneath. Below, writes race to the file server.
-import { type Board, type BoardFocus, type BoardSpan, draw, type Mark, type View } from "../lab-kit";
+import {
+  type Board,
+  type BoardFocus,
+  type BoardSpan,
+  draw,
+  type Mark,
+  type Run,
+  type Trace,
+  type View,
+} from "../lab-kit";
 import { type ChubbyTypes, clients, dayOf, formatSeconds, graceEnd, longestLease, type State } from "./session";
 
 const { board, callout, cell, column, person, row, server, space, store, timeBar } = draw;
@@ -70,7 +79,7 @@ const writesOf = ({ steps }: Scene) =>
   );
 
 /** The slow reply from which a client has overestimated its lease. */
-function lateReply({ steps, stateOf, rules }: Scene) {
+export function lateReply({ steps, stateOf, rules }: Run<ChubbyTypes> & Trace<ChubbyTypes>) {
   const to = clients.find((id) => stateOf(id).phase === "holding" && stateOf("Master").holder?.client !== id);
   const arrival = steps.findLast(({ node, message }) => node === to && message && "remaining" in message);
   const sending = steps.find(({ sent }) => sent.some(({ id }) => id === arrival?.envelope?.id));
@@ -81,17 +90,8 @@ function lateReply({ steps, stateOf, rules }: Scene) {
 
 function focus(view: Scene): BoardFocus | undefined {
   const { stateOf } = view;
-  const [a, b, master, files] = [stateOf("A"), stateOf("B"), stateOf("Master"), stateOf("Files")];
+  const [master, files] = [stateOf("Master"), stateOf("Files")];
   const about = (id: string, title: string, text: string) => ({ on: [id], title, text });
-  if (Math.max(a.since, b.since) < Math.min(a.until, b.until)) {
-    const late = lateReply(view);
-    const text = late
-      ? `The reply took ${late.delay}, but ${late.to} started its local lease only when it arrived.`
-      : "The master ended a lease on which its holder still relies.";
-    return { on: clients, violation: "fault", title: "Two holders at once", text };
-  }
-  if (files.overwritten)
-    return { ...about("file", "The late write wins", "Nothing checks its sequencer."), violation: "fault" };
   const last = writesOf(view).at(-1);
   if (last?.refused) {
     const text = `Its sequencer, ${last.sequencer}, is older than ${files.generation}.`;

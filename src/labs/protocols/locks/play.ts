@@ -14,6 +14,9 @@ type Scene = PlayView<ChubbyTypes>;
 type Request = ChubbyTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => ({ kind: "request", node, request: { type } });
+/** Says whether a client that needs the master would get an answer in Chubby, whose cell elects a new one (§2.9). */
+const needsMaster = ({ down }: Scene) =>
+  down.includes("Master") ? { blocks: false, section: "§2.9" } : { blocks: true, section: "§2.8" };
 const warn = (view: Scene, headline: string, detail: string): Outlook<Request> => ({
   headline,
   detail,
@@ -43,6 +46,8 @@ function describeWrite(view: Scene): Outlook<Request> | undefined {
     headline: `${late.from}'s write has outlived its lock, and is still in flight.`,
     detail: lock.headline,
     tone: "warning",
+    blocks: true,
+    section: "§2.4",
   };
 }
 
@@ -63,9 +68,15 @@ function describeHolder(client: string, view: Scene): Outlook<Request> {
       headline: `${client} holds the lock, so ${waiter} has to wait.`,
       detail: lease,
       offer: ask(client, "release"),
+      blocks: true,
+      section: "§2.8",
     };
   const headline = `${client} holds the lock with sequencer ${generation}.`;
-  if (!view.connected(client, "Files")) return warn(view, headline, "Its writes cannot reach the file server.");
+  if (!view.connected(client, "Files"))
+    return {
+      ...warn(view, headline, "Its writes cannot reach the file server."),
+      ...(view.inFlight.some(({ to }) => to === "Files") && { blocks: true, section: "§2.4" }),
+    };
   return { headline, detail: `Its KeepAlives renew its session. ${lease}`, tone: "good", offer: ask(client, "write") };
 }
 
@@ -108,8 +119,18 @@ function describeLock(view: Scene): Outlook<Request> {
   };
 }
 
+export function situation(view: Scene): Outlook<Request> {
+  const { connected, stateOf, down } = view;
+  const needy = down.includes("Master") ? ["asking", "jeopardy", "expired"] : ["asking", "jeopardy"];
+  const isStranded = clients.some(
+    (id) => connected(id, id) && needy.includes(stateOf(id).phase) && !connected(id, "Master"),
+  );
+  return isStranded && view.isAtRest
+    ? { ...describeLock(view), ...needsMaster(view) }
+    : (describeWrite(view) ?? describeLock(view));
+}
+
 export const play: FreePlay<ChubbyTypes> = {
-  situation: (view) => describeWrite(view) ?? describeLock(view),
   requests: (node, { stateOf, settings }) =>
     clientRequests({ ...stateOf(node), wrote: false }, { ...settings, sessions: Infinity }),
   from: "keep-alive#blocked",
@@ -121,9 +142,13 @@ export const play: FreePlay<ChubbyTypes> = {
   challenges: {
     "late-write": {
       title: "Get a late write rejected",
-      hint: "A cut link holds its messages. Trap a write of A's until B has taken the lock and written.",
-      lesson: "A lock cannot recall a message, so the file server has to check the sequencer itself.",
+      hint: "Cut links hold their messages. Trap a write of A's until B has taken the lock and written.",
+      lesson: "No lock can recall a message, so the file server has to check the sequencer itself.",
       reached: ({ played }) => played.some(({ cited }) => cited.includes("sequencer")),
+      failed: ({ recent, stateOf }) =>
+        recent.some(({ message }) => message?.type === "Write" && message.sequencer < stateOf("Master").generation)
+          ? "The late write arrived before the new holder had written, so the file server had seen no newer sequencer."
+          : undefined,
       showMe: [
         { kind: "isolate", node: "A" },
         () => ask("A", "write"),
@@ -140,6 +165,18 @@ export const play: FreePlay<ChubbyTypes> = {
         played.some(
           ({ previous, stateOf }) => previous.stateOf("A").phase === "jeopardy" && stateOf("A").phase === "holding",
         ),
+      failed: ({ played, stateOf }) => {
+        if (stateOf("Master").holder?.client === "A")
+          return stateOf("A").phase === "expired"
+            ? "The grace period ended before a master could answer A."
+            : undefined;
+        return played.some(
+          ({ node, timer, before, states }) =>
+            node === "Master" && timer && before[node]?.holder && !states[node]?.holder,
+        )
+          ? "The master was running when A's lease ran out, so it ended the session and freed the lock."
+          : undefined;
+      },
       showMe: [
         { kind: "crash", node: "Master" },
         (view) => (view.stateOf("A").phase === "jeopardy" ? repairOf(view) : undefined),

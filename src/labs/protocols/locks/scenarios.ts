@@ -61,13 +61,13 @@ export const scenarios: Readonly<Record<string, Scenario<ChubbyTypes>>> = {
     ],
     moments: {
       jeopardy: { title: "A's session is in jeopardy", when: (step) => phaseOfA(step) === "jeopardy" },
-      elected: { title: "A new master takes over", when: ({ kind }) => kind === "restart" },
+      elected: { title: "The new master takes over", when: ({ kind }) => kind === "restart" },
       rejected: { title: "A learns the new epoch", when: receives("WrongEpoch") },
       safe: { title: "A's session is safe again", when: isSafeAgain },
     },
     predictions: {
       takeover: {
-        ask: "A new master takes over, well after A's local lease has run out. What becomes of A's lock?",
+        ask: "The new master takes over, well after A's local lease has run out. What becomes of A's lock?",
         when: ({ kind }) => kind === "restart",
         answers: [
           { text: "The master frees it", holds: ({ stateOf, at }) => stateOf("Master").until <= at },

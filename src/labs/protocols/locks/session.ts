@@ -1,5 +1,5 @@
 // The state and messages of one Chubby lock, and the lease arithmetic of the master and its clients (§2.8).
-import type { Context, Run } from "../lab-kit";
+import type { Context, LeasePeriod, Run } from "../lab-kit";
 
 /** One node's state. The master, its clients and the file server share this type, and each uses only some fields. */
 export interface State {
@@ -16,13 +16,23 @@ export interface State {
   readonly blocked: { readonly sent: number; readonly received: number } | null;
   /** Client: how many sessions it has opened. */
   readonly session: number;
-  /** Client: when it was granted the lock. */
+  /** Client: when it was granted the lock. Nothing reads it, but the checksums of saved runs cover it. */
   readonly since: number;
   /** Client: when it will repeat its call. */
   readonly due: number;
   readonly wrote: boolean;
   /** File server: whether it has applied an earlier holder's write after a later holder's. */
   readonly overwritten: boolean;
+  // History variables: a client's latest local lease, the master's grants, and the writes that the file server applied.
+  readonly leased: LeasePeriod | null;
+  readonly grants: readonly (Tenure & { readonly session: number })[];
+  readonly applied: readonly Tenure[];
+}
+
+/** One client's turn at the lock. */
+export interface Tenure {
+  readonly client: string;
+  readonly generation: number;
 }
 
 /** A lease is sent as durations, because the two clocks agree only on their rate. */

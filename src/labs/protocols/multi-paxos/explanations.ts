@@ -1,118 +1,13 @@
-// Describes each violation, and explains the counterexample for each rule.
-import {
-  type Counterexample,
-  findStaleRead,
-  type NodeId,
-  nodeRef,
-  operationValue,
-  type Phrase,
-  phrase,
-  type World,
-} from "../lab-kit";
-import { decreePhrase, decreeText, lawPhrase, leaseDuration, type Parliament, type Priest, type Rules } from "./state";
+// Explains the counterexample for each rule.
+import { type Counterexample, nodeRef, type Phrase, phrase } from "../lab-kit";
+import { findConflict, findGap, findReordering, findRivals } from "./properties";
+import { decreePhrase, leaseDuration, type Parliament, type Rules } from "./state";
 
 const rounded = (at: number): string => String(Math.round(at));
-const priestsIn = ({ states }: World<Parliament>): readonly (Priest & { readonly id: NodeId })[] =>
-  Object.entries(states).map(([id, state]) => ({ id, ...state }));
-
-/** Finds two ledgers with different decrees at the same number. */
-export function findConflict(world: World<Parliament>) {
-  const all = priestsIn(world).flatMap(({ id, ledger }) => ledger.passed.map((passed) => ({ id, ...passed })));
-  return all
-    .flatMap((one) => {
-      const other = all.find(
-        ({ number, decree }) => number === one.number && decreeText(decree) !== decreeText(one.decree),
-      );
-      return other ? [{ one, other }] : [];
-    })
-    .at(0);
-}
-
-export function describeConflictingDecrees(_: readonly Priest[], world: World<Parliament>): Phrase {
-  const found = findConflict(world);
-  return found
-    ? phrase`Entry ${found.one.number} is ${decreePhrase(found.one.decree)} in ${nodeRef(found.one.id)}'s ledger but ${decreePhrase(
-        found.other.decree,
-      )} in ${nodeRef(found.other.id)}'s.`
-    : [];
-}
-
-/** Finds two priests whose execution orders differ, and the first decrees at which they do. */
-export function findReordering(world: World<Parliament>) {
-  const all = priestsIn(world);
-  for (const first of all)
-    for (const second of all) {
-      const at = first.done.findIndex((decree, index) => {
-        const otherDecree = second.done[index];
-        return otherDecree !== undefined && decreeText(otherDecree) !== decreeText(decree);
-      });
-      const [one, other] = [first.done[at], second.done[at]];
-      if (one && other) return { first: first.id, one, second: second.id, other };
-    }
-  return undefined;
-}
-
-export function describeDifferentOrders(_: readonly Priest[], world: World<Parliament>): Phrase {
-  const found = findReordering(world);
-  return found
-    ? phrase`${nodeRef(found.first)} executed ${decreePhrase(found.one)} before ${decreePhrase(found.other)}, but ${nodeRef(found.second)} executed them in the opposite order.`
-    : [];
-}
-
-/** Finds a president that left a number empty, and the next decree after that gap. */
-export function findGap(world: World<Parliament>) {
-  for (const { id, ledger, reign } of priestsIn(world)) {
-    if (!reign || reign.answered) continue;
-    const usedNumbers = [...ledger.passed, ...reign.polls].map(({ number }) => number).sort((a, b) => a - b);
-    const later = usedNumbers.find((number, at) => number !== at + 1 && at < reign.from);
-    if (later !== undefined) return { president: id, empty: usedNumbers.indexOf(later) + 1, later };
-  }
-  return undefined;
-}
-
-export function describeUnfilledGap(_: readonly Priest[], world: World<Parliament>): Phrase {
-  const found = findGap(world);
-  return found
-    ? phrase`Leader ${nodeRef(found.president)} left entry ${found.empty} empty, although entry ${found.later} exists.`
-    : [];
-}
-
-/** Finds a president whose lease was still running when its successor took office. */
-export function findRivals(world: World<Parliament>) {
-  const all = priestsIn(world);
-  for (const { id, ledger } of all) {
-    const { lease } = ledger;
-    if (lease?.president !== id) continue;
-    const next = all.find(
-      ({ id: other, reign }) =>
-        other !== id && reign && !reign.answered && reign.ballot > lease.ballot && reign.since < lease.until,
-    );
-    if (next?.reign) return { first: id, until: lease.until, second: next.id, since: next.reign.since };
-  }
-  return undefined;
-}
-
-export function describeTwoPresidents(_: readonly Priest[], world: World<Parliament>): Phrase {
-  const found = findRivals(world);
-  return found
-    ? phrase`${nodeRef(found.second)} became leader at ${rounded(found.since)} ms, although ${nodeRef(
-        found.first,
-      )}'s lease lasts until ${rounded(found.until)} ms.`
-    : [];
-}
-
-export function describeStaleRead(_: readonly Priest[], world: World<Parliament>): Phrase | undefined {
-  const stale = findStaleRead(world.operations);
-  if (!stale) return undefined;
-  const { output } = stale.read;
-  return phrase`A client was told ${
-    typeof output === "string" ? phrase`that the latest entry was ${lawPhrase(output)}` : "that there is no entry"
-  }, although ${lawPhrase(String(operationValue(stale.newer)))} had already been passed.`;
-}
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<Parliament>) => Phrase>> = {
   latestVote: (run) => {
-    const found = findConflict(run);
+    const found = findConflict(run.states);
     const step = run.missed.find(({ node: at }) => at === found?.one.id || at === found?.other.id);
     const second = step?.node;
     if (!found || !step || second === undefined) return [];
@@ -129,7 +24,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<Parliament>) =>
     )} under the same number. Now their ledgers disagree.`;
   },
   gaps: (run) => {
-    const found = findGap(run);
+    const found = findGap(run.states);
     const proposed = run.steps.find(({ sent }) =>
       sent.some(({ message }) => message.type === "BeginBallot" && message.number === found?.empty),
     );
@@ -141,7 +36,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<Parliament>) =>
     )}, finished entry ${later} and left number ${empty} empty. Until that gap is filled, no later entry can be executed.`;
   },
   order: (run) => {
-    const found = findReordering(run);
+    const found = findReordering(run.states);
     const step = run.missed.find(({ node: at }) => at === found?.first || at === found?.second);
     if (!found || step?.node === undefined) return [];
     const { first, one, second, other } = found;
@@ -150,7 +45,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<Parliament>) =>
     return phrase`${nodeRef(earlyPriest)} learnt first that ${decreePhrase(early)} had passed, and executed it before ${decreePhrase(late)}. ${nodeRef(otherPriest)} executed them in numerical order, so the two voters can end up with different lists.`;
   },
   lease: (run) => {
-    const found = findRivals(run);
+    const found = findRivals(run.states);
     const counted = run.missed.findLast(({ node: at }) => at === found?.first);
     const voter = counted?.envelope?.from;
     const voted = run.steps.findLast(

@@ -1,64 +1,17 @@
 // The Multi-Paxos simulation: settings, rules, properties, measures, presenter and guide.
-import { messagesSent, type NodeId, protocol } from "../lab-kit";
-import {
-  causes,
-  describeConflictingDecrees,
-  describeDifferentOrders,
-  describeStaleRead,
-  describeTwoPresidents,
-  describeUnfilledGap,
-} from "./explanations";
+import { messagesSent, protocol } from "../lab-kit";
+import { causes } from "./explanations";
+import { invariants } from "./invariants";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { situation } from "./situation";
 import { inspect, label, status, vocabularies } from "./presenter";
+import { historyVariables, projectPriest } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { clientLatencyMeasure, displayNames, latenciesWithPresidentAt, priestNames, sites } from "./sites";
-import { decreeText, type Parliament, type Priest, type PriestView } from "./state";
-import { waiting } from "./waiting";
-
-// Gaps count only up to `reign.from`. Above it, a deposed president may hear of its successor's decrees in any order.
-const projectPriest = ({ ledger: { passed, lease }, done, reign }: Priest, id: NodeId): PriestView => {
-  const usedNumbers = [...passed, ...(reign?.polls ?? [])].map(({ number }) => number);
-  const highest = reign?.from ?? 0;
-  const presides = reign !== null && reign.answered === null;
-  return {
-    passed,
-    done: done.map((decree) => `${decree.for ?? ""} ${decreeText(decree)}`),
-    reign: presides ? { ballot: reign.ballot, since: reign.since } : null,
-    lease: lease?.president === id ? lease : null,
-    open: !presides
-      ? null
-      : Array.from({ length: highest }, (_, at) => at + 1).filter((number) => !usedNumbers.includes(number)),
-  };
-};
-
-const ledgersAgree = (all: readonly PriestView[]): boolean => {
-  const decreeByNumber = new Map<number, string>();
-  return all.every(({ passed }) =>
-    passed.every(({ number, decree }) => {
-      const text = JSON.stringify(decree);
-      if (!decreeByNumber.has(number)) decreeByNumber.set(number, text);
-      return decreeByNumber.get(number) === text;
-    }),
-  );
-};
-
-const samePrefix = (all: readonly PriestView[]): boolean => {
-  const [longest = []] = all.map(({ done }) => done).toSorted((a, b) => b.length - a.length);
-  return all.every(({ done }) => done.every((one, at) => one === longest[at]));
-};
-
-/** No successor takes office while an earlier president may still serve reads under its lease. */
-const presidesAlone = (all: readonly PriestView[]): boolean =>
-  all.every(
-    ({ lease, reign: own }) =>
-      lease === null ||
-      all.every(
-        ({ reign }) => reign === null || reign === own || reign.ballot <= lease.ballot || reign.since >= lease.until,
-      ),
-  );
+import type { Parliament } from "./state";
 
 const priests = priestNames.paper;
 
@@ -213,35 +166,8 @@ export default protocol<Parliament>({
     },
   },
   project: projectPriest,
-  invariants: {
-    agree: {
-      title: "All ledgers have the same entry at each number",
-      holds: ledgersAgree,
-      violated: describeConflictingDecrees,
-    },
-    prefix: {
-      title: "All servers execute the same entries in the same order",
-      holds: samePrefix,
-      violated: describeDifferentOrders,
-    },
-    gaps: {
-      title: "A new leader leaves no gaps",
-      holds: (all) => all.every(({ open }) => open === null || open.length === 0),
-      violated: describeUnfilledGap,
-    },
-    alone: {
-      exercised: ({ reading }) => reading === "lease",
-      title: "No server becomes leader before the previous lease has ended",
-      holds: presidesAlone,
-      violated: describeTwoPresidents,
-    },
-    linearizable: {
-      exercised: ({ reads }) => reads > 0,
-      title: "Linearizable: every client is told the latest entry",
-      history: "linearizable",
-      violated: describeStaleRead,
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: { passed: { title: "An entry is executed", holds: (all) => all.some(({ done }) => done.length > 0) } },
   measures: {
     each: {
@@ -271,9 +197,9 @@ export default protocol<Parliament>({
   narration,
   vocabularies,
   picture,
+  situation,
   play,
   featured: ["shopping-list", "gap", "old-law", "far-apart"],
-  waiting,
   formerDefaults: [{ settings: { takeover: false, detection: false } }],
   scenarios,
   guide: `

@@ -1,24 +1,18 @@
-// Chooses the picture's callout: what has gone wrong, what a new president has to finish, or why decrees are cheap.
-import {
-  type BoardArrow,
-  type BoardFocus,
-  findStaleRead,
-  type MarkList,
-  type NodeId,
-  operationValue,
-  type View,
-} from "../lab-kit";
-import { findConflict, findGap, findReordering, findRivals } from "./explanations";
+// Chooses what the picture points out: the evidence for a violation, what a new president has to finish, or why decrees
+// are cheap.
+import type { BoardArrow, BoardFocus, MarkList, NodeId, View } from "../lab-kit";
 import type { Election, Passage } from "./majorities";
+import { findConflict, findGap } from "./properties";
 import { latinise } from "./sites";
-import { type Decree, decreeText, lawName, type Parliament } from "./state";
+import type { Parliament } from "./state";
 
 export const CITIZEN = "Citizen";
 export const cellId = (priest: NodeId, number: number): string => `${priest} decree ${number}`;
 export const earlierVoteId = (priest: NodeId): string => `${priest} earlier vote`;
 export const tintOf = (ballot: number): string => `ballot ${ballot}`;
 
-export interface Lesson extends BoardFocus {
+export interface Lesson {
+  readonly focus?: BoardFocus;
   /** The lowest decree that must stay in the picture. */
   readonly decree?: number;
   /** The priests whose columns are lit. */
@@ -35,11 +29,18 @@ export function lessonOf(
   passages: readonly Passage[],
   view: View<Parliament>,
 ): Lesson | undefined {
-  const lesson =
-    conflictIn(election, passages, view) ??
-    violationIn(view) ??
-    (election && (recovery(election, view) ?? steadyState(election, passages, view)));
-  return lesson && { ...lesson, title: latinise(lesson.title), text: latinise(lesson.text ?? "") };
+  switch (view.violation?.invariant) {
+    case undefined:
+      return election && (recovery(election, view) ?? steadyState(election, passages, view));
+    case "agree":
+      return conflictIn(election, passages, view);
+    case "gaps":
+      return { decree: findGap(view.states)?.empty ?? 1 };
+    case "linearizable":
+      return { shared: view.violation.on.filter((id) => view.nodes.includes(id)) };
+    default:
+      return {};
+  }
 }
 
 function conflictIn(
@@ -47,9 +48,9 @@ function conflictIn(
   passages: readonly Passage[],
   view: View<Parliament>,
 ): Lesson | undefined {
-  const conflict = findConflict(view);
+  const conflict = findConflict(view.states);
   if (!conflict) return undefined;
-  const { one, other } = conflict;
+  const { one } = conflict;
   const report = election?.reports.find(({ votes }) => votes.some(({ number }) => number === one.number));
   const overwritten = view.rules.latestVote ? undefined : passages.find(({ number }) => number === one.number);
   const reporter = overwritten?.voters.find((id) => id === report?.from);
@@ -61,10 +62,6 @@ function conflictIn(
     weight: "thick",
   });
   return {
-    on: [cellId(one.id, one.number), cellId(other.id, one.number)],
-    title: "An agreed entry is overwritten",
-    text: `The new leader ignored ${report ? `${report.from}'s` : "an"} earlier vote, so ${one.id} and ${other.id} disagree.`,
-    violation: "conflict",
     decree: one.number,
     overwritten,
     reporter,
@@ -73,48 +70,6 @@ function conflictIn(
         reporter !== undefined && arrow(earlierVoteId(reporter), `promise ${reporter}`, overwritten.ballot),
         arrow(`promise ${election.president}`, cellId(election.president, one.number), election.ballot),
       ],
-  };
-}
-
-function violationIn(view: View<Parliament>): Lesson | undefined {
-  const reordering = findReordering(view);
-  if (reordering) {
-    const { first, one, second, other } = reordering;
-    const numberOf = (priest: NodeId, decree: Decree): number =>
-      view.stateOf(priest).ledger.passed.find((each) => decreeText(each.decree) === decreeText(decree))?.number ?? 1;
-    return {
-      on: [cellId(first, numberOf(first, one)), cellId(second, numberOf(second, other))],
-      title: "Entries run in different orders",
-      text: `${first} starts with ${decreeText(one)}, and ${second} with ${decreeText(other)}.`,
-      violation: "conflict",
-    };
-  }
-  const gap = findGap(view);
-  if (gap)
-    return {
-      on: [cellId(gap.president, gap.empty)],
-      title: `Entry ${gap.empty} is left empty`,
-      text: `Entry ${gap.later} cannot be executed until the gap is filled.`,
-      violation: "fault",
-      decree: gap.empty,
-    };
-  const rivals = findRivals(view);
-  if (rivals)
-    return {
-      on: [rivals.second, rivals.first],
-      title: "Two leaders at once",
-      text: `${rivals.second} takes office at ${Math.round(rivals.since)} ms, but ${rivals.first}'s lease lasts until ${Math.round(rivals.until)}.`,
-      violation: "fault",
-    };
-  const stale = findStaleRead(view.operations);
-  if (!stale) return undefined;
-  const [reader = ""] = stale.read.process.split(".");
-  return {
-    on: [reader, CITIZEN],
-    title: "The client is told an old value",
-    text: `${reader} has not heard that “${lawName(String(operationValue(stale.newer)))}” was added.`,
-    violation: "fault",
-    shared: [reader],
   };
 }
 
@@ -133,7 +88,7 @@ function recovery({ president, reports }: Election, view: View<Parliament>): Les
   const sentences = [
     found &&
       `It ${isKept ? "repeats" : "ignores"} ${reporter === president ? "its own" : `${reporter}'s`} vote on entry ${found.number}.`,
-    gap && `A blank fills the gap at ${gap.number}.`,
+    gap && `It fills the gap at ${gap.number} with a blank.`,
   ];
   const arrow: BoardArrow | undefined =
     found && reporter !== undefined && reporter !== president
@@ -146,9 +101,11 @@ function recovery({ president, reports }: Election, view: View<Parliament>): Les
         }
       : undefined;
   return {
-    on,
-    title: `${president} finishes the open entries`,
-    text: sentences.filter(Boolean).join(" "),
+    focus: {
+      on,
+      title: `${latinise(president)} finishes the open entries`,
+      text: latinise(sentences.filter(Boolean).join(" ")),
+    },
     shared: reporter === undefined ? [] : [reporter],
     arrows: arrow && [arrow],
   };
@@ -166,8 +123,6 @@ function steadyState(
   const isPlain = !view.live && view.settings.reading === "decree" && !view.settings.preVote && view.down.length === 0;
   if (!isBusy || !isPlain || own.length === reign?.polls.length) return undefined;
   return {
-    on: [president],
-    title: "Elect a leader once",
-    text: "Each entry then takes one round trip, not two.",
+    focus: { on: [president], title: "Elect a leader once", text: "Each entry then takes one round trip, not two." },
   };
 }

@@ -138,12 +138,12 @@ export const narration: Narration<Parliament> = {
         };
       case "read":
         return {
-          event: phrase`A client asks ${at} what the latest entry is.`,
+          event: phrase`The client asks ${at} what the latest entry is.`,
           command: phrase`Ask ${at} what the latest entry is`,
         };
       case "pass":
         return {
-          event: phrase`A client asks ${at} to add ${lawPhrase(request.law)}.`,
+          event: phrase`The client asks ${at} to add ${lawPhrase(request.law)}.`,
           command: phrase`Ask ${at} to add ${lawPhrase(request.law)}`,
         };
     }

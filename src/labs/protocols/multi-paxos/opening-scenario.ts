@@ -40,7 +40,7 @@ export const openingScenario: Scenario<Parliament> = {
     },
     first: {
       title: "The first entry takes one round trip",
-      meanwhile: "A client asks for milk. A sends it to B and C, and their votes come back.",
+      meanwhile: "The client asks for milk. A sends it to B and C, and their votes come back.",
       when: responds("A.1"),
     },
     second: {

@@ -53,7 +53,7 @@ function standForPresidency(priest: Priest, here: Here): Priest {
   const ballot = nextBallotNumber(priest, here.self, here);
   const { votes, passed } = priest.ledger;
   here.broadcast({ type: "NextBallot", ballot, after: gapFreeLength(priest.ledger) });
-  here.explain("A single NextBallot covers every entry, including all future ones.", { section: "§3.1" });
+  here.explain("One NextBallot covers every entry, including all future ones.", { section: "§3.1" });
   const answered = [{ from: here.self, votes, passed }];
   return {
     ...priest,
@@ -71,7 +71,7 @@ function seekPresidency(priest: Priest, here: Here): Priest {
   if (isBound(priest, here.self, here)) return priest;
   if (!here.settings.preVote) return standForPresidency(priest, here);
   here.broadcast({ type: "PreVote" });
-  here.explain("A pre-vote raises no ballot number, so it cannot depose a working leader.", {
+  here.explain("The pre-vote raises no ballot number, so it cannot depose a working leader.", {
     section: thesisCitation,
   });
   return { ...priest, backers: [here.self] };
@@ -143,6 +143,9 @@ export const handlers: Handlers = {
     asked: 0,
     backers: null,
     heardAt: null,
+    gap: null,
+    leased: null,
+    tookOffice: null,
   }),
   // §2.3: a crash erases the volatile state (the paper's “slip of paper”), and with it the presidency.
   volatile: ["reign", "backers", "heardAt"],
@@ -250,7 +253,7 @@ export const handlers: Handlers = {
       const { reign, ledger } = priest;
       if (reign === null || nextBal <= reign.ballot) return priest;
       here.explain(
-        () => phrase`A voter that has promised ballot ${ballotPhrase(nextBal)} will not vote in any lower one.`,
+        () => phrase`Any voter that has promised ballot ${ballotPhrase(nextBal)} will not vote in any lower one.`,
         { section: "§2.4" },
       );
       return { ...priest, reign: null, ledger: { ...ledger, lastTried: Math.max(ledger.lastTried, nextBal) } };

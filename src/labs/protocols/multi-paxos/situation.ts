@@ -1,17 +1,18 @@
 // One sentence for any state of the parliament. The cases are tried in order of importance.
 import {
+  findStaleRead,
   formatCount,
   joinList,
   majority,
   type Move,
   type NodeId,
+  operationValue,
   type Outlook,
   type PlayView,
   reachableFrom,
   repairOf,
   runningNodes,
 } from "../lab-kit";
-import { findConflict, findGap } from "./explanations";
 import { latinise } from "./sites";
 import { currentLaw, decreeText, lawName, type Parliament, type Request } from "./state";
 
@@ -34,25 +35,6 @@ export const addAt = (node: NodeId, { stateOf }: ParliamentView): Move<Request> 
   request: { type: "pass", law: `${node}${stateOf(node).asked + 1}` },
 });
 
-function damage(view: ParliamentView): Case {
-  const [conflict, gap] = [findConflict(view), findGap(view)];
-  if (conflict) {
-    const { one, other } = conflict;
-    return {
-      headline: `${one.id} and ${other.id} disagree about entry ${one.number}.`,
-      detail: `One has “${decreeText(one.decree)}” and the other “${decreeText(other.decree)}”.`,
-      tone: "bad",
-    };
-  }
-  return (
-    gap && {
-      headline: `${gap.president} has left entry ${gap.empty} empty.`,
-      detail: `Entry ${gap.later} comes after the gap.`,
-      tone: "bad",
-    }
-  );
-}
-
 function reading({ recent: [move], operations }: ParliamentView): Case {
   const read = operations.at(-1);
   if (move?.request?.type !== "read" || read?.returned === undefined) return undefined;
@@ -60,17 +42,14 @@ function reading({ recent: [move], operations }: ParliamentView): Case {
   const headline = `The read at ${move.node} returns ${item}`;
   if (move.sent.length > 0)
     return { headline: `${headline}.`, detail: "It went through the log, like a write.", tone: "good" };
-  const [longest = []] = Object.values(move.states)
-    .map(({ done }) => done)
-    .toSorted((a, b) => b.length - a.length);
-  const latest = currentLaw(longest);
-  return latest === null || latest === read.output
-    ? { headline: `${headline}.`, detail: "The server answered from its own log, without asking anyone." }
-    : {
+  const stale = findStaleRead(operations, (one) => one === read);
+  return stale
+    ? {
         headline: `${headline}, which is stale.`,
-        detail: `Another server's list already ended with ${lawName(latest)}.`,
+        detail: `Another server's list already ended with ${lawName(String(operationValue(stale.newer)))}.`,
         tone: "bad",
-      };
+      }
+    : { headline: `${headline}.`, detail: "The server answered from its own log, without asking anyone." };
 }
 
 function vacancy(view: ParliamentView): Outlook<Request> {
@@ -116,7 +95,7 @@ function inOffice(id: NodeId, view: ParliamentView): Outlook<Request> {
   if (old !== undefined)
     return {
       headline: `${id} has taken over, but ${old} still thinks it leads.`,
-      detail: `A majority has promised ${id}'s higher ballot, and will refuse anything new from ${old}.`,
+      detail: `Most servers have promised ${id}'s higher ballot, and will refuse anything new from ${old}.`,
       tone: "warning",
       offer: repairOf(view) ?? offer,
     };
@@ -137,12 +116,30 @@ function inOffice(id: NodeId, view: ParliamentView): Outlook<Request> {
   };
 }
 
+/** Says whether the priests that lack a president or the outcome of a decree could get one from a majority. */
+function findWait(view: ParliamentView): Pick<Outlook, "blocks" | "section" | "settings"> | undefined {
+  const all = Object.values(view.states);
+  if (all.every(({ ledger }) => ledger.lastTried === 0)) return undefined;
+  const [executed, isVacant] = [Math.max(...all.map(({ done }) => done.length)), presidentsIn(view).length === 0];
+  const waiters = runningNodes(view).filter(
+    ([, { ledger, done }]) => isVacant || ledger.votes.length > 0 || done.length < executed,
+  );
+  if (!isVacant && waiters.length === 0) return undefined;
+  if (!waiters.some(([id]) => hasMajority(id, view))) return { blocks: true, section: "§2.4" };
+  const isAutomatic = view.settings.takeover && view.settings.detection;
+  return { blocks: false, section: "§3.1", ...(!isAutomatic && { settings: { takeover: true, detection: true } }) };
+}
+
 export function situation(view: ParliamentView): Outlook<Request> {
   const { nodes, stateOf } = view;
   const backers = (id: NodeId) =>
     reachableFrom(view, id, nodes).filter((other) => stateOf(other).ledger.nextBal <= (stateOf(id).reign?.ballot ?? 0));
   const president = presidentsIn(view).find((id) => backers(id).length >= majority(nodes));
-  const outlook =
-    damage(view) ?? reading(view) ?? (president === undefined ? vacancy(view) : inOffice(president, view));
-  return { ...outlook, headline: latinise(outlook.headline), detail: latinise(outlook.detail ?? "") };
+  const outlook = reading(view) ?? (president === undefined ? vacancy(view) : inOffice(president, view));
+  return {
+    ...outlook,
+    ...findWait(view),
+    headline: latinise(outlook.headline),
+    detail: latinise(outlook.detail ?? ""),
+  };
 }

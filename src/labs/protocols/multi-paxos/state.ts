@@ -1,6 +1,7 @@
 // The state of a priest, and the messages of the parliament (§3).
 import {
   type Context,
+  type LeasePeriod,
   listPhrase,
   type NodeId,
   type Phrase,
@@ -67,6 +68,11 @@ export interface Priest {
   readonly heardAt: number | null;
   /** The ballot of the latest president or candidate that is known to have left. Absent until one has. */
   readonly vacated?: number;
+  // History variables. The last two are in true time, and are recorded only if leases are in use.
+  /** The first number that this priest left empty on taking office, and the next one that it used. */
+  readonly gap: { readonly empty: number; readonly later: number } | null;
+  readonly leased: (LeasePeriod & { readonly ballot: number }) | null;
+  readonly tookOffice: { readonly ballot: number; readonly at: number } | null;
 }
 
 export type Message =
@@ -114,13 +120,8 @@ type Settings = {
 export type Rules = "latestVote" | "gaps" | "order" | "lease";
 
 /** The part of a priest's state that the properties read. */
-export interface PriestView {
+export interface PriestView extends Pick<Priest, "done" | "gap" | "leased" | "tookOffice"> {
   readonly passed: readonly PassedDecree[];
-  readonly done: readonly string[];
-  readonly open: readonly number[] | null;
-  readonly reign: Pick<Presidency, "ballot" | "since"> | null;
-  /** The priest's own lease, even if it has since lost office. */
-  readonly lease: Ledger["lease"];
 }
 
 /** The protocol's types, bundled as one type argument for the lab kit (see `Types` there). */
@@ -167,6 +168,7 @@ export const decreePhrase = ({ set, for: citizen }: Decree): Phrase =>
 export const decreeNumbersPhrase = (numbers: readonly number[]): Phrase =>
   phrase`${numbers.length > 1 ? "entries" : "entry"} ${listPhrase(numbers.map(String))}`;
 
+export const isSameDecree = (a: Decree, b: Decree): boolean => a.set === b.set && a.for === b.for;
 export const currentLaw = (done: readonly Decree[]): string | null =>
   done.findLast(({ set }) => set !== null)?.set ?? null;
 export const sortByNumber = <T extends PassedDecree>(all: readonly T[]): readonly T[] =>

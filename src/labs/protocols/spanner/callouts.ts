@@ -1,13 +1,7 @@
 // Chooses the two transactions that the picture compares by timestamp, and says what their order shows.
 import type { BoardFocus, View } from "../lab-kit";
-import {
-  deadlockedTransactions,
-  findDecreasingEntries,
-  findInversion,
-  findLostUpdate,
-  findMissedWrite,
-} from "./explanations";
-import { clientOf, originOf, transactionName } from "./names";
+import { findDecreasingEntries, findInversion, findLostUpdate, findMissedWrite } from "./explanations";
+import { clientOf } from "./names";
 import type { CompletedOperation } from "./properties";
 import { groupOf, type SpannerTypes } from "./state";
 import type { Transaction } from "./transactions";
@@ -27,55 +21,23 @@ interface Comparison {
 const byTimestamp = (cells: readonly Stamped[]): readonly Stamped[] => cells.toSorted((a, b) => a.at - b.at);
 const stamped = ({ client, at }: CompletedOperation): Stamped => ({ id: client, at });
 
-const fault = (cells: readonly Stamped[], title: string, text: string): Comparison => ({
-  cells: byTimestamp(cells),
-  focus: { on: cells.map(({ id }) => `order ${id}`), title, text, violation: "fault" },
-});
-
-function findFault(view: View<SpannerTypes>): Comparison | undefined {
-  const inversion = findInversion(view);
-  if (inversion) {
-    const [first, second] = [stamped(inversion.first), stamped(inversion.second)];
-    const cause = !view.rules.start
-      ? "Each server counts by itself, so readers cannot tell who was first."
-      : !view.rules.wait
-        ? "Nobody waits for the timestamp to pass."
-        : "A clock is further off than its interval allows.";
-    const later = `${clientOf(second.id)} came later, but`;
-    return second.at < first.at
-      ? fault([second, first], `${later} is ordered first`, cause)
-      : fault([first, second], `${later} gets the same timestamp`, cause);
+/** Returns the two transactions that violate an invariant, if it is about their order. */
+function evidenceFor(invariant: string, view: View<SpannerTypes>): readonly Stamped[] | undefined {
+  if (invariant === "external") {
+    const found = findInversion(view);
+    return found && [found.first, found.second].map(stamped);
   }
-  const missed = findMissedWrite(view);
-  if (missed)
-    return fault(
-      [stamped(missed.read), stamped(missed.write)],
-      "The read misses a write",
-      `A read at ${missed.read.at} must see the write at ${missed.write.at}.`,
-    );
-  const lost = findLostUpdate(view);
-  if (lost)
-    return fault(
-      [lost.second, lost.first],
-      "An update is lost",
-      `${transactionName(lost.second.id)} overwrites ${transactionName(lost.first.id)} without reading it.`,
-    );
-  const decrease = findDecreasingEntries(view);
-  if (decrease)
-    return fault(
-      [decrease.second, decrease.first],
-      "Timestamps go backwards",
-      `${transactionName(decrease.second.id)} follows ${transactionName(decrease.first.id)} in ${decrease.id}'s log.`,
-    );
-  const deadlocked = deadlockedTransactions(view);
-  if (deadlocked.length === 0) return undefined;
-  const text = "Each transaction holds the lock that the other needs.";
-  return { cells: [], focus: { on: deadlocked.map(originOf), title: "Deadlock", text, violation: "fault" } };
+  if (invariant === "snapshot") {
+    const found = findMissedWrite(view);
+    return found && [found.read, found.write].map(stamped);
+  }
+  const found = invariant === "lost" ? findLostUpdate(view) : invariant === "order" && findDecreasingEntries(view);
+  return found ? [found.second, found.first] : undefined;
 }
 
 export function timestampOrder(all: readonly Transaction[], view: View<SpannerTypes>): Comparison {
-  const found = findFault(view);
-  if (found) return found;
+  const evidence = view.violation && evidenceFor(view.violation.invariant, view);
+  if (evidence) return { cells: byTimestamp(evidence) };
   const latest = all
     .flatMap((one) => (one.timestamp === undefined || one.aborted ? [] : [{ ...one, at: one.timestamp }]))
     .slice(-2);

@@ -1,4 +1,4 @@
-// Describes each violation, and explains how the missing rule caused it.
+// Finds the evidence for each violation, and explains how the missing rule caused it.
 import { type Counterexample, nodeList, nodeRef, type Phrase, phrase, valueRef } from "../lab-kit";
 import { originOf, transactionRef } from "./names";
 import {
@@ -26,14 +26,6 @@ export function findInversion(world: SpannerWorld): Inversion | undefined {
   return second?.after && { first: second.after, second };
 }
 
-export function describeInvertedTimestamps(world: SpannerWorld): Phrase {
-  const found = findInversion(world);
-  if (!found) return [];
-  const { first, second } = found;
-
-  return phrase`${transactionRef(second.client)} began after ${transactionRef(first.client)} ended, but got ${second.at < first.at ? "an earlier" : "the same"} timestamp.`;
-}
-
 /** Finds a read and a write that the read should have seen. */
 export function findMissedWrite(world: SpannerWorld) {
   const completed = completedInWorld(world);
@@ -42,13 +34,6 @@ export function findMissedWrite(world: SpannerWorld) {
     if (write) return { read, write };
   }
   return undefined;
-}
-
-export function describeMissedWrite(world: SpannerWorld): Phrase {
-  const found = findMissedWrite(world);
-  return found
-    ? phrase`A read at timestamp ${valueRef(found.read.at)} missed ${transactionRef(found.write.client)}, which committed at ${valueRef(found.write.at)}.`
-    : [];
 }
 
 const logsOf = ({ states }: SpannerWorld) =>
@@ -70,47 +55,13 @@ function findAdjacentEntries(
 export const findDecreasingEntries = (world: SpannerWorld) =>
   findAdjacentEntries(world, (entries, index) => (entries[index]?.at ?? 0) <= (entries[index - 1]?.at ?? 0));
 
-export function describeDecreasingTimestamp(world: SpannerWorld): Phrase {
-  const found = findDecreasingEntries(world);
-  return found
-    ? phrase`Group ${found.group} gave ${transactionRef(found.second.id)} the timestamp ${valueRef(
-        found.second.at,
-      )}, although ${transactionRef(found.first.id)} already had ${valueRef(found.first.at)}.`
-    : [];
-}
-
 export const findLostUpdate = (world: SpannerWorld) => findAdjacentEntries(world, isLostUpdate);
-
-export function describeLostUpdate(world: SpannerWorld): Phrase {
-  const found = findLostUpdate(world);
-  return found
-    ? phrase`${transactionRef(found.second.id)} overwrote ${transactionRef(found.first.id)} without having read it.`
-    : [];
-}
 
 export function deadlockedTransactions({ states }: SpannerWorld): readonly string[] {
   const machines = Object.values(states);
   for (const one of machines) {
     const other = machines.find((each) => waitsFor(one, each) && waitsFor(each, one));
     if (one.holder && other?.holder) return [one.holder.id, other.holder.id];
-  }
-  return [];
-}
-
-export function describeDeadlock(world: SpannerWorld): Phrase {
-  const [one = "", other = ""] = deadlockedTransactions(world);
-  return phrase`${transactionRef(one)} and ${transactionRef(other)} are deadlocked.`;
-}
-
-export function describeTwoLeaders({ states }: SpannerWorld): Phrase {
-  const leaders = Object.entries(states).flatMap(([id, state]) => (state.lease ? [{ id, lease: state.lease }] : []));
-  for (const { id, lease } of leaders) {
-    const other = leaders.find(
-      (each) =>
-        each.id !== id && groupOf(each.id) === groupOf(id) && lease.to > each.lease.from && each.lease.to > lease.from,
-    );
-    if (other)
-      return phrase`${nodeRef(id)} and ${nodeRef(other.id)} were leaders of group ${groupOf(id)} at the same time.`;
   }
   return [];
 }

@@ -61,8 +61,15 @@ function unavailability(group: string, view: SpannerView): Case {
           : `It needs ${majority(members)} of its ${members.length} replicas in contact.${describeWaitingRead(group, view)}`,
       tone: "warning",
       offer: repairOf(view),
+      blocks: true,
+      section: "§2.1",
     };
   if (leader !== undefined && hasMajority(leader, view)) return undefined;
+  const prospect = {
+    blocks: false,
+    section: "§4.1.1",
+    ...(!view.settings.elections && { settings: { elections: true } }),
+  };
   const left = leader === undefined ? 0 : (view.stateOf(leader).lease?.to ?? 0) - view.now;
   if (left > 0 && view.rules.leases)
     return {
@@ -70,12 +77,14 @@ function unavailability(group: string, view: SpannerView): Case {
       detail: `The others cannot tell whether it has crashed or is only slow, so they wait another ${formatTime(left)}.`,
       tone: "warning",
       offer: view.settings.elections ? undefined : repairOf(view),
+      ...prospect,
     };
   return {
     headline: `Group ${group} needs a new leader.`,
     detail: "It takes no writes until a majority grants one replica a lease.",
     tone: "warning",
     offer: { kind: "request", node: successor, request: { type: "lead" } },
+    ...prospect,
   };
 }
 
@@ -186,7 +195,7 @@ function succession(group: string, view: SpannerView): Case {
   const [leader, [move]] = [leaderOf(group, view), view.recent];
   if (leader === undefined || !move || leader === leaderOf(group, move)) return undefined;
   const [old] = membersOf(group, view).filter((id) => id !== leader && holdsLease(view.stateOf(id), id));
-  const overlaps = old !== undefined && holdsLease(view.stateOf(old), old, view.now);
+  const overlaps = old !== undefined && view.now < (view.stateOf(old).led?.until ?? 0);
   return {
     headline: `${leader} has taken over group ${group}.`,
     detail:
@@ -204,12 +213,18 @@ export function situation(view: SpannerView): Outlook<Request> {
   const [groups, running] = [groupsIn(view), runningNodes(view).map(([id]) => id)];
   const first = (ids: readonly string[], describe: (id: string, view: SpannerView) => Case): Case =>
     ids.map((id) => describe(id, view)).find(Boolean);
-  const busy = (ids: readonly NodeId[]): Case => first(ids, blocking) ?? first(ids, committing) ?? first(ids, awaiting);
+  // With a majority in each group, real leaders would go on renewing their leases, retrying and wounding.
+  const busy = (ids: readonly NodeId[]): Case => {
+    const work = first(ids, blocking) ?? first(ids, committing) ?? first(ids, awaiting);
+    return work && { ...work, blocks: false, section: "§4.2.1" };
+  };
   const [[move], leader] = [view.recent, leaderOf("A", view) ?? "A1"];
   // One group can go on while the other is unavailable, so the answer to the user's own request comes first.
+  const [answer, unavailable] = [move?.request && outcome(view), first(groups, unavailability)];
+  if (answer)
+    return { ...answer, blocks: unavailable?.blocks, section: unavailable?.section, settings: unavailable?.settings };
   return (
-    (move?.request && outcome(view)) ??
-    first(groups, unavailability) ??
+    unavailable ??
     busy(running.filter((id) => hasMajority(id, view))) ??
     first(groups, succession) ??
     outcome(view) ??

@@ -1,7 +1,7 @@
 // A Spanner replica's state, messages and TrueTime API: Corbett et al., "Spanner: Google's Globally-Distributed
 // Database" (OSDI 2012). Groups A and B hold one row each and have one replica per zone; A1 and B1 are in the first
 // zone. Times are in milliseconds.
-import type { Context, NodeId, Run, World } from "../lab-kit";
+import type { Context, LeasePeriod, NodeId, Run, World } from "../lab-kit";
 import { zoneOf } from "./zones";
 
 /**
@@ -91,6 +91,8 @@ export interface SpannerReplica {
   /** The ballot whose leader this replica is trying to replace. Absent until it first tries. */
   readonly replacing?: number | null;
   readonly done: Readonly<Record<"writes" | "reads" | "bids" | "schemas" | "updates" | "extensions", number>>;
+  /** A history variable: the latest period, in true time, for which this replica may act as leader. */
+  readonly led: LeasePeriod | null;
 }
 
 export type Message =
@@ -147,7 +149,7 @@ export interface SpannerTypes {
   readonly request: Request;
   readonly rule: Rules;
   readonly settings: Settings;
-  readonly projection: Pick<SpannerReplica, "lease" | "log" | "holder" | "queue"> & { readonly group: string };
+  readonly projection: Pick<SpannerReplica, "led" | "log" | "holder" | "queue"> & { readonly group: string };
   readonly nodeSetting: "machines";
 }
 /** A handler's context: the current node, the run's setup, and effects such as `send` (`Context` in the lab kit). */
@@ -199,6 +201,7 @@ export function initialReplica(self: NodeId, config: Run<SpannerTypes>): Spanner
     reading: null,
     waiting: [],
     done: { writes: 0, reads: 0, bids: 0, schemas: 0, updates: 0, extensions: 0 },
+    led: null,
   };
 }
 

@@ -1,0 +1,172 @@
+// Spanner's invariants, and what each of them says and marks when it is violated.
+import {
+  type Definition,
+  type HistoryVariables,
+  leasesOverlap,
+  nodeRef,
+  phrase,
+  type Run,
+  trackLease,
+  valueRef,
+  type ViolationReport,
+} from "../lab-kit";
+import {
+  deadlockedTransactions,
+  findDecreasingEntries,
+  findInversion,
+  findLostUpdate,
+  findMissedWrite,
+} from "./explanations";
+import { clientOf, originOf, transactionName, transactionRef } from "./names";
+import { isExternallyConsistent, isLostUpdate, readsSeeEarlierWrites, waitsFor } from "./properties";
+import { groupOf, holdsLease, type SpannerReplica, type SpannerTypes, type SpannerWorld } from "./state";
+
+type Failure = Run<SpannerTypes> & SpannerWorld;
+
+export const historyVariables: HistoryVariables<SpannerTypes> = {
+  // A leader relies on its lease until TT.now().latest reaches the end of it, whatever the true time is by then.
+  led: (past, { self, after, settings, time }) =>
+    trackLease(
+      past,
+      time,
+      after.lease && holdsLease(after, self) ? after.lease.to - after.ahead - settings.epsilon : "released",
+    ),
+};
+
+const orderMarks = (...ids: readonly string[]): readonly string[] => ids.map((id) => `order ${id}`);
+
+function reportInversion(run: Failure): ViolationReport | undefined {
+  const found = findInversion(run);
+  if (!found) return undefined;
+  const [{ first, second }, { start, wait }] = [found, run.rules];
+  const isEarlier = second.at < first.at;
+  const cause = wait ? "A clock is further off than its interval allows." : "Nobody waits for the timestamp to pass.";
+  return {
+    sentence: phrase`${transactionRef(second.client)} began after ${transactionRef(first.client)} ended, but got ${isEarlier ? "an earlier" : "the same"} timestamp.`,
+    callout: {
+      title: `${clientOf(second.client)} came later, but ${isEarlier ? "is ordered first" : "gets the same timestamp"}`,
+      text: start ? cause : "Each server counts by itself, so readers cannot tell who was first.",
+    },
+    on: isEarlier ? orderMarks(second.client, first.client) : orderMarks(first.client, second.client),
+  };
+}
+
+function reportMissedWrite(run: Failure): ViolationReport | undefined {
+  const found = findMissedWrite(run);
+  if (!found) return undefined;
+  const { read, write } = found;
+  return {
+    sentence: phrase`A read at timestamp ${valueRef(read.at)} missed ${transactionRef(write.client)}, which committed at ${valueRef(write.at)}.`,
+    callout: { title: "The read misses a write", text: `A read at ${read.at} must see the write at ${write.at}.` },
+    on: orderMarks(read.client, write.client),
+  };
+}
+
+function reportDecrease(run: Failure): ViolationReport | undefined {
+  const found = findDecreasingEntries(run);
+  if (!found) return undefined;
+  const { id, group, first, second } = found;
+  return {
+    sentence: phrase`Group ${group} gave ${transactionRef(second.id)} the timestamp ${valueRef(second.at)}, although ${transactionRef(first.id)} already had ${valueRef(first.at)}.`,
+    callout: {
+      title: "Timestamps go backwards",
+      text: `${transactionName(second.id)} follows ${transactionName(first.id)} in ${id}'s log.`,
+    },
+    on: orderMarks(second.id, first.id),
+  };
+}
+
+function reportLostUpdate(run: Failure): ViolationReport | undefined {
+  const found = findLostUpdate(run);
+  if (!found) return undefined;
+  const [first, second] = [found.first.id, found.second.id];
+  return {
+    sentence: phrase`${transactionRef(second)} overwrote ${transactionRef(first)} without having read it.`,
+    callout: {
+      title: "An update is lost",
+      text: `${transactionName(second)} overwrites ${transactionName(first)} without reading it.`,
+    },
+    on: orderMarks(second, first),
+  };
+}
+
+function reportDeadlock(run: Failure): ViolationReport {
+  const [one = "", other = ""] = deadlockedTransactions(run);
+  return {
+    sentence: phrase`${transactionRef(one)} and ${transactionRef(other)} are deadlocked.`,
+    callout: { title: "Deadlock", text: "Each transaction holds the lock that the other needs." },
+    on: [one, other].map(originOf),
+  };
+}
+
+/** Returns two replicas of a group whose leases overlap, the earlier leader first. */
+function findTwoLeaders(states: Readonly<Record<string, Pick<SpannerReplica, "led">>>) {
+  const leaders = Object.entries(states)
+    .flatMap(([id, { led }]) => (led ? { id, ...led } : []))
+    .sort((a, b) => a.from - b.from);
+  for (const first of leaders) {
+    const second = leaders.find(
+      (one) => one !== first && groupOf(one.id) === groupOf(first.id) && leasesOverlap(first, one),
+    );
+    if (second) return { first, second };
+  }
+  return undefined;
+}
+
+function reportTwoLeaders({ states }: Failure): ViolationReport | undefined {
+  const found = findTwoLeaders(states);
+  if (!found) return undefined;
+  const { first, second } = found;
+  return {
+    sentence: phrase`${nodeRef(first.id)} and ${nodeRef(second.id)} were leaders of group ${groupOf(first.id)} at the same time.`,
+    callout: {
+      title: "Two leaders at once",
+      text: `${second.id} took over at ${Math.round(second.from)} ms, before ${first.id}'s lease had ended.`,
+    },
+    on: [second.id, first.id],
+  };
+}
+
+const hasWrites = ({ writes, updates }: SpannerTypes["settings"]): boolean => writes + updates > 0;
+
+export const invariants: Definition<SpannerTypes>["invariants"] = {
+  external: {
+    title: "A transaction that starts after a commit gets a later timestamp",
+    exercised: hasWrites,
+    history: isExternallyConsistent,
+    violated: (_, run) => reportInversion(run),
+  },
+  snapshot: {
+    title: "A read sees every write up to its timestamp",
+    exercised: (settings) => hasWrites(settings) && settings.reads > 0,
+    history: readsSeeEarlierWrites,
+    violated: (_, run) => reportMissedWrite(run),
+  },
+  order: {
+    title: "Within a group, timestamps only increase",
+    exercised: hasWrites,
+    holds: (all) =>
+      all.every(({ log }) =>
+        log.entries.every(({ at }, index) => index === 0 || at > (log.entries[index - 1]?.at ?? 0)),
+      ),
+    violated: (_, run) => reportDecrease(run),
+  },
+  lost: {
+    title: "No row changes between a transaction's read and its write",
+    exercised: ({ updates }) => updates > 0,
+    holds: (all) => all.every(({ log: { entries } }) => !entries.some((_, index) => isLostUpdate(entries, index))),
+    violated: (_, run) => reportLostUpdate(run),
+  },
+  stuck: {
+    title: "No deadlock: no two transactions wait for each other",
+    exercised: ({ updates, groups }) => updates > 0 && groups > 1,
+    holds: (all) => all.every((one) => all.every((other) => !waitsFor(one, other) || !waitsFor(other, one))),
+    violated: (_, run) => reportDeadlock(run),
+  },
+  disjoint: {
+    title: "A group never has two leaders at the same time",
+    exercised: ({ bids, elections, groups }, { nodes }) => nodes.length > groups && (bids > 0 || elections),
+    holds: (_, { states }) => !findTwoLeaders(states),
+    violated: (_, run) => reportTwoLeaders(run),
+  },
+};

@@ -29,4 +29,17 @@ export const claims: readonly Claim<F4Types>[] = [
     ({ nodes, connected }, count) =>
       nodes.filter((id) => id.startsWith("Keys") && connected("Router", id)).length >= Number(count),
   ],
+  [
+    /^(Cell \w) block (\d+): ×/,
+    ({ stateOf }, id, block) => {
+      const { volumes, away } = (stateOf(id) as Cell).disk;
+      return (
+        away.some(({ blocks }) => blocks.includes(+block)) ||
+        Object.values(volumes).some((blocks) => blocks[+block] === null)
+      );
+    },
+    { picture: true },
+  ],
+  [/^photo: no key/, ({ stateOf }) => (stateOf("Router") as Router).disk.last?.why === "no key", { picture: true }],
+  [/^Backoff A blocks: .*, (\d+) needed/, ({ settings }, needed) => settings.data === +needed, { picture: true }],
 ];

@@ -1,7 +1,8 @@
 import type { KafkaTypes } from "../../../src/labs/protocols/kafka/partition";
-import { type Claim, namesIn } from "./claims";
+import { articleA, type Claim, namesIn } from "./claims";
 
 export const claims: readonly Claim<KafkaTypes>[] = [
+  articleA,
   [
     /(\w) leads, and its log/,
     ({ stateOf, down }, id) =>
@@ -19,4 +20,16 @@ export const claims: readonly Claim<KafkaTypes>[] = [
   ],
   [/only an in-sync replica may lead/, ({ rules }) => rules.clean],
   [/The leader, (\w), has/, ({ connected }, id) => !connected(id, "Controller")],
+  [
+    /^([ABC]): (?:new |old )?leader/,
+    ({ stateOf, down }, id) => stateOf(id).role === "leader" && !down.includes(id),
+    { picture: true },
+  ],
+  [/^([ABC]): out of sync/, ({ stateOf }, id) => !stateOf("Controller").partition.isr.includes(id), { picture: true }],
+  [/^([ABC]) (\d+): .*\| committed$/, ({ stateOf }, id, offset) => +offset < stateOf(id).hw, { picture: true }],
+  [
+    /^Controller: made (\w) leader/,
+    ({ stateOf }, id) => stateOf("Controller").partition.leader === id,
+    { picture: true },
+  ],
 ];

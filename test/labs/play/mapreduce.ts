@@ -15,4 +15,15 @@ export const claims: readonly Claim<MapReduceTypes>[] = [
   [/of (\d+) tasks as done/, ({ settings }, n) => +n === settings.M + settings.R],
   [/output of m(\d) was stored on (W\d)/, ({ steps }, map, id) => steps.some(({ stateOf }) => map in stateOf(id).disk)],
   [/the task runs again/, ({ rules }) => rules.redoMaps],
+  [
+    /^task m(\d): ✓/,
+    ({ stateOf }, map) => stateOf("Master").locations.some((one) => one.map === +map),
+    { picture: true },
+  ],
+  [/^(W\d): presumed dead/, ({ stateOf }, id) => stateOf("Master").failed.includes(id), { picture: true }],
+  [
+    /^file (\d): (?:no result|still waiting)/,
+    ({ stateOf }, file) => !(file in stateOf("GFS").output),
+    { picture: true },
+  ],
 ];

@@ -13,4 +13,16 @@ export const claims: readonly Claim<SparkTypes>[] = [
   ],
   [/can be rebuilt/, ({ rules }) => rules.lineage],
   [/wrong result|has failed/, ({ rules }) => Object.values(rules).includes(false)],
+  [/^(\w+\.\d): on (W\d)/, ({ stateOf }, partition, id) => partition in stateOf(id).stored, { picture: true }],
+  [
+    /^(\w+\.\d): lost$/,
+    ({ states }, partition) => Object.values(states).every(({ stored }) => !(partition in stored)),
+    { picture: true },
+  ],
+  [/^(W\d): presumed dead/, ({ stateOf }, id) => stateOf("Driver").lost.includes(id), { picture: true }],
+  [
+    /^Driver: has the result/,
+    ({ stateOf }) => stateOf("Driver").job === "idle" && Object.keys(stateOf("Driver").results).length > 0,
+    { picture: true },
+  ],
 ];

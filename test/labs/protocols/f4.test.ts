@@ -124,7 +124,7 @@ describe("f4", () => {
       rules: { anyTen: true, onlyTheBytes: true },
     } as Context;
     const asking = startDecode(
-      { role: "worker", memory: null, disk: null },
+      { role: "worker", memory: null, disk: null, excess: 0 },
       { type: "Decode", nth: 1, volume: "A", range: blobRange("moon") },
       nodeIds.router,
       here,

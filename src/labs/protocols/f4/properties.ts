@@ -1,16 +1,24 @@
-// f4's invariants, and the projection of node state that they read.
-import type { Invariant, NodeId } from "../lab-kit";
+// What f4 guarantees: the history and the view of each node that it is judged on, and the evidence against each claim.
+import type { HistoryVariables, NodeId } from "../lab-kit";
 import { failureCount, readableBlocks, volumesOf } from "./cell";
-import {
-  describeExcessRead,
-  describeLostKeys,
-  describeLostVolume,
-  describeReadAfterDeletion,
-  describeUndecodableStripe,
-  describeWrongContent,
-} from "./explanations";
 import type { F4Node, F4Types, NodeView } from "./state";
-import { blobNames, canDecode, type Config } from "./volume";
+import { blobLength, blobNames, canDecode, type Config, nodeIds, type Volume } from "./volume";
+
+export const historyVariables: HistoryVariables<F4Types> = {
+  // The router takes one request at a time, so any read that ends after a deletion was requested also began after it.
+  deletions: (past, { kind, request, before, after }) => {
+    if (request?.type === "delete") return { ...past, requested: [...past.requested, request.blob].sort() };
+    if (after.role !== "router" || kind === "crash" || !before.memory || after.memory) return past;
+    const { blob = "", text = null } = after.disk.last ?? {};
+    return text !== null && past.requested.includes(blob) ? { ...past, read: blob } : past;
+  },
+  excess: (past, { self, sent }) => {
+    const lengths = sent.flatMap(({ message }) => (message.type === "Read" ? message.range.length : []));
+    return self === nodeIds.rebuilder ? past : Math.max(past, ...lengths.filter((length) => length > blobLength));
+  },
+  wiped: (past, { request, before }) =>
+    request?.type === "lose" && before.role === "keys" ? Object.keys(before.disk.keys) : past,
+};
 
 export function projectNode(state: F4Node, self: NodeId): NodeView {
   switch (state.role) {
@@ -18,104 +26,71 @@ export function projectNode(state: F4Node, self: NodeId): NodeView {
       return {
         role: "cell",
         self,
-        runs: state.memory,
         failures: failureCount(state),
         there: Object.fromEntries(volumesOf(state).map((volume) => [volume, readableBlocks(state, volume)])),
       };
     case "router": {
-      const { deleting, deleted, last, resurrected } = state.disk;
+      const { last } = state.disk;
       const isRead = last !== null && last.text !== null;
       return {
         role: "router",
-        deleted: deleting ? [...deleted, deleting.blob] : deleted,
-        resurrected,
+        deletions: state.deletions,
         right: !isRead || last.text === last.blob,
         around: isRead && last.blocks > 1,
       };
     }
     case "keys":
-      return { role: "keys", lost: state.disk.lost, has: Object.keys(state.disk.keys) };
+      return { role: "keys", wiped: state.wiped, has: Object.keys(state.disk.keys) };
     case "worker":
-      return {
-        role: "worker",
-        excess: state.memory !== null && state.memory.range.length > state.memory.wanted.length,
-      };
+      return { role: "worker", self, excess: state.excess };
     case "haystack":
     case "geo":
       return { role: "other" };
   }
 }
 
+export const viewsOf = (states: Readonly<Record<NodeId, F4Node>>): readonly NodeView[] =>
+  Object.entries(states).map(([id, state]) => projectNode(state, id));
+
 type ViewWithRole<R extends NodeView["role"]> = Extract<NodeView, { readonly role: R }>;
-const withRole = <R extends NodeView["role"]>(views: readonly NodeView[], role: R): readonly ViewWithRole<R>[] =>
+export const withRole = <R extends NodeView["role"]>(views: readonly NodeView[], role: R): readonly ViewWithRole<R>[] =>
   views.filter((one): one is ViewWithRole<R> => one.role === role);
 
-/** Returns the volumes that some running cell can decode. */
-const decodableVolumes = (views: readonly NodeView[], config: Config): ReadonlySet<string> =>
-  new Set(
-    withRole(views, "cell")
-      .filter(({ runs }) => runs)
-      .flatMap(({ there }) =>
-        Object.entries(there).flatMap(([volume, blocks]) => (canDecode(blocks, config) ? [volume] : [])),
-      ),
-  );
+/** Whether a cell can decode a volume, or has an excuse: more failures than a stripe is meant to survive. */
+function keepsItsPromise({ there, failures }: ViewWithRole<"cell">, volume: string, config: Config): boolean {
+  const blocks = there[volume as Volume];
+  return blocks !== undefined && (failures > config.settings.parity || canDecode(blocks, config));
+}
 
-export const invariants = {
-  local: {
-    title: "A datacentre survives as many failures as a stripe has parity blocks",
-    violated: (_, world) => describeUndecodableStripe(world),
-    exercised: ({ failures: limit }) => limit > 0,
-    holds: (views, config: Config) =>
-      withRole(views, "cell").every(
-        ({ failures: failed, there }) =>
-          failed > config.settings.parity || Object.values(there).every((blocks) => canDecode(blocks, config)),
-      ),
-  },
-  remote: {
-    title: "Both volumes survive the loss of one datacentre",
-    violated: (_, world) => describeLostVolume(world),
-    holds: (views, config: Config) => {
-      const cells = withRole(views, "cell");
-      if (cells.filter(({ runs }) => !runs).length > 1 || cells.some(({ failures: failed }) => failed > 0)) return true;
-      const decodable = decodableVolumes(views, config);
-      const storedVolumes = ["A", "B"].filter((volume) => cells.some(({ there }) => volume in there));
-      // Until a volume's buddy has arrived, the XOR stripe is a plain copy of the volume.
-      return storedVolumes.every(
-        (volume) =>
-          decodable.has(volume) ||
-          (decodable.has("A⊕B") && storedVolumes.every((other) => other === volume || decodable.has(other))),
-      );
-    },
-  },
-  keys: {
-    title: "The keys survive the loss of one replica",
-    violated: (_, world) => describeLostKeys(world),
-    exercised: ({ failures: limit }) => limit > 0,
-    holds: (views) => {
-      const copies = withRole(views, "keys");
-      const deleted = withRole(views, "router").flatMap((router) => router.deleted);
-      return (
-        copies.filter(({ lost }) => lost).length > 1 ||
-        blobNames.every((blob) => deleted.includes(blob) || copies.some(({ has }) => has.includes(blob)))
-      );
-    },
-  },
-  lean: {
-    title: "Recovering a photo reads only its own bytes from each block",
-    violated: (_, world) => describeExcessRead(world),
-    exercised: ({ failures: limit, operations }) => limit > 0 && operations > 0,
-    holds: (views) => !withRole(views, "worker").some(({ excess }) => excess),
-  },
-  deleted: {
-    title: "A deleted photo cannot be read",
-    violated: (_, world) => describeReadAfterDeletion(world),
-    exercised: ({ operations }) => operations > 1,
-    holds: (views) => !withRole(views, "router").some(({ resurrected }) => resurrected),
-  },
-  right: {
-    title: "A read returns exactly what was written",
-    violated: (_, world) => describeWrongContent(world),
-    exercised: ({ operations }) => operations > 0,
-    holds: (views) => withRole(views, "router").every(({ right }) => right),
-  },
-} satisfies Readonly<Record<string, Invariant<F4Types>>>;
+export const findUndecodableCell = (views: readonly NodeView[], config: Config) =>
+  withRole(views, "cell").find((cell) => Object.keys(cell.there).some((one) => !keepsItsPromise(cell, one, config)));
+
+/** Finds a volume that the others could not restore if its datacentre, which is down, were the only one. */
+export function findLostVolume(views: readonly NodeView[], config: Config, down: readonly NodeId[]) {
+  const cells = withRole(views, "cell");
+  const stored = ["A", "B"].filter((volume) => cells.some(({ there }) => volume in there));
+  for (const lost of cells.filter(({ self }) => down.includes(self))) {
+    const survives = (volume: string) => cells.some((cell) => cell !== lost && keepsItsPromise(cell, volume, config));
+    // Until a volume's buddy has arrived, the XOR stripe is a plain copy of the volume.
+    const volume = stored.find(
+      (one) => one in lost.there && !["A⊕B", ...stored.filter((buddy) => buddy !== one)].every(survives),
+    );
+    if (volume) return { cell: lost.self, volume, hasXor: "A⊕B" in lost.there };
+  }
+  return undefined;
+}
+
+/** Returns the BLOBs that nobody deleted, but whose keys are gone although at most one replica of them was lost. */
+export function blobsWithoutKeys(views: readonly NodeView[]): readonly string[] {
+  const copies = withRole(views, "keys");
+  const deleted = withRole(views, "router").flatMap(({ deletions }) => deletions.requested);
+  return blobNames.filter(
+    (blob) =>
+      !deleted.includes(blob) &&
+      !copies.some(({ has }) => has.includes(blob)) &&
+      copies.filter(({ wiped }) => wiped.includes(blob)).length <= 1,
+  );
+}
+
+export const findExcessRead = (views: readonly NodeView[]) =>
+  withRole(views, "worker").find(({ excess }) => excess > 0);

@@ -44,6 +44,7 @@ function initialState(self: NodeId, config: Config): F4Node {
           last: null,
           resurrected: false,
         },
+        deletions: { requested: [], read: null },
       };
     case nodeIds.haystack:
       return { role: "haystack", memory: null, disk: { coming: config.settings.coming, awaited: 2 } };
@@ -57,7 +58,7 @@ function initialState(self: NodeId, config: Config): F4Node {
     case nodeIds.backoffB:
     case nodeIds.backoffX:
     case nodeIds.rebuilder:
-      return { role: "worker", memory: null, disk: null };
+      return { role: "worker", memory: null, disk: null, excess: 0 };
     default: {
       const holdsKeys = config.rules.keysLikeData || self === config.nodes[0];
       return {
@@ -67,6 +68,7 @@ function initialState(self: NodeId, config: Config): F4Node {
           keys: holdsKeys ? Object.fromEntries(blobNames.map((blob) => [blob, encryptionKey(blob)])) : {},
           lost: false,
         },
+        wiped: [],
       };
     }
   }

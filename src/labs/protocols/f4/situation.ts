@@ -1,5 +1,5 @@
 // One sentence for any state of f4: how the current read is going, or else what a read would take.
-import { formatCount, joinList, type Move, type Outlook, type PlayView, repairOf } from "../lab-kit";
+import { formatCount, joinList, type Move, type Outlook, type PlayView, repairOf, runningNodes } from "../lab-kit";
 import { readableBlocks } from "./cell";
 import { type F4Types, type ReadResult, type Request, routerIn } from "./state";
 import { canSupplyPhoto, nameOf, nodeIds, type Volume, volumeLocation } from "./volume";
@@ -172,5 +172,16 @@ function migration(view: F4View): Case {
     : { headline, detail: "The volume is locked, but its move to f4 has not been confirmed.", offer: read };
 }
 
-export const situation = (view: F4View): Outlook<Request> =>
-  requestInProgress(view) ?? readResult(view) ?? keys(view) ?? migration(view) ?? blocks(view);
+/** Whether a request, a migration or a rebuild is unfinished. f4 would retry each of them elsewhere. */
+const isUnfinished = (view: F4View): boolean =>
+  runningNodes(view).some(([id, state]) => {
+    if (state.role === "router") return state.memory !== null || state.disk.deleting !== null;
+    if (state.role === "haystack") return state.disk.awaited > 0;
+    const hasLostBlock = state.role === "cell" && Object.values(state.disk.volumes).flat().includes(null);
+    return hasLostBlock && view.settings.repair && !view.connected(id, nodeIds.rebuilder);
+  });
+
+export const situation = (view: F4View): Outlook<Request> => ({
+  ...(requestInProgress(view) ?? readResult(view) ?? keys(view) ?? migration(view) ?? blocks(view)),
+  ...(isUnfinished(view) && { blocks: false }),
+});

@@ -39,9 +39,11 @@ export interface Router {
     readonly deleting: { readonly blob: string; readonly left: readonly NodeId[] } | null;
     readonly deleted: readonly string[];
     readonly last: ReadResult | null;
-    /** Whether any read has returned a deleted BLOB. */
+    /** Whether any read has returned a deleted BLOB. Nothing reads it, but the checksums of saved runs cover it. */
     readonly resurrected: boolean;
   };
+  /** A history variable: the BLOBs that the user has asked to delete, and one of them that was read afterwards. */
+  readonly deletions: { readonly requested: readonly string[]; readonly read: string | null };
 }
 
 /** Haystack's handling of one volume: append until full, lock, then migrate. */
@@ -99,6 +101,8 @@ export interface DecodeWorker {
   readonly role: "worker";
   readonly memory: StripeDecode | null;
   readonly disk: null;
+  /** A history variable: the most bytes of a block that it has requested in order to recover one BLOB, if too many. */
+  readonly excess: number;
 }
 export interface GeoBackoffNode {
   readonly role: "geo";
@@ -111,6 +115,8 @@ export interface KeyStore {
   readonly role: "keys";
   readonly memory: null;
   readonly disk: { readonly keys: Readonly<Record<string, string>>; readonly lost: boolean };
+  /** A history variable: the BLOBs whose keys were here when the replica was lost. */
+  readonly wiped: readonly string[];
 }
 
 export type F4Node = Router | Haystack | Cell | DecodeWorker | GeoBackoffNode | KeyStore;
@@ -171,19 +177,17 @@ export type NodeView =
   | {
       readonly role: "cell";
       readonly self: NodeId;
-      readonly runs: boolean;
       readonly failures: number;
       readonly there: Readonly<Partial<Record<Volume, readonly number[]>>>;
     }
   | {
       readonly role: "router";
-      readonly deleted: readonly string[];
-      readonly resurrected: boolean;
+      readonly deletions: Router["deletions"];
       readonly right: boolean;
       readonly around: boolean;
     }
-  | { readonly role: "keys"; readonly lost: boolean; readonly has: readonly string[] }
-  | { readonly role: "worker"; readonly excess: boolean }
+  | { readonly role: "keys"; readonly wiped: readonly string[]; readonly has: readonly string[] }
+  | { readonly role: "worker"; readonly self: NodeId; readonly excess: number }
   | { readonly role: "other" };
 
 export function routerIn({ stateOf }: World<F4Types>): Router | undefined {

@@ -24,25 +24,21 @@ import {
   renewSession,
   scheduleHeartbeat,
 } from "./partition";
-import { hasPrefix, shrinkIsr, type State, truncateLog } from "./partition";
+import { shrinkIsr, type State, truncateLog } from "./partition";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { findLoss, historyVariables, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 import { protocol, type Trace } from "../lab-kit";
 
 const boundHelp = "A bound that keeps the search finite.";
 const kip101 = "KIP-101, § Motivation";
 
 /** Builds a cause from the broker that committed a message and the later leader that lacks it. */
-const lossCause =
-  (sentence: (committer: string, leader: string) => string) =>
-  ({ states, stateOf }: Trace<KafkaTypes>) => {
-    const brokers = brokersOf(Object.keys(states));
-    const committer = brokers.find((broker) => stateOf(broker).committed.log.length > 0);
-    const leader = brokers.find((broker) => broker !== committer && stateOf(broker).role === "leader");
-    return committer && leader ? sentence(committer, leader) : "";
-  };
+const lossCause = (sentence: (committer: string, leader: string) => string) => (run: Trace<KafkaTypes>) => {
+  const loss = findLoss("commits", run);
+  return loss && loss.promiser !== loss.leader ? sentence(loss.promiser, loss.leader) : "";
+};
 
 export default protocol<KafkaTypes>({
   title: "Kafka: in-sync replicas and leader epochs",
@@ -153,6 +149,9 @@ export default protocol<KafkaTypes>({
       committed: { log: [], epoch: 0 },
       timeouts: 0,
       heartbeats: 0,
+      commits: [],
+      acks: [],
+      exposed: [],
     };
   },
   onStart: (s, here, restarted) => {
@@ -246,41 +245,12 @@ export default protocol<KafkaTypes>({
     return pollLeader(next, here);
   },
 
-  invariants: {
-    durable: {
-      title: "A leader has every message that was committed in an earlier epoch",
-      holds: (all) =>
-        all.every(
-          ({ role, log, partition }) =>
-            role !== "leader" ||
-            all.every(({ committed }) => committed.epoch > partition.epoch || hasPrefix(log, committed.log)),
-        ),
-      violated: () => "A committed message has been lost: the new leader does not have it.",
-    },
-    acknowledged: {
-      title: "With acks=1, a new leader has every message that was acknowledged",
-      holds: (all) =>
-        all.every(
-          ({ acknowledged: sent }) =>
-            !sent ||
-            all.every(
-              ({ role, log, partition }) =>
-                role !== "leader" || partition.epoch <= sent.epoch || hasPrefix(log, sent.log),
-            ),
-        ),
-      exercised: ({ acks }) => acks === "leader",
-      violated: () => "The producer was told that its message was stored, but the new leader does not have it.",
-    },
-    identical: {
-      title: "Below their high watermarks, all logs agree",
-      holds: (all) => all.every((a) => all.every((b) => hasPrefix(a.log, b.log.slice(0, Math.min(a.hw, b.hw))))),
-      violated: () => "Two replicas have different committed messages at the same offset.",
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     failOver: {
       title: "A new leader commits a message",
-      holds: (all) => all.some(({ committed }) => committed.epoch > 0),
+      holds: (all) => all.some(({ commits }) => commits.some(({ epoch }) => epoch > 0)),
     },
     rejoins: {
       title: "A replica returns to the ISR",
@@ -301,7 +271,7 @@ export default protocol<KafkaTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["slow-follower", "replicate", "kip-101", "last-replica"],

@@ -37,7 +37,7 @@ function describeLeadershipNotice(step: Step): string {
 }
 
 export const narration: Narration<KafkaTypes> = {
-  request: (_, self) => ({ command: "Produce a message", event: `A producer sends a message to ${self}.` }),
+  request: (_, self) => ({ command: "Produce a message", event: `The producer sends a message to ${self}.` }),
   requested: (_, step) => {
     const { self, before, after } = step;
     if (after.log.length === before.log.length) return `${self} refuses a producer's message with NotEnoughReplicas.`;

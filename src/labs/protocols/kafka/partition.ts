@@ -14,6 +14,12 @@ interface Partition {
 /** The leader epoch of each message. An epoch and an offset together identify a message. */
 export type Log = readonly number[];
 
+/** A log that a leader has committed or acknowledged, and the epoch in which it did. */
+export interface Promised {
+  readonly log: Log;
+  readonly epoch: number;
+}
+
 /** One node's state. The controller and the brokers share this type, and each uses only some fields. */
 export interface State {
   readonly role: "controller" | "leader" | "truncating" | "follower" | "waiting";
@@ -29,15 +35,20 @@ export interface State {
   readonly proposed: readonly string[] | null;
   /** Controller: the brokers whose sessions have expired. */
   readonly dead: readonly string[];
-  /** The longest log that this broker has committed as leader, and in which epoch. The protocol does not use it. */
-  readonly committed: { readonly log: Log; readonly epoch: number };
-  /** With acks=1, the log that this broker has acknowledged to producers. The protocol does not use it. */
-  readonly acknowledged?: State["committed"];
+  /** The longest log that this broker has committed as leader. Nothing acts on it, but saved runs' checksums cover it. */
+  readonly committed: Promised;
+  /** Likewise, with acks=1, the log that it has last acknowledged to producers. */
+  readonly acknowledged?: Promised;
   /** How often this broker has lost its page cache. It stands for Kafka's broker epoch. */
   readonly restarts?: number;
   /** How many sessions the controller has expired, or how often a leader has shrunk the ISR. */
   readonly timeouts: number;
   readonly heartbeats: number;
+  // History variables: what this broker has committed and acknowledged as leader, and the first message that it has had
+  // below its high watermark at each offset.
+  readonly commits: readonly Promised[];
+  readonly acks: readonly Promised[];
+  readonly exposed: Log;
 }
 
 /** A follower's question, which the answer repeats: its current epoch, and its log's last epoch and length. */
@@ -169,7 +180,7 @@ export function advanceHighWatermark(s: State, here: Here): State {
   const replicatedLength = Math.min(log.length, ...counted.map((broker) => fetched[broker] ?? 0));
   const hw = Math.max(s.hw, here.rules.allInSync ? replicatedLength : log.length);
   if (hw > s.hw && here.rules.allInSync)
-    here.explain(`A commit needs a copy on every in-sync replica (the ISR). It moves the high watermark to ${hw}.`, {
+    here.explain(`Each commit needs a copy on every in-sync replica (the ISR). It moves the high watermark to ${hw}.`, {
       section: "§2",
       rule: "allInSync",
     });
@@ -224,7 +235,7 @@ export function shrinkIsr(s: State, here: Here): State {
   if (s.proposed !== null || isr.length === s.partition.isr.length) return s;
   const next = proposeIsr({ ...s, timeouts: s.timeouts + 1 }, isr, here);
   if (!here.rules.recorded) return advanceHighWatermark({ ...next, partition: { ...s.partition, isr } }, here);
-  here.explain(`A follower can be elected until its removal is recorded, so ${here.self} must go on waiting.`, {
+  here.explain(`Any follower can be elected until its removal is recorded, so ${here.self} must go on waiting.`, {
     section: designCitation,
     rule: "recorded",
   });

@@ -10,7 +10,7 @@ import {
   joinList,
   type View,
 } from "../lab-kit";
-import { brokersOf, controller, isBelowMinIsr, type KafkaTypes, type Log } from "./partition";
+import { brokersOf, controller, isBelowMinIsr, type KafkaTypes } from "./partition";
 import { messageName } from "./words";
 
 const { board, callout, cell, column, person, row, server, space } = draw;
@@ -26,6 +26,12 @@ const maxSlots = 5;
 const longestLog = (states: View<KafkaTypes>["states"]) =>
   Math.max(2, ...Object.values(states).map(({ log }) => log.length));
 
+const firstOffset = (states: View<KafkaTypes>["states"]): number => Math.max(0, longestLog(states) - maxSlots);
+
+/** Returns the cell for an offset in a broker's log, or the nearest one that is in sight. */
+export const slotOf = (broker: string, offset: number, states: View<KafkaTypes>["states"]): string =>
+  `${broker} ${clamp(offset, firstOffset(states), firstOffset(states) + maxSlots - 1)}`;
+
 function factsOf(view: View<KafkaTypes>) {
   const { stateOf } = view;
   const brokers = brokersOf(view.nodes);
@@ -34,9 +40,9 @@ function factsOf(view: View<KafkaTypes>) {
   const { log = [], hw = 0 } = leader ? stateOf(leader) : {};
   // Epochs matter only once they tell messages apart.
   const hasEpochs = brokers.some((b) => stateOf(b).log.some((written) => written > 0));
-  const first = Math.max(0, longestLog(view.states) - maxSlots);
+  const first = firstOffset(view.states);
   const offsets = Array.from({ length: Math.min(view.peak(longestLog), maxSlots) }, (_, at) => first + at);
-  const slot = (broker: string, offset: number) => `${broker} ${clamp(offset, first, first + maxSlots - 1)}`;
+  const slot = (broker: string, offset: number) => slotOf(broker, offset, view.states);
   return { stateOf, view, brokers, elected, epoch, isr, leader, log, hw, hasEpochs, first, offsets, slot };
 }
 
@@ -68,39 +74,6 @@ function roleOf(broker: string, { stateOf, view, elected, isr, leader }: Facts):
     return broker !== elected ? "old leader" : stateOf(broker).partition.epoch > 0 ? "new leader" : role;
   if (leader && view.paused.length === 0 && !view.connected(broker, leader)) return "cut off";
   return !isr.includes(broker) ? "out of sync" : role === "truncating" ? "checking" : role;
-}
-
-function violation({ stateOf, brokers, view, slot }: Facts): BoardFocus | undefined {
-  for (const [a, b] of brokers.flatMap((one) => brokers.map((other) => [one, other] as const))) {
-    const [{ role, partition, log, hw }, other] = [stateOf(a), stateOf(b)];
-    const lacks = (entries: Log) => entries.findIndex((entry, offset) => log[offset] !== entry);
-    const lost = role === "leader" && other.committed.epoch <= partition.epoch ? lacks(other.committed.log) : -1;
-    const offset = lost >= 0 ? lost : lacks(other.log.slice(0, Math.min(hw, other.hw)));
-    if (offset < 0) continue;
-    const holder = b !== a ? b : brokers.find((one) => stateOf(one).log[offset] === other.committed.log[offset]);
-    const focus = holder
-      ? ({ on: [slot(a, offset), slot(holder, offset)], violation: "conflict" } as const)
-      : ({ on: [slot(a, offset)], violation: "fault" } as const);
-    if (lost < 0) return { ...focus, title: "The logs disagree", text: "Both messages count as committed." };
-    const written = other.committed.log[lost];
-    const name = `“${value(lost, written).text}”`;
-    const text = view.steps.some((step) => step.stateOf(a).log[lost] === written)
-      ? `${a} dropped its copy of ${name}, and then took over as leader.`
-      : `${name} was committed before ${a} had a copy. Then ${a} took over as leader.`;
-    return { ...focus, title: "A committed message is lost", text };
-  }
-  return undefined;
-}
-
-function lostAcknowledgement({ stateOf, brokers, leader, epoch, log, slot }: Facts): BoardFocus | undefined {
-  for (const broker of leader ? brokers : []) {
-    const sent = stateOf(broker).acknowledged;
-    const offset = sent && sent.epoch < epoch ? sent.log.findIndex((entry, at) => log[at] !== entry) : -1;
-    if (offset < 0) continue;
-    const text = `“${value(offset, sent?.log[offset]).text}” was acknowledged, but ${leader} leads without it.`;
-    return { on: [slot(broker, offset)], title: "An acknowledged message is lost", text, violation: "fault" };
-  }
-  return undefined;
 }
 
 function producerRole({ stateOf, view, leader, log, hw }: Facts): string {
@@ -195,7 +168,7 @@ export function picture(_: unknown, view: View<KafkaTypes>): Board<KafkaTypes["m
       person("Producer", { role: producerRole(facts), click }),
     ]),
     column(cards, { title: "in-sync replicas", members: isr }),
-    callout(violation(facts) ?? lostAcknowledgement(facts) ?? remark(facts)),
+    callout(remark(facts)),
   ]);
   return board(root, {
     description: brokers

@@ -10,13 +10,21 @@ import {
   repairOf,
   subjectIs,
 } from "../lab-kit";
-import { brokersOf, controller, hasPrefix, isBelowMinIsr, type KafkaTypes } from "./partition";
+import { brokersOf, controller, designCitation, hasPrefix, isBelowMinIsr, type KafkaTypes } from "./partition";
 import { messageName } from "./words";
 
 type Scene = PlayView<KafkaTypes>;
 type Request = KafkaTypes["request"];
 
+const section = designCitation;
+
 const produce = (node: string): Move<Request> => ({ kind: "request", node, request: { type: "produce" } });
+
+/** Kafka would elect another controller, but it cannot help a broker that is cut off from it. */
+const needsController = (brokers: readonly string[], { down, connected }: Scene) => ({
+  blocks: !down.includes(controller) && !brokers.some((broker) => connected(controller, broker)),
+  section,
+});
 
 function describeLog(leader: string, view: Scene): Outlook<Request> {
   const state = view.stateOf(leader);
@@ -29,6 +37,7 @@ function describeLog(leader: string, view: Scene): Outlook<Request> {
       headline: `${leader} cannot commit “${messageName(hw, log[hw])}” yet.`,
       detail: `It is waiting for ${joinList(awaited)} to fetch it or be dropped from the in-sync replicas.${obstacles}`,
       offer: repairOf(view),
+      ...needsController([leader], view),
     };
   }
   const members = `${subjectIs(partition.isr)} in sync`;
@@ -38,6 +47,8 @@ function describeLog(leader: string, view: Scene): Outlook<Request> {
       detail: `The minimum (min.insync.replicas) is ${view.settings.minIsr}.${obstacles}`,
       tone: "warning",
       offer: repairOf(view),
+      blocks: true,
+      section,
     };
   const isAlone = partition.isr.length === 1;
   const absent = partition.isr.filter((broker) => !view.connected(leader, broker));
@@ -52,7 +63,7 @@ function describeLog(leader: string, view: Scene): Outlook<Request> {
   };
 }
 
-function situation(view: Scene): Outlook<Request> {
+export function situation(view: Scene): Outlook<Request> {
   const { stateOf, connected, nodes, down, rules } = view;
   const { leader, isr, epoch } = stateOf(controller).partition;
   const warn = (headline: string, reason: string): Outlook<Request> => ({
@@ -60,6 +71,7 @@ function situation(view: Scene): Outlook<Request> {
     detail: reason + describeObstacles(view, controller, nodes),
     tone: "warning",
     offer: repairAmong(view, [controller, ...(leader === null ? isr : [leader])]) ?? repairOf(view),
+    ...(isr.some((id) => connected(id, id)) ? needsController(isr, view) : { blocks: true, section }),
   });
   if (leader === null)
     return warn(
@@ -79,11 +91,14 @@ function situation(view: Scene): Outlook<Request> {
     return warn(`The controller has chosen ${leader} to lead epoch ${epoch}.`, `${leader} is waiting to be told.`);
   const outlook = describeLog(leader, view);
   const deposed = brokersOf(nodes).find((id) => id !== leader && stateOf(id).role === "leader" && !down.includes(id));
-  return deposed ? warn(`${deposed} still thinks it leads, but ${leader} has taken over.`, outlook.headline) : outlook;
+  if (!deposed) return outlook;
+  return {
+    ...warn(`${deposed} still thinks it leads, but ${leader} has taken over.`, outlook.headline),
+    blocks: outlook.blocks,
+  };
 }
 
 export const play: FreePlay<KafkaTypes> = {
-  situation,
   requests: (node, { stateOf }) => (stateOf(node).role === "leader" ? [{ type: "produce" }] : []),
   values: { heartbeats: 99_999 },
   settings: ["acks", "minIsr", "pageCache"],
@@ -94,9 +109,16 @@ export const play: FreePlay<KafkaTypes> = {
       hint: "The leader waits for all the in-sync replicas, however few they are.",
       lesson: "With acks=all, “all” may mean the leader alone, unless min.insync.replicas forbids it.",
       reached: ({ nodes, stateOf }) =>
-        nodes.some(
-          (id) => nodes.filter((other) => hasPrefix(stateOf(other).log, stateOf(id).committed.log)).length === 1,
-        ),
+        nodes
+          .flatMap((id) => stateOf(id).commits)
+          .some(({ log }) => nodes.filter((other) => hasPrefix(stateOf(other).log, log)).length === 1),
+      failed: ({ recent: [move], played, stateOf }) => {
+        const leader =
+          move?.request && played.some(({ kind }) => ["crash", "cut", "pause"].includes(kind)) && move.node;
+        return leader && stateOf(leader).hw > move.previous.stateOf(leader).log.length
+          ? "One follower was still in sync, so the commit waited until it had a copy."
+          : undefined;
+      },
       showMe: [{ kind: "crash", node: "B" }, () => ({ kind: "crash", node: "C" }), () => produce("A")],
     },
     "lost-ack": {
@@ -104,17 +126,14 @@ export const play: FreePlay<KafkaTypes> = {
       hint: "The producer now uses acks=1. Send a message to a leader that its followers cannot reach.",
       lesson: "With acks=1 the leader answers before anyone has a copy, so an election can lose the message.",
       settings: { acks: "leader" },
-      reached: ({ states }) => {
-        const all = Object.values(states);
-        return all.some(
-          ({ acknowledged: sent }) =>
-            sent &&
-            all.some(
-              ({ role, partition, log }) =>
-                role === "leader" && partition.epoch > sent.epoch && !hasPrefix(log, sent.log),
-            ),
-        );
-      },
+      reached: ({ violated }) => violated.includes("acknowledged"),
+      failed: ({ recent, played }) =>
+        played.some(({ request }) => request) &&
+        recent.some(
+          ({ node = "", before, states }) => before[node]?.role !== "leader" && states[node]?.role === "leader",
+        )
+          ? "The new leader had fetched every acknowledged message before it was elected."
+          : undefined,
       showMe: [{ kind: "isolate", node: "A" }, () => produce("A")],
     },
   },

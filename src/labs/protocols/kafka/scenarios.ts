@@ -44,7 +44,7 @@ export const scenarios: Readonly<Record<string, Scenario<KafkaTypes>>> = {
     question: "When is a message committed?",
     premise: "All three replicas have “buy tea”, and the consumer can read it. So far, only the leader knows that.",
     poster: "committed",
-    watch: "A follower learns of a commit one round trip after it has the message.",
+    watch: "Each follower learns of a commit one round trip after it has the message.",
     steps: 18,
     schedule: [produce(0, "A"), produce(300, "A")],
     moments: {
@@ -106,7 +106,7 @@ export const scenarios: Readonly<Record<string, Scenario<KafkaTypes>>> = {
   "two-failures": {
     title: "Two of three brokers fail",
     question: "Can three replicas survive two failures?",
-    watch: "A majority quorum would stop here. Watch C carry on alone.",
+    watch: "With majority quorums, it would stop here. Watch C carry on alone.",
     steps: 20,
     schedule: [produce(0, "A"), crash(200, "A"), crash(210, "B"), produce(2500, "C")],
     moments: { committed: { title: "C commits on its own", when: reaches("C", 2) } },
@@ -161,7 +161,7 @@ export const scenarios: Readonly<Record<string, Scenario<KafkaTypes>>> = {
           {
             text: "It keeps it, and asks the leader",
             reason:
-              "A follower's high watermark lags behind the leader's, so the message may well be committed. Here it is.",
+              "Each follower's high watermark lags behind the leader's, so the message may well be committed. Here it is.",
             holds: (step) => !truncates(step),
           },
         ],

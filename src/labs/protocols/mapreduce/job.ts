@@ -6,7 +6,7 @@ interface Task {
   readonly on: readonly string[];
   readonly completed: boolean;
 }
-interface RegionLocation {
+export interface RegionLocation {
   readonly map: number;
   readonly at: string;
 }
@@ -26,6 +26,8 @@ export interface MapReduceTypes {
     readonly silent: readonly string[];
     readonly failed: readonly string[];
     readonly rounds: number;
+    /** A history variable: the locations that the master has kept although their worker has since restarted. */
+    readonly outdated: readonly RegionLocation[];
     // A worker: the R regions of each map task that it has executed, and its reduce tasks.
     readonly disk: Readonly<Record<number, readonly (readonly string[])[]>>;
     readonly reducing: Readonly<Record<number, ReduceAttempt>>;
@@ -63,6 +65,9 @@ export const range = (n: number) => Array.from({ length: n }, (_, i) => i);
 export const workersOf = (run: Run<MapReduceTypes>) => run.nodes.slice(2);
 export const isStraggler = (worker: string, run: Run<MapReduceTypes>) => run.settings.straggler && worker === "W2";
 export const idleTask: Task = { on: [], completed: false };
+
+/** The id of a map task's mark in the picture, or of one of its pairs. */
+export const pairId = (worker: string, map: number, word = "") => `${worker} m${map} ${word.toLowerCase()}`;
 
 /** The partitioning function, hash(key) mod R. */
 export const partitionOf = (word: string, R: number) => (word.toLowerCase().charCodeAt(0) - 97) % R;

@@ -9,12 +9,12 @@ import {
   pingInterval,
   type ReduceAttempt,
 } from "./job";
-import { range, resetWorkerTasks, runMap, scheduleTasks, sequentialOutputs, type State, workersOf } from "./job";
+import { range, resetWorkerTasks, runMap, scheduleTasks, workersOf } from "./job";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { findLostOutput, historyVariables, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 
 /** The senders of every delivered message of one type. */
 const sendersOf = (type: MapReduceTypes["message"]["type"], { steps }: Trace<MapReduceTypes>) =>
@@ -23,7 +23,6 @@ const sendersOf = (type: MapReduceTypes["message"]["type"], { steps }: Trace<Map
       ...new Set(steps.flatMap(({ message, envelope }) => (message?.type === type ? (envelope?.from ?? []) : []))),
     ].sort(),
   );
-const filesOf = ({ output }: State) => joinList(Object.values(output).map((text) => `“${text}”`));
 
 export default protocol<MapReduceTypes>({
   title: "MapReduce",
@@ -57,11 +56,10 @@ export default protocol<MapReduceTypes>({
       section: "§3.3",
       protects: "available",
       settings: { backups: false },
-      cause: ({ stateOf }) => {
-        const { locations, failed } = stateOf("Master");
-        const lost = locations.find(({ at }) => failed.includes(at));
+      cause: (run) => {
+        const lost = findLostOutput(run);
         return lost
-          ? `${lost.at} completed m${lost.map}, and the master left that task completed when it marked ${lost.at} as failed. The only copy of the output was lost in the crash, and no worker will produce it again.`
+          ? `${lost.at} completed m${lost.map}, and the master left that task completed when it learnt that ${lost.at} had failed. The only copy of the output was lost in the crash, and no worker will produce it again.`
           : "";
       },
     },
@@ -100,6 +98,7 @@ export default protocol<MapReduceTypes>({
     silent: [],
     failed: [],
     rounds: 0,
+    outdated: [],
     disk: {},
     reducing: {},
     output: {},
@@ -197,32 +196,8 @@ export default protocol<MapReduceTypes>({
     return scheduleTasks({ ...next, failed, silent, rounds: s.rounds + 1 }, here, here.settings.backups);
   },
 
-  invariants: {
-    available: {
-      title: "The job never depends on map output that is known to be lost",
-      holds: (_, { stateOf }) => {
-        const { job, locations, failed } = stateOf("Master");
-        return job !== "running" || locations.every(({ map, at }) => !failed.includes(at) || map in stateOf(at).disk);
-      },
-      violated: () => "The job depends on map output that no longer exists.",
-    },
-    eachFile: {
-      title: "Each output file is that of a sequential execution",
-      holds: (_, run) =>
-        Object.entries(run.stateOf("GFS").output).every(([r, text]) =>
-          sequentialOutputs(run).some((files) => files[+r] === text),
-        ),
-      violated: (_, { stateOf }) => `Words were counted twice: the output is ${filesOf(stateOf("GFS"))}.`,
-    },
-    allFiles: {
-      title: "All output files come from the same sequential execution",
-      holds: (_, run) =>
-        sequentialOutputs(run).some((files) =>
-          Object.entries(run.stateOf("GFS").output).every(([r, text]) => files[+r] === text),
-        ),
-      violated: (_, { stateOf }) => `No sequential execution writes both ${filesOf(stateOf("GFS"))}.`,
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: { done: { title: "The job completes", holds: (_, { stateOf }) => stateOf("Master").job === "done" } },
 
   status: ({ job, tasks, output, disk }, self) => {
@@ -255,7 +230,7 @@ export default protocol<MapReduceTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["figure-1", "worker-fails", "straggler"],

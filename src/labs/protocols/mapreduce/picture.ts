@@ -1,6 +1,7 @@
 // Words flow downwards: from splits to pairs on the map workers, to piles on the reducers, to counts in GFS.
 import { type Board, type BoardArrow, type BoardFocus, draw, type Pin, sum, type Trace, type View } from "../lab-kit";
-import { inputSplits, isStraggler, type MapReduceTypes, partitionOf, range, sequentialOutputs, workersOf } from "./job";
+import { inputSplits, isStraggler, type MapReduceTypes, pairId, partitionOf, range, workersOf } from "./job";
+import { findLostOutput } from "./properties";
 
 const { board, callout, cell, column, label, pin, plot, row, server, space, store } = draw;
 
@@ -11,7 +12,6 @@ interface Execution {
   readonly worker: string;
 }
 
-const pairId = (worker: string, map: number, word = "") => `${worker} m${map} ${word.toLowerCase()}`;
 const reducerId = (worker: string, reduce: number) => `${worker} r${reduce}`;
 const tintOf = (word: string, { settings }: Scene) => `r${partitionOf(word, settings.R)}`;
 
@@ -23,13 +23,6 @@ function executions(type: "Map" | "Reduce", { steps }: Trace<MapReduceTypes>): E
     ),
   );
   return [...new Map(all.map((one) => [`${one.worker} ${one.task}`, one])).values()];
-}
-
-/** Returns a map task whose output the master still counts on, although it is known to be lost. */
-function lostOutput({ stateOf }: Scene) {
-  const { job, locations, failed } = stateOf("Master");
-  const lost = locations.find(({ map, at }) => failed.includes(at) && !(map in stateOf(at).disk));
-  return job === "running" ? lost : undefined;
 }
 
 function master(view: Scene): Pin {
@@ -84,7 +77,7 @@ function mapWorkers(view: Scene): Pin[] {
   return workersOf(view).flatMap((id, i) => {
     const [from, to] = [sum(slots.slice(0, i)) * pitch, sum(slots.slice(0, i + 1)) * pitch];
     const own = begun.filter(({ worker }) => worker === id);
-    const isSuspect = view.stateOf("Master").failed.includes(id) && (own.length > 0 || !lostOutput(view));
+    const isSuspect = view.stateOf("Master").failed.includes(id) && (own.length > 0 || !findLostOutput(view));
     const role = view.down.includes(id) ? "crashed" : isSuspect ? "presumed dead" : own.length > 0 ? "map" : "no task";
     return [
       pin([from + 0.004, to - 0.004], [0.18, 0.41], server(id, { role, holds: space() })),
@@ -129,7 +122,7 @@ function reduceTask(execution: Execution, x: number, width: number, view: Scene)
   });
   const id = reducerId(execution.worker, execution.task);
   const role = `${execution.worker} ${reducerRole(execution, view)}`;
-  const isStarved = lostOutput(view) && piles.every(({ pairs }) => pairs.length === 0);
+  const isStarved = findLostOutput(view) && piles.every(({ pairs }) => pairs.length === 0);
   const name =
     reducerRole(execution, view) === "is slow"
       ? cell(`${id} slow`, { text: role, icon: "clock", size: "small", state: "wrong" })
@@ -173,26 +166,6 @@ function output(view: Scene): Pin[] {
   ];
 }
 
-function violation(view: Scene): BoardFocus | undefined {
-  const lost = lostOutput(view);
-  if (lost) {
-    const pairs = (inputSplits[lost.map] ?? []).map((word) => pairId(lost.at, lost.map, word));
-    const on = ["file 0", ...pairs, `task m${lost.map}`];
-    const text = `${lost.at}'s crash wiped its output, but the master still says “done”.`;
-    return { on, title: "Lost work is never redone", text, violation: "fault" };
-  }
-  const files = Object.entries(view.stateOf("GFS").output);
-  const possible = sequentialOutputs(view);
-  const [wrong] = files.find(([r, text]) => !possible.some((one) => one[Number(r)] === text)) ?? [];
-  if (wrong) {
-    const text = "A task ran twice, and both executions count.";
-    return { on: [`file ${wrong}`], title: "Words are counted twice", text, violation: "fault" };
-  }
-  if (possible.some((one) => files.every(([r, text]) => one[Number(r)] === text))) return undefined;
-  const text = "They come from different executions of one map task.";
-  return { on: ["file 0", "file 1"], title: "The files do not belong together", text, violation: "conflict" };
-}
-
 function remark(view: Scene): BoardFocus | undefined {
   const reducers = executions("Reduce", view);
   const slow = slowReducers(view)[0];
@@ -230,7 +203,7 @@ function shuffle(view: Scene): BoardArrow[] {
     const reads = pilesOf(one, view).flatMap(({ id, pairs }) =>
       pairs.map(({ source }) => ({ ...look, id: `${source} to ${id}`, from: source, to: id })),
     );
-    const lost = lostOutput(view);
+    const lost = findLostOutput(view);
     const missing = pilesOf(one, view).flatMap(({ id, key, pairs }): BoardArrow[] =>
       lost && pairs.length === 0 && inputSplits[lost.map]?.includes(key)
         ? [{ id: `${id} misses`, from: pairId(lost.at, lost.map, key), to: id, route: "flow", state: "lost" }]
@@ -244,38 +217,35 @@ function shuffle(view: Scene): BoardArrow[] {
 export function picture(_: unknown, view: Scene): Board<MapReduceTypes["message"]> {
   const pins = [master(view), ...mapWorkers(view), ...reduceWorkers(view), ...output(view)];
   const files = Object.values(view.stateOf("GFS").output);
-  return board(
-    column([plot("job", pins, { height: 440 }), callout(violation(view) ?? remark(view))], { gap: "tight" }),
-    {
-      description: files.length > 0 ? `GFS holds ${files.join(" and ")}.` : "GFS holds no output yet.",
-      arrows: shuffle(view),
-      message: (message, from, to) => {
-        switch (message.type) {
-          case "Map":
-            return { from: `task m${message.map}`, route: "flow", quiet: view.stateOf("Master").failed.includes(to) };
-          case "MapDone":
-            return { to: `task m${message.map}`, route: "flow" };
-          case "Reduce":
-            return { from: `task r${message.reduce}`, route: "flow" };
-          case "ReduceDone":
-            return { to: `task r${message.reduce}`, route: "flow" };
-          case "Read":
-            return { from: reducerId(from, message.reduce), route: "flow", quiet: true };
-          case "Region": {
-            const [reducer, word] = [reducerId(to, message.reduce), message.words[0]?.toLowerCase()];
-            const ends = word ? { from: pairId(from, message.map, word), to: `${reducer} ${word}` } : { to: reducer };
-            return { ...ends, route: "flow", quiet: !word };
-          }
-          case "Rename":
-            return { from: reducerId(from, message.reduce), to: `file ${message.reduce}`, route: "flow" };
-          case "Renamed":
-            return { from: `file ${message.reduce}`, to: reducerId(to, message.reduce), route: "flow", quiet: true };
-          case "Ping":
-          case "Pong":
-          case "Restarted":
-            return { route: "flow", quiet: message.type !== "Restarted" };
+  return board(column([plot("job", pins, { height: 440 }), callout(remark(view))], { gap: "tight" }), {
+    description: files.length > 0 ? `GFS holds ${files.join(" and ")}.` : "GFS holds no output yet.",
+    arrows: shuffle(view),
+    message: (message, from, to) => {
+      switch (message.type) {
+        case "Map":
+          return { from: `task m${message.map}`, route: "flow", quiet: view.stateOf("Master").failed.includes(to) };
+        case "MapDone":
+          return { to: `task m${message.map}`, route: "flow" };
+        case "Reduce":
+          return { from: `task r${message.reduce}`, route: "flow" };
+        case "ReduceDone":
+          return { to: `task r${message.reduce}`, route: "flow" };
+        case "Read":
+          return { from: reducerId(from, message.reduce), route: "flow", quiet: true };
+        case "Region": {
+          const [reducer, word] = [reducerId(to, message.reduce), message.words[0]?.toLowerCase()];
+          const ends = word ? { from: pairId(from, message.map, word), to: `${reducer} ${word}` } : { to: reducer };
+          return { ...ends, route: "flow", quiet: !word };
         }
-      },
+        case "Rename":
+          return { from: reducerId(from, message.reduce), to: `file ${message.reduce}`, route: "flow" };
+        case "Renamed":
+          return { from: `file ${message.reduce}`, to: reducerId(to, message.reduce), route: "flow", quiet: true };
+        case "Ping":
+        case "Pong":
+        case "Restarted":
+          return { route: "flow", quiet: message.type !== "Restarted" };
+      }
     },
-  );
+  });
 }

@@ -48,6 +48,13 @@ function describeProgress(view: Scene): Outlook<Request> {
       tone: "warning",
       offer: offer ?? { kind: "crash", node: "W1" },
     };
+  if (view.down.includes("GFS"))
+    return {
+      headline: "The reduce tasks cannot store their output while GFS is down.",
+      detail: "GFS is replicated and would survive a crash, but here it is a single node.",
+      tone: "warning",
+      offer,
+    };
   const lost = locations.find(({ map, at }) => !connected("Master", at) || !(map in stateOf(at).disk));
   if (lost)
     return {
@@ -75,7 +82,22 @@ function describeProgress(view: Scene): Outlook<Request> {
   };
 }
 
-function situation(view: Scene): Outlook<Request> {
+type Prospect = Pick<Outlook, "blocks" | "section" | "settings">;
+
+/** A job is aborted with its master, unless its output is already complete. */
+const withoutMaster = ({ stateOf, settings }: Scene): Prospect =>
+  Object.keys(stateOf("GFS").output).length < settings.R ? { blocks: true, section: "§3.3" } : {};
+
+/** A running job blocks only without workers. GFS is really replicated, and a backup would replace a stuck task. */
+function prospectOf(view: Scene): Prospect {
+  const { connected, down, settings, stateOf } = view;
+  if (down.includes("GFS")) return { blocks: false, section: "§3.3" };
+  if (workersOf(view).every((id) => stateOf("Master").failed.includes(id) || !connected("Master", id)))
+    return { blocks: true, section: "§3.3" };
+  return { blocks: false, section: "§3.6", ...(!settings.backups && { settings: { backups: true } }) };
+}
+
+export function situation(view: Scene): Outlook<Request> {
   const { job } = view.stateOf("Master");
   if (job === "done") return describeResult(view);
   if (!view.connected("Master", "Master"))
@@ -84,17 +106,20 @@ function situation(view: Scene): Outlook<Request> {
       detail: "Nobody replaces it. After a crash, the job has to be submitted again.",
       tone: "warning",
       offer: repairOf(view),
+      ...withoutMaster(view),
     };
-  if (job === "running") return describeProgress(view);
+  if (job === "running") return { ...describeProgress(view), ...prospectOf(view) };
   return {
     headline: "The master is waiting for a job.",
     detail: describeObstacles(view, "Master", view.nodes).trim(),
     offer: { kind: "request", node: "Master", request: { type: "submit" } },
+    ...(workersOf(view).some((id) => Object.keys(view.stateOf(id).disk).length > 0) && withoutMaster(view)),
   };
 }
 
+const isOver = ({ stateOf, inFlight }: Scene): boolean => stateOf("Master").job === "done" && inFlight.length === 0;
+
 export const play: FreePlay<MapReduceTypes> = {
-  situation,
   from: "figure-1#0",
   values: { rounds: 999 },
   settings: ["M", "R", "backups", "straggler"],
@@ -106,6 +131,10 @@ export const play: FreePlay<MapReduceTypes> = {
       lesson: "Map output is not replicated, because it can always be recomputed from the input.",
       from: "figure-1#mapped",
       reached: (view) => repeatedTasks(view).some((task) => task.startsWith("m")),
+      failed: (view) =>
+        isOver(view)
+          ? "The job is complete: the reducers had what they needed before any map output was missed."
+          : undefined,
       showMe: [{ kind: "crash", node: "W3" }],
     },
     "written-twice": {
@@ -120,6 +149,10 @@ export const play: FreePlay<MapReduceTypes> = {
             message.reduce in previous.stateOf("GFS").output &&
             previous.stateOf("Master").failed.includes(envelope?.from ?? ""),
         ),
+      failed: (view) =>
+        isOver(view) && view.paused.length === 0
+          ? "The job is complete, and no reducer outlived the master's verdict on it. One has to fall silent, and finish later."
+          : undefined,
       showMe: [
         { kind: "pause", node: "W2" },
         { kind: "resume", node: "W2" },

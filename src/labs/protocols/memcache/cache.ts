@@ -2,7 +2,7 @@
 import type { Context, Run } from "../lab-kit";
 
 /** The initial value, the first write, or the version number of a later write. */
-type Value = "old" | "new" | number;
+export type Value = "old" | "new" | number;
 /** The reply that a web server is waiting for. */
 type AwaitedReply = "idle" | "get" | "wait" | "gutter" | "check" | "select" | "mark" | "update" | "delete";
 type Call = "Get" | "Select" | "Update" | "Mark" | "Check" | "Delete";
@@ -19,7 +19,7 @@ export interface State {
   readonly limited: boolean;
   /** The regional pool: whether the remote marker is set. */
   readonly marker: boolean;
-  /** The regional pool: whether a crash or an earlier write has removed a marker. Only invariants read it. */
+  /** The regional pool: whether a crash or an earlier write has removed a marker. See `covered`. */
   readonly lost: boolean;
   /** A database: the nodes that have yet to acknowledge the entry in its commit log. */
   readonly pending: readonly string[];
@@ -33,10 +33,21 @@ export interface State {
   readonly wrote: boolean;
   /** Ann and the regional pool: the version of the latest write. Here and in calls, it is absent for the first. */
   readonly version?: number;
-  /** A web server: whether its reads must now reflect its write. Only invariants read it. */
+  /** A web server: whether its write ended cleanly. Nothing reads it, but the checksums of saved runs cover it. */
   readonly covered: boolean;
   /** A web server: the result of its latest read. */
   readonly seen: Value | null;
+  // History variables, which only the nodes named have.
+  /** A web server: the lease tokens with which it has queried a database. */
+  readonly queried?: readonly number[];
+  /** Ann: the last write that completed without a timeout, and the last read that missed such a write. */
+  readonly ownWrites?: {
+    readonly completed: number;
+    readonly hasTimedOut: boolean;
+    readonly missed: { readonly wrote: number; readonly read: Value } | null;
+  };
+  /** The regional pool: the latest write that has set the marker, and the latest whose marker vanished too early. */
+  readonly markers?: { readonly set: number; readonly lost: number };
 }
 
 export interface MemcacheTypes {
@@ -67,9 +78,6 @@ export const tintOf = (value: Value): string => (versionOf(value) % 2 === 0 ? "o
 /** The key is Ann's relationship status. */
 const statuses = ["single", "married", "separated", "divorced", "dating", "engaged", "remarried"];
 export const valueName = (value: Value): string => statuses[versionOf(value)] ?? `status ${versionOf(value) + 1}`;
-
-export const missesOwnWrite = ({ covered, seen, version = 1 }: State): boolean =>
-  covered && seen !== null && versionOf(seen) < version;
 
 export const webServers: readonly string[] = ["Ann", "Bob"];
 /** With a replica database and a regional pool, the web servers and caches are in a non-master region. */

@@ -7,7 +7,6 @@ import {
   isAwaitingReply,
   isDatabase,
   isRemoteRegion,
-  missesOwnWrite,
   onAcknowledgement,
   sendCall,
   usesRemoteMarkers,
@@ -17,9 +16,9 @@ import {
 import { type MemcacheTypes, resendCommitLog, webServers } from "./cache";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { historyVariables, initialHistory, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 
 /** The minimum time between lease tokens for a key, in milliseconds, scaled down from the paper's 10 seconds. */
 const tokenInterval = 600;
@@ -123,6 +122,7 @@ export default protocol<MemcacheTypes>({
     wrote: false,
     covered: false,
     seen: null,
+    ...initialHistory(self),
   }),
   // `value` is durable in a database but not in a cache, so caches clear it in `onStart`.
   volatile: ["token", "limited", "phase", "fill"],
@@ -252,28 +252,8 @@ export default protocol<MemcacheTypes>({
     }
   },
 
-  invariants: {
-    fresh: {
-      title: "Once every invalidation has arrived, Cache holds no stale value",
-      holds: (nodes, { stateOf }) => {
-        const [ann, cache, db] = [stateOf("Ann"), stateOf("Cache"), stateOf("DB")];
-        const writing = ann.phase === "update" || ann.phase === "delete";
-        const invalidating = nodes.some(({ pending }) => pending.length > 0);
-        return writing || invalidating || cache.value === null || cache.value === db.value;
-      },
-      violated: () => "Cache will keep serving the old value, because no delete is left to remove it.",
-    },
-    noHerd: {
-      title: "Each token leads to only one database query at a time",
-      holds: (_, { stateOf }) => stateOf("Ann").token === null || stateOf("Ann").token !== stateOf("Bob").token,
-      violated: () => "Both web servers query the database to refill the same key.",
-    },
-    ownWrite: {
-      title: "A writer reads its own write, unless it timed out, used Gutter or lost its marker",
-      holds: (_, { states, stateOf }) => !missesOwnWrite(stateOf("Ann")) || states["Pool"]?.lost === true,
-      violated: () => "Ann completed her write and then read the old value.",
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     refilled: { title: "Cache holds the new value", holds: (_, { stateOf }) => stateOf("Cache").value === "new" },
   },
@@ -294,7 +274,7 @@ export default protocol<MemcacheTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["stale-set", "figure-1", "gutter-stale"],

@@ -4,10 +4,8 @@ import {
   displayNames,
   isDatabase,
   type MemcacheTypes,
-  missesOwnWrite,
   type State,
   tintOf,
-  valueAt,
   valueName,
   versionOf,
   webServers,
@@ -96,25 +94,9 @@ function webServer(id: string, view: Scene) {
 }
 
 function focus(episode: readonly Event[], view: Scene): BoardFocus | undefined {
-  const [ann, bob, cache, db] = [view.stateOf("Ann"), view.stateOf("Bob"), view.stateOf("Cache"), view.stateOf("DB")];
+  const db = view.stateOf("DB");
   const isBehind = ({ value }: State) => value !== null && versionOf(value) < versionOf(db.value);
   const isStale = (id: string) => isBehind(view.stateOf(id)) && !view.down.includes(id);
-  const isDeleting =
-    ann.phase === "update" || ann.phase === "delete" || view.nodes.some((id) => view.stateOf(id).pending.length > 0);
-  if (isBehind(cache) && !isDeleting) {
-    const text = view.rules.leases
-      ? "No delete is left to remove it."
-      : "It took a late copy without checking the lease.";
-    return { on: ["Cache value", "DB value"], title: "The cache keeps the old value", text, violation: "conflict" };
-  }
-  if (ann.token !== null && ann.token === bob.token) {
-    const text = "Every reader that misses queries the database.";
-    return { on: ["DB value", ...webServers], title: "A thundering herd", text, violation: "fault" };
-  }
-  if (ann.seen && missesOwnWrite(ann) && !view.states["Pool"]?.lost) {
-    const text = `She wrote ${quoted(valueAt(ann.version))}, and then read ${quoted(ann.seen)}.`;
-    return { on: ["Ann", "DB value"], title: "Ann misses her own write", text, violation: "fault" };
-  }
   const refusal = episode.findLast(isRefusal);
   if (refusal) {
     const set = refusal.message?.type === "Set" ? refusal.message : undefined;

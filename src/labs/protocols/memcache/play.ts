@@ -30,6 +30,11 @@ function describeActivity(id: string, { stateOf, recent }: Scene): string {
     : "";
 }
 
+function describeReplay({ nodes, stateOf }: Scene): string {
+  const [target] = nodes.flatMap((id) => stateOf(id).pending);
+  return target ? `The commit log keeps its entry until ${target} has acknowledged it.` : "";
+}
+
 function describeCaches({ stateOf, down, connected, recent, rules }: Scene): Outlook<Request> {
   const [cache, db] = [stateOf("Cache"), stateOf("DB")];
   const holds = (id: string): boolean => !down.includes(id) && stateOf(id).value !== null;
@@ -63,24 +68,34 @@ function describeCaches({ stateOf, down, connected, recent, rules }: Scene): Out
   };
 }
 
-function situation(view: Scene): Outlook<Request> {
+/** Says whether a web server's call, or else an entry in a commit log, waits for a node that is out of reach. */
+function findWait({ nodes, connected, stateOf }: Scene): Pick<Outlook, "blocks" | "section"> | undefined {
+  const server = webServers.find((id) => connected(id, id) && stateOf(id).phase !== "idle");
+  if (server) return { blocks: !connected(server, "DB"), section: "§2" };
+  const database = nodes.find((id) => connected(id, id) && stateOf(id).pending.length > 0);
+  if (!database) return undefined;
+  return { blocks: stateOf(database).pending.some((id) => !connected(database, id)), section: "§4.1" };
+}
+
+export function situation(view: Scene): Outlook<Request> {
   const { stateOf, nodes, connected } = view;
   const busy = webServers.find((id) => stateOf(id).phase !== "idle");
   const obstacles = describeObstacles(view, busy ?? "Cache", nodes).replaceAll("DB", displayNames.DB);
   const detail =
     webServers
       .map((id) => describeActivity(id, view))
-      .join(" ")
-      .trim() + obstacles;
+      .concat(view.isAtRest ? describeReplay(view) : [])
+      .filter(Boolean)
+      .join(" ") + obstacles;
   const isCached = connected("Cache", "Cache") && stateOf("Cache").value === stateOf("DB").value;
   const next = isCached ? ask("Ann", "write") : ask("Bob", "read");
   // Once a read has shown the effect of a fault, another would only repeat it.
   const repair = view.recent[0]?.request?.type === "read" ? repairOf(view) : undefined;
-  return { ...describeCaches(view), detail: detail.trim(), offer: busy ? repairOf(view) : (repair ?? next) };
+  const offer = busy ? repairOf(view) : (repair ?? next);
+  return { ...describeCaches(view), detail: detail.trim(), offer, ...findWait(view) };
 }
 
 export const play: FreePlay<MemcacheTypes> = {
-  situation,
   requests: (node, { stateOf }) => {
     if (!webServers.includes(node) || stateOf(node).phase !== "idle") return [];
     return node === "Ann" ? [{ type: "read" }, { type: "write" }] : [{ type: "read" }];
@@ -99,6 +114,11 @@ export const play: FreePlay<MemcacheTypes> = {
           ({ message, stateOf, cited }) =>
             cited.includes("leases") && message?.type === "Set" && message.value !== stateOf("DB").value,
         ),
+      failed: ({ recent, stateOf }) =>
+        recent.some(({ message, node }) => message?.type === "Set" && node === "Cache") &&
+        stateOf("Cache").value !== null
+          ? "The set arrived before any delete had cancelled its lease, so the cache stored it."
+          : undefined,
       showMe: [{ kind: "pause", node: "Bob" }, () => ask("Ann", "write"), { kind: "resume", node: "Bob" }],
     },
     gutter: {
@@ -107,9 +127,13 @@ export const play: FreePlay<MemcacheTypes> = {
       lesson: "A few spare servers absorb the misses that would otherwise overwhelm the database.",
       reached: ({ played }) =>
         played.some(
-          ({ message, envelope, down }) =>
-            message?.type === "Hit" && envelope?.from === "Gutter" && down.includes("Cache"),
+          ({ message, envelope, connected }) =>
+            message?.type === "Hit" && envelope?.from === "Gutter" && !connected(envelope.to, "Cache"),
         ),
+      failed: ({ recent }) =>
+        recent.some(({ timer }) => timer === "expiry")
+          ? "Gutter's entry expired before anybody read it. The second read has to follow the first closely."
+          : undefined,
       showMe: [
         { kind: "crash", node: "Cache" },
         ask("Bob", "read"),

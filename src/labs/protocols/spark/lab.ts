@@ -2,12 +2,11 @@
 import { joinList, protocol, type Trace } from "../lab-kit";
 import { programOf, recordsForPartition } from "./lineage";
 import { messageLabel, narration } from "./narration";
-import { isResultCorrect } from "./partitions";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { contentsOf, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
-import { hdfs, type Records, type SparkTypes } from "./state";
+import { hdfs, type SparkTypes } from "./state";
 import {
   abandonTask,
   declareWorkerLost,
@@ -18,12 +17,6 @@ import {
   startTask,
 } from "./tasks";
 
-const contentsOf = (partitions: Readonly<Record<string, Records>>) =>
-  joinList(
-    Object.entries(partitions)
-      .sort()
-      .map(([name, records]) => `${name} = [${records.join(", ")}]`),
-  );
 const tasksIn = ({ steps }: Trace<SparkTypes>) =>
   steps.flatMap(({ message }) => (message?.type === "Task" ? message : []));
 
@@ -200,18 +193,7 @@ export default protocol<SparkTypes>({
     return abandonTask(s, at, here);
   },
 
-  invariants: {
-    survives: {
-      title: "Losing a worker does not fail the job",
-      holds: (_, { stateOf }) => stateOf("Driver").job !== "failed",
-      violated: () => "The job failed because one worker was lost.",
-    },
-    sameResult: {
-      title: "An action returns what a run without failures could return",
-      holds: (_, run) => isResultCorrect(run),
-      violated: (_, { stateOf }) => `No correct run returns ${contentsOf(stateOf("Driver").results)}.`,
-    },
-  },
+  invariants,
   reachable: {
     done: {
       title: "An action returns",
@@ -238,7 +220,7 @@ export default protocol<SparkTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["narrow", "figure-1", "wide"],

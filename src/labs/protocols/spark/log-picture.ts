@@ -11,7 +11,7 @@ import {
   type Trace,
 } from "../lab-kit";
 import { partitionIndex, partitionsOf, programOf } from "./lineage";
-import { focusOf, type Partitions, type Scene, workerRole } from "./partitions";
+import { focusOf, type Partitions, type PlayedRun, type Scene, workerRole } from "./partitions";
 import type { SparkTypes } from "./state";
 
 const { board, callout, cell, column, pin, plot, server, space, store, stroke } = draw;
@@ -29,6 +29,13 @@ function blocksOf(worker: string, { steps }: Trace<SparkTypes>): number[] {
   return [
     ...new Set(tasks.flatMap(({ message }) => (message.type === "Task" ? partitionIndex(message.partition) : []))),
   ];
+}
+
+/** Returns the mark of a partition in a worker's memory. */
+export function copyMarkOf(partition: string, { computing }: Partitions, run: PlayedRun): string {
+  const index = partitionIndex(partition);
+  const worker = computing.get(partition) ?? run.nodes.find((id) => blocksOf(id, run).includes(index));
+  return worker ? copyId(worker, index) : "Driver";
 }
 
 function logBlock(index: number, count: number): (Pin | Stroke)[] {
@@ -124,12 +131,7 @@ export function logPicture(partitions: Partitions, description: string, view: Sc
     ...memory(workers, view),
     ...driver(count, view),
   ];
-  const markOf = (partition: string) => {
-    const index = partitionIndex(partition);
-    const worker = partitions.computing.get(partition) ?? workers.find((id) => blocksOf(id, view).includes(index));
-    return worker ? copyId(worker, index) : "Driver";
-  };
-  const focus = focusOf(partitions, view, markOf, (partition) => `result ${partitionIndex(partition)}`);
+  const focus = focusOf(partitions, view, (partition) => copyMarkOf(partition, partitions, view));
   return board(column([plot("job", items, { height: 440 }), callout(focus)], { gap: "tight" }), {
     description,
     arrows: flows(workers, partitions, view),

@@ -1,9 +1,10 @@
 // Where each partition is, for the pictures: stored, being computed, lost or still needed.
-import type { BoardFocus, Run, Snapshot, View } from "../lab-kit";
-import { failureFreeRecords, partitionsOf, pipelineOf } from "./lineage";
+import type { BoardFocus, Run, Trace, View } from "../lab-kit";
+import { partitionsOf, pipelineOf } from "./lineage";
 import type { SparkTypes } from "./state";
 
 export type Scene = View<SparkTypes>;
+export type PlayedRun = Run<SparkTypes> & Trace<SparkTypes>;
 
 /** What is known about the partitions, by name. */
 export interface Partitions {
@@ -15,7 +16,7 @@ export interface Partitions {
   readonly remade: ReadonlyMap<string, string>;
 }
 
-export function classifyPartitions(view: Scene): Partitions {
+export function classifyPartitions(view: PlayedRun): Partitions {
   const { job, target, results, where, running } = view.stateOf("Driver");
   const pipeline = (partition: string) => pipelineOf(partition, view, (name) => name in where);
   const neededFor = (partition: string): readonly string[] => {
@@ -42,15 +43,6 @@ export function classifyPartitions(view: Scene): Partitions {
   return { holders, computing, lost, needed, remade };
 }
 
-const wrongResults = (run: Run<SparkTypes> & Snapshot<SparkTypes>, seeds: number): readonly string[] =>
-  Object.entries(run.stateOf("Driver").results).flatMap(([name, records]) =>
-    records.join() === failureFreeRecords(name, run, seeds).join() ? [] : name,
-  );
-
-/** Returns whether a run without failures could have returned the driver's results. */
-export const isResultCorrect = (run: Run<SparkTypes> & Snapshot<SparkTypes>): boolean =>
-  (run.rules.deterministic ? [0] : [0, 1, 2, 3]).some((seeds) => wrongResults(run, seeds).length === 0);
-
 export function workerRole(id: string, view: Scene): string {
   if (view.down.includes(id)) return "down";
   if (view.stateOf("Driver").lost.includes(id)) return "presumed dead";
@@ -58,35 +50,12 @@ export function workerRole(id: string, view: Scene): string {
   return isWiped ? "crashed earlier" : "";
 }
 
-/** `markOf` gives the mark of a stored partition, and `resultOf` that of one that the driver has received. */
+/** `markOf` gives the mark of a stored partition. */
 export function focusOf(
-  { lost, remade }: Partitions,
+  { remade }: Partitions,
   view: Scene,
   markOf: (partition: string) => string,
-  resultOf = markOf,
 ): BoardFocus | undefined {
-  const { job, results, where, lost: givenUp } = view.stateOf("Driver");
-  if (job === "failed") {
-    const worker = givenUp[0] ?? view.steps.findLast(({ kind }) => kind === "crash")?.node ?? "The worker";
-    const text = `${worker} had the only copy of its partition, and no recipe was kept for remaking it from the file.`;
-    const missing = [
-      ...new Set([...lost, ...Object.keys(where).filter((name) => givenUp.includes(where[name] ?? ""))]),
-    ];
-    return {
-      on:
-        view.settings.program === "logs" || missing.length === 0
-          ? ["Driver", ...missing.map(markOf)]
-          : missing.map(markOf),
-      title: "Losing one worker fails the whole job",
-      text,
-      violation: "fault",
-    };
-  }
-  if (!isResultCorrect(view)) {
-    const on = (view.rules.deterministic ? wrongResults(view, 0) : Object.keys(results)).map(resultOf);
-    const text = view.rules.deterministic ? "Records are missing from it." : "It mixes two different samples.";
-    return { on, title: "The result is wrong", text, violation: "fault" };
-  }
   const [partition, worker] = [...remade].at(-1) ?? [];
   if (!partition || !view.rules.lineage) return undefined;
   const text = `Spark kept its recipe (the lineage), so ${worker} just makes it again.`;

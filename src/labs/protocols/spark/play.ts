@@ -1,6 +1,7 @@
 // Free play: the user runs queries, and destroys the partitions that they need.
 import {
   describeObstacles,
+  formatCount,
   type FreePlay,
   joinList,
   type Move,
@@ -9,7 +10,7 @@ import {
   repairOf,
 } from "../lab-kit";
 import { narrowParent, programOf, rddOf } from "./lineage";
-import { isResultCorrect } from "./partitions";
+import { isResultCorrect } from "./properties";
 import { hdfs, type SparkTypes } from "./state";
 
 type Scene = PlayView<SparkTypes>;
@@ -43,7 +44,7 @@ function describeRecovery(partition: string, view: Scene): string {
     : `If a query needs it, it can be rebuilt from ${narrowParent(partition, view) ?? "one block of the input"} alone.`;
 }
 
-function situation(view: Scene): Outlook<Request> {
+function describeJob(view: Scene): Outlook<Request> {
   const { stateOf, connected, nodes } = view;
   const { job, target, where, lost } = stateOf("Driver");
   if (job === "failed")
@@ -52,6 +53,13 @@ function situation(view: Scene): Outlook<Request> {
       detail: "The driver lost a worker's partitions, and had no lineage from which to rebuild them.",
       tone: "bad",
       isOver: true,
+    };
+  if (!connected("Driver", "Driver"))
+    return {
+      headline: "No action can return without the driver.",
+      detail: "Lineage recovers from the loss of a worker, but not from that of the scheduler.",
+      tone: "warning",
+      offer: repairOf(view),
     };
   const excluded = lost.filter((id) => connected("Driver", id));
   const obstacles =
@@ -93,8 +101,17 @@ function situation(view: Scene): Outlook<Request> {
   };
 }
 
+export function situation(view: Scene): Outlook<Request> {
+  const { nodes, connected, stateOf } = view;
+  if (stateOf("Driver").job !== "running" && connected("Driver", "Driver")) return describeJob(view);
+  return { ...describeJob(view), blocks: !nodes.slice(1).some((id) => connected("Driver", id)), section: "§5.1" };
+}
+
+/** Whether the user's latest move was a query, after a crash, and that query has returned. */
+const hasQueried = ({ played, recent, stateOf }: Scene): boolean =>
+  played.some(({ kind }) => kind === "crash") && recent[0]?.kind === "request" && stateOf("Driver").job === "idle";
+
 export const play: FreePlay<SparkTypes> = {
-  situation,
   requests: (node, run) =>
     node === "Driver" && run.stateOf(node).job === "idle"
       ? programOf(run).targets.map((rdd) => ({ type: "collect", rdd }))
@@ -112,6 +129,10 @@ export const play: FreePlay<SparkTypes> = {
       lesson: "Spark remembers how each partition was made, so it needs no replica and rebuilds only what was lost.",
       settings: { program: "logs" },
       reached: (view) => view.stateOf("Driver").job === "idle" && rebuilt(view).length === 1,
+      failed: (view) =>
+        hasQueried(view)
+          ? `The query rebuilt ${formatCount(rebuilt(view).length, "partition")}, rather than one.`
+          : undefined,
       showMe: [{ kind: "crash", node: "W2" }, collect("times")],
     },
     wide: {
@@ -121,6 +142,8 @@ export const play: FreePlay<SparkTypes> = {
         "After a shuffle, each partition depends on all of its parent's partitions, so recovery is no longer local.",
       from: "figure-5#cached",
       reached: (view) => rebuilt(view).some((name) => rddOf(name, view).wide),
+      failed: (view) =>
+        hasQueried(view) ? "The query found all of B still in memory, so it shuffled nothing again." : undefined,
       showMe: [{ kind: "crash", node: "W3" }, collect("B")],
     },
   },

@@ -1,0 +1,103 @@
+// What replication guarantees to producers and consumers, and the history that it is judged on.
+import type { HistoryVariables, Invariant, Run, Snapshot } from "../lab-kit";
+import { brokersOf, hasPrefix, type KafkaTypes, type Log, type Promised } from "./partition";
+import { slotOf } from "./picture";
+import { messageName } from "./words";
+
+type Cluster = Run<KafkaTypes> & Snapshot<KafkaTypes>;
+
+/** Keeps the longest log of each epoch, unless an earlier epoch has promised as much. */
+const withPromise = (past: readonly Promised[], log: Log, epoch: number): readonly Promised[] =>
+  past.some((one) => hasPrefix(one.log, log))
+    ? past
+    : [...past.filter((one) => one.epoch !== epoch || !hasPrefix(log, one.log)), { log, epoch }];
+
+export const historyVariables: HistoryVariables<KafkaTypes> = {
+  commits: (past, { before, after: { role, log, hw, partition } }) =>
+    role === "leader" && hw > before.hw ? withPromise(past, log.slice(0, hw), partition.epoch) : past,
+  acks: (past, { request, settings, before, after: { log, partition } }) =>
+    request && settings.acks === "leader" && log.length > before.log.length
+      ? withPromise(past, log, partition.epoch)
+      : past,
+  exposed: (past, { after: { log, hw } }) => (hw > past.length ? [...past, ...log.slice(past.length, hw)] : past),
+};
+
+/** Finds a message that a leader lacks, although it was committed or acknowledged no later than the leader's epoch. */
+export function findLoss(kind: "commits" | "acks", { states }: Snapshot<KafkaTypes>) {
+  const all = Object.entries(states);
+  for (const [leader, { role, log, partition }] of all)
+    for (const [promiser, state] of role === "leader" ? all : [])
+      for (const promised of state[kind]) {
+        const offset = promised.log.findIndex((epoch, at) => log[at] !== epoch);
+        if (offset >= 0 && promised.epoch <= partition.epoch)
+          return { leader, promiser, offset, epoch: promised.log[offset] };
+      }
+  return undefined;
+}
+
+/** Finds a message below a broker's high watermark that differs from one that was committed there before. */
+function findConflict({ nodes, stateOf }: Cluster) {
+  for (const broker of brokersOf(nodes))
+    for (const other of brokersOf(nodes)) {
+      const { log, hw } = stateOf(broker);
+      const offset = stateOf(other).exposed.findIndex((epoch, at) => at < hw && log[at] !== epoch);
+      if (offset >= 0) return { broker, other, offset };
+    }
+  return undefined;
+}
+
+export const invariants: Readonly<Record<string, Invariant<KafkaTypes>>> = {
+  durable: {
+    title: "A leader has every message that was committed in an earlier epoch",
+    holds: (_, run) => !findLoss("commits", run),
+    violated: (_, run) => {
+      const loss = findLoss("commits", run);
+      if (!loss) return undefined;
+      const { leader, offset, epoch } = loss;
+      const name = `“${messageName(offset, epoch)}”`;
+      const holder = run.nodes.find((id) => run.stateOf(id).log[offset] === epoch);
+      const text = run.steps.some(({ stateOf }) => stateOf(leader).log[offset] === epoch)
+        ? `${leader} dropped its copy of ${name}, and then took over as leader.`
+        : `${name} was committed before ${leader} had a copy. Then ${leader} took over as leader.`;
+      return {
+        sentence: "The new leader lacks a committed message, which is therefore lost.",
+        callout: { title: "The committed message is lost", text },
+        on: (holder ? [leader, holder] : [leader]).map((id) => slotOf(id, offset, run.states)),
+        conflict: holder !== undefined,
+      };
+    },
+  },
+  acknowledged: {
+    title: "With acks=1, a new leader has every message that was acknowledged",
+    exercised: ({ acks }) => acks === "leader",
+    holds: (_, run) => !findLoss("acks", run),
+    violated: (_, run) => {
+      const loss = findLoss("acks", run);
+      if (!loss) return undefined;
+      const text = `“${messageName(loss.offset, loss.epoch)}” was acknowledged, but ${loss.leader} leads without it.`;
+      return {
+        sentence: "The producer was told that its message was stored, but the new leader does not have it.",
+        callout: { title: "An acknowledged message is lost", text },
+        on: [slotOf(loss.promiser, loss.offset, run.states)],
+      };
+    },
+  },
+  identical: {
+    title: "No offset ever holds two different committed messages",
+    holds: (_, run) => !findConflict(run),
+    violated: (_, run) => {
+      const conflict = findConflict(run);
+      if (!conflict) return undefined;
+      const { broker, other, offset } = conflict;
+      const isStillThere = run.stateOf(other).log[offset] === run.stateOf(other).exposed[offset];
+      return {
+        sentence: `Two different messages have been committed at offset ${offset}.`,
+        callout: isStillThere
+          ? { title: "The logs disagree", text: "Both messages count as committed." }
+          : { title: "The committed message is replaced", text: "Consumers may already have read the first." },
+        on: (isStillThere ? [broker, other] : [broker]).map((id) => slotOf(id, offset, run.states)),
+        conflict: isStillThere,
+      };
+    },
+  },
+};

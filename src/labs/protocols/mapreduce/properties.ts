@@ -1,0 +1,64 @@
+// What MapReduce guarantees in the presence of failures (§3.3).
+import { type HistoryVariables, type Invariant, joinList, type Run, type Snapshot } from "../lab-kit";
+import { inputSplits, type MapReduceTypes, pairId, sequentialOutputs } from "./job";
+
+type Cluster = Run<MapReduceTypes> & Snapshot<MapReduceTypes>;
+
+export const historyVariables: HistoryVariables<MapReduceTypes> = {
+  outdated: (past, { after, message, from }) =>
+    after.locations.filter(
+      ({ map, at }) =>
+        (message?.type === "Restarted" && at === from) || past.some((one) => one.map === map && one.at === at),
+    ),
+};
+
+/** Finds map output that the master counts on, although it is lost and its worker has failed a ping or restarted. */
+export function findLostOutput({ stateOf }: Snapshot<MapReduceTypes>) {
+  const { job, locations, failed, outdated } = stateOf("Master");
+  const doubtful = job === "running" ? [...locations.filter(({ at }) => failed.includes(at)), ...outdated] : [];
+  return doubtful.find(({ map, at }) => !(map in stateOf(at).disk));
+}
+
+const filesIn = ({ stateOf }: Cluster) => Object.entries(stateOf("GFS").output);
+const quoteFiles = (run: Cluster): string => joinList(filesIn(run).map(([, text]) => `“${text}”`));
+const findWrongFile = (run: Cluster): string | undefined =>
+  filesIn(run).find(([r, text]) => !sequentialOutputs(run).some((files) => files[Number(r)] === text))?.[0];
+
+export const invariants: Readonly<Record<string, Invariant<MapReduceTypes>>> = {
+  available: {
+    title: "The job never depends on map output that is known to be lost",
+    holds: (_, run) => !findLostOutput(run),
+    violated: (_, run) => {
+      const lost = findLostOutput(run);
+      if (!lost) return undefined;
+      const { map, at } = lost;
+      return {
+        sentence: "The job depends on map output that no longer exists.",
+        callout: {
+          title: "Lost work is never redone",
+          text: `${at}'s crash wiped its output, but the master still says “done”.`,
+        },
+        on: ["file 0", ...(inputSplits[map] ?? []).map((word) => pairId(at, map, word)), `task m${map}`],
+      };
+    },
+  },
+  eachFile: {
+    title: "Each output file is that of a sequential execution",
+    holds: (_, run) => findWrongFile(run) === undefined,
+    violated: (_, run) => ({
+      sentence: `The counts are wrong: the output is ${quoteFiles(run)}.`,
+      callout: { title: "The counts are wrong", text: "Each word of the input must count exactly once." },
+      on: [`file ${findWrongFile(run)}`],
+    }),
+  },
+  allFiles: {
+    title: "All output files come from the same sequential execution",
+    holds: (_, run) => sequentialOutputs(run).some((files) => filesIn(run).every(([r, text]) => files[+r] === text)),
+    violated: (_, run) => ({
+      sentence: `No sequential execution writes ${filesIn(run).length > 1 ? "both " : ""}${quoteFiles(run)}.`,
+      callout: { title: "The files do not belong together", text: "No single execution of the job writes them all." },
+      on: filesIn(run).map(([r]) => `file ${r}`),
+      conflict: filesIn(run).length > 1,
+    }),
+  },
+};

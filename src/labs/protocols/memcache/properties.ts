@@ -1,0 +1,91 @@
+// What leases, invalidations and remote markers achieve (§3.2.1, §4.1, §5), and the history that shows it.
+import type { HistoryVariables, Invariant, Snapshot } from "../lab-kit";
+import { type MemcacheTypes, type State, valueAt, valueName, versionOf, webServers } from "./cache";
+
+type Cluster = Snapshot<MemcacheTypes>;
+
+export const initialHistory = (self: string): Pick<State, "queried" | "ownWrites" | "markers"> => ({
+  ...(webServers.includes(self) && { queried: [] }),
+  ...(self === "Ann" && { ownWrites: { completed: 0, hasTimedOut: false, missed: null } }),
+  ...(self === "Pool" && { markers: { set: 0, lost: 0 } }),
+});
+
+export const historyVariables: HistoryVariables<MemcacheTypes> = {
+  queried: (past = [], { after: { token }, sent }) =>
+    token !== null && !past.includes(token) && sent.some(({ message }) => message.type === "Select")
+      ? [...past, token]
+      : past,
+  ownWrites: (past, { before, after, request, timer, message, from }) => {
+    if (!past) return past;
+    if (request?.type === "write") return { ...past, hasTimedOut: false };
+    if (timer !== undefined && before.phase === "mark") return { ...past, hasTimedOut: true };
+    if (before.phase === "idle" || after.phase !== "idle") return past;
+    if (message?.type === "Deleted" && !past.hasTimedOut) return { ...past, completed: after.version ?? 1 };
+    const read = message?.type === "Row" || (message?.type === "Hit" && from !== "Gutter") ? message.value : null;
+    return read !== null && versionOf(read) < past.completed
+      ? { ...past, missed: { wrote: past.completed, read } }
+      : past;
+  },
+  // As §5 admits, a crash or an earlier write's delete can remove a marker that is still needed.
+  markers: (past, { kind, before, message }) => {
+    if (!past) return past;
+    if (message?.type === "Mark") return { ...past, set: Math.max(past.set, message.version ?? 1) };
+    const isEarly = kind === "crash" || (message?.type === "Delete" && message.id + 1 < past.set);
+    return before.marker && isEarly ? { ...past, lost: past.set } : past;
+  },
+};
+
+/** Deletes that are bound for Gutter or the regional pool cannot repair Cache, so they do not count. */
+function isInvalidating({ states, stateOf }: Cluster): boolean {
+  const { phase } = stateOf("Ann");
+  const pending = Object.values(states).flatMap((state) => state.pending);
+  return phase === "update" || phase === "delete" || pending.includes("Cache") || pending.includes("Replica");
+}
+
+function findMissedWrite({ states, stateOf }: Cluster) {
+  const missed = stateOf("Ann").ownWrites?.missed;
+  return missed && missed.wrote > (states["Pool"]?.markers?.lost ?? 0) ? missed : undefined;
+}
+
+export const invariants: Readonly<Record<string, Invariant<MemcacheTypes>>> = {
+  fresh: {
+    title: "Once no invalidation is outstanding, Cache holds no stale value",
+    holds: (_, run) => {
+      const { value } = run.stateOf("Cache");
+      return value === null || value === run.stateOf("DB").value || isInvalidating(run);
+    },
+    violated: (_, { rules }) => ({
+      sentence: "Cache will keep serving the old value, because no delete is left to remove it.",
+      callout: {
+        title: "The cache keeps the old value",
+        text: rules.leases ? "No delete is left to remove it." : "It took a late copy without checking the lease.",
+      },
+      on: ["Cache value", "DB value"],
+      conflict: true,
+    }),
+  },
+  noHerd: {
+    title: "No two web servers query the database with the same lease token",
+    exercised: ({ writerReads }) => writerReads,
+    holds: (_, { stateOf }) => !stateOf("Ann").queried?.some((token) => stateOf("Bob").queried?.includes(token)),
+    violated: () => ({
+      sentence: "Both web servers query the database to refill the same key.",
+      callout: { title: "A thundering herd", text: "Every reader that misses queries the database." },
+      on: ["DB value", ...webServers],
+    }),
+  },
+  ownWrite: {
+    title: "A writer reads its own write, unless that write timed out or lost its marker, or the read hit Gutter",
+    exercised: ({ writerReads }) => writerReads,
+    holds: (_, run) => !findMissedWrite(run),
+    violated: (_, run) => {
+      const { wrote, read = "old" } = findMissedWrite(run) ?? {};
+      const text = `She wrote “${valueName(valueAt(wrote))}”, and then read “${valueName(read)}”.`;
+      return {
+        sentence: "Ann completed her write and then read the old value.",
+        callout: { title: "Ann misses her own write", text },
+        on: ["Ann", "DB value"],
+      };
+    },
+  },
+};

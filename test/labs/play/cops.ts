@@ -21,4 +21,14 @@ export const claims: readonly Claim<CopsTypes>[] = [
     ({ stateOf, connected }, client, node) => stateOf(client).operation !== null && !connected(client, node),
   ],
   [/is violated/, ({ rules }) => Object.values(rules).includes(false), { forbids: true }],
+  [
+    /^([WE]\d) (\w+): .*held back/,
+    ({ stateOf }, id, key) => stateOf(id).pending.some(({ entry }) => entry.key === key),
+    { picture: true },
+  ],
+  [
+    /^([WE]\d) (\w+): not here yet/,
+    ({ stateOf }, id, key) => stateOf(id).entries.every((entry) => entry.key !== key),
+    { picture: true },
+  ],
 ];

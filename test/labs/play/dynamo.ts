@@ -1,7 +1,8 @@
 import type { DynamoTypes } from "../../../src/labs/protocols/dynamo/state";
-import { type Claim, namesIn } from "./claims";
+import { articleA, type Claim, namesIn } from "./claims";
 
 export const claims: readonly Claim<DynamoTypes>[] = [
+  articleA,
   [
     /^(.+) have the same cart/,
     ({ stateOf }, list) =>
@@ -26,4 +27,27 @@ export const claims: readonly Claim<DynamoTypes>[] = [
   ],
   [/Nobody has written/, ({ operations }) => operations.every(({ kind }) => kind === "read"), { seed: 43 }],
   [/(\w) has crashed/, ({ down }, id) => down.includes(id), { seed: 25 }],
+  [
+    /^([A-G]): cut off/,
+    ({ nodes, connected }, id) => connected(id, id) && nodes.every((other) => other === id || !connected(id, other)),
+    { picture: true },
+  ],
+  [
+    /^([A-G]): behind/,
+    ({ states, stateOf }, id) =>
+      Object.values(states)
+        .flatMap(({ versions }) => versions)
+        .some(({ clock }) =>
+          stateOf(id).versions.every((own) =>
+            Object.entries(clock).some(([node, count]) => (own.clock[node] ?? 0) < count),
+          ),
+        ),
+    { picture: true },
+  ],
+  [
+    /^client: .*\| waiting/,
+    ({ inFlight, timers }) => inFlight.length + timers.filter(({ timer }) => timer === "answers").length > 0,
+    { picture: true },
+  ],
+  [/^client: .*\| no answer/, ({ operations }) => operations.at(-1)?.returned === undefined, { picture: true }],
 ];

@@ -2,9 +2,9 @@
 // This is COPS-GT, which keeps old versions and full dependency lists.
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { findInconsistentRead, findPrematureWrite, historyVariables, invariants } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
 import {
   checkDependencies,
   clients,
@@ -14,27 +14,10 @@ import {
   type CopsTypes,
   sortByVersion,
 } from "./store";
-import {
-  findDivergence,
-  findPrematureWrite,
-  formatVersion,
-  includesVersion,
-  isInWestDatacentre,
-  primaryFor,
-  replicate,
-  versionsToRefetch,
-} from "./store";
-import {
-  type Dependency,
-  findInconsistentReader,
-  satisfiesDependency,
-  sendOperation,
-  servers,
-  updateRetryTimer,
-  visibleEntry,
-} from "./store";
+import { formatVersion, includesVersion, isInWestDatacentre, primaryFor, replicate, versionsToRefetch } from "./store";
+import { type Dependency, satisfiesDependency, sendOperation, servers, updateRetryTimer, visibleEntry } from "./store";
 import { nextOperations } from "./workloads";
-import { joinList, protocol } from "../lab-kit";
+import { protocol } from "../lab-kit";
 
 const clockOf = ({ version }: Dependency) => Math.floor(version / 10);
 
@@ -115,9 +98,9 @@ export default protocol<CopsTypes>({
       protects: "snapshot",
       settings: { workload: "acl" },
       cause: (run) => {
-        const client = findInconsistentReader(run);
-        return client
-          ? `One of ${client}'s reads was answered before ${joinList(versionsToRefetch(run.stateOf(client).results).map(formatVersion))} was committed, and the other after a write that depends on it. Each answer was correct at the time, but the pair is not.`
+        const read = findInconsistentRead(run);
+        return read
+          ? `One of ${read.client}'s reads was answered before ${formatVersion(read.missed)} was committed, and the other after a write that depends on it. Each answer was correct at the time, but the pair is not.`
           : "";
       },
     },
@@ -133,6 +116,7 @@ export default protocol<CopsTypes>({
     operation: null,
     reads: [],
     results: [],
+    causality: { seen: [], causes: {} },
   }),
   onStart: updateRetryTimer,
   requests: (s, self, { settings }) =>
@@ -215,38 +199,8 @@ export default protocol<CopsTypes>({
     return updateRetryTimer(s, here);
   },
 
-  invariants: {
-    causal: {
-      title: "A datacentre that shows a write also shows its dependencies, or later versions of them",
-      holds: (_, run) => !findPrematureWrite(run),
-      violated: (_, run) => {
-        const early = findPrematureWrite(run);
-        if (!early) return "";
-        const { node, entry, missing } = early;
-        return `${isInWestDatacentre(node) ? "Alice" : "Bob"} can read ${formatVersion(entry)}, but not ${formatVersion(missing)}, on which it depends.`;
-      },
-    },
-    convergent: {
-      title: "Once replication has finished, both datacentres show the same versions",
-      holds: (_, run) => !findDivergence(run),
-      violated: (_, run) => {
-        const divergence = findDivergence(run);
-        if (!divergence) return "";
-        const { west, east } = divergence;
-        return `Replication has finished, but the ${west.key} is “${west.value}” in the west and “${east.value}” in the east.`;
-      },
-    },
-    snapshot: {
-      title: "A get transaction returns a causally consistent set of versions",
-      holds: (_, run) => !findInconsistentReader(run),
-      violated: (_, run) => {
-        const client = findInconsistentReader(run);
-        if (!client) return "";
-        return `${client} sees ${joinList(run.stateOf(client).results.map(({ key, value }) => `the ${key} “${value}”`))}, which do not belong together.`;
-      },
-      exercised: ({ workload }) => workload === "acl" || workload === "free",
-    },
-  },
+  historyVariables,
+  invariants,
   reachable: {
     replicated: {
       title: "Two writes reach both datacentres",
@@ -271,7 +225,7 @@ export default protocol<CopsTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["photo", "conflict", "transaction"],

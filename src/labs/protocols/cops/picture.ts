@@ -1,14 +1,23 @@
 // Two datacentres, with a cell for each key. Below them, each client's screen shows what it last read or wrote.
 import { type Board, type BoardArrow, type BoardFocus, type CellMark, draw, joinList, type View } from "../lab-kit";
-import { clients, type CopsTypes, type Entry, findDivergence, findInconsistentReader } from "./store";
-import { findPrematureWrite, formatVersion, isInWestDatacentre, primaryFor, servers } from "./store";
-import { includesVersion, versionsToRefetch, visibleEntry, type Write } from "./store";
+import { findPrematureWrite } from "./properties";
+import {
+  clients,
+  type CopsTypes,
+  type Entry,
+  formatVersion,
+  includesVersion,
+  isInWestDatacentre,
+  primaryFor,
+  replica,
+  servers,
+  slot,
+  visibleEntry,
+  type Write,
+} from "./store";
 import { keysOf } from "./workloads";
 
 const { board, callout, cell, column, person, row, server, space } = draw;
-
-const slot = (node: string, key: string) => `${node} ${key}`;
-const replica = (key: string, near: string) => slot(primaryFor(key, isInWestDatacentre(near)), key);
 
 const looks: Readonly<Record<string, Partial<CellMark>>> = {
   coast: { icon: "photo" },
@@ -31,33 +40,6 @@ const overtakings = ({ steps }: View<CopsTypes>) =>
 
 function focus(view: View<CopsTypes>): BoardFocus | undefined {
   const { stateOf } = view;
-  const early = findPrematureWrite(view);
-  if (early) {
-    const [{ key }, missing] = [early.entry, early.missing.key];
-    const text = `The ${key} became visible before the ${missing}.`;
-    return {
-      on: [slot(early.node, key), replica(missing, early.node)],
-      violation: "fault",
-      title: "A broken link",
-      text,
-    };
-  }
-  const key = findDivergence(view)?.west.key;
-  if (key) {
-    const [title, text] = ["They disagree for good", "Replication has finished, so nothing will repair this."];
-    return { on: [replica(key, "E1"), replica(key, "W1")], violation: "conflict", title, text };
-  }
-  const reader = findInconsistentReader(view);
-  if (reader) {
-    const [stale] = versionsToRefetch(stateOf(reader).results);
-    const on = stateOf(reader).results.map((one) => slot(reader, one.key));
-    return {
-      on,
-      violation: "fault",
-      title: "These do not match",
-      text: `The ${stale?.key} is too old.`,
-    };
-  }
   for (const node of servers)
     for (const { entry, needs } of stateOf(node).pending) {
       const awaited = joinList([...new Set(needs.map((need) => `the ${need.key}`))]);
@@ -138,7 +120,7 @@ export function picture(_: unknown, view: View<CopsTypes>): Board<CopsTypes["mes
     const visible = visibleEntry(stateOf(node), key);
     const held = stateOf(node).pending.findLast(({ entry }) => entry.key === key)?.entry;
     const [id, size] = [slot(node, key), isAlone ? "large" : "medium"] as const;
-    if (held) return cell(id, { ...content(held), detail: "arrived first", size, state: "pending" });
+    if (held) return cell(id, { ...content(held), detail: "held back", size, state: "pending" });
     if (visible.version > 0) return cell(id, { detail: formatVersion(visible), ...content(visible), size });
     const text = visible.value !== "not found" ? visible.value : isWritten(key) ? "not here yet" : `no ${key}`;
     return cell(id, { size, state: "empty", text });

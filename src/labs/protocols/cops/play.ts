@@ -84,7 +84,25 @@ function describeReplication(view: Scene): Outlook<Operation> {
   };
 }
 
-function situation(view: Scene): Outlook<Operation> {
+/** Lists the two ends of every unanswered call. */
+const openCalls = ({ stateOf, down }: Scene) =>
+  [...clients.filter((id) => !down.includes(id)), ...servers].flatMap((from) => {
+    const [{ operation, reads, pending, queue }, west] = [stateOf(from), isInWestDatacentre(from)];
+    const local = [...(operation?.type === "put" ? [operation] : reads), ...pending.flatMap(({ needs }) => needs)];
+    const ends = [...local.map(({ key }) => primaryFor(key, west)), ...queue.map(({ key }) => primaryFor(key, !west))];
+    return ends.map((to) => [from, to] as const);
+  });
+
+/** Only a partition blocks COPS. A crashed node stands for a chain, in which another replica would take over. */
+function findWait(view: Scene): Pick<Outlook, "blocks" | "section" | "settings"> | undefined {
+  const calls = openCalls(view);
+  if (calls.length === 0) return undefined;
+  const broken = calls.find(([from, to]) => !view.connected(from, to));
+  if (broken) return { blocks: !broken.some((id) => view.down.includes(id)), section: "§5.2" };
+  return { blocks: false, ...(!view.settings.retries && { settings: { retries: true } }) };
+}
+
+export function situation(view: Scene): Outlook<Operation> {
   const { stateOf, connected, recent } = view;
   for (const client of clients) {
     const { operation, reads } = stateOf(client);
@@ -98,6 +116,7 @@ function situation(view: Scene): Outlook<Operation> {
         detail: `Each node stands for a whole chain of replicas, so no other can take over.${describeObstacles(view, client, [client, node])}`,
         tone: "warning",
         offer: repairAmong(view, [client, node]),
+        ...findWait(view),
       };
   }
   const reader = recent.findLast(({ message }) => message?.type === "Value")?.node;
@@ -107,8 +126,15 @@ function situation(view: Scene): Outlook<Operation> {
       ? `${reader} read ${joinList(results.map(({ key, value }) => `“${value}” for the ${key}`))}.`
       : "";
   const obstacles = links.map((link) => describeObstacles(view, link[0], link)).join("");
+  const queued = servers.some((id) => stateOf(id).queue.length > 0) && obstacles;
+  const replication = queued ? " Each datacentre serves its own clients while replication waits." : "";
   const repair = read ? repairOf(view) : undefined;
-  return { ...describeReplication(view), detail: (read + obstacles).trim(), ...(repair && { offer: repair }) };
+  return {
+    ...describeReplication(view),
+    detail: (read + obstacles + replication).trim(),
+    ...(repair && { offer: repair }),
+    ...findWait(view),
+  };
 }
 
 /** Returns whether the latest write has reached both datacentres, and neither shows it. */
@@ -138,7 +164,6 @@ function label(move: Move<Operation>): string | undefined {
 }
 
 export const play: FreePlay<CopsTypes> = {
-  situation,
   requests,
   from: "photo#0",
   settings: ["workload"],
@@ -161,6 +186,14 @@ export const play: FreePlay<CopsTypes> = {
         stateOf("E2").pending.some(({ needs }) =>
           needs.some(({ key, version }) => key === "photo" && !includesVersion(stateOf("E1").entries, version)),
         ),
+      failed: ({ recent, stateOf }) => {
+        const album = stateOf("E2").entries.at(-1);
+        if (!album || !recent.some(({ node, message }) => node === "E2" && message?.type === "PutAfter"))
+          return undefined;
+        return album.deps.some(({ key }) => key === "photo")
+          ? "The photo was already in the east when the album arrived."
+          : "The album depends on no photo, because its writer had not seen one.";
+      },
       showMe: [
         { kind: "isolate", node: "W1" },
         ask("Alice", put("photo", "coast")),
@@ -173,6 +206,10 @@ export const play: FreePlay<CopsTypes> = {
       lesson: "Causality does not order concurrent writes, so “last” only means the higher version number.",
       from: "conflict#0",
       reached: hasLastWriteLost,
+      failed: (view) =>
+        view.played.filter(({ request }) => request?.type === "put").length > 1 && openCalls(view).length === 0
+          ? "The last write also had the highest version number, so it won."
+          : undefined,
       showMe: [
         { kind: "cut", links },
         ask("Bob", put("event", "8 pm")),

@@ -1,5 +1,5 @@
 // The state and messages of COPS-GT, and what clients and storage nodes do with dependencies.
-import type { Context, Snapshot } from "../lab-kit";
+import type { Context } from "../lab-kit";
 
 /** A version number is ten times the Lamport clock plus the node's identifier. Version 0 is a key's initial value. */
 export interface Dependency {
@@ -37,6 +37,11 @@ export interface CopsTypes {
     readonly reads: readonly Dependency[];
     /** The current get's results so far, or those of the last operation if it was a get. */
     readonly results: readonly Entry[];
+    /** A history variable: the writes that a client has made or read, and those that preceded each of its own. */
+    readonly causality: {
+      readonly seen: readonly string[];
+      readonly causes: Readonly<Record<string, readonly string[]>>;
+    };
   };
   message:
     | { readonly type: "Put"; readonly write: Write }
@@ -59,6 +64,10 @@ const retryInterval = 1500;
 
 export const isInWestDatacentre = (node: string) => node === "Alice" || node.startsWith("W");
 export const primaryFor = (key: string, west: boolean) => `${west ? "W" : "E"}${key === "album" ? 2 : 1}`;
+/** The id of a key's cell at a node, in the picture. */
+export const slot = (node: string, key: string) => `${node} ${key}`;
+/** The cell of a key in the same datacentre as `near`. */
+export const replica = (key: string, near: string) => slot(primaryFor(key, isInWestDatacentre(near)), key);
 export const includesVersion = (list: readonly Dependency[], version: number) =>
   list.some((one) => one.version === version);
 export const sortByVersion = <T extends Dependency>(list: readonly T[]) =>
@@ -161,32 +170,3 @@ export function commitReadyWrites(s: State, here: Here): State {
   }
   return updateRetryTimer(next, here);
 }
-
-/** A committed write whose datacentre shows neither one of its dependencies nor a later version of that key. */
-export function findPrematureWrite({ stateOf }: Snapshot<CopsTypes>) {
-  for (const node of servers)
-    for (const entry of stateOf(node).entries) {
-      const missing = entry.deps.find(
-        ({ key, version }) => visibleEntry(stateOf(primaryFor(key, isInWestDatacentre(node))), key).version < version,
-      );
-      if (missing) return { node, entry, missing };
-    }
-  return undefined;
-}
-
-/** The versions of a key that the two datacentres show, if they differ although replication has finished. */
-export function findDivergence({ stateOf }: Snapshot<CopsTypes>) {
-  if (servers.some((node) => stateOf(node).queue.length > 0)) return undefined;
-  for (const { key } of [...stateOf("W1").entries, ...stateOf("W2").entries]) {
-    const [west, east] = [
-      visibleEntry(stateOf(primaryFor(key, true)), key),
-      visibleEntry(stateOf(primaryFor(key, false)), key),
-    ];
-    if (west.version !== east.version) return { west, east };
-  }
-  return undefined;
-}
-
-/** The client whose last get returned versions that do not belong together. */
-export const findInconsistentReader = ({ stateOf }: Snapshot<CopsTypes>) =>
-  clients.find((client) => stateOf(client).operation === null && versionsToRefetch(stateOf(client).results).length > 0);

@@ -102,7 +102,7 @@ function completeWrite(node: DynamoNode, operation: Operation, here: Context): D
   if (operation.done) return { ...node, operation };
   const { heard } = operation;
   const reason = (): Phrase =>
-    phrase`A write needs W = ${quorumSize(operation, here)} of the copies, and ${nodeList(heard)} ${heard.length === 1 ? "has" : "have"} stored it.`;
+    phrase`Each write needs W = ${quorumSize(operation, here)} of the copies, and ${nodeList(heard)} ${heard.length === 1 ? "has" : "have"} stored it.`;
   here.respond(null, clientOf(here.self, node.nth));
   here.explain(reason, { section: "§4.5", rule: "overlap" });
   return { ...node, operation: { ...operation, done: true } };
@@ -157,7 +157,7 @@ export function askFallbackNodes(node: DynamoNode, here: Context): DynamoNode {
   }
   const reason = (): Phrase =>
     targets.some((id) => !operation.asked.includes(id))
-      ? phrase`A sloppy quorum uses the first ${replicaCount} healthy nodes on the preference list.`
+      ? phrase`The sloppy quorum uses the first ${replicaCount} healthy nodes on the preference list.`
       : phrase`Every node on the preference list has been tried.`;
   if (untried.length > silent.length) here.setTimer("answers", replyTimeout);
   here.explain(reason, { section: "§4.6", rule: "usual" });

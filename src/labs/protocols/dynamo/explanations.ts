@@ -8,6 +8,8 @@ import {
   type Phrase,
   type Trace,
   valueRef,
+  type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
 import type { DynamoTypes, Request, Rules } from "./state";
@@ -50,7 +52,7 @@ function recordWrite(additions: Map<string, string>, client: string, input: stri
   else for (const [writer, item] of additions) if (input === `${removalPrefix}${item}`) additions.delete(writer);
 }
 
-export function omittedIn({ operations }: State): string | undefined {
+function omittedIn({ operations }: State): string | undefined {
   const events: ClientEvent[] = [];
   for (const { process: client, object, kind, input, output = null, invoked, returned } of operations) {
     events[invoked] = { type: "call", client, object, kind: kind === "read" ? kind : "write", input };
@@ -59,11 +61,20 @@ export function omittedIn({ operations }: State): string | undefined {
   return findOmittedItem(Object.values(events));
 }
 
-export function describeStaleRead(world: State): Phrase {
-  const item = omittedIn(world);
-  return item === undefined
-    ? []
-    : phrase`A client read a cart without the ${valueRef(item)}, although the write that added it had completed.`;
+export function reportStaleRead(run: Violation<DynamoTypes>): ViolationReport | undefined {
+  const item = omittedIn(run);
+  if (item === undefined) return undefined;
+  const reader = run.steps.find((step) => step.recorded.length > 0 && omittedIn(step) !== undefined)?.node;
+  return {
+    sentence: phrase`The client read a cart without the ${valueRef(item)}, although the write that added it had completed.`,
+    callout: {
+      title: "The read misses a saved write",
+      text: run.rules.clocks
+        ? `The ${item} was saved, but had not reached ${reader}.`
+        : `The cart with the ${item} was discarded.`,
+    },
+    on: [`${reader} cart 0`],
+  };
 }
 
 /** Names the nodes that held the omitted item and those that served the read. */

@@ -1,21 +1,20 @@
-// Describes the violations of a gRPC call and explains their causes.
+// Explains the causes of the violations of a gRPC call.
 import { type Counterexample, phrase, type Phrase, type Trace, valueRef, type World } from "../lab-kit";
-import type { Client, GrpcNode, GrpcTypes, Rules, Server } from "./state";
+import { type Client, type GrpcNode, type GrpcTypes, type Rules, serversIn } from "./state";
 
 type GrpcWorld = World<GrpcTypes>;
 
 const statesIn = (world: GrpcWorld): readonly GrpcNode[] => Object.values(world.states);
 const clientIn = (world: GrpcWorld): Client | undefined =>
   statesIn(world).find((state): state is Client => state.role === "client");
-const serverIn = (world: GrpcWorld): Server | undefined =>
-  statesIn(world).find((state): state is Server => state.role === "server");
 const callsIn = (world: GrpcWorld) => clientIn(world)?.calls ?? [];
 const firstDuplicate = <T>(all: readonly T[]): T | undefined => all.find((one, at) => all.indexOf(one) !== at);
 
 export const timesInWords = (times: number): string => (times === 2 ? "twice" : `${times} times`);
 
-const paidTwice = (world: GrpcWorld): number => (serverIn(world)?.paid ?? []).findIndex((times) => times > 1);
-const partTwice = (world: GrpcWorld): string =>
+export const paymentInProgressTwice = (states: readonly GrpcNode[]): number | undefined =>
+  firstDuplicate(serversIn(states).flatMap(({ streams }) => streams.map(({ payment }) => payment)));
+export const partTwice = (world: GrpcWorld): string =>
   describeData(callsIn(world).flatMap(({ answers }) => firstDuplicate(answers) ?? [])[0] ?? "");
 
 /**
@@ -25,31 +24,6 @@ export const dataLabel = (text: string): string => text.replace(/^pay (?=\d)/, "
 
 export const describeData = (text: string): string =>
   text === "paid" ? "the response “paid”" : dataLabel(text).replace(/^part \d+$/, "$& of the response");
-
-const countPhrase = (count: number, what: string): Phrase =>
-  phrase`${valueRef(count)} ${what}${count === 1 ? "" : "s"}`;
-
-export const violations = {
-  once: (world: GrpcWorld): Phrase => {
-    const at = paidTwice(world);
-    return phrase`The customer was charged ${timesInWords(serverIn(world)?.paid[at] ?? 0)} for the same payment.`;
-  },
-  twice: (world: GrpcWorld): Phrase => phrase`The application got ${valueRef(partTwice(world))} twice.`,
-  ends: (world: GrpcWorld): Phrase => {
-    const statuses = callsIn(world).find((call) => call.told.length > 1)?.told ?? [];
-    return phrase`The application was told ${valueRef(statuses.join(" and then "))} for the same call.`;
-  },
-  room: (world: GrpcWorld): Phrase => {
-    const sent = Math.max(0, ...callsIn(world).flatMap(({ attempts }) => attempts.map(({ unread }) => unread)));
-    return phrase`The client sent ${valueRef(sent)} messages, more than the server's window allows.`;
-  },
-  load: (world: GrpcWorld): Phrase =>
-    phrase`The client retried against a failing server with only ${countPhrase(clientIn(world)?.tokens ?? 0, "token")} left.`,
-  work: (world: GrpcWorld): Phrase => {
-    const payment = firstDuplicate((serverIn(world)?.streams ?? []).map((stream) => stream.payment)) ?? 0;
-    return phrase`The server is working on payment ${valueRef(payment + 1)} twice at the same time.`;
-  },
-} as const;
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<GrpcTypes>) => Phrase>> = {
   number: (run) => {
@@ -81,7 +55,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<GrpcTypes>) => 
   },
   last: (last) => {
     const message = last.missed[0]?.message;
-    const payment = firstDuplicate((serverIn(last)?.streams ?? []).map((stream) => stream.payment));
+    const payment = paymentInProgressTwice(statesIn(last));
     if (message?.type !== "GOAWAY" || payment === undefined) return [];
     return phrase`The server closed the connection and named stream ${valueRef(
       message.stream,
@@ -103,7 +77,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<GrpcTypes>) => 
     )}. Then the server's status arrived, and the application was told ${valueRef(second)} as well.`;
   },
   window: (last) => {
-    const sent = Math.max(0, ...callsIn(last).flatMap(({ attempts }) => attempts.map(({ unread }) => unread)));
+    const sent = clientIn(last)?.overrun ?? 0;
     return phrase`The client sent all ${valueRef(
       sent,
     )} messages at once, instead of waiting for the server to read one and send a window update.`;

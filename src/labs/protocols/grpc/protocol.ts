@@ -10,7 +10,15 @@ const receive = (state: GrpcNode, message: Message, _: string, here: Context): G
 export const handlers: Pick<Definition<GrpcTypes>, "init" | "requests" | "onRequest" | "onTimer" | "onMessage"> = {
   init: (self, { settings }) =>
     self === client
-      ? { role: "client", calls: [], nextStream: 1, tokens: settings.tokens > 0 ? settings.tokens : null }
+      ? {
+          role: "client",
+          calls: [],
+          nextStream: 1,
+          tokens: settings.tokens > 0 ? settings.tokens : null,
+          unacknowledged: {},
+          overrun: 0,
+          allowance: { tokens: settings.tokens, isExceeded: false },
+        }
       : {
           role: "server",
           streams: [],

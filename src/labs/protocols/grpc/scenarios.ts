@@ -1,7 +1,6 @@
 // The scenarios of the gRPC simulation.
 import { receives, request, type Scenario, sends, type Step, sum, type World } from "../lab-kit";
-import { callsIn, clientsIn, serversIn } from "./properties";
-import { client, type GrpcTypes, type Request, server } from "./state";
+import { callsIn, client, clientsIn, type GrpcTypes, type Request, server, serversIn } from "./state";
 
 type GrpcWorld = World<GrpcTypes>;
 type GrpcStep = Step<GrpcTypes>;

@@ -1,8 +1,7 @@
 // One sentence about the latest payment: what happened to the card, and what the client knows.
-import { type Move, type Outlook, type PlayView, repairOf } from "../lab-kit";
+import { type Move, type Outlook, type PlayView, repairOf, runningNodes } from "../lab-kit";
 import { timesInWords } from "./explanations";
-import { callsIn, serversIn } from "./properties";
-import { type Call, client, type GrpcTypes, type Request, server } from "./state";
+import { type Call, callsIn, client, type GrpcTypes, hasEnded, type Request, server, serversIn } from "./state";
 
 type GrpcView = PlayView<GrpcTypes>;
 
@@ -44,7 +43,7 @@ function openCall(call: Call, view: GrpcView): Outlook<Request> {
   };
 }
 
-export function situation(view: GrpcView): Outlook<Request> {
+function describePayment(view: GrpcView): Outlook<Request> {
   const call = callsIn(Object.values(view.states)).at(-1);
   if (!call) return { headline: "The client has not made a payment yet.", offer: repairOf(view) ?? clientMove("call") };
   const [charges, [status, second]] = [chargesFor(call, view), call.told];
@@ -80,4 +79,13 @@ export function situation(view: GrpcView): Outlook<Request> {
     tone: "warning",
     offer,
   };
+}
+
+export function situation(view: GrpcView): Outlook<Request> {
+  const [outlook, running] = [describePayment(view), runningNodes(view).map(([, state]) => state)];
+  // A call that is still open at rest has lost its deadline in a crash.
+  if (!callsIn(running).every(hasEnded)) return { ...outlook, blocks: true };
+  if (!view.isAtRest || serversIn(running).every(({ streams }) => streams.length === 0)) return outlook;
+  const reason = "The server still has an open stream, because here it enforces no deadline and sends no pings.";
+  return { ...outlook, detail: `${outlook.detail ?? ""} ${reason}`.trim(), blocks: false };
 }

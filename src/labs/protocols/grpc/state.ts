@@ -32,6 +32,13 @@ export interface Client {
   readonly nextStream: number;
   /** The remaining retry tokens, or null if throttling is off. */
   readonly tokens: number | null;
+  // History variables.
+  /** For each stream that is still sending, the messages for which no window update has arrived. */
+  readonly unacknowledged: Readonly<Record<number, number>>;
+  /** The most that a stream has had, if that was more than the window allows, and otherwise 0. */
+  readonly overrun: number;
+  /** The tokens that A6 leaves the client, and whether it has repeated a request with half of them or fewer. */
+  readonly allowance: { readonly tokens: number; readonly isExceeded: boolean };
 }
 
 export interface Stream {
@@ -114,6 +121,13 @@ export const tokenRatio = 0.1;
 /** The number of messages in a request and in a response. */
 export const requestMessageCount = ({ kind }: Settings): number => (kind === "client" || kind === "both" ? 3 : 1);
 export const responseMessageCount = ({ kind }: Settings): number => (kind === "server" || kind === "both" ? 3 : 1);
+
+export const clientsIn = (states: readonly GrpcNode[]): readonly Client[] =>
+  states.flatMap((state) => (state.role === "client" ? [state] : []));
+export const callsIn = (states: readonly GrpcNode[]): readonly Call[] =>
+  clientsIn(states).flatMap(({ calls }) => calls);
+export const serversIn = (states: readonly GrpcNode[]): readonly Server[] =>
+  states.flatMap((state) => (state.role === "server" ? [state] : []));
 
 export const lastCall = ({ calls }: Client): Call | undefined => calls.at(-1);
 export const hasEnded = ({ told }: Call): boolean => told.length > 0;

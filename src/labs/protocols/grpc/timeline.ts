@@ -1,7 +1,6 @@
 // Reads a run as a sequence diagram: where each step lies on the time axis, and what has happened up to now.
 import { clamp, type Step, sum } from "../lab-kit";
-import { callsIn, serversIn } from "./properties";
-import type { GrpcTypes, Server, Status } from "./state";
+import { callsIn, type GrpcTypes, type Server, serversIn, type Status } from "./state";
 
 type GrpcStep = Step<GrpcTypes>;
 

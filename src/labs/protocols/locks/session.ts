@@ -30,7 +30,7 @@ export interface State {
 }
 
 /** One client's turn at the lock. */
-export interface Tenure {
+interface Tenure {
   readonly client: string;
   readonly generation: number;
 }

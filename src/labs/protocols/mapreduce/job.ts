@@ -6,7 +6,7 @@ interface Task {
   readonly on: readonly string[];
   readonly completed: boolean;
 }
-export interface RegionLocation {
+interface RegionLocation {
   readonly map: number;
   readonly at: string;
 }

@@ -1,6 +1,6 @@
 // What MapReduce guarantees in the presence of failures (§3.3).
 import { type HistoryVariables, type Invariant, joinList, type Run, type Snapshot } from "../lab-kit";
-import { inputSplits, type MapReduceTypes, pairId, sequentialOutputs } from "./job";
+import { inputSplits, type MapReduceTypes, pairId, sequentialOutputs, type State } from "./job";
 
 type Cluster = Run<MapReduceTypes> & Snapshot<MapReduceTypes>;
 
@@ -13,7 +13,7 @@ export const historyVariables: HistoryVariables<MapReduceTypes> = {
 };
 
 /** Finds map output that the master counts on, although it is lost and its worker has failed a ping or restarted. */
-export function findLostOutput({ stateOf }: Snapshot<MapReduceTypes>) {
+export function findLostOutput({ stateOf }: Snapshot<MapReduceTypes>): State["locations"][number] | undefined {
   const { job, locations, failed, outdated } = stateOf("Master");
   const doubtful = job === "running" ? [...locations.filter(({ at }) => failed.includes(at)), ...outdated] : [];
   return doubtful.find(({ map, at }) => !(map in stateOf(at).disk));

@@ -2,7 +2,7 @@
 import type { Context, Run } from "../lab-kit";
 
 /** The initial value, the first write, or the version number of a later write. */
-export type Value = "old" | "new" | number;
+type Value = "old" | "new" | number;
 /** The reply that a web server is waiting for. */
 type AwaitedReply = "idle" | "get" | "wait" | "gutter" | "check" | "select" | "mark" | "update" | "delete";
 type Call = "Get" | "Select" | "Update" | "Mark" | "Check" | "Delete";

@@ -1,57 +1,23 @@
-// Says what went wrong with an order and why, and tabulates how each program reads it.
-import { joinList, type Phrase, phrase, type Run, type Table, type TableCell, valueRef } from "../lab-kit";
-import {
-  type Field,
-  findField,
-  misreadFields,
-  missingFields,
-  type Program,
-  programs,
-  type RolloutTypes,
-  type Rules,
-  type State,
-} from "./state";
-
-export const quoted = (fields: readonly Field[]): string => joinList(fields.map(({ name }) => `“${name}”`));
-
-export function describeViolation(property: string, { order, ...state }: State): Phrase {
-  const [found] = programs.flatMap((program) =>
-    property === "meaning"
-      ? misreadFields(state[program], order).map(
-          ([writtenAs, readAs]) => phrase`The ${program} reads the order's “${writtenAs}” as “${readAs}”.`,
-        )
-      : missingFields(state[program], order).map(
-          ({ name }) => phrase`The ${program} rejects the order, which has no “${name}” field.`,
-        ),
-  );
-  return property === "kept"
-    ? phrase`The office silently dropped ${quoted(order.filter(({ lost }) => lost))} from the order.`
-    : (found ?? []);
-}
+// Says why an order went wrong, and tabulates how each program reads it.
+import { type Phrase, phrase, type Run, type Table, type TableCell, valueRef } from "../lab-kit";
+import { findMisreading, findRejection, lostFields } from "./properties";
+import { findField, type Program, programs, type RolloutTypes, type Rules, type State } from "./state";
 
 export const causes: Readonly<Record<Rules, (state: State) => Phrase>> = {
   reserved: (last) => {
-    const { order, ...state } = last;
-    const [found] = programs.flatMap((program) =>
-      misreadFields(state[program], order).map(([writtenAs, readAs]) => ({ program, was: writtenAs, is: readAs })),
-    );
-    const number = order.find(({ name }) => name === found?.was)?.number;
-    if (!found || number === undefined) return [];
-    const { program, was, is } = found;
+    const found = findMisreading(last);
+    if (!found) return [];
+    const { program, number, was, is } = found;
     return phrase`You deleted “${was}”, and the new field “${is}” reused its number, ${valueRef(number)}. The stored order still has “${was}” under that number, so the updated ${program} reads it as “${is}”.`;
   },
   unknown: (last) => {
-    const lost = last.order.filter((field) => field.lost);
-    const [field] = lost;
+    const [field] = lostFields(last);
     return field
       ? phrase`The office did not know the field “${field.name}” when it changed the order. It saved only the fields in its own schema, so “${field.name}” was lost.`
       : [];
   },
   optional: (last) => {
-    const { order, ...state } = last;
-    const [found] = programs.flatMap((program) =>
-      missingFields(state[program], order).map(({ name }) => ({ program, name })),
-    );
+    const found = findRejection(last, false);
     return found
       ? phrase`You added the field “${found.name}” and updated the ${found.program}. The stored order predates that field, and every field is required, so the ${found.program} cannot read it.`
       : [];

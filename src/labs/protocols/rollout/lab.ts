@@ -1,19 +1,10 @@
 // Protobuf schema evolution with one stored message and two programs that are updated separately. Follows the proto3
 // language guide and best practices (protobuf.dev).
-import {
-  type Context,
-  type Invariant,
-  phrase,
-  type Planned,
-  protocol,
-  request,
-  ruleRef,
-  type Step,
-  valueRef,
-} from "../lab-kit";
-import { causes, describeViolation, quoted, readings } from "./explanations";
+import { type Context, phrase, type Planned, protocol, request, ruleRef, type Step, valueRef } from "../lab-kit";
+import { causes, readings } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
+import { historyVariables, invariants } from "./properties";
 import {
   type Action,
   addableFieldNames,
@@ -21,8 +12,8 @@ import {
   initialFields,
   isUpToDate,
   misreadFields,
-  missingFields,
   programs,
+  quoted,
   type RolloutTypes,
   type State,
   system,
@@ -78,16 +69,6 @@ function saveOrder(state: State, here: Context<RolloutTypes>): State {
   return { ...state, order: state.order.map((field) => (unknown.includes(field) ? { ...field, lost: true } : field)) };
 }
 
-const invariant = (
-  id: string,
-  title: string,
-  holds: (state: State, isOptional: boolean) => boolean,
-): Invariant<RolloutTypes> => ({
-  title,
-  holds: (_, { stateOf, rules }) => holds(stateOf(system), rules.optional),
-  violated: (_, { stateOf }) => describeViolation(id, stateOf(system)),
-});
-
 const inTurn = (...actions: readonly Action[]): readonly Planned<RolloutTypes["request"]>[] =>
   actions.map((type, at) => request(at, system, { type }));
 const does = (action: Action) => (step: Step<RolloutTypes>) => step.request?.type === action;
@@ -138,6 +119,7 @@ export default protocol<RolloutTypes>({
     shop: initialFields,
     office: initialFields,
     order: initialFields,
+    written: initialFields,
   }),
   requests(state, _, { settings }) {
     const has = (field: string): boolean => state.schema.some(({ name }) => name === field);
@@ -168,22 +150,8 @@ export default protocol<RolloutTypes>({
     }
   },
   onMessage: {},
-  invariants: {
-    meaning: invariant("meaning", "No field is mistaken for another", (state) =>
-      programs.every((program) => misreadFields(state[program], state.order).length === 0),
-    ),
-    kept: invariant(
-      "kept",
-      "No field is lost when an order is changed",
-      ({ order }) => !order.some(({ lost }) => lost),
-    ),
-    readable: invariant(
-      "readable",
-      "Every program can read every order",
-      (state, isOptional) =>
-        isOptional || programs.every((program) => missingFields(state[program], state.order).length === 0),
-    ),
-  },
+  historyVariables,
+  invariants,
   reachable: {
     added: {
       title: "An order has a new field",
@@ -195,6 +163,7 @@ export default protocol<RolloutTypes>({
   tints: ["paid", "discount", "gift"],
   exhibits: (run) => readings(run.stateOf(system), run),
 
+  situation,
   play,
   featured: ["old-order", "old-program"],
   scenarios: {

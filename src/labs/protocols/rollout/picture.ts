@@ -85,7 +85,7 @@ export function picture(_: unknown, { stateOf, peak, rules, step }: View<Rollout
       return !lost && { ...look, from: stored, to: own, text: "reads" };
     }),
   );
-  const focus = focusOf(state, rules.optional, step?.request?.type);
+  const focus = focusOf(state, step?.request?.type);
   const list = (fields: State["schema"]): string => fields.map(({ name, number }) => `${name} = ${number}`).join(", ");
   return board(
     column([plot("rollout", pins, { y: [0, peak(reservedCount) > 0 ? 1.24 : 1], height: 410 }), callout(focus)], {
@@ -162,32 +162,7 @@ function programCell(state: State, program: Program, number: number, isOptional:
   return cell(id, { ...look, ...(stored.name === field.name ? { state: "context" } : { sign: "failure" }) });
 }
 
-function focusOf(state: State, isOptional: boolean, action: Action | undefined): BoardFocus | undefined {
-  const lost = state.order.find((field) => field.lost);
-  if (lost) {
-    const text = "The office saved only the fields that it knows.";
-    return { on: [`order ${lost.number}`], title: `“${lost.name}” is lost`, text, violation: "fault" };
-  }
-  for (const program of programs)
-    for (const { number, name } of state[program]) {
-      const [id, stored] = [`${program} ${number}`, findField(state.order, number)];
-      if (stored && stored.name !== name) {
-        const text = `Saved data has only numbers, and #${number} was reused.`;
-        return {
-          on: [id, `schema ${number}`],
-          title: `The ${program} reads a stored “${stored.name}” as “${name}”`,
-          text,
-          violation: "fault",
-        };
-      }
-      if (!stored && !isOptional)
-        return {
-          on: [id],
-          title: `The ${program} rejects the order`,
-          text: `It requires “${name}”.`,
-          violation: "fault",
-        };
-    }
+function focusOf(state: State, action: Action | undefined): BoardFocus | undefined {
   const unknown = state.order.find(({ number }) => !findField(state.office, number));
   if (!unknown) return undefined;
   const on = [`office ${unknown.number}`];

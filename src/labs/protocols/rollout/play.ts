@@ -1,6 +1,7 @@
 // Free play: the user chooses the order of schema changes and updates.
 import type { FreePlay, Move, Outlook, PlayView } from "../lab-kit";
-import { type Action, addableFieldNames, findField, isUpToDate, misreadFields, missingFields, programs } from "./state";
+import { findMisreading, findRejection, lostFields } from "./properties";
+import { type Action, addableFieldNames, findField, isUpToDate, misreadFields, programs } from "./state";
 import { type RolloutTypes, type State, system } from "./state";
 
 type Request = RolloutTypes["request"];
@@ -8,18 +9,13 @@ type Request = RolloutTypes["request"];
 const move = (type: Action): Move<Request> => ({ kind: "request", node: system, request: { type } });
 
 function describeDamage(state: State, isOptional: boolean): string | undefined {
-  const lost = state.order.find((field) => field.lost);
+  const [[lost], misread, rejected] = [lostFields(state), findMisreading(state), findRejection(state, isOptional)];
   if (lost) return `The stored order has lost “${lost.name}”.`;
-  for (const program of programs) {
-    const [misread] = misreadFields(state[program], state.order);
-    if (misread) return `The ${program} reads the order's “${misread[0]}” as “${misread[1]}”.`;
-    const [missing] = isOptional ? [] : missingFields(state[program], state.order);
-    if (missing) return `The ${program} rejects the order, which has no “${missing.name}”.`;
-  }
-  return undefined;
+  if (misread) return `The ${misread.program} reads the order's “${misread.was}” as “${misread.is}”.`;
+  return rejected && `The ${rejected.program} rejects the order, which has no “${rejected.name}”.`;
 }
 
-function situation({ stateOf, rules }: PlayView<RolloutTypes>): Outlook<Request> {
+export function situation({ stateOf, rules }: PlayView<RolloutTypes>): Outlook<Request> {
   const state = stateOf(system);
   const { schema, order, office, shop } = state;
   const behind = programs.filter((program) => !isUpToDate(state, program));
@@ -55,7 +51,6 @@ function situation({ stateOf, rules }: PlayView<RolloutTypes>): Outlook<Request>
 }
 
 export const play: FreePlay<RolloutTypes> = {
-  situation,
   values: { added: 2 },
   settings: [],
   faults: [],
@@ -72,6 +67,16 @@ export const play: FreePlay<RolloutTypes> = {
           misreadFields(state[program], state.order).some(([, name]) => name === "paid"),
         );
       },
+      failed({ stateOf }) {
+        const { schema, shop, order } = stateOf(system);
+        const [paid, second] = [schema.find(({ name }) => name === "paid"), findField(schema, 2)];
+        if (paid && paid.number !== 2)
+          return `Number 2 was not free when you added “paid”, so it got number ${paid.number}.`;
+        if (second?.name === "gift") return "Number 2 has gone to “gift”, so “paid” cannot have it.";
+        return [...shop, ...order].some(({ name }) => name === "discount")
+          ? undefined
+          : "The shop has replaced the old order, so no stored discount is left to be misread.";
+      },
       showMe: [move("delete"), move("paid"), move("office")],
     },
     vanishes: {
@@ -80,7 +85,11 @@ export const play: FreePlay<RolloutTypes> = {
       lesson: "Old and new code run side by side, so old code must keep the fields that it does not understand.",
       from: "old-program#0",
       without: ["unknown"],
-      reached: ({ stateOf }) => stateOf(system).order.some(({ name, lost }) => lost && name === "paid"),
+      reached: ({ stateOf }) => lostFields(stateOf(system)).some(({ name }) => name === "paid"),
+      failed: ({ stateOf }) =>
+        stateOf(system).office.some(({ name }) => name === "paid")
+          ? "The office has been updated and knows “paid”, so no old code is left to drop it."
+          : undefined,
       showMe: [move("paid"), move("shop"), move("write"), move("save")],
     },
   },

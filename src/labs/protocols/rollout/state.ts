@@ -1,4 +1,5 @@
 // The state of the rollout simulation: a schema, two programs built from versions of it, and one stored order.
+import { joinList } from "../lab-kit";
 
 /** A field of the Protobuf message. Only its number is sent on the wire. */
 export interface Field {
@@ -12,6 +13,8 @@ export type State = Readonly<Record<Program, readonly Field[]>> & {
   readonly reserved: readonly number[];
   /** The fields as their writer meant them. A field is `lost` once the order has been saved without it. */
   readonly order: readonly (Field & { readonly lost?: true })[];
+  /** A history variable: the fields that the order had when the shop wrote it. */
+  readonly written: readonly Field[];
 };
 /** The ids of the protocol rules that the user can switch off. Each is described in the main file, lab.ts. */
 export type Rules = "reserved" | "unknown" | "optional";
@@ -39,6 +42,8 @@ export const addableFieldNames = ["paid", "gift"] as const;
 export const findField = (fields: readonly Field[], number: number): Field | undefined =>
   fields.find((field) => field.number === number);
 
+export const quoted = (fields: readonly Field[]): string => joinList(fields.map(({ name }) => `“${name}”`));
+
 export const isUpToDate = (state: State, program: Program): boolean =>
   JSON.stringify(state[program]) === JSON.stringify(state.schema);
 
@@ -51,5 +56,9 @@ export const misreadFields = (
     const readAs = findField(fields, number)?.name;
     return lost || readAs === undefined || readAs === name ? [] : [[name, readAs]];
   });
+/** Returns the fields that the stored order does not have. */
 export const missingFields = (fields: readonly Field[], order: State["order"]): readonly Field[] =>
   fields.filter(({ number }) => !order.some((field) => field.number === number && !field.lost));
+/** Returns those of its fields without which a program rejects an order. */
+export const requiredFields = (fields: readonly Field[], isOptional: boolean): readonly Field[] =>
+  isOptional ? [] : fields;

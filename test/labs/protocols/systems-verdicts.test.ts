@@ -1,0 +1,162 @@
+// Runs of the storage and processing systems in which a fault, a wrong clock or an edit could hide a violation.
+import { describe, expect, it } from "vitest";
+import { runToEnd } from "../../../src/base/generators";
+import { defaultSearchBounds } from "../../../src/checker/search/bounds";
+import { parseInjection } from "../../../src/cli/injection";
+import { playScenario } from "../../../src/cli/played-run";
+import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ablation";
+import type { Lab } from "../../../src/lab-kit/lab";
+import type { SetupOverrides } from "../../../src/lab-kit/settings";
+import { findLab } from "../../../src/labs/index";
+import { verdictsOf, verdictText } from "../../../src/views/verdicts";
+import { labFrom } from "../../own-lab";
+import { scenarioOf } from "../scenario-run";
+
+const script: string = "../../../scripts/build/lab-kit.mjs";
+const sources: Record<string, { entry: string; modules: Record<string, string> }> = (
+  await import(script)
+).simulationSources();
+
+/** Plays "lab/scenario" with these values of `--after` for 50 steps, and returns one property's verdict. */
+function verdict(name: string, property: string, overrides: SetupOverrides, ...after: readonly string[]): string {
+  const [id = "", scenarioId = ""] = name.split("/");
+  const lab = findLab(id)!;
+  const { run } = playScenario(lab, scenarioOf(lab, scenarioId), overrides, {
+    injections: after.map(parseInjection),
+    steps: 50,
+  });
+  return verdictText(verdictsOf(run).find((each) => each.property === property)!);
+}
+
+const violated = expect.stringMatching(/^violated/);
+
+describe("leases are compared in true time", () => {
+  it("in Spanner, whose followers have fast clocks", () => {
+    const fast = ["0:Run A2's clock at double speed", "1:Run A3's clock at double speed"];
+    expect(verdict("spanner/one-write", "disjoint", {}, ...fast, "2:isolate A1")).toBe("violated after step 9");
+    expect(verdict("spanner/one-write", "disjoint", {}, "0:isolate A1")).toBe("holds");
+  });
+
+  it("in Chubby, whose master has a fast clock", () => {
+    const takeOver = ["3:isolate A", "3:Let B acquire the lock"];
+    expect(verdict("locks/keep-alive", "exclusive", {}, "3:Run Master's clock at double speed", ...takeOver)).toEqual(
+      violated,
+    );
+    expect(verdict("locks/keep-alive", "exclusive", {}, ...takeOver)).toBe("holds");
+  });
+
+  it("in GFS, whose primary has a slow clock", () => {
+    const takeOver = ["1:isolate S1", "2:Let Bob append a record"];
+    expect(verdict("gfs/stale", "onePrimary", {}, "0:Run S1's clock at half speed", ...takeOver)).toEqual(violated);
+    expect(verdict("gfs/stale", "onePrimary", {}, ...takeOver)).toBe("holds");
+  });
+
+  it("in Multi-Paxos, whose leader has a slow clock", () => {
+    const takeOver = ["22:isolate A", "30:Let B try to become leader"];
+    expect(verdict("multi-paxos/lease", "alone", {}, "22:Run A's clock at half speed", ...takeOver)).toEqual(violated);
+    expect(verdict("multi-paxos/lease", "alone", {}, ...takeOver)).toBe("holds");
+  });
+});
+
+describe("another fault does not hide", () => {
+  it("a GFS lease that its holder has forgotten", () => {
+    expect(verdict("gfs/concurrent", "onePrimary", { off: ["leaseExpiry"] }, "24:crash S1")).toEqual(violated);
+  });
+
+  it.each(["Fail the disk that holds block 1 in Cell B", "crash Cell B"])("f4's lost volume: %s", (fault) => {
+    expect(verdict("f4/one-read", "remote", { off: ["thirdDatacentre"] }, `0:${fault}`, "1:crash Cell A")).toEqual(
+      violated,
+    );
+    expect(verdict("f4/one-read", "remote", {}, `0:${fault}`, "1:crash Cell A")).toBe("holds");
+  });
+
+  it("the loss of f4's only keys", () => {
+    expect(
+      verdict(
+        "f4/keys-lost",
+        "keys",
+        { off: ["keysLikeData"] },
+        "0:Wipe the keys in Key store 2",
+        "1:Wipe the keys in Key store 1",
+      ),
+    ).toEqual(violated);
+    expect(verdict("f4/keys-lost", "keys", {})).toBe("holds");
+  });
+
+  it("map output that was lost with a worker that has restarted", () => {
+    const overrides = { off: ["redoMaps"], parameters: { backups: false } };
+    expect(verdict("mapreduce/worker-fails", "available", overrides, "11:restart W3")).toBe("violated after step 15");
+  });
+
+  it("a herd, if one web server crashes with its query in flight", () => {
+    expect(verdict("memcache/herd", "noHerd", { off: ["tokenRate"] }, "5:crash Bob")).toEqual(violated);
+  });
+
+  it("a stale set, while a delete for Gutter is outstanding", () => {
+    const overrides = { off: ["leases"], parameters: { gutterDeletes: true } };
+    expect(
+      verdict(
+        "memcache/stale-set",
+        "fresh",
+        overrides,
+        "4:pause Bob",
+        "5:crash Gutter",
+        "6:Let Ann write",
+        "18:resume Bob",
+      ),
+    ).toEqual(violated);
+  });
+
+  it("an orphaned znode, if another client is queued between the two", () => {
+    expect(verdict("locks-zookeeper/orphan", "noOrphan", {}, "3:Let B lock")).toEqual(violated);
+  });
+});
+
+describe("a run that cannot test a property says so", () => {
+  it("in gRPC, with hedging", () => {
+    expect(verdict("grpc/hedge", "work", {})).toBe("not checked with these settings");
+  });
+
+  it("in GFS, once a mutation has failed", () => {
+    expect(verdict("gfs/duplicate", "consistent", {})).toMatch(/^no longer checked after step/);
+  });
+});
+
+function copyWith(id: string, before: string, after: string): Lab {
+  const { entry, modules } = sources[id]!;
+  const files = { [`my-${id}.lab.ts`]: entry, ...modules };
+  const [path, text] = Object.entries(files).find(([, source]) => source.includes(before))!;
+  return labFrom({ ...files, [path]: text.replace(before, after) });
+}
+
+it.each([
+  ["locks", "ordered", "return { ...s, generation: sequencer };", "return s;", { crashes: 0 }],
+  ["cops", "causal", "dependenciesOf(s.entries)", "dependenciesOf([])", { workload: "photo" }],
+  [
+    "cops",
+    "snapshot",
+    "versionsToRefetch = (results: readonly Entry[]): Dependency[] =>\n  results",
+    "versionsToRefetch = (results: readonly Entry[]): Dependency[] =>\n  results.slice(0, 0)",
+    { workload: "acl" },
+  ],
+  ["multi-paxos", "gaps", "const gaps = numbers.filter(", "const gaps = numbers.slice(0, 0).filter(", { writes: 2 }],
+  ["grpc", "room", "unread: unread + now", "unread", { kind: "client", window: 1 }],
+  ["f4", "deleted", "deleted: [...disk.deleted, blob].toSorted()", "deleted: []", { operations: 2, crashes: 0 }],
+  [
+    "rollout",
+    "kept",
+    "if (here.rules.unknown) return state;",
+    "return { ...state, order: state.order.filter((field) => !unknown.includes(field)) };",
+    {},
+  ],
+])("a copy of %s that breaks “%s” cannot vouch for itself", (id, property, before, after, parameters) => {
+  const lab = copyWith(id, before, after);
+  const small = modelCheckingSetup(lab);
+  const setup = {
+    ...small,
+    off: id === "f4" ? ["everyCopy"] : id === "grpc" ? ["window"] : [],
+    parameters: { ...small.parameters, ...parameters },
+  };
+  const { violations } = runToEnd(searchSafety(lab, { setup, bounds: defaultSearchBounds, until: property }));
+  expect(violations.map((each) => each.property)).toContain(property);
+});

@@ -53,7 +53,7 @@ it("a copy of Raft whose commit rule was changed loses a committed entry", () =>
 
 describe("an edited copy", () => {
   const stepsOf = (before: string, after: string, scenario: string): string => {
-    const copy = asCopyOf(copyWith("raft", before, after), findLab("raft"));
+    const copy = asCopyOf(editedCopy("raft", before, after), findLab("raft"));
     return formatSteps(copy, scenarioRun(copy, scenarioOf(copy, scenario)))
       .join("\n")
       .replaceAll(/\s+/g, " ");
@@ -71,7 +71,7 @@ describe("an edited copy", () => {
   });
 
   it("is checked beyond a lemma, until two values are chosen", () => {
-    const copy = copyWith("paxos", '"trying" && number === ledger.lastTried', '"trying"');
+    const copy = editedCopy("paxos", '"trying" && number === ledger.lastTried', '"trying"');
     const { finding, lemma } = runToEnd(plainCheck(copy, { ...defaultSearchBounds, statesMax: 100_000 }, () => 0));
     expect({ finding, lemma }).toMatchObject({
       finding: { property: "agreement" },

@@ -5,17 +5,11 @@ import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { parseInjection } from "../../../src/cli/injection";
 import { playScenario } from "../../../src/cli/played-run";
 import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ablation";
-import type { Lab } from "../../../src/lab-kit/lab";
 import type { SetupOverrides } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
 import { verdictsOf, verdictText } from "../../../src/views/verdicts";
-import { labFrom } from "../../own-lab";
+import { editedCopy } from "../edited-copy";
 import { scenarioOf } from "../scenario-run";
-
-const script: string = "../../../scripts/build/lab-kit.mjs";
-const sources: Record<string, { entry: string; modules: Record<string, string> }> = (
-  await import(script)
-).simulationSources();
 
 /** Plays "lab/scenario" with these values of `--after` for 50 steps, and returns one property's verdict. */
 function verdict(name: string, property: string, overrides: SetupOverrides, ...after: readonly string[]): string {
@@ -122,13 +116,6 @@ describe("a run that cannot test a property says so", () => {
   });
 });
 
-function copyWith(id: string, before: string, after: string): Lab {
-  const { entry, modules } = sources[id]!;
-  const files = { [`my-${id}.lab.ts`]: entry, ...modules };
-  const [path, text] = Object.entries(files).find(([, source]) => source.includes(before))!;
-  return labFrom({ ...files, [path]: text.replace(before, after) });
-}
-
 it.each([
   ["locks", "ordered", "return { ...s, generation: sequencer };", "return s;", { crashes: 0 }],
   ["cops", "causal", "dependenciesOf(s.entries)", "dependenciesOf([])", { workload: "photo" }],
@@ -150,7 +137,7 @@ it.each([
     {},
   ],
 ])("a copy of %s that breaks “%s” cannot vouch for itself", (id, property, before, after, parameters) => {
-  const lab = copyWith(id, before, after);
+  const lab = editedCopy(id, before, after);
   const small = modelCheckingSetup(lab);
   const setup = {
     ...small,

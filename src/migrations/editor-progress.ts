@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import { isObject } from "../base/json";
 import { anchorsOfReadSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
-import type { EarlierSession } from "./progress";
+import { type EarlierSession, hasAnswerDrafts } from "./progress";
 import { parsePathProgress, parseRouteProgress } from "./progress-formats";
 import { routeFactsOf } from "./route-facts";
 
@@ -16,15 +16,22 @@ function rowsOf(state: GetState, table: "read" | "routes" | "paths"): readonly (
 }
 
 /** Returns the URIs of the sessions that have such progress, most recent last. */
-export const sessionsWithEarlierProgress = (state: GetState): readonly string[] =>
+const sessionsWithRows = (state: GetState): readonly string[] =>
   (["read", "routes", "paths"] as const).flatMap((table) => rowsOf(state, table).map(([uri]) => String(uri)));
+
+/** Returns the names of those sessions, and of the sessions whose record from version 0.4 holds unsaved answers. */
+export function sessionsToMigrate(state: GetState, keys: readonly string[]): ReadonlySet<string> {
+  const prefix = "idsrg.screen ";
+  const records = keys.filter((key) => key.startsWith(prefix) && hasAnswerDrafts(state(key)));
+  return new Set([...sessionsWithRows(state), ...records.map((key) => key.slice(prefix.length))]);
+}
 
 export function earlierProgressOf(
   state: GetState,
   uri: string,
   session: Session,
 ): Omit<EarlierSession, "id"> | undefined {
-  const rank = sessionsWithEarlierProgress(state).lastIndexOf(uri) + 1;
+  const rank = sessionsWithRows(state).lastIndexOf(uri) + 1;
   if (rank === 0) return undefined;
   const valueIn = (table: Parameters<typeof rowsOf>[1]): unknown =>
     rowsOf(state, table).find(([each]) => each === uri)?.[1];

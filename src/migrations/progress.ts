@@ -49,6 +49,9 @@ export function migrateProgress(
     });
 }
 
+export const hasAnswerDrafts = (record: unknown): boolean =>
+  isObject(record) && Object.keys(record).some((name) => name.startsWith(draftPrefix));
+
 /** Returns the unsaved answers that versions 0.3 and 0.4 kept in the progress. Call it after `migrateProgress`. */
 export const answerDraftsIn = (source: ProgressSource): DraftRecord[] =>
   Object.entries(sessionRecord(source, "folder")).flatMap(([name, text]) => {

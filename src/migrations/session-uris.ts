@@ -4,6 +4,7 @@ import { isObject } from "../base/json";
 import { getOrInsert } from "../base/maps";
 
 interface Store<Result> {
+  keys(): readonly string[];
   get(key: string): unknown;
   update(key: string, value: unknown): Result;
 }
@@ -24,6 +25,7 @@ export function withMigratedUris<Result>(memory: Store<Result>, extension: strin
   // A value may hold a long run, and is read far more often than it is replaced.
   const migrated = new WeakMap<object, unknown>();
   return {
+    keys: () => memory.keys(),
     get: (key) => {
       const value = memory.get(key);
       const migrate = (): unknown => migrateUris(value, extension);

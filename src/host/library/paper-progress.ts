@@ -2,7 +2,7 @@
 // every folder. Another window may replace that state at any time and without an event, so nothing is cached.
 import { errorMessage } from "../../base/errors";
 import { getOrInsert } from "../../base/maps";
-import { earlierProgressOf, sessionsWithEarlierProgress } from "../../migrations/editor-progress";
+import { earlierProgressOf, sessionsToMigrate } from "../../migrations/editor-progress";
 import { answerDraftsIn, migrateProgress } from "../../migrations/progress";
 import { hashText } from "../../reading/hash";
 import type { PathProgress } from "../../reading/path/progress";
@@ -20,10 +20,12 @@ import type { SessionEntry } from "./catalogue";
 import type { StateStore } from "./progress";
 import { progressScope } from "../../reading/papers/session-papers";
 
+type ListableStore = StateStore & { keys(): readonly string[] };
+
 interface ProgressStores {
-  readonly person: StateStore;
+  readonly person: ListableStore;
   /** The same as `person` if no folder is open. */
-  readonly folder: StateStore;
+  readonly folder: ListableStore;
   /** Identifies the workspace; empty if no folder is open. */
   readonly folderId: string;
 }
@@ -76,13 +78,13 @@ export class PaperProgress {
    * folder. Returns the unsaved answers that this folder's progress held.
    */
   async migrate(
-    findSession: (uri: string) => Promise<SessionEntry | undefined>,
+    findSession: (name: string) => Promise<SessionEntry | undefined>,
   ): Promise<readonly (DraftRecord & { readonly session: string })[]> {
     const { person, folder, folderId } = this.#stores;
     const withoutFolder = folderId === "" ? undefined : new PaperProgress({ person, folder: person, folderId: "" });
-    const uris = new Set(sessionsWithEarlierProgress((key) => folder.get(key)));
-    const entries = (await Promise.all([...uris].map(findSession))).filter((entry) => entry !== undefined);
-    const answers = entries.flatMap((entry) =>
+    const names = sessionsToMigrate((key) => folder.get(key), folder.keys());
+    const entries = (await Promise.all([...names].map(findSession))).filter((entry) => entry !== undefined);
+    const answers = [...new Set(entries)].flatMap((entry) =>
       answerDraftsIn(this.#sourceOf(entry)).map((record) => ({ ...record, session: entry.uri })),
     );
     await withoutFolder?.migrate(findSession);

@@ -6,6 +6,10 @@ export class MemoryStore implements StateStore {
 
   constructor(public values: Record<string, unknown> = {}) {}
 
+  keys(): readonly string[] {
+    return Object.keys(this.values);
+  }
+
   get(key: string): unknown {
     return this.values[key];
   }

@@ -196,6 +196,13 @@ describe("progress in several folders", () => {
     expect(new PaperProgress(stores).pathIn(raft).done).toEqual(["a"]);
   });
 
+  it("finds an unsaved answer that version 0.4 kept in a session's record", async () => {
+    const folder = new MemoryStore({ "idsrg.screen classics/raft": { "drafts q": "Half" } });
+    const progress = new PaperProgress({ person: new MemoryStore(), folder, folderId: "a" });
+    const answers = await progress.migrate(async (name) => (name === "classics/raft" ? raft : undefined));
+    expect(answers).toMatchObject([{ session: raft.uri, draft: { key: "q", text: "Half" } }]);
+  });
+
   it("does not pass version 0.2's read marks on to a paper that replaces the session's own", () => {
     const [before, after] = [sessionOn("Raft"), sessionOn("The Google File System")];
     const read = [[before.uri, routeFactsOf(before.session).sections]];

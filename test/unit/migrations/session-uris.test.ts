@@ -22,6 +22,7 @@ it.each([
 it("keeps reading positions, read marks and drafts across an update", () => {
   const stored = new Map<string, unknown>();
   const memory = {
+    keys: () => [...stored.keys()],
     get: (key: string) => stored.get(key),
     update: async (key: string, value: unknown) => void stored.set(key, JSON.parse(JSON.stringify(value))),
   };

@@ -33,7 +33,7 @@ async function measure<T>(action: Action, size: number, work: () => Promise<T>):
 
 async function measureRound(size: number): Promise<void> {
   const machine = await machineWithPapers(size, pdfBytes);
-  machine.disk.hasAllGuides = true;
+  machine.disk.guides = "all";
   const services = await measure("start, with the sidebar", size, async () => {
     const started = await machine.open();
     await showSidebar(started);

@@ -20,8 +20,10 @@ export class MemoryDisk {
   readonly requests: string[] = [];
   /** Writes under these paths are refused. */
   readonly readOnly: string[] = [];
-  /** Otherwise the extension has only the guide to Raft, because parsing them all takes most of a test's time. */
-  hasAllGuides = false;
+  /** Called before each request, which fails if this throws. */
+  beforeRequest: (request: string) => void = () => {};
+  /** The built-in guides that exist. Parsing them takes most of a test's time. */
+  guides: "all" | "Raft" | "none" = "Raft";
   readonly changed = new EventEmitter<Uri>();
   readonly #files = new Map<string, File>();
   readonly #folders = new Map<string, Set<string>>();
@@ -33,6 +35,10 @@ export class MemoryDisk {
     this.#files.set(path, { bytes, mtime: ++this.#clock });
     if (path.startsWith("/")) this.#link(path);
     if (!watchers) this.changed.fire(Uri.file(path));
+  }
+
+  advanceClock(ms: number): void {
+    this.#clock += ms;
   }
 
   remove(path: string): void {
@@ -57,14 +63,14 @@ export class MemoryDisk {
   isWritableFileSystem = (scheme: string): boolean => scheme === "file";
 
   async stat(uri: Uri) {
-    this.requests.push(`stat ${uri.path}`);
+    this.#request(`stat ${uri.path}`);
     if (this.#folders.has(keyOf(uri))) return { type: 2, mtime: 0, size: 0 };
     const { bytes, mtime } = this.#get(uri);
     return { type: 1, mtime, size: bytes.length };
   }
 
   async readDirectory(uri: Uri): Promise<[string, number][]> {
-    this.requests.push(`readDirectory ${uri.path}`);
+    this.#request(`readDirectory ${uri.path}`);
     const names = this.#folders.get(uri.path);
     if (!names) throw new FileSystemError("FileNotFound", uri);
     return [...names].map((name) => [name, name.includes(".") ? 1 : 2]);
@@ -72,10 +78,11 @@ export class MemoryDisk {
 
   async readFile(uri: Uri): Promise<Uint8Array> {
     if (uri.path.startsWith(`${extensionUri.path}/`)) {
-      if (this.hasAllGuides || /classics\/(season|1-raft)\.md$/.test(uri.path)) return readFile(uri.fsPath);
+      const isRaft = /classics\/(season|1-raft)\.md$/.test(uri.path);
+      if (this.guides === "all" || (this.guides === "Raft" && isRaft)) return readFile(uri.fsPath);
       throw new FileSystemError("FileNotFound", uri);
     }
-    this.requests.push(`readFile ${uri.path}`);
+    this.#request(`readFile ${uri.path}`);
     return this.#get(uri).bytes;
   }
 
@@ -86,8 +93,11 @@ export class MemoryDisk {
     this.#link(uri.path);
   }
 
+  /** A write that fails once the file is open leaves it truncated. */
   async writeFile(uri: Uri, bytes: Uint8Array): Promise<void> {
     this.#change(uri);
+    this.put(uri.path, bytes.subarray(0, 9), "unnoticed");
+    this.beforeRequest(`finish ${uri.path}`);
     this.put(uri.path, bytes);
   }
 
@@ -95,9 +105,15 @@ export class MemoryDisk {
     await this.writeFile(to, this.#get(from).bytes);
   }
 
+  /** As in VS Code, the target is deleted in a step of its own. */
   async rename(from: Uri, to: Uri, { overwrite = false } = {}): Promise<void> {
     if (!overwrite && this.#files.has(to.path)) throw new FileSystemError("FileExists", to);
-    await this.copy(from, to);
+    const { bytes } = this.#get(from);
+    this.#change(to);
+    this.#files.delete(to.path);
+    this.#folders.get(posix.dirname(to.path))?.delete(posix.basename(to.path));
+    this.beforeRequest(`move ${from.path}`);
+    this.put(to.path, bytes);
     this.remove(from.path);
   }
 
@@ -107,6 +123,11 @@ export class MemoryDisk {
     this.remove(uri.path);
   }
 
+  #request(request: string): void {
+    this.requests.push(request);
+    this.beforeRequest(request);
+  }
+
   #get(uri: Uri): File {
     const file = this.#files.get(keyOf(uri));
     if (!file) throw new FileSystemError("FileNotFound", uri);
@@ -114,7 +135,7 @@ export class MemoryDisk {
   }
 
   #change(uri: Uri): void {
-    this.requests.push(`write ${uri.path}`);
+    this.#request(`write ${uri.path}`);
     if (this.readOnly.some((path) => uri.path.startsWith(path))) throw new FileSystemError("NoPermissions", uri);
   }
 

@@ -44,11 +44,13 @@ export async function readWhenStable(file: SharedFile): Promise<string> {
     // write could delete the file in between.
     const names = await folder.list();
     if (names.includes(name)) continue;
-    if (draftsAmong(names, file).length === 0) return (await readNow(file)) ?? "";
+    if (!draftsAmong(names, file).some(isReplacement)) return (await readNow(file)) ?? "";
     await file.sleep(waitMs);
   }
   // Any older draft was left by an earlier crash, and lacks what has been written since.
-  const [newest] = (await statDrafts(file)).toSorted((a, b) => b.mtime - a.mtime);
+  const [newest] = (await statDrafts(file))
+    .filter((draft) => isReplacement(draft.name))
+    .toSorted((a, b) => b.mtime - a.mtime);
   try {
     if (newest) await folder.rename(newest.name, name, false);
   } catch (error) {
@@ -62,7 +64,7 @@ export async function readWhenStable(file: SharedFile): Promise<string> {
 export async function replaceIfUnchanged(file: SharedFile, before: string, after: string): Promise<boolean> {
   const { folder, name } = file;
   await folder.create();
-  const draft = `${draftStart(file)}${file.uniqueId()}${draftEnd}`;
+  const draft = `${draftStart(file)}${file.uniqueId()}${before === "" ? firstDraftEnd : draftEnd}`;
   let isUnchanged: boolean;
   try {
     const mark = (await readStrictly(file)).startsWith(byteOrderMark) ? byteOrderMark : "";
@@ -89,7 +91,7 @@ async function renameOver({ folder, name }: SharedFile, draft: string): Promise<
   try {
     return await folder.rename(draft, name, true);
   } catch (error) {
-    if ((await folder.stat(name)) === undefined) return folder.rename(draft, name, false);
+    if (isReplacement(draft) && (await folder.stat(name)) === undefined) return folder.rename(draft, name, false);
     await folder.discard(draft);
     throw error;
   }
@@ -159,4 +161,10 @@ const draftsAmong = (names: readonly string[], file: SharedFile): readonly strin
   names.filter((name) => name.startsWith(draftStart(file)) && name.endsWith(draftEnd));
 
 const draftEnd = ".tmp";
+const firstDraftEnd = `-new${draftEnd}`;
+/**
+ * A file is deleted only once its draft is complete, so a missing file's draft can be adopted. That does not hold for
+ * the first draft of a new file, which may have been cut short.
+ */
+const isReplacement = (draft: string): boolean => !draft.endsWith(firstDraftEnd);
 const draftStart = ({ name }: Pick<SharedFile, "name">): string => `.${name}.`;

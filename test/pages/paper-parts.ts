@@ -1,7 +1,7 @@
 // Fixtures and locators for the paper page's tests.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { sharedBrowser } from "../editor/browser";
 import { projectRoot } from "../editor/paths";
 import { island } from "../papers/island";
@@ -31,6 +31,13 @@ export const sheet = (page: Page, number: number) => page.locator(`.pdfViewer .p
 export const pageField = (page: Page) => page.getByRole("textbox", { name: "Page", exact: true });
 export const line = (page: Page, text: string) => page.locator(".textLayer span", { hasText: text }).first();
 export const textIsRead = (page: Page) => page.locator(".read-paper[aria-busy=false]").waitFor();
+
+/** Whether something on the pages lies wholly within their viewport. */
+export const isInView = (element: Locator): Promise<boolean> =>
+  element.evaluate((own) => {
+    const [box, view] = [own.getBoundingClientRect(), own.closest(".sheets")!.getBoundingClientRect()];
+    return box.top >= view.top && box.bottom <= view.bottom && box.left >= view.left && box.right <= view.right;
+  });
 
 /** Chooses from the paper's menu, by keyboard. */
 export async function useTool(page: Page, name: string): Promise<void> {

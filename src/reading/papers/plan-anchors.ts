@@ -2,6 +2,7 @@
 // section numbers, so a step is matched by title. A step that cannot be matched gets no position rather than a guess.
 import { memoize } from "../../base/maps";
 import { sum } from "../../base/numbers";
+import type { PdfBox } from "./floats";
 import { lettersAndDigits } from "../../base/text";
 import { findHeadings, headingCandidates, isBibliographyTitle, type PaperHeading, withoutNumber } from "./headings";
 import { dominantTextStyle, isNextLine, type PaperLine } from "./lines";
@@ -93,12 +94,10 @@ export function stepInView(
   return most === 0 || !ranges[current] || counts[current] !== 0 ? current : counts.indexOf(most);
 }
 
-/** A vertical range within one column, in PDF units. */
-interface LineBlock {
+/** The bounds of some lines within one column. */
+interface LineBlock extends PdfBox {
   readonly page: number;
   readonly isLeftColumn: boolean;
-  readonly top: number;
-  readonly bottom: number;
 }
 
 /** Returns the area that a range of lines occupies in each column of each page. */
@@ -116,10 +115,10 @@ export function lineBlocks(lines: readonly PaperLine[], { start, end }: LineRang
   for (const line of lines
     .slice(start, end)
     .filter((each, index) => index === 0 || (isText(each) && isInParagraph(start + index)))) {
-    const { page, left, top } = line;
+    const { page, left, right, top } = line;
     const isLeftColumn = hasColumns && left < middle - 2 * height;
     const key = `${page} ${isLeftColumn}`;
-    const block = blocks.get(key) ?? { page, isLeftColumn, top, bottom: top };
+    const block = blocks.get(key) ?? { page, isLeftColumn, left, right, top, bottom: top };
     blocks.set(key, { ...block, top: Math.max(block.top, top), bottom: Math.min(block.bottom, top - line.height) });
   }
   return [...blocks.values()];

@@ -6,7 +6,7 @@ import type { PaperMention } from "../../wire/paper";
 import { Button } from "../ui/button";
 import { Popover } from "../ui/popover";
 import type { PageLocation, LocationResolver } from "./location-resolver";
-import type { PagePosition } from "./viewer";
+import type { PagePosition } from "./page-map";
 
 export interface MentionedLocation extends PageLocation {
   readonly mentions: readonly PaperMention[];

@@ -16,7 +16,7 @@ const firstPageWaitMs = 3000;
 
 /** Rejects as soon as `closed` is aborted, which happens when another file replaces this one. */
 export async function openPaper(bytes: Uint8Array, closed: AbortSignal, paper: OpenPaper): Promise<void> {
-  const { host, store, viewer, order, notes, previews, words, navigation, elements } = paper;
+  const { host, store, viewer, notes, previews, words, navigation, elements } = paper;
   const { dispatch } = store;
   const unlessClosed = async <T>(step: Promise<T>): Promise<T> => {
     const result = await step;
@@ -54,9 +54,8 @@ export async function openPaper(bytes: Uint8Array, closed: AbortSignal, paper: O
   const passages = new PassageFinder(text);
   const textLayers = new TextLayerMap(passages);
   const isUpright = (await unlessClosed(pdf.getPage(1))).rotate === 0;
-  const geometry = isUpright ? measurePaper(text, passages.floats) : undefined;
-  order.setGeometry(geometry);
-  viewer.setFloats(passages.floats);
+  const geometry = isUpright ? measurePaper(text) : undefined;
+  viewer.setPaper(geometry && { text, geometry, labels }, passages.floats);
   notes.mount(textLayers, labels, text.problem);
   previews.setPaper({ pdf, resolver, textLayers });
   words.setPaper(textLayers, store.state.words ?? []);

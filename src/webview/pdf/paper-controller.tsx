@@ -70,10 +70,7 @@ export class PaperController implements OpenPaper {
         dispatch({ kind: "moved", data: { currentPage } });
         this.#saveSoon();
       },
-      scrolled: () => {
-        this.order.followScroll();
-        this.#screen?.scrolled();
-      },
+      scrolled: () => this.#screen?.scrolled(),
       aimed: (point) => this.order.aim(point),
       linked: (target) => this.navigation.follow(target),
       found: (search) => dispatch({ kind: "searched", search }),
@@ -87,7 +84,7 @@ export class PaperController implements OpenPaper {
         this.words.repaint();
       },
     });
-    this.order = new ReadingOrder(scroller, this.viewer, (column) => dispatch({ kind: "moved", data: { column } }));
+    this.order = new ReadingOrder(scroller, this.viewer);
     this.notes = new PaperNotes({
       host,
       draftScope: info.draftScope ?? host.reading,
@@ -148,7 +145,6 @@ export class PaperController implements OpenPaper {
       this.notes.unmount();
       this.previews.setPaper(undefined);
       this.words.setPaper(undefined, []);
-      this.order.setGeometry(undefined);
       before.abort();
       dispatch({ kind: "closed" });
       if (file.kind !== "bytes") return fail(file.kind === "none" ? "" : file.sentence);

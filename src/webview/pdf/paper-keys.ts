@@ -39,11 +39,8 @@ function handlePagesKey(event: KeyboardEvent, { order, notes, navigation, state 
     return visible.find((line) => line >= (state.extent?.start ?? 0)) ?? visible[0];
   };
   if (notes.selection.handleKey(event, firstLine)) return true;
-  if (key === "ArrowLeft" || key === "ArrowRight") return order.turnTo(key === "ArrowLeft" ? "left" : "right");
   if (key === " ") order.step(shiftKey ? -1 : 1);
-  else if (state.column && (key === "PageDown" || key === "PageUp")) order.step(key === "PageUp" ? -1 : 1);
-  else return false;
-  return true;
+  return key === " ";
 }
 
 /** Focusing a control that is out of view would scroll the paper, so those are inert while Tab is handled. */

@@ -6,10 +6,12 @@ import { MentionMarks } from "./mention-marks";
 import { AreaMarks } from "./notes/area-marks";
 import type { OpenPaper } from "./paper-actions";
 import { PlayButtons } from "./play-buttons";
+import { EnlargeButtons } from "./stream/enlarge-buttons";
 
 export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Element | null {
   const { state, viewer, actions, notes } = paper;
-  const { content, extent, playing, column } = state;
+  const { content, extent, playing } = state;
+  const { map } = viewer;
   const blocks = useMemo(
     () => (content && extent ? lineBlocks(content.passages.paper.lines, extent) : []),
     [content, extent],
@@ -19,27 +21,22 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
   const played = floats.find(({ name }) => name === playing?.figure);
   return (
     <>
-      {blocks
-        .filter(({ isLeftColumn }) => column !== (isLeftColumn ? "right" : "left"))
-        .map(({ page, isLeftColumn, ...block }) => {
-          const [{ top, left, right }, end] = [
-            viewer.position(page, 0, block.top),
-            viewer.position(page, 0, block.bottom),
-          ];
-          return (
-            <div
-              class="section-extent"
-              style={boxStyle(new DOMRect(isLeftColumn ? left : right - 3, top, 3, end.top - top))}
-            />
-          );
-        })}
-      {played && <div class="playing-figure" style={boxStyle(viewer.rectangle(played.line.page, played.box))} />}
+      {blocks.flatMap(({ page, isLeftColumn, ...block }) => {
+        const { left, right } = map.position(page, 0, undefined);
+        const x = isLeftColumn || map.isStream ? left : right - 3;
+        return map
+          .rectangles(page, { ...block, right: block.left + 1 })
+          .map(({ top, height }) => <div class="section-extent" style={boxStyle(new DOMRect(x, top, 3, height))} />);
+      })}
+      {played &&
+        map.rectangles(played.line.page, played.box).map((box) => <div class="playing-figure" style={boxStyle(box)} />)}
+      <EnlargeButtons pdf={content.pdf} names={state.names} areas={map.shrunkNear(state.currentPage)} />
       <AreaMarks areas={state.areas} viewer={viewer} reveal={(id) => void notes.reveal(id)} />
       <PlayButtons floats={floats} mentions={state.mentions} viewer={viewer} follow={actions.followMention} />
       {state.showsMentions && (
         <MentionMarks
           marks={state.mentioned}
-          positionOf={({ page, left, top }) => viewer.position(page, left, top)}
+          positionOf={({ page, left, top }) => map.position(page, left, top)}
           open={state.mention}
           setOpen={(mention) => actions.set({ mention })}
           follow={actions.followMention}

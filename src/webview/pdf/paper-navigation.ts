@@ -88,9 +88,9 @@ export class PaperNavigation {
     const { scrollTop, scrollLeft, clientHeight, clientWidth } = elements.scroller;
     return (state.content?.passages.paper.lines ?? []).flatMap((line, index) => {
       if (Math.abs(line.page - viewer.view.page) > 2) return [];
-      const { top, left, width } = viewer.rectangle(line.page, { ...line, bottom: line.top });
+      const { top, left, width } = viewer.map.rectangle(line.page, { ...line, bottom: line.top - line.height });
       const [x, y] = [left + width / 2 - scrollLeft, top - scrollTop];
-      return x > 0 && x < clientWidth && y > 0 && y < clientHeight - fringe ? [index] : [];
+      return (viewer.isFitted || (x > 0 && x < clientWidth)) && y > 0 && y < clientHeight - fringe ? [index] : [];
     });
   }
 

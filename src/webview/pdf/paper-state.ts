@@ -1,6 +1,6 @@
 // The state of an open paper, and its transitions.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { Column, PaperGeometry } from "../../reading/papers/page-geometry";
+import type { PaperGeometry } from "../../reading/papers/page-geometry";
 import type { PageLabels } from "../../reading/papers/page-labels";
 import type { PassageFinder } from "../../reading/papers/passages";
 import type { LineRange } from "../../reading/papers/plan-anchors";
@@ -67,8 +67,6 @@ export interface PaperTools {
 interface Position {
   /** The page that fills most of the view. */
   readonly currentPage: number;
-  /** Set while one column is shown at a time. */
-  readonly column: Column | undefined;
   /** The id of the path's step for which the paper has been scrolled into place. */
   readonly step: string | undefined;
   /** The lines of the section that is being read. */
@@ -125,7 +123,6 @@ export const initialState = (info: PaperInfo, saved: SavedPaper | undefined, isD
   pinned: saved?.pinned,
   playing: undefined,
   currentPage: 1,
-  column: undefined,
   step: saved?.step,
   extent: undefined,
   search: undefined,

@@ -24,7 +24,12 @@ export const PlayButtons = ({ floats, mentions, viewer, follow }: Props): JSX.El
       if (!scenario) return null;
       // The button sits at the drawing's lower right corner, just above the end of the caption.
       const right = Math.max(...captionLines.map((each) => each.right));
-      const { left, top } = viewer.rectangle(line.page, { left: right, right, top: line.top, bottom: line.top });
+      const { left, top } = viewer.map.rectangle(line.page, {
+        ...line,
+        left: right - 1,
+        right,
+        bottom: line.top - line.height,
+      });
       return (
         <Button
           variant="primary"

@@ -2,10 +2,16 @@
 import { AnnotationMode, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { EventBus, LinkTarget, PDFViewer } from "pdfjs-dist/legacy/web/pdf_viewer.mjs";
 import { clamp } from "../../base/numbers";
-import type { PaperFloat, PdfBox } from "../../reading/papers/floats";
-import type { PaperViewport } from "../../wire/paper";
-import { drawingsOn, imageRegions, isScan, type Region, unionMask } from "./dark-figures";
+import type { PaperFloat } from "../../reading/papers/floats";
+import type { MeasuredPaper } from "../../reading/papers/page-content";
 import type { PagePoint } from "../../reading/papers/page-geometry";
+import type { PaperViewport } from "../../wire/paper";
+import { markFigures } from "./dark-figures";
+import { PageMap } from "./page-map";
+import { isRendered, type PageView, sizeOf } from "./page-view";
+import { PageStacks } from "./stream/page-stacks";
+import { moveCommentsWithAnnotations, moveLayers } from "./stream/show-stack";
+import { steadySelection } from "./stream/steady-selection";
 import { Finder, Links } from "./viewer-services";
 
 interface ViewerEvents {
@@ -24,14 +30,6 @@ interface ViewerEvents {
   readonly drawn: (page: RenderedPage) => void;
 }
 
-/** The part of each page that is fitted to the viewport, in PDF units. */
-interface Crop {
-  readonly width: number;
-  readonly leftOf: (page: number) => number;
-  /** Whether a page must be scrollable sideways. */
-  readonly overflows: (page: number) => boolean;
-}
-
 export interface SearchState {
   /** 1-based; 0 while there is no current match. */
   readonly current: number;
@@ -47,39 +45,18 @@ export interface RenderedPage {
   readonly words: readonly HTMLElement[];
 }
 
-/** The members used here; pdf.js does not type its page views. */
-interface PageView {
-  readonly viewport: {
-    readonly rotation: number;
-    readonly viewBox: readonly number[];
-    readonly userUnit: number;
-    readonly width: number;
-    readonly height: number;
-    convertToViewportPoint(x: number, y: number): readonly number[];
-    convertToPdfPoint(x: number, y: number): readonly number[];
-  };
-  readonly id: number;
-  readonly scale: number;
-  /** In pixels. */
-  readonly width: number;
-  readonly div: HTMLElement;
-  readonly imageCoordinates: Float32Array | null;
-  readonly textLayer: { readonly highlighter: { readonly textDivs: readonly HTMLElement[] | null } | null } | null;
+/** A point that is held at a fixed distance, in pixels, from the viewport's corner. Without `top`, it is the page's. */
+interface Anchor {
+  readonly page: number;
+  readonly left: number;
+  readonly top: number | undefined;
+  readonly above: number;
+  readonly before: number;
 }
 
-/** A point's vertical position and the visible edges of its page, in pixels. */
-export interface PagePosition {
-  readonly top: number;
-  readonly left: number;
-  readonly right: number;
-  readonly nearer: "left" | "right";
-}
-
-interface Location {
-  readonly pageNumber: number;
-  readonly left: number;
-  readonly top: number;
-  readonly scale: number | string;
+interface PageEvent {
+  readonly source: PageView;
+  readonly isDetailView?: boolean;
 }
 
 const findStates = ["found", "none", "again from the other end", "searching"] as const;
@@ -100,6 +77,7 @@ const headroom = 20;
 const firstPage: PaperViewport = { page: 1, left: 0, top: 10_000, scale: "page-width" };
 
 export class PaperViewer {
+  readonly map: PageMap;
   readonly #bus = new EventBus();
   readonly #links: Links;
   readonly #viewer: PDFViewer;
@@ -109,7 +87,9 @@ export class PaperViewer {
   #floats: readonly PaperFloat[] = [];
   /** Whether the zoom level follows the container's width. */
   #isFitted = true;
-  #crop: Crop | undefined;
+  #wantsStream = false;
+  /** The last anchor, which holds for as long as the reader stays at the scroll position that it produced. */
+  #held: { readonly anchor: Anchor; readonly scrollTop: number } | undefined;
   /** The scroll position that the last change of size produced. */
   #fittedTop: number | undefined;
   /** Wheel movement that has not been applied yet, in pixels. */
@@ -139,13 +119,13 @@ export class PaperViewer {
       imageResourcesPath: "data:,",
     });
     this.#links.setViewer(this.#viewer);
+    this.map = new PageMap(this.#viewer);
     this.#listen();
+    steadySelection(container);
+    moveCommentsWithAnnotations(container);
     new ResizeObserver(() => {
       // The viewer is detached from the document while its page shows something else.
-      if (!container.isConnected) return;
-      this.#fitWidth();
-      // Centred pages move with the panel's width even if their size stays the same.
-      if (this.pages > 0) events.laidOut();
+      if (container.isConnected) this.#relayout();
     }).observe(container);
     container.addEventListener("scroll", () => {
       if (!container.isConnected || container.scrollTop === this.#fittedTop) return;
@@ -174,6 +154,8 @@ export class PaperViewer {
         this.#bus.on(event, () => resolve(), { once: true });
       });
     this.#floats = [];
+    this.map.stacks = undefined;
+    this.#held = undefined;
     const sized = once("pagesinit");
     this.firstDrawn = once("pagerendered");
     this.#links.setDocument(document);
@@ -186,10 +168,13 @@ export class PaperViewer {
     this.#view = { page, left, top, scale };
     if (this.pages === 0 || !this.#container.isConnected) return;
     const point = { page: Math.min(page, this.pages), left, top };
-    this.#setScale(scale);
+    this.#isFitted = scale === "page-width";
+    this.#arrange();
+    if (scale === "page-width") this.#fitWidth();
+    else this.#viewer.currentScale = scale;
     this.#events.aimed(point);
-    const { x, y } = this.rectangle(point.page, { left, right: left, top, bottom: top });
-    this.scrollTo(top === firstPage.top ? 0 : y, x);
+    this.#hold({ ...point, top: top === firstPage.top ? undefined : top, above: 0, before: 0 });
+    this.#events.laidOut();
   }
 
   /** Scrolls to the top of a page, or to a point on it. `lead` is the share of the viewport to leave above that. */
@@ -200,8 +185,49 @@ export class PaperViewer {
   ): void {
     this.#events.aimed({ page, left, top: top ?? Infinity });
     const above = top === undefined ? 0 : headroom + lead * this.#container.clientHeight;
-    const { x } = this.rectangle(page, { left, right: left, top: top ?? 0, bottom: top ?? 0 });
-    this.scrollTo(this.position(page, left, top).top - above, x - headroom);
+    this.#hold({ page, left, top, above, before: headroom });
+  }
+
+  #hold(anchor: Anchor): void {
+    const { page, left, top, above, before } = anchor;
+    const { x } = this.map.rectangle(page, { left, right: left, top: top ?? 0, bottom: top ?? 0 });
+    const y = this.map.position(page, left, top).top - above;
+    // Setting the position, even to its current value, would interrupt smooth scrolling.
+    if (this.#isFitted && Math.abs(y - this.#container.scrollTop) < 1) this.#viewer.update();
+    else this.scrollTo(y, x - before);
+    this.#held = { anchor, scrollTop: this.#container.scrollTop };
+  }
+
+  /** Returns the point that must stay in place: the last destination, or else whatever is at the top. */
+  #anchor(changing: PageView | undefined): Anchor {
+    const { scrollTop, scrollLeft, clientHeight } = this.#container;
+    if (this.#held?.scrollTop === scrollTop) return this.#held.anchor;
+    this.#viewer.update();
+    const { page, left, top } = this.#view;
+    // A reader who scrolls up into a page that is still being measured is looking at the page below it.
+    const next = changing?.id === page ? this.map.viewOf(page + 1)?.div : undefined;
+    if (next && next.offsetTop < scrollTop + clientHeight)
+      return { page: page + 1, left, top: undefined, above: next.offsetTop - scrollTop, before: 0 };
+    const { x, y } = this.map.rectangle(page, { left, right: left, top, bottom: top });
+    return {
+      page,
+      left,
+      top: scrollTop === 0 ? undefined : top,
+      above: scrollTop && y - scrollTop,
+      before: x - scrollLeft,
+    };
+  }
+
+  /** Makes a change to the pages' sizes, or to that of one page, and refits them without moving the text. */
+  #relayout(change?: () => void, changing?: PageView): void {
+    const anchor = this.pages > 0 && this.#container.isConnected ? this.#anchor(changing) : undefined;
+    const { scrollTop } = this.#container;
+    change?.();
+    if (!anchor) return;
+    this.#fitWidth();
+    this.#hold(anchor);
+    if (this.#container.scrollTop !== scrollTop) this.#fittedTop = this.#container.scrollTop;
+    this.#events.laidOut();
   }
 
   /** Takes pixels. Fitted pages are not scrolled sideways. */
@@ -213,79 +239,23 @@ export class PaperViewer {
 
   /** Scrolls to an element of a text layer, unless it is in view. */
   reveal(element: Element): void {
-    const page = Number(element.closest(".page")?.getAttribute("data-page-number"));
-    const view = this.#viewer.getPageView(page - 1) as PageView | undefined;
+    const view = this.map.viewHolding(element);
+    if (!view) return;
+    // pdf.js reveals a search match before it reports the text layer as rendered.
+    moveLayers(view, this.map.stackOf(view));
     const [box, visible] = [element.getBoundingClientRect(), this.#container.getBoundingClientRect()];
     const middle = box.left + box.width / 2;
-    if (
-      !view ||
-      (box.top > visible.top && box.bottom < visible.bottom && middle > visible.left && middle < visible.right)
-    )
-      return;
+    const isInView =
+      box.top > visible.top && box.bottom < visible.bottom && middle > visible.left && middle < visible.right;
     const { x, y } = view.div.getBoundingClientRect();
-    const [left = 0, top] = view.viewport.convertToPdfPoint(box.left - x, box.top - y);
-    this.goToPage(page, { left, top }, 0.3);
-  }
-
-  /** Converts a point on a page to pixels, relative to the scrolled content. */
-  position(page: number, left: number, top: number | undefined): PagePosition {
-    const view = this.#viewer.getPageView(page - 1) as PageView | undefined;
-    if (!view) return { top: 0, left: 0, right: 0, nearer: "left" };
-    const { div, viewport } = view;
-    const [x = 0, y = 0] = viewport.convertToViewportPoint(left, top ?? 0);
-    const down = div.offsetTop + (top === undefined ? 0 : y);
-    return {
-      top: down,
-      left: Math.max(div.offsetLeft, 0),
-      right: Math.min(div.offsetLeft + div.offsetWidth, this.#isFitted ? this.#container.clientWidth : Infinity),
-      nearer: x < div.offsetWidth * 0.48 ? "left" : "right",
-    };
-  }
-
-  /** Converts a box on a page to pixels, relative to the scrolled content. */
-  rectangle(page: number, { left, bottom, right, top }: PdfBox): DOMRect {
-    const view = this.#viewer.getPageView(page - 1) as PageView | undefined;
-    if (!view) return new DOMRect();
-    const [x1 = 0, y1 = 0] = view.viewport.convertToViewportPoint(left, top);
-    const [x2 = 0, y2 = 0] = view.viewport.convertToViewportPoint(right, bottom);
-    const { offsetLeft, offsetTop } = view.div;
-    return new DOMRect(
-      offsetLeft + Math.min(x1, x2),
-      offsetTop + Math.min(y1, y2),
-      Math.abs(x2 - x1),
-      Math.abs(y2 - y1),
-    );
-  }
-
-  /** Like `rectangle`, but clipped to the page. A rotated page has no columns, so it is returned whole. */
-  columnBox(page: number, box: PdfBox): DOMRect {
-    const { viewBox = [], rotation } = (this.#viewer.getPageView(page - 1) as PageView | undefined)?.viewport ?? {};
-    const [left = 0, bottom = 0, right = 0, top = 0] = viewBox;
-    const clipped = { ...box, top: Math.min(box.top, top), bottom: Math.max(box.bottom, bottom) };
-    return this.rectangle(page, rotation === 0 ? clipped : { left, bottom, right, top });
-  }
-
-  /** Converts a rectangle in the window to a box on the page under its centre, clipped to that page. */
-  areaAt({ left, top, right, bottom }: DOMRect): { readonly page: number; readonly area: PdfBox } | undefined {
-    const elements = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
-    const page = Number(elements.find((element) => element.matches(".page"))?.getAttribute("data-page-number"));
-    const view = this.#viewer.getPageView(page - 1) as PageView | undefined;
-    if (!view) return undefined;
-    const { x, y, width, height } = view.div.getBoundingClientRect();
-    const [x1 = 0, y1 = 0] = view.viewport.convertToPdfPoint(Math.max(0, left - x), Math.max(0, top - y));
-    const [x2 = 0, y2 = 0] = view.viewport.convertToPdfPoint(Math.min(width, right - x), Math.min(height, bottom - y));
-    const [low, high] = [
-      (a: number, b: number) => Math.floor(Math.min(a, b)),
-      (a: number, b: number) => Math.ceil(Math.max(a, b)),
-    ];
-    return { page, area: { left: low(x1, x2), bottom: low(y1, y2), right: high(x1, x2), top: high(y1, y2) } };
+    const isProvisional = this.map.isStream && !this.map.stacks?.isMeasured(view);
+    if (!isInView || isProvisional) this.goToPage(view.id, this.map.pointAt(view, box.left - x, box.top - y), 0.3);
   }
 
   zoom(to: "in" | "out" | "page-width"): void {
-    if (to === "page-width") return this.#setScale(to);
-    this.#setFitted(false);
+    this.#setFitted(to === "page-width");
     if (to === "in") this.#viewer.increaseScale({});
-    else this.#viewer.decreaseScale({});
+    if (to === "out") this.#viewer.decreaseScale({});
   }
 
   /** Zooms around the pointer on Ctrl+wheel, which is also how browsers report a pinch. */
@@ -319,77 +289,78 @@ export class PaperViewer {
 
   /** Refits the pages to the panel, unless the user has chosen a zoom level. */
   #fitWidth(): void {
-    const view = this.#viewer.getPageView(this.#viewer.currentPageNumber - 1) as PageView | undefined;
+    const view = this.map.viewOf(this.#viewer.currentPageNumber);
     const { clientWidth } = this.#container;
     if (!view || !this.#isFitted || clientWidth === 0) return;
-    this.#setFitted(true);
-    const width = this.#crop ? this.#crop.width * pixelsPerUnit * view.viewport.userUnit : view.width / view.scale;
-    const scale = Math.floor((1000 * clientWidth) / width) / 1000;
-    if (scale === this.#viewer.currentScale) return;
-    const isAtStart = this.#container.scrollTop === 0;
-    this.#viewer.currentScale = scale;
-    this.scrollTo(isAtStart ? 0 : this.#container.scrollTop);
-    this.#fittedTop = this.#container.scrollTop;
-  }
-
-  /** Sets the part of the pages to show while they are fitted. */
-  crop(crop: Crop | undefined): void {
-    this.#crop = crop;
-    for (let page = 1; page <= this.pages; page++) {
-      const { div, viewport } = (this.#viewer.getPageView(page - 1) as PageView | undefined) ?? {};
-      const left = crop && viewport?.rotation === 0 ? crop.leftOf(page) - (viewport.viewBox[0] ?? 0) : 0;
-      div?.style.setProperty("--crop-left", `${left}px`);
-    }
-    this.#fitWidth();
-    this.#viewer.update();
-    this.#events.laidOut();
-  }
-
-  #setScale(scale: PaperViewport["scale"]): void {
-    this.#setFitted(scale === "page-width");
-    if (scale === "page-width") this.#fitWidth();
-    else this.#viewer.currentScale = scale;
+    const width = (this.map.stacks?.width ?? sizeOf(view).width) * pixelsPerUnit * view.viewport.userUnit;
+    this.#viewer.currentScale = Math.floor((1000 * clientWidth) / width) / 1000;
   }
 
   #setFitted(isFitted: boolean): void {
-    this.#isFitted = isFitted;
-    this.#container.classList.toggle("cropped", isFitted && this.#crop !== undefined);
-  }
-
-  /** Supplies the figures of the current document, once they have been read. */
-  setFloats(floats: readonly PaperFloat[]): void {
-    this.#floats = floats;
-    for (let index = 0; index < this.pages; index++) this.#markFigures(this.#viewer.getPageView(index) as PageView);
-  }
-
-  /** Tells the stylesheet which parts of a dark page keep their colours. */
-  #markFigures({ id, div, viewport, imageCoordinates }: PageView): void {
-    const images = imageRegions(imageCoordinates);
-    const drawings = drawingsOn(id, this.#floats).map(({ left, top, right, bottom }): Region => {
-      const [x1 = 0, y1 = 0] = viewport.convertToViewportPoint(left, top);
-      const [x2 = 0, y2 = 0] = viewport.convertToViewportPoint(right, bottom);
-      const { width, height } = viewport;
-      return [Math.min(x1, x2) / width, Math.min(y1, y2) / height, Math.max(x1, x2) / width, Math.max(y1, y2) / height];
+    if (isFitted === this.#isFitted) return;
+    this.#relayout(() => {
+      this.#isFitted = isFitted;
+      this.#arrange();
     });
-    const regions = [...(isScan(images) ? [] : images), ...drawings];
-    div.classList.toggle("scan", isScan(images));
-    div.classList.toggle("has-figures", regions.length > 0);
-    div.style.setProperty("--figures", unionMask(regions));
+  }
+
+  /** Supplies the layout and the figures of the current document, once they have been read. */
+  setPaper(paper: MeasuredPaper | undefined, floats: readonly PaperFloat[]): void {
+    this.#relayout(() => {
+      this.#floats = floats;
+      this.map.stacks = paper && new PageStacks(paper);
+      this.#arrange();
+    });
+    for (const view of this.map.views.filter(isRendered)) void this.#measure(view);
+  }
+
+  /** Shows a paper that has two columns as one stream, or as pages. */
+  setStream(isOn: boolean): void {
+    if (isOn === this.#wantsStream) return;
+    this.#relayout(() => {
+      this.#wantsStream = isOn;
+      this.#arrange();
+    });
+  }
+
+  #arrange(): void {
+    const { stacks } = this.map;
+    const arrangement = this.#wantsStream && stacks?.hasColumns ? "stream" : this.#isFitted ? "cropped" : "pages";
+    if (!stacks || stacks.arrangement === arrangement) return;
+    stacks.arrange(arrangement);
+    for (const view of this.map.views) this.#showPage(view);
+  }
+
+  async #measure(view: PageView): Promise<void> {
+    const { stacks } = this.map;
+    await stacks?.measure(view);
+    if (stacks === this.map.stacks && view === this.map.viewOf(view.id))
+      this.#relayout(() => this.#showPage(view), view);
+  }
+
+  #showPage(view: PageView): void {
+    this.map.stacks?.show(view);
+    if (view.canvas) markFigures(view, this.map.stackOf(view), this.#floats);
   }
 
   #listen(): void {
-    this.#bus.on("updateviewarea", ({ location }: { readonly location: Location }) => {
-      if (!this.#container.isConnected) return;
-      const { pageNumber, left, top } = location;
-      const current = this.#viewer.currentPageNumber;
-      const isRotated = (this.#viewer.getPageView(current - 1) as PageView).viewport.rotation !== 0;
-      this.#container.classList.toggle("overflowing", isRotated || (this.#crop?.overflows(current) ?? false));
-      const scale = this.#isFitted ? "page-width" : this.#viewer.currentScale;
-      this.#view = { page: pageNumber, left, top, scale };
-      this.#events.moved(current);
+    this.#bus.on("updateviewarea", ({ location }: { readonly location: { readonly pageNumber: number } }) => {
+      const view = this.map.viewOf(location.pageNumber);
+      if (!view || !this.#container.isConnected) return;
+      const { scrollLeft, scrollTop } = this.#container;
+      const point = this.map.pointAt(view, scrollLeft - view.div.offsetLeft, scrollTop - view.div.offsetTop);
+      this.#view = { ...point, scale: this.#isFitted ? "page-width" : this.#viewer.currentScale };
+      this.#events.moved(this.#viewer.currentPageNumber);
     });
     this.#bus.on("scalechanging", () => this.#events.laidOut());
-    this.#bus.on("pagesloaded", () => this.crop(this.#crop));
+    // Until then, every page is assumed to have the size of the first.
+    this.#bus.on("pagesloaded", () =>
+      this.#relayout(() => {
+        for (const view of this.map.views) if (!view.canvas) this.#showPage(view);
+      }),
+    );
+    this.#bus.on("pagerendered", ({ source, isDetailView }: PageEvent) => void (isDetailView || this.#measure(source)));
+    this.#bus.on("annotationlayerrendered", ({ source }: PageEvent) => moveLayers(source, this.map.stackOf(source)));
     const reportMatches = ({
       state,
       matchesCount,
@@ -399,8 +370,8 @@ export class PaperViewer {
     }): void => this.#events.found({ ...matchesCount, state: findStates[state ?? 0] ?? "found" });
     this.#bus.on("updatefindmatchescount", reportMatches);
     this.#bus.on("updatefindcontrolstate", reportMatches);
-    this.#bus.on("textlayerrendered", ({ source }: { readonly source: PageView }) => {
-      this.#markFigures(source);
+    this.#bus.on("textlayerrendered", ({ source }: PageEvent) => {
+      moveLayers(source, this.map.stackOf(source));
       // The pages are one tab stop together.
       source.div.querySelector(".textLayer")?.removeAttribute("tabindex");
       this.#events.drawn({

@@ -87,7 +87,7 @@ test("the note follows the section, a figure plays beside one column, and highli
   const { page, call, close } = await openReadIt(guided, printed, { answers: { changeProgress } });
   const margin = page.getByRole("complementary", { name: "Margin" });
   await page.locator(".section-extent").first().waitFor();
-  await page.locator(".sheets.cropped").waitFor();
+  await page.locator(".page.shifted").first().waitFor();
   await eventually(() => hoverFirstWord(page)).toEqual(["Today: message"]);
 
   await forward(page, "Done with §1").click();
@@ -126,7 +126,7 @@ test("the note follows the section, a figure plays beside one column, and highli
 test("the paper opens at the step's section, and stays there when its margins are cropped", async () => {
   const path = { isOpen: true, done: [], at: "read:island/7" };
   const { page, close } = await openReadIt(guided, printed, { path });
-  await page.locator(".sheets.cropped").waitFor();
+  await page.locator(".page.shifted").first().waitFor();
   await eventually(() => topOf(page, "Many Locks")).toBeLessThan(120);
   await page.getByText("Now there are many.").waitFor();
   await close();

@@ -4,10 +4,24 @@ import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { sharedBrowser } from "../../editor/browser";
+import { island } from "../../papers/island";
 import { ledger } from "../../papers/ledger";
+import { makePdf } from "../../papers/make-pdf";
+import { journal, setPaper } from "../../papers/set-paper";
 import type { BareOptions } from "../bare-page";
 import { bareInfo, openBarePaper, sessionFrom } from "../bare-paper";
-import { highlighted, line, open, pageField, printed, select, sheet, textIsRead } from "../paper-parts";
+import {
+  highlighted,
+  isInView,
+  line,
+  open,
+  pageField,
+  printed,
+  select,
+  sheet,
+  textIsRead,
+  useTool,
+} from "../paper-parts";
 
 const session = sessionFrom(`---
 id: own
@@ -37,6 +51,7 @@ const openGuided = async (options: BareOptions = {}) =>
   openBarePaper(await sharedBrowser(), printed, { viewport: { width: 1392, height: 812 }, ...options }, session);
 const forward = (page: Page) => page.locator(".path-forward");
 const scrollTop = (page: Page) => page.locator(".sheets").evaluate((sheets) => sheets.scrollTop);
+const isStream = async (page: Page) => (await page.locator(".slices").count()) > 0;
 const textSize = (page: Page) =>
   line(page, "in case").evaluate((words) => parseFloat(getComputedStyle(words).fontSize));
 
@@ -45,8 +60,8 @@ const casesInView = (page: Page): Promise<number[]> =>
   page.locator(".sheets").evaluate((sheets) => {
     const view = sheets.getBoundingClientRect();
     return [...sheets.querySelectorAll(".textLayer span")].flatMap((words) => {
-      const { top, bottom, left, right } = words.getBoundingClientRect();
-      const isInView = top >= view.top && bottom <= view.bottom && left >= view.left && right <= view.right;
+      const { top, bottom, left } = words.getBoundingClientRect();
+      const isInView = top >= view.top && bottom <= view.bottom && left >= view.left && left < view.right;
       return isInView ? [...words.textContent.matchAll(/case (\d+)\./g)].map(([, number]) => Number(number)) : [];
     });
   });
@@ -61,20 +76,23 @@ test("the text is at least 14 px at any size and beside a simulation, and resizi
     [1392, 812],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await eventually(() => page.locator(".column-bar").count()).toBe(width < 1000 ? 1 : 0);
+    await eventually(() => isStream(page)).toBe(width < 1000);
     await eventually(() => textSize(page)).toBeGreaterThanOrEqual(14);
     expect((await page.locator(".sheets").boundingBox())?.height).toBeGreaterThan(0.6 * height);
     expect(await forward(page).textContent()).toContain("Done with §2.1");
   }
   await call("playBeside", { lab: "paxos" });
-  await page.getByRole("button", { name: /^(Left|Right) column/ }).waitFor();
+  await eventually(() => isStream(page)).toBe(true);
   expect(await textSize(page)).toBeGreaterThanOrEqual(14);
   await close();
 });
 
-test("Space shows one column after the other, skips no text and completes no step", async () => {
-  const { page, close } = await openGuided({ viewport: { width: 700, height: 600 } });
-  await page.locator(".column-bar").waitFor();
+test.each([
+  ["a stream", 700, ".slices"],
+  ["whole pages", 1392, ".shifted"],
+])("in %s, Space shows one column after the other, skips no text and completes no step", async (_, width, ready) => {
+  const { page, close } = await openGuided({ viewport: { width, height: 600 } });
+  await page.locator(ready).first().waitFor();
   const firstPage = await page.locator(".textLayer").first().locator("span").allTextContents();
   const expected = firstPage.flatMap((text) => [...text.matchAll(/case (\d+)\./g)].map(([, number]) => Number(number)));
   const seen = new Set<number>();
@@ -83,10 +101,9 @@ test("Space shows one column after the other, skips no text and completes no ste
     await page.keyboard.press("Space");
   }
   expect(expected.length).toBeGreaterThan(20);
-  expect([...seen]).toEqual([...new Set(expected)]);
-  await page.getByRole("button", { name: "Left column" }).waitFor();
+  expect([...seen]).toEqual(expect.arrayContaining(expected));
+  if (ready === ".slices") expect([...seen]).toEqual([...seen].toSorted((a, b) => a - b));
   await page.keyboard.press("Shift+Space");
-  await page.getByRole("button", { name: "Right column" }).waitFor();
   expect(await casesInView(page)).toContain(expected.at(-1));
   expect(await page.getByRole("button", { name: /, done$/ }).count()).toBe(0);
   await close();
@@ -154,7 +171,70 @@ test("a return to a section in a narrower panel shows the column that holds it",
   await page.getByRole("button", { name: "Overview and guide" }).click();
   await page.setViewportSize({ width: 700, height: 450 });
   await forward(page).click();
-  await page.getByRole("button", { name: "Right column" }).waitFor();
+  await eventually(() => isStream(page)).toBe(true);
+  await eventually(() => isInView(line(page, "2.1 Leases"))).toBe(true);
+  await close();
+});
+
+test("in the stream, a drag across a seam selects the text between its ends, even if it ends on blank paper", async () => {
+  const { page, close } = await open(printed, { viewport: { width: 700, height: 700 } });
+  const seam = page.locator(".seam[data-label='page 134, left column']");
+  await textIsRead(page);
+  await pageField(page).fill("134");
+  await page.keyboard.press("Enter");
+  await seam.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  const [last, first] = [
+    sheet(page, 1).locator(".textLayer span:not(.left-out)", { hasText: /\w/ }).last(),
+    sheet(page, 2).locator(".textLayer span", { hasText: /\w/ }).first(),
+  ];
+  await eventually(() => isInView(last)).toBe(true);
+  const [from, to] = [(await last.boundingBox())!, (await first.boundingBox())!];
+  expect(to.y - from.y).toBeLessThan(120);
+  await page.mouse.move(from.x + 1, from.y + 5);
+  await page.mouse.down();
+  await page.mouse.move(to.x + to.width + 8, to.y + 5, { steps: 8 });
+  await page.mouse.up();
+  await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Highlight" }).click();
+  const lines = [await last.innerText(), await first.innerText()];
+  await eventually(() => highlighted(page)).toEqual(lines.map((text) => expect.stringContaining(text)));
+  expect((await highlighted(page)).join("").length).toBeLessThan(lines.join("").length + 20);
+  await close();
+});
+
+test("in the stream, Find and links reach other pages, a wide figure enlarges, and whole pages come back", async () => {
+  const [one = [], two = [], ...rest] = setPaper(island, journal);
+  const figure = { kind: "picture", x: 54, y: 600, width: 504, height: 138 } as const;
+  const file = makePdf([one, [figure, ...two.filter(({ y }) => y < 570)], ...rest], {
+    links: [{ page: 1, box: [320, 700, 400, 720], to: 2 }],
+  });
+  const { page, call, close } = await open(file, { viewport: { width: 700, height: 700 } });
+  await textIsRead(page);
+  await call("showPaper", { reading: "island", query: "Related Work" });
+  await sheet(page, 3).locator(".slices").waitFor();
+  await eventually(() => isInView(page.locator(".highlight.selected"))).toBe(true);
+  await call("showPaper", { reading: "island", place: "§2.1" });
+  await sheet(page, 1).locator(".linkAnnotation a").click();
+  await page.getByRole("button", { name: "Enlarge the wide part of page 134" }).click();
+  await eventually(async () => (await page.locator(".enlarged canvas").boundingBox())?.width).toBeGreaterThan(640);
+  expect(await runAxe(page.mainFrame())).toEqual([]);
+  await page.keyboard.press("Escape");
+  await useTool(page, "Whole pages");
+  const canvas = sheet(page, 2).locator(".canvasWrapper > canvas");
+  await eventually(() => canvas.evaluate((element: HTMLCanvasElement) => element.width)).toBeGreaterThan(500);
+  expect(await isStream(page)).toBe(false);
+  await close();
+});
+
+test("the crop includes a comment that is drawn in the margin", async () => {
+  const [one = [], ...rest] = setPaper(island, journal);
+  const drawing = { kind: "picture", x: 4, y: 500, width: 30, height: 30 } as const;
+  const comment = { kind: "words", x: 565, y: 600, size: 8, font: "Times-Roman", text: "Says who?" } as const;
+  const { page, close } = await open(makePdf([[...one, drawing, comment], ...rest]));
+  await textIsRead(page);
+  const [view, paper] = [page.locator(".sheets"), sheet(page, 1).locator(".canvasWrapper")];
+  await eventually(() => isInView(line(page, "Says who?"))).toBe(true);
+  const [outer, inner] = [(await view.boundingBox())!, (await paper.boundingBox())!];
+  expect(inner.x + (drawing.x / 612) * inner.width).toBeGreaterThan(outer.x);
   await close();
 });
 

@@ -236,7 +236,7 @@ test("in a narrow panel the page is fitted beside the notes, which are level wit
   const { page, call, close } = await open(printed, { viewport: { width: 720, height: 1200 } });
   await textIsRead(page);
   const words = sheet(page, 1).getByText("2.1 Leases");
-  await page.getByRole("button", { name: "Left column" }).click();
+  await sheet(page, 1).locator(".slices").waitFor();
   await words.dblclick();
   await page.getByRole("toolbar", { name: "Selection" }).waitFor();
   await call("compose", { kind: "note" });

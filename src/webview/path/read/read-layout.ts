@@ -1,19 +1,19 @@
 // Divides the width of "Read it" so that the paper's text stays legible. If room is short, the outline folds first,
-// then the paper shows one column, and then the guide's note folds. All widths are in pixels.
+// then the paper becomes one stream of columns, and then the guide's note folds. All widths are in pixels.
 import { clamp } from "../../../base/numbers";
 import type { PaperGeometry } from "../../../reading/papers/page-geometry";
 
 /** What the reader has asked for. Whatever is undefined depends on the room. */
 export interface LayoutChoices {
   readonly hasOutline?: boolean | undefined;
-  readonly isOneColumn?: boolean | undefined;
+  readonly isStream?: boolean | undefined;
 }
 
 interface ReadLayout {
   /** An overlaid outline covers the page, and closes when it has been used. */
   readonly outline: "docked" | "overlaid" | "closed";
   readonly outlineWidth: number;
-  readonly isOneColumn: boolean;
+  readonly isStream: boolean;
   readonly pageWidth: number;
   /** 0 if the margin is folded above the page. */
   readonly marginWidth: number;
@@ -37,16 +37,16 @@ export function readLayout(
   const { textSize = 10, width: textWidth = 520, columnWidth } = paper ?? {};
   const legible = (units: number): number => Math.ceil((units * textSizeMin) / textSize) + scrollbar;
   const least = isPlaying ? playerWidthMin : margin.least;
-  const isOneColumn =
-    columnWidth !== undefined && (choices.isOneColumn ?? (isPlaying || gutter + legible(textWidth) + least > width));
-  const needed = legible(isOneColumn ? columnWidth : textWidth);
+  const isStream =
+    columnWidth !== undefined && (choices.isStream ?? (isPlaying || gutter + legible(textWidth) + least > width));
+  const needed = legible(isStream ? columnWidth : textWidth);
   const hasRoom = !isPlaying && outlineWidth + needed + margin.besideOutline <= width;
-  const isDocked = hasRoom && (choices.hasOutline ?? (!isOneColumn || choices.isOneColumn === true));
+  const isDocked = hasRoom && (choices.hasOutline ?? (!isStream || choices.isStream === true));
   const outline = isDocked ? "docked" : choices.hasOutline ? "overlaid" : "closed";
   const start = isDocked ? outlineWidth : gutter;
   const rest = width - start;
-  if (needed + least > rest) return { outline, outlineWidth: 0, isOneColumn, pageWidth: width, marginWidth: 0 };
+  if (needed + least > rest) return { outline, outlineWidth: 0, isStream, pageWidth: width, marginWidth: 0 };
   const marginWidth = clamp(isPlaying ? Math.round(0.59 * width) : margin.usual, least, rest - needed);
-  const pageWidth = Math.min(rest - marginWidth, Math.max(Math.round(1.6 * needed), isOneColumn ? 0 : pageWidthMax));
-  return { outline, outlineWidth: start, isOneColumn, pageWidth, marginWidth };
+  const pageWidth = Math.min(rest - marginWidth, Math.max(Math.round(1.6 * needed), isStream ? 0 : pageWidthMax));
+  return { outline, outlineWidth: start, isStream, pageWidth, marginWidth };
 }

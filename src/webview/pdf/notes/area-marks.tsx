@@ -21,19 +21,18 @@ interface Props {
 
 export const AreaMarks = ({ areas, viewer, reveal }: Props): JSX.Element => (
   <>
-    {areas.map(({ id, kind, page, area }) => {
-      const { left, top, width, height } = viewer.rectangle(page, area);
+    {areas.flatMap(({ id, kind, page, area }) => {
       const label = `Show the ${noteKindLabels[kind].toLowerCase()} on this area`;
-      return (
+      return viewer.map.rectangles(page, area).map(({ left, top, width, height }, index) => (
         <div
           class="area-mark"
           style={{ left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` }}
         >
-          {id !== undefined && (
+          {id !== undefined && index === 0 && (
             <button type="button" class="primary" aria-label={label} title={label} onClick={() => reveal(id)} />
           )}
         </div>
-      );
+      ));
     })}
   </>
 );

@@ -36,7 +36,8 @@ export function selectArea(
     Object.assign(frame.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
   };
   const confirm = (): void => {
-    const region = Math.min(Math.abs(area.width), Math.abs(area.height)) < sizeMin ? undefined : viewer.areaAt(area);
+    const region =
+      Math.min(Math.abs(area.width), Math.abs(area.height)) < sizeMin ? undefined : viewer.map.areaAt(area);
     if (region) done(region);
   };
   const onPointerDown = (event: PointerEvent): void => {

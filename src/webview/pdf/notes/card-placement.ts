@@ -6,8 +6,6 @@ export interface Card {
   readonly top: number;
   readonly bottom: number;
   readonly height: number;
-  /** False if the passage is in a column that is not shown. */
-  readonly isInColumn: boolean;
   /** An editor stays on screen wherever its passage is. A plain highlight needs no room until it has the focus. */
   readonly use: "editing" | "focused" | "resting" | "plain";
 }
@@ -27,9 +25,9 @@ const offset = 22;
 /** `cards` are ordered by `top`. The margin is free from `freeTop` down, which is infinite if there is no margin. */
 export function placeCards(cards: readonly Card[], freeTop: number, viewHeight: number): readonly Placement[] {
   let free = freeTop;
-  return cards.map(({ top, bottom, height, isInColumn, use }): Placement => {
+  return cards.map(({ top, bottom, height, use }): Placement => {
     const lowest = viewHeight - height;
-    if (use !== "editing" && (!isInColumn || bottom < 0 || top > viewHeight)) return { kind: "away", top };
+    if (use !== "editing" && (bottom < 0 || top > viewHeight)) return { kind: "away", top };
     const level = Math.max(free, use === "resting" ? top : Math.min(top, lowest));
     const fits = level - Math.max(top, 0) <= driftMax && (use === "resting" || level <= lowest);
     if (fits && use !== "plain") {

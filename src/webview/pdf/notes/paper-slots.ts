@@ -92,21 +92,20 @@ export class PaperNoteSlots extends NoteSlots {
     const use = useOf(slot);
     const card = { slot, use, width: slot.offsetWidth, height: slot.offsetHeight };
     // Unattached notes stay within reach, so that they can be attached to a selection on any page.
-    if (!anchor) return { ...card, top: 0, bottom: 0, isInColumn: true, side: "right" };
+    if (!anchor) return { ...card, top: 0, bottom: 0, side: "right" };
     const { page, left, top: y } = anchor;
-    const start = viewer.position(page, left, y).top - scroller.scrollTop;
+    const position = viewer.map.position(page, left, y);
+    const start = position.top - scroller.scrollTop;
     // A note on a whole page stays in view for as long as that page is at the top.
     const free = this.#frame.marginTop() - view.top;
     const top =
       y === undefined && page === viewer.view.page ? (free < view.height / 1.5 ? Math.max(free, 0) : 0) : start;
-    const x = y === undefined ? view.width : viewer.rectangle(page, { left, right: left, top: y, bottom: y }).x;
     const end = use === "plain" ? undefined : passageOf(slot)?.endContainer.parentElement?.getBoundingClientRect();
     return {
       ...card,
       top,
       bottom: Math.max(top + pinSize / 2, (end?.bottom || -Infinity) - view.top),
-      isInColumn: !viewer.isFitted || scroller.matches(".overflowing") || (x > -pinSize && x <= view.width),
-      side: x < 0.45 * view.width ? "left" : "right",
+      side: y === undefined || viewer.map.isStream ? "right" : position.nearer,
     };
   }
 

@@ -1,0 +1,68 @@
+// Gathers what `slicePage` needs to know about a page from the paper's text.
+import { memoize } from "../../base/maps";
+import { linesByPage } from "./lines";
+import type { PageBox } from "./page-box";
+import type { PaperGeometry } from "./page-geometry";
+import type { PageLabels } from "./page-labels";
+import { layoutOf } from "./page-layout";
+import type { PaperText } from "./paper-text";
+import type { PageContent } from "./slices";
+import type { TextPiece } from "./text-piece";
+
+export interface MeasuredPaper {
+  readonly text: PaperText;
+  readonly geometry: PaperGeometry;
+  readonly labels: PageLabels;
+}
+
+const [cachedLayout, cachedPages] = [memoize(layoutOf), memoize(linesByPage)];
+
+/** Describes an upright page. `viewBox` is its visible area in PDF coordinates: left, bottom, right and top. */
+export function pageContent(
+  { text: paper, geometry, labels }: MeasuredPaper,
+  page: number,
+  [x0 = 0, y0 = 0, , y1 = 0]: readonly number[],
+  ink: readonly PageBox[],
+): PageContent {
+  const boxOf = ({ x, y, width, height, angle = 0 }: TextPiece): PageBox => {
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    const corners = [0, width].flatMap((along) => [-0.25 * height, height].map((up) => ({ along, up })));
+    const xs = corners.map(({ along, up }) => x - x0 + along * cos - up * sin);
+    const ys = corners.map(({ along, up }) => y1 - y - along * sin - up * cos);
+    return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) };
+  };
+  const columnWidth = cachedLayout(paper.lines)?.columnWidth ?? 0;
+  const prose = (cachedPages(paper.lines).get(page) ?? [])
+    .filter(({ left, right, text, height, isInMargin }) => {
+      // A row of labels or cells is wide too, but has few characters for its width.
+      const isDense = text.length * height > 1.6 * (right - left) && /\p{L}{3}/u.test(text);
+      return !isInMargin && isDense && right - left > 0.75 * columnWidth && right - left < 1.15 * columnWidth;
+    })
+    .map(({ left, right, top, height }) => ({
+      left: left - x0,
+      right: right - x0,
+      top: y1 - top,
+      bottom: y1 - top + height,
+    }));
+  const pieces = piecesOn(paper, page).filter((piece) => isInMargin(piece) || piece.text.trim() !== "");
+  const middle = geometry.columnWidth === undefined ? undefined : geometry.middles[page - 1];
+  return {
+    height: y1 - y0,
+    ink,
+    text: pieces.filter(({ rotated }) => !rotated).map(boxOf),
+    prose,
+    heads: pieces.filter((piece) => isInMargin(piece) || piece.text.trim() === labels.labelOf(page)).map(boxOf),
+    sideways: pieces.filter(({ rotated }) => rotated).map(boxOf),
+    middle: middle === undefined ? undefined : middle - x0,
+  };
+}
+
+/** The paper's text keeps the size of running heads and page numbers, but not their words. */
+const isInMargin = ({ text, width, height }: TextPiece): boolean => text === "" && width > 0 && height > 0;
+
+function piecesOn(paper: PaperText, page: number): readonly TextPiece[] {
+  const pieces: TextPiece[] = [];
+  for (let next = paper.pieceOf({ page, piece: 0 }); next; next = paper.pieceOf({ page, piece: pieces.length }))
+    pieces.push(next);
+  return pieces;
+}

@@ -1,0 +1,182 @@
+// Cuts a page into rectangles that are read from top to bottom, one after another. Cuts are made only through blank
+// paper, and nothing is left out except running heads and page numbers. In case of doubt, the page stays whole.
+import { boundsOf, gapBetween, grow, heightOf, holds, overlaps, type PageBox, widthOf } from "./page-box";
+
+export interface PageContent {
+  readonly height: number;
+  /** The bounds of everything that is drawn, text included. See `inkBoxes`. */
+  readonly ink: readonly PageBox[];
+  /** Every piece of horizontal text. A cut must not slip through the space between two words. */
+  readonly text: readonly PageBox[];
+  /** The lines of running text, in the order of the file. They decide where to cut, but never what to keep. */
+  readonly prose: readonly PageBox[];
+  /** The text of running heads and page numbers. */
+  readonly heads: readonly PageBox[];
+  /** Text that runs up or down the page. */
+  readonly sideways: readonly PageBox[];
+  /** The approximate centre line between two columns; undefined in a paper with one. */
+  readonly middle: number | undefined;
+}
+
+export interface Slice extends PageBox {
+  /** `wide` spans both columns, `page` is a page that stays whole, and `stamp` is a sideways line in the margin. */
+  readonly kind: "left" | "right" | "wide" | "page" | "stamp";
+}
+
+/** How far from `middle` the gutter may lie. */
+const gutterReach = 30;
+/** The blank paper that a cut needs on either side: down the gutter, and across the page. */
+const clearance = { down: 2, across: 1 };
+/** Lines of one paragraph are closer together than this. */
+const blockGapMin = 6;
+/** A stretch of the page is read in columns only if one of them has this many lines of running text. */
+const proseLinesMin = 3;
+/** Running heads lie within this share of the page's height from its edge. */
+const headZone = 0.2;
+const stamp = { lengthMin: 100, gapMin: 8 };
+const padding = 3;
+
+const crosses = ({ left, right }: PageBox, x: number): boolean =>
+  left < x + clearance.down && right > x - clearance.down;
+
+/** Returns the page's slices in reading order; none for a blank page. */
+export function slicePage(page: PageContent): readonly Slice[] {
+  const stamps = findStamps(page);
+  const ink = page.ink.filter((box) => !stamps.some((each) => overlaps(each, box)));
+  const rows = withoutHeads(rowsOf(ink), page);
+  const whole: readonly Slice[] = rows.length === 0 ? [] : [{ ...boundsOf(rows), kind: "page" }];
+  const body = inColumns(rows, page) ?? whole;
+  const isTangled = stamps.some((each) => body.some((part) => overlaps(each, part)));
+  return isTangled ? slicePage({ ...page, sideways: [] }) : padded([...stamps, ...body]);
+}
+
+/** Ink between two blank strips that run right across the page. */
+interface Row extends PageBox {
+  readonly ink: readonly PageBox[];
+}
+
+function rowsOf(ink: readonly PageBox[]): readonly Row[] {
+  const groups: PageBox[][] = [];
+  let bottom = -Infinity;
+  for (const box of ink.toSorted((a, b) => a.top - b.top)) {
+    if (box.top >= bottom + 2 * clearance.across) groups.push([]);
+    groups.at(-1)?.push(box);
+    bottom = Math.max(bottom, box.bottom);
+  }
+  return groups.map((group) => ({ ...boundsOf(group), ink: group }));
+}
+
+/** A long sideways line beside everything else, such as an archive's number, would block every cut across the page. */
+function findStamps({ ink, prose, sideways }: PageContent): readonly Slice[] {
+  return sideways.flatMap((text): readonly Slice[] => {
+    const own = ink.filter((box) => overlaps(grow(text, padding), box));
+    if (heightOf(text) < stamp.lengthMin || own.length === 0 || own.length === ink.length) return [];
+    const bounds = boundsOf(own);
+    const level = ink.filter((box) => !own.includes(box) && box.bottom > bounds.top && box.top < bounds.bottom);
+    const beside = [...level, ...prose];
+    const isApart =
+      beside.every(({ left }) => left > bounds.right + stamp.gapMin) ||
+      beside.every(({ right }) => right < bounds.left - stamp.gapMin);
+    return isApart && widthOf(bounds) < 2 * widthOf(text) ? [{ ...bounds, kind: "stamp" }] : [];
+  });
+}
+
+/** Drops the outermost rows if they hold nothing but a running head and its rule, and stand clear of the rest. */
+function withoutHeads(rows: readonly Row[], { heads, height }: PageContent): readonly Row[] {
+  const isText = (box: PageBox): boolean => heightOf(box) < 16 && heads.some((head) => holds(grow(head, 2), box));
+  const isRule = (box: PageBox): boolean => heightOf(box) <= 3 && widthOf(box) > 200;
+  const isHead = ({ top, bottom, ink }: Row): boolean =>
+    (bottom < headZone * height || top > (1 - headZone) * height) &&
+    ink.some(isText) &&
+    ink.every((box) => isText(box) || isRule(box));
+  const count = (inwards: readonly Row[]): number => {
+    const first = inwards.findIndex((row) => !isHead(row));
+    const [head, next, further] = [inwards[first - 1], inwards[first], inwards[first + 1]];
+    if (!head || !next) return 0;
+    // A table's rule is close to its cells.
+    const isOwnRule = isRule(next) && gapBetween(head, next) < 20 && further && gapBetween(next, further) > blockGapMin;
+    return isOwnRule ? first + 1 : gapBetween(head, next) >= blockGapMin ? first : 0;
+  };
+  return rows.slice(count(rows), rows.length - count(rows.toReversed()));
+}
+
+/** Returns the position near `middle` that the least ink crosses; the centre of the range if there are several. */
+function findGutter(ink: readonly PageBox[], middle: number): number {
+  const places = Array.from({ length: 2 * gutterReach + 1 }, (_, at) => Math.round(middle) - gutterReach + at);
+  const costs = places.map((x) =>
+    rowsOf(ink.filter((box) => crosses(box, x))).reduce((sum, row) => sum + heightOf(row), 0),
+  );
+  const least = Math.min(...costs);
+  const best = places.filter((_, at) => costs[at] === least);
+  return best[best.length >> 1] ?? middle;
+}
+
+/** Returns undefined if the page has no columns, or if it is not clear where they begin and end. */
+function inColumns(rows: readonly Row[], { text, prose, middle }: PageContent): readonly Slice[] | undefined {
+  if (middle === undefined) return undefined;
+  const solid = [...rows.flatMap(({ ink }) => ink), ...text.filter((box) => rows.some((row) => holds(row, box)))];
+  const gutter = findGutter(solid, middle);
+  const bridges = solid.filter((box) => crosses(box, gutter));
+  const lines = prose.filter((line) => !crosses(line, gutter));
+  const isWide = (row: Row): boolean => bridges.some((box) => holds(row, box));
+  const linesIn = (row: Row): readonly PageBox[] => lines.filter((line) => holds(row, line));
+  const hasText = (row: Row | undefined): boolean => row !== undefined && linesIn(row).length > 0;
+  // One overlong line in the midst of the text must not be taken for a figure that divides the page.
+  if (rows.some((row) => isWide(row) && hasParagraphs(linesIn(row), bridges))) return undefined;
+  const gapAbove = (at: number): number => (rows[at]?.top ?? Infinity) - (rows[at - 1]?.bottom ?? -Infinity);
+  /** Parts of a wide figure need not cross the gutter, so it reaches as far as the widest gap before the text. */
+  const widestGap = (from: number, to: number): number =>
+    Array.from({ length: to - from + 1 }, (_, at) => from + at).reduce((a, b) => (gapAbove(b) > gapAbove(a) ? b : a));
+  const onSide = (boxes: readonly PageBox[], side: "left" | "right"): readonly PageBox[] =>
+    boxes.filter(({ left }) => (side === "left" ? left < gutter : left >= gutter));
+
+  const result: Slice[] = [];
+  const add = (kind: Slice["kind"], ink: readonly PageBox[]): void => {
+    if (ink.length > 0) result.push({ ...boundsOf(ink), kind });
+  };
+  let done = 0;
+  for (let start = 0, end = 0; start < rows.length; start = end + 1) {
+    end = rows.findIndex((row, at) => at >= start && isWide(row));
+    if (end < 0) end = rows.length;
+    const stretch = rows.slice(start, end);
+    const own = stretch.flatMap(linesIn);
+    if (Math.max(onSide(own, "left").length, onSide(own, "right").length) < proseLinesMin) continue;
+    const from = widestGap(start, start + stretch.findIndex(hasText));
+    const to = widestGap(start + stretch.findLastIndex(hasText) + 1, end);
+    const cutsParagraph = (at: number, outer: number): boolean => gapAbove(at) < blockGapMin && hasText(rows[outer]);
+    if (cutsParagraph(from, from - 1) || cutsParagraph(to, to)) return undefined;
+    const ink = rows.slice(from, to).flatMap((row) => row.ink);
+    add("wide", rows.slice(done, from));
+    for (const side of ["left", "right"] as const) add(side, onSide(ink, side));
+    done = to;
+  }
+  add("wide", rows.slice(done));
+  return done > 0 ? inFlowOrder(result, lines) : undefined;
+}
+
+/** Whether a row that spans the page is mostly columns of text, which something has bridged. */
+function hasParagraphs(lines: readonly PageBox[], bridges: readonly PageBox[]): boolean {
+  const isClear = (line: PageBox): boolean =>
+    !bridges.some(({ top, bottom }) => line.bottom > top && line.top < bottom);
+  return lines.filter(isClear).length >= 2 * proseLinesMin;
+}
+
+/** Around a figure in mid-page, some papers finish the left column first. The file's own order tells which do. */
+function inFlowOrder(parts: readonly Slice[], lines: readonly PageBox[]): readonly Slice[] {
+  const [, lowerLeft] = parts.filter(({ kind }) => kind === "left");
+  const upperRight = parts.find(({ kind }) => kind === "right");
+  if (!lowerLeft || !upperRight || upperRight.top > lowerLeft.top) return parts;
+  const placesIn = (part: Slice): readonly number[] => lines.flatMap((line, at) => (holds(part, line) ? [at] : []));
+  const [lower, upper] = [placesIn(lowerLeft), placesIn(upperRight)];
+  if (!((lower[lower.length >> 1] ?? Infinity) < (upper[upper.length >> 1] ?? -1))) return parts;
+  const isLater = (part: Slice): boolean => part.kind === "right" || (part.kind === "wide" && part === parts.at(-1));
+  return [...parts.filter((part) => !isLater(part)), ...parts.filter(isLater)];
+}
+
+/** Adds a blank border to each slice, at most half of the way to its neighbours. */
+function padded(parts: readonly Slice[]): readonly Slice[] {
+  return parts.map((part) => {
+    const room = parts.filter((other) => other !== part).map((other) => gapBetween(part, other) / 2);
+    return { ...grow(part, Math.min(padding, ...room)), kind: part.kind };
+  });
+}

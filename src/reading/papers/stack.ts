@@ -1,0 +1,101 @@
+// Arranges the parts of a page for display, and maps between the page and that arrangement. Lengths are in PDF units.
+import { clamp } from "../../base/numbers";
+import type { Size } from "../../views/draw/geometry";
+import { centreOf, gapBetween, heightOf, intersection, overlaps, type PageBox, pointBox, widthOf } from "./page-box";
+import type { Slice } from "./slices";
+
+/** A slice, the position of its upper left corner in the stack, and the factor by which it is shrunk to fit. */
+export interface StackPart {
+  readonly slice: Slice;
+  readonly x: number;
+  readonly y: number;
+  readonly scale: number;
+}
+
+export interface Stack extends Size {
+  /** False if the page is shown in one piece, at most shifted and shrunk. */
+  readonly isCut: boolean;
+  /** From top to bottom. There is at least one. */
+  readonly parts: readonly [StackPart, ...StackPart[]];
+}
+
+/** The space above each slice, which holds its label. */
+export const seamHeight = 18;
+/** The least margin beside a slice. Anything too wide uses up the rest of the margin before it shrinks. */
+const marginMin = 4;
+/** The share of the width that a stamp may take, once it is laid on its side. */
+const stampShare = 0.6;
+/** A link's destination is the upper left corner of its text, and often lies this far outside it. */
+const destinationSlack = 4;
+
+/** Shows the page between `left` and `right` at `width`, shrinking it if necessary. */
+export function cropPage(page: Size, left = 0, right = page.width, width = right - left): Stack {
+  const scale = Math.min(1, width / (right - left));
+  const slice: Slice = { kind: "page", left, right, top: 0, bottom: page.height };
+  const part = { slice, scale, x: (width - scale * (right - left)) / 2, y: 0 };
+  return { isCut: false, width, height: scale * page.height, parts: [part] };
+}
+
+/** Stacks slices in a column of the given width. Returns undefined if there are none. */
+export function stackSlices(slices: readonly Slice[], width: number): Stack | undefined {
+  let height = 0;
+  const [first, ...rest] = slices.map((slice): StackPart => {
+    const isStamp = slice.kind === "stamp";
+    const [across, down] = isStamp ? [heightOf(slice), widthOf(slice)] : [widthOf(slice), heightOf(slice)];
+    const scale = Math.min(1, (isStamp ? stampShare * width : width - 2 * marginMin) / across);
+    const y = height + seamHeight;
+    height = y + scale * down + seamHeight / 3;
+    return { slice, scale, y, x: (width - scale * across) / 2 };
+  });
+  return first && { isCut: true, width, height, parts: [first, ...rest] };
+}
+
+/** Returns the part that holds the centre of a box, or else the nearest one. */
+export function partAt({ parts }: Stack, box: PageBox): StackPart {
+  const centre = centreOf(box);
+  const inside = pointBox(centre.left + destinationSlack, centre.top + destinationSlack);
+  const distance = ({ slice }: StackPart): number =>
+    slice.kind === "stamp" ? Infinity : gapBetween(slice, centre) === 0 ? -1 : gapBetween(slice, inside);
+  return parts.reduce((best, part) => (distance(part) < distance(best) ? part : best));
+}
+
+/** Converts a box on the page to the stack, as if all of it lay in one part. */
+export const placeIn = ({ slice, x, y, scale }: StackPart, { left, top, right, bottom }: PageBox): PageBox => ({
+  left: x + scale * (left - slice.left),
+  top: y + scale * (top - slice.top),
+  right: x + scale * (right - slice.left),
+  bottom: y + scale * (bottom - slice.top),
+});
+
+/** Converts a box on the page to the stack. In a cut page, it is clipped to the part that holds its centre. */
+export function toStack(stack: Stack, box: PageBox): PageBox {
+  const part = partAt(stack, box);
+  return placeIn(part, stack.isCut ? clampTo(part.slice, box) : box);
+}
+
+/** Returns the pieces into which the stack cuts a box. */
+export const piecesInStack = ({ parts }: Stack, box: PageBox): readonly PageBox[] =>
+  parts
+    .filter(({ slice }) => slice.kind !== "stamp" && overlaps(slice, box))
+    .map((part) => placeIn(part, intersection(part.slice, box)));
+
+/** Converts a box in the stack to the page. In a cut page, it is clipped to the part at or below its centre. */
+export function fromStack({ parts, isCut }: Stack, box: PageBox): PageBox {
+  const upright = parts.filter(({ slice }) => slice.kind !== "stamp");
+  const { slice, x, y, scale } =
+    upright.find((part) => placeIn(part, part.slice).bottom > centreOf(box).top) ?? upright.at(-1) ?? parts[0];
+  const onPage = {
+    left: slice.left + (box.left - x) / scale,
+    top: slice.top + (box.top - y) / scale,
+    right: slice.left + (box.right - x) / scale,
+    bottom: slice.top + (box.bottom - y) / scale,
+  };
+  return isCut ? clampTo(slice, onPage) : onPage;
+}
+
+export const clampTo = (limit: PageBox, { left, top, right, bottom }: PageBox): PageBox => ({
+  left: clamp(left, limit.left, limit.right),
+  top: clamp(top, limit.top, limit.bottom),
+  right: clamp(right, limit.left, limit.right),
+  bottom: clamp(bottom, limit.top, limit.bottom),
+});

@@ -1,0 +1,143 @@
+// Converts between places in the PDF and pixels, which are relative to the scrolled content. It hides whether a page
+// is whole, cropped or cut into columns.
+import type { PDFViewer } from "pdfjs-dist/legacy/web/pdf_viewer.mjs";
+import type { PdfBox } from "../../reading/papers/floats";
+import { heightOf, type PageBox, widthOf } from "../../reading/papers/page-box";
+import type { PagePoint } from "../../reading/papers/page-geometry";
+import { clampTo, cropPage, fromStack, piecesInStack, placeIn, type Stack, toStack } from "../../reading/papers/stack";
+import { type PageView, pixelsPerUnit, sizeOf, toPageBox, toPdfBox } from "./page-view";
+import type { PageStacks } from "./stream/page-stacks";
+
+/** A point's vertical position and the edges of its page, in pixels. */
+export interface PagePosition {
+  readonly top: number;
+  readonly left: number;
+  readonly right: number;
+  readonly nearer: "left" | "right";
+}
+
+/** A part of a page, and where it is shown. */
+export interface PageArea {
+  readonly page: number;
+  readonly box: PdfBox;
+  readonly rect: DOMRect;
+}
+
+/** Anything that is shown smaller than this is offered at full size. */
+const legibleScale = 0.85;
+
+export class PageMap {
+  readonly #viewer: PDFViewer;
+  /** Undefined until the paper has been measured, and for a document without running text. */
+  stacks: PageStacks | undefined;
+
+  constructor(viewer: PDFViewer) {
+    this.#viewer = viewer;
+  }
+
+  get isStream(): boolean {
+    return this.stacks?.arrangement === "stream";
+  }
+
+  get views(): readonly PageView[] {
+    return Array.from({ length: this.#viewer.pagesCount }, (_, index) => this.viewOf(index + 1) ?? []).flat();
+  }
+
+  viewOf(page: number): PageView | undefined {
+    return this.#viewer.getPageView(page - 1) as PageView | undefined;
+  }
+
+  stackOf(view: PageView): Stack {
+    return this.stacks?.stackOf(view) ?? cropPage(sizeOf(view));
+  }
+
+  /** Without `top`, returns the top of the page. */
+  position(page: number, left: number, top: number | undefined): PagePosition {
+    const { offsetTop = 0, offsetLeft = 0, offsetWidth = 0 } = this.viewOf(page)?.div ?? {};
+    const { x, y } = this.rectangle(page, { left, right: left, top: top ?? 0, bottom: top ?? 0 });
+    return {
+      top: top === undefined ? offsetTop : y,
+      left: offsetLeft,
+      right: offsetLeft + offsetWidth,
+      nearer: this.isStream || x - offsetLeft < offsetWidth * 0.48 ? "left" : "right",
+    };
+  }
+
+  /** For a point or a line. A larger box may be cut into several `rectangles`. */
+  rectangle(page: number, box: PdfBox): DOMRect {
+    const view = this.viewOf(page);
+    return view ? toPixels(view, toStack(this.stackOf(view), toPageBox(view, box))) : new DOMRect();
+  }
+
+  rectangles(page: number, box: PdfBox): readonly DOMRect[] {
+    const view = this.viewOf(page);
+    return view ? piecesInStack(this.stackOf(view), toPageBox(view, box)).map((piece) => toPixels(view, piece)) : [];
+  }
+
+  /** Returns the point at an offset in pixels from the upper left corner of a page's element. */
+  pointAt(view: PageView, x: number, y: number): PagePoint {
+    const { left, top } = toPdfBox(view, this.#fromPixels(view, new DOMRect(x, y)));
+    return { page: view.id, left, top };
+  }
+
+  /** Converts a rectangle in the window to a box on the page under its centre, clipped to that page or column. */
+  areaAt({ left, top, right, bottom }: DOMRect): { readonly page: number; readonly area: PdfBox } | undefined {
+    const elements = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
+    const view = this.viewHolding(elements.find((element) => element.matches(".page")));
+    if (!view) return undefined;
+    const [{ x, y }, { width, height }] = [view.div.getBoundingClientRect(), sizeOf(view)];
+    const onPage = this.#fromPixels(view, new DOMRect(left - x, top - y, right - left, bottom - top));
+    const box = toPdfBox(view, clampTo({ left: 0, top: 0, right: width, bottom: height }, onPage));
+    const { floor, ceil } = Math;
+    return {
+      page: view.id,
+      area: { left: floor(box.left), bottom: floor(box.bottom), right: ceil(box.right), top: ceil(box.top) },
+    };
+  }
+
+  viewHolding(element: Element | undefined): PageView | undefined {
+    return this.viewOf(Number(element?.closest(".page")?.getAttribute("data-page-number")));
+  }
+
+  /** Returns a page's columns and wide parts in reading order; none if the paper's layout is unknown. */
+  blocks(page: number): readonly PageArea[] {
+    const view = this.viewOf(page);
+    if (!view || !this.stacks) return [];
+    return this.stacks
+      .slicesOf(view)
+      .filter(({ kind }) => kind !== "stamp")
+      .map((slice) => ({ page, box: toPdfBox(view, slice), rect: toPixels(view, toStack(this.stackOf(view), slice)) }));
+  }
+
+  /** Returns the parts of the pages around `page` that the stream has shrunk. */
+  shrunkNear(page: number): readonly PageArea[] {
+    return [page - 1, page, page + 1].flatMap((number) => {
+      const view = this.viewOf(number);
+      if (!view || !this.isStream || !this.stacks?.isMeasured(view)) return [];
+      const { parts, isCut } = this.stackOf(view);
+      return parts
+        .filter(({ slice, scale }) => isCut && scale < legibleScale && slice.kind !== "stamp")
+        .map((part) => ({
+          page: number,
+          box: toPdfBox(view, part.slice),
+          rect: toPixels(view, placeIn(part, part.slice)),
+        }));
+    });
+  }
+
+  #fromPixels(view: PageView, { left, top, right, bottom }: DOMRect): PageBox {
+    const unit = pixelsPerUnit(view);
+    const box = { left: left / unit, top: top / unit, right: right / unit, bottom: bottom / unit };
+    return fromStack(this.stackOf(view), box);
+  }
+}
+
+function toPixels(view: PageView, box: PageBox): DOMRect {
+  const [{ offsetLeft, offsetTop }, unit] = [view.div, pixelsPerUnit(view)];
+  return new DOMRect(
+    offsetLeft + unit * box.left,
+    offsetTop + unit * box.top,
+    unit * widthOf(box),
+    unit * heightOf(box),
+  );
+}

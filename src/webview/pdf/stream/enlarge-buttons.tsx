@@ -1,0 +1,81 @@
+// A button on whatever the stream has shrunk, such as a figure that spans both columns. It opens that part at full size.
+import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { JSX } from "preact";
+import { useRef, useState } from "preact/hooks";
+import type { PageLabels } from "../../../reading/papers/page-labels";
+import { Popover } from "../../ui/popover";
+import { useLoaded } from "../../ui/use-loaded";
+import type { PageArea } from "../page-map";
+import { drawArea } from "../previews/draw-float";
+
+interface Props {
+  readonly pdf: PDFDocumentProxy;
+  readonly names: PageLabels | undefined;
+  readonly areas: readonly PageArea[];
+}
+
+/** CSS pixels per PDF unit, if the window has room. */
+const enlargedScale = 2;
+
+export const EnlargeButtons = ({ pdf, names, areas }: Props): JSX.Element => (
+  <>
+    {areas.map((area) => (
+      <EnlargeButton
+        key={`${area.page} ${Math.round(area.box.top)} ${Math.round(area.box.left)}`}
+        {...{ pdf, area }}
+        name={`the wide part of page ${names?.labelOf(area.page) ?? area.page}`}
+      />
+    ))}
+  </>
+);
+
+interface AreaProps extends Pick<Props, "pdf"> {
+  readonly area: PageArea;
+  readonly name: string;
+}
+
+function EnlargeButton(props: AreaProps): JSX.Element {
+  const { rect } = props.area;
+  const button = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div class="enlarge" style={{ top: `${rect.top}px`, left: `${rect.left}px` }}>
+      <button
+        type="button"
+        ref={button}
+        aria-expanded={isOpen}
+        aria-label={`Enlarge ${props.name}`}
+        onClick={() => setOpen(!isOpen)}
+      >
+        Enlarge
+      </button>
+      {isOpen && button.current && (
+        <Popover
+          class="enlarged"
+          anchor={button.current}
+          opener={button.current}
+          mayCover
+          onDismiss={() => setOpen(false)}
+        >
+          <Enlarged {...props} close={() => button.current?.click()} />
+        </Popover>
+      )}
+    </div>
+  );
+}
+
+function Enlarged({ pdf, area: { page, box }, name, close }: AreaProps & { readonly close: () => void }): JSX.Element {
+  const { value: canvas, error } = useLoaded(() => drawArea(pdf, page, box));
+  if (error !== undefined) return <p role="alert">{error}</p>;
+  const [width, height] = [box.right - box.left, box.top - box.bottom];
+  return (
+    <div
+      role="img"
+      aria-label={name}
+      tabIndex={0}
+      style={{ inlineSize: `${enlargedScale * width}px`, aspectRatio: `${width} / ${height}` }}
+      ref={(frame) => void (canvas && frame?.replaceChildren(canvas))}
+      onClick={close}
+    />
+  );
+}

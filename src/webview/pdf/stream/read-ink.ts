@@ -1,0 +1,20 @@
+// Renders a page at one pixel per unit to find out where it has ink.
+import type { PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { inkBoxes } from "../../../reading/papers/ink";
+import type { PageBox } from "../../../reading/papers/page-box";
+
+/** `canvas` is resized and overwritten. */
+export async function readInk(page: PDFPageProxy, canvas: HTMLCanvasElement): Promise<readonly PageBox[]> {
+  const viewport = page.getViewport({ scale: 1 / page.userUnit });
+  Object.assign(canvas, { width: Math.floor(viewport.width), height: Math.floor(viewport.height) });
+  const context = canvas.getContext("2d", { willReadFrequently: true });
+  if (!context) throw new Error("The page could not be rendered.");
+  await page.render({ canvas, viewport }).promise;
+  const annotations: readonly { readonly subtype: string; readonly rect: number[] }[] = await page.getAnnotations();
+  // A sticky note's icon may be in the annotation layer rather than on the canvas.
+  for (const { rect } of annotations.filter(({ subtype }) => subtype === "Text")) {
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = viewport.convertToViewportRectangle(rect).map(Number);
+    context.fillRect(x1, y1, x2 - x1, y2 - y1);
+  }
+  return inkBoxes(context.getImageData(0, 0, canvas.width, canvas.height));
+}

@@ -1,0 +1,126 @@
+// Makes one of pdf.js's page elements show a stack. Text and links are moved by their styles alone. They keep their
+// parents and their order, so selection, Find and highlights need not know about slices.
+import { gapBetween, heightOf, type PageBox, pointBox, widthOf } from "../../../reading/papers/page-box";
+import type { Slice } from "../../../reading/papers/slices";
+import { partAt, placeIn, seamHeight, type Stack, type StackPart } from "../../../reading/papers/stack";
+import type { Size } from "../../../views/draw/geometry";
+import { htmlElement } from "../../platform/html-element";
+import { isRendered, type PageView, pixelsPerUnit, sizeOf } from "../page-view";
+
+const columnNames: Readonly<Record<Slice["kind"], string>> = {
+  left: ", left column",
+  right: ", right column",
+  wide: "",
+  page: "",
+  stamp: ", margin",
+};
+/** Text that lies further than this from every slice has been left out, in PDF units. */
+const strayDistance = 4;
+
+/** A CSS length that follows the zoom level. */
+const scaled = (units: number): string => `calc(var(--total-scale-factor) * ${units.toFixed(3)}px)`;
+
+/** Gives the page its stack's size. Without a stack, the page is as pdf.js made it. */
+export function shapePage(view: PageView, stack: Stack | undefined): void {
+  const { classList, style } = view.div;
+  classList.toggle("shifted", stack?.isCut === false);
+  classList.toggle("cut", stack?.isCut === true);
+  view.enableDetailCanvas = !stack;
+  if (!stack?.isCut) discardSlices(view);
+  if (!stack) return;
+  const [part] = stack.parts;
+  const properties = {
+    "--stack-width": scaled(stack.width),
+    "--stack-height": scaled(stack.height),
+    "--sheet-width": style.width,
+    "--sheet-height": style.height,
+    "--sheet-left": scaled(placeIn(part, pointBox(0, 0)).left),
+    "--sheet-scale": String(part.scale),
+  };
+  for (const [name, value] of Object.entries(properties)) style.setProperty(name, value);
+}
+
+/** The page's own canvas was emptied when its slices were copied, so it has to be rendered again. */
+function discardSlices(view: PageView): void {
+  const slices = view.div.querySelector(".slices");
+  slices?.remove();
+  if (slices) view.reset({ keepAnnotationLayer: true, keepTextLayer: true, keepCanvasWrapper: true });
+}
+
+/** Copies the slices out of a freshly rendered page, and releases the page's own pixels. */
+export function copySlices(view: PageView, { parts }: Stack, label: string): void {
+  const { canvas, div } = view;
+  if (!canvas?.isConnected || canvas.width === 0 || !isRendered(view)) return;
+  const seam = ({ slice, y }: StackPart): HTMLElement => {
+    const element = htmlElement("div", { className: "seam" });
+    element.dataset["label"] = `page ${label}${columnNames[slice.kind]}`;
+    element.style.top = scaled(y - seamHeight);
+    return element;
+  };
+  const children = parts.flatMap((part) => [seam(part), copyOf(part, canvas, view)]);
+  div.querySelector(".slices")?.remove();
+  // pdf.js discards this parent with the page.
+  canvas.parentElement?.append(htmlElement("div", { className: "slices", ariaHidden: "true" }, ...children));
+  Object.assign(canvas, { width: 0, height: 0 });
+}
+
+function copyOf({ slice, x, y, scale }: StackPart, source: HTMLCanvasElement, view: PageView): HTMLCanvasElement {
+  const page = sizeOf(view);
+  const [across, down] = [source.width / page.width, source.height / page.height];
+  const copy = htmlElement("canvas", {
+    width: Math.ceil(widthOf(slice) * across),
+    height: Math.ceil(heightOf(slice) * down),
+  });
+  copy.getContext("2d")?.drawImage(source, -Math.round(slice.left * across), -Math.round(slice.top * down));
+  // pdf.js rounds the size of its canvas. Stretching the copy by that fraction of a pixel would blur the text.
+  const native = pixelsPerUnit(view) * devicePixelRatio;
+  const density = (Math.abs(across / native - 1) < 0.01 ? native : across) / scale;
+  const size = { width: scaled(copy.width / density), height: scaled(copy.height / density) };
+  Object.assign(copy.style, size, { left: scaled(x), top: scaled(y) });
+  copy.classList.toggle("stamp", slice.kind === "stamp");
+  return copy;
+}
+
+/** The stack for which each layer was last arranged. */
+const arranged = new WeakMap<Element, Stack | undefined>();
+
+/** Moves the text and the annotations into their slices, or back if the page is not cut. */
+export function moveLayers(view: PageView, given: Stack | undefined): void {
+  const stack = given?.isCut ? given : undefined;
+  for (const layer of view.div.querySelectorAll(".textLayer, .annotationLayer:has(section)")) {
+    if (arranged.get(layer) === stack) continue;
+    arranged.set(layer, stack);
+    for (const element of layer.querySelectorAll<HTMLElement>("span[style], section:not(.popupAnnotation)"))
+      move(element, sizeOf(view), stack);
+  }
+}
+
+function move({ style, classList }: HTMLElement, page: Size, stack: Stack | undefined): void {
+  if (!stack || !style.left.endsWith("%")) {
+    classList.remove("left-out");
+    return void Object.assign(style, { translate: "", scale: "" });
+  }
+  // pdf.js positions elements in percentages of the page. A text span has no width, only a font size.
+  const units = (percentage: string, whole: number): number => ((Number.parseFloat(percentage) || 0) * whole) / 100;
+  const [left, top] = [units(style.left, page.width), units(style.top, page.height)];
+  const height = units(style.height, page.height) || Number.parseFloat(style.getPropertyValue("--font-height")) || 0;
+  const box: PageBox = { left, top, right: left + (units(style.width, page.width) || 2), bottom: top + height };
+  const part = partAt(stack, box);
+  // A running head waits on the seam, where it appears if Find stops at it.
+  const isLeftOut = gapBetween(part.slice, box) > strayDistance;
+  const to = isLeftOut ? pointBox(part.x, part.y - seamHeight + 2) : placeIn(part, box);
+  classList.toggle("left-out", isLeftOut);
+  style.translate = `${scaled(to.left - left)} ${scaled(to.top - top)}`;
+  style.setProperty("--drop", scaled(to.top - top));
+  style.scale = String(part.scale);
+}
+
+/** pdf.js positions an annotation's comment only when it opens, so the comment is moved along at that time. */
+export function moveCommentsWithAnnotations(pages: HTMLElement): void {
+  const follow = ({ target }: Event): void => {
+    const annotation = target instanceof Element && target.closest<HTMLElement>(".cut section:not(.popupAnnotation)");
+    if (annotation)
+      annotation.parentElement?.style.setProperty("--comment-drop", annotation.style.getPropertyValue("--drop"));
+  };
+  for (const event of ["pointerover", "focusin"]) pages.addEventListener(event, follow);
+}

@@ -1,0 +1,77 @@
+// Cutting a page into a stream of columns, and mapping between the page and the stream.
+import { expect, it } from "vitest";
+import { inkBoxes } from "../../../../src/reading/papers/ink";
+import { intersection, overlaps, type PageBox, pointBox } from "../../../../src/reading/papers/page-box";
+import { type PageContent, slicePage } from "../../../../src/reading/papers/slices";
+import { fromStack, piecesInStack, stackSlices, toStack } from "../../../../src/reading/papers/stack";
+
+const box = (left: number, top: number, width: number, height: number): PageBox => ({
+  left,
+  top,
+  right: left + width,
+  bottom: top + height,
+});
+const column = (left: number, top: number, lines: number): PageBox[] =>
+  Array.from({ length: lines }, (_, row) => box(left, top + 12 * row, 240, 9));
+const columns = (top: number, lines: number): PageBox[] => [...column(50, top, lines), ...column(310, top, lines)];
+
+/** Slices a page, and checks that everything but its heads lies wholly within exactly one slice. */
+function slice(prose: readonly PageBox[], other: readonly PageBox[] = [], rest: Partial<PageContent> = {}) {
+  const kept = [...prose, ...other];
+  const ink = [...kept, ...(rest.heads ?? [])];
+  const slices = slicePage({ height: 792, ink, text: prose, prose, heads: [], sideways: [], middle: 300, ...rest });
+  for (const each of kept)
+    expect(slices.filter((part) => overlaps(part, each)).map((part) => intersection(part, each))).toEqual([each]);
+  return slices;
+}
+const kinds = (...page: Parameters<typeof slice>): string =>
+  slice(...page)
+    .map(({ kind }) => kind)
+    .join(" ");
+
+it("a figure that spans the page is read whole, with the labels that do not cross the gutter", () => {
+  const slices = slice(columns(300, 30), [box(100, 60, 400, 150), box(60, 214, 40, 8)]);
+  expect(slices.map(({ kind }) => kind)).toEqual(["wide", "left", "right"]);
+  expect(slices[0]?.bottom).toBeGreaterThan(222);
+});
+
+it("the file's order decides how columns continue around a figure in mid-page", () => {
+  const figure = [box(100, 300, 400, 100)];
+  expect(kinds([...columns(60, 15), ...columns(450, 15)], figure)).toBe("left right wide left right");
+  const downFirst = [50, 310].flatMap((left) => [...column(left, 60, 15), ...column(left, 450, 15)]);
+  expect(kinds(downFirst, figure)).toBe("left wide left right right");
+});
+
+it("a page stays whole if something bridges its columns, or if the paper has none", () => {
+  expect(kinds(columns(60, 40), [box(200, 200, 200, 200)])).toBe("page");
+  expect(kinds(columns(60, 40), [], { middle: undefined })).toBe("page");
+  expect(kinds([])).toBe("");
+});
+
+it("only running heads are left out, and a comment in the margin stays with its column", () => {
+  const [left, right] = slice(columns(60, 40), [box(560, 200, 45, 30)], { heads: [box(295, 750, 10, 8)] });
+  expect([left?.bottom, right?.right]).toEqual([540, 608]);
+  const stamp = box(15, 200, 14, 300);
+  expect(kinds(columns(60, 40), [stamp], { sideways: [stamp] })).toBe("stamp left right");
+});
+
+it("the stream puts the right column below the left, shrinks a wide figure, and maps points both ways", () => {
+  const stack = stackSlices(slice(columns(300, 30), [box(50, 60, 500, 150)]), 270)!;
+  expect(stack.parts.map(({ scale }) => scale.toFixed(1))).toEqual(["0.5", "1.0", "1.0"]);
+  const points = [pointBox(400, 100), pointBox(60, 650), pointBox(320, 305)];
+  const placed = points.map((point) => toStack(stack, point));
+  expect(placed.map(({ top }) => top)).toEqual(placed.map(({ top }) => top).toSorted((a, b) => a - b));
+  placed.forEach((point, at) => {
+    expect(fromStack(stack, point).left).toBeCloseTo(points[at]!.left);
+    expect(fromStack(stack, point).top).toBeCloseTo(points[at]!.top);
+  });
+  // A link's destination lies just above and to the left of its text.
+  expect(toStack(stack, pointBox(302, 292)).top).toBe(stack.parts[2]?.y);
+  expect(piecesInStack(stack, box(200, 400, 200, 50))).toHaveLength(2);
+});
+
+it("ink is whatever is not white, however pale, and nearby marks are joined", () => {
+  const rows = ["          ", " # .      ", " #      # ", "        # "];
+  const data = [...rows.join("")].flatMap((mark) => [255, 255, { "#": 0, ".": 240 }[mark] ?? 255, 255]);
+  expect(inkBoxes({ data, width: 10, height: 4 })).toEqual([box(1, 1, 3, 2), box(8, 2, 1, 2)]);
+});

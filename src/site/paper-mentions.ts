@@ -2,9 +2,11 @@
 // editor uses this module too, so it must not depend on Node.
 import { findCitedPaper } from "../lab-kit/cited-paper";
 import { type LabDescription, labSummaries, ruleDescriptions } from "../labs/descriptions";
+import { ruleLocators } from "../labs/rule-locators";
 import { findLocationMentions } from "../reading/papers/location";
+import { resolvePaper } from "../reading/papers/resolve-paper";
 import type { Reading, Session } from "../reading/session/session";
-import type { PaperMention } from "../wire/paper";
+import type { PaperDescription, PaperMention } from "../wire/paper";
 
 interface NamedSession {
   /** The name by which the host opens the session. */
@@ -67,6 +69,16 @@ const ruleMentions = (lab: LabDescription): readonly PaperMention[] =>
       sentence: `${title}. ${statement}`,
       leadsTo: { kind: "lab", target: { lab: lab.id, tab: "rules" } },
     }));
+
+/** Returns the rules that a reading states, if it is a known paper. */
+export function rulesStatedIn(reading: Reading): Pick<PaperDescription, "stated"> {
+  const { known } = resolvePaper(reading);
+  const rules = ruleDescriptions.flatMap(({ lab, id, title, statement }) => {
+    const locator = known && ruleLocators[known.id]?.[lab]?.[id];
+    return locator ? [{ lab, id, title, statement, ...locator }] : [];
+  });
+  return known && rules.length > 0 ? { stated: { title: known.title, rules } } : {};
+}
 
 /** Returns the reading that a simulation is based on. */
 export const sourceReadingOf = (

@@ -40,6 +40,17 @@ const mention = z.object({
 });
 export type PaperMention = z.infer<typeof mention>;
 
+/** A rule of a simulation, and a phrase from the sentence in which the paper states it. See `RuleLocator`. */
+const paperRule = z.object({
+  lab: z.string(),
+  id: z.string(),
+  title: z.string(),
+  statement: z.string(),
+  phrase: z.string(),
+  fit: z.optional(z.enum(["implied", "differs", "opposite"])),
+});
+export type PaperRule = z.infer<typeof paperRule>;
+
 /** The built-in guide to a paper, and the guide's first simulation. `note` says which edition the guide follows. */
 const paperGuide = z.object({ session: z.string(), lab: z.optional(z.string()), note: z.optional(z.string()) });
 
@@ -47,6 +58,8 @@ export const paperDescriptionSchema = z.object({
   /** Appended to text that is copied with its citation. */
   citation: z.string(),
   mentions: z.array(mention),
+  /** The rules that a known paper states, and its title, by which a wrong PDF can be told. */
+  stated: z.optional(z.object({ title: z.string(), rules: z.array(paperRule) })),
   guide: z.optional(paperGuide),
   /** Present only for a standalone paper, which belongs to no session. */
   details: z.optional(paperDetailsSchema),

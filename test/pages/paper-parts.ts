@@ -55,7 +55,9 @@ export async function select(page: Page, from: string, to = from): Promise<void>
 }
 
 /** Returns the text of the ranges that are painted in one style. */
-export const highlighted = (page: Page, style = "highlight"): Promise<readonly string[]> =>
+export const highlighted = (page: Page, style = "highlight") => painted(page, `note-${style}`);
+
+export const painted = (page: Page, highlight: string): Promise<readonly string[]> =>
   page.evaluate(
     (name) =>
       [...(CSS.highlights.get(name) ?? [])].map(({ startContainer, startOffset, endContainer, endOffset }) => {
@@ -65,5 +67,5 @@ export const highlighted = (page: Page, style = "highlight"): Promise<readonly s
         range.setEnd(endContainer, endOffset);
         return range.toString();
       }),
-    `note-${style}`,
+    highlight,
   );

@@ -9,7 +9,7 @@ import type { PaperDescription } from "../../wire/paper";
 import type { SessionData } from "../../wire/site";
 import { sessionPath } from "../../wire/site-links";
 import { userLabModules, type SiteContent, type SiteSeason } from "../content";
-import { mentionsOf } from "../paper-mentions";
+import { mentionsOf, rulesStatedIn } from "../paper-mentions";
 import { paperUrl } from "./guides";
 import { seasonFolders } from "./link-urls";
 import { progressScope, sharedPapers } from "../../reading/papers/session-papers";
@@ -88,6 +88,6 @@ export const paperDescriptions = ({ labs }: SiteContent, session: Session): Reco
         : [];
       const mentions = [...mentionsOf(reading, [{ uri: session.id, session }], labs), ...borrowed];
       const words = [...(guide?.session.key ?? []), ...session.key];
-      return [reading.id, { citation: formatPlainCitation(reading), mentions, words }];
+      return [reading.id, { citation: formatPlainCitation(reading), mentions, words, ...rulesStatedIn(reading) }];
     }),
   );

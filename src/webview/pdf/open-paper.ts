@@ -9,6 +9,7 @@ import { openPdf } from "./pdf";
 import { LocationResolver } from "./location-resolver";
 import { extractPaperIdentity } from "./extract-text";
 import { measurePaper } from "../../reading/papers/page-geometry";
+import { locateRules } from "./rules/located-rules";
 import type { OpenPaper } from "./paper-actions";
 
 /** How long the text waits for the first page, which is never drawn if the reader leaves the screen. */
@@ -61,9 +62,10 @@ export async function openPaper(bytes: Uint8Array, closed: AbortSignal, paper: O
   words.setPaper(textLayers, store.state.words ?? []);
   dispatch({
     kind: "extracted",
-    data: { content: { pdf, passages, geometry }, names: labels, textProblem: text.problem },
+    data: { content: { pdf, passages, textLayers, geometry }, names: labels, textProblem: text.problem },
   });
   await unlessClosed(navigation.resume());
+  dispatch({ kind: "extracted", data: { rules: locateRules(passages, store.state.stated) } });
   const mentioned = await unlessClosed(locateMentions(resolver, store.state.mentions));
   const embedded = await unlessClosed(readEmbeddedAnnotations(pdf));
   dispatch({ kind: "extracted", data: { mentioned, embedded, importable: notes.notImported(embedded) } });

@@ -7,7 +7,8 @@ import type { LabTarget } from "../../wire/run";
 import { announce, announceFailure } from "../ui/status";
 import { exportPdf } from "./export/export-pdf";
 import type { PaperParts } from "./paper-parts";
-import type { PaperState, PaperTools } from "./paper-state";
+import { currentRules, type PaperState, type PaperTools } from "./paper-state";
+import { isRuleOff, type LocatedRule } from "./rules/located-rules";
 import { selectNotes } from "../../reading/export/note-selections";
 import type { PaperNavigation } from "./paper-navigation";
 
@@ -18,6 +19,10 @@ export interface PaperActions {
   readonly focus: () => void;
   /** Plays a simulation beside the page, and scrolls to the figure that it reproduces. */
   readonly play: (target: LabTarget) => void;
+  /** Switches a rule off and plays its counterexample, or switches it back on. */
+  readonly toggleRule: (rule: LocatedRule) => void;
+  /** Scrolls to the sentence that states a rule. Returns false if this copy has none. */
+  readonly revealRule: (lab: string, id: string) => boolean;
   readonly followMention: (mention: PaperMention) => void;
   /** Leaves the current match selected, so that it can be highlighted by keyboard. */
   readonly closeFind: () => void;
@@ -42,7 +47,7 @@ export function createPaperActions(paper: Omit<OpenPaper, "actions">): PaperActi
   const play = (target: LabTarget): void => {
     if (store.state.file.kind !== "shown") return host.openLab(target);
     const figure = figureOf(target, store.state);
-    set({ playing: { target, figure } });
+    set({ playing: { target, figure }, reportedRules: undefined });
     viewer.zoom("page-width");
     if (figure !== undefined) navigation.show({ place: figure });
   };
@@ -51,6 +56,27 @@ export function createPaperActions(paper: Omit<OpenPaper, "actions">): PaperActi
     reach: (data) => dispatch({ kind: "moved", data }),
     focus,
     play,
+    toggleRule: (rule) => {
+      const { playing } = store.state;
+      const inPlay = currentRules(store.state);
+      const target = playing?.target.lab === rule.lab ? playing.target : { lab: rule.lab };
+      // The player may need room, and the sentence must stay where it is while the pages make way.
+      viewer.holdInPlace(rule.firstLine);
+      const others = inPlay?.off.filter((id) => id !== rule.id) ?? [];
+      const restored =
+        playing?.breaks === rule.id && !target.off?.includes(rule.id) ? target : { ...target, off: others };
+      set({
+        playing: isRuleOff(rule, inPlay) ? { target: restored } : { target, breaks: rule.id },
+        reportedRules: undefined,
+      });
+    },
+    revealRule: (lab, id) => {
+      const line = store.state.rules.find((rule) => rule.lab === lab && rule.id === id)?.firstLine;
+      if (!line) return false;
+      navigation.recordPosition();
+      viewer.goToPage(line.page, line, 0.3);
+      return true;
+    },
     followMention: ({ leadsTo }) => {
       if (leadsTo.kind === "session") host.openSession(leadsTo.session, leadsTo.anchor);
       else if (leadsTo.target.scenario) play(leadsTo.target);

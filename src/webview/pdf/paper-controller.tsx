@@ -11,6 +11,7 @@ import { announceFailure } from "../ui/status";
 import { GlossaryWords } from "./glossary-words";
 import { selectArea } from "./notes/area-tool";
 import { PaperNotes } from "./notes/paper-notes";
+import { observeTextLayerRewrites } from "./notes/text-layer-rewrites";
 import { openPaper } from "./open-paper";
 import { createPaperActions, type OpenPaper, type PaperActions } from "./paper-actions";
 import { createPaperElements } from "./paper-elements";
@@ -18,10 +19,11 @@ import type { PaperHost, SavedPaper } from "./paper-host";
 import { enablePaperKeys } from "./paper-keys";
 import { PaperMarks } from "./paper-marks";
 import { PaperNavigation } from "./paper-navigation";
-import { initialState, type PaperEvent, type PaperState, update } from "./paper-state";
+import { currentRules, initialState, type PaperEvent, type PaperState, update } from "./paper-state";
 import { PaperPreviews } from "./previews/paper-previews";
 import { unpinFigure } from "./previews/pinned-figure";
 import { ReadingOrder } from "./reading-order";
+import { paintRules } from "./rules/located-rules";
 import { PaperViewer } from "./viewer";
 
 export interface PaperStart {
@@ -82,6 +84,7 @@ export class PaperController implements OpenPaper {
       drawn: (page) => {
         this.notes.onPageRendered(page);
         this.words.repaint();
+        this.#paintRules();
       },
     });
     this.order = new ReadingOrder(scroller, this.viewer);
@@ -161,6 +164,8 @@ export class PaperController implements OpenPaper {
   #followState(): void {
     const { store } = this;
     store.subscribe(() => this.#drawMarks());
+    store.subscribe(() => this.#paintRules());
+    observeTextLayerRewrites(this.elements.scroller, () => this.#paintRules());
     store.subscribe(this.#saveSoon);
     watch(
       store,
@@ -187,6 +192,11 @@ export class PaperController implements OpenPaper {
       this.actions.set({ isSelectingArea: false });
       if (region) this.notes.composeOnArea(region);
     });
+  }
+
+  #paintRules(): void {
+    // The highlights belong to the document, which may hold several papers.
+    if (this.#screen) paintRules(this.state.rules, currentRules(this.state), this.state.content?.textLayers);
   }
 
   #drawMarks(): void {

@@ -1,4 +1,4 @@
-// The layer over the pages: the current section, annotated areas, play buttons, and the places that a guide mentions.
+// The layer over the pages: the current section, annotated areas, rules, play buttons, and the places that a guide mentions.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { lineBlocks } from "../../reading/papers/plan-anchors";
@@ -6,6 +6,8 @@ import { MentionMarks } from "./mention-marks";
 import { AreaMarks } from "./notes/area-marks";
 import type { OpenPaper } from "./paper-actions";
 import { PlayButtons } from "./play-buttons";
+import { currentRules } from "./paper-state";
+import { RuleSwitches } from "./rules/rule-switches";
 import { EnlargeButtons } from "./stream/enlarge-buttons";
 
 export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Element | null {
@@ -31,6 +33,7 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
       {played &&
         map.rectangles(played.line.page, played.box).map((box) => <div class="playing-figure" style={boxStyle(box)} />)}
       <EnlargeButtons pdf={content.pdf} names={state.names} areas={map.shrunkNear(state.currentPage)} />
+      <RuleSwitches rules={state.rules} inPlay={currentRules(state)} map={map} toggle={actions.toggleRule} />
       <AreaMarks areas={state.areas} viewer={viewer} reveal={(id) => void notes.reveal(id)} />
       <PlayButtons floats={floats} mentions={state.mentions} viewer={viewer} follow={actions.followMention} />
       {state.showsMentions && (

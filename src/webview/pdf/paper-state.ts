@@ -7,12 +7,15 @@ import type { LineRange } from "../../reading/papers/plan-anchors";
 import type { PaperDescription, PaperInfo, PaperViewport } from "../../wire/paper";
 import type { LabTarget } from "../../wire/run";
 import { noHistory, type PageHistory, recordJump } from "../platform/page-history";
+import type { RulesInPlay } from "../player/rules-in-play";
 import type { OutlineNode } from "./bookmarks";
 import type { LocationResolver } from "./location-resolver";
 import type { MentionedLocation } from "./mention-marks";
 import type { AreaMark } from "./notes/area-marks";
 import type { EmbeddedAnnotation } from "./notes/embedded-annotations";
+import type { TextLayerMap } from "./notes/text-layer-map";
 import type { SavedPaper } from "./paper-host";
+import type { LocatedRule } from "./rules/located-rules";
 import type { SearchState } from "./viewer";
 
 export type FileState =
@@ -27,6 +30,7 @@ export type FileState =
 interface PaperContent {
   readonly pdf: PDFDocumentProxy;
   readonly passages: PassageFinder;
+  readonly textLayers: TextLayerMap;
   readonly geometry: PaperGeometry | undefined;
 }
 
@@ -43,9 +47,19 @@ interface Extracted {
   readonly textProblem: string | undefined;
   /** The locations that guides and simulations mention, limited to those found in this file. */
   readonly mentioned: readonly MentionedLocation[];
+  readonly rules: readonly LocatedRule[];
   readonly embedded: readonly EmbeddedAnnotation[];
   /** The embedded annotations that have not been imported as notes. */
   readonly importable: readonly EmbeddedAnnotation[];
+}
+
+/** The simulation beside the page. */
+interface Playing {
+  readonly target: LabTarget;
+  /** The name of the figure that it reproduces. */
+  readonly figure?: string | undefined;
+  /** The id of a rule that the reader has switched off in the text. Its counterexample plays instead of `target`. */
+  readonly breaks?: string;
 }
 
 /** What the reader has switched on. */
@@ -60,8 +74,9 @@ export interface PaperTools {
   readonly find: { readonly query: string } | undefined;
   /** The name of the pinned figure or table. */
   readonly pinned: string | undefined;
-  /** The simulation beside the page, and the name of the figure that it reproduces. */
-  readonly playing: { readonly target: LabTarget; readonly figure: string | undefined } | undefined;
+  readonly playing: Playing | undefined;
+  /** As last reported by the simulation beside the page. Read it through `currentRules`. */
+  readonly reportedRules: RulesInPlay | undefined;
 }
 
 interface Position {
@@ -105,6 +120,7 @@ const nothingExtracted: Extracted = {
   names: undefined,
   textProblem: undefined,
   mentioned: [],
+  rules: [],
   embedded: [],
   importable: [],
 };
@@ -122,6 +138,7 @@ export const initialState = (info: PaperInfo, saved: SavedPaper | undefined, isD
   find: undefined,
   pinned: saved?.pinned,
   playing: undefined,
+  reportedRules: undefined,
   currentPage: 1,
   step: saved?.step,
   extent: undefined,
@@ -134,7 +151,7 @@ export const initialState = (info: PaperInfo, saved: SavedPaper | undefined, isD
 export function update(state: PaperState, event: PaperEvent): PaperState {
   switch (event.kind) {
     case "described":
-      return { ...state, guide: undefined, ...event.description };
+      return { ...state, guide: undefined, stated: undefined, ...event.description };
     case "fileChanged":
       return { ...state, file: event.file };
     case "downloaded":
@@ -157,4 +174,12 @@ export function update(state: PaperState, event: PaperEvent): PaperState {
     case "retraced":
       return { ...state, history: event.history };
   }
+}
+
+/** A switch responds at once, without waiting for the simulation to load or for its counterexample to be found. */
+export function currentRules({ playing, reportedRules }: PaperState): RulesInPlay | undefined {
+  if (!playing) return undefined;
+  return (
+    reportedRules ?? { lab: playing.target.lab, off: playing.breaks === undefined ? [] : [playing.breaks], applied: [] }
+  );
 }

@@ -188,6 +188,13 @@ export class PaperViewer {
     this.#hold({ page, left, top, above, before: headroom });
   }
 
+  /** Keeps a point at its present height in the viewport when the pages are next rearranged. */
+  holdInPlace({ page, left, top }: PagePoint): void {
+    const { scrollTop, scrollLeft } = this.#container;
+    const { x, y } = this.map.rectangle(page, { left, right: left, top, bottom: top });
+    this.#hold({ page, left, top, above: y - scrollTop, before: x - scrollLeft });
+  }
+
   #hold(anchor: Anchor): void {
     const { page, left, top, above, before } = anchor;
     const { x } = this.map.rectangle(page, { left, right: left, top: top ?? 0, bottom: top ?? 0 });

@@ -9,8 +9,10 @@ import { runAxe } from "../../editor/axe";
 import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
+import { ledger } from "../../papers/ledger";
+import { bareInfo } from "../bare-paper";
 import { openReadIt, sessionFrom } from "../bare-read-it";
-import { highlighted, line, printed, select, sheet, textIsRead } from "../paper-parts";
+import { highlighted, painted, line, printed, select, sheet, textIsRead } from "../paper-parts";
 import { applyProgressChange, type ProgressChange } from "../../../src/reading/path/progress-changes";
 import { changesTo } from "../memory-notes";
 
@@ -120,6 +122,30 @@ test("the note follows the section, a figure plays beside one column, and highli
   await margin.getByText("This copy has no section that matches").waitFor();
   expect(await page.locator(".section-extent").count()).toBe(0);
   expect(progress.done).toEqual(["read:island/1"]);
+  await close();
+});
+
+test("a rule's switch strikes its sentence through and plays the failure, and a step lights the rule it applies", async () => {
+  const rule = { lab: "raft", id: "oneVote", title: "One vote per term", statement: "", phrase: "an entry of its own" };
+  const paper = { ...bareInfo, stated: { title: "Ledger", rules: [rule] } };
+  const { page, call, close } = await openReadIt(guided, ledger(), { answers: { paperInfo: () => ({ paper }) } });
+  const [toggle, player] = [
+    page.getByRole("switch", { name: "Rule: One vote per term" }),
+    page.locator(".read-player"),
+  ];
+  const sentence = [
+    "A correction is an entry of its own, and it always identifies",
+    "the entry that it corrects and the keeper who was mistaken.",
+  ];
+  await toggle.press("Space");
+  await eventually(() => painted(page, "rule-off")).toEqual(sentence);
+  await player.getByText("Without “One vote per term”").first().waitFor();
+  await player.getByRole("slider").waitFor();
+  expect(await toggle.isChecked()).toBe(false);
+  await page.keyboard.press("Space");
+  await eventually(() => painted(page, "rule-off")).toEqual([]);
+  await call("playBeside", { lab: "raft", scenario: "split-vote" });
+  await eventually(() => painted(page, "rule-applied")).toEqual(sentence);
   await close();
 });
 

@@ -3,7 +3,7 @@ import type { LabDescription } from "../../../labs/descriptions";
 import { formatPlainCitation } from "../../../reading/page/citation";
 import { guessNote, isSamePaper } from "../../../reading/papers/resolve-paper";
 import type { Reading } from "../../../reading/session/session";
-import { labsOf, mentionsOf } from "../../../site/paper-mentions";
+import { labsOf, mentionsOf, rulesStatedIn } from "../../../site/paper-mentions";
 import type { PaperDescription } from "../../../wire/paper";
 import { allSessions, type Catalogue, type SessionEntry } from "../catalogue";
 
@@ -22,6 +22,7 @@ export function describePaper(
     ...(entry.origin === "pdf" ? { details: { title, authors: [...authors], year, venue, link, isGuess } } : {}),
     mentions: mentionsOf(reading, seasonOf(entry), labs),
     words: [...entry.session.key],
+    ...rulesStatedIn(reading),
   };
   const shipped = entry.origin === "built-in" ? undefined : findShippedPaper(reading, catalogue, labs);
   if (!shipped) return fromReading;

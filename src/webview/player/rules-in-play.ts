@@ -1,0 +1,21 @@
+// What a page beside the player needs to know about the run's rules.
+import { type PlayerState, recordingOf } from "./state/player-state";
+import { beatAtCursor } from "./story/story";
+
+export interface RulesInPlay {
+  readonly lab: string;
+  /** The ids of the rules that are switched off. */
+  readonly off: readonly string[];
+  /** The ids of the rules that the steps under the current caption apply. */
+  readonly applied: readonly string[];
+}
+
+export function rulesInPlay(state: PlayerState): RulesInPlay {
+  const { lab, setup, cursor } = state;
+  const cited = recordingOf(state)
+    .events.slice(beatAtCursor(state)?.from ?? cursor, cursor)
+    .flatMap(({ explanations }) => explanations)
+    .flatMap(({ rule, phrase }) => [rule, ...phrase.map((part) => (part.kind === "rule" ? part.rule : undefined))]);
+  const applied = lab.rules.map(({ id }) => id).filter((id) => cited.includes(id) && !setup.off.includes(id));
+  return { lab: lab.id, off: setup.off, applied };
+}

@@ -1,0 +1,65 @@
+// Finding the sentences in which a paper states its simulations' rules.
+import { expect, it } from "vitest";
+import { ruleDescriptions } from "../../../../src/labs/descriptions";
+import { ruleLocators } from "../../../../src/labs/rule-locators";
+import { knownPapers } from "../../../../src/reading/papers/known-papers";
+import { buildPaperText } from "../../../../src/reading/papers/paper-text";
+import { PassageFinder } from "../../../../src/reading/papers/passages";
+import { locateRules } from "../../../../src/webview/pdf/rules/located-rules";
+import { rows } from "../../../papers/pieces";
+
+it("every locator names a known paper and an existing rule, once, with a short plain phrase", () => {
+  const seen: string[] = [];
+  for (const [paper, labs] of Object.entries(ruleLocators)) {
+    expect(knownPapers.map(({ id }) => id)).toContain(paper);
+    for (const [lab, rules] of Object.entries(labs))
+      for (const [id, { phrase }] of Object.entries(rules)) {
+        seen.push(`${lab} ${id}`);
+        // Brackets and ellipses would be taken for gaps.
+        expect(phrase).toMatch(/^[^\s[\]…]+(?: [^\s[\]…]+){1,5}$/);
+      }
+  }
+  expect(ruleDescriptions.map(({ lab, id }) => `${lab} ${id}`)).toEqual(expect.arrayContaining(seen));
+  expect(new Set(seen).size).toBe(seen.length);
+});
+
+const filler = Array.from({ length: 40 }, (_, at) => `The tide came in and went out again on day ${at} of it.`);
+const passages = new PassageFinder(
+  buildPaperText([
+    [
+      ...rows(740, ["Keeping the Light on a Small Island"], 16),
+      ...rows(700, [
+        ...filler,
+        "A keeper lights the lamp at dusk. No keeper may leave",
+        "the tower, e.g. to fish, while the lamp is lit. Ships pass",
+        "by at night. The log is written in ink, and nothing is ever",
+      ]),
+      ...rows(100, ["1 A footnote about the quality of the ink."], 7),
+      ...rows(
+        700,
+        ["crossed out by a later keeper. Storms are common here.", "• Oil is kept below", "• Wicks are trimmed"],
+        10,
+        320,
+      ),
+    ],
+  ]),
+);
+const locate = (phrase: string, title = "Keeping the Light on a Small Island"): readonly string[] =>
+  locateRules(passages, { title, rules: [{ lab: "light", id: "rule", title: "", statement: "", phrase }] }).map(
+    ({ text }) => text,
+  );
+
+it.each([
+  ["may leave the tower", "No keeper may leave the tower, e.g. to fish, while the lamp is lit."],
+  ["written in ink", "The log is written in ink, and nothing is ever crossed out by a later keeper."],
+  ["by a later keeper", "The log is written in ink, and nothing is ever crossed out by a later keeper."],
+  ["is kept below", "• Oil is kept below"],
+])("“%s” is widened to its sentence, across columns but without footnotes", (phrase, sentence) => {
+  expect(locate(phrase)).toEqual([sentence]);
+});
+
+it("a place is never guessed: not for a missing phrase, an ambiguous one, or another paper", () => {
+  expect(locate("may leave the island")).toEqual([]);
+  expect(locate("tide came in")).toEqual([]);
+  expect(locate("may leave the tower", "Practical Byzantine Fault Tolerance")).toEqual([]);
+});

@@ -27,10 +27,19 @@ interface BarProps {
   readonly forward: Forward;
   /** The forward button's shortcut, as the user's system writes it. */
   readonly shortcut?: string;
+  /** Set while the length of the reading is unknown. */
+  readonly hidesTime?: boolean;
   readonly children: ComponentChildren;
 }
 
-export function PathBar({ steps, progress, forward: { label, act, hint }, shortcut, children }: BarProps): JSX.Element {
+export function PathBar({
+  steps,
+  progress,
+  forward: { label, act, hint },
+  shortcut,
+  hidesTime,
+  children,
+}: BarProps): JSX.Element {
   const minutes = minutesLeft(steps, progress);
   // Ignore the second click of a double click, which would skip what the first one has revealed.
   const press = ({ detail }: MouseEvent): void => void (detail > 1 || (act ?? hint)?.());
@@ -38,7 +47,7 @@ export function PathBar({ steps, progress, forward: { label, act, hint }, shortc
     <nav class="path-bar" aria-label="Path">
       {children}
       <span class="path-left">
-        {minutes === 0 ? "All done" : `${formatMinutes(minutes)}${isStarted(progress) ? " left" : ""}`}
+        {!hidesTime && (minutes === 0 ? "All done" : `${formatMinutes(minutes)}${isStarted(progress) ? " left" : ""}`)}
       </span>
       {/* While it waits, the button stays focusable, so that a keyboard user does not lose their place. */}
       <button

@@ -30,6 +30,7 @@ const briefSchema = z.object({
 
 export const pathProgressSchema = z.object({
   at: z.optional(z.string()),
+  worked: z.optional(z.string()),
   isOpen: z.boolean(),
   done: z.readonly(z.array(z.string())),
   choices: z.optional(z.record(z.string(), index)),
@@ -41,7 +42,7 @@ export const pathProgressSchema = z.object({
 }) satisfies z.ZodMiniType<PathProgress>;
 
 export const progressChangeSchema = z.discriminatedUnion("field", [
-  z.object({ field: z.enum(["at", "vocabulary", "abstract"]), value: z.optional(z.string()) }),
+  z.object({ field: z.enum(["at", "worked", "vocabulary", "abstract"]), value: z.optional(z.string()) }),
   z.object({ field: z.literal("isOpen"), value: z.optional(z.boolean()) }),
   z.object({ field: z.literal("chosen"), value: pathProgressSchema.shape.chosen }),
   z.object({ field: z.literal("done"), key: z.string(), value: z.optional(z.literal(true)) }),

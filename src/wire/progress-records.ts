@@ -64,7 +64,7 @@ function layoutsOf({ scope, get }: ProgressSource): readonly RecordLayout[] {
   const session: RecordLayout = {
     ...sessionAddress(scope, "person"),
     // The current step may belong to no one paper, as the last page does.
-    holds: ({ field }) => field === "chosen" || (field === "at" && scope.papers.length > 1),
+    holds: ({ field }) => field === "chosen" || field === "worked" || (field === "at" && scope.papers.length > 1),
     naming: unnamed,
     fields: { papers: scope.papers.map(({ id, title, reading }) => ({ id, title, reading })) },
   };

@@ -185,7 +185,8 @@ async function hundredAnnotations(): Promise<void> {
       },
     },
   });
-  const button = page.getByRole("button", { name: "Import this PDF’s annotations" });
+  await page.getByRole("button", { name: "More tools" }).click();
+  const button = page.getByRole("menuitem", { name: "Import as notes" });
   await button.waitFor();
   const begun = performance.now();
   await button.click();

@@ -306,7 +306,7 @@ test("a note that cannot be saved stays in its editor, and can be saved later", 
   await reader.getByRole("button", { name: "Add note on point p.log.1" }).click();
   const editor = reader.getByRole("textbox", { name: "Note on this point" });
   await editor.fill("Linearizable by decree, causal by number.");
-  await reader.getByRole("button", { name: "Save" }).click();
+  await reader.getByRole("button", { name: "Done", exact: true }).click();
   const refusal = "Could not save the note: notes/";
   await reader.getByRole("alert").filter({ hasText: refusal }).waitFor();
   expect(await editor.inputValue()).toBe("Linearizable by decree, causal by number.");
@@ -334,7 +334,7 @@ test.skipIf(process.platform === "win32")(
     const reader = await openByTitle(page, "Symlinked");
     await reader.getByRole("button", { name: "Add note on point p.log.1" }).click();
     await reader.getByRole("textbox", { name: "Note on this point" }).fill("Written through the link.");
-    await reader.getByRole("button", { name: "Save" }).click();
+    await reader.getByRole("button", { name: "Done", exact: true }).click();
     await eventually(() => readFileSync(target, "utf8")).toContain("Written through the link.");
     expect(readFileSync(target, "utf8")).toContain("An earlier note.");
     expect(lstatSync(link).isSymbolicLink()).toBe(true);

@@ -267,7 +267,7 @@ describe("invalid messages from a panel", () => {
     await eventually(() => scrubber(lab).getAttribute("aria-valuetext")).toMatch(/^Step [1-9]/);
     await reader.getByRole("button", { name: "Add note on point s2.log.1" }).click();
     await reader.getByRole("textbox", { name: "Note on this point" }).fill("Still here.");
-    await reader.getByRole("button", { name: "Save" }).click();
+    await reader.getByRole("button", { name: "Done", exact: true }).click();
     await reader.getByRole("article", { name: "Your note" }).getByText("Still here.").waitFor();
     await expect(pwned(page)).resolves.toEqual([]);
   });

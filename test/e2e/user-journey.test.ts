@@ -166,7 +166,7 @@ async function forkAgain(lab: Frame, there: number, shot: Shot): Promise<void> {
 async function writeNote(reader: Frame, file: string, shot: Shot): Promise<string> {
   await reader.getByRole("button", { name: "Add note on point s2.paxos.1" }).click();
   await reader.getByRole("textbox", { name: "Note on this point" }).fill(NOTE);
-  await reader.getByRole("button", { name: "Save" }).click();
+  await reader.getByRole("button", { name: "Done", exact: true }).click();
   await reader.getByRole("article", { name: "Your note" }).getByText("authors found the master lease").waitFor();
   await eventually(() => (existsSync(file) ? readFileSync(file, "utf8") : "")).toContain(NOTE);
   const written = readFileSync(file, "utf8");

@@ -2,7 +2,7 @@
 // undo those of another window.
 import type { PathProgress } from "./progress";
 
-type ValueField = "at" | "isOpen" | "chosen" | "vocabulary" | "abstract";
+type ValueField = "at" | "worked" | "isOpen" | "chosen" | "vocabulary" | "abstract";
 type MapField = "choices" | "notes" | "plans";
 
 /** Sets a field, or its entry for the step or reading `key`. Without a value, removes it. */
@@ -26,6 +26,7 @@ const mapEntries = <Field extends MapField, Value>(field: Field, map: Readonly<R
 export function progressEntries(progress: PathProgress): readonly ProgressChange[] {
   const byField: Record<keyof PathProgress, readonly ProgressChange[]> = {
     at: [{ field: "at", value: progress.at }],
+    worked: [{ field: "worked", value: progress.worked }],
     isOpen: progress.isOpen ? [{ field: "isOpen", value: true }] : [],
     chosen: [{ field: "chosen", value: progress.chosen }],
     vocabulary: [{ field: "vocabulary", value: progress.vocabulary }],
@@ -53,6 +54,7 @@ export function applyProgressChange(progress: PathProgress, { field, key, value 
     case "isOpen":
       return { ...progress, isOpen: value ?? false };
     case "at":
+    case "worked":
     case "chosen":
     case "vocabulary":
     case "abstract":

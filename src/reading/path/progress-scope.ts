@@ -34,6 +34,7 @@ export function concernsPaper({ papers }: ProgressScope, paper: PaperOnPath, cha
   switch (change.field) {
     case "isOpen":
     case "chosen":
+    case "worked":
       return false;
     case "vocabulary":
     case "abstract":

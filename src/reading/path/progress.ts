@@ -1,11 +1,13 @@
 // The reader's progress along a session's guided path, measured by the planned minutes of the unfinished steps.
 import { sum } from "../../base/numbers";
 import type { StepOutline } from "./path";
-import type { DerivedPlans } from "./steps";
+import { type DerivedPlans, discussStep, readyStep } from "./steps";
 
 export interface PathProgress {
   /** The id of the step to return to; absent until the path has been started. */
   readonly at?: string | undefined;
+  /** While `at` is the brief or the discussion: the step that the reader was working on before. */
+  readonly worked?: string | undefined;
   /** Whether that step is on screen, as opposed to the overview and the guide. */
   readonly isOpen: boolean;
   readonly done: readonly string[];
@@ -39,15 +41,23 @@ export const isStarted = ({ at, done }: PathProgress): boolean => at !== undefin
 export const currentStep = <T extends StepOutline>(steps: readonly T[], progress: PathProgress): T | undefined =>
   steps.find(({ id }) => id === progress.at) ?? unfinishedSteps(steps, progress)[0] ?? steps.at(-1);
 
-/** Returns the step at which to continue: the one that the reader left unfinished, or else the first unfinished one. */
-export const resumeStep = <T extends StepOutline>(steps: readonly T[], progress: PathProgress): T | undefined =>
-  currentStep(unfinishedSteps(steps, progress), progress) ?? currentStep(steps, progress);
+/** A look at the brief or the discussion does not move the reader's place. */
+const isAside = (id: string | undefined): boolean => id === readyStep.id || id === discussStep.id;
 
-export const withStepOpen = (progress: PathProgress, id: string | undefined): PathProgress => ({
-  ...progress,
-  at: id,
-  isOpen: true,
-});
+/**
+ * Returns the step at which to continue: the last one worked on or, if that is finished, the next unfinished one. A
+ * reader who has finished everything from there on continues where they are.
+ */
+export function resumeStep<T extends StepOutline>(steps: readonly T[], progress: PathProgress): T | undefined {
+  const place = isAside(progress.at) ? progress.worked : progress.at;
+  const index = steps.findIndex(({ id }) => id === place);
+  return unfinishedSteps(steps.slice(Math.max(index, 0)), progress)[0] ?? currentStep(steps, progress);
+}
+
+export function withStepOpen({ worked, ...progress }: PathProgress, id: string | undefined): PathProgress {
+  const place = isAside(progress.at) ? worked : progress.at;
+  return { ...progress, at: id, isOpen: true, ...(isAside(id) && place !== undefined && { worked: place }) };
+}
 
 export const withStepDone = (progress: PathProgress, id: string): PathProgress =>
   progress.done.includes(id) ? progress : { ...progress, done: [...progress.done, id] };

@@ -80,7 +80,7 @@ export function NoteCard({ note, lost, moved, papers, actions }: NoteCardProps) 
           {lost ? (
             <>“{truncate(quote.exact)}”</>
           ) : (
-            <Button variant="quiet" title="Show in session" onClick={() => actions.showPassage(note)}>
+            <Button variant="quiet" title="Show the passage" onClick={() => actions.showPassage(note)}>
               “{truncate(quote.exact)}”
             </Button>
           )}
@@ -192,7 +192,7 @@ function LostNotice({
             {candidate.quote.exact === note.target.quote?.exact
               ? "The text around this passage has changed. The same words stand here: "
               : "This passage was removed from the text. The closest one now: "}
-            <Button variant="quiet" title="Show in session" onClick={() => actions.showPassage(note)}>
+            <Button variant="quiet" title="Show the passage" onClick={() => actions.showPassage(note)}>
               “{truncate(candidate.quote.exact)}”
             </Button>
           </>

@@ -1,17 +1,20 @@
-// The note editor: the kind, the text, and an optional citation of a page in a paper.
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+// The note editor: the kind, the text, and an optional citation of a page in a paper. It saves when it is left.
+import { useEffect, useId, useRef } from "preact/hooks";
 import type { NoteDraft } from "../../wire/note";
 import type { CitablePaper } from "../../wire/reader";
 import { Button } from "../ui/button";
-import { hasUnsavedChanges, isEmptyDraft } from "./note-drafts";
 import { editorLabel, noteKindLabels, noteKindOrder } from "./note-kinds";
+import { useLeaving } from "./use-leaving";
 
 type DraftChange = Partial<Pick<NoteDraft, "text" | "kind" | "citation">>;
 
 export interface EditorActions {
   readonly change: (draft: NoteDraft, change: DraftChange) => void;
-  readonly save: (draft: NoteDraft) => void;
-  readonly cancel: (draft: NoteDraft) => void;
+  /** Saves the draft if there is anything to save, closes the editor, and focuses the note's card. */
+  readonly finish: (draft: NoteDraft) => void;
+  /** Like `finish`, but leaves the focus where the user has put it. */
+  readonly leave: (draft: NoteDraft) => void;
+  readonly discard: (draft: NoteDraft) => void;
 }
 
 interface EditorProps {
@@ -23,30 +26,24 @@ interface EditorProps {
 
 export function NoteEditor({ draft, failure, papers, actions }: EditorProps) {
   const field = useRef<HTMLTextAreaElement>(null);
-  const [warned, setWarned] = useState(false);
-  const unsaved = hasUnsavedChanges(draft);
+  const root = useRef<HTMLDivElement>(null);
+  // After a failure, only an explicit request tries again. Otherwise the editor would keep taking the focus back.
+  useLeaving(root, () => failure === undefined && actions.leave(draft));
   // A save can fail after the user has moved on, so return the focus to the text.
   useEffect(() => {
     if (failure !== undefined) field.current?.focus();
   }, [failure]);
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
-      event.preventDefault();
-      actions.save(draft);
-    } else if (event.key === "Escape") {
-      event.preventDefault();
-      event.stopPropagation();
-      if (unsaved && !warned) setWarned(true);
-      else actions.cancel(draft);
-    }
+    if (event.key !== "Escape" && !(event.key === "Enter" && (event.ctrlKey || event.metaKey))) return;
+    if (event.isComposing) return;
+    event.preventDefault();
+    if (event.key === "Escape") event.stopPropagation();
+    actions.finish(draft);
   };
   const id = useId();
-  const change = (to: DraftChange): void => {
-    setWarned(false);
-    actions.change(draft, to);
-  };
+  const change = (to: DraftChange): void => actions.change(draft, to);
   return (
-    <div class="note-editor" data-draft={draft.key} onKeyDown={onKeyDown}>
+    <div class="note-editor" ref={root} data-draft={draft.key} onKeyDown={onKeyDown}>
       <div class="note-editor-head">
         <label for={id}>
           {draft.id === undefined
@@ -76,13 +73,21 @@ export function NoteEditor({ draft, failure, papers, actions }: EditorProps) {
       />
       {papers.length > 0 && <CitationForm draft={draft} papers={papers} change={change} />}
       <p class="failure" id={`${id}-says`} role="alert">
-        {warned ? "Press Escape again to discard your changes." : failure}
+        {failure}
       </p>
       <p class="note-actions">
-        <Button variant="primary" disabled={isEmptyDraft(draft)} onClick={() => actions.save(draft)}>
-          Save
-        </Button>
-        <Button onClick={() => actions.cancel(draft)}>Cancel</Button>
+        {failure === undefined ? (
+          <Button variant="quiet" title="Notes save themselves when you move on." onClick={() => actions.finish(draft)}>
+            Done
+          </Button>
+        ) : (
+          <>
+            <Button variant="primary" onClick={() => actions.finish(draft)}>
+              Save
+            </Button>
+            <Button onClick={() => actions.discard(draft)}>Discard</Button>
+          </>
+        )}
       </p>
     </div>
   );

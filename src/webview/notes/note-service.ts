@@ -92,11 +92,17 @@ export class NoteService {
     return changedNoteId(change);
   }
 
-  /** Saves every open editor, or just closes it if it is empty or unchanged. */
+  /** Saves an editor, or just closes it if it is empty or unchanged. Returns the id of its note, if there is one. */
+  finish(key: string): string | undefined {
+    const draft = this.#draft(key);
+    if (!draft) return undefined;
+    if (!isEmptyDraft(draft) && (draft.kind !== draft.base?.kind || hasUnsavedChanges(draft))) return this.save(key);
+    this.cancel(key);
+    return draft.id;
+  }
+
   saveAll(): void {
-    for (const { draft } of this.state.editors)
-      if (isEmptyDraft(draft) || (draft.kind === draft.base?.kind && !hasUnsavedChanges(draft))) this.cancel(draft.key);
-      else this.save(draft.key);
+    for (const { draft } of this.state.editors) this.finish(draft.key);
   }
 
   /** Saves one action's changes in order, stopping at the first failure. They are undone together. */

@@ -27,6 +27,8 @@ export class NotesView {
   /** The notes on screen. */
   #notes: readonly Note[] = [];
   #papers: readonly CitablePaper[] = [];
+  /** The colour that was last chosen on a card, which new highlights take. */
+  #colour: Note["colour"];
   readonly #handles = new PassageHandles((id) => this.#adjustablePassage(id));
   readonly #unfolded = new Set<string>();
 
@@ -89,11 +91,11 @@ export class NotesView {
   }
 
   /** Opens an editor, or focuses the one already open for this target. A highlight is saved without one. */
-  compose(kind: Note["kind"], target: NoteTarget, colour?: Note["colour"]): void {
+  compose(kind: Note["kind"], target: NoteTarget): void {
     if (kind !== "highlight") return this.#openEditor({ key: draftKey(target), kind, target, text: "" });
     if (!target.quote) return announce("Select some text first.");
     getSelection()?.removeAllRanges();
-    const changes = highlightChanges(target, colour, this.#notes, this.#page);
+    const changes = highlightChanges(target, this.#colour, this.#notes, this.#page);
     if (changes.length > 0) void this.#service.submit(changes);
     else announce("This passage is already highlighted.");
   }
@@ -203,7 +205,10 @@ export class NotesView {
   readonly #cardActions: NoteActions = {
     edit: (note) => this.#openEditor(draftFromNote(note)),
     adjust: () => this.#handles.focus(),
-    setColour: (note, colour) => this.#edit(note, { colour: colour ?? "yellow" }),
+    setColour: (note, colour) => {
+      this.#colour = colour ?? "yellow";
+      this.#edit(note, { colour: this.#colour });
+    },
     remove: (note) => {
       const slot = this.#page?.position(note.target).slot;
       void this.#service.submit([{ kind: "delete", id: note.id, seenBody: note.body }]);
@@ -234,16 +239,19 @@ export class NotesView {
 
   readonly #editorActions: EditorActions = {
     change: ({ key }, change) => this.#service.edit(key, change),
-    save: ({ key }) => {
-      const id = this.#service.save(key);
-      if (id !== undefined) focusCard(id);
-    },
-    cancel: ({ key, id, target }) => {
-      this.#service.cancel(key);
-      if (id !== undefined) focusCard(id);
-      else if (!target.quote) focusAndReveal(`[data-compose="${CSS.escape(target.point ?? "")}"]`);
+    finish: (draft) => this.#focusAfter(draft, this.#service.finish(draft.key)),
+    leave: ({ key }) => void this.#service.finish(key),
+    discard: (draft) => {
+      this.#service.cancel(draft.key);
+      this.#focusAfter(draft, draft.id);
     },
   };
+
+  /** Moves the focus from a closed editor to its note or, if there is none, to the button that opened it. */
+  #focusAfter({ target }: NoteDraft, id: string | undefined): void {
+    if (id !== undefined) focusCard(id);
+    else if (!target.quote) focusAndReveal(`[data-compose="${CSS.escape(target.point ?? "")}"]`);
+  }
 
   #edit({ id }: Note, fields: NoteFields, wording?: ChangeWording): void {
     void this.#service.submit([{ kind: "edit", id, fields }], wording);

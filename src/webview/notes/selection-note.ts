@@ -1,9 +1,8 @@
 // Notes on selected text: the floating toolbar, and the conversion of a selection to a note target.
-import { highlightColours } from "../../reading/notes/note";
 import type { Note, NoteTarget } from "../../wire/reader";
 import { htmlElement } from "../platform/html-element";
 import { lastLineOf, showPopover } from "../ui/popover";
-import { noteKindLabels, noteKindOrder } from "./note-kinds";
+import { noteKindLabels } from "./note-kinds";
 import type { PageText } from "./page-text";
 
 /** Returns the note target for the current selection, or undefined if none of the text is selected. */
@@ -48,7 +47,7 @@ export function trackFocusedDiscussionPoint(): () => string | undefined {
 export function installSelectionBar(
   body: () => Element,
   text: () => Pick<PageText, "span">,
-  compose: (kind: Note["kind"], colour?: Note["colour"]) => void,
+  compose: (kind: Note["kind"]) => void,
   extraActions: readonly ToolbarAction[] = [],
 ): () => void {
   let closePopover: (() => void) | undefined;
@@ -62,14 +61,7 @@ export function installSelectionBar(
     act();
   };
   const bar = makeBar([
-    ...noteKindOrder.flatMap((kind) => [
-      { name: noteKindLabels[kind], kind, act: done(() => compose(kind)) },
-      ...(kind === "highlight" ? highlightColours : []).map((colour) => ({
-        name: `Mark in ${colour}`,
-        colour,
-        act: done(() => compose(kind, colour)),
-      })),
-    ]),
+    ...barKinds.map((kind) => ({ name: noteKindLabels[kind], kind, act: done(() => compose(kind)) })),
     ...extraActions.map(({ name, act }) => ({ name, act: done(act) })),
   ]);
   document.body.append(bar);
@@ -100,22 +92,22 @@ export function installSelectionBar(
   return update;
 }
 
+/** A to-do is made in the editor or by its shortcut, and a colour is chosen on the highlight's card. */
+const barKinds = ["highlight", "note", "question"] as const;
+
 /** An additional toolbar action. */
 interface ToolbarAction {
   readonly name: string;
   readonly act: () => void;
 }
 
-function makeBar(all: readonly (ToolbarAction & Partial<Pick<Note, "kind" | "colour">>)[]): HTMLElement {
+function makeBar(all: readonly (ToolbarAction & Partial<Pick<Note, "kind">>)[]): HTMLElement {
   const bar = htmlElement("div", { className: "selection-bar" });
   bar.setAttribute("role", "toolbar");
   bar.setAttribute("aria-label", "Selection");
   bar.hidden = true;
-  const buttons = all.map(({ name, kind, colour, act }, index) => {
-    const look = colour
-      ? { className: `swatch colour-${colour}`, title: name, ariaLabel: name }
-      : { className: "quiet", textContent: name };
-    const button = htmlElement("button", { type: "button", ...look });
+  const buttons = all.map(({ name, kind, act }, index) => {
+    const button = htmlElement("button", { type: "button", className: "quiet", textContent: name });
     if (kind !== undefined) button.dataset["kind"] = kind;
     button.tabIndex = index === 0 ? 0 : -1;
     button.addEventListener("click", act);

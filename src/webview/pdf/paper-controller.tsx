@@ -37,8 +37,8 @@ export interface PaperStart {
 interface PaperScreen {
   readonly pages: HTMLElement;
   readonly notes: HTMLElement;
-  /** Returns the window's y coordinate below which the margin is free for notes; infinite if there is no room. */
-  readonly marginTop: () => number;
+  /** Returns the window's y coordinate below which the margin is free for notes; undefined without a margin. */
+  readonly marginTop: () => number | undefined;
   /** Called when the reader has moved through the paper, but not when its size has changed. */
   readonly scrolled: () => void;
 }
@@ -95,8 +95,8 @@ export class PaperController implements OpenPaper {
       viewer: this.viewer,
       scroller,
       column: this.elements.notes,
-      marginTop: () => this.#screen?.marginTop() ?? Infinity,
-      changed: (noteCount, areas) => dispatch({ kind: "annotated", data: { noteCount, areas } }),
+      marginTop: () => this.#screen?.marginTop(),
+      changed: (data) => dispatch({ kind: "annotated", data }),
     });
     this.previews = new PaperPreviews(scroller, {
       host,

@@ -96,6 +96,8 @@ export interface PaperState
   readonly search: SearchState | undefined;
   readonly history: PageHistory<PaperViewport>;
   readonly noteCount: number;
+  /** Whether any note needs room in the margin, as a bare highlight does not. */
+  readonly hasCards: boolean;
   readonly areas: readonly AreaMark[];
 }
 
@@ -107,7 +109,7 @@ export type PaperEvent =
   | { readonly kind: "extracted"; readonly data: Partial<Extracted> }
   | { readonly kind: "switched"; readonly data: Partial<PaperTools> }
   | { readonly kind: "moved"; readonly data: Partial<Position> }
-  | { readonly kind: "annotated"; readonly data: Pick<PaperState, "noteCount" | "areas"> }
+  | { readonly kind: "annotated"; readonly data: Pick<PaperState, "noteCount" | "hasCards" | "areas"> }
   | { readonly kind: "searched"; readonly search: SearchState | undefined }
   | { readonly kind: "jumped"; readonly from: PaperViewport; readonly fromElsewhere: boolean }
   | { readonly kind: "retraced"; readonly history: PageHistory<PaperViewport> };
@@ -145,6 +147,7 @@ export const initialState = (info: PaperInfo, saved: SavedPaper | undefined, isD
   search: undefined,
   history: saved?.jumps ?? noHistory,
   noteCount: 0,
+  hasCards: false,
   areas: [],
 });
 

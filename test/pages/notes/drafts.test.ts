@@ -112,9 +112,10 @@ test("a newly saved note is shown even if its point has many others", async () =
   await close();
 });
 
-test("an unsaved draft is restored when the page is reopened", async () => {
+test("an unsaved draft is restored when the page is reopened, and saves itself when it is left", async () => {
   const { records, keepDraft, live } = memoryDrafts();
-  const answers = { keepDraft };
+  const saved: Note[] = [];
+  const answers = { keepDraft, changeNote: changesTo(saved) };
   const before = await openBarePage(browser, entry, { answers });
   await before.page.getByRole("button", { name: `Add note on point ${point}` }).click();
   await before.page.keyboard.type("Half a thou");
@@ -123,8 +124,9 @@ test("an unsaved draft is restored when the page is reopened", async () => {
   const { page, close } = await openBarePage(browser, entry, { answers, drafts: records });
   const editor = page.locator(`[data-point="${point}"]`).getByRole("textbox");
   await eventually(() => editor.inputValue()).toBe("Half a thou");
-  await editor.press("Escape");
-  await editor.press("Escape");
+  await editor.click();
+  await page.getByRole("heading", { level: 1 }).first().click();
+  await eventually(() => saved.map(({ body }) => body)).toEqual(["Half a thou"]);
   await eventually(live).toEqual([]);
   await close();
 });

@@ -107,7 +107,7 @@ test("the note follows the section, a figure plays beside one column, and highli
   await call("compose", { kind: "question" });
   await page.keyboard.type("Whose clock?");
   await page.keyboard.press("Control+Enter");
-  await margin.getByRole("button", { name: "Show the note" }).waitFor(); // the guide's note is level with the passage
+  await margin.locator("[data-placement=below]").getByText("Whose clock?").waitFor(); // below the guide's note
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await forward(page, "Think it over: question 1").click();
   await forward(page, "Read it: §2.1").click();
@@ -252,7 +252,7 @@ test("a note written without the PDF stays in its section's margin, where it can
   await page.keyboard.type("Who steers?");
   await forward(page, "Done with §1").click();
   await eventually(() => notes.map(({ body }) => body)).toEqual(["On §1, Introduction:\n\nWho steers?"]);
-  expect(await field.count()).toBe(0);
+  await eventually(() => field.inputValue()).toBe("");
   await close();
 });
 

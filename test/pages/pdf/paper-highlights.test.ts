@@ -10,9 +10,14 @@ const first = "The keeper lights the lamp at dusk and writes down the hour.";
 const second = "Two entries for one hour contradict each other immediately.";
 const third = "Nothing that was written is ever crossed out by any keeper.";
 
-async function highlight(page: Page, from: string, to = from, button = "Highlight"): Promise<void> {
+async function highlight(page: Page, from: string, to = from): Promise<void> {
   await select(page, from, to);
-  await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: button, exact: true }).click();
+  await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Highlight" }).click();
+}
+
+async function chooseColour(page: Page, text: string, name: string): Promise<void> {
+  await line(page, text).click();
+  await page.locator(".note:focus-within").getByRole("radio", { name }).check();
 }
 
 test("a highlight survives Find and zoom", async () => {
@@ -35,7 +40,8 @@ test("a highlight survives Find and zoom", async () => {
 test("a highlight has a colour, which its card changes and undo restores", async () => {
   const { page, close } = await open(ledger());
   await textIsRead(page);
-  await highlight(page, first, first, "Mark in green");
+  await highlight(page, first);
+  await chooseColour(page, first, "Green");
   await eventually(() => highlighted(page, "green")).toEqual([first]);
   await line(page, first).click();
   await page.getByRole("radio", { name: "Green", checked: true }).press("ArrowRight");
@@ -51,8 +57,9 @@ test("a highlight has a colour, which its card changes and undo restores", async
 test("overlapping highlights become one, and one undo separates them", async () => {
   const { page, close } = await open(ledger());
   await textIsRead(page);
-  await highlight(page, first, first, "Mark in pink");
-  await highlight(page, third, third, "Mark in pink");
+  await highlight(page, first);
+  await chooseColour(page, first, "Pink");
+  await highlight(page, third);
   await eventually(() => page.getByRole("article").count()).toBe(2);
   await highlight(page, first, third);
   await eventually(() => highlighted(page, "pink")).toEqual([first + second + third]);
@@ -60,7 +67,8 @@ test("overlapping highlights become one, and one undo separates them", async () 
   await eventually(() => page.getByRole("article").count()).toBe(1);
   await page.keyboard.press("Control+z");
   await eventually(async () => (await highlighted(page, "pink")).toSorted()).toEqual([third, first]);
-  await highlight(page, first, second, "Mark in blue");
+  await chooseColour(page, third, "Blue");
+  await highlight(page, first, second);
   await eventually(() => page.getByRole("article").count()).toBe(3);
   await close();
 });

@@ -9,7 +9,7 @@ import { ledger } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import type { BareOptions } from "../bare-page";
-import { bareInfo, openBarePaper, sessionFrom } from "../bare-paper";
+import { bareInfo, openBarePaper, sessionFrom, standaloneInfo } from "../bare-paper";
 import {
   highlighted,
   isInView,
@@ -253,6 +253,22 @@ test("a note is level with its passage, and becomes a pin where there is no room
   await page.getByRole("button", { name: "Show the note" }).click();
   await page.locator("[data-placement=pinned]:focus-within").getByText("For how long?").waitFor();
   expect(await runAxe(page.mainFrame())).toEqual([]);
+  await close();
+});
+
+test("in a narrow tab, a paper of the reader's own has no course bar, and no margin until there is a note", async () => {
+  const { page, call, close } = await open(printed, {
+    viewport: { width: 760, height: 700 },
+    answers: { paperInfo: () => ({ paper: standaloneInfo }), identified: () => standaloneInfo },
+  });
+  const pagesWidth = async () => (await page.locator(".sheets").boundingBox())?.width;
+  await textIsRead(page);
+  expect([await forward(page).isVisible(), await pagesWidth()]).toEqual([false, 760]);
+  await select(page, "1 Introduction");
+  await call("compose", { kind: "note" });
+  await page.locator("[data-placement=level] textarea:focus").waitFor();
+  await useTool(page, "Show the reading plan");
+  await forward(page).waitFor();
   await close();
 });
 

@@ -109,7 +109,9 @@ test("embedded annotations are imported once, and a page can have a note without
   await page.getByRole("article", { name: "Your note" }).getByText("Begin here").waitFor();
   await useTool(page, "This PDF contains one annotation.");
   await page.getByRole("article", { name: "Your note on a passage" }).getByText("Read this twice").waitFor();
-  await page.getByRole("button", { name: "Import this PDF’s annotations" }).waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "More tools" }).click();
+  await page.getByRole("menuitem", { name: "Export PDF with notes" }).waitFor();
+  expect(await page.getByRole("menuitem", { name: "Import as notes" }).count()).toBe(0);
   await close();
 });
 
@@ -143,7 +145,7 @@ test("imported annotations keep their ligatures, and are saved in one write", as
       },
     },
   });
-  await page.getByRole("button", { name: "Import this PDF’s annotations" }).click();
+  await useTool(page, "Import as notes");
   await eventually(() => written).toEqual(expect.arrayContaining([expect.stringContaining("confirms")]));
   expect(written).not.toContain("");
   await close();
@@ -159,7 +161,7 @@ test("an imported annotation keeps the name of its author", async () => {
   const { page, close } = await open(file, {
     answers: { addNotes: ({ notes }) => ({ added: written.push(...notes) }) },
   });
-  await page.getByRole("button", { name: "Import this PDF’s annotations" }).click();
+  await useTool(page, "Import as notes");
   await eventually(() => written).toMatchObject([{ body: "Why?", creator: "Member 2" }]);
   await close();
 });

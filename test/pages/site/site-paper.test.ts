@@ -113,7 +113,8 @@ test("the summary becomes the viewer once a member chooses their copy, which sta
   await eventually(() => highlighted(page, "note")).toEqual([expect.stringContaining("Introduction")]);
   await takePicture(page, "site-paper");
 
-  await press(page, "Import this PDF’s annotations");
+  await press(page, "More tools");
+  await page.getByRole("menuitem", { name: "Import as notes" }).click();
   await page.locator(".read-paper article.note").getByText("Read this twice").waitFor({ state: "attached" });
   await press(page, "More tools");
   const [download] = await Promise.all([

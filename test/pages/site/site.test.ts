@@ -79,7 +79,7 @@ test("a member finds the next meeting, takes a note and runs the group's simulat
   await page.getByText("Bring a lighthouse").selectText();
   await page.getByRole("button", { name: "Note", exact: true }).click();
   await page.locator(".note-editor").getByRole("textbox").fill("Who keeps the <b>lamp</b>?");
-  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Done", exact: true }).click();
   await page.locator("article.note").waitFor();
   await page.reload();
   await page.locator("article.note").getByText("Who keeps the <b>lamp</b>?").waitFor();

@@ -7,7 +7,11 @@ import type { PaperGeometry } from "../../../reading/papers/page-geometry";
 export interface LayoutChoices {
   readonly hasOutline?: boolean | undefined;
   readonly isStream?: boolean | undefined;
+  /** Whether to show the paper without its reading plan. */
+  readonly isPlain?: boolean | undefined;
 }
+
+export type MarginContent = "nothing" | "notes" | "simulation";
 
 interface ReadLayout {
   /** An overlaid outline covers the page, and closes when it has been used. */
@@ -31,21 +35,23 @@ const pageWidthMax = 1200;
 export function readLayout(
   width: number,
   paper: Pick<PaperGeometry, "textSize" | "width" | "columnWidth"> | undefined,
-  isPlaying: boolean,
+  content: MarginContent,
   choices: LayoutChoices,
 ): ReadLayout {
   const { textSize = 10, width: textWidth = 520, columnWidth } = paper ?? {};
   const legible = (units: number): number => Math.ceil((units * textSizeMin) / textSize) + scrollbar;
-  const least = isPlaying ? playerWidthMin : margin.least;
+  const isPlaying = content === "simulation";
+  const least = { nothing: 0, notes: margin.least, simulation: playerWidthMin }[content];
   const isStream =
     columnWidth !== undefined && (choices.isStream ?? (isPlaying || gutter + legible(textWidth) + least > width));
   const needed = legible(isStream ? columnWidth : textWidth);
-  const hasRoom = !isPlaying && outlineWidth + needed + margin.besideOutline <= width;
+  const hasRoom = content === "notes" && outlineWidth + needed + margin.besideOutline <= width;
   const isDocked = hasRoom && (choices.hasOutline ?? (!isStream || choices.isStream === true));
   const outline = isDocked ? "docked" : choices.hasOutline ? "overlaid" : "closed";
   const start = isDocked ? outlineWidth : gutter;
   const rest = width - start;
-  if (needed + least > rest) return { outline, outlineWidth: 0, isStream, pageWidth: width, marginWidth: 0 };
+  if (least === 0 || needed + least > rest)
+    return { outline, outlineWidth: 0, isStream, pageWidth: width, marginWidth: 0 };
   const marginWidth = clamp(isPlaying ? Math.round(0.59 * width) : margin.usual, least, rest - needed);
   const pageWidth = Math.min(rest - marginWidth, Math.max(Math.round(1.6 * needed), isStream ? 0 : pageWidthMax));
   return { outline, outlineWidth: start, isStream, pageWidth, marginWidth };

@@ -1,6 +1,5 @@
 // The reader's own notes on a whole section.
 import type { JSX } from "preact";
-import { useRef } from "preact/hooks";
 import type { ReadStep } from "../../../reading/path/path";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
@@ -10,29 +9,32 @@ import { type AnswerState, useAnswer } from "../use-answer";
 import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-note";
 
-type Props = StepProps<ReadStep> & { readonly onlyIfWritten?: boolean };
+type Props = StepProps<ReadStep> & {
+  /** Set beside a PDF, where the field takes one line until it is used. */
+  readonly isBesidePaper?: boolean;
+};
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
-export function SectionNotes({ onlyIfWritten, ...props }: Props): JSX.Element | null {
+export function SectionNotes({ isBesidePaper, ...props }: Props): JSX.Element {
   const { step, host } = props;
   const { answer, error, track } = useAnswer(props, `On ${step.name}:`);
-  // Once shown, the field stays, even if the reader clears it.
-  const isShown = useRef(!onlyIfWritten);
-  isShown.current ||= answer.text !== "";
-  if (!isShown.current) return null;
+  const label = `My notes on ${sectionName(step) ?? "this reading"}`;
+  const saving = `Notes ${host.isWebsite ? "stay in this browser" : "save themselves"} and appear in your brief.`;
   return (
-    <div class="read-own">
-      <label class="path-label mine" for="read-own-text">{`My notes on ${sectionName(step) ?? "this reading"}`}</label>
+    <div class={isBesidePaper ? "read-own beside-paper" : "read-own"}>
+      <label class={isBesidePaper && answer.text === "" ? "visually-hidden" : "path-label mine"} for="read-own-text">
+        {label}
+      </label>
       <textarea
         id="read-own-text"
-        placeholder="Write a note or a question…"
+        placeholder={isBesidePaper ? label : "Write a note or a question…"}
         value={answer.text}
         onInput={({ currentTarget }) => void answer.edit(currentTarget.value)}
         onBlur={() => void track(answer.save())}
       />
       <AskAboutSection {...props} answer={answer} />
-      <p class="path-meta" role="status">
-        {error ?? `Notes ${host.isWebsite ? "stay in this browser" : "save themselves"} and appear in your brief.`}
+      <p class={error === undefined ? "path-meta" : "path-meta failure"} role="status">
+        {error ?? (isBesidePaper ? "Select text to write a note on a passage." : saving)}
       </p>
     </div>
   );

@@ -10,33 +10,44 @@ export interface Card {
   readonly use: "editing" | "focused" | "resting" | "plain";
 }
 
-/** `level` is in the margin. `pinned` is behind a pin, and opens over the page. `away` is out of view. */
+/**
+ * `level` is in the margin beside its passage, and `below` is further down, where the margin is free. `pinned` is behind
+ * a pin, and covers something when it opens. `away` is out of view.
+ */
 interface Placement {
-  readonly kind: "level" | "pinned" | "away";
+  readonly kind: "level" | "below" | "pinned" | "away";
   readonly top: number;
 }
 
 const gap = 6;
-/** A card that would be further than this from its passage becomes a pin instead. */
+/** A card that would be further than this from its passage quotes it instead of pointing at it. */
 const driftMax = 48;
 /** The distance between a passage and a card that opens over the page, which leaves room for its handles. */
 const offset = 22;
+/** The least of a resting card that must be in view. */
+const visibleMin = 72;
 
-/** `cards` are ordered by `top`. The margin is free from `freeTop` down, which is infinite if there is no margin. */
-export function placeCards(cards: readonly Card[], freeTop: number, viewHeight: number): readonly Placement[] {
-  let free = freeTop;
+/**
+ * `cards` are ordered by `top`. The margin is free from `freeTop` down. Without a margin it is undefined, and cards open
+ * over the page.
+ */
+export function placeCards(
+  cards: readonly Card[],
+  freeTop: number | undefined,
+  viewHeight: number,
+): readonly Placement[] {
+  let free = freeTop ?? Infinity;
   return cards.map(({ top, bottom, height, use }): Placement => {
     const lowest = viewHeight - height;
     if (use !== "editing" && (bottom < 0 || top > viewHeight)) return { kind: "away", top };
     const level = Math.max(free, use === "resting" ? top : Math.min(top, lowest));
-    const fits = level - Math.max(top, 0) <= driftMax && (use === "resting" || level <= lowest);
+    const isLevel = level - Math.max(top, 0) <= driftMax;
+    const fits = level <= lowest || (use === "resting" && (isLevel || level <= viewHeight - visibleMin));
     if (fits && use !== "plain") {
       free = level + height + gap;
-      return { kind: "level", top: level };
+      return { kind: isLevel ? "level" : "below", top: level };
     }
-    return {
-      kind: "pinned",
-      top: clamp(bottom + offset <= lowest ? bottom + offset : top - offset - height, 0, lowest),
-    };
+    const overPage = bottom + offset <= lowest ? bottom + offset : top - offset - height;
+    return { kind: "pinned", top: clamp(freeTop === undefined ? overPage : top, 0, lowest) };
   });
 }

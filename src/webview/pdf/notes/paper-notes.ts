@@ -12,8 +12,8 @@ import { NotesView } from "../../notes/notes-view";
 import { installSelectionBar } from "../../notes/selection-note";
 import { announce, announceFailure, copyText } from "../../ui/status";
 import { anonymousAuthor } from "../export/note-records";
+import type { PaperState } from "../paper-state";
 import type { RenderedPage } from "../viewer";
-import type { AreaMark } from "./area-marks";
 import { saveAreaPicture } from "./area-picture";
 import { ProvisionalHighlights } from "./provisional-highlights";
 import { type EmbeddedAnnotation, isImported } from "./embedded-annotations";
@@ -37,7 +37,7 @@ interface PaperNotesDependencies extends SlotFrame {
   readonly draftScope: string;
   readonly citation: () => string;
   /** Called when a note or a draft has changed. */
-  readonly changed: (count: number, areas: readonly AreaMark[]) => void;
+  readonly changed: (summary: Pick<PaperState, "noteCount" | "hasCards" | "areas">) => void;
 }
 
 /** Beyond this many notes, only those near the current page get a card, which keeps layout fast. */
@@ -95,8 +95,7 @@ export class PaperNotes {
     this.#updateSelectionBar = installSelectionBar(
       () => scroller,
       () => ({ span: (range) => this.#textLayers?.span(range) }),
-      (kind, colour) => this.compose(kind, colour),
-      [{ name: "Copy with citation", act: () => this.#copyWithCitation() }],
+      (kind) => this.compose(kind),
     );
     installPlainTextCopy(scroller, () => this.#textLayers);
     observeTextLayerRewrites(scroller, (number) => {
@@ -233,7 +232,8 @@ export class PaperNotes {
       const { page, area } = targetToRegion(target);
       return area ? [{ id, kind, page, area }] : [];
     });
-    this.#dependencies.changed(this.#notes.length, areas);
+    const hasCards = this.#service.state.editors.length > 0 || this.#notes.some(({ body }) => body.trim() !== "");
+    this.#dependencies.changed({ noteCount: this.#notes.length, hasCards, areas });
   }
 
   /** Returns the notes with their passages as targets, except those that the PDF already has as annotations. */
@@ -283,9 +283,9 @@ export class PaperNotes {
   }
 
   /** Starts a note on the selection, else on the current search match, else on the current page. */
-  compose(kind: Note["kind"], colour?: Note["colour"]): void {
+  compose(kind: Note["kind"]): void {
     const range = selectedRange();
-    if (this.#textLayers) return this.#composeOn(kind, this.#selectedTarget() ?? this.#currentPage(), colour);
+    if (this.#textLayers) return this.#composeOn(kind, this.#selectedTarget() ?? this.#currentPage());
     this.#deferredNotes.push({ kind, range: range?.cloneRange() });
     announce(`Your ${range ? "selection will be used" : "note will open"} as soon as the paper has loaded.`);
   }
@@ -298,11 +298,11 @@ export class PaperNotes {
     this.#composeOn("note", regionToTarget(region));
   }
 
-  #composeOn(kind: Note["kind"], target: NoteTarget, colour?: Note["colour"]): void {
+  #composeOn(kind: Note["kind"], target: NoteTarget): void {
     if (kind === "highlight" && this.#textProblem !== undefined) return announce(this.#textProblem);
     getSelection()?.removeAllRanges();
     this.#dependencies.scroller.focus({ preventScroll: true });
-    this.#view.compose(kind, target, colour);
+    this.#view.compose(kind, target);
   }
 
   /** Called when the reader moves on. Without the paper's text, a draft's page is unknown, so it stays a draft. */
@@ -326,9 +326,9 @@ export class PaperNotes {
     return span && this.#textLayers?.target(span);
   }
 
-  #copyWithCitation(): void {
+  copyWithCitation(): void {
     const target = this.#selectedTarget();
-    if (!target) return;
+    if (!target) return announce("Select some text first.");
     const { quotation, page } = this.#citation(target);
     copyText(`“${quotation}”\n— ${this.#dependencies.citation()}, p. ${page}`);
   }

@@ -1,4 +1,4 @@
-// Positions note cards in the margin, level with their passage. Where there is no room, a pin marks the note instead.
+// Positions note cards in the margin, level with their passage. Where there is no room, a pin marks the note.
 import type { TextSpan } from "../../../reading/notes/searchable-text";
 import type { NoteTarget } from "../../../wire/reader";
 import { createNoteSlot, type NotePosition, NoteSlots } from "../../notes/note-slots";
@@ -14,8 +14,8 @@ export interface SlotFrame {
   readonly scroller: HTMLElement;
   /** The layer that holds the cards. */
   readonly column: HTMLElement;
-  /** Returns the window's y coordinate below which the margin is free for notes; infinite if there is no room. */
-  readonly marginTop: () => number;
+  /** Returns the window's y coordinate below which the margin is free for notes; undefined without a margin. */
+  readonly marginTop: () => number | undefined;
 }
 
 /** In pixels. */
@@ -64,7 +64,8 @@ export class PaperNoteSlots extends NoteSlots {
       .filter((slot) => slot.hasChildNodes())
       .map((slot) => this.#measure(slot, passageOf, view))
       .toSorted((one, other) => one.top - other.top);
-    const placements = placeCards(cards, Math.max(marginTop() - view.top, 0), view.height);
+    const free = marginTop();
+    const placements = placeCards(cards, free === undefined ? undefined : Math.max(free - view.top, 0), view.height);
     const move = ({ style }: HTMLElement, x: number, y: number, width: number): void => {
       style.left = `${clamp(x - layer.left, 0, layer.width - width)}px`;
       style.top = `${y + view.top - layer.top}px`;
@@ -74,7 +75,7 @@ export class PaperNoteSlots extends NoteSlots {
       const { kind = "away", top = 0 } = placements[index] ?? {};
       const overPage = side === "left" ? view.left + pinSize : view.right - pinSize - width;
       slot.dataset["placement"] = kind;
-      move(slot, kind === "level" ? view.right : overPage, top, width);
+      move(slot, free === undefined ? overPage : view.right + (kind === "pinned" ? pinSize / 2 : 0), top, width);
       if (kind !== "pinned" || use === "plain" || passageTop < -pinSize) return [];
       const [pin, y] = [this.#pinOf(slot), Math.max(passageTop, freePin[side])];
       freePin[side] = y + pinSize;
@@ -97,7 +98,7 @@ export class PaperNoteSlots extends NoteSlots {
     const position = viewer.map.position(page, left, y);
     const start = position.top - scroller.scrollTop;
     // A note on a whole page stays in view for as long as that page is at the top.
-    const free = this.#frame.marginTop() - view.top;
+    const free = (this.#frame.marginTop() ?? Infinity) - view.top;
     const top =
       y === undefined && page === viewer.view.page ? (free < view.height / 1.5 ? Math.max(free, 0) : 0) : start;
     const end = use === "plain" ? undefined : passageOf(slot)?.endContainer.parentElement?.getBoundingClientRect();

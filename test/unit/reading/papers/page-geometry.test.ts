@@ -30,17 +30,25 @@ it("as room runs out, the outline folds, then one column is shown, then the note
   const stages = new Set<string>();
   for (let width = 1392; width >= 440; width--)
     for (const isPlaying of [false, true]) {
-      const { outline, outlineWidth, isStream, pageWidth, marginWidth } = readLayout(width, paper, isPlaying, {});
+      const { outline, outlineWidth, isStream, pageWidth, marginWidth } = readLayout(
+        width,
+        paper,
+        isPlaying ? "simulation" : "notes",
+        {},
+      );
       expect((9 * (pageWidth - 12)) / (isStream ? 270 : 532)).toBeGreaterThanOrEqual(14);
       expect(outlineWidth + pageWidth + marginWidth).toBeLessThanOrEqual(width);
       if (!isPlaying) stages.add(`${outline} ${isStream ? 1 : 2} ${marginWidth > 0 ? "beside" : "folded"}`);
     }
   expect([...stages]).toEqual(["docked 2 beside", "closed 2 beside", "closed 1 beside", "closed 1 folded"]);
+  expect(readLayout(900, paper, "nothing", {})).toMatchObject({ pageWidth: 900, marginWidth: 0 });
 });
 
-it("a card is level with its passage or pinned, and an editor stays on screen", () => {
+it("a card is level with its passage or else further down the margin, and an editor stays on screen", () => {
   const card = (top: number) => ({ top, bottom: top + 16, height: 80, use: "resting" }) as const;
-  const kinds = placeCards([-90, 100, 400, 410, 500].map(card), 300, 700).map(({ kind }) => kind);
-  expect(kinds).toEqual(["away", "pinned", "level", "pinned", "level"]);
+  const kinds = placeCards([-90, 100, 400, 410, 580, 590].map(card), 300, 700).map(({ kind }) => kind);
+  expect(kinds).toEqual(["away", "below", "level", "below", "level", "pinned"]);
+  // In a full margin a card opens beside its passage, and only without a margin over the page.
+  expect([700, undefined].map((free) => placeCards([card(100)], free, 700)[0]?.top)).toEqual([100, 138]);
   expect(placeCards([{ ...card(2000), use: "editing" }], 300, 700)).toEqual([{ kind: "level", top: 620 }]);
 });

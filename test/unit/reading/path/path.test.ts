@@ -5,7 +5,13 @@ import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { answerIn, answerNoteBody } from "../../../../src/reading/path/answer-notes";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { withDerivedPlan } from "../../../../src/reading/path/derived-plans";
-import { currentStep, minutesLeft, pathNotStarted } from "../../../../src/reading/path/progress";
+import {
+  currentStep,
+  minutesLeft,
+  pathNotStarted,
+  resumeStep,
+  withStepOpen,
+} from "../../../../src/reading/path/progress";
 import { outlineSteps } from "../../../../src/reading/path/outline";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { parseSession } from "../../../../src/reading/session/parse-session";
@@ -60,6 +66,21 @@ describe("a session without a lesson", () => {
     expect(steps.flatMap((step) => (step.part === "read" ? [step.html] : []))).toEqual(["", "&lt;i&gt;"]);
     expect(steps.filter((step) => step.part === "check" && step.answerHtml)).toEqual([]);
     expect(minutesLeft(outlineSteps(session, progress), progress)).toBeCloseTo(24);
+  });
+
+  it("resumes at the last step worked on, whatever was skipped and after a look at the brief", () => {
+    const visit = (done: readonly string[], ...ids: readonly string[]) =>
+      resumeStep(path.steps, ids.reduce(withStepOpen, { ...pathNotStarted, done }))?.id;
+    expect(visit([], read, "ready", "discuss", "ready")).toBe(read);
+    expect(visit([], read, "ready", predict, "ready")).toBe(predict);
+    expect(visit([predict], predict, "ready")).toBe(read);
+    expect(
+      visit(
+        path.steps.slice(1).map(({ id }) => id),
+        read,
+        "ready",
+      ),
+    ).toBe("ready");
   });
 
   it("resumes at the first unfinished step if an edit has removed the reader's", () => {

@@ -20,7 +20,7 @@ const actions = {
   highlight: nothing,
   openLab: nothing,
 };
-const editing = { change: nothing, save: nothing, cancel: nothing };
+const editing = { change: nothing, finish: nothing, leave: nothing, discard: nothing };
 const note: Note = {
   id: "n-1",
   kind: "note",
@@ -93,16 +93,9 @@ describe("NoteEditor", () => {
     expect(html).toMatch(/role="alert"[^>]*>The folder cannot be written to\.</);
   });
 
-  it("disables Save for an empty note, unless it is a highlight or a citation", () => {
-    const save = (html: string): string | undefined =>
-      /<button type="button" class="primary"( disabled)?>Save/.exec(html)?.[1];
-    expect([save(editor({ text: " \n" })), save(editor({}))]).toEqual([" disabled", undefined]);
-    const highlight = { kind: "highlight", text: "", target: { session: "s2", quote } } as const;
-    expect(save(editor(highlight)), "a highlight needs no words").toBeUndefined();
-    expect(
-      save(editor({ text: "", citation: { reading: "synod", page: "3", quotation: "" } })),
-      "a page is enough",
-    ).toBeUndefined();
+  it("offers Save and Discard only after a failure, because it saves itself", () => {
+    expect(editor({})).not.toMatch(/>(?:Save|Discard)</);
+    expect(editor({}, { failure: "The disk is full." })).toMatch(/>Save<.*>Discard</);
   });
 
   it("offers the Highlight kind only for a passage", () => {

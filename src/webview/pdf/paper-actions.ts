@@ -21,8 +21,8 @@ export interface PaperActions {
   readonly play: (target: LabTarget) => void;
   /** Switches a rule off and plays its counterexample, or switches it back on. */
   readonly toggleRule: (rule: LocatedRule) => void;
-  /** Scrolls to the sentence that states a rule. Returns false if this copy has none. */
-  readonly revealRule: (lab: string, id: string) => boolean;
+  /** Shows what the simulation's caption cites: the sentence of a rule that it applies, or else the given location. */
+  readonly showCited: (place: string) => void;
   readonly followMention: (mention: PaperMention) => void;
   /** Leaves the current match selected, so that it can be highlighted by keyboard. */
   readonly closeFind: () => void;
@@ -70,12 +70,12 @@ export function createPaperActions(paper: Omit<OpenPaper, "actions">): PaperActi
         reportedRules: undefined,
       });
     },
-    revealRule: (lab, id) => {
-      const line = store.state.rules.find((rule) => rule.lab === lab && rule.id === id)?.firstLine;
-      if (!line) return false;
+    showCited: (place) => {
+      const { lab, applied = [] } = currentRules(store.state) ?? {};
+      const [rule, other] = store.state.rules.filter((each) => each.lab === lab && applied.includes(each.id));
+      if (!rule || other) return navigation.show({ place });
       navigation.recordPosition();
-      viewer.goToPage(line.page, line, 0.3);
-      return true;
+      viewer.goToPage(rule.firstLine.page, rule.firstLine, 0.3);
     },
     followMention: ({ leadsTo }) => {
       if (leadsTo.kind === "session") host.openSession(leadsTo.session, leadsTo.anchor);

@@ -13,7 +13,7 @@ export interface RulesInPlay {
 export function rulesInPlay(state: PlayerState): RulesInPlay {
   const { lab, setup, cursor } = state;
   const cited = recordingOf(state)
-    .events.slice(beatAtCursor(state)?.from ?? cursor, cursor)
+    .events.slice((state.turn ? undefined : beatAtCursor(state)?.from) ?? Math.max(cursor - 1, 0), cursor)
     .flatMap(({ explanations }) => explanations)
     .flatMap(({ rule, phrase }) => [rule, ...phrase.map((part) => (part.kind === "rule" ? part.rule : undefined))]);
   const applied = lab.rules.map(({ id }) => id).filter((id) => cited.includes(id) && !setup.off.includes(id));

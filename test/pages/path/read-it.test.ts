@@ -145,7 +145,13 @@ test("a rule's switch strikes its sentence through and plays the failure, and a 
   await page.keyboard.press("Space");
   await eventually(() => painted(page, "rule-off")).toEqual([]);
   await call("playBeside", { lab: "raft", scenario: "split-vote" });
+  await player.getByRole("slider").press("End");
+  await player.getByText("Conclusion").first().waitFor();
+  await player.getByRole("button", { name: "Replay" }).click();
   await eventually(() => painted(page, "rule-applied")).toEqual(sentence);
+  await player.getByRole("button", { name: "Your turn" }).click();
+  await player.locator(".player.turn").waitFor();
+  expect(await toggle.isVisible()).toBe(true);
   await close();
 });
 

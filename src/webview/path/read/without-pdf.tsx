@@ -6,7 +6,7 @@ import type { ReadStep } from "../../../reading/path/path";
 import { withStepOpen } from "../../../reading/path/progress";
 import { Glossary } from "../glossary";
 import { rendered, type StepProps, useForward } from "../step-props";
-import { BesidePlayer } from "./beside-player";
+import { SummaryPlayer } from "./beside-player";
 import { GetPaper, type GetPaperProps } from "./get-paper";
 import { MoreInGuide } from "./more-in-guide";
 import { SectionLabel } from "./section-label";
@@ -65,6 +65,6 @@ const Summary = ({ step, host }: StepProps<ReadStep>): JSX.Element => (
     <h1>{capitalise(step.title ?? step.name)}</h1>
     {step.html !== "" && <p class="path-voice" {...rendered(step.html)} />}
     <MoreInGuide step={step} startsOpen={!step.lab} />
-    {step.lab && <BesidePlayer target={step.lab} host={host} />}
+    {step.lab && <SummaryPlayer target={step.lab} host={host} />}
   </section>
 );

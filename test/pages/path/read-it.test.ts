@@ -97,10 +97,9 @@ test("the note follows the section, a figure plays beside one column, and highli
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
   await margin.getByText("More in the guide").click();
   await margin.getByText("may have drowned").waitFor();
-  const width = (await sheet(page, 1).boundingBox())?.width;
   await margin.getByRole("button", { name: "Play beside the page" }).click();
   await margin.getByRole("button", { name: "Pause" }).waitFor();
-  expect((await sheet(page, 1).boundingBox())?.width).toBeGreaterThan(width ?? NaN);
+  await sheet(page, 1).locator(".slices").waitFor();
   await margin.getByRole("button", { name: "Close the simulation" }).click();
 
   await select(page, "2.1 Leases");

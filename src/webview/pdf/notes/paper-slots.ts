@@ -58,6 +58,17 @@ export class PaperNoteSlots extends NoteSlots {
   }
 
   arrange(passageOf: (slot: HTMLElement) => StaticRange | undefined): void {
+    const quoting = (): string =>
+      this.all()
+        .map(({ dataset }) => dataset["placement"] === "below")
+        .join();
+    const before = quoting();
+    this.#place(passageOf);
+    // A card that has begun or ceased to quote its passage has a new height.
+    if (quoting() !== before) this.#place(passageOf);
+  }
+
+  #place(passageOf: (slot: HTMLElement) => StaticRange | undefined): void {
     const { scroller, column, marginTop } = this.#frame;
     const [view, layer] = [scroller.getBoundingClientRect(), column.getBoundingClientRect()];
     const cards = this.all()

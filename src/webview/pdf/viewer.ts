@@ -208,7 +208,9 @@ export class PaperViewer {
   /** Returns the point that must stay in place: the last destination, or else whatever is at the top. */
   #anchor(changing: PageView | undefined): Anchor {
     const { scrollTop, scrollLeft, clientHeight } = this.#container;
-    if (this.#held?.scrollTop === scrollTop) return this.#held.anchor;
+    const held = this.#held?.scrollTop === scrollTop ? this.#held.anchor : undefined;
+    // The viewport may have become too short to show the point where it was.
+    if (held) return held.above < clientHeight ? held : { ...held, above: clientHeight / 2 };
     this.#viewer.update();
     const { page, left, top } = this.#view;
     // A reader who scrolls up into a page that is still being measured is looking at the page below it.

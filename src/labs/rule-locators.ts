@@ -1,7 +1,6 @@
-// Where the papers state the simulations' rules. A rule that is ours, or that comes from a web page or from code, has no
-// entry.
+// Where the papers state the simulations' rules. A rule that is ours, or comes from a web page or code, has no entry.
 
-export interface RuleLocator {
+interface RuleLocator {
   /** At most six consecutive words of the sentence, which occur nowhere else in the paper. Punctuation is ignored. */
   readonly phrase: string;
   /**

@@ -2,7 +2,7 @@
 // clipping and of white fills, and it sees inside a scan.
 import { type PageBox, union } from "./page-box";
 
-export interface Bitmap {
+interface Bitmap {
   /** RGBA, row by row. */
   readonly data: ArrayLike<number>;
   readonly width: number;

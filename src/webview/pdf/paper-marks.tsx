@@ -1,4 +1,4 @@
-// The layer over the pages: the current section, annotated areas, rules, play buttons, and the places that a guide mentions.
+// The layer over the pages: the current section, annotated areas, rules, play buttons, and a guide's mentions.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { lineBlocks } from "../../reading/papers/plan-anchors";

@@ -11,7 +11,7 @@ export interface LayoutChoices {
   readonly isPlain?: boolean | undefined;
 }
 
-export type MarginContent = "nothing" | "notes" | "simulation";
+type MarginContent = "nothing" | "notes" | "simulation";
 
 interface ReadLayout {
   /** An overlaid outline covers the page, and closes when it has been used. */

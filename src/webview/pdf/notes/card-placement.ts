@@ -11,8 +11,8 @@ export interface Card {
 }
 
 /**
- * `level` is in the margin beside its passage, and `below` is further down, where the margin is free. `pinned` is behind
- * a pin, and covers something when it opens. `away` is out of view.
+ * `level` is in the margin beside its passage, and `below` is further down, where the margin is free. `pinned` is
+ * behind a pin, and covers something when it opens. `away` is out of view.
  */
 interface Placement {
   readonly kind: "level" | "below" | "pinned" | "away";
@@ -28,8 +28,8 @@ const offset = 22;
 const visibleMin = 72;
 
 /**
- * `cards` are ordered by `top`. The margin is free from `freeTop` down. Without a margin it is undefined, and cards open
- * over the page.
+ * `cards` are ordered by `top`. The margin is free from `freeTop` down. Without a margin it is undefined, and cards
+ * open over the page.
  */
 export function placeCards(
   cards: readonly Card[],

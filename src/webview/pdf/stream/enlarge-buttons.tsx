@@ -1,4 +1,4 @@
-// A button on whatever the stream has shrunk, such as a figure that spans both columns. It opens that part at full size.
+// A button on whatever the stream has shrunk, such as a figure that spans both columns. It shows the full size.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";

@@ -11,7 +11,7 @@ import { readInk } from "./read-ink";
 import { copySlices, moveLayers, shapePage } from "./show-stack";
 
 /** Whole pages, pages without their blank side margins, or one stream of columns. */
-export type Arrangement = "pages" | "cropped" | "stream";
+type Arrangement = "pages" | "cropped" | "stream";
 
 interface Measurement {
   /** Undefined for a blank page. */

@@ -2,16 +2,17 @@
 import { expect, test } from "vitest";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
+import { drawnBoard } from "../drawn-board";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
-/** Returns the board at a step, as JSON. */
+/** Returns the board and its callout at a step, as JSON. */
 function textAt(id: string, name: string, cursor: number): string {
   const lab = findLab(id);
   if (!lab) throw new Error(`There is no lab ${id}.`);
   const scenario = scenarioOf(lab, name);
   const run = scenarioRun(lab, scenario);
-  const context = { run, cursor, event: run.events[cursor - 1], now: 0, clocks: {}, focus: undefined };
-  return JSON.stringify(lab.picture?.(run.worlds[cursor] ?? run.last, context, setupFor(lab, scenario)));
+  const { board, callout } = drawnBoard({ lab, setup: setupFor(lab, scenario), run, cursor });
+  return JSON.stringify([board, callout]);
 }
 
 test.each([

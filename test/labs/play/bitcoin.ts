@@ -13,4 +13,9 @@ export const claims: readonly Claim<BitcoinTypes>[] = [
     ({ stateOf }) => stateOf("Shop").shipped && stateOf("Shop").chain.some(({ pays }) => pays === "Attacker"),
   ],
   [/A miner switches/, ({ rules }) => rules.longest],
+  [
+    /^Shop: (?:.* \| )?paid\b/,
+    ({ stateOf }) => stateOf("Shop").chain.some(({ pays }) => pays === "Shop"),
+    { picture: true },
+  ],
 ];

@@ -16,4 +16,9 @@ export const claims: readonly Claim<ChainTypes>[] = [
   [/(\w) is both head and tail/, ({ nodes, stateOf }, id) => nodes.filter((one) => stateOf(one).member).join() === id],
   [/was removed/, ({ rules }) => !rules.crashed],
   [/reader misses|has skipped/, ({ rules }) => Object.values(rules).includes(false)],
+  [
+    /^([A-E]): (?:.* \| )?(head|tail)\b/,
+    ({ stateOf }, id, role) => stateOf(id)[role === "head" ? "previous" : "next"] === null,
+    { picture: true },
+  ],
 ];

@@ -21,4 +21,9 @@ export const claims: readonly Claim<ChordTypes>[] = [
     ({ steps }, list) => namesIn(list).every((id) => steps.some(({ kind, node }) => kind === "restart" && node === id)),
   ],
   [/(N\d+) is (?:dead|not on the ring)/, ({ stateOf }, id) => !stateOf(id).joined],
+  [
+    /^callout: (N\d+) has lost/,
+    ({ stateOf }, id) => stateOf(id).successors.every((next) => !stateOf(next).joined),
+    { picture: true },
+  ],
 ];

@@ -18,4 +18,12 @@ export const claims: readonly Claim<PbftTypes>[] = [
   [/(R\d)(?: has told two|, the lying)/, ({ settings }, id) => settings.liar === id],
   [/\. (.+) asked for it/, (facts, list) => namesIn(list).every((id) => !replica(facts, id).active)],
   [/needs (\d)/, ({ nodes, rules }, count) => Number(count) === (rules.quorum && nodes.includes("R3") ? 3 : 2)],
+  [
+    /^(R\d) request: paid (Ann|Bob)/,
+    ({ stateOf }, id, payee) => {
+      const state = stateOf(id);
+      return state.role === "replica" && state.executed === (payee === "Ann" ? "x" : "y");
+    },
+    { picture: true },
+  ],
 ];

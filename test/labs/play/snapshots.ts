@@ -18,4 +18,5 @@ export const claims: readonly Claim<SnapshotTypes>[] = [
   ],
   [/can start at any/, ({ steps }) => steps.every(({ request }) => request?.type !== "record")],
   [/always has one|No order of/, ({ rules }) => Object.values(rules).includes(false), { seed: 15 }],
+  [/^([PQR]) copy: (token|no token)/, ({ stateOf }, id, state) => stateOf(id).recorded === state, { picture: true }],
 ];

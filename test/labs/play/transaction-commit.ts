@@ -14,6 +14,20 @@ export const claims: readonly Claim<CommitTypes>[] = [
     /^(.+) ha\w+ voted yes, but cannot/,
     (facts, list) => namesIn(list).every((id) => are(facts, [id], "prepared") && !facts.connected(id, "A")),
   ],
+  [
+    /^tally: (\d) of \d said yes/,
+    ({ stateOf, nodes, rules }, count) =>
+      stateOf("A").ready.length === +count &&
+      (stateOf("A").decision !== "commit" || !rules.all || +count === nodes.length),
+    { picture: true },
+  ],
+  [
+    /^tally: read from disk/,
+    ({ stateOf, steps }) =>
+      stateOf("A").decision !== null && steps.some(({ kind, node }) => kind === "restart" && node === "A"),
+    { picture: true },
+  ],
+  [/^([A-E]) state: (\w+)/, (facts, id, state) => are(facts, [id], state), { picture: true }],
   [/Nobody has voted/, (facts) => are(facts, facts.nodes, "working")],
   [
     /stand at (\d)/,

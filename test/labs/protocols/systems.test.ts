@@ -84,7 +84,7 @@ describe("Raft", () => {
 });
 
 it.each([
-  ["raft/one-command", ["5:crash S1", "5:crash S2"], "No server can reach a majority", true, "Restart S1"],
+  ["raft/one-command", ["5:crash S1", "5:crash S2"], "Without a majority", true, "Restart S1"],
   ["raft/one-command", ["12:crash S1"], "x=1 survived", false, "Send the command"],
   ["gfs/figure-2", ["0:crash Master"], "cannot ask the master", true, "Restart Master"],
   ["gfs/figure-2", ["0:crash S1", "0:crash S2", "0:crash S3"], "any up-to-date replica", true, "Restart S"],
@@ -99,7 +99,7 @@ it.each([
   ["memcache/stale-set", ["0:crash DB"], "Database is down", true, "Restart Database"],
   ["spark/narrow", ["3:crash Driver"], "without the driver", true, "Restart Driver"],
   ["cops/photo", ["0:cut W1 E1"], "while replication waits", true, "link"],
-  ["bitcoin/chain", ["0:crash A"], "waiting for confirmation 2 of 2", false, "Restart A"],
+  ["bitcoin/chain", ["0:crash A"], "has 1 confirmation, and the shop wants 2", false, "Restart A"],
 ])("explains why %s stalls after %j", (name, after, waiting, blocks, next) => {
   const stall = play(name, {}, ...after).stall();
   expect(`${stall?.waiting} ${stall?.explanation}`).toContain(waiting);

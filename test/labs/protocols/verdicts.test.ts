@@ -1,11 +1,11 @@
 // Runs in which a crash, an overwritten field or a look-alike value could hide a violation from its property.
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { parseInjection } from "../../../src/cli/injection";
 import { playScenario } from "../../../src/cli/played-run";
 import { phraseToText } from "../../../src/kernel/phrase";
 import type { SetupOverrides } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
-import { scenarioOf } from "../scenario-run";
+import { scenarioOf, statesOf } from "../scenario-run";
 import { violatedIn } from "../scripted-run";
 
 /** Plays "lab/scenario" with these values of `--after`, as the terminal does. */
@@ -41,6 +41,13 @@ it.each<[string, string, SetupOverrides, string[], string[]]>([
       "21:Send the command x=2 to S2",
     ],
     ["leaderCompleteness", "stateMachineSafety"],
+  ],
+  [
+    "a snapshot that leaves out a message which no receipt can explain",
+    "snapshots/never-was",
+    { off: ["underWay"] },
+    [],
+    ["consistent"],
   ],
   ["a snapshot without the token", "snapshots/out-of-order", {}, [], ["total", "consistent"]],
   [
@@ -114,4 +121,55 @@ it("lets a Raft follower reject a command", () => {
   const run = play("raft/one-command", {}, ["8:Send the command x=1 to S3"], 9);
   expect(run.worlds.at(-1)!.nodes).toEqual(run.worlds.at(-2)!.nodes);
   expect(phraseToText(run.events.at(-1)!.explanations[0]!.phrase)).toContain("redirects");
+});
+
+describe("a second attempt", () => {
+  /** Makes each move once the run is at rest, and returns the last states. */
+  function statesAfter(name: string, ...moves: readonly string[]) {
+    const after = moves.reduce<readonly string[]>(
+      (done, move) => [...done, `${play(name, {}, done).length}:${move}`],
+      [],
+    );
+    const run = play(name, {}, after);
+    expect(violatedIn(run)).toEqual([]);
+    return statesOf(run.last).states;
+  }
+
+  it("brings a restarted server back into the chain, with the whole history", () => {
+    const states = statesAfter(
+      "chain-replication/one-update",
+      "crash A",
+      "restart A",
+      "Let A rejoin the chain",
+      "Send the update paid (B) to B",
+      "Query A",
+    );
+    expect(states).toMatchObject({
+      Master: { chain: ["B", "C", "A"] },
+      A: { member: true, next: null, history: [1, 102] },
+    });
+  });
+
+  it("brings a restarted node back onto the ring", () => {
+    const states = statesAfter(
+      "chord/lookup",
+      "crash N56",
+      "restart N56",
+      "Let N56 join the ring",
+      "Run stabilize at N56",
+      "Run stabilize at N51",
+      "Look up key 54 from N8",
+    );
+    expect(states).toMatchObject({ N56: { successors: ["N1", "N8"] }, N8: { lookup: { found: "N56" } } });
+  });
+
+  it("takes another snapshot, which finds the token where it is now", () => {
+    const states = statesAfter("snapshots/one-token", "Start a snapshot at P");
+    expect(states).toMatchObject({ P: { recorded: "no token", underWay: [] }, Q: { recorded: "token", underWay: [] } });
+  });
+
+  it("lets the attacker mine after a forgery", () => {
+    const states = statesAfter("bitcoin/chain", "Forge a chain without proof-of-work", "Let the attacker find a block");
+    expect(states).toMatchObject({ Attacker: { secret: [{ id: "X′1", hasWork: true, pays: "Attacker" }] } });
+  });
 });

@@ -14,10 +14,10 @@ import {
 } from "./chain";
 import { capitalisedNodeName, messageLabel, narration, nodeName } from "./narration";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { findDoubleSpend, findLaggingNode, findReversal } from "./properties";
 import { scenarios } from "./scenarios";
-import { waiting } from "./waiting";
+import { describeDoubleSpend, describeLag, describeReversal } from "./violations";
 import { protocol, type Snapshot } from "../lab-kit";
 
 const attackersBlocks = ({ stateOf }: Snapshot<BitcoinTypes>) =>
@@ -141,10 +141,7 @@ export default protocol<BitcoinTypes>({
     paid: {
       title: "A payment that the shop has accepted is not taken back",
       holds: (_, run) => !findReversal(run),
-      violated: (_, run) =>
-        spendsIn(run.stateOf(findReversal(run) ?? "Shop").chain).length > 0
-          ? "The shop has handed over the goods, and the attacker has its coin back."
-          : "The shop has handed over the goods, but the longest chain does not contain the payment.",
+      violated: (_, view) => describeReversal(view),
       caveat: ({ z, honest, attacker }) =>
         attacker > z || miners.length * honest < z
           ? undefined
@@ -153,14 +150,12 @@ export default protocol<BitcoinTypes>({
     once: {
       title: "No honest node's chain spends the coin twice",
       holds: (_, run) => !findDoubleSpend(run),
-      violated: (_, run) =>
-        `${capitalisedNodeName(findDoubleSpend(run) ?? "node")} accepts a chain that spends the same coin twice.`,
+      violated: (_, view) => describeDoubleSpend(view),
     },
     caughtUp: {
       title: "Every honest node follows the longest valid chain that it knows",
       holds: (_, run) => !findLaggingNode(run),
-      violated: (_, run) =>
-        `${capitalisedNodeName(findLaggingNode(run)?.node ?? "node")} ignores a longer chain, so the network has split for good.`,
+      violated: (_, view) => describeLag(view),
     },
   },
   reachable: {
@@ -186,7 +181,7 @@ export default protocol<BitcoinTypes>({
   picture,
   label: messageLabel,
   narration,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["race", "chain", "tie", "no-work"],

@@ -18,7 +18,6 @@ import {
   confirmations,
   containsBlock,
   genesis,
-  honestNodes,
   isAttackerBlock,
   miners,
   pluralise,
@@ -81,7 +80,10 @@ function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view:
         ? "coin already spent"
         : "";
   const isFollowed = containsBlock(chain, id);
-  const isErased = pays === "Shop" && spendsIn(chain)[0] === "Attacker";
+  const isErased =
+    pays === "Shop" &&
+    (spendsIn(chain)[0] === "Attacker" ||
+      (view.violation?.on.includes(id) === true && view.violation.invariant === "paid"));
   const note = pays === "Attacker" ? `${id}: same coin` : pays ? `block ${id}` : undefined;
   return cell(id, {
     text: pays ? (pays === "Shop" ? "pays shop" : "pays attacker") : `block ${id}`,
@@ -116,30 +118,15 @@ function verdict(branch: Branch, tip: Block | undefined, hasFork: boolean, view:
   return hasRival && isLongest ? say(`${length}, wins`, "good", depth) : say(length, "strong", depth);
 }
 
+/** Returns the marks of those blocks that are drawn. The first block stands for the older ones. */
+export function blockMarks(ids: readonly string[], trace: Trace<BitcoinTypes>): readonly string[] {
+  const blocks = blocksOf(trace);
+  const sunk = Math.max(0, ...blocks.map(({ height }) => height - maxHeight));
+  return [...new Set(ids.map((id) => (blocks.some((block) => block.id === id && block.height > sunk) ? id : genesis)))];
+}
+
 function focus(blocks: readonly Block[], shown: (id: string) => string, view: Scene): BoardFocus | undefined {
   const { chain, shipped } = view.stateOf("Shop");
-  for (const node of honestNodes) {
-    const own = view.stateOf(node);
-    const spends = own.chain.filter(({ pays }) => pays).map(({ id }) => shown(id));
-    if (spends.length > 1)
-      return {
-        on: spends,
-        title: "One coin is spent twice",
-        text: "Both payments are in the same chain.",
-        violation: "fault",
-      };
-    const longer = own.blocks.findLast(({ id, height }) => height > own.chain.length && chainTo(id, own.blocks));
-    const text = `${node} stays on ${tipOf(own.chain)}, although ${longer?.id} ends a longer chain.`;
-    if (longer) return { on: [shown(longer.id), node], title: "The network has split", text, violation: "fault" };
-  }
-  if (shipped && spendsIn(chain)[0] === "Attacker") {
-    const on = [shown(blocks.find(({ pays }) => pays === "Shop")?.id ?? genesis)];
-    const text = chain.every(({ hasWork }) => hasWork)
-      ? "A lucky attacker erases its payment and keeps the goods."
-      : "Blocks cost nothing to make, so anyone can erase a payment.";
-    const title = chain.every(({ hasWork }) => hasWork) ? "The longest chain wins" : "A forged chain wins";
-    return { on, title, text, violation: "fault" };
-  }
   if (!view.rules.longest) return undefined;
   const { secret } = view.stateOf("Attacker");
   if (secret.some(isAttackerBlock) && secret.length > chain.length) {

@@ -4,6 +4,7 @@ import {
   type BitcoinTypes,
   confirmations,
   containsBlock,
+  honestNodes,
   isAttackerBlock,
   miners,
   pluralise,
@@ -38,7 +39,20 @@ const describeMining = ({ stateOf }: Scene): string =>
     ? "None of the attacker's blocks is in the shop's chain, but it can start a new secret branch."
     : "Mining is a lottery, and you decide who wins each block.";
 
-function situation(view: Scene): Outlook<Request> {
+export function situation(view: Scene): Outlook<Request> {
+  return { ...race(view), ...blockWait(view) };
+}
+
+/** Miners would go on finding blocks, but the sides of a partition cannot agree until it heals (§5). */
+function blockWait({ connected, stateOf }: Scene): Partial<Outlook<Request>> {
+  const [first, ...others] = honestNodes.filter((node) => connected(node, node));
+  const rival = first && others.find((node) => tipOf(stateOf(node).chain) !== tipOf(stateOf(first).chain));
+  if (first && rival) return { blocks: !connected(first, rival), section: "§5" };
+  const isUnconfirmed = first === "Shop" && !stateOf("Shop").shipped && stateOf("Attacker").attack === "paid";
+  return isUnconfirmed ? { blocks: false, section: "§5" } : {};
+}
+
+function race(view: Scene): Outlook<Request> {
   const { stateOf, rules, inFlight } = view;
   const [{ chain, shipped }, { secret, attack }] = [stateOf("Shop"), stateOf("Attacker")];
   if (isReversed(view))
@@ -99,7 +113,6 @@ function situation(view: Scene): Outlook<Request> {
 }
 
 export const play: FreePlay<BitcoinTypes> = {
-  situation,
   requests: (node, { stateOf }) =>
     hasFailed(stateOf(node))
       ? [{ type: "mine" }]
@@ -111,7 +124,15 @@ export const play: FreePlay<BitcoinTypes> = {
       title: "Keep both the goods and the coin",
       hint: "Let the shop have its confirmations. Then give the attacker enough blocks to overtake, and publish them.",
       lesson: "A payment is never final, but each confirmation demands a longer run of luck from the attacker.",
-      reached: (view) => view.stateOf("Shop").shipped && isReversed(view),
+      reached: (view) =>
+        view.violated.includes("paid") && honestNodes.some((id) => spendsIn(view.stateOf(id).chain)[0] === "Attacker"),
+      failed: (view) => {
+        if (isReversed(view))
+          return "The shop never handed over the goods. Wait for its confirmations before you publish.";
+        return view.inFlight.length === 0 && view.stateOf("Attacker").attack === "over"
+          ? "The attacker's blocks were not a longer valid chain, so the honest nodes kept theirs."
+          : undefined;
+      },
       showMe: (view, isAtRest) => {
         if (!isAtRest) return undefined;
         const { shipped, chain } = view.stateOf("Shop");

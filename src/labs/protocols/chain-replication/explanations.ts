@@ -10,9 +10,11 @@ import {
   type Phrase,
   type Snapshot,
   type Value,
+  type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
-import { type ChainTypes, master, readerName, type Rules, sequenceOf, updatesText } from "./state";
+import { type ChainTypes, lastUpdate, master, slot, readerName, type Rules, sequenceOf, updatesText } from "./state";
 
 type ChainWorld = World<ChainTypes>;
 
@@ -91,18 +93,40 @@ export function staleReadsIn(world: ChainWorld): readonly StaleRead[] {
   });
 }
 
-export function describeReadViolation(world: ChainWorld): Phrase | undefined {
-  const stale = staleReadsIn(world)[0];
+/** Returns an update's cell, which is drawn for the three latest sequence numbers, or else its server. */
+function markOf(node: NodeId, update: number, { states }: ChainWorld): string {
+  const newest = Math.max(...Object.values(states).map((state) => sequenceOf(lastUpdate(state))));
+  return sequenceOf(update) <= newest && sequenceOf(update) > newest - 3 ? slot(node, update) : node;
+}
+
+/** Describes the latest query, if it was stale. */
+export function describeReadViolation(view: Violation<ChainTypes>): ViolationReport | undefined {
+  const query = view.steps.findLast(({ request }) => request?.type === "read");
+  const stale = query && staleReadsIn(query)[staleReadsIn(query.previous).length];
   if (!stale) return undefined;
   const { server, found, missing, newer } = stale;
-  const readPhrase =
-    found.length === 0
-      ? phrase`A query at ${nodeRef(server)} returned no updates`
-      : phrase`A query at ${nodeRef(server)} returned ${updatesText(found)}`;
-  if (!newer) return phrase`${readPhrase} without ${updatesText(missing)}, a state that never existed.`;
-  return newer.kind === "read"
-    ? phrase`${readPhrase}, although an earlier query had already returned ${updatesText(missing)}.`
-    : phrase`${readPhrase}, although ${updatesText(missing)} had already been confirmed.`;
+  const [read, lost] = [phrase`A query at ${nodeRef(server)} returned ${updatesText(found)}`, updatesText(missing)];
+  const [sentence, text] = !newer
+    ? [
+        phrase`${read} without ${lost}, a state that never existed.`,
+        `${server} has ${updatesText(found)}, but skipped what came before.`,
+      ]
+    : newer.kind === "read"
+      ? [
+          phrase`${read}, although an earlier query had already returned ${lost}.`,
+          "An earlier query has already seen it.",
+        ]
+      : [
+          phrase`${read}, although ${lost} had already been confirmed.`,
+          view.rules.tailReplies
+            ? "The writer was told that it is saved."
+            : "The head said “saved” before the tail had it.",
+        ];
+  return {
+    sentence,
+    callout: { title: `The reader misses ${lost}`, text },
+    on: [markOf(server, missing[0] ?? 0, view)],
+  };
 }
 
 export function describePrefixViolation({ states }: ChainWorld): Phrase {

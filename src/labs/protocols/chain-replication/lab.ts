@@ -10,12 +10,11 @@ import {
   missingUpdates,
 } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { presenter } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { type ChainTypes, master, serverNames } from "./state";
-import { waiting } from "./waiting";
 
 export default protocol<ChainTypes>({
   ...handlers,
@@ -114,9 +113,8 @@ export default protocol<ChainTypes>({
   invariants: {
     oneCopy: {
       title: "Clients see a single copy (strong consistency)",
-      exercised: ({ reads }) => reads > 0,
-      caveat: ({ distinct }) =>
-        distinct ? undefined : "A new head reuses the numbers of lost updates, so a query cannot tell them apart.",
+      // If a new head reuses the numbers of lost updates, a query cannot tell them apart.
+      exercised: ({ reads, distinct }) => reads > 0 && distinct,
       history: isSingleCopy,
       violated: (_, world) => describeReadViolation(world),
     },
@@ -139,7 +137,7 @@ export default protocol<ChainTypes>({
   },
   ...presenter,
   picture,
-  waiting,
+  situation,
   play,
   scenarios,
   formerDefaults: [{ settings: { distinct: false } }],

@@ -11,7 +11,6 @@ import {
   type Step,
   type View,
 } from "../lab-kit";
-import { staleReadsIn } from "./explanations";
 import {
   type ChainNode,
   type ChainTypes,
@@ -20,6 +19,7 @@ import {
   type Message,
   nextUpdate,
   sequenceOf,
+  slot,
   updateName,
   updatesText,
 } from "./state";
@@ -28,7 +28,6 @@ const { board, callout, cell, column, person, row, server, space } = draw;
 
 type Scene = View<ChainTypes>;
 
-const slot = (node: NodeId, update: number) => `${node} ${sequenceOf(update)}`;
 const lastSequence = (server: ChainNode) => sequenceOf(lastUpdate(server));
 const newestIn = (states: Readonly<Record<NodeId, ChainNode>>) => Math.max(...Object.values(states).map(lastSequence));
 const isRead = (step: Step<ChainTypes>) => step.request?.type === "read";
@@ -39,12 +38,6 @@ function shownUpdates(view: Scene): readonly number[] {
   const rows = clamp(view.peak(newestIn), 1, 3);
   const top = Math.max(newestIn(view.states), rows);
   return Array.from({ length: rows }, (_, at) => top - at);
-}
-
-/** Returns the read that the latest query served, if it was stale. */
-function staleRead(view: Scene) {
-  const query = view.steps.findLast(isRead);
-  return query && staleReadsIn(query)[staleReadsIn(query.previous).length];
 }
 
 function updateCell(node: NodeId, sequence: number, view: Scene) {
@@ -68,8 +61,7 @@ function updateCell(node: NodeId, sequence: number, view: Scene) {
     const detail = state.sent.includes(update) ? "in the Sent list" : `update ${sequence}`;
     return cell(id, { ...look, detail, state: isComplete ? "final" : "pending" });
   }
-  const stale = staleRead(view);
-  if (sequence < lastSequence(state) || (stale?.server === node && stale.missing.map(sequenceOf).includes(sequence)))
+  if (sequence < lastSequence(state) || (view.violation?.invariant === "oneCopy" && view.violation.on.includes(id)))
     return cell(id, { ...shape, text: "missing", short: "×", state: "wrong" });
   return cell(id, { ...shape, text: update <= newestIn(view.states) ? "not here yet" : "", short: "", state: "empty" });
 }
@@ -83,25 +75,8 @@ function roleOf(node: NodeId, view: Scene): string {
 }
 
 function focusOf(view: Scene): BoardFocus | undefined {
-  const stale = staleRead(view);
   const markOf = (node: NodeId, update = 0) =>
     shownUpdates(view).includes(sequenceOf(update)) ? slot(node, update) : node;
-  if (stale) {
-    const { server: node, found, missing, newer } = stale;
-    const text = !newer
-      ? `${node} has ${updatesText(found)}, but skipped what came before.`
-      : newer.kind === "read"
-        ? "An earlier query has already seen it."
-        : view.rules.tailReplies
-          ? "The writer was told that it is saved."
-          : "The head said “saved” before the tail had it.";
-    return {
-      on: [markOf(node, missing[0])],
-      title: `The reader misses ${updatesText(missing)}`,
-      text,
-      violation: "fault",
-    };
-  }
   const { step } = view;
   if (!step?.node || !Object.values(view.rules).every(Boolean)) return undefined;
   const next = lastSequence(view.stateOf(step.node)) + 1;

@@ -37,11 +37,13 @@ function readResult(view: ChainView): Case {
 
 function damage(view: ChainView, chain: readonly NodeId[]): Case {
   const { stateOf, connected } = view;
-  const warning = { tone: "warning", offer: repair(view, ...view.nodes) } as const;
+  const warning = { tone: "warning", offer: repair(view, ...view.nodes), blocks: false, section: "§3.1" } as const;
   if (!chain.some((id) => stateOf(id).member))
     return {
       headline: "No server is left in the chain.",
       detail: "A server can rejoin only by copying the history from another.",
+      blocks: true,
+      section: "§3",
       tone: "bad",
       isOver: true,
     };
@@ -67,6 +69,8 @@ function damage(view: ChainView, chain: readonly NodeId[]): Case {
       headline: `Updates cannot get through to ${blocked}.`,
       detail: "The master repairs crashes, but not partitions or pauses.",
       ...warning,
+      blocks: chain.some((id) => stateOf(id).sent.length > 0) || undefined,
+      section: "§3, §6",
     };
   const gapped = chain.find((id) => missingUpdates(stateOf(id).history).length > 0);
   if (gapped === undefined) return undefined;
@@ -86,6 +90,9 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
       headline: `The tail, ${tail}, has not received ${updatesText(pending)}.`,
       ...(rules.tailReads && { detail: "Readers see an update only once the tail has it." }),
       offer: query(tail),
+      // At rest, an update can be missing only if a link has lost it, which the paper rules out.
+      blocks: true,
+      section: "§3",
     };
   const removed = nodes.find((id) => stateOf(id).member && !chain.includes(id));
   if (removed !== undefined)
@@ -110,12 +117,13 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
   };
 }
 
+export function situation(view: ChainView): Outlook<Request> {
+  const { chain } = view.stateOf(master);
+  const [read, outlook] = [readResult(view), damage(view, chain) ?? flow(view, chain)];
+  return read && !(view.isAtRest && outlook.blocks !== undefined) ? { ...read, offer: outlook.offer } : outlook;
+}
+
 export const play: FreePlay<ChainTypes> = {
-  situation: (view) => {
-    const { chain } = view.stateOf(master);
-    const [read, outlook] = [readResult(view), damage(view, chain) ?? flow(view, chain)];
-    return read ? { ...read, offer: outlook.offer } : outlook;
-  },
   values: { updates: 99, reads: 99 },
   // The paper assumes reliable links, so no message is ever dropped.
   faults: ["crash", "isolate", "cut", "pause", "delay"],
@@ -133,6 +141,10 @@ export const play: FreePlay<ChainTypes> = {
           played.some((step) => step.message?.type === "NewSuccessor" && step.sent[0]?.id === envelope?.id)
         );
       },
+      failed: ({ played, isAtRest, inFlight }) =>
+        isAtRest && inFlight.length === 0 && played.some(({ kind }) => kind === "crash")
+          ? "Nothing had to be resent. Crash a middle server after it receives an update, and before it forwards it."
+          : undefined,
       showMe: [
         sendUpdate,
         ({ stateOf }) => (stateOf("B").waiting.length > 0 ? { kind: "crash", node: "B" } : undefined),
@@ -143,7 +155,7 @@ export const play: FreePlay<ChainTypes> = {
       hint: "The master may now remove a server that is still running.",
       lesson: "The chain is consistent only if a server that is declared dead has really stopped.",
       without: ["crashed"],
-      reached: (view) => staleReadsIn(view).length > 0,
+      reached: ({ violated }) => violated.includes("oneCopy"),
       showMe: [
         { kind: "request", node: master, request: { type: "remove", server: "C" } },
         (view, isAtRest) => (isAtRest ? sendUpdate(view) : undefined),

@@ -106,3 +106,6 @@ export function updatesText(updates: readonly number[]): string {
   if (updates.length > 3 && last - first === updates.length - 1) return `updates ${first} to ${last}`;
   return joinList(updates.map((update) => `“${updateName(update)}”`));
 }
+
+/** Returns the id of the cell in which the picture draws an update. */
+export const slot = (node: NodeId, update: number): string => `${node} ${sequenceOf(update)}`;

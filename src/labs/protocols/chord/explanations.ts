@@ -1,5 +1,12 @@
 // The ring's invariants, descriptions of their violations, and why each rule prevents them.
-import { type Counterexample, joinList, type NodeId } from "../lab-kit";
+import {
+  type Counterexample,
+  joinList,
+  type NodeId,
+  type Snapshot,
+  type Violation,
+  type ViolationReport,
+} from "../lab-kit";
 import {
   type ChordNode,
   type ChordTypes,
@@ -34,11 +41,31 @@ export const successorCycles = (all: NodeStates): readonly (readonly NodeId[])[]
     return at === id && members(all).find((one) => visited.includes(one)) === id ? [visited] : [];
   });
 
-export const describeSplitRing = (all: NodeStates): string => {
-  const [one = [], ...others] = successorCycles(all);
-  if (one.length === 0) return "The successor pointers no longer form a ring.";
-  return `The ring has split: lookups from ${joinList(one)} can no longer reach ${joinList(others.flat())}.`;
-};
+/** Returns two nodes on different rings whose lookups have found different owners. */
+export function disagreeing(
+  rings: readonly (readonly NodeId[])[],
+  { stateOf }: Snapshot<ChordTypes>,
+): readonly NodeId[] {
+  const askers = rings.flatMap((one) => one.find((node) => stateOf(node).lookup?.found) ?? []).slice(0, 2);
+  return new Set(askers.map((node) => stateOf(node).lookup?.found)).size > 1 ? askers : [];
+}
+
+export function describeSplitRing(world: Snapshot<ChordTypes>): string | ViolationReport {
+  const rings = successorCycles(world.states);
+  const [one, ...others] = rings;
+  if (!one) return "The successor pointers no longer form a ring.";
+  const answers = disagreeing(rings, world).map((node) => `${node} answer`);
+  const text =
+    answers.length > 0
+      ? "The rings disagree about who has the key."
+      : `No pointer leads from ${one[0]} to ${others[0]?.[0]}.`;
+  return {
+    sentence: `The ring has split: lookups from ${joinList(one)} can no longer reach ${joinList(others.flat())}.`,
+    callout: { title: `There are ${others.length > 1 ? rings.length : "two"} rings`, text },
+    on: answers.length > 0 ? answers : rings.flat(),
+    conflict: answers.length > 0,
+  };
+}
 
 /** Finds a node on a ring whose successor lies beyond another node of that ring. */
 export const findSkip = (all: NodeStates) =>
@@ -71,6 +98,24 @@ export const describeMissingSuccessor = (all: NodeStates): string => {
     ? `${first} has no live successor, so keys ${(ringIdOf(first) + 1) % identifierSpaceSize} to ${ringIdOf(heir)} may be misrouted.`
     : `${first} now forwards lookups to ${next}, which knows no other node and cannot answer them.`;
 };
+
+/** Says what the first stranded node has lost, and what it can do about it. */
+export function reportStranded({ states, stateOf, settings, rules }: Violation<ChordTypes>): ViolationReport {
+  const [node = ""] = strandedNodes(states);
+  const next = firstLiveSuccessor(states, node);
+  const hasFinger = stateOf(node).fingers.some((id) => id !== node && stateOf(id).joined);
+  const remedy =
+    hasFinger && settings.repair && rules.list
+      ? "It falls back on a finger, and stabilisation works back from there."
+      : "It has nothing to fall back on.";
+  return {
+    sentence: describeMissingSuccessor(states),
+    callout: next
+      ? { title: "The ring is broken", text: `${node} points to ${next}, which has not joined yet.` }
+      : { title: `${node} has lost ${rules.list ? "both its successors" : "its only successor"}`, text: remedy },
+    on: [node],
+  };
+}
 
 export const causes: Record<ChordTypes["rule"], (last: Counterexample<ChordTypes>) => string> = {
   list: (last) => {

@@ -2,7 +2,7 @@
 import { messagesSent, protocol } from "../lab-kit";
 import {
   causes,
-  describeMissingSuccessor,
+  reportStranded,
   describeSplitRing,
   findSkip,
   findWrongAnswer,
@@ -10,12 +10,11 @@ import {
   successorCycles,
 } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { presenter } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { type ChordTypes, figure4Ring, joiningNode, sortByRingId } from "./state";
-import { waiting } from "./waiting";
 
 export default protocol<ChordTypes>({
   title: "Chord",
@@ -129,12 +128,12 @@ export default protocol<ChordTypes>({
     successor: {
       title: "Every node has a successor that can answer",
       holds: (_, { states }) => strandedNodes(states).length === 0,
-      violated: (_, { states }) => describeMissingSuccessor(states),
+      violated: (_, view) => reportStranded(view),
     },
     one: {
       title: "There is exactly one ring",
       holds: (_, { states }) => successorCycles(states).length === 1,
-      violated: (_, { states }) => describeSplitRing(states),
+      violated: (_, view) => describeSplitRing(view),
     },
     ordered: {
       title: "The ring is in the order of its identifiers",
@@ -164,7 +163,7 @@ export default protocol<ChordTypes>({
   picture,
   tints: ["lookup", "key"],
   ...presenter,
-  waiting,
+  situation,
   formerDefaults: [
     {
       settings: { retries: false, repair: false },

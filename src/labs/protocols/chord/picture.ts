@@ -13,7 +13,7 @@ import {
   type Stroke,
   type View,
 } from "../lab-kit";
-import { firstLiveSuccessor, strandedNodes, successorCycles } from "./explanations";
+import { disagreeing, firstLiveSuccessor, strandedNodes, successorCycles } from "./explanations";
 import { latestLookup, type Lookup } from "./lookup-path";
 import { type ChordTypes, clockwiseDistance, identifierSpaceSize, isBetween, type Message, ringIdOf } from "./state";
 import { successorOf } from "./state";
@@ -102,12 +102,6 @@ function keyMarks(key: number, path: readonly NodeId[], isFound: boolean, view: 
   ];
 }
 
-/** Returns two nodes on different rings whose lookups have found different owners. */
-function disagreeing(rings: Rings, { stateOf }: Scene): readonly NodeId[] {
-  const askers = rings.flatMap((one) => one.find((node) => stateOf(node).lookup?.found) ?? []).slice(0, 2);
-  return new Set(askers.map((node) => stateOf(node).lookup?.found)).size > 1 ? askers : [];
-}
-
 function answerPin(node: NodeId, rings: Rings, view: Scene): Pin {
   const { lookup } = view.stateOf(node);
   const words = { text: `${lookup?.key} is on ${lookup?.found}`, detail: `says ${node}` };
@@ -191,24 +185,6 @@ function hopArrows({ asker, hops, path, found }: Lookup, view: Scene): MarkList<
   ];
 }
 
-function violationIn(rings: Rings, view: Scene): BoardFocus | undefined {
-  const [one = [], ...others] = rings;
-  if (others.length > 0) {
-    const answers = disagreeing(rings, view).map((node) => `${node} answer`);
-    const title = `There are ${others.length > 1 ? rings.length : "two"} rings`;
-    return answers.length > 0
-      ? { on: answers, title, text: "The rings disagree about who has the key.", violation: "conflict" }
-      : { on: rings.flat(), title, text: `No pointer leads from ${one[0]} to ${others[0]?.[0]}.`, violation: "fault" };
-  }
-  const [node] = strandedNodes(view.states);
-  if (node === undefined) return undefined;
-  const next = firstLiveSuccessor(view.states, node);
-  const text = next
-    ? `${node} points to ${next}, which has not joined yet.`
-    : `${node} has lost every successor in its list.`;
-  return { on: [node], title: "The ring is broken", text, violation: "fault" };
-}
-
 const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Scene) =>
   found ===
   successorOf(
@@ -253,7 +229,7 @@ export function picture(_: unknown, view: Scene): Board<Message> {
       ? keyMarks(Number(view.settings.key), path, lookup?.found !== undefined, view)
       : []),
   ];
-  const focus = violationIn(rings, view) ?? (lookup && costOf(lookup, view));
+  const focus = lookup && costOf(lookup, view);
   const circle = ring("ring", marks, { track: true, reach: 1.3, width: 600, height: 460 });
   const bars = hasLookup && distanceBars(lookup?.key ?? 0, path);
   return board(column([circle, bars, callout(focus)], { gap: "tight" }), {

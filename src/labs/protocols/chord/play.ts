@@ -1,5 +1,14 @@
 // Free play on the ring: what the latest lookup found, and which pointers are wrong.
-import { formatCount, type FreePlay, joinList, type Move, type NodeId, type Outlook, type PlayView } from "../lab-kit";
+import {
+  formatCount,
+  type FreePlay,
+  joinList,
+  type Move,
+  type NodeId,
+  type Outlook,
+  type PlayView,
+  runningNodes,
+} from "../lab-kit";
 import { describeMissingSuccessor, strandedNodes, successorCycles } from "./explanations";
 import { latestLookup } from "./lookup-path";
 import { type ChordNode, type ChordTypes, type Request, ringIdOf, successorOf, timers } from "./state";
@@ -29,7 +38,9 @@ function lookupResult(view: ChordView): Case {
   if (!lookup) return undefined;
   const [{ key, found }, owner] = [lookup, successorOf(lookup.key, membersOf(view))];
   if (found === null) {
-    if (strandedNodes(view.states).length > 0 || view.inFlight.length + view.timers.length === 0) return undefined;
+    if (strandedNodes(view.states).length > 0) return undefined;
+    if (view.inFlight.length + view.timers.length === 0)
+      return { headline: `${asker} has had no answer about key ${key}.`, tone: "warning" };
     const hasTimedOut = view.recent.some(({ timer }) => timer === timers.hop);
     return {
       headline: hasTimedOut
@@ -110,8 +121,20 @@ function wholeRing(view: ChordView): Outlook<Request> {
   };
 }
 
-function situation(view: ChordView): Outlook<Request> {
-  const outlook = lookupResult(view) ?? brokenRing(view) ?? wrongPointer(view) ?? wholeRing(view);
+/** The ring survives only while every successor list has a live entry. Anything else is a matter of retrying. */
+function lookupWait(view: ChordView): Partial<Outlook<Request>> {
+  const [live, section] = [runningNodes(view).map(([, state]) => state), "§IV.E.3"];
+  if (live.some(({ joined, successors }) => joined && successors.length === 0)) return { blocks: true, section };
+  if (live.some(({ joining, lookup }) => joining || lookup?.found === null))
+    return { blocks: false, section, ...(!view.settings.retries && { settings: { retries: true } }) };
+  return live.some(({ successors: [next] }) => next !== undefined && !view.stateOf(next).joined)
+    ? { blocks: false, section }
+    : {};
+}
+
+export function situation(view: ChordView): Outlook<Request> {
+  const found = lookupResult(view) ?? brokenRing(view) ?? wrongPointer(view) ?? wholeRing(view);
+  const outlook = { ...found, ...lookupWait(view) };
   const restarted = view.nodes.filter((id) => hasLeft(view.stateOf(id)) && view.connected(id, id));
   if (restarted.length === 0) return outlook;
   const [first = ""] = restarted;
@@ -121,7 +144,6 @@ function situation(view: ChordView): Outlook<Request> {
 }
 
 export const play: FreePlay<ChordTypes> = {
-  situation,
   requests: (node, { stateOf }) => (hasLeft(stateOf(node)) ? [{ type: "join" }] : undefined),
   values: { lookups: 99, rounds: 99, timeouts: 99 },
   // Nodes stabilise only when a neighbour crashes, so a partition or a pause would go unnoticed.
@@ -134,6 +156,10 @@ export const play: FreePlay<ChordTypes> = {
       hint: "N8's lookup went through N42.",
       lesson: "Fingers make lookups fast, but only successors are needed to make them correct.",
       reached: (view) => view.recent.some(({ timer }) => timer === timers.hop) && ownerFound(view) !== undefined,
+      failed: (view) =>
+        view.recent[0]?.request?.type === "lookup" && ownerFound(view)
+          ? "The lookup met no failed node. Crash one that lies on its path first."
+          : undefined,
       showMe: [{ kind: "crash", node: "N42" }, lookUp("N8")],
     },
     heir: {

@@ -7,20 +7,35 @@ import {
   phrase,
   valueRef,
   type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
-import { commandPhrase } from "./phases";
+import { commandPhrase, isSame } from "./phases";
 import { findChangedCommand, projectReplica } from "./properties";
-import { type Entry, entryOf, type EPaxos, type Replica, type Rules } from "./state";
+import { type Entry, entryOf, type EPaxos, type Replica, type Rules, titleOf } from "./state";
 
 const entries = ({ states }: World<EPaxos>): readonly (Entry & { readonly at: NodeId })[] =>
   Object.entries(states).flatMap(([at, state]) => state.log.map((entry) => ({ at, ...entry })));
 
-export function describeChangedDependencies(all: readonly Replica[], { step }: Violation<EPaxos>): Phrase {
+export function describeChangedDependencies(
+  all: readonly Replica[],
+  world: World<EPaxos>,
+): ViolationReport | undefined {
   const name = findChangedCommand(all.map(projectReplica));
-  return name === undefined || step?.node === undefined
-    ? []
-    : phrase`${nodeRef(step.node)} gave ${commandPhrase(name)} new dependencies, although it was already committed.`;
+  const votes = entries(world)
+    .filter((entry) => entry.name === name && (entry.status === "committed" || entry.status === "accepted"))
+    .toSorted((a, b) => a.voted - b.voted);
+  const fixed = votes.find(({ status }) => status === "committed");
+  const changed = votes.findLast((entry) => fixed && !isSame(entry, fixed)) ?? fixed;
+  if (!fixed || !changed) return undefined;
+  return {
+    sentence: phrase`${nodeRef(changed.at)} gave ${commandPhrase(fixed.name)} new dependencies, although it was already committed.`,
+    callout: {
+      title: `${titleOf(fixed.name)} changes after its commit`,
+      text: `${fixed.at} committed it, and ${changed.at} then gave it other dependencies.`,
+    },
+    on: [...new Set([changed.at, fixed.at])],
+  };
 }
 
 interface Disagreement {
@@ -33,7 +48,7 @@ interface Disagreement {
 /**
  * Finds two replicas that executed interfering commands in different orders, or that each executed only one of them.
  */
-export function findDisagreement(world: World<EPaxos>): Disagreement | undefined {
+function findDisagreement(world: World<EPaxos>): Disagreement | undefined {
   const replicas = Object.entries(world.states).map(([id, state]) => ({ id, done: state.done }));
   const keys = new Map(entries(world).map(({ name, on }) => [name, on]));
   for (const { id: first, done } of replicas)
@@ -56,11 +71,22 @@ const keyOf = (world: World<EPaxos>, command: string): string =>
 const isBefore = (one: string, other: string, done: readonly string[]): boolean =>
   done.includes(one) && (!done.includes(other) || done.indexOf(one) < done.indexOf(other));
 
-export function describeDifferentOrders(_: readonly Replica[], world: World<EPaxos>): Phrase {
-  const found = findDisagreement(world);
-  return found
-    ? phrase`${nodeRef(found.first)} executed ${commandPhrase(found.one)} first, but ${nodeRef(found.second)} executed ${commandPhrase(found.other)} first. Both write ${valueRef(keyOf(world, found.one))}, so the replicas diverge.`
-    : [];
+export function describeDifferentOrders(_: readonly Replica[], view: Violation<EPaxos>): ViolationReport | undefined {
+  const found = findDisagreement(view);
+  if (!found) return undefined;
+  const { first, one, second, other } = found;
+  const text = view.rules.order
+    ? "Neither write depends on the other, so each replica runs its own first."
+    : "Neither replica waited for the dependency.";
+  return {
+    sentence: phrase`${nodeRef(first)} executed ${commandPhrase(one)} first, but ${nodeRef(second)} executed ${commandPhrase(other)} first. Both write ${valueRef(keyOf(view, one))}, so the replicas diverge.`,
+    callout: {
+      title: "Same key, different order",
+      text: view.rules.order && areOrdered(found, view) ? undefined : text,
+    },
+    on: [first, second],
+    conflict: true,
+  };
 }
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<EPaxos>) => Phrase>> = {

@@ -12,7 +12,7 @@ import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { replicas, siteLatencies } from "./sites";
 import { type EPaxos, sharedKeys } from "./state";
-import { waiting } from "./waiting";
+import { situation } from "./situation";
 
 export default protocol<EPaxos>({
   ...handlers,
@@ -167,7 +167,7 @@ export default protocol<EPaxos>({
   inspect,
   label,
   narration,
-  waiting,
+  situation,
   scenarios,
   formerDefaults: [{ settings: { widens: false } }],
   guide: `

@@ -16,7 +16,6 @@ import {
   type World,
 } from "../lab-kit";
 import { knownCommands, tentativeExecutionOrder } from "./commands";
-import { findDisagreement } from "./explanations";
 import { siteOf } from "./sites";
 import { type Entry, entryOf, type EPaxos, leaderOf, type Message, sharedKeys, titleOf } from "./state";
 
@@ -182,7 +181,9 @@ const executedRow = (at: number, names: readonly string[], view: View<EPaxos>): 
     const { done } = view.stateOf(id);
     // Once replicas disagree, the command that one has yet to run can only come second.
     const waiting =
-      findDisagreement(view) && at === done.length && at > 0 ? names.find((one) => !done.includes(one)) : undefined;
+      view.violation?.invariant === "order" && at === done.length && at > 0
+        ? names.find((one) => !done.includes(one))
+        : undefined;
     const name = done[at] ?? waiting;
     const look =
       name && ({ text: titleOf(name), short: name, tint: name, state: waiting ? "pending" : "context" } as const);
@@ -347,42 +348,6 @@ function graphBoard(commands: readonly Entry[], heads: readonly Mark[], view: Vi
 }
 
 function lessonOf(commands: readonly Entry[], hasRows: boolean, view: View<EPaxos>): BoardFocus | undefined {
-  const { nodes, stateOf, rules } = view;
-  const disagreement = findDisagreement(view);
-  if (disagreement) {
-    const { first, one, second, other } = disagreement;
-    const cellOf = (id: NodeId, name: string): string =>
-      hasRows ? `${id} position ${stateOf(id).done.indexOf(name)}` : id;
-    const text = rules.order
-      ? "No replica heard of both writes in time, so each runs its own first."
-      : "Neither replica waited for the dependency.";
-    return {
-      on: [cellOf(first, one), cellOf(second, other)],
-      title: "Same key, different order",
-      text,
-      violation: "conflict",
-    };
-  }
-  for (const { name } of commands) {
-    const entries = nodes.map((id) => ({ id, ...entryOf(stateOf(id), name) }));
-    const fixed = entries.filter(({ status: phase }) => phase === "committed").toSorted((a, b) => a.voted - b.voted)[0];
-    const committedFirst = entries.toSorted(
-      (a, b) => Number(b.status === "committed") - Number(a.status === "committed"),
-    );
-    const changed = committedFirst.find(
-      ({ status: phase, voted, after }) =>
-        fixed &&
-        after.join() !== fixed.after.join() &&
-        (phase === "committed" || (phase === "accepted" && voted > fixed.voted)),
-    );
-    if (fixed && changed)
-      return {
-        on: [changed, fixed].map(({ id }) => (hasRows ? entryId(id, name) : id)),
-        title: `${titleOf(name)} changes after its commit`,
-        text: `${fixed.id} committed it, and ${changed.id} then gave it other dependencies.`,
-        violation: "conflict",
-      };
-  }
   const [one, other] = commands;
   if (!hasRows || !one || !other || commands.some(({ status: phase }) => phase !== "committed")) return undefined;
   const on = [entryId(historyOf(other.name, view).quorum.at(-1) ?? "", other.name)];

@@ -1,10 +1,9 @@
 // The free play and challenges of EPaxos.
 import type { FreePlay } from "../lab-kit";
-import { blockedAt, situation, writeAt } from "./situation";
+import { blockedAt, writeAt } from "./situation";
 import { type EPaxos, leaderOf } from "./state";
 
 export const play: FreePlay<EPaxos> = {
-  situation,
   values: { commands: 99, ballotMax: 9999 },
   settings: ["replicas", "quorum", "patient"],
   losesMessages: true,

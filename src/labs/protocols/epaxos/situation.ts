@@ -13,7 +13,6 @@ import {
   runningNodes,
 } from "../lab-kit";
 import { knownCommands } from "./commands";
-import { findDisagreement } from "./explanations";
 import { canRecover } from "./phases";
 import { entryOf, type EPaxos, leaderOf, type Request, titleOf } from "./state";
 
@@ -138,20 +137,27 @@ function idle(view: EPaxosView, writer: NodeId | undefined): Outlook<Request> {
   };
 }
 
+/** Says whether a replica that lacks a command could still execute it. */
+function executionWait(view: EPaxosView): Partial<Outlook<Request>> {
+  const live = runningNodes(view);
+  const executed = live.flatMap(([, { done }]) => done);
+  const [id] =
+    live.find(([, { log, done }]) =>
+      [...log.map(({ name }) => name), ...executed].some((name) => !done.includes(name)),
+    ) ?? [];
+  if (id === undefined) return {};
+  return hasMajority(id, view)
+    ? { blocks: false, section: "§4.6", ...(!view.settings.patient && { settings: { patient: true } }) }
+    : { blocks: true, section: "§4" };
+}
+
 export function situation(view: EPaxosView): Outlook<Request> {
-  const clash = Object.values(view.rules).every(Boolean) ? undefined : findDisagreement(view);
-  if (clash)
-    return {
-      headline: `${clash.first} and ${clash.second} disagree about the order of two writes.`,
-      detail: `One executed ${titleOf(clash.one)} first, and the other ${titleOf(clash.other)}.`,
-      tone: "bad",
-    };
   const running = runningNodes(view).map(([id]) => id);
   const viable = running.filter((id) => hasMajority(id, view));
   const busy = (ids: readonly NodeId[]): Case =>
     ids.map((id) => leading(id, view)).find(Boolean) ?? ids.map((id) => blocked(id, view)).find(Boolean);
   const writer = viable.at(-1);
-  return (
-    busy(viable) ?? latestCommit(view, repairOf(view) ?? writeAt(writer ?? "A")) ?? busy(running) ?? idle(view, writer)
-  );
+  const outlook =
+    busy(viable) ?? latestCommit(view, repairOf(view) ?? writeAt(writer ?? "A")) ?? busy(running) ?? idle(view, writer);
+  return { ...outlook, ...executionWait(view) };
 }

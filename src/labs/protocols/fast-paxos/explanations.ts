@@ -1,6 +1,17 @@
 // Describes each violation, and explains the counterexample for each rule.
-import { type Counterexample, type NodeId, nodeList, nodeRef, type Phrase, phrase, type World } from "../lab-kit";
+import {
+  type Counterexample,
+  type NodeId,
+  nodeList,
+  nodeRef,
+  type Phrase,
+  phrase,
+  type Violation,
+  type ViolationReport,
+  type World,
+} from "../lab-kit";
 import { type FastPaxos, type FastPaxosNode, type Rules, valuePhrase, type Vote } from "./state";
+import { evidenceIn } from "./tallies";
 
 interface Choice extends Vote {
   readonly voters: readonly NodeId[];
@@ -42,6 +53,14 @@ export function describeConflictingLaterVote(_: readonly FastPaxosNode[], world:
       )} had been chosen in round ${found.old.round}.`
     : [];
 }
+
+/** Adds the picture's evidence to an invariant's sentence. */
+export const withEvidence =
+  (describe: (states: readonly FastPaxosNode[], world: World<FastPaxos>) => Phrase) =>
+  (states: readonly FastPaxosNode[], view: Violation<FastPaxos>): Phrase | ViolationReport => {
+    const [sentence, evidence] = [describe(states, view), evidenceIn(view)];
+    return evidence ? { sentence, ...evidence } : sentence;
+  };
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<FastPaxos>) => Phrase>> = {
   fastQuorum: (run) => {

@@ -1,6 +1,6 @@
 // The Fast Paxos simulation: settings, rules, properties, measures, presenter and guide.
 import { messageDelays, messagesSent, protocol, timeUntil } from "../lab-kit";
-import { causes, describeConflictingLaterVote, describeTwoChosenValues } from "./explanations";
+import { causes, describeConflictingLaterVote, describeTwoChosenValues, withEvidence } from "./explanations";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
@@ -17,7 +17,7 @@ import {
   learnedValue,
   votesInRound,
 } from "./votes";
-import { waiting } from "./waiting";
+import { situation } from "./situation";
 
 export default protocol<FastPaxos>({
   ...handlers,
@@ -133,7 +133,7 @@ export default protocol<FastPaxos>({
     agreement: {
       title: "Agreement: at most one value is chosen",
       holds: (states, config) => chosenValues(states, config).length <= 1,
-      violated: describeTwoChosenValues,
+      violated: withEvidence(describeTwoChosenValues),
     },
     validity: {
       title: "Nontriviality: only a proposed value is chosen",
@@ -143,7 +143,7 @@ export default protocol<FastPaxos>({
     stays: {
       title: "After a value is chosen, nobody votes for another in a later round",
       holds: laterVotesMatchChosen,
-      violated: describeConflictingLaterVote,
+      violated: withEvidence(describeConflictingLaterVote),
     },
   },
   reachable: {
@@ -188,7 +188,7 @@ export default protocol<FastPaxos>({
   picture,
   play,
   featured: ["two-delays", "collision", "small-quorum"],
-  waiting,
+  situation,
   formerDefaults: [{ settings: { retries: false } }, { settings: { announces: false } }],
   scenarios,
   guide: `

@@ -102,7 +102,7 @@ export function picture(states: World<FastPaxos>["states"], view: View<FastPaxos
       }),
       ...leadArrows(count === 2 ? tallies : tallies.slice(-1), heard, guess, view),
     ],
-    message: (message, from, to) => routeOf(message, from, to, last, lesson),
+    message: (message, from, to) => routeOf(message, from, to, last, lesson, view.violation !== undefined),
   });
 }
 
@@ -191,6 +191,7 @@ function routeOf(
   to: NodeId,
   last: Tally | undefined,
   lesson: BoardFocus | undefined,
+  isViolated: boolean,
 ): BoardMessage | undefined {
   // Messages start and end in the latest round's row, so that they cross no votes.
   const portOf = (acceptor: NodeId): string => (last ? voteId(last, acceptor) : acceptor);
@@ -203,7 +204,7 @@ function routeOf(
     case "Chosen":
       return { route: "around" };
     case "Vote":
-      if (lesson?.violation) return { hidden: true };
+      if (isViolated) return { hidden: true };
       if (to !== coordinator) return { quiet: true };
       return {
         from: portOf(from),

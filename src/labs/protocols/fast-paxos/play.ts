@@ -1,11 +1,10 @@
 // The free play and challenges of Fast Paxos.
 import type { FreePlay } from "../lab-kit";
-import { decidingTally, isSplit, propose, situation } from "./situation";
+import { decidingTally, isSplit, propose } from "./situation";
 import { type FastPaxos, isFastRound } from "./state";
 import { votesInRound } from "./votes";
 
 export const play: FreePlay<FastPaxos> = {
-  situation,
   from: "same-order#0",
   values: { roundMax: 999, waits: true },
   settings: ["acceptors", "first", "recovery", "spread"],
@@ -17,6 +16,7 @@ export const play: FreePlay<FastPaxos> = {
       lesson: "Saving a message delay requires a larger quorum, so the fast path survives fewer failures.",
       from: "two-delays#0",
       reached: (view) => !isFastRound(decidingTally(view)?.round ?? 1, view),
+      failed: (view) => decidingTally(view) && "Enough voters were left for the fast round, so Ann lost no time.",
       showMe: [{ kind: "crash", node: "D" }, { kind: "crash", node: "E" }, propose("Ann")],
     },
     split: {
@@ -24,6 +24,7 @@ export const play: FreePlay<FastPaxos> = {
       hint: "Each voter takes the first proposal to reach it.",
       lesson: "With no leader to order them, concurrent proposals can cost more time than the shortcut saves.",
       reached: isSplit,
+      failed: (view) => decidingTally(view) && "One proposal reached a whole quorum first, so the vote did not split.",
       showMe: [
         { kind: "cut", links: [["Ann", "D"]] },
         { kind: "cut", links: [["Ann", "E"]] },

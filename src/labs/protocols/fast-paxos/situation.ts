@@ -9,6 +9,7 @@ import {
   reachableFrom,
   repairAmong,
   repairOf,
+  runningNodes,
   upperFirst,
 } from "../lab-kit";
 import {
@@ -69,10 +70,8 @@ function decision(view: FastView): Case {
   };
 }
 
-export function situation(view: FastView): Outlook<Request> {
+function voting(view: FastView): Outlook<Request> {
   const { nodes, states } = view;
-  const decided = decision(view);
-  if (decided) return decided;
   const [{ length: reached }, repair] = [reachableFrom(view, coordinator, nodes), nextRepair(view)];
   const obstacle =
     describeObstacles(view, coordinator, [coordinator]).trim() ||
@@ -121,3 +120,21 @@ export function situation(view: FastView): Outlook<Request> {
         offer,
       };
 }
+
+/** Says whether a proposal could still get its answer. Progress needs a majority, and a client that stays up (§3.3). */
+function proposalWait(view: FastView): Partial<Outlook<Request>> {
+  const { nodes, states, settings, down } = view;
+  const hasProposal = Object.values(states).some((state) => state.role === "client" && state.proposed !== null);
+  const isAwaited = runningNodes(view).some(
+    ([, state]) => state.role === "client" && state.proposed !== null && !state.isAnswered,
+  );
+  if (learnedValue(view) === null ? !hasProposal : !settings.retries || !isAwaited) return {};
+  const hasMajority = nodes.some((id) => reachableFrom(view, id, nodes).length >= classicQuorum(nodes.length));
+  const blocks = !hasMajority || (settings.retries && !isAwaited && !down.includes(coordinator));
+  return { blocks, section: "§3.3", ...(!blocks && !settings.retries && { settings: { retries: true } }) };
+}
+
+export const situation = (view: FastView): Outlook<Request> => ({
+  ...(decision(view) ?? voting(view)),
+  ...proposalWait(view),
+});

@@ -1,5 +1,5 @@
 // The votes of each round as the picture shows them, and the callout that explains them.
-import type { BoardFocus, NodeId, View, World } from "../lab-kit";
+import type { BoardFocus, NodeId, Trace, View, Violation, ViolationReport, World } from "../lab-kit";
 import {
   clients,
   type Config,
@@ -69,7 +69,7 @@ export const hasSplit = ({ round, votes }: Tally, run: Config): boolean =>
   isCollision([...votes.values()], run.nodes.length, quorumSize(round, run)) === true;
 
 /** Reads the replies from the steps, because Lead discards them once it has acted. */
-export function heardByLead({ steps }: View<FastPaxos>): Heard {
+export function heardByLead({ steps }: Trace<FastPaxos>): Heard {
   const heard = new Map<NodeId, Vote | null>();
   let exchange = "";
   for (const { node, message, envelope, before, states } of steps) {
@@ -91,14 +91,16 @@ function contrast(one: Tally, other: Tally, nodes: readonly NodeId[]): readonly 
 }
 
 /** Returns the value that Lead picked from conflicting reports, while those are still the last that it has heard. */
-export function guessIn(tallies: readonly Tally[], heard: Heard, view: View<FastPaxos>): string | undefined {
+export function guessIn(tallies: readonly Tally[], heard: Heard, view: Config): string | undefined {
   const [first, second] = tallies.flatMap((tally) => winnerOf(tally, view) ?? []);
   const reported = new Set([...heard.values()].flatMap((vote) => vote?.value ?? []));
   return view.rules.oneVote && view.rules.choice && reported.size > 1 && second !== first ? second : undefined;
 }
 
-export function lessonOf(tallies: readonly Tally[], heard: Heard, view: View<FastPaxos>): BoardFocus | undefined {
+/** Returns the callout and the marks that show two chosen values, or a vote against the chosen one. */
+export function evidenceIn(view: Violation<FastPaxos>): Omit<ViolationReport, "sentence"> | undefined {
   const { nodes, rules } = view;
+  const [tallies, heard] = [talliesIn(view.states), heardByLead(view)];
   const [first, ...others] = tallies.filter((tally) => winnerOf(tally, view) !== undefined);
   const chosen = first && winnerOf(first, view);
   const chosenName = nameOf(chosen ?? "");
@@ -112,27 +114,33 @@ export function lessonOf(tallies: readonly Tally[], heard: Heard, view: View<Fas
   if (first && guess !== undefined)
     return {
       on: [...(rival ? [quorumId(rival)] : []), quorumId(first)],
-      title: `Both ${chosenName} and ${nameOf(guess)} are chosen`,
-      text: `Round ${first.round} should need ${fastQuorum(nodes.length)} votes, not ${quorumSize(1, view)}. Lead could not tell who had won it, and guessed wrong.`,
-      violation: "fault",
+      callout: {
+        title: `Both ${chosenName} and ${nameOf(guess)} are chosen`,
+        text: `Round ${first.round} should need ${fastQuorum(nodes.length)} votes, not ${quorumSize(1, view)}. Lead could not tell who had won it, and guessed wrong.`,
+      },
     };
   if (first && rival)
     return {
       on: [...contrast(rival, first, nodes), quorumId(rival), quorumId(first)],
-      title: "Two values are chosen",
-      text: cause,
-      violation: "conflict",
+      callout: { title: "Two values are chosen", text: cause },
+      conflict: true,
     };
   for (const tally of tallies) {
     const voter = nodes.find((id) => (tally.votes.get(id) ?? chosen) !== chosen);
     if (first && tally.round > first.round && voter !== undefined)
       return {
         on: [voteId(tally, voter), quorumId(first)],
-        title: `${voter} votes against the chosen ${chosenName}`,
-        text: cause,
-        violation: "conflict",
+        callout: { title: `${voter} votes against the chosen ${chosenName}`, text: cause },
+        conflict: true,
       };
   }
+  return undefined;
+}
+
+export function lessonOf(tallies: readonly Tally[], heard: Heard, view: View<FastPaxos>): BoardFocus | undefined {
+  const { nodes } = view;
+  const first = tallies.find((tally) => winnerOf(tally, view) !== undefined);
+  const chosen = first && winnerOf(first, view);
   const [opening, next] = tallies;
   if (!opening) return undefined;
   const needed = quorumSize(opening.round, view);

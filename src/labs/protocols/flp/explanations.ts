@@ -1,14 +1,37 @@
 // Describes a disagreement, and explains why each rule prevents one.
-import { type Counterexample, nodeList, nodeRef, phrase, type Phrase } from "../lab-kit";
-import { type FlpTypes, type FlpWorld, type Rules, type Value, valueName } from "./state";
+import {
+  type Counterexample,
+  nodeList,
+  nodeRef,
+  phrase,
+  type Phrase,
+  type Violation,
+  type ViolationReport,
+} from "../lab-kit";
+import { idOf, standsIn } from "./path";
+import { binaryValues, type FlpTypes, type Rules, type Value, valueName } from "./state";
 
 type Run = Counterexample<FlpTypes>;
 
-export const describeDisagreement = (_: unknown, { states }: FlpWorld): Phrase => {
-  const deciders = (value: Value): Phrase =>
-    nodeList(Object.keys(states).filter((id) => states[id]?.decisions.includes(value)));
-  return phrase`${deciders(0)} decided on tea, but ${deciders(1)} decided on coffee.`;
-};
+export function describeDisagreement(_: unknown, view: Violation<FlpTypes>): Phrase | ViolationReport {
+  const { nodes, stateOf, rules } = view;
+  const deciders = (value: Value): Phrase => nodeList(nodes.filter((id) => stateOf(id).decisions.includes(value)));
+  const sentence = phrase`${deciders(0)} decided on tea, but ${deciders(1)} decided on coffee.`;
+  const [zero, one] = binaryValues.map((value) =>
+    standsIn(view).find((stand) => stand.kind === "Decision" && stand.value === value),
+  );
+  if (!zero || !one) return sentence;
+  const text = !rules.equal
+    ? "One process voted for a value that nobody else preferred."
+    : rules.two
+      ? undefined
+      : "A single vote was enough to decide.";
+  return {
+    sentence,
+    callout: { title: `${zero.node} decided on tea, but ${one.node} on coffee`, text },
+    on: [idOf(zero), idOf(one)],
+  };
+}
 
 /** Returns the decisions reached by counting votes, earliest round first. */
 const decisions = ({ steps }: Run) =>

@@ -2,12 +2,11 @@
 import { messagesSent, protocol, timeUntil } from "../lab-kit";
 import { causes, describeDisagreement } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { decisionsTable, presenter } from "./presenter";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { binaryValues, type FlpTypes, phaseIndex, type Process, processes, valueName } from "./state";
-import { waiting } from "./waiting";
 
 const hasDecided = ({ decision }: Process): boolean => decision !== null;
 
@@ -122,7 +121,7 @@ export default protocol<FlpTypes>({
   },
   exhibits: (run) => [decisionsTable(run)],
   picture,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["undecided", "by-chance", "one-vote", "coin"],

@@ -1,5 +1,5 @@
 // What each process has said in each phase of a run, and which decisions remain possible.
-import { type Envelope, type NodeId, type View } from "../lab-kit";
+import { type Envelope, type NodeId, type Trace } from "../lab-kit";
 import { voteText } from "./narration";
 import { possibleDecisions } from "./possible-decisions";
 import {
@@ -32,7 +32,9 @@ export function standingOf({ phase, preference, vote, decision }: Process): stri
 }
 
 /** Reads the stands from the steps, because one step can take a process through several phases. */
-export function standsIn({ nodes, initial, steps }: View<FlpTypes>): readonly Stand[] {
+export const idOf = ({ node, stage }: Pick<Stand, "node" | "stage">): string => `${node} stage ${stage}`;
+
+export function standsIn({ nodes, initial, steps }: Config & Trace<FlpTypes>): readonly Stand[] {
   const stands = new Map<string, Stand>();
   const arrivals = new Map<string, readonly NodeId[]>();
   const add = (node: NodeId, stage: number, kind: Stand["kind"], value: Value | null): void => {

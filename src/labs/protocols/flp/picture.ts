@@ -12,7 +12,7 @@ import {
   type View,
   type World,
 } from "../lab-kit";
-import { decisiveMessage, type Stand, stageOf, standingOf, standsIn } from "./path";
+import { idOf, decisiveMessage, type Stand, stageOf, standingOf, standsIn } from "./path";
 import { possibleDecisions } from "./possible-decisions";
 import { binaryValues, type FlpTypes, type Message, type Value, valueName } from "./state";
 
@@ -22,8 +22,6 @@ const CELL_WIDTH = 1.6;
 const PILL = { size: "small", shape: "pill", width: 2.5 } as const;
 
 type Scene = View<FlpTypes>;
-
-const idOf = ({ node, stage }: Pick<Stand, "node" | "stage">): string => `${node} stage ${stage}`;
 
 const stageCount = (states: World<FlpTypes>["states"]): number =>
   1 +
@@ -205,7 +203,7 @@ export function picture(states: World<FlpTypes>["states"], view: Scene): Board<M
   // With a rule off, one decision does not bind the other processes.
   const isUnbound = decisions.length > 0 && !(view.rules.equal && view.rules.two);
   const strip = row(valencyCells(isUnbound || loop ? [] : possible, risks), { gap: "tight" });
-  return board(column([ruleLabel(view), table, callout(focusOf(view, decisions, loop)), strip], { gap: "tight" }), {
+  return board(column([ruleLabel(view), table, callout(focusOf(loop)), strip], { gap: "tight" }), {
     arrows: [...stands.flatMap((stand) => arrowsTo(stand, stands, view)), loopArrow(stands, view)],
     capsules:
       loop?.map((stage) => ({ id: `start ${stage}`, cells: view.nodes.map((node) => idOf({ node, stage })) })) ?? [],
@@ -239,21 +237,7 @@ function loopArrow(stands: readonly Stand[], view: Scene): BoardArrow | undefine
   return loop && { id: "loop", from: `stage ${loop[0]}`, to: `stage ${loop[1]}`, ...look };
 }
 
-function focusOf(
-  view: Scene,
-  [zero, one]: readonly Stand[],
-  loop: readonly [number, number] | undefined,
-): BoardFocus | undefined {
-  if (zero && one) {
-    return {
-      on: [idOf(zero), idOf(one)],
-      title: `${zero.node} decided on tea, but ${one.node} on coffee`,
-      text: view.rules.equal
-        ? "A single vote was enough to decide."
-        : "One process voted for a value that nobody else preferred.",
-      violation: "fault",
-    };
-  }
+function focusOf(loop: readonly [number, number] | undefined): BoardFocus | undefined {
   return (
     loop && {
       on: [`start ${loop[1]}`],

@@ -1,5 +1,14 @@
 // Free play as the adversary: the user delivers the messages, because a random schedule soon decides.
-import { type FreePlay, joinList, type NodeId, type Outlook, type PlayView, repairOf, type Strategy } from "../lab-kit";
+import {
+  type FreePlay,
+  joinList,
+  type NodeId,
+  type Outlook,
+  type PlayView,
+  reachableFrom,
+  repairOf,
+  type Strategy,
+} from "../lab-kit";
 import { possibleDecisions } from "./possible-decisions";
 import { binaryValues, type FlpTypes, isStaleMessage, type Value, valueName } from "./state";
 
@@ -20,7 +29,7 @@ const isBlocked = (view: FlpView): boolean =>
 const roundOf = ({ nodes, stateOf, down }: FlpView): number =>
   Math.min(...nodes.filter((id) => !down.includes(id)).map((id) => stateOf(id).round));
 
-function situation(view: FlpView): Outlook<never> {
+function valency(view: FlpView): Outlook<never> {
   const [value, other] = binaryValues.filter((one) => deciders(view, one).length > 0);
   const decided = (one: Value): string => `${joinList(deciders(view, one))} decided on ${valueName(one)}`;
   if (other !== undefined) return { headline: `${decided(0)}, but ${decided(1)}.`, tone: "bad", isOver: true };
@@ -55,6 +64,14 @@ function situation(view: FlpView): Outlook<never> {
   };
 }
 
+export function situation(view: FlpView): Outlook<never> {
+  const { nodes, settings } = view;
+  const waiting = deciders(view, null).filter((id) => view.connected(id, id));
+  const needed = settings.assumptions === "no-crash" ? nodes.length : 2;
+  const blocks = waiting.every((id) => reachableFrom(view, id, nodes).length < needed);
+  return { ...valency(view), ...(waiting.length > 0 && { blocks, section: blocks ? "§2" : "§3" }) };
+}
+
 /** The adversary of the proof: delivers the oldest message that leaves both decisions possible. */
 const stayBivalent: Strategy<FlpTypes> = (view) => {
   const message = usefulMessages(view).find(({ id }) => possibleDecisions(view, view, id).length > 1);
@@ -62,7 +79,6 @@ const stayBivalent: Strategy<FlpTypes> = (view) => {
 };
 
 export const play: FreePlay<FlpTypes> = {
-  situation,
   from: "by-chance#0",
   manual: true,
   faults: ["crash", "isolate", "delay"],
@@ -75,6 +91,8 @@ export const play: FreePlay<FlpTypes> = {
         "The same inputs can lead to either decision, and the proof uses that freedom to postpone deciding for ever.",
       settings: { start: "011", assumptions: "paper" },
       reached: (view) => deciders(view, 1).length > 0,
+      failed: (view) =>
+        deciders(view, 0).length > 0 ? "Tea has won, because P1's preference for it was heard too early." : undefined,
       showMe: [{ kind: "isolate", node: "P1" }],
     },
     undecided: {
@@ -83,6 +101,12 @@ export const play: FreePlay<FlpTypes> = {
       lesson: "Some delivery always keeps both decisions open, so the adversary can go on for ever.",
       settings: { assumptions: "paper" },
       reached: (view) => roundOf(view) > 2 && possibleDecisions(view, view).length > 1,
+      failed: (view) => {
+        const [only, second] = possibleDecisions(view, view);
+        return only !== undefined && second === undefined
+          ? `Only ${valueName(only)} can still win, so the run is no longer bivalent.`
+          : undefined;
+      },
       showMe: stayBivalent,
     },
     blocked: {
@@ -91,6 +115,10 @@ export const play: FreePlay<FlpTypes> = {
       lesson: "Waiting for everyone makes the timing irrelevant, but then one crash blocks them all.",
       settings: { assumptions: "no-crash" },
       reached: (view) => view.down.length === 1 && isBlocked(view),
+      failed: (view) =>
+        deciders(view, null).length < view.nodes.length
+          ? "A process heard from everyone and decided. Crash one before it has sent its vote."
+          : undefined,
       showMe: [{ kind: "crash", node: "P2" }],
     },
   },

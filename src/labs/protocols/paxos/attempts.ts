@@ -1,5 +1,5 @@
 // Reconstructs every ballot that a run has opened. Presidents discard their notes, so the picture reads the steps.
-import type { NodeId, View } from "../lab-kit";
+import type { NodeId, Run, Trace } from "../lab-kit";
 import { allBallots, type Ballot, priestViews } from "./ballots";
 import { type Decree, type Synod, type Vote, voteOf } from "./state";
 
@@ -27,7 +27,7 @@ export type Poll = Attempt & { readonly ballot: Ballot };
 export const isPoll = (attempt: Attempt): attempt is Poll => attempt.ballot !== undefined;
 
 /** Returns the attempts in the order of their numbers. Without B1, several can have the same number. */
-export function attemptsIn(view: View<Synod>): readonly Attempt[] {
+export function attemptsIn(view: Run<Synod> & Trace<Synod>): readonly Attempt[] {
   const attempts: Attempt[] = [];
   const ballots = allBallots(priestViews(view));
   const find = (number: number, president: NodeId): Attempt | undefined =>

@@ -1,10 +1,11 @@
-// Chooses the picture's callout: why the latest ballot has its decree, or what has gone wrong.
-import type { BoardFocus, NodeId, View } from "../lab-kit";
+// Chooses the callout: why the latest ballot has its decree or, for a violated invariant, what has gone wrong.
+import type { BoardFocus, NodeId, Snapshot, View } from "../lab-kit";
 import { type Attempt, isContested, isPoll, latestReport, type Poll, quorumId, voteId } from "./attempts";
 import { chosenDecrees, isSuccessful, priestViews, recordedDecrees } from "./ballots";
 import type { Synod } from "./state";
 
 interface Lesson extends BoardFocus {
+  readonly conflict?: true;
   /** The priests that link two ballots. Their columns are lit. */
   readonly shared?: readonly NodeId[];
   /** The earlier ballots that must stay in the picture. */
@@ -13,12 +14,41 @@ interface Lesson extends BoardFocus {
 
 export function lessonOf(attempts: readonly Attempt[], view: View<Synod>): Lesson | undefined {
   const [polls, latest] = [attempts.filter(isPoll), attempts.at(-1)];
-  if (!latest) return undefined;
+  if (view.violation) return evidenceFor(view.violation.invariant, attempts, view);
+  return latest && (isPoll(latest) ? constraintOn(latest, polls, view) : preemption(latest, polls));
+}
+
+/** Returns the marks and ballots that show an invariant's violation, if there are any. */
+export function evidenceFor(
+  invariant: string,
+  attempts: readonly Attempt[],
+  world: Snapshot<Synod>,
+): Lesson | undefined {
+  const [polls, latest] = [attempts.filter(isPoll), attempts.at(-1)];
+  if (invariant === "agreement") return twoDecrees(polls);
+  if (invariant === "written") return earlyRecord(polls, world);
+  return invariant === "B3" && latest && isPoll(latest) ? ignoredVote(latest, polls) : undefined;
+}
+
+/** Returns the latest vote that a ballot's quorum reported, and the ballot in which it was cast. */
+function sourceOf(poll: Poll, polls: readonly Poll[]) {
+  const report = latestReport(poll);
+  const source = polls.find(({ number, ballot }) => number === report?.ballot && ballot.decree === report.decree);
   return (
-    twoDecrees(polls) ??
-    earlyRecord(polls, view) ??
-    (isPoll(latest) ? constraintOn(latest, polls, view) : preemption(latest, polls))
+    report &&
+    source && { report, link: { shared: [report.priest], cites: [source], on: [voteId(source, report.priest)] } }
   );
+}
+
+function ignoredVote(poll: Poll, polls: readonly Poll[]): Lesson | undefined {
+  const found = sourceOf(poll, polls);
+  if (!found || found.report.decree === poll.ballot.decree) return undefined;
+  const { decree } = found.report;
+  return {
+    ...found.link,
+    title: `${poll.president} ignores the vote for ${decree}`,
+    text: `But ${decree} may have been chosen.`,
+  };
 }
 
 function twoDecrees(polls: readonly Poll[]): Lesson | undefined {
@@ -33,11 +63,11 @@ function twoDecrees(polls: readonly Poll[]): Lesson | undefined {
   const [twin] = twins;
   if (twin) {
     const text = `Two ballots had the number ${twin.number}, so ${second.president} had to guess which vote was newer.`;
-    return { on: [quorumId(second), quorumId(first)], title, text, violation: "fault", cites: [first, ...twins] };
+    return { on: [quorumId(second), quorumId(first)], title, text, cites: [first, ...twins] };
   }
   const on = [quorumId(first), quorumId(second)];
   const text = causeOfConflict(first, second, shared);
-  return { on, title, text, violation: "conflict", shared, cites: [first, second] };
+  return { on, title, text, conflict: true, shared, cites: [first, second] };
 }
 
 function causeOfConflict(first: Poll, second: Poll, [link]: readonly NodeId[]): string {
@@ -50,7 +80,7 @@ function causeOfConflict(first: Poll, second: Poll, [link]: readonly NodeId[]): 
   return `${link} voted in ballot ${first.number} after joining ballot ${second.number}.`;
 }
 
-function earlyRecord(polls: readonly Poll[], view: View<Synod>): Lesson | undefined {
+function earlyRecord(polls: readonly Poll[], view: Snapshot<Synod>): Lesson | undefined {
   const chosen = chosenDecrees(priestViews(view));
   const poll = polls.findLast(
     ({ president, ballot: { decree } }) =>
@@ -61,7 +91,6 @@ function earlyRecord(polls: readonly Poll[], view: View<Synod>): Lesson | undefi
       on: [quorumId(poll)],
       title: `${poll.president} records ${poll.ballot.decree} too early`,
       text: "Part of its quorum has not voted.",
-      violation: "fault",
       cites: [poll],
     }
   );
@@ -71,23 +100,16 @@ function earlyRecord(polls: readonly Poll[], view: View<Synod>): Lesson | undefi
 function constraintOn(poll: Poll, polls: readonly Poll[], view: View<Synod>): Lesson | undefined {
   const { president, wish, ballot } = poll;
   const { decree } = ballot;
-  const report = latestReport(poll);
-  const source = polls.find(({ number, ballot: old }) => number === report?.ballot && old.decree === report.decree);
-  if (report && source) {
-    const link = { shared: [report.priest], cites: [source] };
-    const on = [voteId(source, report.priest)];
-    if (report.decree !== decree) {
-      const text = `But ${report.decree} may have been chosen.`;
-      return { ...link, on, title: `${president} ignores the vote for ${report.decree}`, text, violation: "fault" };
-    }
+  const { report, link } = sourceOf(poll, polls) ?? {};
+  if (link && report?.decree === decree) {
     if (isContested(poll) && view.rules.B1 && !isSuccessful(ballot))
-      return { ...link, on, title: "The latest vote counts", text: `So ${president} must propose ${decree}.` };
+      return { ...link, title: "The latest vote counts", text: `So ${president} must propose ${decree}.` };
     if (wish !== null && wish !== decree && !isContested(poll)) {
       const text = `${president} hears of a vote for ${decree}, so it drops ${wish}.`;
       return { ...link, on: [quorumId(poll)], title: "A new leader adopts the earlier vote", text };
     }
     if (!isSuccessful(ballot) && polls.every((one) => one.refusals.size === 0))
-      return { ...link, on, title: `${decree} may have been chosen`, text: `So ${president} proposes it again.` };
+      return { ...link, title: `${decree} may have been chosen`, text: `So ${president} proposes it again.` };
   }
   if (!isSuccessful(ballot)) return preemption(poll, polls);
   const isKnown = recordedDecrees(priestViews(view)).length > 0;

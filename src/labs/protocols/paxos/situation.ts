@@ -31,6 +31,21 @@ function nextRequest(view: SynodView, rival?: Decree | null): Move<Request> | un
   return id === undefined ? undefined : ask(id, rival === first ? second : first);
 }
 
+/** Says whether the running priests could still learn an outcome, once a ballot has been opened. */
+function learningWait(view: SynodView): Partial<Outlook<Request>> {
+  const { states, settings } = view;
+  const present = runningNodes(view);
+  const waiters = present.filter(([, { ledger }]) => ledger.outcome === null);
+  if (
+    Object.values(states).every(({ ledger }) => ledger.lastTried === 0) ||
+    (present.length > 0 && waiters.length === 0)
+  )
+    return {};
+  const blocks = !waiters.some(([id]) => hasQuorum(id, view));
+  const needsTakeover = !blocks && !(settings.takeover && settings.retries);
+  return { blocks, section: "§2.4", ...(needsTakeover && { settings: { takeover: true, retries: true } }) };
+}
+
 function decision(view: SynodView): Case {
   const priests = priestViews(view);
   const [[decree, other], recorded] = [chosenDecrees(priests), recordedDecrees(priests)];
@@ -112,9 +127,7 @@ function balloting(view: SynodView): Case {
       };
 }
 
-export function situation(view: SynodView): Outlook<Request> {
-  const found = decision(view) ?? balloting(view);
-  if (found) return found;
+function idle(view: SynodView): Outlook<Request> {
   return view.nodes.some((id) => hasQuorum(id, view))
     ? { headline: "Nothing is chosen yet.", detail: "No running server is leading a ballot.", offer: nextRequest(view) }
     : {
@@ -124,3 +137,8 @@ export function situation(view: SynodView): Outlook<Request> {
         offer: repairOf(view),
       };
 }
+
+export const situation = (view: SynodView): Outlook<Request> => ({
+  ...(decision(view) ?? balloting(view) ?? idle(view)),
+  ...learningWait(view),
+});

@@ -7,16 +7,21 @@ import {
   phrase,
   type Phrase,
   type Trace,
+  type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
 import {
+  client,
   clientRequest,
   type Operation,
   operationPhrase,
   operations,
   type PbftNode,
   type PbftTypes,
+  quorumSize,
   type Replica,
+  requestName,
   type Rules,
 } from "./state";
 
@@ -28,27 +33,63 @@ const replicasIn = ({ states }: PbftWorld): readonly (readonly [NodeId, Replica]
 export const replicasThatExecuted = (world: PbftWorld, operation: Operation): readonly NodeId[] =>
   replicasIn(world).flatMap(([id, { executions }]) => (executions.includes(operation) ? [id] : []));
 
-export const describeDivergence = (world: PbftWorld): Phrase =>
-  phrase`${nodeList(replicasThatExecuted(world, "x"))} executed ${operationPhrase("x")}, but ${nodeList(replicasThatExecuted(world, "y"))} executed ${operationPhrase("y")}.`;
+export function describeDivergence(view: Violation<PbftTypes>): ViolationReport {
+  const [x = "", y = ""] = operations.map((operation) => replicasThatExecuted(view, operation)[0]);
+  const isOneView =
+    new Set(replicasIn(view).flatMap(([id, state]) => (id === x || id === y ? state.view : []))).size === 1;
+  const text =
+    isOneView && quorumSize(view) < 3
+      ? "With only 2 votes needed, the liar's vote completes both."
+      : `${x} paid Ann, but ${y} paid Bob.`;
+  return {
+    sentence: phrase`${nodeList(replicasThatExecuted(view, "x"))} executed ${operationPhrase("x")}, but ${nodeList(replicasThatExecuted(view, "y"))} executed ${operationPhrase("y")}.`,
+    callout: { title: "Two honest replicas disagree", text },
+    on: [`${x} request`, `${y} request`],
+    conflict: true,
+  };
+}
 
-export const describeForgedRequest = (world: PbftWorld): Phrase =>
-  phrase`${nodeList(replicasThatExecuted(world, "y"))} executed ${operationPhrase("y")}, which no client had requested.`;
+export function describeForgedRequest(world: PbftWorld): ViolationReport {
+  const operation = replicasThatExecuted(world, "y").length > 0 ? "y" : "x";
+  const replicas = replicasThatExecuted(world, operation);
+  return {
+    sentence: phrase`${nodeList(replicas)} executed ${operationPhrase(operation)}, which no client had requested.`,
+    callout: { title: "A forged request is executed", text: `No client asked to ${requestName(operation)}.` },
+    on: [`${replicas[0]} request`],
+  };
+}
 
-export const describeConflictingPrepares = (world: PbftWorld): Phrase => {
+export function describeConflictingPrepares(world: PbftWorld): ViolationReport | undefined {
   const all = replicasIn(world).flatMap(([id, { certificates }]) => certificates.map((one) => ({ id, ...one })));
   const one = all.find(({ view, operation }) =>
     all.some((other) => other.view === view && other.operation !== operation),
   );
   const other = all.find(({ view, operation }) => view === one?.view && operation !== one.operation);
-  return one && other
-    ? phrase`Two requests were prepared for the same sequence number: ${operationPhrase(one.operation)}${one.id === other.id ? "" : phrase` at ${nodeRef(one.id)}`} and ${operationPhrase(other.operation)}${one.id === other.id ? ", both" : ""} at ${nodeRef(other.id)}.`
-    : [];
-};
+  if (!one || !other) return undefined;
+  const [first, second, isAlone] = [
+    operationPhrase(one.operation),
+    operationPhrase(other.operation),
+    one.id === other.id,
+  ];
+  const both = isAlone
+    ? phrase`${first} and ${second}, both at ${nodeRef(one.id)}`
+    : phrase`${first} at ${nodeRef(one.id)} and ${second} at ${nodeRef(other.id)}`;
+  const text = `${one.id} prepared “${requestName(one.operation)}”, ${isAlone ? "and then" : `but ${other.id}`} “${requestName(other.operation)}”.`;
+  return {
+    sentence: phrase`Two requests were prepared for the same sequence number: ${both}.`,
+    callout: { title: "Two requests are prepared", text },
+    on: [...new Set([one, other].map(({ id }) => `${id} Prepare`))],
+    conflict: !isAlone,
+  };
+}
 
 const liarIn = ({ states }: PbftWorld): NodeId => Object.keys(states).find((id) => states[id]?.role === "liar") ?? "";
 
-export const describeWrongResult = (world: PbftWorld): Phrase =>
-  phrase`The client accepted a wrong result that originated with ${nodeRef(liarIn(world))}.`;
+export const describeWrongResult = (world: PbftWorld): ViolationReport => ({
+  sentence: phrase`The client accepted a wrong result that originated with ${nodeRef(liarIn(world))}.`,
+  callout: { title: "The client accepts a wrong result", text: `It originated with ${liarIn(world)}.` },
+  on: [client],
+});
 
 /** The primary that sent the first new-view message. */
 const newPrimary = ({ steps }: Trace<PbftTypes>): NodeId | undefined =>

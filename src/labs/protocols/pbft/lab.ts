@@ -2,13 +2,12 @@
 import { messageDelays, messagesSent, protocol } from "../lab-kit";
 import { causes } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { presenter } from "./presenter";
 import { correctReplicas, historyVariables, invariants } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import { client, type PbftTypes, renaming, replicaNames, symmetricBackups } from "./state";
-import { waiting } from "./waiting";
 
 export default protocol<PbftTypes>({
   ...handlers,
@@ -140,7 +139,7 @@ export default protocol<PbftTypes>({
   },
   ...presenter,
   picture,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["one-winner", "silent-replica", "two-stories", "three-replicas"],

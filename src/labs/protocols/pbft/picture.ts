@@ -1,6 +1,5 @@
 // The first primary stands above its backups. Each correct replica shows the votes that it has counted in its view.
 import { type Board, type BoardFocus, type BoardMessage, draw, formatCount, type NodeId, type View } from "../lab-kit";
-import { hasWrongResult } from "./explanations";
 import {
   type ByzantineReplica,
   client,
@@ -133,44 +132,7 @@ function clientFigure(state: PbftNode | undefined) {
 
 function focusOf(view: Scene): BoardFocus | undefined {
   const replicas = replicasIn(view);
-  const [x, y] = operations.map((operation) => replicas.find(({ executed }) => executed === operation));
-  if (x && y) {
-    const text =
-      x.view === y.view && quorumSize(view) < 3
-        ? "With only 2 votes needed, the liar's vote completes both."
-        : `${x.node} paid Ann, but ${y.node} paid Bob.`;
-    return {
-      on: [`${x.node} request`, `${y.node} request`],
-      title: "Two honest replicas disagree",
-      text,
-      violation: "conflict",
-    };
-  }
-  if (y && !isSigned("y", view))
-    return {
-      on: [`${y.node} request`],
-      title: "A forged request is executed",
-      text: "No client asked to pay Bob.",
-      violation: "fault",
-    };
-  if (Object.values(view.states).some(hasWrongResult))
-    return {
-      on: [client],
-      title: "The client accepts a wrong result",
-      text: `It took ${view.settings.liar}'s word for it.`,
-      violation: "fault",
-    };
   const latest = replicas.filter(({ prepared }) => prepared?.view === currentView(view));
-  const [one, other] = operations.map((operation) => latest.find(({ prepared }) => prepared?.operation === operation));
-  if (one && other) {
-    const text = `${one.node} prepared “pay Ann”, but ${other.node} “pay Bob”.`;
-    return {
-      on: [`${one.node} Prepare`, `${other.node} Prepare`],
-      title: "Two requests are prepared",
-      text,
-      violation: "conflict",
-    };
-  }
   const agreed = operations.find((operation) => replicas.every(({ executed }) => executed === operation));
   if (agreed && currentView(view) > 0 && new Set(allLies(view).map(({ operation }) => operation)).size > 1)
     return {

@@ -72,9 +72,7 @@ function nextMove(view: PbftView): Move<Request> | undefined {
   return untold ? propose(untold.id, first.told.length === 1 ? "y" : "x") : repairOf(view);
 }
 
-function situation(view: PbftView): Outlook<Request> {
-  const result = outcome(view);
-  if (result) return result;
+function progress(view: PbftView): Outlook<Request> {
   const [honest, needed, offer] = [honestReplicas(view), quorumSize(view), nextMove(view)];
   // The liar's votes are counted without being sent.
   const voters = (id: NodeId): number =>
@@ -121,8 +119,29 @@ function situation(view: PbftView): Outlook<Request> {
   };
 }
 
+/** Progress needs 2f + 1 correct replicas that can reach each other and whoever is waiting (§3). */
+function requestWait(view: PbftView): Partial<Outlook<Request>> {
+  const [{ nodes, states, connected }, honest] = [view, honestReplicas(view)];
+  const asker = states[client];
+  const isAsking = asker?.role === "client" && asker.asked && asker.result === null && connected(client, client);
+  const backup = honest.find(
+    ({ id, executed, accepted, active }) => connected(id, id) && !executed && (accepted || !active),
+  );
+  const waiter = isAsking ? client : honest.filter(({ executed }) => executed).length < 2 ? backup?.id : undefined;
+  if (waiter === undefined) return {};
+  const [correct, tolerated] = [honest.map(({ id }) => id), Math.floor((nodes.length - 1) / 3)];
+  const blocks =
+    correct.every((id) => reachableFrom(view, id, correct).length < nodes.length - tolerated) ||
+    reachableFrom(view, waiter, nodes).length <= tolerated;
+  return { blocks, section: blocks ? "§3" : "§4.5.2" };
+}
+
+export const situation = (view: PbftView): Outlook<Request> => ({
+  ...(outcome(view) ?? progress(view)),
+  ...requestWait(view),
+});
+
 export const play: FreePlay<PbftTypes> = {
-  situation,
   from: "one-winner#0",
   // The liar's votes are never sent, so no fault could stop them.
   faults: (node, { settings }) =>
@@ -139,6 +158,10 @@ export const play: FreePlay<PbftTypes> = {
         const hasLied = liar.role === "liar" && new Set(liar.told.map(({ operation }) => operation)).size > 1;
         return hasLied && honestReplicas(view).every((one) => one.executed && one.view > 0);
       },
+      failed: (view) =>
+        honestReplicas(view).every(({ executed }) => executed)
+          ? "Every honest replica has executed the same request. Tell two stories, and leave each too few backers."
+          : undefined,
       showMe: twoStories,
     },
     three: {
@@ -146,7 +169,11 @@ export const play: FreePlay<PbftTypes> = {
       hint: "With three replicas, two votes must be enough, and one of them is yours.",
       lesson: "Two quorums must share an honest replica, so it takes four replicas to tolerate one liar.",
       settings: { replicas: 3 },
-      reached: (view) => executedRequests(view).length > 1,
+      reached: ({ violated }) => violated.includes("agreement"),
+      failed: (view) =>
+        honestReplicas(view).every(({ executed }) => executed)
+          ? "Both backups have executed the same request. Tell each a different one."
+          : undefined,
       showMe: twoStories,
     },
   },

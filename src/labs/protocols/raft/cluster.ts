@@ -2,7 +2,7 @@
 import { type Move, type PlayView, reachableFrom, type Step, type World } from "../lab-kit";
 import { commandName, isCommand, isSameEntry } from "./log";
 import { isQuorum } from "./members";
-import { type NamedServer, serverAt, serversIn } from "./servers";
+import { type NamedServer, type RaftWorld, serverAt, serversIn } from "./servers";
 import type { Entry, RaftTypes, Request, Server } from "./state";
 
 export type RaftView = PlayView<RaftTypes>;
@@ -27,7 +27,7 @@ export const pendingAt = ({ log, executed, term }: Server): Entry | undefined =>
   log.slice(executed.length).findLast((entry) => isCommand(entry) && entry.term === term);
 
 /** Returns a committed command that the server's log lacks. */
-export const missingAt = ({ log }: Server, view: RaftView): Entry | undefined =>
+export const missingAt = ({ log }: Server, view: RaftWorld): Entry | undefined =>
   serversIn(view)
     .flatMap(({ executed }) => executed)
     .find((entry) => isCommand(entry) && !holds(log, entry));

@@ -1,20 +1,20 @@
-// Chooses the picture's callout: a violation if there is one, and otherwise what the leader's last entry teaches.
-import {
-  type BoardArrow,
-  type BoardFocus,
-  findAnomaly,
-  joinList,
-  type NodeId,
-  type Operation,
-  type View,
-  type World,
-} from "../lab-kit";
-import { commandName, isCommand, isSameEntry, isUpToDate, lastPosition, termTint } from "./log";
+// The picture's marks, and its callout about what the leader's last entry teaches.
+import type { BoardArrow, BoardFocus, NodeId, Operation, Trace, View, World } from "../lab-kit";
+import { commandName, isCommand, isUpToDate, lastPosition, termTint } from "./log";
 import { isQuorum } from "./members";
-import { findIncompleteLeader, findLogMismatch, repeatedCommand } from "./properties";
-import { leadersIn, type NamedServer, serversIn } from "./servers";
-import type { Entry, RaftTypes } from "./state";
-import { describeStaleRead } from "./violations";
+import { leadersIn, type NamedServer, type RaftWorld, serversIn } from "./servers";
+import { clientId, type Entry, type RaftTypes } from "./state";
+
+/** Longer logs show only their latest entries. */
+export const columnsMax = 12;
+export const longestLog = (states: RaftWorld["states"]): number =>
+  Math.max(...serversIn({ states }).map(({ log }) => log.length));
+
+export const clientMark = ({ states }: RaftWorld): string => (clientId in states ? clientId : "client");
+
+/** Returns the cell of a log entry if it is sure to be drawn, and otherwise its server. */
+export const entryMark = (server: NodeId, index: number, { states }: RaftWorld): string =>
+  index <= longestLog(states) && index > longestLog(states) - columnsMax ? entryId(server, index) : server;
 
 export const entryId = (server: NodeId, index: number): string => `${server} entry ${index}`;
 
@@ -22,37 +22,15 @@ export const entryId = (server: NodeId, index: number): string => `${server} ent
 export const latestOperation = ({ operations }: World<RaftTypes>): Operation | undefined =>
   operations.findLast(({ process }) => !process.startsWith("earlier "));
 
-const nameOf = (entry: Entry): string => (isCommand(entry) ? `“${commandName(entry.command)}”` : "this entry");
+export const nameOf = (entry: Entry): string => (isCommand(entry) ? `“${commandName(entry.command)}”` : "this entry");
 
-export function focusOf(view: View<RaftTypes>, client: string): BoardFocus | undefined {
-  const servers = serversIn(view);
-  const conflict = servers.flatMap((a) => servers.flatMap((b) => (a === b ? [] : (conflictOf(a, b, view) ?? []))))[0];
-  if (conflict) return conflict;
-  for (const server of servers) {
-    const repeated = repeatedCommand(server);
-    if (!repeated) continue;
-    const on = server.executed.flatMap(({ serial }, at) =>
-      serial === repeated.serial ? entryId(server.id, at + 1) : [],
-    );
-    return {
-      on,
-      title: `${nameOf(repeated)} was executed twice`,
-      text: "The client asked only once.",
-      violation: "fault",
-    };
-  }
-  if (
-    latestOperation(view)?.kind === "read" &&
-    describeStaleRead(undefined, view) &&
-    findAnomaly(view.operations, "linearizable").length > 0
-  )
-    return { on: [client], title: "A stale read", text: "A newer value was already committed.", violation: "fault" };
+export function focusOf(view: View<RaftTypes>): BoardFocus | undefined {
   const [leader] = leadersIn(view).toSorted((a, b) => b.term - a.term);
-  return leader && lessonOf(leader, servers, view);
+  return leader && lessonOf(leader, serversIn(view), view);
 }
 
 /** Returns the servers whose votes a leader has received in its term, beginning with itself. */
-export const votersOf = ({ id, term }: NamedServer, { steps }: View<RaftTypes>): readonly NodeId[] => [
+export const votersOf = ({ id, term }: NamedServer, { steps }: Trace<RaftTypes>): readonly NodeId[] => [
   ...new Set([
     id,
     ...steps.flatMap(({ envelope, message }) =>
@@ -61,9 +39,9 @@ export const votersOf = ({ id, term }: NamedServer, { steps }: View<RaftTypes>):
   ]),
 ];
 
-/** Returns the leaders that share their term with another. */
+/** Returns the leaders that the violation of Election Safety marks. */
 export const rivalsIn = (view: View<RaftTypes>): readonly NamedServer[] =>
-  leadersIn(view).filter((leader, _, all) => all.some(({ id, term }) => id !== leader.id && term === leader.term));
+  leadersIn(view).filter(({ id }) => view.violation?.invariant === "electionSafety" && view.violation.on.includes(id));
 
 const COPIED = "The same log on every server";
 
@@ -89,39 +67,6 @@ export function rivalVotes(view: View<RaftTypes>): readonly BoardArrow[] {
         tint: termTint(leader.term),
       })),
   );
-}
-
-function describeRivals(a: NamedServer, b: NamedServer, view: View<RaftTypes>): string {
-  const shared = votersOf(a, view).filter((voter) => votersOf(b, view).includes(voter));
-  if (shared.includes(a.id) && shared.includes(b.id))
-    return "Each voted for itself and again for the other, so both have a majority.";
-  return shared.length > 0
-    ? `${joinList(shared)} voted twice, so both counted a majority.`
-    : "Their majorities have no server in common.";
-}
-
-function conflictOf(a: NamedServer, b: NamedServer, view: View<RaftTypes>): BoardFocus | undefined {
-  const atIndex = (index: number): readonly string[] => [entryId(a.id, index), entryId(b.id, index)];
-  if (a.role === "leader" && b.role === "leader" && a.term === b.term)
-    return {
-      on: [a.id, b.id],
-      title: "One election, two leaders",
-      text: describeRivals(a, b, view),
-      violation: "fault",
-    };
-  const lost = findIncompleteLeader([a, b]);
-  if (lost?.leader === a) {
-    const text = `${b.id} applied it, but the leader, ${a.id}, lacks it.`;
-    return {
-      on: atIndex(lost.index),
-      title: `Committed ${nameOf(lost.entry)} is lost`,
-      text,
-      violation: "fault",
-    };
-  }
-  if (!findLogMismatch([a, b])) return undefined;
-  const index = a.log.findIndex((entry, at) => !isSameEntry(entry, b.log[at])) + 1;
-  return { on: atIndex(index), title: "The logs differ", text: "Yet a later entry matches.", violation: "conflict" };
 }
 
 function lessonOf(leader: NamedServer, servers: readonly NamedServer[], view: View<RaftTypes>): BoardFocus | undefined {

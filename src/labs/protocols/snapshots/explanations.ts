@@ -1,5 +1,15 @@
 // Describes violations, and explains why each rule prevents them.
-import { type Counterexample, formatCount, listPhrase, nodeRef, phrase, type Phrase, type World } from "../lab-kit";
+import {
+  type Counterexample,
+  formatCount,
+  listPhrase,
+  nodeRef,
+  phrase,
+  type Phrase,
+  type Violation,
+  type ViolationReport,
+  type World,
+} from "../lab-kit";
 import { statePhrase } from "./narration";
 import type { Process, Rules, SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
@@ -10,11 +20,26 @@ export const recordedTotal = (all: readonly Process[]): number =>
     .flatMap(({ recorded, underWay }) => [recorded ?? "", ...underWay.map(({ content }) => content)])
     .filter(isConserved).length;
 
-export const describeWrongTotal = (all: readonly Process[]): Phrase => {
-  const item = all.some(({ state }) => state.includes("task") || state === "finished") ? "task" : "token";
-  const total = recordedTotal(all);
-  return phrase`The snapshot contains ${total === 0 ? `no ${item}` : formatCount(total, item)}, but the system always has exactly one.`;
-};
+export function describeWrongTotal(all: readonly Process[], view: Violation<SnapshotTypes>): ViolationReport {
+  const [{ nodes, stateOf, settings, rules }, total] = [view, recordedTotal(all)];
+  const item = settings.system;
+  const sentence = phrase`The snapshot contains ${total === 0 ? `no ${item}` : formatCount(total, item)}, but the system always has exactly one.`;
+  if (total === 0) {
+    const text = rules.underWay
+      ? `“Record now” overtook the ${item}, so its receiver assumed that nothing was on the way.`
+      : "It was in flight, and only the processes were recorded.";
+    return { sentence, callout: { title: `The snapshot has no ${item}`, text }, on: ["channels"] };
+  }
+  const holders = nodes.filter((id) => isConserved(stateOf(id).recorded ?? "")).map((id) => `${id} copy`);
+  return {
+    sentence,
+    callout: {
+      title: `One ${item}, recorded ${total === 2 ? "twice" : `${total} times`}`,
+      text: rules.first ? "It overtook “record now”." : "It was sent ahead of “record now”.",
+    },
+    on: holders.length > 1 ? holders : [...holders, "channels"],
+  };
+}
 
 export const describeUnreachableSnapshot = (all: readonly Process[], { states }: World<SnapshotTypes>): Phrase => {
   const statements = Object.entries(states).flatMap(([id, state]) => [

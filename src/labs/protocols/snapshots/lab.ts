@@ -2,13 +2,12 @@
 import { protocol } from "../lab-kit";
 import { causes, describeUnreachableSnapshot, describeWrongTotal, recordedTotal } from "./explanations";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { presenter, snapshotTable } from "./presenter";
 import { handlers } from "./protocol";
-import { isSnapshotReachable } from "./reachability";
+import { historyVariables, isSnapshotReachable } from "./reachability";
 import { scenarios } from "./scenarios";
 import { isSnapshotComplete, type SnapshotTypes } from "./state";
-import { waiting } from "./waiting";
 
 export default protocol<SnapshotTypes>({
   ...handlers,
@@ -80,6 +79,7 @@ export default protocol<SnapshotTypes>({
       cause: causes.underWay,
     },
   },
+  historyVariables,
   invariants: {
     total: {
       title: "A complete snapshot contains exactly one token",
@@ -97,7 +97,7 @@ export default protocol<SnapshotTypes>({
   reachable: { complete: { title: "The snapshot is complete", holds: isSnapshotComplete } },
   exhibits: (world) => [snapshotTable(world)],
   picture,
-  waiting,
+  situation,
   play,
   scenarios,
   featured: ["one-token", "three-processes", "out-of-order", "late-marker"],

@@ -11,7 +11,6 @@ import {
   type Stroke,
   type View,
 } from "../lab-kit";
-import { recordedTotal } from "./explanations";
 import { type Flight, type History, historyOf } from "./history";
 import { isSnapshotComplete, latestSnapshot, type Message, type SnapshotTypes } from "./state";
 import { isConserved } from "./systems";
@@ -72,7 +71,7 @@ export function picture(_: unknown, view: SnapshotView): Board<Message> {
     arrows.push({ id: "caught", from, to: "channels", text, tint: contentOf(caught.message), route: "flow" });
   }
   const recorded = nodes.map((id) => `${id}, ${stateText(snapshot[id]?.recorded ?? "not recorded yet")}`);
-  return board(column([diagram, snapshotRow(view, flights), callout(focusOf(view, caught))]), {
+  return board(column([diagram, snapshotRow(view, flights), callout(focusOf(caught))]), {
     arrows,
     message: ({ type }, __, to, id) => ({
       ...endsOf(id),
@@ -160,31 +159,7 @@ function snapshotRow(view: SnapshotView, flights: readonly Flight[]): Mark {
   return row(copies.toSpliced(1, 0, channels), { title: isDone ? "The snapshot: complete" : "The snapshot so far" });
 }
 
-function focusOf(
-  { states, settings, rules, nodes, stateOf }: SnapshotView,
-  caught: Flight | undefined,
-): BoardFocus | undefined {
-  const processes = Object.values(states);
-  const { system } = settings;
-  const total = recordedTotal(processes);
-  if (system !== "letters" && isSnapshotComplete(processes) && total !== 1) {
-    const holders = nodes.filter((id) => isConserved(stateOf(id).recorded ?? "")).map((id) => `${id} copy`);
-    return total === 0
-      ? {
-          on: ["channels"],
-          title: `The snapshot has no ${system}`,
-          text: rules.underWay
-            ? `“Record now” overtook the ${system}, so its receiver assumed that nothing was on the way.`
-            : "It was in flight, and only the processes were recorded.",
-          violation: "fault",
-        }
-      : {
-          on: holders.length > 1 ? holders : [...holders, "channels"],
-          title: `One ${system}, recorded twice`,
-          text: "It was sent ahead of “record now”.",
-          violation: "fault",
-        };
-  }
+function focusOf(caught: Flight | undefined): BoardFocus | undefined {
   return (
     caught && {
       on: ["channels"],

@@ -61,7 +61,7 @@ function result(view: SnapshotView): Outlook<Request> {
   };
 }
 
-function situation(view: SnapshotView): Outlook<Request> {
+export function situation(view: SnapshotView): Outlook<Request> {
   if (isComplete(view)) return { ...result(view), offer: ask("Q", { type: "record" }) };
   const { nodes, stateOf, rules } = view;
   for (const id of nodes) {
@@ -70,6 +70,8 @@ function situation(view: SnapshotView): Outlook<Request> {
       return {
         headline: `${id} has recorded its state, but still owes ${to} a marker.`,
         tone: "warning",
+        blocks: false,
+        section: "§3.2",
         offer: ask(id, { type: "mark", to }),
       };
   }
@@ -84,12 +86,13 @@ function situation(view: SnapshotView): Outlook<Request> {
     detail: rules.underWay
       ? "It also records whatever arrives ahead of a marker."
       : "Messages that arrive meanwhile are left out.",
+    blocks: true,
+    section: "§3.3",
     offer: repairOf(view),
   };
 }
 
 export const play: FreePlay<SnapshotTypes> = {
-  situation,
   requests: (node, run) => {
     const [process, all] = [run.stateOf(node), Object.values(run.states)];
     const mayStartNext = isSnapshotComplete(all) || (process.round ?? 0) < latestRound(all);
@@ -105,6 +108,10 @@ export const play: FreePlay<SnapshotTypes> = {
       hint: "Start a snapshot at Q, and send the token before the marker reaches P.",
       lesson: "The snapshot still finds the token, because it records the channels too.",
       reached: (view) => isComplete(view) && view.nodes.every((id) => view.stateOf(id).recorded === "no token"),
+      failed: (view) =>
+        isComplete(view)
+          ? "A process recorded that it held the token. It must be in flight while both record."
+          : undefined,
       showMe: [ask("Q", { type: "record" }), sendAtOnce("P", "Q", "token")],
     },
     unreal: {
@@ -113,6 +120,10 @@ export const play: FreePlay<SnapshotTypes> = {
       lesson: "A snapshot shows a state that the same events could have produced in another order.",
       settings: { system: "letters" },
       reached: (view) => isComplete(view) && !hasOccurred(view),
+      failed: (view) =>
+        isComplete(view)
+          ? "The system really was in the recorded state. Let both processes move while the marker travels."
+          : undefined,
       showMe: [ask("P", { type: "record" }), sendAtOnce("P", "Q", "M"), sendAtOnce("Q", "P", "M′")],
     },
   },

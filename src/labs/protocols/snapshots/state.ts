@@ -15,6 +15,8 @@ export interface Process {
   readonly owed: readonly NodeId[];
   /** The number of snapshots before the one that the fields above belong to. Absent for the first. */
   readonly round?: number;
+  /** A history variable: the number of messages other than markers, under keys such as "to Q" and "from Q". */
+  readonly traffic: Readonly<Record<string, number>>;
 }
 
 export type Message =

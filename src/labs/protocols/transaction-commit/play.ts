@@ -37,15 +37,28 @@ function orphans(view: CommitView): Outlook<Request> | undefined {
     const detail = view.rules.wait
       ? "A prepared server holds its locks until it hears the decision, however long that takes."
       : "Here, a prepared server aborts when it times out, whatever was decided.";
-    return { headline: `${have(cutOff)} voted yes, but cannot reach the coordinator.`, detail, ...warning };
+    return {
+      headline: `${have(cutOff)} voted yes, but cannot reach the coordinator.`,
+      detail,
+      ...warning,
+      blocks: true,
+      section: "§3.3",
+    };
   }
   const blocked = waiting.filter((id) => reachableFrom(view, id, acceptors(view)).length <= view.settings.faults);
   if (blocked.length > 0)
-    return { headline: `${subjectIs(blocked)} prepared, but cannot reach a majority of the acceptors.`, ...warning };
+    return {
+      headline: `${subjectIs(blocked)} prepared, but cannot reach a majority of the acceptors.`,
+      ...warning,
+      blocks: blocked.length === waiting.length,
+      section: "§4.2",
+    };
   if (cutOff.length === 0) return undefined;
   return {
     headline: `The leader, ${leader}, is out of reach.`,
     detail: "A majority of the acceptors is left, so another server can finish the job.",
+    blocks: false,
+    section: "§4.2",
   };
 }
 
@@ -81,11 +94,20 @@ function progress(view: CommitView): Outlook<Request> {
   };
 }
 
-function situation(view: CommitView): Outlook<Request> {
+/** A server that has not prepared would time out and abort (§2), and in Paxos Commit a new leader would finish. */
+function voteWait(view: CommitView): Partial<Outlook<Request>> {
+  const isWaiting = inState(view, "working", "prepared").some((id) => view.connected(id, id));
+  return isWaiting && view.nodes.some((id) => view.stateOf(id).begun)
+    ? { blocks: false, section: usesPaxos(view) ? "§4.2" : "§2" }
+    : {};
+}
+
+export function situation(view: CommitView): Outlook<Request> {
   const [committed, aborted] = [inState(view, "committed"), inState(view, "aborted")];
   if (committed.length > 0 && aborted.length > 0)
     return { headline: `${have(committed)} committed, but ${have(aborted)} aborted.`, tone: "bad", isOver: true };
-  if (committed.length + aborted.length < view.nodes.length) return orphans(view) ?? progress(view);
+  if (committed.length + aborted.length < view.nodes.length)
+    return orphans(view) ?? { ...progress(view), ...voteWait(view) };
   return {
     headline: `Every server has ${aborted.length > 0 ? "aborted" : "committed"} and released its locks.`,
     tone: "good",
@@ -94,7 +116,6 @@ function situation(view: CommitView): Outlook<Request> {
 }
 
 export const play: FreePlay<CommitTypes> = {
-  situation,
   from: "normal#0",
   values: { ballotMax: 99 },
   losesMessages: true,
@@ -109,6 +130,10 @@ export const play: FreePlay<CommitTypes> = {
         view.down.join() === "A" &&
         inState(view, "prepared").filter((id) => view.recent.some(({ kind, node }) => kind === "timer" && node === id))
           .length > 1,
+      failed: (view) =>
+        inState(view, "working", "prepared").filter((id) => id !== "A").length < 2
+          ? "Too few servers are still undecided. Crash A after it has asked for votes, but before it sends its decision."
+          : undefined,
       showMe: commitAndCrash,
     },
     survive: {
@@ -118,6 +143,11 @@ export const play: FreePlay<CommitTypes> = {
       settings: { protocol: "paxos" },
       reached: (view) =>
         view.down.includes("A") && view.stateOf("A").decision === null && inState(view, "committed").length > 1,
+      failed: (view) => {
+        if (inState(view, "aborted").length > 0)
+          return "The transaction has aborted. A new leader commits only if it finds a yes vote from every server.";
+        return view.stateOf("A").decision === null ? undefined : "A has already decided, so nobody had to take over.";
+      },
       showMe: commitAndCrash,
     },
   },

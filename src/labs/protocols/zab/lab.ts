@@ -2,13 +2,12 @@
 import { messagesSent, protocol } from "../lab-kit";
 import { causes } from "./causes";
 import { picture } from "./picture";
-import { play } from "./play";
+import { play, situation } from "./play";
 import { presenter } from "./presenter";
 import { historyVariables, invariants } from "./properties";
 import { handlers } from "./protocol";
 import { scenarios } from "./scenarios";
 import type { ZabTypes } from "./state";
-import { waiting } from "./waiting";
 
 export default protocol<ZabTypes>({
   ...handlers,
@@ -114,7 +113,7 @@ export default protocol<ZabTypes>({
   measures: { messages: messagesSent("Messages sent") },
   picture,
   ...presenter,
-  waiting,
+  situation,
   formerDefaults: [{ settings: { elections: false } }],
   play,
   scenarios,

@@ -10,9 +10,8 @@ import {
   type NodeId,
   type View,
 } from "../lab-kit";
-import { findBrokenLink, lostAt } from "./properties";
+import { lostAt } from "./properties";
 import {
-  balanceBefore,
   epochTint,
   euros,
   hasSameZxid,
@@ -75,18 +74,6 @@ function adoptionIn(view: Scene) {
 }
 
 function focusOf(view: Scene): BoardFocus | undefined {
-  const loss = lostAt(view);
-  if (loss) {
-    const text = view.rules.epoch
-      ? `The client was told ${balanceOf(loss.lost)}, but ${loss.leader} lacks it.`
-      : `${loss.leader} copied the longest history, not the newest, which erases ${balanceOf(loss.lost)}.`;
-    return { on: ["Client"], title: "A confirmed balance is lost", text, violation: "fault" };
-  }
-  const link = findBrokenLink(view);
-  if (link) {
-    const text = `${balanceOf(link.wrong)} was computed from ${euros(balanceBefore(link.wrong))}, not ${euros(link.before)}.`;
-    return { on: [link.node], title: "A payment is overwritten", text, violation: "fault" };
-  }
   const adoption = view.rules.epoch && view.rules.whole && view.rules.promise && adoptionIn(view);
   if (!adoption) return undefined;
   const title = adoption.isLater
@@ -169,7 +156,7 @@ function slotSources(view: Scene): readonly BoardArrow[] {
 export function picture(states: States, view: Scene): Board<Message> {
   const [leader, adoption] = [leaderIn(view), adoptionIn(view)];
   const told =
-    lostAt(view)?.lost ??
+    (view.violation?.invariant === "kept" ? lostAt(view)?.lost : undefined) ??
     Object.values(states)
       .flatMap(({ delivered }) => delivered.slice(-1))
       .toSorted((a, b) => b.epoch - a.epoch || b.counter - a.counter)[0];

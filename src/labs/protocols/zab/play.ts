@@ -8,6 +8,7 @@ import {
   type PlayView,
   reachableFrom,
   repairOf,
+  runningNodes,
   type Step,
   subjectIs,
 } from "../lab-kit";
@@ -96,32 +97,40 @@ function underLeader(id: NodeId, view: ZabView): Outlook<Request> {
       };
   }
   const outside = nodes.filter((one) => !view.connected(id, one) || stateOf(one).accepted !== accepted);
+  const isIntact = !lostAt(view) && !findBrokenLink(view);
   return {
-    headline: `${id} leads epoch ${accepted}, and the confirmed balance is ${euros(delivered.at(-1)?.balance ?? initialBalance)}.`,
+    headline: `${id} leads epoch ${accepted}, and ${isIntact ? "the confirmed" : "its own"} balance is ${euros(delivered.at(-1)?.balance ?? initialBalance)}.`,
     detail:
       outside.length > 0
         ? `${subjectIs(outside)} not following it at the moment.`
         : "It computes each balance from the one before.",
-    tone: "good",
+    tone: isIntact ? "good" : "warning",
     offer: payAt(id, view),
   };
 }
 
-function situation(view: ZabView): Outlook<Request> {
+export function situation(view: ZabView): Outlook<Request> {
+  return { ...leadership(view), ...deliveryWait(view) };
+}
+
+/** A server delivers nothing unless it can reach a leader that has a quorum (§V). */
+function deliveryWait(view: ZabView): Partial<Outlook<Request>> {
+  const [{ nodes, settings }, servers] = [view, runningNodes(view)];
+  if (!settings.elections && servers.length === nodes.length && servers.every(([, { choices }]) => choices === 0))
+    return {};
+  const [[leader, lead] = []] = servers
+    .filter(([id, { leads }]) => leads?.phase === 3 && hasQuorum(id, view))
+    .toSorted(([, a], [, b]) => b.accepted - a.accepted);
+  const waiters = servers.filter(
+    ([, { accepted, delivered }]) => accepted !== lead?.accepted || delivered.length < lead.history.length,
+  );
+  if (lead && waiters.length === 0) return {};
+  const blocks = !waiters.some(([id]) => (leader === undefined ? hasQuorum(id, view) : view.connected(id, leader)));
+  return { blocks, section: "§V", ...(!blocks && !settings.elections && { settings: { elections: true } }) };
+}
+
+function leadership(view: ZabView): Outlook<Request> {
   const { nodes, stateOf } = view;
-  const loss = lostAt(view);
-  if (loss)
-    return {
-      headline: `${loss.leader} leads without the confirmed balance of ${euros(loss.lost.balance)}.`,
-      tone: "bad",
-      isOver: true,
-    };
-  if (findBrokenLink(view))
-    return {
-      headline: "A payment is lost, because a balance was not computed from the one before.",
-      tone: "bad",
-      isOver: true,
-    };
   const [leader] = nodes
     .filter((id) => stateOf(id).leads?.phase === 3)
     .sort((a, b) => stateOf(b).accepted - stateOf(a).accepted);
@@ -136,7 +145,6 @@ function situation(view: ZabView): Outlook<Request> {
 }
 
 export const play: FreePlay<ZabTypes> = {
-  situation,
   requests: (node, { nodes, rules, settings, stateOf }) => [
     ...(canPropose(stateOf(node), { nodes, rules, settings: { ...settings, payments: Infinity } })
       ? [nextPayment(stateOf(node))]

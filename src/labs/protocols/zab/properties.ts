@@ -5,11 +5,14 @@ import {
   type NodeId,
   nodeRef,
   phrase,
-  type Phrase,
+  type Invariant,
   type Snapshot,
+  type Violation,
+  type ViolationReport,
 } from "../lab-kit";
 import {
   balanceBefore,
+  euros,
   eurosRef,
   hasSameZxid,
   type History,
@@ -44,7 +47,7 @@ export function lostAt({ states }: Servers): { readonly leader: NodeId; readonly
   for (const [leader, { epochs }] of Object.entries(states))
     for (const { epoch, history } of epochs)
       for (const { deliveries } of Object.values(states)) {
-        const lost = deliveries.find((one, at) => one.epoch < epoch && !hasSameZxid(one.transaction, history[at]));
+        const lost = deliveries.find((one, at) => one.epoch < epoch && indexIn(history, one.transaction) !== at);
         if (lost) return { leader, lost: lost.transaction };
       }
   return undefined;
@@ -96,44 +99,65 @@ function findInvented({ states }: Servers) {
   return undefined;
 }
 
-const invariant = <F>(title: string, find: (world: Servers) => F | undefined, describe: (found: F) => Phrase) => ({
+const invariant = <F>(
+  title: string,
+  find: (world: Servers) => F | undefined,
+  report: (found: F, view: Violation<ZabTypes>) => ViolationReport,
+): Invariant<ZabTypes> => ({
   title,
-  holds: (_: unknown, world: Servers) => find(world) === undefined,
-  violated: (_: unknown, world: Servers) => {
-    const found = find(world);
-    return found === undefined ? [] : describe(found);
+  holds: (_, world) => find(world) === undefined,
+  violated: (_, view) => {
+    const found = find(view);
+    return found === undefined ? undefined : report(found, view);
   },
 });
 
 export const invariants: Definition<ZabTypes>["invariants"] = {
-  kept: invariant(
-    "A new leader has every committed payment",
-    lostAt,
-    ({ leader, lost }) =>
-      phrase`The new leader, ${nodeRef(leader)}, lacks the confirmed payment that raised the balance to ${eurosRef(lost.balance)}.`,
-  ),
+  kept: invariant("A new leader has every committed payment", lostAt, ({ leader, lost: { balance } }, { rules }) => ({
+    sentence: phrase`The new leader, ${nodeRef(leader)}, lacks the confirmed payment that raised the balance to ${eurosRef(balance)}.`,
+    callout: {
+      title: "A confirmed balance is lost",
+      text: rules.epoch
+        ? `The client was told ${euros(balance)}, but ${leader} began its epoch without it.`
+        : `${leader} copied the longest history, not the newest, which erases ${euros(balance)}.`,
+    },
+    on: ["Client"],
+  })),
   order: invariant(
     "Primary order: each balance is computed from the one before",
     findBrokenLink,
-    ({ node, before, wrong }) =>
-      phrase`A payment is lost: ${nodeRef(node)} replaced the balance ${eurosRef(before)} with ${eurosRef(wrong.balance)}, which was computed from ${eurosRef(balanceBefore(wrong))}.`,
+    ({ node, before, wrong }) => ({
+      sentence: phrase`A payment is lost: ${nodeRef(node)} replaced the balance ${eurosRef(before)} with ${eurosRef(wrong.balance)}, which was computed from ${eurosRef(balanceBefore(wrong))}.`,
+      callout: {
+        title: "A payment is overwritten",
+        text: `${euros(wrong.balance)} was computed from ${euros(balanceBefore(wrong))}, not ${euros(before)}.`,
+      },
+      on: [node],
+    }),
   ),
   agreement: invariant(
     "Agreement: of any two servers, one has delivered everything that the other has",
     findDisagreement,
-    ({ a, b, first, second }) =>
-      phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} and ${nodeRef(b)} delivered ${eurosRef(second.balance)}, but neither has the other's payment.`,
+    ({ a, b, first, second }) => ({
+      sentence: phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} and ${nodeRef(b)} delivered ${eurosRef(second.balance)}, but neither has the other's payment.`,
+      callout: {
+        title: "Two servers confirm different balances",
+        text: `${a} has ${euros(first.balance)}, and ${b} has ${euros(second.balance)}.`,
+      },
+      on: [a, b],
+    }),
   ),
   totalOrder: invariant(
     "Total order: all servers deliver payments in the same order",
     findReordering,
-    ({ a, b, first, second }) =>
-      phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} before ${eurosRef(second.balance)}, but ${nodeRef(b)} did not.`,
+    ({ a, b, first, second }) => ({
+      sentence: phrase`${nodeRef(a)} delivered the balance ${eurosRef(first.balance)} before ${eurosRef(second.balance)}, but ${nodeRef(b)} did not.`,
+      callout: { title: "The payments are in different orders" },
+      on: [a, b],
+    }),
   ),
-  integrity: invariant(
-    "Integrity: only proposed payments are delivered",
-    findInvented,
-    ({ node, invented }) =>
-      phrase`${nodeRef(node)} delivered the balance ${eurosRef(invented.balance)}, which no leader had proposed.`,
-  ),
+  integrity: invariant("Integrity: only proposed payments are delivered", findInvented, ({ node, invented }) => ({
+    sentence: phrase`${nodeRef(node)} delivered the balance ${eurosRef(invented.balance)}, which no leader had proposed.`,
+    on: [node],
+  })),
 };

@@ -79,7 +79,6 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   const link = "https://club.example/sessions/spring/s1.html";
   const season = join(workspace, "sessions/spring/season.md");
   writeFileSync(season, readFileSync(season, "utf8").replace("audience: public", "$&\npublish: [minutes, names]"));
-
   const typed = `- Only stale ones.\n- ${privateRemark} #private`;
 
   await runCommand(page, "IDSRG: Add Questions…");
@@ -118,7 +117,8 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await reader.getByRole("button", { name: "Next question" }).click();
   await reader.getByRole("textbox", { name: "Minutes" }).fill(typed);
 
-  await reload(page, "s1.members.");
+  const [, second = ""] = readdirSync(join(workspace, "sessions/spring/questions")).toSorted();
+  await reload(page, second.replace(/\.md$/, ""));
   reader = await readerFrame(page, "Understandable consensus");
   await eventually(() => reader.getByRole("textbox", { name: "Minutes" }).inputValue()).toBe(typed);
   await reader.getByRole("button", { name: "Finish" }).click();

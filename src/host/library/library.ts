@@ -2,6 +2,8 @@
 // and caches the result until a file or an open document changes.
 import * as vscode from "vscode";
 import { getOrInsert } from "../../base/maps";
+import { withDraftsAdopted } from "../platform/atomic-write";
+import { sharedFileAt } from "../platform/editor-file";
 import { readText } from "../platform/files";
 import { isQuestionFile, questionsFolder } from "../../reading/meeting/question-files";
 import type { Season } from "../../reading/session/session";
@@ -324,9 +326,11 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
   );
   return Promise.all(
     folders.flat().map(async ({ name, uri }) => {
-      const entries = (await list(uri)).map(([file]) => file);
-      const questions = entries.includes(questionsFolder) ? await list(vscode.Uri.joinPath(uri, questionsFolder)) : [];
-      const names = [...entries, ...questions.map(([file]) => `${questionsFolder}/${file}`)].filter((file) =>
+      const entries = await listFiles(uri);
+      const questions = entries.includes(questionsFolder)
+        ? await listFiles(vscode.Uri.joinPath(uri, questionsFolder))
+        : [];
+      const names = [...entries, ...questions.map((file) => `${questionsFolder}/${file}`)].filter((file) =>
         /\.md$/i.test(file),
       );
       const hasSeason = names.includes("season.md");
@@ -334,6 +338,12 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
       return { uri, name, origin: "workspace" as const, names: sessions, hasSeason };
     }),
   );
+}
+
+/** Restores any file whose save was cut short, as one can be when the window reloads during a meeting. */
+async function listFiles(folder: vscode.Uri): Promise<readonly string[]> {
+  const names = (await list(folder)).map(([name]) => name);
+  return withDraftsAdopted(names, (name) => sharedFileAt(vscode.Uri.joinPath(folder, name)));
 }
 
 /** Lists a folder. Returns an empty list if it is missing or unreadable. */

@@ -60,6 +60,19 @@ export async function readWhenStable(file: SharedFile): Promise<string> {
   return (await readNow(file)) ?? "";
 }
 
+/** Completes a folder's listing with the files that exist only as a draft, after waiting for or adopting that draft. */
+export async function withDraftsAdopted(
+  names: readonly string[],
+  fileNamed: (name: string) => SharedFile,
+): Promise<readonly string[]> {
+  const missing = [...new Set(names.flatMap((name) => draftTarget(name) ?? []))].filter(
+    (name) => !names.includes(name),
+  );
+  // A file that cannot be restored is reported by whoever reads it.
+  await Promise.allSettled(missing.map((name) => readWhenStable(fileNamed(name))));
+  return [...names, ...missing];
+}
+
 /** Returns false, changing nothing, if the file no longer contains `before` or another writer holds the lock. */
 export async function replaceIfUnchanged(file: SharedFile, before: string, after: string): Promise<boolean> {
   const { folder, name } = file;

@@ -1,7 +1,12 @@
 // The lock that protects notes, in every interleaving of two windows, and its interaction with an open editor.
 import { describe, expect, it } from "vitest";
 import { applyChange, type DirtyDocument } from "../../../src/host/platform/apply-change";
-import { readWhenStable, replaceIfUnchanged, type SharedFile } from "../../../src/host/platform/atomic-write";
+import {
+  readWhenStable,
+  replaceIfUnchanged,
+  type SharedFile,
+  withDraftsAdopted,
+} from "../../../src/host/platform/atomic-write";
 import { describeSaveError } from "../../../src/host/platform/save-error";
 import { allEndings, type Scenario } from "./interleavings";
 
@@ -33,6 +38,14 @@ describe("in every interleaving", () => {
     ["a new file", {}, ["AB", "BA"]],
   ])("two windows both add their note to %s", async (_, files, expected) => {
     expect(await outcomes({ files, windows: [append("A"), append("B")] })).toEqual(expected);
+  });
+
+  it("listing a folder restores a file whose writer stopped between deleting it and renaming its draft", async () => {
+    const list = async (file: SharedFile): Promise<unknown> => {
+      const names = await withDraftsAdopted(await file.folder.list(), (name) => ({ ...file, name }));
+      return [names.includes(file.name), await file.folder.list()];
+    };
+    expect(await outcomes({ files: { ".notes.md.x.tmp": ["OA", 0] }, windows: [list] })).toEqual(["OA true,notes.md"]);
   });
 
   it("a reader never finds the file empty, however often it is replaced", async () => {

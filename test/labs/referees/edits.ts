@@ -11,16 +11,58 @@ export interface Edit {
 
 export const edits: readonly Edit[] = [
   {
+    lab: "locks",
+    breaks: "ordered",
+    bug: "a file server that forgets the highest sequencer",
+    replace: ["return { ...s, generation: sequencer };", "return s;"],
+  },
+  {
+    lab: "cops",
+    breaks: "causal",
+    bug: "a client that attaches no dependencies",
+    replace: ["dependenciesOf(s.entries)", "dependenciesOf([])"],
+  },
+  {
     lab: "paxos",
     breaks: "validity",
     bug: "a leader that invents a value",
     replace: ["(slip.wish ?? latest?.decree)", '"ω"'],
   },
   {
+    lab: "f4",
+    breaks: "right",
+    bug: "a router that uses the wrong key",
+    replace: ["decrypt(sealed, key)", "decrypt(sealed, sealed)"],
+  },
+  {
+    lab: "f4",
+    breaks: "deleted",
+    bug: "a key store that keeps a destroyed key",
+    replace: ["disk: { ...copy.disk, keys }", "disk: copy.disk"],
+  },
+  {
+    lab: "clocks",
+    breaks: "order",
+    bug: "a process that ignores its queue",
+    replace: ["queue.filter((other) => precedes(order, other, own))", "queue.slice(0, 0)"],
+  },
+  {
+    lab: "anti-entropy",
+    breaks: "forward",
+    bug: "a write that resets the version counter",
+    replace: ["(heard ?? replica.entries[key]?.count ?? 0) + 1", "writeCount"],
+  },
+  {
     lab: "fast-paxos",
     breaks: "validity",
     bug: "a coordinator that invents a value",
     replace: ["askForVotes(round, chosen.value, here)", 'askForVotes(round, "ω", here)'],
+  },
+  {
+    lab: "epaxos",
+    breaks: "proposed",
+    bug: "a leader that changes the key",
+    replace: ["on: ownAnswer.on,", 'on: "y",'],
   },
   {
     lab: "flp",

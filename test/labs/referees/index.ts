@@ -1,21 +1,61 @@
 // Every protocol's referees, by the simulation's id.
+import { antiEntropy } from "./anti-entropy";
 import { bitcoin } from "./bitcoin";
 import { chord } from "./chord";
+import { cleaner } from "./cleaner";
+import { clocks } from "./clocks";
+import { cops } from "./cops";
+import { crdts } from "./crdts";
+import { dynamo } from "./dynamo";
+import { epaxos } from "./epaxos";
+import { f4 } from "./f4";
 import { fastPaxos } from "./fast-paxos";
 import { flp } from "./flp";
+import { gfs } from "./gfs";
+import { grpc } from "./grpc";
+import { kafka } from "./kafka";
+import { locks } from "./locks";
+import { zookeeperLock } from "./locks-zookeeper";
+import { mapReduce } from "./mapreduce";
+import { memcache } from "./memcache";
+import { multiPaxos } from "./multi-paxos";
 import { paxos } from "./paxos";
 import { pbft } from "./pbft";
+import { physicalClocks } from "./physical-clocks";
 import { register } from "./register";
+import { rollout } from "./rollout";
+import { spanner } from "./spanner";
+import { spark } from "./spark";
 import { transactionCommit } from "./transaction-commit";
 import type { AnyReferee } from "./referee";
 
 export const referees: Readonly<Record<string, Readonly<Record<string, AnyReferee>>>> = {
+  "anti-entropy": antiEntropy,
   bitcoin,
   chord,
+  cleaner,
+  clocks,
+  cops,
+  crdts,
+  dynamo,
+  epaxos,
+  f4,
   "fast-paxos": fastPaxos,
   flp,
+  gfs,
+  grpc,
+  kafka,
+  locks,
+  "locks-zookeeper": zookeeperLock,
+  mapreduce: mapReduce,
+  memcache,
+  "multi-paxos": multiPaxos,
   paxos,
   pbft,
+  "physical-clocks": physicalClocks,
   register,
+  rollout,
+  spanner,
+  spark,
   "transaction-commit": transactionCommit,
 };

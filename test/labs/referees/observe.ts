@@ -7,21 +7,16 @@ import type { AnyRun } from "./referee";
 
 type AnyStep = AnyRun["steps"][number];
 
-function momentsOf({ worlds, schedules, events, model }: Recording): AnyRun["moments"] {
-  let delivered = 0;
-  const firstPacket = model.init.nextPacket - model.init.packets.length;
-  return worlds.map(({ nodes, packets, timers, cuts, nextPacket }, index) => {
+function momentsOf({ worlds, schedules, model }: Recording): AnyRun["moments"] {
+  return worlds.map(({ nodes, packets, timers }, index) => {
     const { now, clocks } = schedules[index]!;
-    if (events[index - 1]?.action.type === "deliver") delivered++;
     return {
       at: now,
       clock: (node) => readClock(clocks[node] ?? perfectClock, now),
       states: mapValues(nodes, ({ state }) => state),
       up: model.nodes.filter((node) => nodes[node]!.up),
       inFlight: packets,
-      lost: nextPacket - firstPacket - delivered - packets.length,
       timers,
-      cuts,
     };
   });
 }

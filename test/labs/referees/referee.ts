@@ -2,7 +2,7 @@
 // types are all that it sees of a run: no rules, settings or explanations, and only the state fields that it lists.
 import type { ClientEvent } from "../../../src/kernel/client-history";
 import type { ParameterValue } from "../../../src/kernel/model";
-import type { Link, NetAction, Packet, Timer } from "../../../src/kernel/world";
+import type { NetAction, Packet, Timer } from "../../../src/kernel/world";
 import type { RequestOf, RuleOf, SettingsOf, Types } from "../../../src/lab-kit/public/contract";
 
 /** The whole system between two steps. */
@@ -15,10 +15,7 @@ export interface Moment<S, M> {
   /** The nodes that have not crashed, including paused ones. */
   readonly up: readonly string[];
   readonly inFlight: readonly Packet<M>[];
-  /** The number of messages lost so far. */
-  readonly lost: number;
   readonly timers: readonly Timer[];
-  readonly cuts: readonly Link[];
 }
 
 /** A step at a node, from `moments[index]` to `moments[index + 1]`. */

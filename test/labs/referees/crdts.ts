@@ -1,0 +1,30 @@
+// Shapiro et al., §2.3 and §3.1.
+import type { CrdtTypes } from "../../../src/labs/protocols/crdts/state";
+import { dataTypeNamed } from "../../../src/labs/protocols/crdts/data-types";
+import type { Referees, RunOf } from "./referee";
+import { same, somePair } from "./relations";
+
+type Fields = "of" | "payloads" | "known";
+
+/** Returns what a client of each replica could read at each moment, with the updates that the replica has applied. */
+const readings = ({ moments }: RunOf<CrdtTypes, Fields>) =>
+  moments.map(({ states }) =>
+    Object.values(states).map(({ of, payloads, known }) => ({
+      of,
+      known,
+      value: dataTypeNamed(of).formatValue(payloads[of]),
+    })),
+  );
+
+export const crdts: Referees<CrdtTypes, Fields> = {
+  same: (run) =>
+    readings(run).some((replicas) => somePair(replicas, (a, b) => a.value !== b.value && same(a.known, b.known))),
+  counted: (run) =>
+    readings(run)
+      .flat()
+      .some(
+        ({ of, known, value }) =>
+          of === "counter" &&
+          Number(value.replace("−", "-")) !== known.reduce((sum, { does }) => sum + (does === "raise" ? 1 : -1), 0),
+      ),
+};

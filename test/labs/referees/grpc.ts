@@ -1,0 +1,35 @@
+// gRPC's retry design (A6) and HTTP/2's flow control (RFC 9113, §5.2).
+import type { GrpcTypes } from "../../../src/labs/protocols/grpc/state";
+import type { Referees, RunOf } from "./referee";
+import { repeats, sentOfType } from "./relations";
+
+type Fields = "role" | "calls" | "tokens" | "streams" | "paid";
+type Run = RunOf<GrpcTypes, Fields>;
+
+const calls = ({ everHeld }: Run) => everHeld.flatMap(({ state }) => (state.role === "client" ? state.calls : []));
+const serverStates = ({ everHeld }: Run) => everHeld.flatMap(({ state }) => (state.role === "server" ? [state] : []));
+
+export const grpc: Referees<GrpcTypes, Fields> = {
+  once: (run) => serverStates(run).some(({ paid }) => paid.some((times) => times > 1)),
+  twice: (run) => calls(run).some(({ answers }) => repeats(answers)),
+  ends: (run) => calls(run).some(({ told }) => told.length > 1),
+  room: {
+    only: { settings: { window: 2 } },
+    objects: ({ steps }) => {
+      const own = steps.filter(({ node }) => node === "Client");
+      const frames = sentOfType(own, "DATA");
+      return frames.some(({ step: { index }, message: { stream } }) => {
+        const sent = frames.filter(({ step, message }) => step.index <= index && message.stream === stream);
+        const updates = own.filter((one) => one.index <= index && one.received?.type === "WINDOW_UPDATE");
+        return sent.length - updates.filter(({ received }) => received?.stream === stream).length > 2;
+      });
+    },
+  },
+  // No retry or hedged request is sent once half of the tokens are gone. A resend after GOAWAY is not a retry.
+  load: ({ steps, initial: { Client: first } }) =>
+    sentOfType(steps, "HEADERS").some(({ step: { after, request, received } }) => {
+      if (after.role !== "client" || first?.role !== "client" || request || received?.type === "GOAWAY") return false;
+      return after.tokens !== null && after.tokens <= first.tokens! / 2;
+    }),
+  work: (run) => serverStates(run).some(({ streams }) => repeats(streams.map(({ payment }) => payment))),
+};

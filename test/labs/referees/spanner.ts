@@ -1,0 +1,59 @@
+// Spanner, §4.1 and §4.2.
+import type { SpannerTypes } from "../../../src/labs/protocols/spanner/state";
+import { finishedBefore, operationsIn } from "./operations";
+import type { Referees, RunOf } from "./referee";
+import { repeats, sentOfType, somePair } from "./relations";
+
+type Fields = "ahead" | "vote" | "lease" | "log" | "holder" | "queue";
+type Run = RunOf<SpannerTypes, Fields>;
+
+/** Returns the transactions that succeeded. A write's timestamp is its output, and a read's its input. */
+const transactions = ({ clientEvents }: Run) =>
+  operationsIn(clientEvents)
+    .filter(({ output }) => output !== undefined && output !== null)
+    .map((one) => ({ ...one, timestamp: Number(one.kind === "write" ? one.output : one.input) }));
+const logsIn = ({ everHeld }: Run) => [...new Set(everHeld.map(({ state }) => state.log.entries))];
+
+export const spanner: Referees<SpannerTypes, Fields> = {
+  external: (run) =>
+    somePair(
+      transactions(run).filter(({ object }) => object !== "snapshot"),
+      (first, second) =>
+        first.kind === "write" &&
+        finishedBefore(first, second) &&
+        (second.kind === "write" ? second.timestamp <= first.timestamp : second.timestamp < first.timestamp),
+    ),
+  snapshot: (run) =>
+    somePair(
+      transactions(run),
+      (write, read) =>
+        write.kind === "write" &&
+        read.kind === "read" &&
+        write.timestamp <= read.timestamp &&
+        Object.entries(read.output!).some(([row, seen]) => String(write.input).includes(row) && seen < write.timestamp),
+    ),
+  order: (run) => logsIn(run).some((log) => log.some(({ at }, i) => i > 0 && at <= log[i - 1]!.at)),
+  lost: (run) =>
+    logsIn(run).some((log) =>
+      log.some(({ read, applied }, i) => applied && read !== null && log.slice(0, i).some(({ at }) => at > read)),
+    ),
+  stuck: ({ moments }) =>
+    moments.some(({ states }) =>
+      somePair(
+        Object.values(states).flatMap(({ holder, queue }) => queue.map(({ id }) => [id, holder?.id])),
+        ([waiter, holder], [otherWaiter, otherHolder]) =>
+          waiter !== holder && waiter === otherHolder && holder === otherWaiter,
+      ),
+    ),
+  // A replica leads until its lease has ended both in true time and by its own TT.now().latest.
+  disjoint: ({ nodes, steps, moments }) => {
+    const [election] = sentOfType(steps, "lease request");
+    if (!election) return false;
+    const epsilon = election.step.clock + election.step.after.ahead - election.message.asked;
+    return moments.some(({ states, at, clock }) => {
+      const leads = (node: string, { vote, lease, ahead } = states[node]!): boolean =>
+        vote.to === node && lease !== null && Math.min(at, clock(node) + ahead + epsilon) < lease.to;
+      return repeats(nodes.filter((node) => leads(node)).map((node) => node[0]));
+    });
+  },
+};

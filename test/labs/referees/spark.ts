@@ -1,0 +1,37 @@
+// Resilient Distributed Datasets, §2 and §5.1.
+import type { SparkTypes } from "../../../src/labs/protocols/spark/state";
+import { computePartition, partitionsOf } from "../../../src/labs/protocols/spark/lineage";
+import type { Referees } from "./referee";
+import { combinations, same } from "./relations";
+
+type Config = Parameters<typeof partitionsOf>[1];
+
+const programs = { errors: "logs", times: "logs", B: "stages", G: "stages", groups: "shuffle", ranks3: "pagerank" };
+const sorted = (records: readonly number[] = []) => records.toSorted((a, b) => a - b);
+
+/** Evaluates an RDD on one machine, once for each way in which its two sampled partitions can turn out. */
+function possibleResults(rdd: string, nodes: readonly string[]) {
+  const config = { nodes, settings: { program: programs[rdd as keyof typeof programs], storage: "memory" } } as Config;
+  return combinations([
+    [0, 1],
+    [0, 1],
+  ]).map((seeds) => {
+    const compute = (name: string): readonly number[] =>
+      computePartition(name, config, compute, () => seeds[Number(name.at(-1))]!);
+    return partitionsOf(rdd, config).map((name) => [name, sorted(compute(name))] as const);
+  });
+}
+
+export const spark: Referees<SparkTypes, "job" | "target" | "results"> = {
+  survives: ({ everHeld }) => everHeld.some(({ state }) => state.job === "failed"),
+  sameResult: ({ nodes, steps }) =>
+    steps.some(
+      ({ before, after: { job, target, results } }) =>
+        before.job === "running" &&
+        job === "idle" &&
+        target !== null &&
+        !possibleResults(target, nodes).some((result) =>
+          result.every(([name, records]) => same(sorted(results[name]), records)),
+        ),
+    ),
+};

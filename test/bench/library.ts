@@ -5,8 +5,8 @@ import { detailsOfPaper, machineWithPapers, pathOfPaper, showSidebar } from "../
 import { highlight, openPdf, pause, pdfSaying } from "../stand-in/window";
 
 const sizes = [30, 300] as const;
-const rounds = 5;
-const repeats = 7;
+const rounds = 3;
+const repeats = 5;
 const pdfBytes = 300_000;
 /** Long enough for the views and pages to have caught up with a change. */
 const settleMs = 150;

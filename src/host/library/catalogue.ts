@@ -1,4 +1,5 @@
 // The catalogue of seasons and sessions as plain data. It does not access the file system, and its URIs are strings.
+import { memoize } from "../../base/maps";
 import type { OverviewContent } from "../../reading/page/overview";
 import type { LabDescription } from "../../labs/descriptions";
 import type { HtmlExportOptions } from "../../reading/export/export-html";
@@ -57,9 +58,9 @@ export function workspaceFirst(catalogue: Catalogue): Catalogue {
   return catalogue.toSorted((one, other) => rank(one) - rank(other));
 }
 
-export function allSessions(catalogue: Catalogue): readonly SessionEntry[] {
-  return catalogue.flatMap(({ sessions }) => sessions);
-}
+export const allSessions = memoize((catalogue: Catalogue): readonly SessionEntry[] =>
+  catalogue.flatMap(({ sessions }) => sessions),
+);
 
 /**
  * Sets `formerSeasonName` on the sessions of renamed season folders. A season's id is its folder's original name. Skips

@@ -51,6 +51,7 @@ export class NoteFolders implements vscode.Disposable {
   /** Everything besides the settings that determined `#lists`. */
   #inputs = "";
   readonly #lists = new Map<string, NoteFolderList>();
+  #listsByEntry = new WeakMap<SessionEntry, NoteFolderList>();
 
   constructor(globalStorage: vscode.Uri, globalState: StateStore) {
     this.#storage = personal(vscode.Uri.joinPath(globalStorage, "notes"));
@@ -120,6 +121,11 @@ export class NoteFolders implements vscode.Disposable {
 
   /** Returns the folders that may hold a session's notes. The result keeps its identity until `onDidChange`. */
   foldersOf(entry: SessionEntry): NoteFolderList {
+    return getOrInsert(this.#listsByEntry, entry, () => this.#listFor(entry));
+  }
+
+  /** Sessions with the same folders share one list. */
+  #listFor(entry: SessionEntry): NoteFolderList {
     const { origin, folder, seasonName, formerSeasonName, season, pdf } = entry;
     const key = [folder, seasonName, formerSeasonName, season.uid, pdf?.roots, pdf?.foreignRoots].join("\n");
     return getOrInsert(this.#lists, key, () => {
@@ -174,6 +180,7 @@ export class NoteFolders implements vscode.Disposable {
 
   #reset(): void {
     this.#lists.clear();
+    this.#listsByEntry = new WeakMap();
     this.#changed.fire();
   }
 

@@ -72,7 +72,7 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   follow(entry: SessionEntry | undefined): void {
     if (entry === undefined || entry.uri === this.#current) return;
     this.#current = entry.uri;
-    if (this.#shown) this.refresh();
+    if (this.#shown) this.#changed.fire();
   }
 
   refresh(): void {
@@ -110,7 +110,7 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
 
   async #roots(): Promise<NotesNode[]> {
     const { filter } = this;
-    this.#shown = this.#annotated();
+    this.#shown ??= this.#annotated();
     const visible = (await this.#shown)
       .map(({ entry, notes }) => ({
         entry,

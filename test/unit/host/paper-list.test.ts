@@ -12,11 +12,18 @@ const merge = (indexes: Record<string, object>) =>
     new Map(
       Object.entries(indexes).map(([root, index]) => [root, parsePapers(JSON.stringify({ version: 1, ...index }))]),
     ),
+    undefined,
+    "home",
   ).map(({ details, roots, foreignRoots }) => [details?.title, roots, foreignRoots]);
 
 it("lists a PDF that two folders know once, with its confirmed details", () => {
   const indexes = { a: listing("1", { title: "Guess" }), b: listing("1", { title: "Tides", confirmed: true }) };
   expect(merge(indexes)).toEqual([["Tides", ["a", "b"], []]]);
+});
+
+it("prefers the reader's own correction to the group's", () => {
+  const confirmed = (title: string) => listing("1", { title, confirmed: true });
+  expect(merge({ group: confirmed("Theirs"), home: confirmed("Mine") })[0]?.[0]).toBe("Mine");
 });
 
 it("keeps apart the notes of different PDFs with one name, even if one was removed", () => {

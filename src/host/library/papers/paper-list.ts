@@ -43,10 +43,14 @@ const listingsIn = memoize((index: PaperIndex): readonly Listing[] => {
   }));
 });
 
-/** `indexes` has an entry for every notes folder, oldest first. `viewed` lists the PDFs that have only been opened. */
+/**
+ * `indexes` has an entry for every notes folder, oldest first. `viewed` lists the PDFs that have only been opened. The
+ * details in `home` come first, because the reader's corrections go there.
+ */
 export function mergePaperLists(
   indexes: ReadonlyMap<string, PaperIndex | undefined>,
   viewed?: PaperIndex,
+  home = "",
 ): readonly ListedPaper[] {
   const listings = new Map<string, Listing[]>();
   for (const [root, index] of [...indexes, [undefined, viewed] as const])
@@ -60,7 +64,7 @@ export function mergePaperLists(
         .filter(({ root }) => root)
         .toSorted((one, other) => Number(one.added > other.added) - Number(one.added < other.added));
       const roots = rootsOf(listed);
-      const details = own.flatMap((listing) => listing.details ?? []);
+      const details = [...own.filter(({ root }) => root === home), ...own].flatMap((listing) => listing.details ?? []);
       // In the folders that do not list the id, it means the oldest paper.
       const contested = rank === 0 ? rootsOf(all) : [...indexes.keys()];
       return {

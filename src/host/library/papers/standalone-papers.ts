@@ -15,7 +15,6 @@ import type { PaperIdentity } from "../../../reading/papers/identity";
 import { guessNote, resolvePaper } from "../../../reading/papers/resolve-paper";
 import { uniquePaperId, undatedSession } from "../../../reading/papers/paper-session";
 import type { Session } from "../../../reading/session/session";
-import { errorWithRemedy } from "../../platform/save-error";
 import { isLinkable } from "./paper-files";
 import { fingerprintOf, type PaperIndexes } from "./paper-indexes";
 import { type ListedPaper, mergePaperLists } from "./paper-list";
@@ -115,14 +114,16 @@ export class StandalonePapers {
     const { id, fingerprint, details } = paper;
     const { viewed } = this.#indexes;
     const index = indexIn(this.#folders.rootForPaper(paper).uri);
-    await this.#indexes.change(index, (papers) => {
-      if (paperDetailsIn(papers).has(id) && fingerprintsIn(papers).get(id) !== fingerprint)
-        throw errorWithRemedy(vscode.l10n.t("It has another PDF of this name. Rename the PDF, then open it again."));
-      return paperDetailsIn(papers).has(id) ? papers : withListing(papers, id, fingerprint, details);
-    });
-    if (paper.isInMyPapers) return;
-    const file = (await this.#indexes.links(viewed)).get(id)?.[0]?.file;
+    const before = await this.#indexes.read(index);
+    if (before && paperDetailsIn(before).has(id) && fingerprintsIn(before).get(id) !== fingerprint)
+      throw new Error(vscode.l10n.t("My papers has another PDF of this name. Rename this one, then open it again."));
+    // The link comes first, so that the paper is never listed without its file.
+    const file = paper.isInMyPapers ? undefined : (await this.#indexes.links(viewed)).get(id)?.[0]?.file;
     if (file && isLinkable(file)) await this.#indexes.link(index, id, file);
+    await this.#indexes.change(index, (papers) =>
+      paperDetailsIn(papers).has(id) ? papers : withListing(papers, id, fingerprint, details),
+    );
+    if (paper.isInMyPapers) return;
     await this.#indexes.remember(viewed, (papers) => withListing(papers, id, undefined, undefined));
     await this.#indexes.unlink(viewed, id, "forget").catch(() => {}); // A leftover link is never consulted.
   }
@@ -170,7 +171,11 @@ export class StandalonePapers {
     const indexes = this.#folders.roots.map(
       async ({ uri }) => [uri.toString(), await this.#indexes.read(indexIn(uri))] as const,
     );
-    return mergePaperLists(new Map(await Promise.all(indexes)), await this.#indexes.read(this.#indexes.viewed));
+    return mergePaperLists(
+      new Map(await Promise.all(indexes)),
+      await this.#indexes.read(this.#indexes.viewed),
+      this.#folders.home.toString(),
+    );
   }
 }
 

@@ -113,3 +113,19 @@ test("the featured scenarios come first, and the rest unfold", async () => {
   await items.last().click();
   await eventually(() => items.count()).toBe(scenarios.length);
 });
+
+test("a failed attempt says why, and “Try again” restarts the challenge", async () => {
+  const lab = await openLab("lab=ledger&scenario=one-replica&tab=rules", { width: 1440, height: 900 });
+  const { title, hint } = findLab("ledger")!.play.challenges[0]!;
+  expect(await lab.getByText(hint).count()).toBe(0);
+  await lab.getByRole("button", { name: title }).click();
+  await lab.getByText(hint).waitFor();
+  for (const id of ["R1", "R2", "R3"]) {
+    await node(lab, id).press("Enter");
+    await lab.getByRole("menuitem", { name: `Change entry 2 at ${id}` }).click();
+  }
+  await lab.getByText("Every copy is forged, so no honest replica is left.").waitFor();
+  await lab.getByRole("button", { name: "Try again" }).click();
+  await lab.getByText("Every replica has the same entries and the same last hash.").waitFor();
+  expect(await lab.getByText("This attempt has failed.").count()).toBe(0);
+});

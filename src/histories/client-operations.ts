@@ -54,11 +54,12 @@ const strongerModels = (model: ConsistencyModel): readonly ConsistencyModel[] =>
 /** A small budget, because runs are checked at every step. An undecided check does not count as a violation. */
 const limits = { ...defaultSearchLimits, configurationsMax: 5_000 };
 
-/**
- * Whether a history satisfies a model, or cannot be decided. It builds no anomaly, because the model checker calls it
- * for every state.
- */
-export function isConsistent(events: readonly ClientEvent[], model: ConsistencyModel): boolean {
+/** Whether a history satisfies a model, or cannot be decided. */
+export const isConsistent = (events: readonly ClientEvent[], model: ConsistencyModel): boolean =>
+  consistencyOf(events, model) !== "violated";
+
+/** Builds no anomaly, because the model checker calls it for every state. */
+export function consistencyOf(events: readonly ClientEvent[], model: ConsistencyModel): Verdict["type"] {
   const verdicts = getOrInsert(verdictCache, events, () => new Map<ConsistencyModel, Verdict["type"]>());
   const verdictFor = (candidate: ConsistencyModel): Verdict["type"] => {
     const cached = verdicts.get(candidate);
@@ -70,9 +71,7 @@ export function isConsistent(events: readonly ClientEvent[], model: ConsistencyM
     return verdict.type;
   };
   // Linearizability is the cheapest check, and most histories pass it.
-  return (
-    verdictFor("linearizable") === "holds" ||
-    strongerModels(model).some((other) => verdicts.get(other) === "holds") ||
-    verdictFor(model) !== "violated"
-  );
+  const isImplied =
+    verdictFor("linearizable") === "holds" || strongerModels(model).some((other) => verdicts.get(other) === "holds");
+  return isImplied ? "holds" : verdictFor(model);
 }

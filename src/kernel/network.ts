@@ -115,6 +115,8 @@ export interface NetworkProperty<S, M> extends Property<World<S, M>> {
   caveat?(): string | undefined;
   /** False in a world that the invariant makes no claim about. `holds` is true there. */
   applies?(world: World<S, M>): boolean;
+  /** True if the check of this world's client history gave up. `holds` is true there. */
+  isUndecided?(world: World<S, M>): boolean;
 }
 
 interface NodeViews<S> {

@@ -17,6 +17,8 @@ export interface RunVerdict {
   readonly caveat: string | undefined;
 }
 
+const undecidedCaveat = "This history cannot be decided: it is too long, or several writes have the same value.";
+
 type JudgedRun<S, M> = Pick<Recording<S, M, unknown>, "model" | "worlds">;
 
 /** Returns the verdicts on a whole run, in the order of the model's properties. */
@@ -39,6 +41,9 @@ export function verdictsAt<S, M>(
     if (step !== undefined) return { ...verdict, status: "violated" };
     const caveat = property.caveat?.();
     if (property.isExercised?.() === false) return { ...verdict, status: "unchecked", caveat };
+    // Checking a history is slow, so only the last is checked.
+    const last = worlds.at(-1);
+    if (last && property.isUndecided?.(last)) return { ...verdict, status: "unchecked", caveat: undecidedCaveat };
     const exempt = soFar(firstExemptState(property, worlds));
     if (exempt === undefined) return { ...verdict, status: "holds", caveat };
     return { ...verdict, status: "unchecked", step: exempt === 0 ? undefined : exempt, caveat };

@@ -1,6 +1,7 @@
 // Converts the invariants and goals in a simulation's definition to the kernel's properties.
 import { getOrInsert } from "../../base/maps";
-import { isConsistent } from "../../histories/client-operations";
+import { consistencyOf, isConsistent } from "../../histories/client-operations";
+import { emptyHistory, historyEvents } from "../../kernel/client-history";
 import {
   clientHistoryProperty,
   type LivenessModel,
@@ -146,8 +147,12 @@ function invariantOf(
       : claim,
   );
   const buildScope = applies && propertyOf({ title, holds: applies });
+  const model = "history" in claim && typeof claim.history === "string" ? claim.history : undefined;
   return (run) => ({
     ...build(run),
+    ...(model && {
+      isUndecided: ({ history = emptyHistory }) => consistencyOf(historyEvents(history), model) === "undecided",
+    }),
     ...(lemma && { isLemma: true }),
     ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings, run), true) }),
     ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings, run), undefined) }),

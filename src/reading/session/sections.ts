@@ -1,4 +1,4 @@
-// A session's current sections, and how "mark as read" state from earlier versions of its text applies to them.
+// A session's current sections, and how version 0.2's read marks on earlier drafts of its text apply to them.
 import type { Section, Session } from "./session";
 
 export function currentSections({ sections }: Session): readonly Section[] {

@@ -44,3 +44,22 @@ describe("an invariant's verdict", () => {
     expect([at(0), at(1)]).toEqual(["holds so far", "no longer checked after step 1"]);
   });
 });
+
+it("does not say “holds” of a history that cannot be decided", () => {
+  const lab: Lab = labFrom({
+    "a.lab.ts": `import { protocol } from "./lab-kit";
+const history = { A: [["write", 1]], B: [["write", 1], ["read", 1], ["read", null]] };
+export default protocol({
+  title: "Equal values", nodes: ["A", "B"], init: () => ({}), onMessage: {},
+  onStart: (_, here) => {
+    for (const [kind, value] of history[here.self]) {
+      here.invoke(kind, kind === "write" ? value : undefined);
+      here.respond(kind === "read" ? value : null);
+    }
+  },
+  invariants: { reads: { title: "Monotonic reads", history: "monotonic-reads" } },
+});`,
+  });
+  const lines = formatVerdicts(lab, scenarioRun(lab, lab.scenarios[0] as Scenario));
+  expect(lines.join()).toMatch(/not checked with these settings: Monotonic reads,.*cannot be decided/);
+});

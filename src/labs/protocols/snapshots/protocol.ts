@@ -78,7 +78,7 @@ export const handlers: Pick<Definition<SnapshotTypes>, "init" | "requests" | "on
     underWay: [],
     open: [],
     owed: [],
-    traffic: {},
+    traffic: [],
   }),
   requests: requestsOf,
   onRequest: (process, request, here) => {

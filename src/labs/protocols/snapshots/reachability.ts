@@ -5,24 +5,17 @@ import { behaviourOf, stateAfterReceiving } from "./systems";
 
 type Channel = readonly [from: NodeId, to: NodeId, content: string];
 
-type Traffic = Process["traffic"];
-
-const add = (traffic: Traffic, key: string, count: number): Traffic => ({
-  ...traffic,
-  [key]: (traffic[key] ?? 0) + count,
-});
-
 export const historyVariables: HistoryVariables<SnapshotTypes> = {
-  traffic: (past, { message, from, sent }) =>
-    sent.reduce(
-      (traffic, one) => (one.message.type === "Message" ? add(traffic, `to ${one.to}`, 1) : traffic),
-      message?.type === "Message" ? add(past, `from ${from}`, 1) : past,
-    ),
+  traffic: (past, { message, from, sent }) => {
+    const receipt = message?.type === "Message" ? [`from ${from}`] : [];
+    const events = [...receipt, ...sent.flatMap((one) => (one.message.type === "Message" ? `to ${one.to}` : []))];
+    return events.length === 0 ? past : [...past, ...events];
+  },
 };
 
 interface GlobalState {
-  /** In the order of the nodes. `left` counts the run's sends and receipts that have yet to happen. */
-  readonly processes: readonly { readonly state: string; readonly left: Traffic }[];
+  /** In the order of the nodes. `left` lists the run's sends and receipts that have yet to happen. */
+  readonly processes: readonly { readonly state: string; readonly left: Process["traffic"] }[];
   /** Sorted. Each process sends only one kind of message, so the order within a channel is immaterial. */
   readonly inFlight: readonly Channel[];
 }
@@ -32,21 +25,21 @@ function successors({ processes, inFlight }: GlobalState, { nodes, settings }: C
   return processes.flatMap(({ state, left }, index) => {
     const self = nodes[index] ?? "";
     const behaviour = behaviourOf(settings.system, self);
-    const after = (next: string, key: string) => processes.with(index, { state: next, left: add(left, key, -1) });
+    const after = (next: string) => processes.with(index, { state: next, left: left.slice(1) });
     const sends = behaviour.sends
       .filter(({ from }) => from === state)
       .flatMap((send) =>
         nodes
-          .filter((to) => left[`to ${to}`])
+          .filter((to) => left[0] === `to ${to}`)
           .map((to) => ({
-            processes: after(send.to, `to ${to}`),
+            processes: after(send.to),
             inFlight: [...inFlight, [self, to, send.message] as const].toSorted(compareChannels),
           })),
       );
     const receipts = inFlight.flatMap(([from, to, content], position) =>
-      to === self && left[`from ${from}`]
+      to === self && left[0] === `from ${from}`
         ? {
-            processes: after(stateAfterReceiving(behaviour, state, content), `from ${from}`),
+            processes: after(stateAfterReceiving(behaviour, state, content)),
             inFlight: inFlight.toSpliced(position, 1),
           }
         : [],
@@ -70,7 +63,7 @@ function reachableFrom(starts: readonly GlobalState[], config: Config): readonly
 
 /**
  * Returns whether some computation leads from the initial state, through the recorded global state, to the processes'
- * current states, with the same sends and receipts as the real run. The snapshot must be complete.
+ * current states, with each process's own sends and receipts in their real order. The snapshot must be complete.
  */
 export function isSnapshotReachable(current: readonly Process[], config: Config): boolean {
   const [verdicts, key] = [verdictCache(config), JSON.stringify(current)];
@@ -85,7 +78,7 @@ function searchComputations(current: readonly Process[], config: Config): boolea
   const { nodes, settings } = config;
   const initial = nodes.map((id, index) => ({
     state: behaviourOf(settings.system, id).initial,
-    left: current[index]?.traffic ?? {},
+    left: current[index]?.traffic ?? [],
   }));
   const recordedChannels = current
     .flatMap(({ underWay }, index) => underWay.map(({ from, content }): Channel => [from, nodes[index] ?? "", content]))
@@ -96,8 +89,6 @@ function searchComputations(current: readonly Process[], config: Config): boolea
       inFlight.join() === recordedChannels && processes.every(({ state }, index) => state === current[index]?.recorded),
   );
   return reachableFrom(recorded, config).some(({ processes }) =>
-    processes.every(
-      ({ state, left }, index) => state === current[index]?.state && Object.values(left).every((count) => count === 0),
-    ),
+    processes.every(({ state, left }, index) => state === current[index]?.state && left.length === 0),
   );
 }

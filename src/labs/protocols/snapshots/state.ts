@@ -15,8 +15,8 @@ export interface Process {
   readonly owed: readonly NodeId[];
   /** The number of snapshots before the one that the fields above belong to. Absent for the first. */
   readonly round?: number;
-  /** A history variable: the number of messages other than markers, under keys such as "to Q" and "from Q". */
-  readonly traffic: Readonly<Record<string, number>>;
+  /** A history variable: its sends and receipts, other than of markers, in order: "to Q", "from Q". */
+  readonly traffic: readonly string[];
 }
 
 export type Message =

@@ -41,6 +41,12 @@ export const edits: readonly Edit[] = [
     replace: ["disk: { ...copy.disk, keys }", "disk: copy.disk"],
   },
   {
+    lab: "consistency",
+    breaks: "writes-follow-reads",
+    bug: "a client that misses every third reply",
+    replace: ['open.kind === "read" ? latest.value', 'open.kind === "read" ? (nth % 3 === 0 ? null : latest.value)'],
+  },
+  {
     lab: "clocks",
     breaks: "order",
     bug: "a process that ignores its queue",
@@ -51,6 +57,21 @@ export const edits: readonly Edit[] = [
     breaks: "forward",
     bug: "a write that resets the version counter",
     replace: ["(heard ?? replica.entries[key]?.count ?? 0) + 1", "writeCount"],
+  },
+  {
+    lab: "raft",
+    breaks: "leaderAppendOnly",
+    bug: "a leader that overwrites its entries",
+    replace: ["log: [...leader.log, entry]", "log: [...leader.log.slice(0, 1), entry]"],
+  },
+  {
+    lab: "zab",
+    breaks: "integrity",
+    bug: "a leader that garbles its proposals",
+    replace: [
+      '{ type: "PROPOSE", epoch, transaction }',
+      '{ type: "PROPOSE", epoch, transaction: { ...transaction, balance: 0 } }',
+    ],
   },
   {
     lab: "fast-paxos",

@@ -1,9 +1,11 @@
 // Every protocol's referees, by the simulation's id.
 import { antiEntropy } from "./anti-entropy";
 import { bitcoin } from "./bitcoin";
+import { chainReplication } from "./chain-replication";
 import { chord } from "./chord";
 import { cleaner } from "./cleaner";
 import { clocks } from "./clocks";
+import { consistency } from "./consistency";
 import { cops } from "./cops";
 import { crdts } from "./crdts";
 import { dynamo } from "./dynamo";
@@ -22,19 +24,24 @@ import { multiPaxos } from "./multi-paxos";
 import { paxos } from "./paxos";
 import { pbft } from "./pbft";
 import { physicalClocks } from "./physical-clocks";
+import { raft } from "./raft";
 import { register } from "./register";
 import { rollout } from "./rollout";
+import { snapshots } from "./snapshots";
 import { spanner } from "./spanner";
 import { spark } from "./spark";
 import { transactionCommit } from "./transaction-commit";
+import { zab } from "./zab";
 import type { AnyReferee } from "./referee";
 
 export const referees: Readonly<Record<string, Readonly<Record<string, AnyReferee>>>> = {
   "anti-entropy": antiEntropy,
   bitcoin,
+  "chain-replication": chainReplication,
   chord,
   cleaner,
   clocks,
+  consistency,
   cops,
   crdts,
   dynamo,
@@ -53,9 +60,12 @@ export const referees: Readonly<Record<string, Readonly<Record<string, AnyRefere
   paxos,
   pbft,
   "physical-clocks": physicalClocks,
+  raft,
   register,
   rollout,
+  snapshots,
   spanner,
   spark,
   "transaction-commit": transactionCommit,
+  zab,
 };

@@ -1,0 +1,64 @@
+// The consistency models, decided by the brute-force oracles that also check the history checker.
+import type { StoreTypes } from "../../../src/labs/protocols/consistency/protocol";
+import type { History, Operation } from "../../../src/histories/history";
+import { guarantees, keepsGuarantee } from "../../property/verdicts/session-oracle";
+import { hasViews } from "../../unit/histories/brute-force";
+import { finishedBefore, hasLegalOrder, isNotLinearizable, operationsIn } from "./operations";
+import type { Referees, RunOf } from "./referee";
+import { combinations, differ } from "./relations";
+
+type Fields = "role" | "copy";
+type Run = RunOf<StoreTypes, Fields>;
+
+/** The oracles take exponential time, so they see only the start of a history. */
+const clientEventsMax = 16;
+
+/**
+ * Whether the history fails a test that needs unique values, whichever of several equal writes each read is taken to
+ * have seen. A compare-and-set counts as a write unless it failed.
+ */
+function failsHowEverRead({ clientEvents }: Run, passes: (history: History) => boolean): boolean {
+  const operations = operationsIn(clientEvents.slice(0, clientEventsMax));
+  if (hasLegalOrder(operations, finishedBefore)) return false;
+  const history = operations.flatMap((one): Operation[] =>
+    one.kind !== "cas"
+      ? [one]
+      : one.output === false
+        ? []
+        : [{ ...one, kind: "write", input: (one.input as string[])[1]! }],
+  );
+  const readings = history.map((one): readonly Operation[] => {
+    if (one.kind === "write") return [{ ...one, input: one.invoked }];
+    const sources = history.filter(
+      (write) => write.kind === "write" && write.input === one.output && !finishedBefore(one, write),
+    );
+    return sources.length === 0 ? [one] : sources.map(({ invoked }) => ({ ...one, output: invoked }));
+  });
+  return !combinations(readings).some(passes);
+}
+
+export const consistency: Referees<StoreTypes, Fields> = {
+  linearizable: isNotLinearizable,
+  sequential: ({ clientEvents }) =>
+    !hasLegalOrder(
+      operationsIn(clientEvents.slice(0, 2 * clientEventsMax)),
+      (a, b) => a.process === b.process && finishedBefore(a, b),
+    ),
+  causal: (run) => failsHowEverRead(run, (history) => hasViews(history, "causal")),
+  pram: (run) => failsHowEverRead(run, (history) => hasViews(history, "pram")),
+  ...Object.fromEntries(
+    guarantees.map((guarantee) => [
+      guarantee,
+      (run: Run) => failsHowEverRead(run, (history) => keepsGuarantee(history, guarantee)),
+    ]),
+  ),
+  eventual: ({ moments }) =>
+    moments.some(({ states, inFlight, timers, up }) => {
+      const replicas = Object.entries(states).flatMap(([node, state]) =>
+        state.role === "replica" ? [{ node, ...state }] : [],
+      );
+      const isIdle = ({ node }: { node: string }): boolean =>
+        up.includes(node) && !timers.some((one) => one.node === node);
+      return inFlight.length === 0 && replicas.every(isIdle) && differ(replicas.map(({ copy }) => copy.value));
+    }),
+};

@@ -234,8 +234,11 @@ describe("notes", () => {
     await (await anotherWindow(folder())).add(entry, { session: "s2" }, saying("From elsewhere"));
     await eventually("word of the change", () => (told ? true : undefined));
     listening.dispose();
-    const [group] = await notesTree.getChildren();
-    assertEqual(group?.kind === "notes" ? group.notes.length : 0, 1, "notes in the view");
+    // The anchors are written first, so the first notice may precede the note.
+    await eventually("the note in the view", async () => {
+      const [group] = await notesTree.getChildren();
+      return (group?.kind === "notes" && group.notes.length === 1) || undefined;
+    });
   });
 
   it("stay in their session's folder after that folder leaves the workspace", async () => {

@@ -69,7 +69,7 @@ function stampedCounter(
     refine: (event, generic) =>
       generic.kind === "read" && event.type === "ok" ? { ...generic, value: total(valueOf(event)) ?? null } : generic,
     remarks: [
-      "The reads return a timestamp or a version with each total. Only the totals that were read were checked.",
+      "The reads return a timestamp or a version with each total. Only the values were checked.",
     ],
   };
 }

@@ -228,5 +228,5 @@ test("a simulation without a network offers its actions by name, and shows their
   const tables = await tool(page.mainFrame(), "Tables and charts");
   expect(await tables.getByRole("row", { name: /^day 0/ }).textContent()).toContain("removed");
   await tool(page.mainFrame(), "Check every run");
-  await page.getByText("Searches every state of a small configuration.").waitFor();
+  await page.getByText("Searches every state of a small configuration,").waitFor();
 });

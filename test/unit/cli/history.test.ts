@@ -195,7 +195,7 @@ describe("history verdicts", () => {
   });
 
   it("are undecided if the reads do not fit the guessed set", () => {
-    const { out } = verdict(log(":invoke :inc nil", ':ok :inc ["t1" 1]', ":invoke :read nil", ':ok :read ["t2" 1]'));
+    const { out } = verdict(log(":invoke :inc nil", ':ok :inc ["t1" 1]', ':invoke :read "now"', ':ok :read ["t2" 1]'));
     expect(out).toMatch(/^undecided: set[^]*Choose another model[^]*holds \(--model counter\)/);
   });
 

@@ -118,7 +118,7 @@ describe("headlineOf", () => {
     const each = labs.find(({ id }) => id === "multi-paxos") as Lab;
     const state = { ...openTarget(each, { lab: each.id }), asking: false, cursor: 1 };
     expect(said(state)).toBe("A asks to become leader with ballot 1.");
-    const reason = "A single NextBallot covers every entry, including all future ones.";
+    const reason = "One NextBallot covers every entry, including all future ones.";
     expect(why(state)).toBe(`A sends NextBallot to B, C, D and E. ${reason}`);
     const { delivered: _, requested: __, ...generic } = each.presenter;
     const headline = headlineOf(state, generic);

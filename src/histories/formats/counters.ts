@@ -68,9 +68,7 @@ function stampedCounter(
   return {
     refine: (event, generic) =>
       generic.kind === "read" && event.type === "ok" ? { ...generic, value: total(valueOf(event)) ?? null } : generic,
-    remarks: [
-      "The reads return a timestamp or a version with each total. Only the values were checked.",
-    ],
+    remarks: ["The reads return a timestamp or a version with each total. Only the values were checked."],
   };
 }
 

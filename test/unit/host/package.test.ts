@@ -37,7 +37,7 @@ const allowed = [
   /^media\/examples\/histories\/[\w-]+\.(edn|json|log)$/,
   /^dist\/pdf\/(cmaps|standard_fonts|wasm)\/[\w-]+(\.\w+)?$/,
   /^dist\/(extension|extension\.web|cli)\.js$/,
-  /^dist\/webview\/((reader|lab|history|import|planner|questions|paper|start|identify|site)\.(js|css)|(site-lab|site-search|pdf-tools|pdf-shared-\w+|pdf-worker-source|annotated-pdf|tokenizer|players|steps|read-it|think|meeting|engine|shared-\w+)\.js|labs\/[\w-]+\.js|(export|picture)\.css)$/,
+  /^dist\/webview\/((reader|lab|history|import|planner|questions|paper|start|identify|site)\.(js|css)|(site-lab|site-search|pdf-tools|pdf-shared-\w+|importer-\w+|pdf-worker-source|annotated-pdf|tokenizer|players|steps|read-it|think|meeting|engine|shared-\w+)\.js|labs\/[\w-]+\.js|(export|picture)\.css)$/,
 ];
 
 describe("the .vsix package", () => {

@@ -31,8 +31,8 @@ function labelsAtEnd(lab: UserLab): readonly string[] {
 
 const defaultLabels = ["A", "B", "n: 1", "n: 0"];
 
-it("draws the default cluster if there is no picture", () => {
-  expect(labelsAtEnd(labWith())).toEqual(defaultLabels);
+it("draws the nodes' fields if there is no picture", () => {
+  expect(labelsAtEnd(labWith())).toEqual(["A", "B", "n", "1", "0"]);
 });
 
 it("draws the picture of the current state", () => {

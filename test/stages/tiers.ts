@@ -35,6 +35,7 @@ const EXHAUSTIVE = [
   "test/property/histories.test.ts",
   "test/property/transactions.test.ts",
   "test/unit/checker/oracles.test.ts",
+  "test/unit/host/save-faults.test.ts",
   "test/unit/reading/notes/anchors.test.ts",
   "test/unit/views/scene.test.ts",
   "test/unit/views/spacing.test.ts",

@@ -57,11 +57,14 @@ describe("another fault does not hide", () => {
     expect(verdict("gfs/concurrent", "onePrimary", { off: ["leaseExpiry"] }, "24:crash S1")).toEqual(violated);
   });
 
-  it.each(["Fail the disk that holds block 1 in Cell B", "crash Cell B"])("f4's lost volume: %s", (fault) => {
+  it.each([
+    ["Fail the disk that holds block 1 in Cell B", "holds"],
+    ["crash Cell B", "no longer checked after step 2"],
+  ])("f4's lost volume: %s", (fault, withEveryRule) => {
     expect(verdict("f4/one-read", "remote", { off: ["thirdDatacentre"] }, `0:${fault}`, "1:crash Cell A")).toEqual(
       violated,
     );
-    expect(verdict("f4/one-read", "remote", {}, `0:${fault}`, "1:crash Cell A")).toBe("holds");
+    expect(verdict("f4/one-read", "remote", {}, `0:${fault}`, "1:crash Cell A")).toBe(withEveryRule);
   });
 
   it("the loss of f4's only keys", () => {
@@ -74,7 +77,7 @@ describe("another fault does not hide", () => {
         "1:Wipe the keys in Key store 1",
       ),
     ).toEqual(violated);
-    expect(verdict("f4/keys-lost", "keys", {})).toBe("holds");
+    expect(verdict("f4/keys-lost", "keys", {})).toBe("no longer checked after step 2");
   });
 
   it("map output that was lost with a worker that has restarted", () => {
@@ -101,12 +104,67 @@ describe("another fault does not hide", () => {
     ).toEqual(violated);
   });
 
+  it.each(["12:pause Ann", "8:pause DB"])(
+    "a stale set, if a delete is applied but its sender has not heard: %s",
+    (fault) => {
+      expect(verdict("memcache/stale-set", "fresh", { off: ["leases"] }, fault)).toEqual(violated);
+      expect(verdict("memcache/stale-set", "fresh", {}, fault)).toBe("holds");
+    },
+  );
+
+  it("a deposed Kafka leader's commit, if its successor has crashed", () => {
+    const moves = ["0:isolate A", "24:crash B", "25:crash C", "26:Produce a message"];
+    expect(verdict("kafka/replicate", "durable", { off: ["allInSync"] }, ...moves)).toBe("violated after step 27");
+    expect(verdict("kafka/replicate", "durable", {}, ...moves)).toBe("holds");
+  });
+
+  it("a repeated Spanner timestamp, if its first transaction has aborted", () => {
+    const parameters = { machines: 1, groups: 2 };
+    const moves = ["0:Write to A and B from A1", "2:crash A1", "3:restart A1", "6:Write to A and B from A1"];
+    expect(verdict("spanner/one-write", "order", { off: ["monotonic"], parameters }, ...moves)).toBe(
+      "violated after step 8",
+    );
+    expect(verdict("spanner/one-write", "order", { parameters }, ...moves)).toBe("holds");
+  });
+
   it("an orphaned znode, if another client is queued between the two", () => {
     expect(verdict("locks-zookeeper/orphan", "noOrphan", {}, "3:Let B lock")).toEqual(violated);
   });
 });
 
+describe("two Spanner writes with the same timestamp do not hide", () => {
+  it("the one that a read misses", () => {
+    const overrides = { off: ["start", "monotonic"], parameters: { machines: 1 } };
+    const moves = ["0:Write to A from A1", "2:Start a read-only transaction at A1", "3:Write to A from A1"];
+    expect(verdict("spanner/one-write", "snapshot", overrides, ...moves)).toBe("violated after step 4");
+  });
+
+  it("the one that a transaction overwrites", () => {
+    const moves = ["0:Write to B from B1", "2:Start a read-write transaction at A1", "4:Write to B from B1"];
+    expect(verdict("spanner/lost-write", "lost", { off: ["start", "monotonic", "locks"] }, ...moves)).toEqual(violated);
+  });
+});
+
 describe("a run that cannot test a property says so", () => {
+  it("in f4, once a datacentre has more failures than parity blocks", () => {
+    const racks = [1, 2, 3, 4, 5].map((block) => `${block - 1}:Fail the rack that holds block ${block} in Cell B`);
+    for (const property of ["local", "remote"])
+      expect(verdict("f4/one-read", property, {}, ...racks, "5:crash Cell A")).toBe("no longer checked after step 5");
+  });
+
+  it("in Spark, whose driver cannot react to a lost worker", () => {
+    const off = ["lineage"];
+    expect(verdict("spark/narrow", "survives", { off, parameters: { losses: 0 } })).toBe(
+      "not checked with these settings",
+    );
+    expect(verdict("spark/narrow", "survives", { off }, "2:crash Driver")).toBe("no longer checked after step 3");
+  });
+
+  it("in memcache, once a lost delete would not be sent again", () => {
+    const overrides = { parameters: { retries: 0 } };
+    expect(verdict("memcache/figure-1", "fresh", overrides, "11:isolate Cache")).toMatch(/^no longer checked/);
+  });
+
   it("in gRPC, with hedging", () => {
     expect(verdict("grpc/hedge", "work", {})).toBe("not checked with these settings");
   });
@@ -126,6 +184,13 @@ it.each([
     "versionsToRefetch = (results: readonly Entry[]): Dependency[] =>\n  results.slice(0, 0)",
     { workload: "acl" },
   ],
+  [
+    "spanner",
+    "lost",
+    "applied: false, coordinator, participant: null, read }",
+    "applied: false, coordinator, participant: null, read: null }",
+    { reads: 0, updates: 1 },
+  ],
   ["multi-paxos", "gaps", "const gaps = numbers.filter(", "const gaps = numbers.slice(0, 0).filter(", { writes: 2 }],
   ["grpc", "room", "unread: unread + now", "unread", { kind: "client", window: 1 }],
   ["f4", "deleted", "deleted: [...disk.deleted, blob].toSorted()", "deleted: []", { operations: 2, crashes: 0 }],
@@ -141,7 +206,7 @@ it.each([
   const small = modelCheckingSetup(lab);
   const setup = {
     ...small,
-    off: id === "f4" ? ["everyCopy"] : id === "grpc" ? ["window"] : [],
+    off: id === "f4" ? ["everyCopy"] : id === "grpc" ? ["window"] : id === "spanner" ? ["locks"] : [],
     parameters: { ...small.parameters, ...parameters },
   };
   const { violations } = runToEnd(searchSafety(lab, { setup, bounds: defaultSearchBounds, until: property }));

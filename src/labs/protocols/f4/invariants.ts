@@ -36,16 +36,31 @@ function reportUndecodableCell(run: Violation<F4Types>): ViolationReport | undef
   };
 }
 
+type Predicate = Invariant<F4Types>["holds"];
+
+/** With more failures than f4 tolerates, a claim is no longer checked, unless fewer of them already refute it. */
+const withinTolerance = (isTolerated: Predicate, holds: Predicate): Pick<Invariant<F4Types>, "applies" | "holds"> => ({
+  applies: (views, run) => isTolerated(views, run) || !holds(views, run),
+  holds,
+});
+
+const hasFewFailures: Predicate = (views, { settings }) =>
+  withRole(views, "cell").every(({ failures }) => failures <= settings.parity);
+
 export const invariants: Readonly<Record<string, Invariant<F4Types>>> = {
   local: {
     title: "A datacentre survives as many failures as a stripe has parity blocks",
     exercised: ({ failures }) => failures > 0,
-    holds: (views, run) => !findUndecodableCell(views, run),
+    ...withinTolerance(hasFewFailures, (views, run) => !findUndecodableCell(views, run)),
     violated: (_, run) => reportUndecodableCell(run),
   },
   remote: {
     title: "Both volumes survive the loss of one datacentre",
-    holds: (views, run) => !findLostVolume(views, run, run.down),
+    ...withinTolerance(
+      (views, run) =>
+        hasFewFailures(views, run) && withRole(views, "cell").filter(({ self }) => run.down.includes(self)).length <= 1,
+      (views, run) => !findLostVolume(views, run, run.down),
+    ),
     violated: (_, run) => {
       const lost = findLostVolume(viewsOf(run.states), run, run.down);
       if (!lost) return undefined;
@@ -63,7 +78,10 @@ export const invariants: Readonly<Record<string, Invariant<F4Types>>> = {
   keys: {
     title: "The keys survive the loss of one replica",
     exercised: ({ failures }) => failures > 0,
-    holds: (views) => blobsWithoutKeys(views).length === 0,
+    ...withinTolerance(
+      (views) => withRole(views, "keys").filter(({ wiped }) => wiped.length > 0).length <= 1,
+      (views) => blobsWithoutKeys(views).length === 0,
+    ),
     violated: (_, { states }) => ({
       sentence: phrase`${nodeList(lostKeyStores(states))} lost its keys, so ${quoted(blobsWithoutKeys(viewsOf(states)))} can never be read again.`,
       callout: { title: "The only copy of the keys is lost", text: "The blocks are intact, but cannot be decrypted." },

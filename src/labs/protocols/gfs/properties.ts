@@ -77,7 +77,7 @@ export const invariants: Readonly<Record<string, Invariant<GfsTypes>>> = {
     },
   },
   consistent: {
-    title: "Once every mutation has succeeded without a retry, all replicas are the same",
+    title: "Once every mutation has succeeded without a retry, the replicas that the master lists are the same",
     applies: (nodes) => !nodes.some(hasRetried),
     holds: (_, run) => !findDifferentReplicas(run),
     violated: (_, run) => {

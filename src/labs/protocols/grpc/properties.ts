@@ -122,7 +122,7 @@ export const invariants: Readonly<Record<string, Invariant<GrpcTypes>>> = {
     },
   },
   load: {
-    title: "Retries add little load to a failing server",
+    title: "A client stops retrying once failures have used up half of its tokens",
     exercised: ({ tokens, attempts }) => tokens > 0 && attempts > 1,
     holds: (all) => clientsIn(all).every(({ allowance }) => !allowance.isExceeded),
     violated: (all, run) => ({

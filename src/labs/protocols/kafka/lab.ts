@@ -152,6 +152,7 @@ export default protocol<KafkaTypes>({
       commits: [],
       acks: [],
       exposed: [],
+      led: [],
     };
   },
   onStart: (s, here, restarted) => {

@@ -14,7 +14,7 @@ interface Partition {
 /** The leader epoch of each message. An epoch and an offset together identify a message. */
 export type Log = readonly number[];
 
-/** A log that a leader has committed or acknowledged, and the epoch in which it did. */
+/** A log that a leader has begun with, committed or acknowledged, and the epoch in which it did. */
 export interface Promised {
   readonly log: Log;
   readonly epoch: number;
@@ -49,6 +49,8 @@ export interface State {
   readonly commits: readonly Promised[];
   readonly acks: readonly Promised[];
   readonly exposed: Log;
+  /** A history variable: each epoch that this broker has led, with the log that it began with. */
+  readonly led: readonly Promised[];
 }
 
 /** A follower's question, which the answer repeats: its current epoch, and its log's last epoch and length. */

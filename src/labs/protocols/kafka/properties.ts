@@ -19,20 +19,46 @@ export const historyVariables: HistoryVariables<KafkaTypes> = {
     request && settings.acks === "leader" && log.length > before.log.length
       ? withPromise(past, log, partition.epoch)
       : past,
+  led: (past, { after: { role, log, partition } }) =>
+    role === "leader" && partition.epoch > (past.at(-1)?.epoch ?? 0)
+      ? [...past, { log, epoch: partition.epoch }]
+      : past,
   exposed: (past, { after: { log, hw } }) => (hw > past.length ? [...past, ...log.slice(past.length, hw)] : past),
 };
 
-/** Finds a message that a leader lacks, although it was committed or acknowledged no later than the leader's epoch. */
-export function findLoss(kind: "commits" | "acks", { states }: Snapshot<KafkaTypes>) {
-  const all = Object.entries(states);
-  for (const [leader, { role, log, partition }] of all)
-    for (const [promiser, state] of role === "leader" ? all : [])
-      for (const promised of state[kind]) {
-        const offset = promised.log.findIndex((epoch, at) => log[at] !== epoch);
-        if (offset >= 0 && promised.epoch <= partition.epoch)
-          return { leader, promiser, offset, epoch: promised.log[offset] };
-      }
+/** Finds a message that the leader's log lacks, although it was committed or acknowledged no later than its epoch. */
+function findLossIn(kind: "commits" | "acks", states: Cluster["states"], leader: string, { log, epoch }: Promised) {
+  for (const [promiser, state] of Object.entries(states))
+    for (const promised of state[kind]) {
+      const offset = promised.log.findIndex((one, at) => log[at] !== one);
+      if (offset >= 0 && promised.epoch <= epoch) return { leader, promiser, offset, epoch: promised.log[offset] };
+    }
   return undefined;
+}
+
+/** Finds a message that a current leader lacks. */
+export function findLoss(kind: "commits" | "acks", { states }: Snapshot<KafkaTypes>) {
+  for (const [leader, { role, log, partition }] of Object.entries(states)) {
+    const loss = role === "leader" && findLossIn(kind, states, leader, { log, epoch: partition.epoch });
+    if (loss) return loss;
+  }
+  return undefined;
+}
+
+/** A deposed leader can still commit or acknowledge after its successor has come and gone. */
+function findPastLoss(kind: "commits" | "acks", { states }: Snapshot<KafkaTypes>) {
+  for (const [leader, { led }] of Object.entries(states))
+    for (const { log, epoch } of led) {
+      const loss = findLossIn(kind, states, leader, { log, epoch: epoch - 1 });
+      if (loss) return loss;
+    }
+  return undefined;
+}
+
+function describePastLoss(kind: "commits" | "acks", run: Cluster): string | undefined {
+  const loss = findPastLoss(kind, run);
+  const verb = kind === "commits" ? "committed" : "acknowledged";
+  return loss && `${loss.promiser} has ${verb} a message that ${loss.leader} lacked as the leader of a later epoch.`;
 }
 
 /** Finds a message below a broker's high watermark that differs from one that was committed there before. */
@@ -49,10 +75,10 @@ function findConflict({ nodes, stateOf }: Cluster) {
 export const invariants: Readonly<Record<string, Invariant<KafkaTypes>>> = {
   durable: {
     title: "A leader has every message that was committed in an earlier epoch",
-    holds: (_, run) => !findLoss("commits", run),
+    holds: (_, run) => !findLoss("commits", run) && !findPastLoss("commits", run),
     violated: (_, run) => {
       const loss = findLoss("commits", run);
-      if (!loss) return undefined;
+      if (!loss) return describePastLoss("commits", run);
       const { leader, offset, epoch } = loss;
       const name = `“${messageName(offset, epoch)}”`;
       const holder = run.nodes.find((id) => run.stateOf(id).log[offset] === epoch);
@@ -70,10 +96,10 @@ export const invariants: Readonly<Record<string, Invariant<KafkaTypes>>> = {
   acknowledged: {
     title: "With acks=1, a new leader has every message that was acknowledged",
     exercised: ({ acks }) => acks === "leader",
-    holds: (_, run) => !findLoss("acks", run),
+    holds: (_, run) => !findLoss("acks", run) && !findPastLoss("acks", run),
     violated: (_, run) => {
       const loss = findLoss("acks", run);
-      if (!loss) return undefined;
+      if (!loss) return describePastLoss("acks", run);
       const text = `“${messageName(loss.offset, loss.epoch)}” was acknowledged, but ${loss.leader} leads without it.`;
       return {
         sentence: "The producer was told that its message was stored, but the new leader does not have it.",

@@ -46,6 +46,8 @@ export interface State {
     readonly hasTimedOut: boolean;
     readonly missed: { readonly wrote: number; readonly read: Value } | null;
   };
+  /** Cache: the highest `id` of a delete that it has received from each sender. */
+  readonly deletes?: Readonly<Record<string, number>>;
   /** The regional pool: the latest write that has set the marker, and the latest whose marker vanished too early. */
   readonly markers?: { readonly set: number; readonly lost: number };
 }
@@ -102,7 +104,7 @@ export function finishOperation(s: State, here: Here): State {
 }
 
 /** The position of the latest entry in a database's commit log, which is the `id` of its messages. */
-const logPosition = (s: State): number => versionOf(s.value) - 1;
+export const logPosition = (s: State): number => versionOf(s.value) - 1;
 
 /** Sends whatever is unacknowledged in a database's commit log. */
 export function resendCommitLog(s: State, here: Here): State {

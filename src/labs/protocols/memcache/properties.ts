@@ -1,12 +1,13 @@
 // What leases, invalidations and remote markers achieve (§3.2.1, §4.1, §5), and the history that shows it.
 import type { HistoryVariables, Invariant, Snapshot } from "../lab-kit";
-import { type MemcacheTypes, type State, valueAt, valueName, versionOf, webServers } from "./cache";
+import { logPosition, type MemcacheTypes, type State, valueAt, valueName, versionOf, webServers } from "./cache";
 
 type Cluster = Snapshot<MemcacheTypes>;
 
-export const initialHistory = (self: string): Pick<State, "queried" | "ownWrites" | "markers"> => ({
+export const initialHistory = (self: string): Pick<State, "queried" | "ownWrites" | "deletes" | "markers"> => ({
   ...(webServers.includes(self) && { queried: [] }),
   ...(self === "Ann" && { ownWrites: { completed: 0, hasTimedOut: false, missed: null } }),
+  ...(self === "Cache" && { deletes: {} }),
   ...(self === "Pool" && { markers: { set: 0, lost: 0 } }),
 });
 
@@ -26,6 +27,8 @@ export const historyVariables: HistoryVariables<MemcacheTypes> = {
       ? { ...past, missed: { wrote: past.completed, read } }
       : past;
   },
+  deletes: (past, { message, from = "" }) =>
+    past && message?.type === "Delete" && message.id > (past[from] ?? -1) ? { ...past, [from]: message.id } : past,
   // As §5 admits, a crash or an earlier write's delete can remove a marker that is still needed.
   markers: (past, { kind, before, message }) => {
     if (!past) return past;
@@ -35,11 +38,26 @@ export const historyVariables: HistoryVariables<MemcacheTypes> = {
   },
 };
 
-/** Deletes that are bound for Gutter or the regional pool cannot repair Cache, so they do not count. */
-function isInvalidating({ states, stateOf }: Cluster): boolean {
-  const { phase } = stateOf("Ann");
-  const pending = Object.values(states).flatMap((state) => state.pending);
-  return phase === "update" || phase === "delete" || pending.includes("Cache") || pending.includes("Replica");
+/**
+ * Returns the nodes whose invalidation has yet to reach Cache. Whether its acknowledgement has come back is beside the
+ * point, and deletes that are bound for Gutter or the regional pool cannot repair Cache.
+ */
+function invalidators({ states, stateOf }: Cluster): readonly State[] {
+  const { deletes = {} } = stateOf("Cache");
+  const isOnItsWay = (from: string, id: number): boolean => (deletes[from] ?? -1) < id;
+  return Object.entries(states).flatMap(([node, s]) =>
+    s.phase === "update" ||
+    (s.phase === "delete" && isOnItsWay(node, s.id)) ||
+    (s.pending.includes("Cache") && isOnItsWay(node, logPosition(s))) ||
+    (s.pending.includes("Replica") && stateOf("Replica").value !== s.value)
+      ? [s]
+      : [],
+  );
+}
+
+function isStale({ stateOf }: Cluster): boolean {
+  const { value } = stateOf("Cache");
+  return value !== null && value !== stateOf("DB").value;
 }
 
 function findMissedWrite({ states, stateOf }: Cluster) {
@@ -50,10 +68,12 @@ function findMissedWrite({ states, stateOf }: Cluster) {
 export const invariants: Readonly<Record<string, Invariant<MemcacheTypes>>> = {
   fresh: {
     title: "Once no invalidation is outstanding, Cache holds no stale value",
-    holds: (_, run) => {
-      const { value } = run.stateOf("Cache");
-      return value === null || value === run.stateOf("DB").value || isInvalidating(run);
+    // Once its sender has run out of retries, an invalidation that is lost would count as outstanding for ever.
+    applies: (_, run) => {
+      const senders = isStale(run) ? invalidators(run) : [];
+      return senders.length === 0 || senders.some(({ retries }) => retries < run.settings.retries);
     },
+    holds: (_, run) => !isStale(run) || invalidators(run).length > 0,
     violated: (_, { rules }) => ({
       sentence: "Cache will keep serving the old value, because no delete is left to remove it.",
       callout: {
@@ -75,7 +95,7 @@ export const invariants: Readonly<Record<string, Invariant<MemcacheTypes>>> = {
     }),
   },
   ownWrite: {
-    title: "A writer reads its own write, unless that write timed out or lost its marker, or the read hit Gutter",
+    title: "A writer reads its own completed write, unless it timed out or lost its marker, or the read hit Gutter",
     exercised: ({ writerReads }) => writerReads,
     holds: (_, run) => !findMissedWrite(run),
     violated: (_, run) => {

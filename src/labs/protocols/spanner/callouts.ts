@@ -1,8 +1,8 @@
 // Chooses the two transactions that the picture compares by timestamp, and says what their order shows.
 import type { BoardFocus, View } from "../lab-kit";
-import { findDecreasingEntries, findInversion, findLostUpdate, findMissedWrite } from "./explanations";
+import { findInversion, findMissedWrite } from "./explanations";
 import { clientOf } from "./names";
-import type { CompletedOperation } from "./properties";
+import { type CompletedOperation, findDecreasingEntries, findLostUpdate } from "./properties";
 import { groupOf, type SpannerTypes } from "./state";
 import type { Transaction } from "./transactions";
 

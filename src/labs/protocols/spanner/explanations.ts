@@ -5,12 +5,13 @@ import {
   clientEventsIn,
   type CompletedOperation,
   completedOperations,
+  findDecreasingEntries,
+  findLostUpdate,
   groupOfMissedWrite,
   hasInvertedTimestamp,
-  isLostUpdate,
   waitsFor,
 } from "./properties";
-import { groupOf, type Rules, type SpannerReplica, type SpannerTypes, type SpannerWorld } from "./state";
+import { type Rules, type SpannerTypes, type SpannerWorld } from "./state";
 
 const completedInWorld = (world: SpannerWorld): readonly CompletedOperation[] =>
   completedOperations(clientEventsIn(world));
@@ -35,27 +36,6 @@ export function findMissedWrite(world: SpannerWorld) {
   }
   return undefined;
 }
-
-const logsOf = ({ states }: SpannerWorld) =>
-  Object.entries(states).map(([id, state]) => ({ id, group: groupOf(id), entries: state.log.entries }));
-
-/** Finds two consecutive log entries that satisfy the predicate. */
-function findAdjacentEntries(
-  world: SpannerWorld,
-  matches: (entries: SpannerReplica["log"]["entries"], index: number) => boolean,
-) {
-  for (const { id, group, entries } of logsOf(world)) {
-    const index = entries.findIndex((_, at) => at > 0 && matches(entries, at));
-    const [first, second] = [entries[index - 1], entries[index]];
-    if (first && second) return { id, group, first, second };
-  }
-  return undefined;
-}
-
-export const findDecreasingEntries = (world: SpannerWorld) =>
-  findAdjacentEntries(world, (entries, index) => (entries[index]?.at ?? 0) <= (entries[index - 1]?.at ?? 0));
-
-export const findLostUpdate = (world: SpannerWorld) => findAdjacentEntries(world, isLostUpdate);
 
 export function deadlockedTransactions({ states }: SpannerWorld): readonly string[] {
   const machines = Object.values(states);

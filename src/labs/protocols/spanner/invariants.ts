@@ -1,37 +1,17 @@
 // Spanner's invariants, and what each of them says and marks when it is violated.
-import {
-  type Definition,
-  type HistoryVariables,
-  leasesOverlap,
-  nodeRef,
-  phrase,
-  type Run,
-  trackLease,
-  valueRef,
-  type ViolationReport,
-} from "../lab-kit";
-import {
-  deadlockedTransactions,
-  findDecreasingEntries,
-  findInversion,
-  findLostUpdate,
-  findMissedWrite,
-} from "./explanations";
+import { type Definition, leasesOverlap, nodeRef, phrase, type Run, valueRef, type ViolationReport } from "../lab-kit";
+import { deadlockedTransactions, findInversion, findMissedWrite } from "./explanations";
 import { clientOf, originOf, transactionName, transactionRef } from "./names";
-import { isExternallyConsistent, isLostUpdate, readsSeeEarlierWrites, waitsFor } from "./properties";
-import { groupOf, holdsLease, type SpannerReplica, type SpannerTypes, type SpannerWorld } from "./state";
+import {
+  findDecreasingEntries,
+  findLostUpdate,
+  isExternallyConsistent,
+  readsSeeEarlierWrites,
+  waitsFor,
+} from "./properties";
+import { groupOf, type SpannerReplica, type SpannerTypes, type SpannerWorld } from "./state";
 
 type Failure = Run<SpannerTypes> & SpannerWorld;
-
-export const historyVariables: HistoryVariables<SpannerTypes> = {
-  // A leader relies on its lease until TT.now().latest reaches the end of it, whatever the true time is by then.
-  led: (past, { self, after, settings, time }) =>
-    trackLease(
-      past,
-      time,
-      after.lease && holdsLease(after, self) ? after.lease.to - after.ahead - settings.epsilon : "released",
-    ),
-};
 
 const orderMarks = (...ids: readonly string[]): readonly string[] => ids.map((id) => `order ${id}`);
 
@@ -70,7 +50,7 @@ function reportDecrease(run: Failure): ViolationReport | undefined {
     sentence: phrase`Group ${group} gave ${transactionRef(second.id)} the timestamp ${valueRef(second.at)}, although ${transactionRef(first.id)} already had ${valueRef(first.at)}.`,
     callout: {
       title: "Timestamps go backwards",
-      text: `${transactionName(second.id)} follows ${transactionName(first.id)} in ${id}'s log.`,
+      text: `${transactionName(second.id)} came after ${transactionName(first.id)} in ${id}'s log.`,
     },
     on: orderMarks(second.id, first.id),
   };
@@ -131,30 +111,28 @@ const hasWrites = ({ writes, updates }: SpannerTypes["settings"]): boolean => wr
 
 export const invariants: Definition<SpannerTypes>["invariants"] = {
   external: {
-    title: "A transaction that starts after a commit gets a later timestamp",
+    title: "A transaction that starts after a commit is ordered after it",
     exercised: hasWrites,
     history: isExternallyConsistent,
     violated: (_, run) => reportInversion(run),
   },
   snapshot: {
     title: "A read sees every write up to its timestamp",
-    exercised: (settings) => hasWrites(settings) && settings.reads > 0,
+    // A read returns a timestamp, which identifies a write only if no two writes in a group can share one.
+    exercised: (settings, { rules }) => hasWrites(settings) && settings.reads > 0 && rules.monotonic,
     history: readsSeeEarlierWrites,
     violated: (_, run) => reportMissedWrite(run),
   },
   order: {
     title: "Within a group, timestamps only increase",
     exercised: hasWrites,
-    holds: (all) =>
-      all.every(({ log }) =>
-        log.entries.every(({ at }, index) => index === 0 || at > (log.entries[index - 1]?.at ?? 0)),
-      ),
+    holds: (_, run) => !findDecreasingEntries(run),
     violated: (_, run) => reportDecrease(run),
   },
   lost: {
     title: "No row changes between a transaction's read and its write",
     exercised: ({ updates }) => updates > 0,
-    holds: (all) => all.every(({ log: { entries } }) => !entries.some((_, index) => isLostUpdate(entries, index))),
+    holds: (_, run) => !findLostUpdate(run),
     violated: (_, run) => reportLostUpdate(run),
   },
   stuck: {

@@ -1,6 +1,6 @@
 // Spanner's guarantees, checked against the client history: external consistency and complete snapshots (§4.1).
 import type { ClientEvent } from "../lab-kit";
-import type { Entry, SpannerReplica, SpannerWorld } from "./state";
+import { type Entry, groupOf, type SpannerReplica, type SpannerWorld } from "./state";
 
 export interface CompletedOperation {
   readonly client: string;
@@ -10,6 +10,9 @@ export interface CompletedOperation {
   readonly found?: Readonly<Record<string, number>>;
   /** The write with the highest timestamp among those that had completed when this operation began. */
   readonly after: CompletedOperation | undefined;
+  /** The positions of its call and its answer among the client events. */
+  readonly began: number;
+  readonly ended: number;
 }
 
 /** Returns the committed transactions and answered reads, in order of completion. */
@@ -17,12 +20,16 @@ export function completedOperations(events: readonly ClientEvent[]): readonly Co
   const completed: CompletedOperation[] = [];
   const calls = new Map<
     string,
-    { readonly event: ClientEvent & { readonly type: "call" }; readonly after: CompletedOperation | undefined }
+    {
+      readonly event: ClientEvent & { readonly type: "call" };
+      readonly after: CompletedOperation | undefined;
+      readonly began: number;
+    }
   >();
   let latest: CompletedOperation | undefined;
-  for (const event of events) {
+  for (const [position, event] of events.entries()) {
     if (event.type === "call") {
-      calls.set(event.client, { event, after: latest });
+      calls.set(event.client, { event, after: latest, began: position });
       continue;
     }
     const { client, output } = event;
@@ -32,6 +39,7 @@ export function completedOperations(events: readonly ClientEvent[]): readonly Co
     const {
       event: { kind, input, object },
       after,
+      began,
     } = call;
     if (kind === "read") {
       completed.push({
@@ -39,10 +47,19 @@ export function completedOperations(events: readonly ClientEvent[]): readonly Co
         at: Number(input),
         found: output as Readonly<Record<string, number>>,
         after: object === "snapshot" ? undefined : after,
+        began,
+        ended: position,
       });
       continue;
     }
-    const one: CompletedOperation = { client, at: Number(output), groups: String(input), after };
+    const one: CompletedOperation = {
+      client,
+      at: Number(output),
+      groups: String(input),
+      after,
+      began,
+      ended: position,
+    };
     completed.push(one);
     if (!latest || one.at > latest.at) latest = one;
   }
@@ -69,7 +86,10 @@ export const hasInvertedTimestamp = ({ at, after, groups }: CompletedOperation):
 /** Returns a group in which the read should have seen the write but did not. */
 export const groupOfMissedWrite = (read: CompletedOperation, write: CompletedOperation): string | undefined =>
   Object.keys(read.found ?? {}).find(
-    (group) => write.groups?.includes(group) && write.at <= read.at && (read.found?.[group] ?? 0) < write.at,
+    (group) =>
+      write.groups?.includes(group) &&
+      write.at <= read.at &&
+      ((read.found?.[group] ?? 0) < write.at || read.ended < write.began),
   );
 
 export const isExternallyConsistent = (events: readonly ClientEvent[]): boolean =>
@@ -80,11 +100,38 @@ export function readsSeeEarlierWrites(events: readonly ClientEvent[]): boolean {
   return !completed.some((read) => completed.some((write) => groupOfMissedWrite(read, write) !== undefined));
 }
 
-/** Whether the entry at this index overwrote a version that its transaction had not read. */
-export const isLostUpdate = (entries: readonly Entry[], index: number): boolean => {
-  const read = entries[index]?.read ?? null;
-  return read !== null && read !== (entries[index - 1]?.at ?? 0);
-};
+interface Replicas {
+  readonly states: Readonly<Record<string, Pick<SpannerReplica, "log" | "served" | "assigned">>>;
+}
+
+/** Finds two consecutive entries of a replica's log that satisfy the predicate. */
+function findAdjacentEntries({ states }: Replicas, matches: (first: Entry, second: Entry, group: string) => boolean) {
+  for (const [id, { log }] of Object.entries(states))
+    for (let index = 1; index < log.entries.length; index++) {
+      const [first, second, group] = [log.entries[index - 1], log.entries[index], groupOf(id)];
+      if (first && second && matches(first, second, group)) return { id, group, first, second };
+    }
+  return undefined;
+}
+
+/** Finds two timestamps that a group assigned out of order, even if the first transaction has since aborted. */
+export function findDecreasingEntries(run: Replicas) {
+  const logged = findAdjacentEntries(run, (first, second) => second.at <= first.at);
+  if (logged) return logged;
+  for (const [id, { assigned }] of Object.entries(run.states)) {
+    const [first, second] = assigned;
+    if (first && second) return { id, group: groupOf(id), first, second };
+  }
+  return undefined;
+}
+
+/** Finds a transaction that overwrote a version other than the one that it had been given. */
+export const findLostUpdate = (run: Replicas) =>
+  findAdjacentEntries(run, (first, second, group) =>
+    Object.entries(run.states).some(
+      ([id, { served }]) => groupOf(id) === group && second.id in served && served[second.id] !== first.id,
+    ),
+  );
 
 /** Whether the transaction that holds the first replica's lock is queued for the second's. */
 export const waitsFor = (

@@ -19,6 +19,8 @@ export interface Entry {
   readonly read: number | null;
 }
 
+type Stamp = Pick<Entry, "id" | "at">;
+
 /** The state that a group replicates with Paxos. Logs are ordered by ballot, then by version. */
 export interface Log {
   readonly ballot: number;
@@ -91,8 +93,13 @@ export interface SpannerReplica {
   /** The ballot whose leader this replica is trying to replace. Absent until it first tries. */
   readonly replacing?: number | null;
   readonly done: Readonly<Record<"writes" | "reads" | "bids" | "schemas" | "updates" | "extensions", number>>;
-  /** A history variable: the latest period, in true time, for which this replica may act as leader. */
+  // History variables.
+  /** The latest period, in true time, for which this replica may act as leader. */
   readonly led: LeasePeriod | null;
+  /** For each read-write transaction that has read the row here, the transaction whose version it got, if any. */
+  readonly served: Readonly<Record<string, string | null>>;
+  /** The last two timestamps that this replica has assigned if they are out of order, and otherwise the last. */
+  readonly assigned: readonly Stamp[];
 }
 
 export type Message =
@@ -149,7 +156,9 @@ export interface SpannerTypes {
   readonly request: Request;
   readonly rule: Rules;
   readonly settings: Settings;
-  readonly projection: Pick<SpannerReplica, "led" | "log" | "holder" | "queue"> & { readonly group: string };
+  readonly projection: Pick<SpannerReplica, "led" | "served" | "assigned" | "log" | "holder" | "queue"> & {
+    readonly group: string;
+  };
   readonly nodeSetting: "machines";
 }
 /** A handler's context: the current node, the run's setup, and effects such as `send` (`Context` in the lab kit). */
@@ -202,6 +211,8 @@ export function initialReplica(self: NodeId, config: Run<SpannerTypes>): Spanner
     waiting: [],
     done: { writes: 0, reads: 0, bids: 0, schemas: 0, updates: 0, extensions: 0 },
     led: null,
+    served: {},
+    assigned: [],
   };
 }
 

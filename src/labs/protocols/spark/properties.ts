@@ -24,10 +24,20 @@ function wrongResults(run: Cluster, seeds: number): readonly string[] {
 export const isResultCorrect = (run: Cluster): boolean =>
   (run.rules.deterministic ? [0] : [0, 1, 2, 3]).some((seeds) => wrongResults(run, seeds).length === 0);
 
+const hasFailed = ({ stateOf }: Cluster): boolean => stateOf("Driver").job === "failed";
+
+/** A driver that has crashed, or may give up on no more workers, never finds out whether it could have recovered. */
+function canDriverReact({ stateOf, down, settings }: Cluster): boolean {
+  const { losses, lost } = stateOf("Driver");
+  return !down.includes("Driver") && (losses < settings.losses || down.every((worker) => lost.includes(worker)));
+}
+
 export const invariants: Readonly<Record<string, Invariant<SparkTypes>>> = {
   survives: {
     title: "Losing a worker does not fail the job",
-    holds: (_, { stateOf }) => stateOf("Driver").job !== "failed",
+    exercised: ({ losses }) => losses > 0,
+    applies: (_, run) => hasFailed(run) || canDriverReact(run),
+    holds: (_, run) => !hasFailed(run),
     violated: (_, run) => {
       const [{ where, lost: givenUp }, partitions] = [run.stateOf("Driver"), classifyPartitions(run)];
       const worker = givenUp[0] ?? run.steps.findLast(({ kind }) => kind === "crash")?.node ?? "The worker";

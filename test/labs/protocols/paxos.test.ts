@@ -190,6 +190,26 @@ describe("§2.3: the basic protocol", () => {
     ]);
   });
 
+  it("holds a recorded decree against a later one, although a crash has wiped the ledger", () => {
+    const open = (id: string, decree: string, others: readonly string[]) => [
+      asks(id, decree),
+      ...others.flatMap((other) => [cue.deliver("NextBallot", id, other), cue.deliver("LastVote", other, id)]),
+    ];
+    const { world } = synod(
+      [
+        ...open("A", "α", ["B", "Γ"]),
+        cue.deliver("BeginBallot", "A", "B"),
+        cue.deliver("Voted", "B", "A"),
+        cue.crash("A"),
+        ...open("Δ", "β", ["Γ", "E"]),
+        cue.deliver("BeginBallot", "Δ", "Γ"),
+        cue.deliver("BeginBallot", "Δ", "E"),
+      ],
+      { priests: 5, off: ["ledger", "quorumVoted"] },
+    );
+    expect([chosenDecrees(world), recordedDecrees(world), agreementHolds(world)]).toEqual([["β"], [], false]);
+  });
+
   it("step 5: the president records the decree only when every member of the quorum has voted", () => {
     const answers = ["Γ", "E"].flatMap((id) => [cue.deliver("NextBallot", "A", id), cue.deliver("LastVote", id, "A")]);
     const votes = (id: string) => [cue.deliver("BeginBallot", "A", id), cue.deliver("Voted", id, "A")];

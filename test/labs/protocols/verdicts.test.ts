@@ -3,8 +3,12 @@ import { describe, expect, it } from "vitest";
 import { parseInjection } from "../../../src/cli/injection";
 import { playScenario } from "../../../src/cli/played-run";
 import { phraseToText } from "../../../src/kernel/phrase";
+import { startChallenge } from "../../../src/lab-kit/play/start";
+import { act, failureOf, settle } from "../../../src/lab-kit/play/turn";
+import type { Move } from "../../../src/lab-kit/public/contract";
 import type { SetupOverrides } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
+import { verdictsOf } from "../../../src/views/verdicts";
 import { scenarioOf, statesOf } from "../scenario-run";
 import { violatedIn } from "../scripted-run";
 
@@ -106,8 +110,91 @@ it.each<[string, string, SetupOverrides, string[], string[]]>([
     ["0:crash C", "1:Ask A to commit"],
     ["validity"],
   ],
+  [
+    "an entry that was on a majority, although its leader never heard so",
+    "raft/first-election",
+    { off: ["upToDate"], parameters: byHand },
+    [
+      "0:isolate S2",
+      stand(2, "S3"),
+      "6:Send the command x=1 to S3",
+      "9:crash S3",
+      "10:reconnect S2",
+      stand(12, "S2"),
+      stand(13, "S2"),
+    ],
+    ["leaderCompleteness"],
+  ],
+  [
+    "a payment that follows another transaction with the balance that it expects",
+    "zab/new-epoch",
+    { off: ["whole"], parameters: { elections: false } },
+    [
+      "14:isolate S1",
+      "16:Pay in €10 at S1",
+      "17:Pay in €20 at S1",
+      "18:Let S3 follow S2",
+      "25:Let S2 follow S3",
+      "32:Let S3 follow S2",
+      "39:Pay in €10 at S2",
+      "43:heal S1 S2",
+      "44:Let S2 follow S1",
+    ],
+    ["order"],
+  ],
+  [
+    "a request that is prepared after the replica has accepted another",
+    "pbft/two-stories",
+    { off: ["once"], parameters: { views: 0 } },
+    [
+      "1:Let R0 propose pay Bob to R3",
+      "2:Let R0 propose pay Ann to R2",
+      "3:Let R0 propose pay Bob to R2",
+      "10:crash R1",
+    ],
+    ["prepared"],
+  ],
+  [
+    "a longer chain that spends the coin twice",
+    "bitcoin/chain",
+    { off: ["unspent"] },
+    ["11:Spend the coin again on the same chain"],
+    ["once", "caughtUp"],
+  ],
+  ["a longer chain without proof-of-work", "bitcoin/no-work", {}, [], ["paid", "caughtUp"]],
 ])("reports %s", (_, name, overrides, after, violated) => {
   expect(violatedIn(play(name, overrides, after))).toEqual(violated);
+});
+
+it("qualifies B2 only where two quorums that pass a value can be disjoint", () => {
+  const caveatIn = (name: string) => verdictsOf(play(name, {}, [])).find(({ property }) => property === "B2")?.caveat;
+  expect(caveatIn("paxos/two-votes")).toContain("no server in common");
+  expect(caveatIn("paxos/one-leader")).toBeUndefined();
+});
+
+const write = (node: string, on: string): Move => ({ kind: "request", node, request: { type: "write", on } });
+
+it.each<[string, string, Move[], string]>([
+  ["zab", "behind", [{ kind: "restart", node: "S2" }], "none has missed a payment"],
+  [
+    "zab",
+    "longest",
+    [
+      { kind: "restart", node: "S2" },
+      { kind: "isolate", node: "S1" },
+    ],
+    "no history was longer",
+  ],
+  ["epaxos", "waiting", [write("A", "x"), write("C", "y")], "different keys"],
+  ["epaxos", "waiting", [write("A", "x"), write("C", "x")], "still under way"],
+  ["epaxos", "recovered", [write("A", "x"), { kind: "crash", node: "A" }], "committed before the crash"],
+])("explains a failed attempt at %s's challenge %s", (id, challenge, moves, reason) => {
+  let turn = startChallenge(findLab(id)!, challenge);
+  for (const move of moves) {
+    expect(failureOf(turn)).toBeUndefined();
+    turn = settle(act(turn, move));
+  }
+  expect(failureOf(turn)).toContain(reason);
 });
 
 it("lets EPaxos commit past a crashed neighbour without recovery", () => {

@@ -15,9 +15,9 @@ import {
 import { capitalisedNodeName, messageLabel, narration, nodeName } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
-import { findDoubleSpend, findLaggingNode, findReversal } from "./properties";
+import { findDoubleSpend, findInvalidBlock, findLaggingNode, findReversal } from "./properties";
 import { scenarios } from "./scenarios";
-import { describeDoubleSpend, describeLag, describeReversal } from "./violations";
+import { describeDoubleSpend, describeInvalidChain, describeLag, describeReversal } from "./violations";
 import { protocol, type Snapshot } from "../lab-kit";
 
 const attackersBlocks = ({ stateOf }: Snapshot<BitcoinTypes>) =>
@@ -154,8 +154,8 @@ export default protocol<BitcoinTypes>({
     },
     caughtUp: {
       title: "Every honest node follows the longest valid chain that it knows",
-      holds: (_, run) => !findLaggingNode(run),
-      violated: (_, view) => describeLag(view),
+      holds: (_, run) => !findInvalidBlock(run) && !findLaggingNode(run),
+      violated: (_, view) => describeInvalidChain(view) ?? describeLag(view),
     },
   },
   reachable: {

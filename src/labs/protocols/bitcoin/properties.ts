@@ -1,6 +1,6 @@
 // What must hold of the honest nodes' chains, and of the payment that the shop has accepted.
 import type { Snapshot } from "../lab-kit";
-import { type BitcoinTypes, chainTo, honestNodes, spendsIn } from "./chain";
+import { type BitcoinTypes, type Block, chainTo, honestNodes, spendsIn } from "./chain";
 
 type Nodes = Pick<Snapshot<BitcoinTypes>, "stateOf">;
 
@@ -19,10 +19,25 @@ export function findReversal({ stateOf }: Nodes): string | undefined {
 export const findDoubleSpend = ({ stateOf }: Nodes) =>
   honestNodes.find((node) => spendsIn(stateOf(node).chain).length > 1);
 
+/** Returns a chain's first block that lacks proof-of-work (§4) or spends the coin a second time (§5). */
+const firstInvalid = (chain: readonly Block[]): Block | undefined =>
+  chain.find(({ hasWork }, at) => !hasWork || spendsIn(chain.slice(0, at + 1)).length > 1);
+
+export function findInvalidBlock({ stateOf }: Nodes) {
+  for (const node of honestNodes) {
+    const block = firstInvalid(stateOf(node).chain);
+    if (block) return { node, block };
+  }
+  return undefined;
+}
+
 export function findLaggingNode({ stateOf }: Nodes) {
   for (const node of honestNodes) {
     const { chain, blocks } = stateOf(node);
-    const longer = blocks.findLast(({ id, height }) => height > chain.length && chainTo(id, blocks));
+    const longer = blocks.findLast(({ id, height }) => {
+      const other = height > chain.length && chainTo(id, blocks);
+      return other && !firstInvalid(other);
+    });
     if (longer) return { node, chain, longer };
   }
   return undefined;

@@ -3,7 +3,7 @@ import type { Violation, ViolationReport } from "../lab-kit";
 import { type BitcoinTypes, genesis, spendsIn, tipOf } from "./chain";
 import { capitalisedNodeName } from "./narration";
 import { blockMarks } from "./picture";
-import { findDoubleSpend, findLaggingNode, findReversal } from "./properties";
+import { findDoubleSpend, findInvalidBlock, findLaggingNode, findReversal } from "./properties";
 
 type View = Violation<BitcoinTypes>;
 
@@ -35,6 +35,18 @@ export function describeDoubleSpend(view: View): ViolationReport {
       view.stateOf(node).chain.flatMap(({ id, pays }) => (pays ? id : [])),
       view,
     ),
+  };
+}
+
+export function describeInvalidChain(view: View): ViolationReport | undefined {
+  const found = findInvalidBlock(view);
+  if (!found) return undefined;
+  const { node, block } = found;
+  const flaw = block.hasWork ? "spends the coin a second time" : "has no proof-of-work";
+  return {
+    sentence: `${capitalisedNodeName(node)} follows an invalid chain, in which ${block.id} ${flaw}.`,
+    callout: { title: "An invalid chain is accepted", text: `${block.id} ${flaw}.` },
+    on: blockMarks([block.id], view),
   };
 }
 

@@ -126,7 +126,7 @@ export default protocol<ChordTypes>({
   historyVariables: { isFounder: (past, { kind, after }) => (past || kind === "start") && after.joined },
   invariants: {
     successor: {
-      title: "Every node has a successor that can answer",
+      title: "Every member has a successor that has joined and not crashed",
       holds: (_, { states }) => strandedNodes(states).length === 0,
       violated: (_, view) => reportStranded(view),
     },

@@ -341,8 +341,8 @@ export const scenarios: Readonly<Record<string, Scenario<ChordTypes>>> = {
         when: (after) => after.stateOf("N8").successors[0] === "N8",
       },
       split: {
-        title: "N14 and N32 form a separate ring",
-        when: (after) => after.down.length === 3 && pointsTo(after, "N14", "N32"),
+        title: "N14 gives up on N21, and stays in a separate ring with N32",
+        when: ({ down, stateOf }) => down.length === 3 && stateOf("N14").successors[0] === "N32",
       },
     },
     claim:

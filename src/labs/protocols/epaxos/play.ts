@@ -1,7 +1,34 @@
 // The free play and challenges of EPaxos.
-import type { FreePlay } from "../lab-kit";
+import type { FreePlay, PlayView } from "../lab-kit";
 import { blockedAt, writeAt } from "./situation";
-import { type EPaxos, leaderOf } from "./state";
+import { type EPaxos, leaderOf, titleOf } from "./state";
+
+/** Returns the commands committed since the user took over, each with the step that announced it. */
+const commitsIn = ({ played }: PlayView<EPaxos>) =>
+  played.flatMap(({ index, sent }) => {
+    const commit = sent.find(({ message }) => message.type === "Commit")?.message;
+    return commit?.type === "Commit" ? { ...commit, index } : [];
+  });
+
+function explainNoWait(view: PlayView<EPaxos>): string | undefined {
+  const keys = view.played.flatMap(({ request }) => (request?.type === "write" ? request.on : []));
+  if (!view.isAtRest || keys.length < 2 || commitsIn(view).length < keys.length) return undefined;
+  return new Set(keys).size === keys.length
+    ? "The writes were to different keys, so none depends on another."
+    : "Each write's dependencies were committed before it was. Start the second write while the first is still under way.";
+}
+
+function explainNoRecovery(view: PlayView<EPaxos>): string | undefined {
+  const crash = view.played.findLast(({ kind }) => kind === "crash");
+  if (!view.isAtRest || crash?.node === undefined) return undefined;
+  const latest = `${crash.node}${view.stateOf(crash.node).asked.length}`;
+  const commit = commitsIn(view).find(({ name }) => name === latest);
+  if (commit?.on === null)
+    return `Nobody in the recovering majority had seen ${titleOf(latest)}, so it was replaced by a no-op.`;
+  return commit && commit.index < crash.index
+    ? `${titleOf(latest)} was committed before the crash, so there was nothing to recover. Crash the replica sooner.`
+    : undefined;
+}
 
 export const play: FreePlay<EPaxos> = {
   values: { commands: 99, ballotMax: 9999 },
@@ -14,6 +41,7 @@ export const play: FreePlay<EPaxos> = {
       lesson: "A commit fixes only a write's dependencies, from which each replica then works out the order.",
       from: "no-leader#0",
       reached: (view) => view.nodes.some((id) => blockedAt(id, view) !== undefined),
+      failed: explainNoWait,
       showMe: [writeAt("A"), () => writeAt("C")],
     },
     recovered: {
@@ -27,6 +55,7 @@ export const play: FreePlay<EPaxos> = {
             ({ message }) => message.type === "Commit" && message.on !== null && down.includes(leaderOf(message.name)),
           ),
         ),
+      failed: explainNoRecovery,
       showMe: [writeAt("A"), () => ({ kind: "crash", node: "A" }), writeAt("C")],
     },
   },

@@ -1,6 +1,6 @@
 // The global view of a run: its ballots, their voters, the chosen decrees, and conditions B1 to B3. All of it is
 // derived from each priest's chronicle, a history variable.
-import type { NodeId, World } from "../lab-kit";
+import type { HistoryVariables, NodeId, World } from "../lab-kit";
 import type { BegunBallot, Decree, Priest, PriestView, Synod, Vote } from "./state";
 
 export interface Ballot extends Omit<BegunBallot, "ballot"> {
@@ -9,10 +9,18 @@ export interface Ballot extends Omit<BegunBallot, "ballot"> {
   readonly voters: readonly NodeId[];
 }
 
-export const projectPriest = ({ ledger, chronicle }: Priest, id: NodeId): PriestView => ({
+export const historyVariables: HistoryVariables<Synod> = {
+  erased: (past, { before, after }) => {
+    const { outcome } = before.ledger;
+    return outcome === null || outcome === after.ledger.outcome || past.includes(outcome) ? past : [...past, outcome];
+  },
+};
+
+export const projectPriest = ({ ledger, chronicle, erased }: Priest, id: NodeId): PriestView => ({
   id,
   outcome: ledger.outcome,
   chronicle,
+  erased,
 });
 
 export const priestViews = ({ states }: Pick<World<Synod>, "states">): readonly PriestView[] =>
@@ -63,20 +71,28 @@ export function recordedDecrees(priests: readonly PriestView[]): readonly Decree
   return [...new Set(priests.map(({ outcome }) => outcome).filter((decree) => decree !== null))].sort();
 }
 
+/** Returns the distinct decrees that have ever been in a ledger, including one that a crash has since wiped. */
+export function everRecorded(priests: readonly PriestView[]): readonly Decree[] {
+  const recorded = recordedDecrees(priests);
+  return priests.every(({ erased }) => erased.length === 0)
+    ? recorded
+    : [...new Set([...recorded, ...priests.flatMap(({ erased }) => erased)])].sort();
+}
+
 /** Consistency (§2.1): at most one decree is chosen or recorded. */
 export const agreementHolds = (priests: readonly PriestView[]): boolean =>
-  new Set([...chosenDecrees(priests), ...recordedDecrees(priests)]).size <= 1;
+  new Set([...chosenDecrees(priests), ...everRecorded(priests)]).size <= 1;
 
 /** Every recorded decree was chosen. */
 export function areRecordedDecreesChosen(priests: readonly PriestView[]): boolean {
   const winners = chosenDecrees(priests);
-  return recordedDecrees(priests).every((decree) => winners.includes(decree));
+  return everRecorded(priests).every((decree) => winners.includes(decree));
 }
 
 /** Every chosen or recorded decree was requested. */
 export function validityHolds(priests: readonly PriestView[]): boolean {
   const requestedDecrees = new Set(priests.flatMap(({ chronicle }) => chronicle.asked));
-  return [...chosenDecrees(priests), ...recordedDecrees(priests)].every((decree) => requestedDecrees.has(decree));
+  return [...chosenDecrees(priests), ...everRecorded(priests)].every((decree) => requestedDecrees.has(decree));
 }
 
 /** B1 (§2.1): each ballot has its own number. */

@@ -2,6 +2,7 @@
 import { listPhrase, type NodeId, nodeRef, phrase, type Phrase, ruleRef } from "../lab-kit";
 import {
   client,
+  type Config,
   type Here,
   isSigned,
   type Message,
@@ -27,6 +28,7 @@ export const initialReplica: Replica = {
   reports: [],
   certificates: [],
   executions: [],
+  displaced: [],
 };
 
 /** Skips the Byzantine replica, which is assumed to know everything. */
@@ -40,8 +42,11 @@ export function startViewTimer({ view, executed }: Replica, here: Here): void {
 }
 
 /** The replicas that have voted for the accepted request. The Byzantine replica votes for whatever was accepted. */
-function supporters({ view, accepted, votes }: Replica, type: Vote["type"], here: Here): readonly NodeId[] {
-  const { nodes, self, settings } = here;
+export function supporters(
+  { view, accepted, votes }: Replica,
+  type: Vote["type"],
+  { nodes, self, settings }: Config & { readonly self: NodeId },
+): readonly NodeId[] {
   const hasVoted = (id: NodeId): boolean =>
     votes.some((vote) => vote.from === id && vote.type === type && vote.view === view && vote.operation === accepted);
   // The primary sends no prepare: its pre-prepare counts instead.

@@ -1,5 +1,5 @@
 // PBFT's safety properties (§4.2, §4.5.1). A replica keeps only its latest certificate, so they read history variables.
-import type { Definition, HistoryVariables } from "../lab-kit";
+import type { Definition, HistoryVariables, LocalStep } from "../lab-kit";
 import {
   describeConflictingPrepares,
   describeDivergence,
@@ -7,17 +7,41 @@ import {
   describeWrongResult,
   hasWrongResult,
 } from "./explanations";
-import { clientRequest, type PbftNode, type PbftTypes, type Replica } from "./state";
+import { supporters } from "./normal-case";
+import { clientRequest, type Operation, type PbftNode, type PbftTypes, quorumSize, type Replica } from "./state";
 
 export const correctReplicas = (all: readonly PbftNode[]): readonly Replica[] =>
   all.flatMap((node) => (node.role === "replica" ? [node] : []));
 
+function displacedAfter({ before, after }: LocalStep<PbftTypes>): readonly Operation[] {
+  if (before.role !== "replica" || after.role !== "replica") return [];
+  const { displaced, accepted, view } = before;
+  if (view !== after.view) return displaced.length === 0 ? displaced : [];
+  return accepted === null || accepted === after.accepted
+    ? displaced
+    : [...displaced.filter((one) => one !== after.accepted), accepted];
+}
+
+/** §4.2: a request is prepared once the log has its pre-prepare and 2f prepares, even if the replica has moved on. */
+function preparedAfter(step: LocalStep<PbftTypes>): Replica["certificates"] {
+  const { after } = step;
+  if (after.role !== "replica") return [];
+  const overlooked = displacedAfter(step)
+    .filter((accepted) => supporters({ ...after, accepted }, "Prepare", step).length >= quorumSize(step))
+    .map((operation) => ({ view: after.view, operation }));
+  return after.prepared
+    ? [...overlooked, { view: after.prepared.view, operation: after.prepared.operation }]
+    : overlooked;
+}
+
 export const historyVariables: HistoryVariables<PbftTypes> = {
-  certificates: (past, { after }) => {
-    if (after.role !== "replica" || after.prepared === null) return past;
-    const { view, operation } = after.prepared;
-    return past.some((one) => one.view === view && one.operation === operation) ? past : [...past, { view, operation }];
-  },
+  displaced: (_, step) => displacedAfter(step),
+  certificates: (past, step) =>
+    preparedAfter(step).reduce(
+      (all, fresh) =>
+        all.some(({ view, operation }) => view === fresh.view && operation === fresh.operation) ? all : [...all, fresh],
+      past,
+    ),
   executions: (past, { after }) =>
     after.role !== "replica" || after.executed === null || past.includes(after.executed)
       ? past

@@ -50,6 +50,8 @@ export interface Replica {
   /** History variables: every request that the replica has prepared, and every one that it has executed. */
   readonly certificates: readonly Omit<PreparedCertificate, "proof">[];
   readonly executions: readonly Operation[];
+  /** A history variable: the other requests that it has accepted in this view, before `accepted`. */
+  readonly displaced: readonly Operation[];
 }
 
 /** A pre-prepare from a Byzantine primary. */

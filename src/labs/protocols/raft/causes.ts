@@ -18,7 +18,7 @@ const lostAcknowledgedEntries =
         const deleted = before?.log.slice(after?.log.length) ?? [];
         return deleted.length === 0
           ? []
-          : phrase`${nodeRef(id)} acknowledged ${entriesPhrase(deleted)}, and the leader counted that replica towards a majority. Then a delayed ${trigger} made ${nodeRef(id)} truncate its log, so a server without the committed entry could win the election.`;
+          : phrase`${nodeRef(id)} acknowledged ${entriesPhrase(deleted)} as part of a majority. Then a delayed ${trigger} made ${nodeRef(id)} truncate its log, so a server without the committed entry could win the election.`;
       })
       .findLast(({ length }) => length > 0) ?? [];
 

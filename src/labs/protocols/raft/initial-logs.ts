@@ -66,6 +66,7 @@ export function newServer(self: NodeId, config: Config): Server {
     asked: 0,
     reigns: [],
     commits: [],
+    replicas: [],
     retracted: null,
     ...(position === 0 && { recordsInitialWrites: true }),
   };

@@ -11,10 +11,11 @@ export const isMember = (id: NodeId, server: HasLog, config: Config): boolean =>
   configurationOf(server, config).some((members) => members.includes(id));
 
 /** During joint consensus, a quorum needs a majority of both the old and the new members. */
+export const isQuorumOf = (ids: readonly NodeId[], configuration: Configuration): boolean =>
+  configuration.every((members) => 2 * members.filter((id) => ids.includes(id)).length > members.length);
+
 export const isQuorum = (ids: readonly NodeId[], server: HasLog, config: Config): boolean =>
-  configurationOf(server, config).every(
-    (members) => 2 * members.filter((id) => ids.includes(id)).length > members.length,
-  );
+  isQuorumOf(ids, configurationOf(server, config));
 
 export const hasUncommittedConfiguration = ({ log, executed }: Server): boolean =>
   log.findLastIndex(({ members }) => members !== undefined) >= executed.length;

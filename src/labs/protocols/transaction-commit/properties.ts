@@ -37,7 +37,7 @@ export const historyVariables: HistoryVariables<CommitTypes> = {
 
 export const invariants: Definition<CommitTypes>["invariants"] = {
   agreement: {
-    title: "No server commits what another aborts",
+    title: "No participant commits what another aborts",
     holds: (all) => !all.some(hasBeen("committed")) || !all.some(hasBeen("aborted")),
     violated: (_, view) => {
       const [committed, aborted] = [serversThat(view, hasBeen("committed")), serversThat(view, hasBeen("aborted"))];
@@ -53,7 +53,7 @@ export const invariants: Definition<CommitTypes>["invariants"] = {
     },
   },
   validity: {
-    title: "No server commits unless every server has prepared",
+    title: "No participant commits unless every participant has prepared",
     holds: (all) => !all.some(hasBeen("committed")) || all.every(hasBeen("prepared")),
     violated: (_, view) => {
       const committed = serversThat(view, hasBeen("committed"));
@@ -69,7 +69,7 @@ export const invariants: Definition<CommitTypes>["invariants"] = {
     },
   },
   stability: {
-    title: "Stability: a server that has committed or aborted stays that way",
+    title: "Stability: a participant that has committed or aborted stays that way",
     holds: (all) => !all.some(hasReverted),
     violated: (_, world) =>
       phrase`${nodeRef(serversThat(world, hasReverted)[0] ?? "")} went back on the transaction's outcome.`,

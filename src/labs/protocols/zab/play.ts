@@ -144,6 +144,13 @@ function leadership(view: ZabView): Outlook<Request> {
       };
 }
 
+/** Whether the run has come to rest with the same history at every server. */
+const haveConverged = ({ isAtRest, nodes, stateOf }: ZabView): boolean =>
+  isAtRest && nodes.every((a) => nodes.every((b) => !stateOf(a).history.some((one) => lacks(stateOf(b).history, one))));
+
+const beginsEpoch = ({ node = "", before, states }: Step<ZabTypes>): boolean =>
+  before[node]?.leads?.phase === 2 && states[node]?.leads?.phase === 3;
+
 export const play: FreePlay<ZabTypes> = {
   requests: (node, { nodes, rules, settings, stateOf }) => [
     ...(canPropose(stateOf(node), { nodes, rules, settings: { ...settings, payments: Infinity } })
@@ -164,6 +171,10 @@ export const play: FreePlay<ZabTypes> = {
           .filter(({ message }) => message?.type === "ACK-E")
           .map(historyChange)
           .some(([before, after]) => after.some((one) => lacks(before, one))),
+      failed: (view) =>
+        haveConverged(view) && view.played.some(({ message }) => message?.type === "COMMIT-LD")
+          ? "Every server has the same history, so none has missed a payment. Pay while S2 is down, and restart it only once the leader has crashed."
+          : undefined,
       showMe: [(view) => payAt("S1", view), { kind: "crash", node: "S1" }, () => ({ kind: "restart", node: "S2" })],
     },
     longest: {
@@ -175,6 +186,10 @@ export const play: FreePlay<ZabTypes> = {
           .slice(-1)
           .map(historyChange)
           .some(([before, after]) => after.length < before.length),
+      failed: (view) =>
+        haveConverged(view) && view.played.some(beginsEpoch)
+          ? "A new epoch has begun, but no history was longer than the new leader's. Pay at the old leader while it is cut off."
+          : undefined,
       showMe: [
         { kind: "isolate", node: "S1" },
         (view) => payAt("S1", view),

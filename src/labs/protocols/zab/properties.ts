@@ -14,6 +14,7 @@ import {
   balanceBefore,
   euros,
   eurosRef,
+  formatZxid,
   hasSameZxid,
   type History,
   initialBalance,
@@ -29,7 +30,12 @@ export const historyVariables: HistoryVariables<ZabTypes> = {
     before.leads?.phase === 1 && after.leads?.phase === 2
       ? [...past, { epoch: after.leads.epoch, history: after.history }]
       : past,
-  proposals: (past, { request, after }) => (request?.type === "pay" ? [...past, ...after.history.slice(-1)] : past),
+  proposals: (past, { request, before, after }) => {
+    const transaction = after.history.at(-1);
+    if (request?.type !== "pay" || !transaction) return past;
+    const basis = before.history.findLast(({ epoch }) => epoch === transaction.epoch) ?? before.delivered.at(-1);
+    return [...past, { transaction, basis: basis ?? null }];
+  },
   deliveries: (past, { before, after }) => {
     const fresh = after.delivered.filter((one, at) => !hasSameZxid(one, before.delivered[at]));
     return fresh.length === 0
@@ -39,8 +45,10 @@ export const historyVariables: HistoryVariables<ZabTypes> = {
 };
 
 const deliveredBy = ({ deliveries }: Server): History => deliveries.map(({ transaction }) => transaction);
+const isSame = (a: Transaction | null, b: Transaction | null): boolean =>
+  a && b ? hasSameZxid(a, b) && a.balance === b.balance : a === b;
 const indexIn = (history: History, transaction: Transaction): number =>
-  history.findIndex((one) => hasSameZxid(one, transaction) && one.balance === transaction.balance);
+  history.findIndex((one) => isSame(one, transaction));
 
 /** Finds a delivered transaction that the initial history of a later epoch lacks. */
 export function lostAt({ states }: Servers): { readonly leader: NodeId; readonly lost: Transaction } | undefined {
@@ -53,13 +61,17 @@ export function lostAt({ states }: Servers): { readonly leader: NodeId; readonly
   return undefined;
 }
 
-/** Finds a delivered balance that was not computed from the one before it. */
+/** Finds a delivered transaction that was not computed from the one before it. Balances alone can coincide. */
 export function findBrokenLink({ states }: Servers) {
+  const proposed = Object.values(states).flatMap(({ proposals }) => proposals);
   for (const [node, server] of Object.entries(states)) {
-    let before = initialBalance;
+    let previous: Transaction | null = null;
     for (const wrong of deliveredBy(server)) {
+      const before = previous?.balance ?? initialBalance;
+      const basis = proposed.find(({ transaction }) => isSame(transaction, wrong))?.basis ?? null;
       if (balanceBefore(wrong) !== before) return { node, before, wrong };
-      before = wrong.balance;
+      if (basis && previous && !isSame(basis, previous)) return { node, before, wrong, lookAlike: { basis, previous } };
+      previous = wrong;
     }
   }
   return undefined;
@@ -91,7 +103,7 @@ const findReordering = (world: Servers) =>
   });
 
 function findInvented({ states }: Servers) {
-  const proposed = Object.values(states).flatMap(({ proposals }) => proposals);
+  const proposed = Object.values(states).flatMap(({ proposals }) => proposals.map(({ transaction }) => transaction));
   for (const [node, server] of Object.entries(states)) {
     const invented = deliveredBy(server).find((one) => indexIn(proposed, one) < 0);
     if (invented) return { node, invented };
@@ -126,14 +138,24 @@ export const invariants: Definition<ZabTypes>["invariants"] = {
   order: invariant(
     "Primary order: each balance is computed from the one before",
     findBrokenLink,
-    ({ node, before, wrong }) => ({
-      sentence: phrase`A payment is lost: ${nodeRef(node)} replaced the balance ${eurosRef(before)} with ${eurosRef(wrong.balance)}, which was computed from ${eurosRef(balanceBefore(wrong))}.`,
-      callout: {
-        title: "A payment is overwritten",
-        text: `${euros(wrong.balance)} was computed from ${euros(balanceBefore(wrong))}, not ${euros(before)}.`,
-      },
-      on: [node],
-    }),
+    ({ node, before, wrong, lookAlike }) =>
+      lookAlike
+        ? {
+            sentence: phrase`${nodeRef(node)} delivered transaction ${formatZxid(wrong)} after ${formatZxid(lookAlike.previous)}, although it was computed from ${formatZxid(lookAlike.basis)}.`,
+            callout: {
+              title: "A payment follows the wrong transaction",
+              text: `Only by chance do both have the balance ${euros(before)}.`,
+            },
+            on: [node],
+          }
+        : {
+            sentence: phrase`A payment is lost: ${nodeRef(node)} replaced the balance ${eurosRef(before)} with ${eurosRef(wrong.balance)}, which was computed from ${eurosRef(balanceBefore(wrong))}.`,
+            callout: {
+              title: "A payment is overwritten",
+              text: `${euros(wrong.balance)} was computed from ${euros(balanceBefore(wrong))}, not ${euros(before)}.`,
+            },
+            on: [node],
+          },
   ),
   agreement: invariant(
     "Agreement: of any two servers, one has delivered everything that the other has",

@@ -32,6 +32,12 @@ export interface Leadership {
   readonly followers: readonly Follower[];
 }
 
+/** A proposed transaction, and the one whose balance the leader added the payment to. */
+export interface Proposal {
+  readonly transaction: Transaction;
+  readonly basis: Transaction | null;
+}
+
 export interface Server {
   /** f.p: the last epoch that it has promised to follow. */
   readonly promised: number;
@@ -47,7 +53,7 @@ export interface Server {
   readonly monitor?: Monitor;
   /** History variables: the epochs that it has begun as leader, with their initial histories, and its proposals. */
   readonly epochs: readonly { readonly epoch: number; readonly history: History }[];
-  readonly proposals: History;
+  readonly proposals: readonly Proposal[];
   /** A history variable: each transaction delivered, and the epoch that the server was in at the time. */
   readonly deliveries: readonly { readonly transaction: Transaction; readonly epoch: number }[];
 }
@@ -143,7 +149,7 @@ export function newServer(self: NodeId, { nodes, settings }: Config): Server {
     leads: null,
     choices: 0,
     epochs: [],
-    proposals: history,
+    proposals: history.map((transaction, index) => ({ transaction, basis: history[index - 1] ?? null })),
     deliveries: delivered.map((transaction) => ({ transaction, epoch })),
   };
 }

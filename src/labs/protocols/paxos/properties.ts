@@ -1,0 +1,53 @@
+// The Synod's invariants: consistency, and the three conditions from which §2.1 proves it.
+import type { Definition } from "../lab-kit";
+import { agreementHolds, areRecordedDecreesChosen, b1Holds, b2Holds, b3Holds, validityHolds } from "./ballots";
+import type { Synod } from "./state";
+import {
+  describeDisjointQuorums,
+  describeDuplicateBallot,
+  describeEarlyRecord,
+  describeIgnoredVote,
+  describeTwoDecrees,
+  describeUnrequestedDecree,
+  withEvidence,
+} from "./violations";
+
+export const invariants: Definition<Synod>["invariants"] = {
+  agreement: {
+    title: "Agreement: at most one value is chosen or recorded",
+    holds: agreementHolds,
+    violated: withEvidence("agreement", describeTwoDecrees),
+  },
+  written: {
+    title: "A ledger records only values with a quorum's votes",
+    holds: areRecordedDecreesChosen,
+    violated: withEvidence("written", describeEarlyRecord),
+  },
+  validity: {
+    title: "Validity: only a requested value is chosen",
+    holds: validityHolds,
+    violated: describeUnrequestedDecree,
+  },
+  B1: {
+    title: "B1: every ballot that is put to a vote has a unique number",
+    lemma: true,
+    holds: b1Holds,
+    violated: describeDuplicateBallot,
+  },
+  B2: {
+    title: "B2: the quorums of any two ballots have a server in common",
+    lemma: true,
+    holds: b2Holds,
+    caveat: ({ quorums }) =>
+      quorums === "flexible" || quorums === "grid"
+        ? "With these quorums, B2 means only that every quorum that opens a ballot overlaps every quorum that can pass a value. Two quorums of the same kind may have no server in common."
+        : undefined,
+    violated: describeDisjointQuorums,
+  },
+  B3: {
+    title: "B3: every ballot adopts the latest earlier vote of its quorum",
+    lemma: true,
+    holds: b3Holds,
+    violated: withEvidence("B3", describeIgnoredVote),
+  },
+};

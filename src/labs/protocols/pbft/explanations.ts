@@ -103,7 +103,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<PbftTypes>) => 
       : phrase`The Byzantine primary, ${nodeRef(liar)}, proposed ${operationPhrase("x")} to ${nodeList(x)} and ${operationPhrase("y")} to ${nodeList(y)}, and voted for both. The two quorums had only the faulty replica in common.`;
   },
   once: (run) => {
-    const both = run.missed.at(-1)?.node;
+    const [both = run.missed.at(-1)?.node] =
+      replicasIn(run).find(([, { certificates }]) => certificates.length > 1) ?? [];
     return both === undefined
       ? []
       : phrase`The Byzantine primary, ${nodeRef(liarIn(run))}, proposed two requests for the same sequence number, and ${nodeRef(both)} accepted both. Each request therefore gathered a quorum, and the replicas can go on to execute different ones.`;

@@ -52,11 +52,13 @@ function requestPhrase({ self: id, before, after }: ReplicaStep): Phrase {
 }
 
 function votePhrase(step: ReplicaStep, { type, view, operation }: Of<"Prepare" | "Commit">): Phrase {
-  const { before } = step;
+  const { before, after } = step;
   const [self, vote] = [nodeRef(step.self), phrase`${nodeRef(step.from)}'s ${voteName[type]}`];
   if (view < before.view) return phrase`${self} has left view ${view}, so it ignores ${vote}.`;
   if (view > before.view || before.accepted === null)
     return phrase`${self} logs ${vote} for ${operationPhrase(operation)}, but has not been sent that proposal.`;
+  if (operation !== before.accepted && after.certificates.length > before.certificates.length)
+    return phrase`${self} logs ${vote} for ${operationPhrase(operation)}, which it accepted earlier. That request now has enough votes: it is prepared.`;
   if (operation !== before.accepted)
     return phrase`${self} cannot count ${vote} for ${operationPhrase(operation)}, because it has accepted ${operationPhrase(before.accepted)}.`;
   const isSurplus =

@@ -33,7 +33,7 @@ export interface Leadership {
 }
 
 /** A proposed transaction, and the one whose balance the leader added the payment to. */
-export interface Proposal {
+interface Proposal {
   readonly transaction: Transaction;
   readonly basis: Transaction | null;
 }

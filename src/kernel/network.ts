@@ -113,8 +113,10 @@ export interface NetworkProperty<S, M> extends Property<World<S, M>> {
   isExercised?(): boolean;
   /** If the invariant holds only because of this model's settings, says why. */
   caveat?(): string | undefined;
-  /** False in a world that the invariant makes no claim about. `holds` is true there. */
+  /** False in a world that the invariant makes no claim about. Unless it checks the history, `holds` is true there. */
   applies?(world: World<S, M>): boolean;
+  /** Says why `applies` can be false. */
+  readonly exemption?: string;
   /** True if the check of this world's client history gave up. `holds` is true there. */
   isUndecided?(world: World<S, M>): boolean;
 }

@@ -2,7 +2,7 @@
 import { getOrInsert } from "../base/maps";
 import type { NetworkProperty } from "../kernel/network";
 import type { PropertyVerdict, Recording } from "../kernel/recording";
-import type { World } from "../kernel/world";
+import { isRunning, type World } from "../kernel/world";
 
 /** An invariant is "unchecked" if it was not violated but says nothing about this run, or about the rest of it. */
 export type VerdictStatus = "holds" | "violated" | "unchecked" | "reached" | "unreached";
@@ -18,6 +18,8 @@ export interface RunVerdict {
 }
 
 const undecidedCaveat = "This history cannot be decided: it is too long, or several writes have the same value.";
+const stuckCaveat =
+  "This is false now, but it is judged only in a quiet network, and a message is waiting for a stopped node.";
 
 type JudgedRun<S, M> = Pick<Recording<S, M, unknown>, "model" | "worlds">;
 
@@ -45,9 +47,31 @@ export function verdictsAt<S, M>(
     const last = worlds.at(-1);
     if (last && property.isUndecided?.(last)) return { ...verdict, status: "unchecked", caveat: undecidedCaveat };
     const exempt = soFar(firstExemptState(property, worlds));
-    if (exempt === undefined) return { ...verdict, status: "holds", caveat };
-    return { ...verdict, status: "unchecked", step: exempt === 0 ? undefined : exempt, caveat };
+    if (exempt !== undefined) {
+      const since = exempt === 0 ? undefined : exempt;
+      return { ...verdict, status: "unchecked", step: since, caveat: property.exemption ?? caveat };
+    }
+    const stuck = stuckSince(property, worlds, steps);
+    if (stuck === undefined) return { ...verdict, status: "holds", caveat };
+    return { ...verdict, status: "unchecked", step: stuck, caveat: stuckCaveat };
   });
+}
+
+const hasStuckMessage = <S, M>(world: World<S, M>): boolean => world.packets.some(({ to }) => !isRunning(world, to));
+
+/**
+ * An invariant about quiet states is not evaluated while a message waits for a stopped node. If it would be false,
+ * returns the number of steps since which messages have been waiting.
+ */
+function stuckSince<S, M>(
+  property: NetworkProperty<S, M>,
+  worlds: readonly World<S, M>[],
+  steps: number,
+): number | undefined {
+  const world = worlds[steps];
+  if (!property.nodeViews?.atRest || !world || !hasStuckMessage(world)) return undefined;
+  if (property.holds({ ...world, packets: [] })) return undefined;
+  return worlds.findLastIndex((earlier, step) => step < steps && !hasStuckMessage(earlier)) + 1;
 }
 
 /** For each run's worlds and each property, the number of leading worlds in which it is known to apply. */

@@ -32,6 +32,7 @@ export function withHistoryVariables(
     before,
     after,
     sent: [],
+    timerCalls: [],
     recorded: [],
     cited: [],
   });
@@ -49,6 +50,7 @@ export function withHistoryVariables(
         before,
         after,
         sent: effects.filter((effect) => effect.type === "send"),
+        timerCalls: effects.filter((effect) => effect.type === "setTimer" || effect.type === "clearTimer"),
         recorded: clientEventsOf(result),
         cited: effects.flatMap((effect) => (effect.type === "explain" ? (effect.rule ?? []) : [])),
         time: timeOf(now, trueTime),
@@ -89,6 +91,7 @@ function recorder({ historyVariables = {}, sets }: AnyDefinition, calls: CallGua
 
 const timeOf = (now: number, { at, rate }: TrueTime = { at: now, rate: 1 }): StepTime => ({
   at,
+  clock: now,
   whenClockReads: (reading) => (rate === 1 && at === now ? reading : at + (reading - now) / rate),
 });
 

@@ -139,8 +139,7 @@ function invariantOf(
   propertyOf: (claim: Goal<AnyTypes> | HistoryInvariant<AnyTypes>) => (run: AnyConfig) => AnyProperty,
   calls: CallGuard,
 ): (run: AnyConfig) => AnyProperty {
-  const { title, exercised, caveat, lemma } = claim;
-  const applies = "history" in claim ? undefined : claim.applies;
+  const { title, exercised, caveat, lemma, applies, exemption } = claim;
   const build = propertyOf(
     applies && "holds" in claim
       ? { ...claim, holds: (states, run) => !applies(states, run) || claim.holds(states, run) }
@@ -156,6 +155,7 @@ function invariantOf(
     ...(lemma && { isLemma: true }),
     ...(exercised && { isExercised: () => callWithFallback(calls, () => exercised(run.settings, run), true) }),
     ...(caveat && { caveat: () => callWithFallback(calls, () => caveat(run.settings, run), undefined) }),
+    ...(exemption !== undefined && { exemption }),
     ...(buildScope && { applies: buildScope(run).holds }),
   });
 }

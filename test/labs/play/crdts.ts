@@ -18,7 +18,7 @@ export const claims: readonly Claim<CrdtTypes>[] = [
   ],
   [/balance of −(\d+)/, (facts, debt) => made(facts, "lower") - made(facts, "raise") === Number(debt)],
   [
-    /but disagree|no longer adds up/,
+    /but disagree|has not counted every update/,
     ({ rules, settings }) => settings.type === "ordinary" || Object.values(rules).includes(false),
     { seed: 13 },
   ],

@@ -14,6 +14,7 @@ import {
 } from "../lab-kit";
 import { valueName } from "./hosts";
 import { valueMark } from "./picture";
+import { findUnsharedEntry, unguardedPeer } from "./properties";
 import { type AntiEntropyTypes, isNewerEntry, keyName, type Rules } from "./replica";
 
 type AntiEntropyWorld = World<AntiEntropyTypes>;
@@ -21,21 +22,8 @@ type AntiEntropyWorld = World<AntiEntropyTypes>;
 const entryPhrase = (entry: { readonly value: string } | undefined): Phrase =>
   entry ? phrase`“${valueRef(valueName(entry.value), entry.value)}”` : phrase`nothing`;
 
-/** Returns an entry that an initiator listed in its last session but that its peer still lacks. */
-function unsharedEntry({ states }: AntiEntropyWorld) {
-  const nodes = Object.keys(states);
-  for (const [caller, state] of Object.entries(states)) {
-    const { shared } = state.seen;
-    for (const [key, offered] of Object.entries(shared?.entries ?? {})) {
-      const held = states[shared?.peer ?? ""]?.entries[key];
-      if (shared && isNewerEntry(offered, held, { nodes })) return { caller, peer: shared.peer, key, offered, held };
-    }
-  }
-  return undefined;
-}
-
 export function describeStaleReplica(view: Violation<AntiEntropyTypes>): ViolationReport | undefined {
-  const found = unsharedEntry(view);
+  const found = findUnsharedEntry(view.states, view);
   if (!found) return undefined;
   const { caller, peer, key, offered, held } = found;
   const text =
@@ -76,7 +64,7 @@ export function describeVersionRegression(view: Violation<AntiEntropyTypes>): Vi
 }
 
 export function describeStuckSession({ states }: AntiEntropyWorld): ViolationReport | undefined {
-  const caller = Object.entries(states).find(([, state]) => state.session && !state.session.guarded)?.[0];
+  const caller = Object.entries(states).find(([, state]) => unguardedPeer(state) !== undefined)?.[0];
   if (caller === undefined) return undefined;
   return {
     sentence: phrase`${nodeRef(caller)} is waiting for a reply that will never come.`,
@@ -96,7 +84,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<AntiEntropyType
     }, and ${nodeRef(question.from)} will never start another session.`;
   },
   alike: (last) => {
-    const found = unsharedEntry(last);
+    const found = findUnsharedEntry(last.states, { nodes: Object.keys(last.states) });
     if (!found?.held) return [];
     return phrase`${nodeRef(found.peer)} and ${nodeRef(found.caller)} each wrote ${valueRef(keyName(found.key))} once. Without a common tie-break, each kept its own value, so the replicas cannot converge until the next write.`;
   },
@@ -112,7 +100,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<AntiEntropyType
     )} stored it without comparing versions.`;
   },
   push: (last) => {
-    const found = unsharedEntry(last);
+    const found = findUnsharedEntry(last.states, { nodes: Object.keys(last.states) });
     if (!found) return [];
     return phrase`${nodeRef(found.peer)} saw that ${nodeRef(found.caller)} had a newer value and requested it. But the session ended without a push, so ${nodeRef(found.peer)} still lacks ${entryPhrase(found.offered)}.`;
   },

@@ -7,6 +7,7 @@ import { regionOf, replicaNames, valueName } from "./hosts";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { findUnsharedEntry, hasAllValuesOf, historyVariables, unguardedPeer } from "./properties";
 import { situation } from "./situation";
 import {
   answerPull,
@@ -14,7 +15,6 @@ import {
   choosePeer,
   finishSession,
   formatEntries,
-  isNewerEntry,
   keyName,
   mergeEntries,
   type Message,
@@ -140,6 +140,9 @@ export default protocol<AntiEntropyTypes>({
       worth: none,
       called: none,
       regressed: false,
+      offer: null,
+      completed: null,
+      hasTimeout: false,
       seen: { shared: null, wentBack: false },
     };
   },
@@ -223,38 +226,23 @@ export default protocol<AntiEntropyTypes>({
     },
   },
 
-  historyVariables: {
-    regressed: (past, step) =>
-      past ||
-      Object.entries(step.before.entries).some(([key, had]) => isNewerEntry(had, step.after.entries[key], step)),
-  },
+  historyVariables,
   invariants: {
     shared: {
-      title: "After a session, the peer has everything the initiator offered, or a later version",
+      title: "After a completed session, the peer has everything the initiator offered, or a later version",
       violated: (_, world) => describeStaleReplica(world),
-      holds: (all, config) =>
-        all.every(({ seen: { shared } }) => {
-          const peerEntries = shared ? all[config.nodes.indexOf(shared.peer)]?.entries : undefined;
-          return (
-            !shared ||
-            !peerEntries ||
-            Object.entries(shared.entries).every(
-              ([key, entry]) => peerEntries[key] !== undefined && !isNewerEntry(entry, peerEntries[key], config),
-            )
-          );
-        }),
+      holds: (_, run) => findUnsharedEntry(run.states, run) === undefined,
     },
     forward: {
       title: "No replica goes back to an earlier version",
       violated: (_, world) => describeVersionRegression(world),
-
       holds: (all) => !all.some(({ regressed }) => regressed),
     },
     patient: {
       title: "Once no message is in flight, no replica waits for a reply without a timeout",
       violated: (_, world) => describeStuckSession(world),
       whenQuiet: true,
-      holds: (all) => all.every(({ session }) => session === null || session.guarded),
+      holds: (all) => all.every((replica) => unguardedPeer(replica) === undefined),
     },
   },
   reachable: {
@@ -263,7 +251,7 @@ export default protocol<AntiEntropyTypes>({
       holds: ([first, ...others]) =>
         first !== undefined &&
         Object.keys(first.entries).length > 0 &&
-        others.every(({ entries }) => JSON.stringify(entries) === JSON.stringify(first.entries)),
+        others.every((other) => hasAllValuesOf(first, other) && hasAllValuesOf(other, first)),
     },
   },
   latency: regionalLatency(Object.fromEntries(replicaNames.map((replica) => [replica, regionOf(replica)]))),

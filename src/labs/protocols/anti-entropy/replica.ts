@@ -38,6 +38,12 @@ interface Session {
   readonly wanted: number;
 }
 
+/** The versions that a Pull listed to a peer. */
+interface Offer {
+  readonly peer: NodeId;
+  readonly entries: Entries;
+}
+
 export interface Replica {
   readonly entries: Entries;
   /** Version counters that peers have listed, for as long as they are ahead of the local entry. */
@@ -51,11 +57,13 @@ export interface Replica {
   readonly called: readonly number[];
   /** History variable: whether any step has replaced a version with an earlier one. */
   readonly regressed: boolean;
-  /** What the last session offered, and whether a merge has gone back. Both are part of saved runs' checksums. */
-  readonly seen: {
-    readonly shared: { readonly peer: NodeId; readonly entries: Entries } | null;
-    readonly wentBack: boolean;
-  };
+  /** History variables: the offers of the current session and of the last completed one. */
+  readonly offer: Offer | null;
+  readonly completed: Offer | null;
+  /** History variable: whether the session's timer is running. */
+  readonly hasTimeout: boolean;
+  /** The replica's own record, which no property reads. It is part of saved runs' checksums. */
+  readonly seen: { readonly shared: Offer | null; readonly wentBack: boolean };
 }
 
 /** Formats a key for display. A per-replica key is stored as the replica's name, "A", and shown as "A's key". */

@@ -102,7 +102,7 @@ export default protocol<CleanerTypes>({
       section: "§3.6",
       protects: "together",
       statement:
-        "A version is kept as long as the other file's version from the same time is kept. Off: each file is cleaned independently.",
+        "A version is kept if it was current when a kept version of the other file was saved. Off: each file is cleaned independently.",
     },
   },
 
@@ -127,7 +127,10 @@ export default protocol<CleanerTypes>({
   invariants: {
     undo: guarantee("undo", "You can get back what you replaced this week"),
     landmark: guarantee("landmark", "A version that lasted a day or longer is kept"),
-    together: guarantee("together", "Versions from the same time are kept together"),
+    together: guarantee(
+      "together",
+      "A version is kept if it was current when a kept version of the other file was saved",
+    ),
     honest: {
       title: "The history never shows the wrong version",
       holds: ([state], run) =>

@@ -29,8 +29,8 @@ function statesAround({ node = "", before: earlier, states }: ClocksStep) {
 export function eventAt(step: ClocksStep, processes: readonly string[]): ClocksEvent | undefined {
   const { node, before, after } = statesAround(step) ?? {};
   const process = processes.indexOf(node ?? "");
-  const past = after?.chronicle.past.events;
-  if (!before || !past || past[process] === before.chronicle.past.events[process]) return undefined;
+  const past = after?.history.past.events;
+  if (!before || !past || past[process] === before.history.past.events[process]) return undefined;
   const { envelope } = step;
   return {
     step: step.index,

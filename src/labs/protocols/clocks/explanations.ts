@@ -11,6 +11,7 @@ import {
   type Violation,
 } from "../lab-kit";
 import {
+  causeClock,
   type ClocksTypes,
   type ClocksWorld,
   type EventProperty,
@@ -34,18 +35,18 @@ function deliveredMessage(event: Event) {
 function clockConditionViolation(world: ClocksWorld, event: Event): Phrase {
   const clock = findProcess(world, event?.node)?.clock ?? 0;
   const delivery = deliveredMessage(event);
-  if (delivery && delivery.message.clock >= clock)
+  if (delivery && causeClock(delivery.message) >= clock)
     return phrase`${nodeRef(delivery.to)} received ${nodeRef(delivery.from)}'s message at time ${valueRef(
       clock,
-    )}, although it was sent at time ${valueRef(delivery.message.clock)}.`;
+    )}, although it was sent at time ${valueRef(causeClock(delivery.message))}.`;
   return phrase`${nodeRef(event?.node ?? "")} gave two consecutive events the timestamp ${valueRef(clock)}.`;
 }
 
 /** Finds a timestamp that several processes have used. */
 function findTie(world: ClocksWorld) {
   const all = processesIn(world);
-  for (const stamp of all.flatMap(({ chronicle }) => chronicle.stamps)) {
-    const ids = all.filter(({ chronicle }) => chronicle.stamps.includes(stamp)).map(({ id }) => id);
+  for (const stamp of all.flatMap(({ history }) => history.stamps)) {
+    const ids = all.filter(({ history }) => history.stamps.includes(stamp)).map(({ id }) => id);
     if (ids.length > 1) return { stamp, ids };
   }
   return undefined;
@@ -70,7 +71,7 @@ export const violations: Readonly<Record<EventProperty, (world: ClocksWorld, eve
     const process = findProcess(world, event?.node);
     return process && event?.node !== undefined
       ? phrase`${nodeRef(event.node)}'s vector clock shows ${vectorRef(process.vector)} instead of ${vectorRef(
-          process.chronicle.past.events,
+          process.history.past.events,
         )}.`
       : [];
   },

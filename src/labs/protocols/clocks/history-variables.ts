@@ -1,7 +1,7 @@
-// History variables that track the true happened-before relation, whatever the clocks show. They are attached to every
-// process and message, hold only what the properties need, and are never read by the protocol. Because → and ⇒ are
-// transitive, it is enough to check each event once, against its direct causes.
-import type { Context, NodeId, Run, Step, World } from "../lab-kit";
+// Tracks the true happened-before relation, whatever the clocks show. The records are attached to every process and
+// message, hold only what the properties need, and are never read by the protocol. Because → and ⇒ are transitive, it
+// is enough to check each event once, against its direct causes.
+import type { Context, LocalStep, NodeId, Run, Step, World } from "../lab-kit";
 import {
   type EventContext,
   type PhoneCall,
@@ -38,11 +38,25 @@ interface Chronicle {
   readonly stamps: readonly number[];
 }
 
-/** A process with its history variables. */
-export type ObservedProcess = Process & { readonly chronicle: Chronicle };
+/** The history variable, which also has the timestamp of the latest event. */
+type History = Chronicle & { readonly clock: number };
+
+/**
+ * Invariants read `history`, which no handler can write. `chronicle` is the copy that handlers may read, to label their
+ * messages. It is part of saved runs' checksums.
+ */
+export type ObservedProcess = Process & { readonly chronicle: Chronicle; readonly history: History };
 export type ClocksNode = ObservedProcess | Telephone;
 /** A message carries the causal past of the event that sent it. */
-export type Message = (ProcessMessage & { readonly past: Past }) | PhoneCall;
+export type Message = ((ProcessMessage & { readonly past: Past }) | PhoneCall) & {
+  /** The timestamp of the message's cause, if the message misreports it. */
+  readonly actualClock?: number;
+};
+
+const reportedClock = (message: ProcessMessage | PhoneCall): number =>
+  message.type === "call" ? message.request.clock : message.clock;
+/** Returns the timestamp of the event that sent a message, or of the request that a call is about. */
+export const causeClock = (message: Message): number => message.actualClock ?? reportedClock(message);
 
 export interface ClocksTypes {
   readonly state: ClocksNode;
@@ -58,43 +72,65 @@ export type ClocksStep = Step<ClocksTypes>;
 
 export function withEmptyHistory(process: Process): ObservedProcess {
   const none = process.vector.map(() => 0);
-  return { ...process, chronicle: { past: { events: none, turns: none }, ahead: [], broken: [], stamps: [] } };
+  const chronicle: Chronicle = { past: { events: none, turns: none }, ahead: [], broken: [], stamps: [] };
+  return { ...process, chronicle, history: { ...chronicle, clock: process.clock } };
 }
 
-interface Received {
-  readonly from: NodeId;
-  readonly message: Message;
+/** What can be seen of a step from outside. */
+interface ProcessStep extends Pick<LocalStep<ClocksTypes>, "request" | "message" | "from"> {
+  readonly before: Process;
+  readonly after: Process;
+  readonly sent: readonly { readonly message: { readonly type: Message["type"] } }[];
+}
+
+/** Whether the step is an event, even if its handler advanced no clock. A telephone call alone is none. */
+const isEvent = ({ request, message, sent, before, after }: ProcessStep): boolean =>
+  (request !== undefined && request.type !== "call") ||
+  (message !== undefined && message.type !== "call") ||
+  sent.some((one) => one.message.type !== "call") ||
+  before.granted !== after.granted;
+
+export function updateHistory(history: History, step: LocalStep<ClocksTypes>): History {
+  const { before, after } = step;
+  if (before.kind !== "process" || after.kind !== "process") return history;
+  const seen = { ...step, before, after };
+  if (!isEvent(seen)) return history;
+  return { ...addEvent(history, history.clock, seen, step.nodes.indexOf(step.self), step), clock: after.clock };
 }
 
 /** A process holds the resource for 20 ms. */
 export const startHoldTimer = (here: Context<ClocksTypes>): void => here.setTimer("use", 20);
 
-/** Runs a protocol step, updates the history variables, and then sends the step's messages. */
+/** Runs a protocol step, and labels its messages with their causes. */
 export function runObservedStep(
   here: Context<ClocksTypes>,
   before: ObservedProcess,
   act: (context: EventContext) => Process,
-  received?: Received,
+  trigger: Pick<ProcessStep, "request" | "message" | "from"> = {},
 ): ObservedProcess {
   const context: EventContext = { here, self: here.nodes.indexOf(here.self), outbox: [] };
   const after = act(context);
-  const happened = after.vector[context.self] !== before.vector[context.self];
-  const chronicle = happened ? updateChronicle(here, context.self, before, after, received) : before.chronicle;
-  for (const [to, message] of context.outbox)
-    here.send(to, message.type === "call" ? message : { ...message, past: chronicle.past });
+  const step = { before, after, sent: context.outbox, ...trigger };
+  const chronicle = isEvent(step)
+    ? addEvent(before.chronicle, before.clock, step, context.self, here)
+    : before.chronicle;
+  for (const { to, message: sent } of context.outbox) {
+    const labelled = sent.type === "call" ? sent : { ...sent, past: chronicle.past };
+    const actualClock = (sent.type === "call" ? (before.own ?? after) : after).clock;
+    here.send(to, actualClock === reportedClock(sent) ? labelled : { ...labelled, actualClock });
+  }
   if (after.granted && !before.granted) startHoldTimer(here);
-  return { ...after, chronicle };
+  return { ...after, chronicle, history: before.history };
 }
 
-function updateChronicle(
-  config: Run<ClocksTypes>,
+function addEvent(
+  chronicle: Chronicle,
+  previousClock: number,
+  { before, after, message: received, from = "" }: ProcessStep,
   self: number,
-  before: ObservedProcess,
-  after: Process,
-  received: Received | undefined,
+  config: Run<ClocksTypes>,
 ): Chronicle {
-  const { chronicle } = before;
-  const [message, call] = received?.message.type === "call" ? [undefined, received.message] : [received?.message];
+  const [message, call] = received?.type === "call" ? [undefined, received] : [received];
   const [hasRequested, granted] = [before.own === null && after.own !== null, after.granted && !before.granted];
   const turns = mergeCounts(chronicle.past.turns, message?.past.turns, self, Number(hasRequested) + Number(granted));
   const past: Past = { events: mergeCounts(chronicle.past.events, message?.past.events, self, 1), turns };
@@ -103,8 +139,8 @@ function updateChronicle(
   const order = totalOrderOf(config);
   const stamp: Stamp = { clock: after.clock, process: self };
   const causes: readonly Stamp[] = [
-    ...(past.events[self] === 1 ? [] : [{ clock: before.clock, process: self }]),
-    ...(message && received ? [{ clock: message.clock, process: config.nodes.indexOf(received.from) }] : []),
+    ...(past.events[self] === 1 ? [] : [{ clock: previousClock, process: self }]),
+    ...(message ? [{ clock: causeClock(message), process: config.nodes.indexOf(from) }] : []),
   ];
   const ordered = causes.every((cause) => precedes(order, cause, stamp));
   const holds: Readonly<Record<EventProperty, boolean>> = {
@@ -112,7 +148,7 @@ function updateChronicle(
     "total-order": ordered,
     vectors: past.events.every((count, at) => count === after.vector[at]),
     order: !granted || ahead.every((count, at) => count <= Math.floor((turns[at] ?? 0) / 2)),
-    "no-anomaly": ordered && (!call || precedes(order, call.request, stamp)),
+    "no-anomaly": ordered && (!call || precedes(order, { ...call.request, clock: causeClock(call) }, stamp)),
   };
   return {
     past,
@@ -141,8 +177,9 @@ interface NodeView extends Pick<Chronicle, "broken" | "stamps"> {
 
 export function projectNode(state: ClocksNode): NodeView {
   if (state.kind === "telephone") return { broken: [], stamps: [], asks: false, granted: false, served: false };
-  const { broken, stamps, past } = state.chronicle;
-  const served = past.turns.some((count) => count > 1);
+  const { broken, stamps } = state.history;
+  // A liveness goal must not read a history variable.
+  const served = state.chronicle.past.turns.some((count) => count > 1);
   return { broken, stamps, asks: state.own !== null, granted: state.granted, served };
 }
 
@@ -157,7 +194,7 @@ export const processesIn = (world: ClocksWorld): readonly (ObservedProcess & { r
 
 /** Whether no event so far has violated the property. */
 export const propertyHolds = (world: ClocksWorld, claim: EventProperty): boolean =>
-  processesIn(world).every(({ chronicle }) => !chronicle.broken.includes(claim));
+  processesIn(world).every(({ history }) => !history.broken.includes(claim));
 export const resourceHolders = (world: ClocksWorld): readonly string[] =>
   processesIn(world)
     .filter(({ granted }) => granted)

@@ -11,6 +11,7 @@ import {
   projectNode,
   runObservedStep,
   startHoldTimer,
+  updateHistory,
   withEmptyHistory,
 } from "./history-variables";
 import { relationLayers } from "./layers";
@@ -36,7 +37,7 @@ import { scenarios } from "./scenarios";
 const processes = Array.from({ length: 16 }, (_, at) => `P${at}`);
 
 /**
- * Builds an invariant about single events. `runObservedStep` tests each event as it happens and adds any violated
+ * Builds an invariant about single events. `updateHistory` tests each event as it happens and adds any violated
  * property to the process's `broken` list, so the invariant only has to read that list.
  */
 const atEachEvent = (claim: EventProperty, title: string): Invariant<ClocksTypes> => ({
@@ -243,7 +244,7 @@ export default protocol<ClocksTypes>({
   onRequest: (state, input, here) =>
     state.kind === "telephone"
       ? state
-      : runObservedStep(here, state, (context) => handleRequest(context, state, input)),
+      : runObservedStep(here, state, (context) => handleRequest(context, state, input), { request: input }),
   onTimer(state, _, here) {
     if (state.kind === "telephone" || !state.granted || !state.own) return state;
     const { own } = state;
@@ -257,6 +258,7 @@ export default protocol<ClocksTypes>({
     call: onAnyMessage,
   },
 
+  historyVariables: { history: updateHistory },
   project: projectNode,
   invariants: {
     "clock-condition": atEachEvent(

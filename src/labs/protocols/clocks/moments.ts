@@ -24,11 +24,11 @@ export const requestResource = (process: string): Cue => cue.request(process, { 
 
 export const clockOf = (world: ClocksWorld, id: string | undefined): number => findProcess(world, id)?.clock ?? 0;
 export const causalPasts = (world: ClocksWorld): readonly (readonly number[])[] =>
-  processesIn(world).map(({ chronicle }) => chronicle.past.events);
+  processesIn(world).map(({ history }) => history.past.events);
 
 /** Returns the number of requests granted to each process. */
 export const grantCounts = (world: ClocksWorld): readonly number[] =>
-  processesIn(world).map(({ chronicle: { past } }, at) => Math.floor((past.turns[at] ?? 0) / 2));
+  processesIn(world).map(({ history: { past } }, at) => Math.floor((past.turns[at] ?? 0) / 2));
 
 /** Whether the latest events of some two processes are concurrent. */
 export function hasConcurrentEvents(world: ClocksWorld): boolean {
@@ -39,7 +39,7 @@ export function hasConcurrentEvents(world: ClocksWorld): boolean {
 
 /** Whether some event at P0 happened before P2's latest event. */
 export const p0HappenedBeforeP2 = (world: ClocksWorld): boolean =>
-  (findProcess(world, "P2")?.chronicle.past.events[0] ?? 0) > 0;
+  (findProcess(world, "P2")?.history.past.events[0] ?? 0) > 0;
 
 export const clockPropertiesHold = (last: ClocksWorld): boolean =>
   propertyHolds(last, "clock-condition") && propertyHolds(last, "vectors") && propertyHolds(last, "total-order");

@@ -79,7 +79,7 @@ export type Request = { readonly type: "act" | "ask" } | { readonly type: "write
 export interface EventContext {
   readonly here: Config & Pick<Context<Types & { readonly rule: Rules }>, "explain">;
   readonly self: number;
-  readonly outbox: (readonly [to: NodeId, message: ProcessMessage | PhoneCall])[];
+  readonly outbox: { readonly to: NodeId; readonly message: ProcessMessage | PhoneCall }[];
 }
 
 export const paperSections = {
@@ -328,7 +328,7 @@ function placeCall({ here, outbox }: EventContext, process: Process, callee: Nod
   const { own, left } = process;
   if (own === null) return process;
   const named = here.rules["by-hand"];
-  outbox.push([telephone, { type: "call", friend: callee, request: own, named }]);
+  outbox.push({ to: telephone, message: { type: "call", friend: callee, request: own, named } });
   here.explain(
     () =>
       phrase`The caller mentions request ${requestPhrase(own)}${named ? " and its timestamp" : ""}. The call happens outside the system, so no clock advances.`,
@@ -368,7 +368,7 @@ function sendStamped(
 ): Process {
   const { clock, vector, told } = process;
   const message: ProcessMessage = type === "request" ? { type, process: self, clock, vector } : { type, clock, vector };
-  for (const id of to) outbox.push([id, message]);
+  for (const id of to) outbox.push({ to: id, message });
   return !here.settings.sparing
     ? process
     : { ...process, told: told.map((last, at) => (to.includes(here.nodes[at] ?? "") ? clock : last)) };

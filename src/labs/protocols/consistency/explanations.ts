@@ -12,7 +12,7 @@ import {
   type Phrase,
   valueRef,
 } from "../lab-kit";
-import type { Rules, StoreTypes, StoreWorld } from "./protocol";
+import type { Client, Replica, Rules, StoreTypes, StoreWorld } from "./protocol";
 import { describeContradiction, findStory, screenText } from "./screens";
 import { toDisplayText } from "./stories";
 
@@ -146,7 +146,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<StoreTypes>) =>
 };
 
 /** Whether the replicas agree, or still have something to send. */
-export function isConverging(all: readonly StoreTypes["projection"][]): boolean {
+export function isConverging(all: readonly (Replica | Pick<Client, "role">)[]): boolean {
   const copies = all.filter((state) => state.role === "replica");
   const [first] = copies;
   return (

@@ -21,6 +21,7 @@ import { handlersWithRetries } from "./retries";
 import { scenarios } from "./scenarios";
 import { storyTables } from "./screens";
 import { stories, type StoryName, toDisplayText } from "./stories";
+import { updateSession } from "./write-order";
 
 const titles: Readonly<Record<ConsistencyModel, string>> = {
   linearizable: "Linearizable: every read sees all completed writes",
@@ -32,10 +33,20 @@ const titles: Readonly<Record<ConsistencyModel, string>> = {
   "monotonic-writes": "Monotonic writes: a person's second change is never seen before the first",
   "writes-follow-reads": "Writes follow reads: nobody sees a reply before the change it replies to",
 };
+const inStoreOrder = (anomaly: "missedOwnWrite" | "wentBack"): Partial<HistoryInvariant<StoreTypes>> => ({
+  applies: (all) => all.every((one) => one.role === "replica" || !one[anomaly]),
+  exemption:
+    "By the store's version numbers, a read has broken this guarantee. Clients cannot tell, because another order of the writes explains what they saw.",
+});
+const exemptions: Partial<Record<ConsistencyModel, Partial<HistoryInvariant<StoreTypes>>>> = {
+  "read-your-writes": inStoreOrder("missedOwnWrite"),
+  "monotonic-reads": inStoreOrder("wentBack"),
+};
 const models = Object.fromEntries(
   (Object.keys(titles) as ConsistencyModel[]).map((model): [string, HistoryInvariant<StoreTypes>] => [
     model,
     {
+      ...exemptions[model],
       title: titles[model],
       history: model,
       violated: model === "linearizable" ? describeAnomaly : (_, world) => violations[model](world),
@@ -79,7 +90,7 @@ export default protocol<StoreTypes>({
   summary: "Three replicas of one object and six ways to read it. See which anomalies each one exposes to users.",
   simplifications: [
     "The leader is never replaced, so the simulation cannot show that reading through the log also guards against a deposed leader.",
-    "The consistency models judge only what clients observe. A client that goes back to an older write by somebody else may be unable to tell; a measure counts these cases.",
+    "The consistency models judge only what clients observe. A client that goes back to an older write by somebody else may be unable to tell; the session guarantee is then reported as no longer checked.",
     "Clients always retry at the same replica, so they wait for one that is down.",
     "There is only one object, so the ordering of writes to different objects is not shown.",
   ],
@@ -162,7 +173,11 @@ export default protocol<StoreTypes>({
   init,
   requests: enabledRequests,
   ...handlersWithRetries,
-  project: (state) => (state.role === "replica" ? state : { role: state.role }),
+  historyVariables: { session: updateSession },
+  project: (state) =>
+    state.role === "replica"
+      ? state
+      : { role: state.role, missedOwnWrite: state.session.missedOwnWrite, wentBack: state.session.wentBack },
   invariants: {
     ...models,
     eventual: {

@@ -69,6 +69,13 @@ export interface Replica {
   /** The versions waiting to be replicated, if `pace` is positive. */
   readonly queue: readonly Version[];
 }
+/** The latest versions that a client has written and read, and whether a read has returned an earlier one. */
+export interface Session {
+  readonly wrote: Version | null;
+  readonly read: Version | null;
+  readonly missedOwnWrite: boolean;
+  readonly wentBack: boolean;
+}
 export interface Client {
   readonly role: "person";
   readonly retries?: RetryState;
@@ -79,6 +86,8 @@ export interface Client {
   readonly open: { readonly kind: ClientOperation["type"]; readonly heard: readonly Version[] } | null;
   /** The text displayed for the last reply. */
   readonly screen: string;
+  /** History variable. */
+  readonly session: Session;
 }
 export type StoreNode = Replica | Client;
 
@@ -109,7 +118,7 @@ export interface StoreTypes {
   readonly request: Request;
   readonly rule: Rules;
   readonly settings: Settings;
-  readonly projection: Replica | Pick<Client, "role">;
+  readonly projection: Replica | (Pick<Client, "role"> & Pick<Session, "missedOwnWrite" | "wentBack">);
 }
 export type StoreWorld = World<StoreTypes>;
 /** The part of the context that the handlers use. `retries.ts` substitutes its own, to see what they send. */
@@ -126,7 +135,14 @@ export const laterVersion = (a: Version, b: Version): Version =>
 export const init = (self: NodeId): StoreNode =>
   isReplica(self)
     ? { role: "replica", copy: { value: null, number: 0, writer: "" }, pending: [], early: [], queue: [] }
-    : { role: "person", seen: 0, nth: 0, open: null, screen: "" };
+    : {
+        role: "person",
+        seen: 0,
+        nth: 0,
+        open: null,
+        screen: "",
+        session: { wrote: null, read: null, missedOwnWrite: false, wentBack: false },
+      };
 
 export function enabledRequests(
   state: StoreNode,

@@ -13,10 +13,12 @@ export const combinePointwise = (a: CountVector, b: CountVector, each: (a: numbe
     [...new Set([...Object.keys(a), ...Object.keys(b)])].sort().map((id) => [id, each(a[id] ?? 0, b[id] ?? 0)]),
   );
 
-interface Counter {
+export interface Counter {
   readonly up: CountVector;
   readonly down: CountVector;
 }
+/** Returns how many increments and decrements a payload includes. */
+export const countedUpdates = ({ up, down }: Counter) => ({ raise: total(up), lower: total(down) });
 const counterValue = ({ up, down }: Counter): number => total(up) - total(down);
 
 export const pnCounter = stateBasedCrdt<Counter>({

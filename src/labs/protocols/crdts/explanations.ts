@@ -1,14 +1,27 @@
 // The correct value of a counter, and the cause of a violation without each rule.
 import { type Counterexample, listPhrase, type NodeId, nodeRef, phrase, type Phrase, type World } from "../lab-kit";
+import { countedUpdates, type Counter } from "./counter";
 import { valueText } from "./protocol";
 import { exampleElement, formatSigned } from "./sets";
 import { type CrdtTypes, includesUpdate, type Replica, type Request } from "./state";
 
+const updateCount = ({ known }: Replica, kind: Request["type"]): number =>
+  known.filter(({ does }) => does === kind).length;
+
 /** Returns the correct counter value for the updates that a replica has applied. */
-export const expectedCount = ({ known }: Replica): number =>
-  known.filter(({ does }) => does === "raise").length - known.filter(({ does }) => does === "lower").length;
-export const hasCorrectCount = (replica: Replica): boolean =>
-  replica.of !== "counter" || valueText(replica) === formatSigned(expectedCount(replica));
+export const expectedCount = (replica: Replica): number =>
+  updateCount(replica, "raise") - updateCount(replica, "lower");
+
+/** Increments and decrements are also compared separately, because errors in the two can cancel. */
+export function hasCorrectCount(replica: Replica): boolean {
+  if (replica.of !== "counter") return true;
+  const { raise, lower } = countedUpdates(replica.payloads[replica.of] as Counter);
+  return (
+    raise === updateCount(replica, "raise") &&
+    lower === updateCount(replica, "lower") &&
+    valueText(replica) === formatSigned(expectedCount(replica))
+  );
+}
 
 /** Returns the replicas that made an update of this kind. */
 const authors = ({ states }: World<CrdtTypes>, kind: Request["type"]): readonly NodeId[] => [

@@ -40,7 +40,7 @@ export function situation(view: CrdtView): Outlook<Request> {
   if (divergent)
     return { headline: `${joinList(divergent.map(nameOf))} have the same updates, but disagree.`, detail, tone: "bad" };
   if (!Object.values(states).every(hasCorrectCount))
-    return { headline: "The counter no longer adds up to its updates.", detail, tone: "bad" };
+    return { headline: "The counter has not counted every update exactly once.", detail, tone: "bad" };
   const updates = allUpdates(view);
   const behind = nodes.find((id) => stateOf(id).known.length < updates.length);
   const running = runningNodes(view).map(([, { known }]) => known);

@@ -55,13 +55,18 @@ export function describeMiscount(_: unknown, view: Violation<CrdtTypes>): Violat
   if (!miscounted) return undefined;
   const { node, replica } = miscounted;
   const [shown, expected] = [valueText(replica), formatSigned(expectedCount(replica))];
+  const title = view.rules.merge ? "An update was lost" : "An update was counted twice";
+  const on = [valueId(miscounted)];
+  if (shown === expected)
+    return {
+      sentence: phrase`${nodeRef(node)} has miscounted both the increments and the decrements.`,
+      callout: { title, text: `${nameOf(node)} sees ${shown} only because the errors cancel.` },
+      on,
+    };
   return {
     sentence: phrase`${nodeRef(node)} shows ${valueRef(shown)} instead of ${valueRef(expected)}.`,
-    callout: {
-      title: view.rules.merge ? "An update was lost" : "An update was counted twice",
-      text: `${nameOf(node)} sees ${shown}, but the updates add up to ${expected}.`,
-    },
-    on: [valueId(miscounted)],
+    callout: { title, text: `${nameOf(node)} sees ${shown}, but the updates add up to ${expected}.` },
+    on,
   };
 }
 

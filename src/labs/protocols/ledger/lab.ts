@@ -9,15 +9,34 @@ import {
   protocol,
   request,
   ruleRef,
+  type Snapshot,
   type Table,
+  type Violation,
+  type ViolationReport,
   type World,
 } from "../lab-kit";
 import { forgedEntryId, picture } from "./picture";
 import { play, situation } from "./play";
-import { forgedEntries, headHash, isAltered, type Ledger, originalEntries } from "./state";
+import { forgedEntries, headHash, isAltered, type Ledger, originalEntries, type Replica } from "./state";
 
 const alteredIn = ({ states }: World<Ledger>): readonly NodeId[] =>
   Object.entries(states).flatMap(([id, state]) => (isAltered(state) ? [id] : []));
+
+/** A difference that a later change has removed says nothing about that change. */
+const hasNoticed = ({ entries, differs }: Replica, { stateOf }: Snapshot<Ledger>): boolean =>
+  differs.some((peer) => stateOf(peer).entries.join() !== entries.join());
+
+function describeForgery(view: Violation<Ledger>): ViolationReport {
+  const isStale = Object.values(view.states).some(({ differs }) => differs.length > 0);
+  const text = isStale
+    ? "The differences that were found have since been forged away."
+    : "Every replica has checked, and found no difference.";
+  return {
+    sentence: phrase`Entry 2 was changed at ${nodeList(alteredIn(view))}, and nobody noticed${isStale ? " the last change" : ""}.`,
+    callout: { title: "The forgery goes unnoticed", text },
+    on: alteredIn(view).map((id) => forgedEntryId(id, view.nodes)),
+  };
+}
 
 function tables(world: World<Ledger>): readonly Table[] {
   const all = Object.entries(world.states).map(([id, state]) => ({ id, ...state }));
@@ -143,17 +162,12 @@ export default protocol<Ledger>({
   },
   invariants: {
     evident: {
-      violated: (_, view) => ({
-        sentence: phrase`Entry 2 was changed at ${nodeList(alteredIn(view))}, and nobody noticed.`,
-        callout: { title: "The forgery goes unnoticed", text: "Every replica has checked, and found no difference." },
-        on: alteredIn(view).map((id) => forgedEntryId(id, view.nodes)),
-      }),
+      violated: (_, view) => describeForgery(view),
       title: "Tamper-evident: any change is noticed once all replicas have compared hashes",
-      whenQuiet: true,
-      holds: (all, { nodes }) =>
+      holds: (all, run) =>
         !all.some(isAltered) ||
-        !all.every(({ heard }) => new Set(heard).size === nodes.length - 1) ||
-        all.some(({ differs }) => differs.length > 0),
+        !all.every(({ heard }) => new Set(heard).size === run.nodes.length - 1) ||
+        all.some((replica) => hasNoticed(replica, run)),
     },
   },
   reachable: {

@@ -19,7 +19,8 @@ const violationAt = (
   { states }: ClocksWorld,
   event: Event,
   claim: CausalityViolation["claim"],
-): CausalityViolation | undefined => states[event?.node ?? ""]?.broken.findLast((one) => one.claim === claim);
+): CausalityViolation | undefined =>
+  states[event?.node ?? ""]?.timeline.violations.findLast((one) => one.claim === claim);
 
 const sentences: Readonly<Record<CausalityViolation["claim"], (world: ClocksWorld, event: Event) => Phrase>> = {
   order: (world, event) => {
@@ -41,9 +42,9 @@ const sentences: Readonly<Record<CausalityViolation["claim"], (world: ClocksWorl
 };
 
 export function describeViolation(claim: CausalityViolation["claim"], view: Violation<PhysicalTypes>): ViolationReport {
-  const isBroken = (node: string): boolean => view.stateOf(node).broken.some((one) => one.claim === claim);
+  const isBroken = (node: string): boolean => view.stateOf(node).timeline.violations.some((one) => one.claim === claim);
   const node = view.nodes.find(isBroken) ?? "";
-  const { stamp = 0, cause = 0 } = view.stateOf(node).broken.findLast((one) => one.claim === claim) ?? {};
+  const { stamp = 0, cause = 0 } = view.stateOf(node).timeline.violations.findLast((one) => one.claim === claim) ?? {};
   const callout =
     claim === "anomaly"
       ? {

@@ -5,6 +5,7 @@ import { measures } from "./measures";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play } from "./play";
+import { areStampsTrue, updateTimeline } from "./properties";
 import { situation } from "./situation";
 import {
   type CausalityViolation,
@@ -29,7 +30,9 @@ const processes = ["P0", "P1", "P2", "P3", "P4", "P5"];
 const invariantFor = (claim: CausalityViolation["claim"], title: string): Invariant<PhysicalTypes> => ({
   title,
   violated: (_, view) => describeViolation(claim, view),
-  holds: (all) => all.every(({ broken }) => !broken.some((one) => one.claim === claim)),
+  holds: (all) => all.every(({ timeline }) => !timeline.violations.some((one) => one.claim === claim)),
+  applies: areStampsTrue,
+  exemption: "A message has carried an earlier timestamp than the event that caused it.",
 });
 
 export default protocol<PhysicalTypes>({
@@ -157,6 +160,7 @@ export default protocol<PhysicalTypes>({
   onRequest,
   onTimer,
   onMessage: { time: synchronise, call: receiveCall },
+  historyVariables: { timeline: updateTimeline },
   invariants: {
     order: invariantFor("order", "Within the system, no event has an earlier timestamp than its cause"),
     "no-anomaly": {

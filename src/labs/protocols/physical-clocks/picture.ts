@@ -41,7 +41,7 @@ const isSetBack = (step: ClocksStep): boolean => step.node !== undefined && corr
 const isSetForward = (step: ClocksStep): boolean => step.node !== undefined && correctionOf(step.node, step) > 0;
 
 const harmfulSetback = (steps: readonly ClocksStep[], { nodes, stateOf }: ClocksView): ClocksStep | undefined =>
-  nodes.some((node) => stateOf(node).broken.length > 0) ? steps.findLast(isSetBack) : undefined;
+  nodes.some((node) => stateOf(node).timeline.violations.length > 0) ? steps.findLast(isSetBack) : undefined;
 
 function lineOf(node: NodeId, steps: readonly ClocksStep[], { initial }: ClocksView): readonly Point[] {
   const points: Point[] = (steps[0]?.index ?? 0) === 0 ? [[0, initial.stateOf(node).ahead]] : [];

@@ -13,6 +13,16 @@ export interface CausalityViolation {
   readonly cause: number;
 }
 
+/** What has happened at a process, by its own clock. */
+export interface Timeline {
+  /** The timestamps of the latest event, and of a call that has been made but not yet sent. */
+  readonly latest: number | null;
+  readonly call: number | null;
+  /** Whether a message has carried an earlier timestamp than the event that it reports. */
+  readonly hasUnderstated: boolean;
+  readonly violations: readonly CausalityViolation[];
+}
+
 export interface Process {
   /** The clock's offset from its crystal. */
   readonly ahead: number;
@@ -22,8 +32,10 @@ export interface Process {
   readonly calling: { readonly to: NodeId; readonly since: number; readonly stamp: number } | null;
   /** The remaining budget for each kind of action. */
   readonly left: { readonly messages: number; readonly events: number; readonly calls: number };
-  /** History variable: the violations observed at this process. */
+  /** The process's own record, which no property reads. It is part of saved runs' checksums. */
   readonly broken: readonly CausalityViolation[];
+  /** History variable. */
+  readonly timeline: Timeline;
 }
 
 /** `stamp` is the sender's clock reading. For a call, only the properties read it. */
@@ -84,6 +96,7 @@ export const initialProcess = (self: NodeId, config: Run<PhysicalTypes>): Proces
     calling: null,
     left: { messages, events, calls },
     broken: [],
+    timeline: { latest: null, call: null, hasUnderstated: false, violations: [] },
   };
 };
 
@@ -99,16 +112,27 @@ export const enabledRequests = (
 const neighbours = ({ self, nodes, peers, settings }: Here): readonly NodeId[] =>
   settings.links === "line" ? peers.filter((peer) => Math.abs(nodes.indexOf(peer) - nodes.indexOf(self)) === 1) : peers;
 
-/** Timestamps an event, and records a violation if the timestamp is earlier than that of a direct cause. */
-function stampEvent(process: Process, { now }: Here, cause?: Message): Process {
-  const stamp = now + process.ahead;
+/** Compares an event's timestamp with those of the process's previous event and of the message received. */
+export function violationsOf(
+  stamp: number,
+  previous: number | null,
+  received?: Message,
+): readonly CausalityViolation[] {
   const causes = [
-    ...(process.stamp === null ? [] : [{ claim: "order", cause: process.stamp } as const]),
-    ...(cause ? [{ claim: cause.type === "time" ? "order" : "anomaly", cause: cause.stamp } as const] : []),
+    ...(previous === null ? [] : [{ claim: "order", cause: previous } as const]),
+    ...(received ? [{ claim: received.type === "time" ? "order" : "anomaly", cause: received.stamp } as const] : []),
   ];
-  const violations = causes.filter((one) => stamp < one.cause).map((one): CausalityViolation => ({ ...one, stamp }));
-  return { ...process, stamp, broken: [...process.broken, ...violations] };
+  return causes.filter((one) => stamp < one.cause).map((one) => ({ ...one, stamp }));
 }
+
+function stampEvent(process: Process, { now }: Here, received?: Message): Process {
+  const stamp = now + process.ahead;
+  return { ...process, stamp, broken: [...process.broken, ...violationsOf(stamp, process.stamp, received)] };
+}
+
+/** Whether the settings make a process ignore this message, whose receipt is then no event. */
+export const isRefused = ({ stamp }: Message, localTime: number, { refuse, least }: Settings): boolean =>
+  refuse && stamp + least - localTime > maxAcceptedSkew;
 
 /** A crash clears the timers, so a restart also resumes a call that was waiting. */
 export function onStart({ left, calling }: Process, here: Here): void {
@@ -167,7 +191,7 @@ export function synchronise(process: Process, message: Message, from: NodeId, he
   const localTime = here.now + process.ahead;
   const earliestArrival = message.stamp + here.settings.least;
   const set = (to: number): Process => stampEvent({ ...process, ahead: to - here.now }, here, message);
-  if (here.settings.refuse && earliestArrival - localTime > maxAcceptedSkew) {
+  if (isRefused(message, localTime, here.settings)) {
     here.explain(
       () =>
         phrase`${from}'s clock is ${formatSpan(earliestArrival - localTime)} ahead, which exceeds the five-minute limit.`,

@@ -22,7 +22,7 @@ const aheadOf = ({ states }: ClocksWorld, node: NodeId): number => states[node]?
 const correction = (step: Step<PhysicalTypes>, node = step.node ?? ""): number =>
   aheadOf(step, node) - aheadOf(step.previous, node);
 const isViolated = ({ states }: ClocksWorld, claim: CausalityViolation["claim"]): boolean =>
-  Object.values(states).some(({ broken }) => broken.some((one) => one.claim === claim));
+  Object.values(states).some(({ timeline }) => timeline.violations.some((one) => one.claim === claim));
 
 /** Returns the largest skew in the run after the given time. */
 const maxSkew = ({ steps }: ClocksRun, after: number): number =>

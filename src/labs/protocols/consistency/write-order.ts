@@ -1,0 +1,23 @@
+// Follows each client's session in the store's own order of writes, by which Terry et al. define the session
+// guarantees. A history alone can hide a step back, because it may be explained by another order of the writes.
+import type { LocalStep } from "../lab-kit";
+import { laterVersion, type Session, type StoreTypes, type Version } from "./protocol";
+
+/** A read through the log gives a value a new number, so only a different value counts as a step back. */
+const isBehind = (version: Version, known: Version | null): boolean =>
+  known !== null && version.value !== known.value && laterVersion(version, known) !== version;
+
+export function updateSession(past: Session, { before, message, recorded }: LocalStep<StoreTypes>): Session {
+  const answer = recorded.find((event) => event.type === "answer");
+  if (!answer || message?.type !== "Answer" || message.refused || before.role !== "person") return past;
+  if (before.open?.kind !== "read") return { ...past, wrote: message.version };
+  const returned = [...before.open.heard, message.version].filter(({ value }) => value === answer.output);
+  if (returned.length === 0) return past;
+  const version = returned.reduce(laterVersion);
+  return {
+    ...past,
+    read: laterVersion(past.read ?? version, version),
+    missedOwnWrite: past.missedOwnWrite || isBehind(version, past.wrote),
+    wentBack: past.wentBack || isBehind(version, past.read),
+  };
+}

@@ -1,0 +1,24 @@
+// Timestamps each event by its process's clock, whatever the handlers record, and compares it with its direct causes.
+import type { LocalStep } from "../lab-kit";
+import { isRefused, type PhysicalTypes, type Process, type Timeline, violationsOf } from "./protocol";
+
+export function updateTimeline(past: Timeline, step: LocalStep<PhysicalTypes>): Timeline {
+  const { time, before, after, request, message, sent } = step;
+  if (!time) return past;
+  const stamp = time.clock + after.ahead;
+  const isIgnored = message?.type === "time" && isRefused(message, time.clock + before.ahead, step.settings);
+  const isEvent = request || (message && !isIgnored) || sent.some((one) => one.message.type === "time");
+  if (!isEvent && sent.length === 0) return past;
+  const call = request?.type === "call" ? stamp : past.call;
+  const understates = sent.some((one) => one.message.stamp < (one.message.type === "call" ? (call ?? stamp) : stamp));
+  return {
+    latest: isEvent ? stamp : past.latest,
+    call: sent.some((one) => one.message.type === "call") ? null : call,
+    hasUnderstated: past.hasUnderstated || understates,
+    violations: isEvent ? [...past.violations, ...violationsOf(stamp, past.latest, message)] : past.violations,
+  };
+}
+
+/** A receiver knows a cause's timestamp only from the message, so nothing can be judged once one understates it. */
+export const areStampsTrue = (all: readonly Process[]): boolean =>
+  all.every(({ timeline }) => !timeline.hasUnderstated);

@@ -1,0 +1,129 @@
+// Runs of the clock and replication protocols in which a lying handler, a stuck message or a coincidence could hide a
+// violation.
+import { describe, expect, it } from "vitest";
+import { parseInjection } from "../../../src/cli/injection";
+import { playScenario } from "../../../src/cli/played-run";
+import type { Lab } from "../../../src/lab-kit/lab";
+import type { SetupOverrides } from "../../../src/lab-kit/settings";
+import { findLab } from "../../../src/labs/index";
+import { verdictsOf, verdictText } from "../../../src/views/verdicts";
+import { editedCopy } from "../edited-copy";
+import { scenarioOf } from "../scenario-run";
+
+/** Plays a scenario with these values of `--after`, and returns one property's verdict. */
+function verdict(lab: Lab, scenario: string, property: string, overrides: SetupOverrides = {}, ...after: string[]) {
+  const { run } = playScenario(lab, scenarioOf(lab, scenario), overrides, {
+    injections: after.map(parseInjection),
+    steps: undefined,
+  });
+  return verdictText(verdictsOf(run).find((each) => each.property === property)!);
+}
+const builtIn = (id: string): Lab => findLab(id)!;
+
+describe("a property does not trust", () => {
+  it.each([
+    [
+      "a receipt that ticks no clock",
+      "clocks/space-time/clock-condition",
+      "tick(context, before, message);",
+      "before;",
+    ],
+    [
+      "a message that understates its timestamp",
+      "clocks/against-the-wall/clock-condition",
+      ": { type, clock, vector };",
+      ": { type, clock: 0, vector };",
+    ],
+    [
+      "a clock that is set back without a record",
+      "physical-clocks/set-back/order",
+      "stampEvent({ ...process, ahead: to - here.now }, here, message)",
+      "({ ...process, ahead: to - here.now })",
+    ],
+    [
+      "a call that is answered without a record",
+      "physical-clocks/telephone/no-anomaly",
+      "const after = stampEvent(process, here, message);",
+      "const after = process;",
+    ],
+    [
+      "a session that ends early without a record",
+      "anti-entropy/two-meet/shared",
+      "if (wanted.length > 0 && here.rules.push) {",
+      "if (wanted.length > 0) return finishSession(merged, 0, here);\nif (wanted.length > 0) {",
+    ],
+  ])("%s", (_, name, before, after) => {
+    const [id = "", scenario = "", property = ""] = name.split("/");
+    expect(verdict(editedCopy(id, before, after), scenario, property)).toMatch(/^violated/);
+  });
+
+  it("a session that claims to have a timeout", () => {
+    const copy = editedCopy("anti-entropy", 'here.setTimer("give up", connectionTimeout);', "");
+    expect(verdict(copy, "two-meet", "patient", {}, "7:cut Canada Tokyo")).toMatch(/^violated/);
+    expect(verdict(builtIn("anti-entropy"), "two-meet", "patient", {}, "7:cut Canada Tokyo")).toBe("holds");
+  });
+
+  it("a call that understates when it was made", () => {
+    const copy = editedCopy("physical-clocks", '{ type: "call", stamp }', '{ type: "call", stamp: -1 }');
+    expect(verdict(copy, "telephone", "no-anomaly")).toMatch(/^no longer checked/);
+  });
+});
+
+it("does not say that nobody waits while a message waits for a crashed node", () => {
+  expect(verdict(builtIn("clocks"), "one-silent", "progress")).toMatch(/^no longer checked after/);
+  expect(verdict(builtIn("anti-entropy"), "no-answer", "patient", { off: ["dial"] })).toMatch(/^no longer checked/);
+  expect(verdict(builtIn("anti-entropy"), "no-answer", "patient")).toBe("holds");
+});
+
+describe("a session guarantee is not said to hold if only another order of the writes explains", () => {
+  const settings = { parameters: { nodes: 6, pace: 0, retries: false } };
+  const judge = (property: string, ...after: string[]) =>
+    verdict(
+      builtIn("consistency"),
+      "back-in-time",
+      property,
+      settings,
+      "0:Let Ann write “no tax on olives”",
+      "7:cut R1 R3",
+      ...after,
+    );
+  const write = "Let Ben write “5% tax on olives”";
+
+  it("a read of an earlier version than one's own", () => {
+    expect(judge("read-your-writes", `8:${write}`, "20:Let Ben read from R3")).toBe("no longer checked after step 16");
+  });
+
+  it("a read of an earlier version than the last", () => {
+    const after = ["8:Let Ben read from R1", `11:${write}`, "16:Let Cleo read from R1", "19:Let Cleo read from R3"];
+    expect(judge("monotonic-reads", ...after)).toBe("no longer checked after step 22");
+  });
+});
+
+it("finds a lost increment that a lost decrement cancels", () => {
+  const overrides = { off: ["own"], parameters: { nodes: 2, retransmit: false } };
+  const after = [
+    "0:Increment the counter at Ann",
+    "1:Increment the counter at Ben",
+    "2:Drop State all: +1 to Ben",
+    "3:Drop State all: +1 to Ann",
+    "4:Decrement the counter at Ann",
+    "5:Decrement the counter at Ben",
+  ];
+  expect(verdict(builtIn("crdts"), "last-euro", "counted", overrides, ...after)).toBe("violated after step 7");
+});
+
+it("does not count a difference that the ledger's forger has since removed", () => {
+  const [change, compare] = [
+    (id: string) => `Change entry 2 at ${id}`,
+    (id: string) => `Let ${id} compare its last hash`,
+  ];
+  const after = [
+    `0:${change("R1")}`,
+    `1:${compare("R1")}`,
+    `6:${change("R2")}`,
+    `7:${change("R3")}`,
+    `8:${compare("R2")}`,
+  ];
+  expect(verdict(builtIn("ledger"), "your-turn", "evident", {}, ...after)).toBe("holds");
+  expect(verdict(builtIn("ledger"), "your-turn", "evident", {}, ...after, `13:${compare("R3")}`)).toMatch(/^violated/);
+});

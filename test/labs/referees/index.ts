@@ -16,6 +16,7 @@ import { flp } from "./flp";
 import { gfs } from "./gfs";
 import { grpc } from "./grpc";
 import { kafka } from "./kafka";
+import { ledger } from "./ledger";
 import { locks } from "./locks";
 import { zookeeperLock } from "./locks-zookeeper";
 import { mapReduce } from "./mapreduce";
@@ -52,6 +53,7 @@ export const referees: Readonly<Record<string, Readonly<Record<string, AnyRefere
   gfs,
   grpc,
   kafka,
+  ledger,
   locks,
   "locks-zookeeper": zookeeperLock,
   mapreduce: mapReduce,

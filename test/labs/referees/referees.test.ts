@@ -11,7 +11,7 @@ import { runsOf, runsWithEveryRule } from "./runs";
 const askedEffort = process.env["REFEREE_EFFORT"];
 const effort = Number(askedEffort ?? 1);
 
-describe.each(labs.filter(({ id }) => id in referees))("the referees of $id", (lab) => {
+describe.each(labs)("the referees of $id", (lab) => {
   const own = referees[lab.id] ?? {};
 
   it("cover every invariant", () => {

@@ -11,6 +11,7 @@ import type { EventProperty as Claim, Message, ClocksNode } from "../../src/labs
 import { type TotalOrder, precedes, type Stamp } from "../../src/labs/protocols/clocks/total-order";
 import type { Request } from "../../src/labs/protocols/clocks/protocol";
 import { setupFor } from "../../src/lab-kit/settings";
+import { verdictsOf } from "../../src/views/verdicts";
 
 type Run = Recording<ClocksNode, Message, Request>;
 
@@ -81,6 +82,10 @@ const first = (a: Judged, b: Judged): boolean => b.before.has(a.step);
 const grantOf = (all: readonly Judged[], { stamp: { process }, step }: Judged): Judged | undefined =>
   all.find((event) => event.grants && event.stamp.process === process && event.step >= step);
 
+/** Returns the first event that ⇒ does not put after all of its causes. From then on, “after” means nothing. */
+const firstMisordered = (all: readonly Judged[], ordering: TotalOrder): Judged | undefined =>
+  all.find((b) => all.some((a) => first(a, b) && !precedes(ordering, a.stamp, b.stamp)));
+
 const definitions: Readonly<Record<Claim, (all: readonly Judged[], ordering: TotalOrder) => boolean>> = {
   "clock-condition": (all) => everyPair(all, (a, b) => !first(a, b) || a.stamp.clock < b.stamp.clock),
   "total-order": (all, ordering) =>
@@ -97,8 +102,11 @@ const definitions: Readonly<Record<Claim, (all: readonly Judged[], ordering: Tot
         return !first(a, b) || late === undefined || (early !== undefined && first(early, late));
       },
     ),
-  "no-anomaly": (all, ordering) =>
-    everyPair(all, (a, b) => !b.bold.has(a.step) || precedes(ordering, a.stamp, b.stamp)),
+  "no-anomaly": (all, ordering) => {
+    const end = firstMisordered(all, ordering)?.step ?? Infinity;
+    const checked = all.filter(({ step }) => step < end);
+    return everyPair(checked, (a, b) => !b.bold.has(a.step) || precedes(ordering, a.stamp, b.stamp));
+  },
 };
 
 const processes = 3;
@@ -151,10 +159,16 @@ describe("incremental logical-clock properties", () => {
   const decided = seeds.flatMap((seed) => {
     const [run, ordering] = drawnRun(seed);
     const all = judged(run);
-    return run
-      .verdicts()
+    return verdictsOf(run)
       .filter(({ property }) => ids.includes(property as Claim))
-      .map(({ property, decidedAt }) => ({ seed, all, ordering, id: property as Claim, decidedAt }));
+      .map(({ property, status, step }) => ({
+        seed,
+        all,
+        ordering,
+        id: property as Claim,
+        decidedAt: status === "violated" ? step : undefined,
+        uncheckedAt: status === "unchecked" ? step : undefined,
+      }));
   });
 
   it.each(ids)("%s agrees with the paper's pairwise definition at every step, whichever rules are off", (id) => {
@@ -167,6 +181,15 @@ describe("incremental logical-clock properties", () => {
       if (decidedAt === undefined) expect(holds(Infinity), `seed ${seed}`).toBe(true);
       else expect([holds(decidedAt - 1), holds(decidedAt)], `seed ${seed}, step ${decidedAt}`).toEqual([true, false]);
     }
+  });
+
+  it("no-anomaly is reported as no longer checked from the step at which ⇒ contradicts →", () => {
+    const unviolated = decided.filter(({ id, decidedAt }) => id === "no-anomaly" && decidedAt === undefined);
+    for (const { seed, all, ordering, uncheckedAt } of unviolated) {
+      const misordered = firstMisordered(all, ordering);
+      expect(uncheckedAt, `seed ${seed}`).toBe(misordered && misordered.step + 1);
+    }
+    expect(unviolated.some(({ uncheckedAt }) => uncheckedAt !== undefined)).toBe(true);
   });
 
   it.each(ids)("%s holds in some of the random runs and is violated in others", (id) => {

@@ -1,5 +1,6 @@
 // Free play with snapshots. The algorithm assumes that nothing fails, so messages can only be delayed.
 import {
+  describeObstacles,
   formatCount,
   type FreePlay,
   joinList,
@@ -81,11 +82,15 @@ export function situation(view: SnapshotView): Outlook<Request> {
       headline: "A snapshot can start at any moment, without stopping anyone.",
       offer: ask("Q", { type: "record" }),
     };
+  const obstacles = describeObstacles(view, waiter, nodes).trim();
+  const meanwhile = rules.underWay
+    ? "It also records whatever arrives ahead of a marker."
+    : "Messages that arrive meanwhile are left out.";
   return {
     headline: `${waiter} has recorded its state, and waits for a marker from ${joinList(stateOf(waiter).open)}.`,
-    detail: rules.underWay
-      ? "It also records whatever arrives ahead of a marker."
-      : "Messages that arrive meanwhile are left out.",
+    detail: obstacles
+      ? `${obstacles} A marker must cross every channel, and the paper assumes that nothing fails.`
+      : meanwhile,
     blocks: true,
     section: "§3.3",
     offer: repairOf(view),

@@ -7,6 +7,7 @@ import { type Audit, type Edit, entriesOf, type Subject } from "./context";
 import { checkDates, checkShortYears, checkTimes, checkYear, checkUnusedDates } from "./dates";
 import { chapterPattern, passagesOf, type Position } from "./passages";
 import { checkPlausibility } from "./plausibility";
+import { checkPresenters } from "./presenters";
 import { checkReadings, checkSessions, checkStruckTitles } from "./readings";
 import { checkRows } from "./rows";
 import { findUnusedText } from "./text";
@@ -57,6 +58,7 @@ export function doubtsOf(page: GroupPage): readonly Doubt[] {
     checkReadings,
     findUnusedText,
     checkPlausibility,
+    checkPresenters,
   ])
     check(audit);
   checkRows(audit, ({ session }) => doubted.has(session));

@@ -87,11 +87,19 @@ const homePage = /^https?:\/\/(?:[^/]+|github\.com\/[^/]+\/[^/]+|\w+\.wikipedia\
 /** A page or an office document within the group's own site. */
 const ownPage = /^(?!https?:).*\.(?:md|odt|docx?)$/i;
 
+/** Slides that are hosted online, and so have no file type to tell by. */
+const slideDeck = /^https?:\/\/(?:docs\.google\.com\/presentation|(?:www\.)?(?:speakerdeck\.com|slideshare\.net))\//i;
+
 function checkReading({ entries, report }: Audit, entry: Entry, reading: PageReading): void {
   const { title, link = "", authors, role } = reading;
   const parts = link === "" && authors.length === 0 && !/[,;]/.test(title) ? listedTitles(title) : [];
   const hasPaper = entry.readings.some((each) => looksLikePaper({ label: "", target: each.link ?? "" }));
   const quoted = /\(\d{4}\)/.test(title) ? quotedTitleIn(title) : undefined;
+  // "*WIP:* [Old Logs](…)"
+  const [, tag, label = ""] = /^(\p{Lu}{1,4}:) (.+)/u.exec(title) ?? [];
+  const isTagged = tag !== undefined && entry.source.cells.some(({ text }) => text.includes(`*${tag}* [${label}]`));
+  // "[Old Logs](…), with the [full proofs](…)"
+  const isPhrase = reading !== entry.readings[0] && link !== "" && /^\p{Ll}+(?: \p{Ll}+){1,2}$/u.test(title);
   if (quoted === undefined && isSentence(title))
     report("Readings whose title is a sentence", entry, title, { Remove: replacing(entry, reading) });
   else if (ownPage.test(link) && entries.some(({ readings }) => readings.some((each) => isWebUrl(each.link ?? ""))))
@@ -103,11 +111,17 @@ function checkReading({ entries, report }: Audit, entry: Entry, reading: PageRea
     report("Readings that hold a whole citation", entry, title, {
       "Keep only the title": replacing(entry, reading, { ...reading, title: quoted }),
     });
+  else if (isTagged)
+    report("Titles that may begin with a tag", entry, title, {
+      "Keep only the title": replacing(entry, reading, { ...reading, title: label }),
+    });
+  else if (role !== "related" && slideDeck.test(link))
+    report("Readings that may be slides", entry, title, { Remove: replacing(entry, reading) });
   else if (parts.length > 0)
     report("Readings that mention a known paper", entry, title, {
       Split: replacing(entry, reading, ...parts.map((part) => ({ ...reading, title: part }))),
     });
-  else if (role !== "related" && hasPaper && homePage.test(link) && splitWords(title).length < 4)
+  else if (role !== "related" && hasPaper && (isPhrase || (homePage.test(link) && splitWords(title).length < 4)))
     report("Readings that may be passing links", entry, title, {
       "Make it optional": replacing(entry, reading, { ...reading, role: "related" }),
       Remove: replacing(entry, reading),

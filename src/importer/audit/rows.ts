@@ -10,8 +10,11 @@ const changedPlan = /(?<!\p{L})(?:postponed|rescheduled|moved to|swapped with)(?
 const activity =
   /\b(?:social|party|pizza|lunch|dinner|drinks|planning|retro|offsite|hackathon|continued|skip(?:ped|ping))\b/i;
 
-/** An answer to "Is there a paper?", or a guess. */
-const answer = /^(?:yes|no|ok|done|x)$|^\?/i;
+/** The word after a link that leads to an event. */
+const eventKind = /^(?:workshop|conference|symposium|summer school)$/i;
+
+/** An answer to "Is there a paper?", a template's word that nobody replaced, or a guess. */
+const answer = /^(?:yes|no|ok|done|x|(?:paper |talk )?title)$|^\?/i;
 
 /** Whether nothing but its place in the schedule shows a row's text to be a paper. */
 function isBare({ readings }: Entry): boolean {
@@ -33,10 +36,11 @@ export function checkRows({ page, entries, report }: Audit, isDoubted: (entry: E
       .flatMap(({ name, text, written = text }) => (columnKindOf(name) === "date" ? [] : written))
       .find((text) => text.length < 200 && changedPlan.test(text));
     const isActivity = answer.test(title) || (splitWords(title).length < 5 && activity.test(title));
+    const isEvent = readings.length === 1 && eventKind.test(readings[0]?.venue ?? "");
     if (change && !source.typed.some(({ field }) => field === "date"))
       report("Meetings that may have moved", entry, plainText(change), fixes);
-    else if (isDoubted(entry) || entry.isOpenSlot || !isBare(entry) || source.typed.length > 0) continue;
-    else if (readings.length > 0 && (isActivity || (hasPresenters && !presenter)))
+    else if (isDoubted(entry) || entry.isOpenSlot || source.typed.length > 0 || !(isEvent || isBare(entry))) continue;
+    else if (readings.length > 0 && (isEvent || isActivity || (hasPresenters && !presenter)))
       report("Rows that may not be papers", entry, title, {
         ...fixes,
         "Meet without a paper": editReadings(entry, () => []),

@@ -16,14 +16,16 @@ const subtitle = String.raw` (?!In |[^.]*(?:Proc|Journal|Conference|Press\b|, \d
 const title = String.raw`(?:["“](?<quoted>[^"“”[\]]+?)[.,]?["”]\.?|(?<title>[^"“”[\]]+?)(?:(?<!\bvs|\.\p{Lu})\.|(?<=[?!])(?!${subtitle})|$))`;
 const year = String.raw`(?<year>(?:18|19|20)\d{2})[a-z]?`;
 const venue = "(?: (?<venue>.*))?";
+/** "OSDI’16", "EuroSys 2016" or a technical report, "MIT CS TR". */
+const shortVenue = String.raw`\p{Lu}\p{L}*\p{Lu}\p{L}* ?(?:['’]|19|20)\d\d|(?:\p{Lu}+ )+TR`;
 /** Styles in which punctuation alone separates the names, the year, the title and the venue. */
 const styles = [
   // APA: "Holm, A. (2019). Old logs. Storage."
   String.raw`${names} \((?:${year}|(?<status>preprint|in press|forthcoming))\)\. ${title}${venue}`,
   // Chicago and ACM: "Holm, Ada. 2019. Old logs. Storage."
   String.raw`${names}(?:(?<=\P{L}\p{Lu}\.)|(?<!\P{L}\p{Lu})\.) ${year}\. ${title}${venue}`,
-  // "Holm et al., Old logs"
-  String.raw`(?<names>[^()[\]"“”,]+? et al)\.?[,:] (?<title>\p{Lu}[^"“”[\]]+?)\.?`,
+  // "Holm et al., Old logs" and "Holm et al., Old logs, OSDI’16"
+  String.raw`(?<names>[^()[\]"“”,]+? et al)\.?[,:] (?<title>\p{Lu}[^"“”[\]]+?)(?:, (?<venue>${shortVenue}))?\.?`,
   // "A. Holm and B. Lind. Old logs. OSDI 2019." A full stop after an initial does not end the names.
   String.raw`(?=[^"“”]+$)(?<names>[^()[\],]+?(?:,| and )[^()[\]]*?\p{Ll}{2})\. (?=[^.]{8,}[.?!])${title}${venue}`,
   // "Old logs. Holm et al. (2019) Storage"
@@ -52,8 +54,17 @@ export function normaliseCitationStyle(text: string): string {
 export const quotedTitleIn = (text: string): string | undefined =>
   /[.,] ["“]([^"“”]{8,}?)(?:[.,]|(?<=[?!]))["”]/.exec(text)?.[1];
 
+/** "A. B. Holm, C Lind. Old logs and locks" */
+const afterInitials = /^(\p{Lu}\. .*?\p{Ll}{2})\. (\p{Lu}[^.]{8,})\.?$/u;
+/** "Holm etal (2018): Old logs" and "(Holm et al., 2018), arXiv -- Old logs" */
+const afterYear = /^.{1,80}?\bet\.? ?al\.?,? \(?\d{4}\)?(?::|(?:, \S+)? [-–—]{1,2}) (\p{Lu}.+?)\.?$/u;
+
 /** Returns the title in a citation of unknown style: its only sentence that is not names, numbers or a short venue. */
 export function titleWithin(text: string): string {
+  const [, authors = "", rest = ""] = afterInitials.exec(text) ?? [];
+  if (rest !== "" && isAuthorList(authors, false)) return rest;
+  const cited = afterYear.exec(text)?.[1];
+  if (cited !== undefined) return cited;
   const sentences = text.split(/(?<=[\p{L}\d)]{2})(?<!\bvs)\.\s*(?=[\p{Lu}\d])/u);
   const isDetail = (each: string): boolean =>
     /\bet al\b|\b(?:19|20)\d\d\b|\d[,:(-] ?[a-z]*\d|^\S+(?: \S+)?$/.test(each) ||

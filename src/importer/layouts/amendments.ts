@@ -24,7 +24,10 @@ export function withPlainValues(text: string, column: ColumnKind): string {
   const [, days, fraction = ""] = (column === "date" && dayNumber.exec(text)) || [];
   if (days) return `${addDays(epoch, Number(days))}${/[1-9]/.test(fraction) ? ` ${timeOf(fraction)}` : ""}`;
   if ((column === "time" || column === "end") && /^0[.,]\d+$/.test(text)) return timeOf(text);
-  const isFile = isPdfPath(text) && (column === "link" || (column === "paper" && !/\s/.test(text)));
+  const isFile =
+    column === "link"
+      ? isPdfPath(text) || /^\.{0,2}\/[^\s[\]]+$/.test(text)
+      : column === "paper" && isPdfPath(text) && !/\s/.test(text);
   return isFile ? `[pdf](${escapeLinkTarget(text)})` : text;
 }
 

@@ -6,7 +6,7 @@ export const columnKinds = [...timeKinds, "topic", ...paperKinds, "presenter", "
 export type ColumnKind = (typeof columnKinds)[number];
 
 const presenterNames = [
-  "present(?:er|ers|ed by|ing)|speakers?|lead(?:er|s|ers)?|(?:led|hosted|moderated) by|hosts?|facilitators?",
+  "present(?:er|ers|ed by|ing)|speakers?|lead(?:er|s|ers|ing)?|(?:led|hosted|moderated) by|hosts?|facilitators?",
   "moderators?|discussants?|who|(?<!in )person|volunteers?|chair|assigned(?! read)|responsible|instructors?|lecturers?",
   "wer|vortragende[rn]?|referent(?:en|in|innen)?|moderation|leitung|verantwortlich",
   "qui|presentat(?:eur|rice)s?|presente par|intervenante?s?|orat(?:eur|rice)s?|animat(?:eur|rice)s?|responsables?",

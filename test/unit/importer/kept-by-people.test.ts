@@ -154,3 +154,54 @@ it.each([
   const page = read(`| Date | Paper |\n|---|---|\n| 2027-01-07 | ${link("Old Logs")} |\n| 2027-01-14 | ${cell} |`);
   expect(linesToCheck(page)).toEqual([{ line: 3, remark: expect.stringContaining(problem) }]);
 });
+
+it.each([
+  ["Leading", []],
+  ["Whose turn", ["Columns that may name the presenters"]],
+])("finds the presenters in a column called %s", (header, problems) => {
+  const text = `Date,${header},Paper\n2027-01-07,Ada,Raft\n2027-01-14,Bo,Chubby\n2027-01-21,Cy,Spanner`;
+  const page = read(text);
+  expect(doubtsOf(page).map(({ problem }) => problem)).toEqual(problems);
+  const corrections = problems.length > 0 ? clicked(page, "Use them as presenters") : page.corrections;
+  const { sessions } = readGroupPage(text, "Club", { corrections });
+  expect(sessions.map(({ presenter }) => presenter)).toEqual(["Ada", "Bo", "Cy"]);
+});
+
+it.each([
+  ["Holm et al, Old Logs, OSDI’16.", "Old Logs"],
+  ["Holm et al, Old Logs, MIT CS TR.", "Old Logs"],
+  ["Holm et al, Old Logs, Locks and RAID.", "Old Logs, Locks and RAID"],
+])("finds the title in “%s”", (cell, title) => {
+  expect(withRow(`2027-01-14\t${cell}\tBo`).sessions[1]?.readings).toMatchObject([{ title }]);
+});
+
+it("takes a path in a column of links for the link", () => {
+  const page = read("Date,Paper,URL\n2027-01-07,Raft,\n2027-01-14,Old Logs,./talks/logs.txt");
+  expect(page.sessions[1]?.readings).toMatchObject([{ title: "Old Logs", link: "./talks/logs.txt" }]);
+});
+
+it.each([
+  ["| Spring Storage Workshop", "Presenters that may not be people: Spring Storage Workshop"],
+  ["[Taming Logs](https://example.org/taming) Workshop | Bo", "Rows that may not be papers: Taming Logs"],
+  ["[A. B. Holm , C Lind. A calculus of locks](https://example.org/c.pdf) | Bo", "may be whole citations"],
+  ["Holm etal (2018): Locks at Scale https://example.org/c.pdf | Bo", "may be whole citations"],
+  ["(Holm et al., 2018), arXiv -- [New Locks](https://example.org/c.pdf) | Bo", "may be whole citations"],
+  ["Title | Bo", "Rows that may not be papers: Title"],
+  ["*WIP:* [Latches](https://example.org/c.pdf) | Bo", "may begin with a tag: WIP: Latches"],
+  ["[Where locks stand today](https://docs.google.com/presentation/d/1/edit) | Bo", "may be slides"],
+  [`${link("New Locks")}, the ${link("full proofs")} | Bo`, "may be passing links: full proofs"],
+  [`Ivo Lind visiting. His paper, ${link("Locks at Scale")} |`, "may be the presenter’s: Ivo Lind"],
+])("doubts the row %s", (cells, remark) => {
+  const head = "| Date | Paper | Presenter |\n|---|---|---|";
+  const page = read(`${head}\n| 2027-01-07 | ${link("Old Logs")} | Ada |\n| 2027-01-14 | ${cells} |`);
+  expect(linesToCheck(page)).toEqual([{ line: 3, remark: expect.stringContaining(remark) }]);
+});
+
+it("offers a member's name after a paper as its presenter", () => {
+  const text = [
+    `* 7 January 2027: Logs (led by Ada Holm)\n  * ${link("Old Logs")}`,
+    `* 14 January 2027: Locks\n  * "New Locks" - https://example.org/locks.pdf - Ada Holm\n  * ${link("Old Locks")}`,
+  ].join("\n");
+  const corrections = clicked(read(text), "Use as presenter");
+  expect(readGroupPage(text, "Club", { corrections }).sessions[1]?.presenter).toBe("Ada Holm");
+});

@@ -126,6 +126,13 @@ it.each<[string, string, SetupOverrides, string[], string[]]>([
     ["leaderCompleteness"],
   ],
   [
+    "a leader without the entries that a majority has in Figure 7",
+    "raft/who-can-win",
+    { off: ["upToDate"] },
+    [stand(0, "S7")],
+    ["leaderCompleteness"],
+  ],
+  [
     "a payment that follows another transaction with the balance that it expects",
     "zab/new-epoch",
     { off: ["whole"], parameters: { elections: false } },

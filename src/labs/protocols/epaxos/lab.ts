@@ -146,7 +146,7 @@ export default protocol<EPaxos>({
       violated: describeDifferentOrders,
     },
     proposed: {
-      title: "Nontriviality: only a command that a client sent is committed",
+      title: "Nontriviality: a committed command was sent by a client, or is a no-op",
       holds: onlyProposed,
       violated: () => "A replica committed a write that no client had sent.",
     },

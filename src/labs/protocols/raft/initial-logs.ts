@@ -1,7 +1,7 @@
 // Initial states, with logs taken from the paper's figures.
 import type { NodeId } from "../lab-kit";
 import { isCommand, isSameEntry, nextCommand } from "./log";
-import { membershipChangeEntry } from "./members";
+import { membershipChangeEntry, replicasIn } from "./members";
 import type { Config, Entry, Here, Server } from "./state";
 
 /** The entries' terms in Figure 7: the leader of term 8, then followers (a) to (f). */
@@ -66,7 +66,8 @@ export function newServer(self: NodeId, config: Config): Server {
     asked: 0,
     reigns: [],
     commits: [],
-    replicas: [],
+    // We take the figures' entries as stored during their own terms, so those on a majority are committed.
+    replicas: replicasIn(logs[position] ?? [], config),
     retracted: null,
     ...(position === 0 && { recordsInitialWrites: true }),
   };

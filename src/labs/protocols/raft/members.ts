@@ -1,11 +1,19 @@
 // Cluster membership (§6). A server uses the latest configuration in its log, whether or not it is committed.
 import type { NodeId } from "../lab-kit";
-import type { Config, Configuration, Entry, Server } from "./state";
+import type { Config, Configuration, Entry, Replica, Server } from "./state";
 
 type HasLog = Pick<Server, "log">;
 
 export const configurationOf = ({ log }: HasLog, { nodes, settings }: Config): Configuration =>
   log.findLast(({ members }) => members !== undefined)?.members ?? [nodes.slice(0, settings.members)];
+
+/** Pairs each entry of a log with the configuration whose majority commits it. */
+export const replicasIn = (log: readonly Entry[], config: Config): readonly Replica[] =>
+  log.map((entry, at) => ({
+    index: at + 1,
+    entry,
+    configuration: configurationOf({ log: log.slice(0, at + 1) }, config),
+  }));
 
 export const isMember = (id: NodeId, server: HasLog, config: Config): boolean =>
   configurationOf(server, config).some((members) => members.includes(id));

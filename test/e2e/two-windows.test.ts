@@ -46,7 +46,7 @@ test("a reader starts Raft in one folder and continues in another", async () => 
 
   await openContainer(club, DISPLAY_NAME);
   await (await webviewFrame(club, ".start-feature")).getByRole("link", { name: /^Continue/ }).click();
-  const second = await webviewFrame(club, ".path-track [data-part=see] [aria-current]");
+  const second = await webviewFrame(club, ".path-track [data-part=check] [aria-current]");
   await second.getByRole("button", { name: "Think it over: question 1, done" }).click();
   await eventually(() => second.getByRole("textbox", { name: "My answer" }).inputValue()).toBe(
     "A majority is not enough.",

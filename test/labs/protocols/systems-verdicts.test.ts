@@ -127,6 +127,12 @@ describe("another fault does not hide", () => {
     expect(verdict("spanner/one-write", "order", { parameters }, ...moves)).toBe("holds");
   });
 
+  it("a Spanner timestamp that goes backwards, if the earlier leader was cut off", () => {
+    const overrides = { off: ["leases"], parameters: { epsilon: 1000 } };
+    const moves = ["0:isolate A1", "2:Write to A from A1", "3:Start an election at A2", "8:Write to A from A2"];
+    expect(verdict("spanner/one-write", "order", overrides, ...moves)).toBe("violated after step 9");
+  });
+
   it("an orphaned znode, if another client is queued between the two", () => {
     expect(verdict("locks-zookeeper/orphan", "noOrphan", {}, "3:Let B lock")).toEqual(violated);
   });

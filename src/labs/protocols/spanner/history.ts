@@ -43,6 +43,9 @@ export const historyVariables: HistoryVariables<SpannerTypes> = {
     const entry = after.log.entries.at(-1);
     const isCopied = message?.type === "accept" || message?.type === "lease vote";
     if (past.length > 1 || !entry || isCopied || before.log.entries.some(({ id }) => id === entry.id)) return past;
-    return [...past.filter(({ id, at }) => id !== entry.id && at >= entry.at), { id: entry.id, at: entry.at }];
+    return [
+      ...past.filter(({ id, at }) => id !== entry.id && at >= entry.at),
+      { id: entry.id, at: entry.at, ballot: after.log.ballot },
+    ];
   },
 };

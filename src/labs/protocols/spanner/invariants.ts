@@ -46,6 +46,14 @@ function reportDecrease(run: Failure): ViolationReport | undefined {
   const found = findDecreasingEntries(run);
   if (!found) return undefined;
   const { id, group, first, second } = found;
+  if ("predecessor" in found) {
+    const text = `${id} assigned ${second.at}, but its predecessor ${found.predecessor} assigned ${first.at}.`;
+    return {
+      sentence: phrase`Group ${group}'s new leader gave ${transactionRef(second.id)} the timestamp ${valueRef(second.at)}, although an earlier leader gave ${transactionRef(first.id)} ${valueRef(first.at)}.`,
+      callout: { title: "Timestamps go backwards", text },
+      on: orderMarks(second.id, first.id),
+    };
+  }
   return {
     sentence: phrase`Group ${group} gave ${transactionRef(second.id)} the timestamp ${valueRef(second.at)}, although ${transactionRef(first.id)} already had ${valueRef(first.at)}.`,
     callout: {

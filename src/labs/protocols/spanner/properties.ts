@@ -122,6 +122,21 @@ export function findDecreasingEntries(run: Replicas) {
     const [first, second] = assigned;
     if (first && second) return { id, group: groupOf(id), first, second };
   }
+  return findDecreaseAcrossLeaders(run);
+}
+
+/** Finds a timestamp that is no later than one from an earlier leader, which may never have reached the same log. */
+function findDecreaseAcrossLeaders({ states }: Replicas) {
+  const stamps = Object.entries(states).flatMap(([id, { assigned }]) => assigned.map((stamp) => ({ id, stamp })));
+  for (const { id, stamp: second } of stamps)
+    for (const { id: predecessor, stamp: first } of stamps)
+      if (
+        groupOf(id) === groupOf(predecessor) &&
+        first.ballot < second.ballot &&
+        first.id !== second.id &&
+        second.at <= first.at
+      )
+        return { id, group: groupOf(id), first, second, predecessor };
   return undefined;
 }
 

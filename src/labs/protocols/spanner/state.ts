@@ -19,7 +19,8 @@ export interface Entry {
   readonly read: number | null;
 }
 
-type Stamp = Pick<Entry, "id" | "at">;
+/** A timestamp that a leader has assigned, and the ballot in which it did. */
+type Stamp = Pick<Entry, "id" | "at"> & Pick<Log, "ballot">;
 
 /** The state that a group replicates with Paxos. Logs are ordered by ballot, then by version. */
 export interface Log {

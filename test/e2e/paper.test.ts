@@ -117,7 +117,7 @@ test("a PDF's tab undoes typing, is still loaded on return, and asks for its pas
   await clearWorkbench(page);
   await openContainer(page, "Explorer");
   await row(page, "locked.pdf").dblclick();
-  const paper = await paperFrame();
+  const paper = await webviewFrame(page, "[name=password]");
   await paper.getByLabel("Password of the PDF").fill("olive");
   await paper.getByLabel("Password of the PDF").press("Enter");
   await paper.locator(".read-paper[aria-busy=false]").waitFor();

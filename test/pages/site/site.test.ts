@@ -132,7 +132,7 @@ test("a member follows the paper's guide to the end within the group's session, 
   expect(readFileSync(await download.path(), "utf8")).toMatch(/2099.*Why five servers\?.*Timeouts are random/s);
   await press("Overview and guide");
   await page.getByRole("link", { name: "Continue the guided path" }).click();
-  await page.locator(".path-track [data-part=see] [aria-current]").waitFor();
+  await page.locator(".path-track [data-part=read] [aria-current]").waitFor();
 });
 
 test("a question from a guide names its author and the session that reads the paper", async () => {

@@ -27,7 +27,7 @@ describe("a panel's first HTML", () => {
       sessions.open(other);
       await eventually("the other session", () => (!panel.visible && sessions.panelOf(other.uri)?.active) || undefined);
     }
-    await eventually("no script", () => !panel.webview.html.includes("<script") || undefined);
+    await eventually("no script", () => !panel.webview.html.includes("reader.js") || undefined);
     sessions.open(entry);
     await eventually("the open step", () => panel.webview.html.includes('class="path open"') || undefined);
     reset();

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { openContainer, runCommand, webviewFrame } from "../editor/drive";
+import { runCommand, webviewFrame } from "../editor/drive";
 import { island } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
 import { journal, preprint, setPaper } from "../papers/set-paper";
@@ -115,7 +115,7 @@ test("a split paper shares its notes between the views, and each view keeps its 
 test("a PDF's tab undoes typing, is still loaded on return, and asks for its password only once", async () => {
   const { page } = session();
   await clearWorkbench(page);
-  await openContainer(page, "Explorer");
+  await commandByKeys(page, "File: Focus on Files Explorer");
   await row(page, "locked.pdf").dblclick();
   const paper = await webviewFrame(page, "[name=password]");
   await paper.getByLabel("Password of the PDF").fill("olive");

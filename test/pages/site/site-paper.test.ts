@@ -158,11 +158,16 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await page.locator(".site-agenda").getByText(question.text).waitFor();
   await takePicture(page, "site-phone-session");
   const session = page.url();
-  // Records the prefilled issue instead of opening it. Leaving the page would lose the record.
+  // Records the channel instead of opening it. Leaving the page would lose the record.
   const opened = await page.evaluateHandle(() => {
     const urls: string[] = [];
     Object.assign(window, { open: (url: string) => urls.push(url) });
     return urls;
+  });
+  const copied = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    navigator.clipboard.writeText = async (text) => void texts.push(text);
+    return texts;
   });
   const tap = (name: string | RegExp): Promise<void> => page.getByRole("button", { name }).first().tap();
   await page.getByRole("link", { name: "Prepare with the guide" }).tap();
@@ -185,8 +190,8 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await page.locator(".path-body").getByText(question.text).waitFor();
   await tap("Next: my brief");
   await page.locator(".brief").getByText("Who backs up the keys?").waitFor();
-  const [issue = ""] = await opened.jsonValue();
-  expect(parsePastedQuestions(new URL(issue).searchParams.get("body") ?? "")).toMatchObject([
+  expect(await opened.jsonValue()).toEqual(["https://chat.example/archives/C0PAPERS"]);
+  expect(parsePastedQuestions((await copied.jsonValue()).join())).toMatchObject([
     {
       text: expect.stringMatching(/^On §1.*Who backs up the keys\?$/),
       by: "Tess",

@@ -71,7 +71,8 @@ describe("a workspace simulation", () => {
     await pauseAtMove(lab);
     await save(commit.replace(/title: ".*"/, 'title: "Renamed"'));
     await page.getByRole("group", { name: /^Renamed/ }).waitFor();
-    await situation(lab).getByRole("button", { name: "Reconnect P1" }).waitFor();
+    await situation(lab).getByRole("heading", { name: "P1 is isolated." }).waitFor();
+    await situation(lab).getByRole("button", { name: "Play on" }).waitFor();
   });
 
   test("keeps the last working version while the new one fails to load", async () => {

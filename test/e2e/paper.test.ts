@@ -4,14 +4,14 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { runCommand, webviewFrame } from "../editor/drive";
+import { openContainer, runCommand, webviewFrame } from "../editor/drive";
 import { island } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
 import { journal, preprint, setPaper } from "../papers/set-paper";
 import { useSession } from "./fixture";
 import { commandByKeys, keyboardIn } from "./keys";
 import { reload, storedPanels } from "./memory";
-import { clearWorkbench, eventually, openNotesView, openSession2, row, showSummer } from "./panels";
+import { clearWorkbench, eventually, openNotesView, openSession2, openSidebar, row, showSummer } from "./panels";
 
 const session = useSession({
   files: {
@@ -115,7 +115,8 @@ test("a split paper shares its notes between the views, and each view keeps its 
 test("a PDF's tab undoes typing, is still loaded on return, and asks for its password only once", async () => {
   const { page } = session();
   await clearWorkbench(page);
-  await commandByKeys(page, "File: Focus on Files Explorer");
+  await openSidebar(page);
+  await openContainer(page, "Explorer");
   await row(page, "locked.pdf").dblclick();
   const paper = await webviewFrame(page, "[name=password]");
   await paper.getByLabel("Password of the PDF").fill("olive");

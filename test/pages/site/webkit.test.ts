@@ -82,7 +82,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
     await page.goto(`${preview.url}sessions/spring/clocks.html`);
     await page.click("//*[contains(@class, 'session-notes')]//button");
     await page.type("//*[contains(@class, 'session-notes')]//textarea", "Whose clock is right?");
-    await page.click("//button[.='Save']");
+    await page.click("//button[.='Done']");
     await page.waitFor("//article[contains(@class, 'note')]");
     await page.goto(`${preview.url}sessions/spring/clocks.html`);
     expect(await page.waitFor("//article[contains(@class, 'note')]")).toContain("Whose clock is right?");

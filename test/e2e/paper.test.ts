@@ -130,12 +130,13 @@ test("a PDF's tab undoes typing, is still loaded on return, and asks for its pas
   await field.press("ControlOrMeta+z");
   await eventually(() => field.inputValue()).toBe("clerk");
 
-  const canvas = await paper.locator(".page canvas").first().elementHandle();
+  // Loading a document replaces its page elements.
+  const sheet = await paper.locator(".page").first().elementHandle();
   await row(page, "todo.txt").click();
   await page.locator(".view-line").getByText("Read it.").waitFor();
   await row(page, "locked.pdf").click();
   expect(await paperFrame()).toBe(paper);
-  expect(await canvas?.evaluate((element) => element.isConnected)).toBe(true);
+  expect(await sheet?.evaluate((element) => element.isConnected)).toBe(true);
 
   await clearWorkbench(page);
   await row(page, "locked.pdf").click();

@@ -17,7 +17,7 @@ async function highlight(page: Page, from: string, to = from): Promise<void> {
 
 async function chooseColour(page: Page, text: string, name: string): Promise<void> {
   await line(page, text).click();
-  await page.locator(".note:focus-within").getByRole("radio", { name }).check();
+  await page.locator(".note:focus-within").getByRole("radio", { name }).click();
 }
 
 test("a highlight survives Find and zoom", async () => {

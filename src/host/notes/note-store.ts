@@ -189,7 +189,7 @@ export class NoteStore extends NoteIndex {
       const note = find(readNotes(texts.markdown, texts.anchors, entry.session).notes);
       const current = note && contentOf(note);
       original ??= current;
-      // On a retry, content that is neither the original nor our result is somebody's later edit, and is kept. An edit
+      // On a retry, content that is neither the original nor our result is a later writer's edit, and is kept. An edit
       // with a base is merged instead, so it is safe to apply to any later version of the note.
       if (!edit.base && note && current !== original && current !== result) return texts;
       const change = editNote(texts, entry.session, edit);

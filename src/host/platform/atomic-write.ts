@@ -68,7 +68,7 @@ export async function withDraftsAdopted(
   const missing = [...new Set(names.flatMap((name) => draftTarget(name) ?? []))].filter(
     (name) => !names.includes(name),
   );
-  // A file that cannot be restored is reported by whoever reads it.
+  // A file that cannot be restored is reported when it is next read.
   await Promise.allSettled(missing.map((name) => readWhenStable(fileNamed(name))));
   return [...names, ...missing];
 }

@@ -13,7 +13,7 @@ const activity =
 /** The word after a link that leads to an event. */
 const eventKind = /^(?:workshop|conference|symposium|summer school)$/i;
 
-/** An answer to "Is there a paper?", a template's word that nobody replaced, or a guess. */
+/** An answer to "Is there a paper?", a leftover placeholder, or a guess. */
 const answer = /^(?:yes|no|ok|done|x|(?:paper |talk )?title)$|^\?/i;
 
 /** Whether nothing but its place in the schedule shows a row's text to be a paper. */

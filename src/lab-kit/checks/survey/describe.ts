@@ -75,7 +75,7 @@ export function coverageSections(lab: Lab, covered: Coverage, naming: Naming): r
     ["Goals", describeSearches("liveness", "configuration")],
     ["Random runs", runs > 0 ? [`${runs.toLocaleString("en")}, with varied settings and faults`] : []],
     ["Not tried", skipped],
-    // Whoever edits a copy may not know what its original leaves out, although that can hide their mistake.
+    // The original's simplifications can hide a mistake in a copy, and the copy's author may not know them.
     ["Simplified", isUserLab(lab) ? lab.simplifications : []],
     ["Warning", warnings],
   ] as const;

@@ -76,7 +76,7 @@ const offences: Readonly<
   },
 };
 
-/** Points at the latest event in sight that violates a property. */
+/** Points at the latest visible event that violates a property. */
 export function eventMarks(property: EventProperty, view: ClocksViolation): Marks | undefined {
   const recent = plotEvents(view);
   const events = recent.filter(({ column }) => column > (recent.at(-1)?.column ?? 0) - COLUMNS_MIN);

@@ -74,7 +74,7 @@ const WINDOW = 5;
 
 export const markOf = ({ kind, completed }: VersionTransfer): string => `${kind} ${completed}`;
 
-/** Places the recent transfers on the picture's time axis, and selects those that are in sight. */
+/** Places the recent transfers on the picture's time axis, and selects the visible ones. */
 export function timeWindow(trace: Trace<StoreTypes>) {
   const steps = trace.steps.slice(-LOOKBACK);
   const transfers = transfersIn(steps);

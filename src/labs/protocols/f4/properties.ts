@@ -80,7 +80,7 @@ export function findLostVolume(views: readonly NodeView[], config: Config, down:
   return undefined;
 }
 
-/** Returns the BLOBs that nobody deleted, but whose keys are gone although at most one replica of them was lost. */
+/** Returns the undeleted BLOBs whose keys are gone although at most one replica of them was lost. */
 export function blobsWithoutKeys(views: readonly NodeView[]): readonly string[] {
   const copies = withRole(views, "keys");
   const deleted = withRole(views, "router").flatMap(({ deletions }) => deletions.requested);

@@ -28,7 +28,7 @@ const longestLog = (states: View<KafkaTypes>["states"]) =>
 
 const firstOffset = (states: View<KafkaTypes>["states"]): number => Math.max(0, longestLog(states) - maxSlots);
 
-/** Returns the cell for an offset in a broker's log, or the nearest one that is in sight. */
+/** Returns the cell for an offset in a broker's log, or the nearest visible one. */
 export const slotOf = (broker: string, offset: number, states: View<KafkaTypes>["states"]): string =>
   `${broker} ${clamp(offset, firstOffset(states), firstOffset(states) + maxSlots - 1)}`;
 

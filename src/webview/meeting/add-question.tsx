@@ -4,7 +4,6 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { errorMessage } from "../../base/errors";
 import { authorLengthMax, questionLengthMax } from "../../wire/meeting";
 import { Button } from "../ui/button";
-import { Card } from "../ui/card";
 import { useStore } from "../platform/store";
 import type { Meeting } from "./meeting-model";
 
@@ -38,7 +37,7 @@ export function AddQuestion({ meeting: { agenda, add, pasteQuestions, drafts }, 
   const takeMinutes = (): void =>
     void add({ text: "General discussion", by: "" }).catch((why: unknown) => setError(errorMessage(why)));
   return (
-    <Card class="meeting-panel" aria-labelledby="meeting-add">
+    <section class="card meeting-panel" aria-labelledby="meeting-add">
       <h2 id="meeting-add">Add a question</h2>
       <form onSubmit={onSubmit}>
         <label>
@@ -73,6 +72,6 @@ export function AddQuestion({ meeting: { agenda, add, pasteQuestions, drafts }, 
           </Button>
         </p>
       </form>
-    </Card>
+    </section>
   );
 }

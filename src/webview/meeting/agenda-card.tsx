@@ -4,7 +4,6 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { authorLabel, guideAuthor } from "../../reading/session/point-header";
 import { Icon } from "../../views/icon";
 import { Button } from "../ui/button";
-import { Card } from "../ui/card";
 import type { Meeting } from "./meeting-model";
 
 interface AgendaProps {
@@ -20,7 +19,7 @@ export function AgendaCard({ meeting: { agenda, current, minutes }, turnTo, add 
     if (scroller && row) scroller.scrollTop = row.offsetTop - (scroller.clientHeight - row.offsetHeight) / 2;
   }, [current?.id]);
   return (
-    <Card as="nav" class="meeting-agenda" aria-label="Agenda">
+    <nav class="card meeting-agenda" aria-label="Agenda">
       <div class="meeting-row">
         <h2>Agenda</h2>
         <Button onClick={add}>
@@ -48,6 +47,6 @@ export function AgendaCard({ meeting: { agenda, current, minutes }, turnTo, add 
           );
         })}
       </ol>
-    </Card>
+    </nav>
   );
 }

@@ -6,7 +6,6 @@ import { formatCount } from "../../base/text";
 import type { Agenda } from "../../reading/meeting/agenda";
 import { useStore } from "../platform/store";
 import { Button } from "../ui/button";
-import { Card } from "../ui/card";
 import type { Meeting } from "./meeting-model";
 import { splitPictures } from "./pictures";
 
@@ -20,7 +19,7 @@ export function Finish({ meeting, close }: FinishProps): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => heading.current?.focus(), []);
   return (
-    <Card class="meeting-panel" aria-labelledby="meeting-finish">
+    <section class="card meeting-panel" aria-labelledby="meeting-finish">
       <h2 id="meeting-finish" tabIndex={-1} ref={heading}>
         {file ? "Finish the meeting" : "Take the minutes with you"}
       </h2>
@@ -41,7 +40,7 @@ export function Finish({ meeting, close }: FinishProps): JSX.Element {
           </p>
         </>
       )}
-    </Card>
+    </section>
   );
 }
 

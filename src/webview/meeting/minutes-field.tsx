@@ -6,7 +6,6 @@ import { newPrivateLineTest } from "../../reading/publishing/private-lines";
 import { Icon } from "../../views/icon";
 import { useAutosave } from "../notes/use-autosave";
 import { Button } from "../ui/button";
-import { Card } from "../ui/card";
 import type { Meeting } from "./meeting-model";
 import type { SaveStatus } from "./minutes-store";
 import { captionOf, type IllustratedText, joinPictures, splitPictures } from "./pictures";
@@ -31,7 +30,7 @@ export function MinutesField({ meeting, question, picture }: FieldProps): JSX.El
   const field = useRef<HTMLTextAreaElement>(null);
   useAutosave(field, { hasDraft: status.kind !== "saved", save: () => void minutes.sync() });
   return (
-    <Card class="meeting-minutes">
+    <section class="card meeting-minutes">
       <div class="meeting-row">
         <h2>
           <label for="meeting-minutes">Minutes</label>
@@ -78,7 +77,7 @@ export function MinutesField({ meeting, question, picture }: FieldProps): JSX.El
           ))}
         </ul>
       )}
-    </Card>
+    </section>
   );
 }
 

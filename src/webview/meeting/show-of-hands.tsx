@@ -12,7 +12,6 @@ import { ProposalAnswer, ProposalTerms, quoted } from "../player/proposals/propo
 import { useVerdict } from "../player/proposals/use-verdict";
 import { isTyping } from "../platform/shortcuts";
 import { Button } from "../ui/button";
-import { Card } from "../ui/card";
 import { useLoaded } from "../ui/use-loaded";
 import { describeHands, type Hands, isInMinutes, withShowOfHands } from "./hands-minutes";
 import type { Meeting } from "./meeting-model";
@@ -82,7 +81,7 @@ function Vote({ meeting, question, isCovered, layout, lab, proposals, proposal, 
         <ProposalTerms proposal={proposal} />
       )}
     </section>,
-    <Card class="meeting-stage meeting-hands" aria-label="Show of hands">
+    <section class="card meeting-stage meeting-hands" aria-label="Show of hands">
       {phase === "counting" ? (
         <Count hands={hands} setHands={setHands} hasKeys={!isCovered} />
       ) : (
@@ -111,7 +110,7 @@ function Vote({ meeting, question, isCovered, layout, lab, proposals, proposal, 
           </>
         )}
       </div>
-    </Card>,
+    </section>,
   );
 }
 

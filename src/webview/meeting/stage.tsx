@@ -6,7 +6,6 @@ import type { Agenda } from "../../reading/meeting/agenda";
 import { type LabTarget, labTarget } from "../../wire/run";
 import { loadLab } from "../player/code/lab-code";
 import { loadPlayers } from "../figures/load-players";
-import { Card } from "../ui/card";
 
 /** Returns a `lab` block for what the simulation shows. */
 export type ShownPicture = (() => string) | undefined;
@@ -24,7 +23,7 @@ interface StageProps {
 export function Stage({ labs, target, show, picture }: StageProps): JSX.Element {
   const label = target ? "Change simulation" : "Show a simulation";
   return (
-    <Card class="meeting-stage" aria-label="Simulation">
+    <section class="card meeting-stage" aria-label="Simulation">
       <div class="meeting-row">
         <h2>{labs.find(({ id }) => id === target?.lab)?.title ?? "Simulation"}</h2>
         <select aria-label={label} value="" onChange={({ currentTarget }) => show({ lab: currentTarget.value })}>
@@ -40,7 +39,7 @@ export function Stage({ labs, target, show, picture }: StageProps): JSX.Element 
       </div>
       {/* The run continues from one question to the next, unless they have different simulations. */}
       {target && <Simulation key={JSON.stringify(target)} target={target} picture={picture} />}
-    </Card>
+    </section>
   );
 }
 

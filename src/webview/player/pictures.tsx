@@ -3,7 +3,6 @@ import type { ComponentChildren, JSX } from "preact";
 import type { RunIndex } from "../../views/run-index";
 import type { SelectionTarget } from "../../views/selection";
 import { Alert } from "../ui/alert";
-import { Card } from "../ui/card";
 import { useLoaded } from "../ui/use-loaded";
 import { comparedRunOf } from "./compare/comparing";
 import type { VisibleRange } from "./space-time-window";
@@ -36,9 +35,9 @@ export function PictureArea({ children, ...props }: ViewProps & { readonly child
   const [other, tool] = [comparedRunOf(state), findTool(state.lab, state.tab)];
   if (other)
     return (
-      <Card as="div" class="tool-sheet">
+      <div class="card tool-sheet">
         <WithInspectors>{({ ComparePane }) => <ComparePane {...props} other={other} />}</WithInspectors>
-      </Card>
+      </div>
     );
   if (tool) return <WithInspectors>{({ ToolSheet }) => <ToolSheet {...props} tool={tool} />}</WithInspectors>;
   return (

@@ -6,7 +6,6 @@ import { type AgendaSession, authorLengthMax } from "../../../wire/meeting";
 import { linkedSession, parsePastedQuestions, pastedLengthMax } from "../../../wire/pasted-questions";
 import { Button } from "../../ui/button";
 import { Select } from "../../ui/select";
-import { Card } from "../../ui/card";
 import { type ReadableStore, useStore } from "../../platform/store";
 import { defaultSession, type EditedQuestion, isAdded, type ReviewedQuestion, reviewQuestions } from "./review";
 import type { Actions } from "./actions";
@@ -58,11 +57,11 @@ export function QuestionsDialog({ store, actions }: PageProps): JSX.Element {
         </label>
       )}
       {rows.length > 0 && (
-        <Card as="ul" class="meeting-list" aria-label="Questions found">
+        <ul class="card meeting-list" aria-label="Questions found">
           {rows.map((row) => (
             <Row key={`${row.index} ${row.key}`} row={row} fallback={fallback} edit={actions.edit} />
           ))}
-        </Card>
+        </ul>
       )}
       {error !== undefined && <p role="alert">{error}</p>}
       <p class="meeting-actions">

@@ -8,7 +8,6 @@ import { switchBranch } from "../state/branching";
 import { changeSetting, changeSetup, followLink } from "../state/opening";
 import type { PlayerState } from "../state/player-state";
 import { snapshotAtCursor } from "../state/selectors";
-import { Card } from "../../ui/card";
 import { AboutTool } from "./about-tool";
 import { AttemptsTool } from "./attempts-tool";
 import { CheckTool } from "./check-tool";
@@ -27,7 +26,7 @@ export function ToolSheet(props: SheetProps): JSX.Element {
     if (body.current?.closest(".player:focus-within")) body.current.focus({ preventScroll: true });
   }, [tool]);
   return (
-    <Card as="div" class="tool-sheet">
+    <div class="card tool-sheet">
       <div class="tool-title">
         <h2>{tool.title}</h2>
         <IconButton name="Close" keys="Escape" icon="close" press={() => setState((prev) => ({ ...prev, tab: "" }))} />
@@ -35,7 +34,7 @@ export function ToolSheet(props: SheetProps): JSX.Element {
       <div class={`tool-body panel-${tool.id}`} ref={body} role="region" aria-label={tool.title} tabIndex={0}>
         <ToolContent {...props} />
       </div>
-    </Card>
+    </div>
   );
 }
 

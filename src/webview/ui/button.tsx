@@ -19,20 +19,17 @@ interface IconButtonProps {
   readonly keys?: string;
   readonly icon: IconName;
   readonly press: () => void;
-  /** Set for a toggle. */
-  readonly pressed?: boolean;
   /** Disables the button but leaves it focusable, so that stepping back to the start does not lose the focus. */
   readonly off?: boolean;
 }
 
-export const IconButton = ({ name, keys, icon, press, pressed, off = false }: IconButtonProps): JSX.Element => (
+export const IconButton = ({ name, keys, icon, press, off = false }: IconButtonProps): JSX.Element => (
   <button
     type="button"
     class="icon-button"
     data-tool={icon}
     aria-label={name}
     title={keys === undefined ? name : `${name} (${keys})`}
-    aria-pressed={pressed}
     aria-disabled={off}
     onClick={() => {
       if (!off) press();

@@ -1,5 +1,4 @@
-// A popup menu. Arrow keys move, Enter chooses, and Escape closes it. An unavailable item is greyed out and shows the
-// reason.
+// A popup menu. Arrow keys move, Enter chooses, and Escape closes it.
 import type { ComponentChildren, JSX } from "preact";
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Icon } from "../../views/icon";
@@ -8,10 +7,9 @@ import { anchorAt, Popover } from "./popover";
 import { useUniqueId } from "./use-unique-id";
 
 export interface MenuItem {
-  readonly title: ComponentChildren;
-  /** Small print below the title: a remark, or the reason why the item is unavailable. */
+  readonly title: string;
+  /** Small print below the title. */
   readonly small?: string | undefined;
-  readonly refused?: boolean;
   /** Ticks the item. */
   readonly isCurrent?: boolean;
   /** Makes the item a tick box. */
@@ -37,12 +35,7 @@ interface MenuProps {
 
 export function Menu({ label, heading, details, items, groupTitles, handle, close }: MenuProps): JSX.Element {
   const menu = useRef<HTMLDivElement>(null);
-  const [at, setAt] = useState(() =>
-    Math.max(
-      items.findIndex(({ refused }) => refused !== true),
-      0,
-    ),
-  );
+  const [at, setAt] = useState(0);
   const detailsId = useUniqueId();
   // The menu stays where it opened, even if its subject moves or disappears.
   const anchor = useMemo(() => anchorAt(openingBox(handle)), [handle]);
@@ -58,24 +51,18 @@ export function Menu({ label, heading, details, items, groupTitles, handle, clos
     event.preventDefault();
     event.stopPropagation();
   };
-  const button = (
-    { title, small, refused = false, isCurrent, isChecked, choose }: MenuItem,
-    index: number,
-  ): JSX.Element => (
+  const button = ({ title, small, isCurrent, isChecked, choose }: MenuItem, index: number): JSX.Element => (
     <button
       type="button"
       role={isChecked === undefined ? "menuitem" : "menuitemcheckbox"}
       aria-checked={isChecked}
       class="menu-item"
       tabIndex={index === at ? 0 : -1}
-      aria-disabled={refused}
       aria-current={isCurrent || undefined}
       onPointerMove={({ movementX, movementY }) => {
         if (movementX !== 0 || movementY !== 0) setAt(index);
       }}
-      onClick={() => {
-        if (!refused) choose();
-      }}
+      onClick={choose}
     >
       <span>
         {isChecked !== undefined && <span aria-hidden="true">{isChecked ? "☑ " : "☐ "}</span>}

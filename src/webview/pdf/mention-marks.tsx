@@ -89,7 +89,6 @@ function MentionMark({ mentions, position, isOpen, setOpen, follow }: MarkProps)
         <Popover
           class="mention-card"
           anchor={button.current}
-          opener={button.current}
           placement={position?.nearer === "right" ? "bottom-end" : "bottom-start"}
           onDismiss={() => setOpen(false)}
         >

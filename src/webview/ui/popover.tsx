@@ -107,14 +107,17 @@ interface PopoverProps extends PopoverOptions, Pick<ComponentProps<"div">, "chil
   readonly onDismiss: () => void;
 }
 
-/** A popover that is open for as long as it is rendered. */
+/** A popover that is open for as long as it is rendered. By default, an element that anchors it is also its opener. */
 export function Popover({ class: extra, children, onKeyDown, onDismiss, ...options }: PopoverProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const dismiss = useRef(onDismiss);
   dismiss.current = onDismiss;
+  const opener = options.anchor instanceof Element ? options.anchor : undefined;
   useLayoutEffect(
     () =>
-      element.current ? showPopover(element.current, { ...options, onDismiss: () => dismiss.current() }) : undefined,
+      element.current
+        ? showPopover(element.current, { opener, ...options, onDismiss: () => dismiss.current() })
+        : undefined,
     [options.anchor],
   );
   return (

@@ -50,13 +50,7 @@ function EnlargeButton(props: AreaProps): JSX.Element {
         Enlarge
       </button>
       {isOpen && button.current && (
-        <Popover
-          class="enlarged"
-          anchor={button.current}
-          opener={button.current}
-          mayCover
-          onDismiss={() => setOpen(false)}
-        >
+        <Popover class="enlarged" anchor={button.current} mayCover onDismiss={() => setOpen(false)}>
           <Enlarged {...props} close={() => button.current?.click()} />
         </Popover>
       )}

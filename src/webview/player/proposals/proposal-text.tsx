@@ -75,13 +75,7 @@ export function ProposalAnswer({ lab, proposal, guess, result, seconds, search, 
         </Button>
       </p>
       {opener && (
-        <Popover
-          class="searched"
-          anchor={opener}
-          opener={opener}
-          placement="top"
-          onDismiss={() => setOpener(undefined)}
-        >
+        <Popover class="searched" anchor={opener} placement="top" onDismiss={() => setOpener(undefined)}>
           <p role="status">
             {describeSearches(result)}
             {seconds !== undefined && ` Searched on this machine in ${seconds.toFixed(1)} s.`}

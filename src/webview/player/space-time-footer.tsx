@@ -41,11 +41,7 @@ export function SpaceTimeFooter(props: FootProps): JSX.Element {
 export const TimeAxisSelect = ({ axis, setAxis }: Pick<FootProps, "axis" | "setAxis">): JSX.Element => (
   <label class="axis-choice">
     <span class="visually-hidden">Time axis </span>
-    <Select
-      value={axis}
-      options={timeAxes}
-      choose={(value) => setAxis(timeAxes.find(({ id }) => id === value)?.id ?? "physical")}
-    />
+    <Select value={axis} options={timeAxes} choose={setAxis} />
   </label>
 );
 

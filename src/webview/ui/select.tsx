@@ -1,12 +1,12 @@
 // A drop-down list of titled options.
 import type { JSX } from "preact";
 
-export interface SelectProps {
+export interface SelectProps<Id extends string = string> {
   readonly value: string | undefined;
-  readonly options: readonly { readonly id: string; readonly title: string }[];
+  readonly options: readonly { readonly id: Id; readonly title: string }[];
   /** Less important options, listed last under “More”. */
-  readonly more?: SelectProps["options"];
-  readonly choose: (id: string) => void;
+  readonly more?: SelectProps<Id>["options"];
+  readonly choose: (id: Id) => void;
   readonly class?: string;
   readonly "aria-label"?: string;
 }
@@ -17,9 +17,11 @@ const optionOf = ({ id, title }: SelectProps["options"][number]): JSX.Element =>
   </option>
 );
 
-export const Select = ({ options, more = [], choose, ...attributes }: SelectProps): JSX.Element => (
-  <select {...attributes} onChange={(event) => choose(event.currentTarget.value)}>
-    {options.map(optionOf)}
-    {more.length > 0 && <optgroup label="More">{more.map(optionOf)}</optgroup>}
-  </select>
-);
+export function Select<Id extends string>({ options, more = [], choose, ...attributes }: SelectProps<Id>): JSX.Element {
+  return (
+    <select {...attributes} onChange={(event) => choose(event.currentTarget.value as Id)}>
+      {options.map(optionOf)}
+      {more.length > 0 && <optgroup label="More">{more.map(optionOf)}</optgroup>}
+    </select>
+  );
+}

@@ -6,6 +6,7 @@ import type { Specification } from "../../../histories/specification";
 import type { Verdict } from "../../../histories/verdict";
 import { modelDefinitions } from "../../../views/history/history-text";
 import type { HistoryFile, HistoryState } from "../../../wire/history";
+import { Select } from "../../ui/select";
 import type { ModelChoice } from "./check-request";
 
 interface HeaderProps {
@@ -39,6 +40,7 @@ export function HistoryHeader({
     const { model, specification } = choices.find((one) => one.id === id) ?? {};
     if (model !== undefined) change({ model, specification });
   };
+  const keyOptions = keys.map((id) => ({ id, title: `${id}${verdictSuffix(byKey?.get(id))}` }));
   return (
     <header class="history-head">
       <div>
@@ -78,17 +80,11 @@ export function HistoryHeader({
         {keys.length > 0 && (
           <label>
             Key{" "}
-            <select
+            <Select
               value={keyChosen ?? ""}
-              onChange={({ currentTarget }) =>
-                change({ key: currentTarget.value === "" ? undefined : currentTarget.value })
-              }
-            >
-              <option value="" selected={keyChosen === undefined}>{`all ${keys.length}`}</option>
-              {keys.map((key) => (
-                <option value={key} selected={key === keyChosen}>{`${key}${verdictSuffix(byKey?.get(key))}`}</option>
-              ))}
-            </select>
+              options={[{ id: "", title: `all ${keys.length}` }, ...keyOptions]}
+              choose={(key) => change({ key: key === "" ? undefined : key })}
+            />
           </label>
         )}
       </div>

@@ -56,15 +56,13 @@ export function OwnPapers({ papers, view, actions }: Props): JSX.Element {
           aria-label="Status"
           value={view.status}
           options={statuses}
-          choose={(chosen) => actions.view({ status: statuses.find(({ id }) => id === chosen)?.id ?? "any" })}
+          choose={(status) => actions.view({ status })}
         />
         <Select
           aria-label="Order"
           value={view.order}
           options={orders}
-          choose={(chosen) =>
-            actions.view({ order: orders.find(({ id }) => id === chosen)?.id ?? "recent", isReversed: false })
-          }
+          choose={(order) => actions.view({ order, isReversed: false })}
         />
         <span class="library-note" role="status">
           {isFiltered && `${shown.length} of `}

@@ -55,7 +55,7 @@ export function WhenFields({ state: { plan, stored, today }, actions: { edit } }
         <Select
           value={plan.rhythm}
           options={rhythms.map((id) => ({ id, title: rhythmTitle(id, day) }))}
-          choose={(id) => schedule(day, rhythms.find((each) => each === id) ?? plan.rhythm)}
+          choose={(rhythm) => schedule(day, rhythm)}
         />
       </label>
       <ClockField label="Time" type="time" value={plan.time} change={(time) => edit({ kind: "time", time })} />

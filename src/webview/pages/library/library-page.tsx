@@ -4,6 +4,7 @@ import { sum } from "../../../base/numbers";
 import { Icon } from "../../../views/icon";
 import type { LibraryContent, LibraryTab } from "../../../wire/library";
 import { type ReadableStore, useStore } from "../../platform/store";
+import { Alert } from "../../ui/alert";
 import { Button } from "../../ui/button";
 import type { Actions } from "./actions";
 import { filterShelves, selectPapers } from "./filter";
@@ -59,11 +60,7 @@ export function LibraryPage({
           />
         </label>
       </header>
-      {failure !== undefined && (
-        <p class="banner" role="alert">
-          {failure}
-        </p>
-      )}
+      <Alert kind="banner" text={failure} />
       {content &&
         (view.tab === "mine" ? (
           <OwnPapers papers={content.mine} view={view} actions={actions} />

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import type { SeeStep } from "../../../reading/path/path";
 import { loadLab } from "../../player/code/lab-code";
 import type { Forward } from "../../../overview/path-bar";
+import { Alert } from "../../ui/alert";
 import { type StepProps, useForward } from "../step-props";
 import { useLoaded } from "../../ui/use-loaded";
 import { BreakLesson } from "./break-lesson";
@@ -63,10 +64,5 @@ function Lesson(props: StepProps<SeeStep>): JSX.Element {
 /** Shown until the simulation has loaded. If loading fails, the forward button skips the lesson. */
 function Unloaded({ error, ...props }: StepProps<SeeStep> & { readonly error: string | undefined }): JSX.Element {
   useForward(props.setForward, error === undefined ? { label: "Loading…" } : undefined);
-  const stage = error !== undefined && (
-    <p class="banner" role="alert">
-      {error}
-    </p>
-  );
-  return <StopLayout step={props.step} stage={stage} />;
+  return <StopLayout step={props.step} stage={<Alert kind="banner" text={error} />} />;
 }

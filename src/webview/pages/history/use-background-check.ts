@@ -1,11 +1,8 @@
 // Runs a long check in short time slices, so that the page stays responsive. The check reports progress, can be
 // cancelled, and restarts when the check request changes.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { errorMessage } from "../../../base/errors";
 import type { CheckProgress } from "../../../histories/verdict";
-
-/** The length of a time slice: short enough not to delay a frame noticeably. */
-const sliceMs = 12;
+import { runInSlices } from "../../player/code/worker-messages";
 
 export type CheckState<T> =
   | { readonly state: "running"; readonly searched: number; readonly cancel: () => void }
@@ -29,34 +26,18 @@ export function useBackgroundCheck<T>(
       setCheckState(undefined);
       return undefined;
     }
-    let timer: ReturnType<typeof setTimeout> | undefined;
     const retry = (): void => setAttempt((prev) => prev + 1);
     const cancel = (): void => {
-      clearTimeout(timer);
+      stop();
       setCheckState({ state: "cancelled", again: retry });
     };
-    const search = begin();
-    const slice = (): void => {
-      const until = performance.now() + sliceMs;
-      let searched = 0;
-      do {
-        const step = search.next();
-        if (step.done) return setCheckState({ state: "done", found: step.value });
-        searched = step.value.statesChecked;
-      } while (performance.now() < until);
-      setCheckState({ state: "running", searched, cancel });
-      timer = setTimeout(work);
-    };
-    const work = (): void => {
-      try {
-        slice();
-      } catch (error) {
-        setCheckState({ state: "failed", why: errorMessage(error), again: retry });
-      }
-    };
+    const stop = runInSlices(begin, (message) => {
+      if (message.kind === "done") setCheckState({ state: "done", found: message.result });
+      else if (message.kind === "failed") setCheckState({ state: "failed", why: message.why, again: retry });
+      else setCheckState({ state: "running", searched: message.progress.statesChecked, cancel });
+    });
     setCheckState({ state: "running", searched: 0, cancel });
-    timer = setTimeout(work);
-    return () => clearTimeout(timer);
+    return stop;
   }, [begin, attempt]);
   // Never return the result of a previous `begin`.
   return activeBegin.current === begin ? checkState : undefined;

@@ -2,7 +2,7 @@
 // runs it in the page in time slices.
 import { loadWorkHandler, loadWorkerSource } from "./lab-code";
 import { type RunningWorker, startWorker } from "../../platform/start-worker";
-import { catchAsFailure, type WorkHandler, type WorkerMessage } from "./worker-messages";
+import { runInSlices, type WorkerMessage, type WorkHandler } from "./worker-messages";
 
 interface Work<Q, P, R> {
   /** The id of the simulation. */
@@ -23,7 +23,7 @@ export function runInWorker<Q, P, R>(work: Work<Q, P, R>): () => void {
   const inPage = async (): Promise<void> => {
     try {
       const begin = (await loadWorkHandler(work.lab)) as WorkHandler<Q, P, R>;
-      if (!ended) end = inSlices(begin, work);
+      if (!ended) end = runInSlices(() => begin(work.question), work.hear);
     } catch (error) {
       if (!ended) work.hear({ kind: "failed", why: (error as Error).message });
     }
@@ -66,23 +66,4 @@ function inWorker<Q, P, R>(script: string, work: Work<Q, P, R>, onStartFailure: 
     running.worker.removeEventListener("message", listen);
     if (!isDone) running.stop();
   };
-}
-
-/** The duration of a slice in milliseconds, short enough that frames are barely delayed. */
-const sliceMs = 12;
-
-function inSlices<Q, P, R>(begin: WorkHandler<Q, P, R>, { question, hear }: Work<Q, P, R>): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  const slice = (work: Generator<P, R, void>): WorkerMessage<P, R> => {
-    const until = performance.now() + sliceMs;
-    for (;;) {
-      const step = work.next();
-      if (step.done) return { kind: "done", result: step.value };
-      if (performance.now() < until) continue;
-      timer = setTimeout(() => hear(catchAsFailure(() => slice(work))));
-      return { kind: "progress", progress: step.value };
-    }
-  };
-  timer = setTimeout(() => hear(catchAsFailure(() => slice(begin(question)))));
-  return () => clearTimeout(timer);
 }

@@ -1,4 +1,4 @@
-// The progress and result messages of a long computation, and the worker loop that sends them.
+// The progress and result messages of a long computation, and the loops that send them from a worker or a page.
 import { errorMessage } from "../../../base/errors";
 
 export type WorkerMessage<P, R> =
@@ -10,7 +10,7 @@ export type WorkerMessage<P, R> =
 export type WorkHandler<Q, P, R> = (question: Q) => Generator<P, R, void>;
 
 /** Runs `work`, turning an exception into a "failed" message. */
-export function catchAsFailure<P, R>(work: () => WorkerMessage<P, R>): WorkerMessage<P, R> {
+function catchAsFailure<P, R>(work: () => WorkerMessage<P, R>): WorkerMessage<P, R> {
   try {
     return work();
   } catch (error) {
@@ -45,4 +45,27 @@ export function serveWork<Q, P, R>(begin: WorkHandler<Q, P, R>, isUrgent?: (prog
       }),
     ),
   );
+}
+
+/** The duration of a slice in milliseconds, short enough that frames are barely delayed. */
+const sliceMs = 12;
+
+/** Runs a computation in the page, in time slices that each end with a message. Returns a function that cancels it. */
+export function runInSlices<P, R>(
+  begin: () => Generator<P, R, void>,
+  hear: (message: WorkerMessage<P, R>) => void,
+): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const slice = (work: Generator<P, R, void>): WorkerMessage<P, R> => {
+    const until = performance.now() + sliceMs;
+    for (;;) {
+      const step = work.next();
+      if (step.done) return { kind: "done", result: step.value };
+      if (performance.now() < until) continue;
+      timer = setTimeout(() => hear(catchAsFailure(() => slice(work))));
+      return { kind: "progress", progress: step.value };
+    }
+  };
+  timer = setTimeout(() => hear(catchAsFailure(() => slice(begin()))));
+  return () => clearTimeout(timer);
 }

@@ -1,22 +1,9 @@
 // The position of the animation in the run. It changes on every frame, so it is kept outside the player's state.
+import { createStore, type Store } from "../platform/store";
 
-type Listener = (position: number | undefined) => void;
+/** In steps, with a fraction. Undefined when nothing is animating and the current step is shown. */
+type Position = number | undefined;
 
-export class Playhead {
-  /** In steps, with a fraction. Undefined when nothing is animating and the current step is shown. */
-  position: number | undefined;
-  #listener: Listener | undefined;
+export type Playhead = Store<Position, Position>;
 
-  move(position: number | undefined): void {
-    this.position = position;
-    this.#listener?.(position);
-  }
-
-  /** Sets the only listener, and returns a function that removes it. */
-  listen(listener: Listener): () => void {
-    this.#listener = listener;
-    return () => {
-      this.#listener = undefined;
-    };
-  }
-}
+export const createPlayhead = (): Playhead => createStore<Position, Position>(undefined, (_, position) => position);

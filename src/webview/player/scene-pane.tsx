@@ -130,9 +130,9 @@ function Drawing(props: AnimationProps & { readonly scene: Shot; readonly option
     if (animation && isOver && beat) setState((prev) => (prev.animation === beat ? finishAnimation(prev) : prev));
   }, [isOver, beat]);
   useLayoutEffect(() =>
-    playhead.move(beat && !isOver ? lerp(beat.from, beat.to, time / animation.duration) : undefined),
+    playhead.dispatch(beat && !isOver ? lerp(beat.from, beat.to, time / animation.duration) : undefined),
   );
-  useLayoutEffect(() => () => playhead.move(undefined), []);
+  useLayoutEffect(() => () => playhead.dispatch(undefined), []);
   const shapes = isOver ? sceneShapes(scene) : animation.frame(time);
   lastRendered.current = { scene, shapes, cursor: state.cursor, isAtRest: isOver };
   return (

@@ -88,7 +88,7 @@ export function SpaceTimePane({
   useLayoutEffect(() => {
     const stepAt = (x: number): number =>
       Math.min(spacing.stepsBefore((x - PLAYHEAD_PADDING) / stepWidth), state.length);
-    visibleRange.update(stepAt(offset), stepAt(offset + size.width - names));
+    visibleRange.dispatch([stepAt(offset), stepAt(offset + size.width - names)]);
   }, [offset, size.width, names, state.length, stepWidth]);
   return (
     <div class="pane space-time-pane">

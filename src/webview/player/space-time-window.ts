@@ -1,5 +1,6 @@
 // Virtualises a long space-time diagram: computes the range of visible columns, which follows the playhead.
 import { clamp } from "../../base/numbers";
+import { createStore, type Store } from "../platform/store";
 import { useScrollOffset } from "./use-scroll";
 
 /** The possible step widths in pixels, widest first. There are few, so that a growing run rarely needs a new layout. */
@@ -57,25 +58,10 @@ export function useFollowPlayhead(
 
 type Extent = readonly [from: number, to: number];
 
-export class VisibleRange {
-  #part: Extent = [0, 0];
-  #listener: ((part: Extent) => void) | undefined;
+/** The steps that the diagram has in view. */
+export type VisibleRange = Store<Extent, Extent>;
 
-  get extent(): Extent {
-    return this.#part;
-  }
-
-  update(from: number, to: number): void {
-    if (from === this.#part[0] && to === this.#part[1]) return;
-    this.#part = [from, to];
-    this.#listener?.(this.#part);
-  }
-
-  /** Sets the only listener, and returns a function that removes it. */
-  listen(listener: (part: Extent) => void): () => void {
-    this.#listener = listener;
-    return () => {
-      this.#listener = undefined;
-    };
-  }
-}
+export const createVisibleRange = (): VisibleRange =>
+  createStore<Extent, Extent>([0, 0], (before, next) =>
+    before[0] === next[0] && before[1] === next[1] ? before : next,
+  );

@@ -2,13 +2,14 @@
 // forks. A long run is drawn as a strip with one row per node, which also frames the range visible in the space-time
 // diagram.
 import type { JSX } from "preact";
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { getOrInsert } from "../../base/maps";
 import { clamp } from "../../base/numbers";
 import type { Recording } from "../../kernel/recording";
 import { RunOverview } from "../../views/space-time/overview";
 import { OverviewView } from "../../views/space-time/overview-view";
 import type { PropertyReport } from "../../views/properties-view";
+import { useStore } from "../platform/store";
 import { useSize } from "../ui/use-size";
 import type { Playhead } from "./playhead";
 import { momentIndices } from "./state/moments";
@@ -118,8 +119,7 @@ interface ProgressProps extends Pick<PlayerState, "cursor" | "length"> {
  * Draws the slider's thumb and filled track. They follow the animation, while the slider's value is the current step.
  */
 function Progress({ playhead, cursor, length, width }: ProgressProps): JSX.Element {
-  const [position, setPosition] = useState(playhead.position);
-  useLayoutEffect(() => playhead.listen(setPosition), [playhead]);
+  const position = useStore(playhead);
   const share = Math.min((position ?? cursor) / Math.max(length, 1), 1);
   // Each move lays out and repaints the controls, so an animation moves the thumb by half a pixel or not at all.
   const shown = position === undefined ? share : Math.round(share * 2 * width) / (2 * width);
@@ -134,11 +134,7 @@ function VisibleRangeMark({
   readonly visibleRange: VisibleRange;
   readonly length: number;
 }): JSX.Element | null {
-  const [[from, to], setPart] = useState(visibleRange.extent);
-  useEffect(() => {
-    setPart(visibleRange.extent);
-    return visibleRange.listen(setPart);
-  }, [visibleRange]);
+  const [from, to] = useStore(visibleRange);
   if (length === 0 || to - from >= length) return null;
   // Move with a transform, which does not trigger layout.
   return (

@@ -169,7 +169,7 @@ function seekToOtherRunEvent(state: PlayerState, { recording }: ComparedRun, eve
 }
 
 function usePublishVisibleRange(visibleRange: VisibleRange, from: number, to: number, length: number): void {
-  useLayoutEffect(() => visibleRange.update(Math.min(from, length), Math.min(to, length)), [from, to, length]);
+  useLayoutEffect(() => visibleRange.dispatch([Math.min(from, length), Math.min(to, length)]), [from, to, length]);
 }
 
 interface CommonProps {

@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import type { ComputedLayer } from "../../views/space-time/layers";
 import { Button } from "../ui/button";
-import type { PlayerState, SetState } from "./state/player-state";
+import type { PlayerState, StateProps } from "./state/player-state";
 import { snapshotAtCursor, visibleTrace } from "./state/selectors";
 
 /** Returns the enabled layers with their event pairs, for the visible part of the run. */
@@ -23,13 +23,7 @@ export const toggleLayer = (state: PlayerState, id: string): PlayerState => ({
 export const layerHelp = ({ lab, setup, layers }: PlayerState): string | undefined =>
   lab.layers?.(setup).find(({ id }) => id === layers.at(-1))?.help;
 
-export function LayerSwitches({
-  state,
-  setState,
-}: {
-  readonly state: PlayerState;
-  readonly setState: SetState;
-}): JSX.Element | null {
+export function LayerSwitches({ state, setState }: StateProps): JSX.Element | null {
   const { reports } = snapshotAtCursor({ ...state, cursor: state.length }, state.lab.presenter);
   const isViolated = reports.some(({ status }) => status === "violated");
   const layers = (state.lab.layers?.(state.setup) ?? []).filter(({ needsViolation }) => isViolated || !needsViolation);

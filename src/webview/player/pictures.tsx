@@ -6,7 +6,7 @@ import { Alert } from "../ui/alert";
 import { useLoaded } from "../ui/use-loaded";
 import { comparedRunOf } from "./compare/comparing";
 import type { VisibleRange } from "./space-time-window";
-import { showsDiagram } from "./state/player-state";
+import { showsDiagram, type StateProps } from "./state/player-state";
 import type { ToolProps } from "./tools/tool-props";
 import { findTool } from "./tools/tools";
 import { Switch } from "./switch";
@@ -49,7 +49,7 @@ export function PictureArea({ children, ...props }: ViewProps & { readonly child
 }
 
 /** A system that is not a network sends no messages, so it has no space-time diagram. */
-export const DiagramSwitch = ({ state, setState }: Pick<ViewProps, "state" | "setState">): JSX.Element | null =>
+export const DiagramSwitch = ({ state, setState }: StateProps): JSX.Element | null =>
   state.lab.presenter.alone ? null : (
     <Switch
       label="Space-time diagram"

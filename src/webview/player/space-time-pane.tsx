@@ -12,7 +12,7 @@ import type { SelectionTarget } from "../../views/selection";
 import { AxisView, timeTicks } from "../../views/space-time/time-axis";
 import { type ComputedLayer, describePairs } from "../../views/space-time/layers";
 import { enabledLayers, layerHelp, LayerSwitches } from "./layer-switches";
-import { type PlayerState, recordingOf, type SetState } from "./state/player-state";
+import { type PlayerState, recordingOf, type StateProps } from "./state/player-state";
 import {
   PLAYHEAD_PADDING,
   type VisibleRange,
@@ -28,9 +28,7 @@ import { useSize } from "../ui/use-size";
 import { breakpoints } from "../ui/breakpoints";
 import { useCone } from "./use-cone";
 
-interface SpaceTimePaneProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+export interface SpaceTimePaneProps extends StateProps {
   readonly index: RunIndex;
   readonly context: RenderContext;
   readonly hovered: SelectionTarget | undefined;

@@ -5,20 +5,17 @@ import { useEffect, useRef } from "preact/hooks";
 import { Button, IconButton } from "../ui/button";
 import { compareWithNearestRun } from "./compare/comparing";
 import { seek } from "./state/moves";
-import type { PlayerHandle } from "./search/break-rule";
-import type { Notice, PlayerState, SetState } from "./state/player-state";
+import type { Notice, PlayerState, SetState, StateProps } from "./state/player-state";
 import { cancelBackgroundWork, advanceBackgroundWork } from "./state/work";
 
-type ToastsProps = Pick<PlayerHandle, "state" | "setState">;
-
-export const Toasts = (props: ToastsProps): JSX.Element => (
+export const Toasts = (props: StateProps): JSX.Element => (
   <div class="toasts">
     <WorkBar state={props.state} setState={props.setState} />
     {props.state.notice && <NoticeBar {...props} notice={props.state.notice} />}
   </div>
 );
 
-function NoticeBar({ notice, setState }: ToastsProps & { readonly notice: Notice }): JSX.Element {
+function NoticeBar({ notice, setState }: StateProps & { readonly notice: Notice }): JSX.Element {
   const { text, step, undo } = notice;
   return (
     <div class="notice" role="status">
@@ -61,7 +58,7 @@ const UnplayedSteps = ({ steps }: { readonly steps: readonly string[] }): JSX.El
     </details>
   );
 
-function WorkBar({ state: { work, length }, setState }: ToastsProps): JSX.Element | null {
+function WorkBar({ state: { work, length }, setState }: StateProps): JSX.Element | null {
   if (!work) return null;
   const number = (count: number): string => count.toLocaleString("en");
   return (

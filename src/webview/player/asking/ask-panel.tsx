@@ -2,7 +2,7 @@
 // questions on or off.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type PlayerState, recordingOf, type SetState, storyIn } from "../state/player-state";
+import { recordingOf, type SetState, type StateProps, storyIn } from "../state/player-state";
 import { animateMove } from "../state/animation";
 import { submitAnswer, setQuestionsEnabled, predictionsOf, type PredictionQuestion } from "./asking";
 import { isScripted } from "../state/scripted";
@@ -93,13 +93,7 @@ function useDeliberateClick(): (click: MouseEvent) => boolean {
 }
 
 /** Turns questions on (starting again from the first) or off. Renders nothing if the scenario has no questions. */
-export function QuestionsToggle({
-  state,
-  setState,
-}: {
-  readonly state: PlayerState;
-  readonly setState: SetState;
-}): JSX.Element | null {
+export function QuestionsToggle({ state, setState }: StateProps): JSX.Element | null {
   const story = storyIn(state);
   if (!story || predictionsOf(state).length === 0 || !isScripted(state)) return null;
   return (

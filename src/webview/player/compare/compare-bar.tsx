@@ -5,13 +5,11 @@ import { type Divergence, divergenceStep } from "../../../views/compare/divergen
 import type { Presenter } from "../../../views/presenter";
 import { StatusIcon } from "../../../views/properties-view";
 import { seek } from "../state/moves";
-import { type PlayerState, type SetState, turnIn } from "../state/player-state";
+import { type StateProps, turnIn } from "../state/player-state";
 import { Button, IconButton } from "../../ui/button";
 import { endComparison, swapComparedRuns } from "./comparing";
 
-interface BarProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+interface BarProps extends StateProps {
   readonly comparison: RunComparison;
   readonly divergence: Divergence;
   readonly wrong: ComparisonSide | undefined;

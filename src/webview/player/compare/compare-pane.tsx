@@ -10,11 +10,12 @@ import type { RenderContext } from "../../../views/phrase-view";
 import type { RunIndex } from "../../../views/run-index";
 import { rowLabelsWidth } from "../../../views/space-time/space-time-view";
 import { highlightsOf, sameSelection, type SelectionTarget } from "../../../views/selection";
+import type { SpaceTimePaneProps } from "../space-time-pane";
 import { branchTitle } from "../state/branching";
 import { comparisonOf, runIndexOf, visibleTrace } from "../state/selectors";
 import { layerHelp, LayerSwitches } from "../layer-switches";
 import { seek } from "../state/moves";
-import { type PlayerState, recordingOf, type SetState } from "../state/player-state";
+import { type PlayerState, recordingOf } from "../state/player-state";
 import { knownVerdicts } from "../search/worker-verdicts";
 import {
   PLAYHEAD_PADDING,
@@ -33,14 +34,8 @@ import { DifferencesPane } from "./differences-pane";
 import { ComparisonDiagram } from "./comparison-diagram";
 import type { RunTrace } from "../../../views/run-trace";
 
-interface ComparePaneProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+interface ComparePaneProps extends SpaceTimePaneProps {
   readonly other: ComparedRun;
-  readonly index: RunIndex;
-  readonly context: RenderContext;
-  readonly hovered: SelectionTarget | undefined;
-  readonly visibleRange: VisibleRange;
 }
 
 /** The heights of a diagram's title and of its axis, in pixels. */

@@ -1,14 +1,12 @@
 // “Watch it fail”: finds and shows a run that fails without a rule.
 import { checkKindOf, planCheck } from "../../../lab-kit/checks/check-plan";
 import type { ProtocolRule } from "../../../lab-kit/lab";
-import type { PlayerState, SetState } from "../state/player-state";
+import type { StateProps } from "../state/player-state";
 import { missedGoalButtons, livenessRequest, describeLivenessResult } from "./liveness";
 import { breakRuleRequest, showRuleCounterexample } from "./searches";
 import type { SearchController } from "./use-search";
 
-export interface PlayerHandle {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+export interface PlayerHandle extends StateProps {
   readonly search: SearchController;
 }
 

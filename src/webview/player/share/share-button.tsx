@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { errorMessage } from "../../../base/errors";
 import { MenuButton } from "../../ui/menu";
-import type { PlayerState, SetState } from "../state/player-state";
+import type { PlayerState, StateProps } from "../state/player-state";
 import { type ExportFormat, type ShareFormat, shareOrExport, type SceneExportFormat, type SharePort } from "./share";
 
 interface Item {
@@ -38,9 +38,7 @@ function itemsFor({ branches: { length: branches }, compared }: PlayerState): re
   ];
 }
 
-interface ShareProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+interface ShareProps extends StateProps {
   readonly port: SharePort;
 }
 

@@ -232,6 +232,11 @@ export function withTurn(
 
 export type SetState = (change: (prev: PlayerState) => PlayerState) => void;
 
+export interface StateProps {
+  readonly state: PlayerState;
+  readonly setState: SetState;
+}
+
 export const STEPS_MAX = 100_000;
 /** The number of steps prepared synchronously when a scenario opens. The rest are prepared in the background. */
 export const INITIAL_STEPS = 2_000;

@@ -2,13 +2,11 @@
 import { useEffect, useLayoutEffect } from "preact/hooks";
 import { captionOf, readingMsOf } from "../../../lab-kit/story/caption";
 import { animationOf, finishAnimation } from "../state/animation";
-import type { PlayerState, SetState } from "../state/player-state";
+import type { StateProps } from "../state/player-state";
 import { openingMs, playBeat } from "./playback";
 import { storyOf } from "./story";
 
-export interface Pacing {
-  readonly state: PlayerState;
-  readonly setState: SetState;
+export interface Pacing extends StateProps {
   readonly speed: number;
 }
 

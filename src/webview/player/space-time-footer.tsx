@@ -12,40 +12,37 @@ import type { RunTrace } from "../../views/run-trace";
 import type { SelectionTarget } from "../../views/selection";
 import { eventSymbolPath } from "../../views/space-time/event-symbol";
 import type { EventDot } from "../../views/space-time/space-time";
-import { timeAxes, type AxisId } from "../../views/space-time/time-axis";
+import { timeAxes } from "../../views/space-time/time-axis";
 import { Select } from "../ui/select";
+import { layerHelp } from "./layer-switches";
+import type { StateProps } from "./state/player-state";
 
-interface FootProps {
+interface FootProps extends StateProps {
   readonly trace: RunTrace;
   readonly cone: CausalCone | undefined;
   readonly selected: number | undefined;
   readonly hovered: SelectionTarget | undefined;
   readonly index: RunIndex;
   readonly presenter: Presenter;
-  /** The help text of the active layer. */
-  readonly layer: string | undefined;
-  readonly axis: AxisId;
-  readonly setAxis: (axis: AxisId) => void;
 }
 
 export function SpaceTimeFooter(props: FootProps): JSX.Element {
-  const { axis, setAxis } = props;
   return (
     <div class="space-time-foot">
       <Caption {...props} />
-      <TimeAxisSelect axis={axis} setAxis={setAxis} />
+      <TimeAxisSelect {...props} />
     </div>
   );
 }
 
-export const TimeAxisSelect = ({ axis, setAxis }: Pick<FootProps, "axis" | "setAxis">): JSX.Element => (
+export const TimeAxisSelect = ({ state, setState }: StateProps): JSX.Element => (
   <label class="axis-choice">
     <span class="visually-hidden">Time axis </span>
-    <Select value={axis} options={timeAxes} choose={setAxis} />
+    <Select value={state.axis} options={timeAxes} choose={(axis) => setState((prev) => ({ ...prev, axis }))} />
   </label>
 );
 
-function Caption({ trace, cone, selected, hovered, index, presenter, layer }: FootProps): JSX.Element {
+function Caption({ state, trace, cone, selected, hovered, index, presenter }: FootProps): JSX.Element {
   const hoverText = describeHovered(trace, hovered, selected, index, presenter);
   if (hoverText !== undefined)
     return (
@@ -56,7 +53,7 @@ function Caption({ trace, cone, selected, hovered, index, presenter, layer }: Fo
   if (selected === undefined)
     return (
       <p class="legend" role="status">
-        {layer ?? SELECT_HINT}
+        {layerHelp(state) ?? SELECT_HINT}
       </p>
     );
   return <ConeLegend selected={selected} cone={cone} />;

@@ -11,7 +11,7 @@ import { rowLabelsWidth, RowLabels, SpaceTimeView } from "../../views/space-time
 import type { SelectionTarget } from "../../views/selection";
 import { AxisView, timeTicks } from "../../views/space-time/time-axis";
 import { type ComputedLayer, describePairs } from "../../views/space-time/layers";
-import { enabledLayers, layerHelp, LayerSwitches } from "./layer-switches";
+import { enabledLayers, LayerSwitches } from "./layer-switches";
 import { type PlayerState, recordingOf, type StateProps } from "./state/player-state";
 import {
   PLAYHEAD_PADDING,
@@ -45,7 +45,6 @@ export function SpaceTimePane({
 }: SpaceTimePaneProps): JSX.Element {
   const [ref, size] = useSize<HTMLDivElement>({ width: 560, height: 400 });
   const { axis } = state;
-  const setAxis = (chosen: typeof axis): void => setState((prev) => ({ ...prev, axis: chosen }));
   const trace = visibleTrace(state);
   const { nodes } = trace.model;
   const names = rowLabelsWidth(nodes, context.presenter);
@@ -118,20 +117,13 @@ export function SpaceTimePane({
       <LayerSwitches state={state} setState={setState} />
       {size.width >= breakpoints.medium ? (
         <SpaceTimeFooter
-          layer={layerHelp(state)}
-          trace={trace}
-          cone={cone}
-          selected={selected}
-          hovered={hovered}
-          index={index}
+          {...{ state, setState, trace, cone, selected, hovered, index }}
           presenter={context.presenter}
-          axis={axis}
-          setAxis={setAxis}
         />
       ) : (
         <div class="space-time-foot is-narrow">
           <DiagramLegend dots={layout.dots} cone={cone} selected={selected} presenter={context.presenter} />
-          <TimeAxisSelect {...{ axis, setAxis }} />
+          <TimeAxisSelect {...{ state, setState }} />
         </div>
       )}
     </div>

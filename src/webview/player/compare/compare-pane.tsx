@@ -13,7 +13,7 @@ import { highlightsOf, sameSelection, type SelectionTarget } from "../../../view
 import type { SpaceTimePaneProps } from "../space-time-pane";
 import { branchTitle } from "../state/branching";
 import { comparisonOf, runIndexOf, visibleTrace } from "../state/selectors";
-import { layerHelp, LayerSwitches } from "../layer-switches";
+import { LayerSwitches } from "../layer-switches";
 import { seek } from "../state/moves";
 import { type PlayerState, recordingOf } from "../state/player-state";
 import { knownVerdicts } from "../search/worker-verdicts";
@@ -138,15 +138,12 @@ export function ComparePane(props: ComparePaneProps): JSX.Element {
           </div>
           <LayerSwitches state={state} setState={setState} />
           <SpaceTimeFooter
-            layer={layerHelp(state)}
+            {...{ state, setState, presenter }}
             trace={over ? there : here}
             index={over ? otherIndex : index}
             hovered={over ?? hovered}
             cone={over ? undefined : cone}
             selected={over ? undefined : event}
-            presenter={context.presenter}
-            axis={state.axis}
-            setAxis={(axis) => setState((prev) => ({ ...prev, axis }))}
           />
         </div>
         <DifferencesPane state={state} other={other} comparison={comparison} context={context} />

@@ -1,20 +1,13 @@
 // “About this simulation”: text with links into the run, the model's scope and simplifications, and keyboard shortcuts.
 import type { JSX } from "preact";
-import type { LabTarget } from "../../../wire/run";
 import { GuideText } from "../guide-text";
 import { LinkedNotes } from "../linked-notes";
-import type { PlayerState } from "../state/player-state";
-import type { SharePort } from "../share/share";
+import { followLink } from "../state/opening";
+import type { ToolProps } from "./tool-props";
 
-interface GuideProps {
-  readonly state: PlayerState;
-  readonly follow: (target: LabTarget) => void;
-  readonly port: SharePort | undefined;
-}
-
-export const AboutTool = ({ state: { lab, scenario }, follow, port }: GuideProps): JSX.Element => (
+export const AboutTool = ({ state: { lab, scenario }, setState, port }: ToolProps): JSX.Element => (
   <div class="guide">
-    <GuideText lab={lab} follow={follow} />
+    <GuideText lab={lab} follow={(target) => setState((prev) => followLink(prev, target))} />
     <LinkedNotes port={port} />
     <section>
       <h2>About this simulation</h2>

@@ -1,18 +1,12 @@
 // “Compare runs”: the tree of branches with their lengths, and buttons to show or compare them.
 import type { JSX } from "preact";
 import { formatCount } from "../../../base/text";
-import { branchSteps } from "../state/branching";
+import { branchSteps, switchBranch } from "../state/branching";
 import { compareWithReplacedRun, compareWith, endComparison, titleByDifference } from "../compare/comparing";
-import type { Branch, PlayerState, SetState } from "../state/player-state";
+import type { Branch, StateProps } from "../state/player-state";
 import { Button } from "../../ui/button";
 
-interface BranchesProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
-  readonly choose: (id: number) => void;
-}
-
-export function AttemptsTool({ state, setState, choose }: BranchesProps): JSX.Element {
+export function AttemptsTool({ state, setState }: StateProps): JSX.Element {
   const { branches, current, compared, replaced } = state;
   const childrenOf = (id: number | null): readonly Branch[] => branches.filter(({ parent }) => parent === id);
   const row = ({ id, title }: Branch): JSX.Element => (
@@ -22,7 +16,7 @@ export function AttemptsTool({ state, setState, choose }: BranchesProps): JSX.El
           type="button"
           class="row-button"
           aria-current={id === current ? "true" : undefined}
-          onClick={() => choose(id)}
+          onClick={() => setState((prev) => switchBranch(prev, id))}
         >
           <span>{title}</span>
           <span class="quiet-text">

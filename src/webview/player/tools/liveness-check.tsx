@@ -11,10 +11,7 @@ import { recordingOf } from "../state/player-state";
 import { Button } from "../../ui/button";
 import type { ToolProps } from "./tool-props";
 
-type ProgressCheckProps = Pick<ToolProps, "state" | "setState" | "search" | "checked" | "setChecked">;
-
-export function LivenessCheck(props: ProgressCheckProps): JSX.Element | null {
-  const { state, setState, search, checked, setChecked } = props;
+export function LivenessCheck({ state, setState, search, checked, setChecked }: ToolProps): JSX.Element | null {
   const goals = recordingOf(state).model.progress?.goals ?? [];
   if (goals.length === 0) return null;
   const setupKey = canonicalJson(state.setup);

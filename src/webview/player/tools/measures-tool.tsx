@@ -7,22 +7,15 @@ import { MarksView } from "../../../views/draw/marks-view";
 import { formatMeasure } from "../../../views/measures/format-measure";
 import { columnsForWidth, layOutRunChart, type RunChart } from "../../../views/measures/run-chart";
 import type { MeasureSeries } from "../../../views/measures/series";
-import type { RenderContext } from "../../../views/phrase-view";
 import { useSize } from "../../ui/use-size";
 import { seek } from "../state/moves";
-import { type PlayerState, recordingOf, type SetState } from "../state/player-state";
+import { type PlayerState, recordingOf } from "../state/player-state";
 import { exportMeasures, useMeasureSeries } from "./measure-series";
 import type { SharePort } from "../share/share";
 import { Button } from "../../ui/button";
+import type { ToolProps } from "./tool-props";
 
-interface MeasuresProps {
-  readonly state: PlayerState;
-  readonly setState: SetState;
-  readonly context: RenderContext;
-  readonly port?: SharePort | undefined;
-}
-
-export function MeasuresTool({ state, setState, context, port }: MeasuresProps): JSX.Element {
+export function MeasuresTool({ state, setState, context, port }: ToolProps): JSX.Element {
   const recording = recordingOf(state);
   const { series, read } = useMeasureSeries(recording, state, state.length + 1);
   // The hovered step is shared by all charts, so that their values can be compared.

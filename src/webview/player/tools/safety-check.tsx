@@ -1,107 +1,93 @@
-// The verdicts for this run, and the search for a run that violates a property.
+// The search for a run that violates a property.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { canonicalJson } from "../../../kernel/canonical";
 import type { RunSetup } from "../../../kernel/model";
-import type { SafetyResult } from "../../../lab-kit/checks/ablation";
 import type { PlainCheckResult } from "../../../lab-kit/checks/plain-check";
 import type { Lab } from "../../../lab-kit/lab";
 import { isUserLab } from "../../../lab-kit/public/user-lab";
 import { safetyScope } from "../../../lab-kit/checks/search-scope";
-import type { RenderContext } from "../../../views/phrase-view";
-import { PropertiesView, type PropertyReport } from "../../../views/properties-view";
-import { describePlainCheck, failureOf, plainCheckSections, showFailure } from "../search/plain-check";
+import type { PropertyReport } from "../../../views/properties-view";
+import {
+  describePlainCheck,
+  failureOf,
+  plainCheckRequest,
+  plainCheckSections,
+  showFailure,
+} from "../search/plain-check";
 import { ScopeSectionsView, SearchScopeView } from "../search/scope-view";
 import { SearchControl } from "../search/search-control";
 import {
-  pathLengthQualifier,
-  safetySearchId,
   describeSafetyResult,
+  pathLengthQualifier,
+  safetyRequest,
+  safetySearchId,
+  setupToCheck,
   showPropertyCounterexample,
 } from "../search/searches";
 import type { SearchController } from "../search/use-search";
 import type { SetState } from "../state/player-state";
 import { Button } from "../../ui/button";
+import { snapshotAtCursor } from "../state/selectors";
+import type { OneConfiguration, SafetyCheckResult, ToolProps } from "./tool-props";
 
-/** The result of the last safety check. It is shown while the run's settings are unchanged. */
-export type SafetyCheckResult = {
-  /** The settings, in canonical form, of the run that was shown when the check started. */
-  readonly shown: string;
-} & ({ readonly plain: PlainCheckResult } | OneConfiguration);
-
-interface OneConfiguration {
-  /** The setup that was searched. */
-  readonly setup: RunSetup;
-  /** Whether that was a small configuration in which a disabled rule matters, rather than the run's own. */
-  readonly small: boolean;
-  readonly result: SafetyResult;
-  readonly seconds: number;
-}
-
-interface PropertiesProps {
-  readonly lab: Lab;
-  readonly reports: readonly PropertyReport[];
-  readonly context: RenderContext;
-  readonly goTo: (state: number) => void;
-  readonly search: SearchController;
-  readonly checked: SafetyCheckResult | undefined;
-  readonly hasRulesOff: boolean;
-  /** Runs a plain check or, if a rule is off, searches the small configuration in which that rule matters. */
-  readonly check: () => void;
-  /** Checks the run's own configuration, which may not finish. Undefined if that is the small configuration. */
-  readonly checkOwn: (() => void) | undefined;
-  readonly setState: SetState;
-  /** The controls for the liveness check. */
-  readonly goals: JSX.Element;
-}
-
-export function SafetyCheck(props: PropertiesProps): JSX.Element {
-  const { lab, reports, context, goTo, search, checked, hasRulesOff, check, checkOwn, setState, goals } = props;
+export function SafetyCheck({ state, setState, context, search, checked: last, setChecked }: ToolProps): JSX.Element {
+  const { lab, setup } = state;
+  const { reports } = snapshotAtCursor(state, context.presenter);
+  const setupKey = canonicalJson(setup);
+  const checked = last && !("progress" in last) && last.shown === setupKey ? last : undefined;
+  // If a rule is off, this is the small configuration in which that rule matters.
+  const small = setupToCheck(state);
+  const check = (setupToRun: RunSetup): void =>
+    search.start(safetySearchId, safetyRequest(setupToRun), (result, seconds) =>
+      setChecked({ shown: setupKey, setup: setupToRun, small: setupToRun === small, result, seconds }),
+    );
+  const hasRulesOff = setup.off.length > 0;
+  const checkPlainly = (): void =>
+    search.start(safetySearchId, plainCheckRequest, (plain) => setChecked({ shown: setupKey, plain }));
   const isClean =
     checked &&
     ("plain" in checked ? !failureOf(lab, checked.plain) : checked.small && checked.result.violations.length === 0);
   return (
-    <>
-      <div class="check-all">
-        <SearchControl id={safetySearchId} search={search}>
-          <Button onClick={check}>Search for a violation</Button>{" "}
-          <span class="quiet-text">
-            {hasRulesOff
-              ? "Searches every state of a small configuration, with the same rules off."
-              : "Searches every state of a small configuration, then tries other settings, faults and random runs."}
-          </span>
-        </SearchControl>
-        {checked &&
-          ("plain" in checked ? (
-            <PlainCheckView lab={lab} result={checked.plain} setState={setState} />
-          ) : (
-            <OneConfigurationView {...{ lab, checked, reports, setState }} />
-          ))}
-        {isUserLab(lab) && searchedStates(search, checked) >= manyStates && (
-          <p>
-            A counter or a list in the state may be growing without limit, and then the check never ends. Set a limit,
-            for example two requests for each client.
-          </p>
-        )}
-        {isClean && checkOwn && search.running === undefined && (
-          <p>
-            <Button variant="link" onClick={checkOwn}>
-              Also check the settings of this run
-            </Button>{" "}
-            <span class="quiet-text">This check may be incomplete.</span>
-          </p>
-        )}
-      </div>
-      {goals}
-      <PropertiesView reports={reports} context={context} goTo={goTo} />
-    </>
+    <div class="check-all">
+      <SearchControl id={safetySearchId} search={search}>
+        <Button onClick={hasRulesOff ? () => check(small) : checkPlainly}>Search for a violation</Button>{" "}
+        <span class="quiet-text">
+          {hasRulesOff
+            ? "Searches every state of a small configuration, with the same rules off."
+            : "Searches every state of a small configuration, then tries other settings, faults and random runs."}
+        </span>
+      </SearchControl>
+      {checked &&
+        ("plain" in checked ? (
+          <PlainCheckView lab={lab} result={checked.plain} setState={setState} />
+        ) : (
+          <OneConfigurationView {...{ lab, checked, reports, setState }} />
+        ))}
+      {isUserLab(lab) && searchedStates(search, checked) >= manyStates && (
+        <p>
+          A counter or a list in the state may be growing without limit, and then the check never ends. Set a limit, for
+          example two requests for each client.
+        </p>
+      )}
+      {isClean && canonicalJson(small) !== setupKey && search.running === undefined && (
+        <p>
+          <Button variant="link" onClick={() => check(setup)}>
+            Also check the settings of this run
+          </Button>{" "}
+          <span class="quiet-text">This check may be incomplete.</span>
+        </p>
+      )}
+    </div>
   );
 }
 
-function PlainCheckView({
-  lab,
-  result,
-  setState,
-}: Pick<PropertiesProps, "lab" | "setState"> & { readonly result: PlainCheckResult }): JSX.Element {
+interface ResultProps {
+  readonly lab: Lab;
+  readonly setState: SetState;
+}
+
+function PlainCheckView({ lab, result, setState }: ResultProps & { readonly result: PlainCheckResult }): JSX.Element {
   // Both replay or rebuild the model, and this view is rendered at every step.
   const [verdict, sections] = useMemo(
     () => [describePlainCheck(lab, result), plainCheckSections(lab, result)] as const,
@@ -121,12 +107,12 @@ function PlainCheckView({
   );
 }
 
-function OneConfigurationView({
-  lab,
-  checked,
-  reports,
-  setState,
-}: Pick<PropertiesProps, "lab" | "reports" | "setState"> & { readonly checked: OneConfiguration }): JSX.Element {
+interface OneConfigurationProps extends ResultProps {
+  readonly checked: OneConfiguration;
+  readonly reports: readonly PropertyReport[];
+}
+
+function OneConfigurationView({ lab, checked, reports, setState }: OneConfigurationProps): JSX.Element {
   const { setup, result, seconds } = checked;
   return (
     <>

@@ -1,10 +1,27 @@
 // The inputs shared by the tools.
+import type { RunSetup } from "../../../kernel/model";
+import type { SafetyResult } from "../../../lab-kit/checks/ablation";
+import type { PlainCheckResult } from "../../../lab-kit/checks/plain-check";
 import type { RenderContext } from "../../../views/phrase-view";
 import type { PlayerHandle } from "../search/break-rule";
 import type { LivenessCheckResult } from "../search/liveness";
 import type { SharePort } from "../share/share";
-import type { SafetyCheckResult } from "./safety-check";
 import type { SweepController } from "./use-sweep";
+
+/** The result of the last safety check. It is shown while the run's settings are unchanged. */
+export type SafetyCheckResult = {
+  /** The settings, in canonical form, of the run that was shown when the check started. */
+  readonly shown: string;
+} & ({ readonly plain: PlainCheckResult } | OneConfiguration);
+
+export interface OneConfiguration {
+  /** The setup that was searched. */
+  readonly setup: RunSetup;
+  /** Whether that was a small configuration in which a disabled rule matters, rather than the run's own. */
+  readonly small: boolean;
+  readonly result: SafetyResult;
+  readonly seconds: number;
+}
 
 export type AnyCheckResult = SafetyCheckResult | LivenessCheckResult;
 

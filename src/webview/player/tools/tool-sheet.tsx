@@ -4,7 +4,6 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { setupAtPoint, type SweepPlan } from "../../../lab-kit/sweeps/sweep";
 import { IconButton } from "../../ui/button";
 import { ExhibitPane } from "../exhibit-pane";
-import { switchBranch } from "../state/branching";
 import { changeSetting, changeSetup, followLink } from "../state/opening";
 import type { PlayerState } from "../state/player-state";
 import { snapshotAtCursor } from "../state/selectors";
@@ -57,7 +56,7 @@ function ToolContent({ tool, ...props }: SheetProps): JSX.Element {
     case "sweep":
       return <SweepTool {...props} openRun={(...run) => setState((prev) => openSweepRun(prev, ...run))} />;
     case "branches":
-      return <AttemptsTool {...props} choose={(id) => setState((prev) => switchBranch(prev, id))} />;
+      return <AttemptsTool {...props} />;
     case "parameters":
       return (
         <SettingsTool
@@ -67,7 +66,7 @@ function ToolContent({ tool, ...props }: SheetProps): JSX.Element {
         />
       );
     case "guide":
-      return <AboutTool {...props} follow={(target) => setState((prev) => followLink(prev, target))} />;
+      return <AboutTool {...props} />;
   }
 }
 

@@ -1,7 +1,6 @@
 // “Measure this run”: each measure's value at the current step and its curve over the run, next to the published value.
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { errorMessage } from "../../../base/errors";
 import type { Measure } from "../../../lab-kit/lab";
 import { MarksView } from "../../../views/draw/marks-view";
 import { formatMeasure } from "../../../views/measures/format-measure";
@@ -10,9 +9,8 @@ import type { MeasureSeries } from "../../../views/measures/series";
 import { useSize } from "../../ui/use-size";
 import { seek } from "../state/moves";
 import { type PlayerState, recordingOf } from "../state/player-state";
+import { ExportButtons } from "./export-buttons";
 import { exportMeasures, useMeasureSeries } from "./measure-series";
-import type { SharePort } from "../share/share";
-import { Button } from "../../ui/button";
 import type { ToolProps } from "./tool-props";
 
 export function MeasuresTool({ state, setState, context, port }: ToolProps): JSX.Element {
@@ -51,7 +49,7 @@ export function MeasuresTool({ state, setState, context, port }: ToolProps): JSX
           />
         ))}
       </div>
-      {port && <Exports state={state} port={port} ready={read > state.length} />}
+      {port && <ExportButtons exportAs={(kind) => exportMeasures(state, kind, port)} disabled={read <= state.length} />}
     </>
   );
 }
@@ -145,29 +143,3 @@ const ChartCursor = ({ chart: { across, up, top, bottom }, state, value, kind }:
     {value !== undefined && <circle cx={across.at(state)} cy={up.at(value)} r={3.5} />}
   </g>
 );
-
-function Exports({
-  state,
-  port,
-  ready,
-}: {
-  readonly state: PlayerState;
-  readonly port: SharePort;
-  readonly ready: boolean;
-}): JSX.Element {
-  const [status, setStatus] = useState("");
-  const exportAs = (kind: "svg" | "csv"): void => {
-    exportMeasures(state, kind, port).then(setStatus, (error: unknown) => setStatus(errorMessage(error)));
-  };
-  return (
-    <p class="sweep-exports">
-      <Button disabled={!ready} onClick={() => exportAs("csv")}>
-        Export as CSV
-      </Button>
-      <Button disabled={!ready} onClick={() => exportAs("svg")}>
-        Export as SVG
-      </Button>
-      <span role="status">{status}</span>
-    </p>
-  );
-}

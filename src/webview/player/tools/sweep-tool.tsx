@@ -23,6 +23,7 @@ import { renderToSvg } from "../share/draw-picture";
 import type { PlayerState } from "../state/player-state";
 import type { SharePort } from "../share/share";
 import { Button } from "../../ui/button";
+import { ExportButtons } from "./export-buttons";
 import type { SweepController } from "./use-sweep";
 
 interface SweepToolProps {
@@ -163,7 +164,6 @@ interface ResultProps extends Pick<SweepToolProps, "openRun" | "port"> {
 }
 
 function Result({ lab, sweep, isComplete, running, openRun, port }: ResultProps): JSX.Element | null {
-  const [status, setStatus] = useState<string>();
   const picture = useRef<HTMLDivElement>(null);
   const tints = useMemo(() => new Palette(), []);
   // Scroll to the new chart, which would otherwise be out of view below the diagrams and the form.
@@ -180,12 +180,8 @@ function Result({ lab, sweep, isComplete, running, openRun, port }: ResultProps)
     renderToSvg(
       <ExhibitPicture exhibit={exhibit} tints={tints} title={`${lab.title}. ${exhibit.title}`} source={source} />,
     );
-  const take = (kind: "svg" | "csv"): void => {
-    port?.exportAs({ kind, data: kind === "svg" ? svg() : sweepCsv(sweep, measure.yes), name }).then(
-      (answer) => setStatus(answer.said),
-      (error: unknown) => setStatus(errorMessage(error)),
-    );
-  };
+  const exportAs = async (kind: "svg" | "csv"): Promise<string | undefined> =>
+    (await port?.exportAs({ kind, data: kind === "svg" ? svg() : sweepCsv(sweep, measure.yes), name }))?.said;
   return (
     <section class="sweep-result" aria-label="Sweep result">
       <div ref={picture}>
@@ -204,13 +200,7 @@ function Result({ lab, sweep, isComplete, running, openRun, port }: ResultProps)
           if (seed !== undefined) openRun(plan, at, seed);
         }}
       />
-      {port && !running && (
-        <p class="sweep-exports">
-          <Button onClick={() => take("csv")}>Export as CSV</Button>
-          <Button onClick={() => take("svg")}>Export as SVG</Button>
-          <span role="status">{status}</span>
-        </p>
-      )}
+      {port && !running && <ExportButtons exportAs={exportAs} />}
     </section>
   );
 }

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { lineBlocks } from "../../reading/papers/plan-anchors";
+import { boxStyle } from "../platform/html-element";
 import { MentionMarks } from "./mention-marks";
 import { AreaMarks } from "./notes/area-marks";
 import type { OpenPaper } from "./paper-actions";
@@ -47,10 +48,3 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
     </>
   );
 }
-
-const boxStyle = ({ left, top, width, height }: DOMRect): Readonly<Record<string, string>> => ({
-  left: `${left}px`,
-  top: `${top}px`,
-  width: `${width}px`,
-  height: `${height}px`,
-});

@@ -15,3 +15,11 @@ export const quietButton = (label: string, onclick: () => void): HTMLButtonEleme
 
 /** Returns the element in which the host has put the page's HTML. */
 export const pageElement = (): HTMLElement => document.getElementById("page") ?? document.body;
+
+/** Returns the style that gives a positioned element a box, in pixels. */
+export const boxStyle = ({ x, y, width, height }: Pick<DOMRect, "x" | "y" | "width" | "height">) => ({
+  left: `${x}px`,
+  top: `${y}px`,
+  width: `${width}px`,
+  height: `${height}px`,
+});

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import type { PdfBox } from "../../../reading/papers/floats";
 import type { Note } from "../../../wire/reader";
 import { noteKindLabels } from "../../notes/note-kinds";
+import { boxStyle } from "../../platform/html-element";
 import type { PaperViewer } from "../viewer";
 
 export interface AreaMark {
@@ -23,11 +24,8 @@ export const AreaMarks = ({ areas, viewer, reveal }: Props): JSX.Element => (
   <>
     {areas.flatMap(({ id, kind, page, area }) => {
       const label = `Show the ${noteKindLabels[kind].toLowerCase()} on this area`;
-      return viewer.map.rectangles(page, area).map(({ left, top, width, height }, index) => (
-        <div
-          class="area-mark"
-          style={{ left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` }}
-        >
+      return viewer.map.rectangles(page, area).map((box, index) => (
+        <div class="area-mark" style={boxStyle(box)}>
           {id !== undefined && index === 0 && (
             <button type="button" class="primary" aria-label={label} title={label} onClick={() => reveal(id)} />
           )}

@@ -34,7 +34,7 @@ export async function locateMentions(
 
 interface Props {
   readonly marks: readonly MentionedLocation[];
-  readonly positionOf: (location: PageLocation) => PagePosition | undefined;
+  readonly positionOf: (location: PageLocation) => PagePosition;
   readonly open: number | undefined;
   readonly setOpen: (index: number | undefined) => void;
   readonly follow: (mention: PaperMention) => void;
@@ -54,29 +54,23 @@ export const MentionMarks = ({ marks, positionOf, open, setOpen, follow }: Props
   </div>
 );
 
-/** Positions a mark at the nearer edge of its page. */
-function positionMark(element: HTMLElement | null, position: PagePosition | undefined): void {
-  if (!element || !position) return;
-  const { top, left, right, nearer } = position;
-  element.classList.toggle("at-right", nearer === "right");
-  element.style.top = `${top}px`;
-  element.style.left = `${nearer === "right" ? right : left}px`;
-}
-
 interface MarkProps extends Pick<Props, "follow"> {
   readonly mentions: readonly PaperMention[];
-  readonly position: PagePosition | undefined;
+  readonly position: PagePosition;
   readonly isOpen: boolean;
   readonly setOpen: (isOpen: boolean) => void;
 }
 
+/** A mark sits at the nearer edge of its page. */
 function MentionMark({ mentions, position, isOpen, setOpen, follow }: MarkProps): JSX.Element {
   const button = useRef<HTMLButtonElement>(null);
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => list.current?.querySelector("button")?.focus({ preventScroll: true }), [isOpen]);
   const countText = mentions.length === 1 ? "once" : `${mentions.length} times`;
+  const isAtRight = position.nearer === "right";
+  const style = { top: `${position.top}px`, left: `${position[position.nearer]}px` };
   return (
-    <div class="mention-mark" ref={(element) => positionMark(element, position)}>
+    <div class={isAtRight ? "mention-mark at-right" : "mention-mark"} style={style}>
       <button
         type="button"
         ref={button}
@@ -89,7 +83,7 @@ function MentionMark({ mentions, position, isOpen, setOpen, follow }: MarkProps)
         <Popover
           class="mention-card"
           anchor={button.current}
-          placement={position?.nearer === "right" ? "bottom-end" : "bottom-start"}
+          placement={isAtRight ? "bottom-end" : "bottom-start"}
           onDismiss={() => setOpen(false)}
         >
           <ul ref={list}>

@@ -19,8 +19,7 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
     [content, extent],
   );
   if (!content) return null;
-  const { floats } = content.passages;
-  const played = floats.find(({ name }) => name === playing?.figure);
+  const played = content.passages.floats.find(({ name }) => name === playing?.figure);
   return (
     <>
       {blocks.flatMap(({ page, isLeftColumn, ...block }) => {
@@ -35,7 +34,7 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
       <EnlargeButtons pdf={content.pdf} names={state.names} areas={map.shrunkNear(state.currentPage)} />
       <RuleSwitches paper={paper} />
       <AreaMarks areas={state.areas} viewer={viewer} reveal={(id) => void notes.reveal(id)} />
-      <PlayButtons floats={floats} mentions={state.mentions} viewer={viewer} follow={actions.followMention} />
+      <PlayButtons paper={paper} />
       {state.showsMentions && (
         <MentionMarks
           marks={state.mentioned}

@@ -1,23 +1,14 @@
 // A play button on every figure that a simulation reproduces.
 import type { JSX } from "preact";
-import type { PaperFloat } from "../../reading/papers/floats";
 import { canonicalFloatName } from "../../reading/papers/reference";
-import type { PaperMention } from "../../wire/paper";
 import { Icon } from "../../views/icon";
 import { Button } from "../ui/button";
-import type { PaperViewer } from "./viewer";
+import type { OpenPaper } from "./paper-actions";
 
-interface Props {
-  readonly floats: readonly PaperFloat[];
-  readonly mentions: readonly PaperMention[];
-  readonly viewer: PaperViewer;
-  readonly follow: (mention: PaperMention) => void;
-}
-
-export const PlayButtons = ({ floats, mentions, viewer, follow }: Props): JSX.Element => (
+export const PlayButtons = ({ paper: { state, viewer, actions } }: { readonly paper: OpenPaper }): JSX.Element => (
   <>
-    {floats.map(({ name, line, captionLines }) => {
-      const scenario = mentions.find(
+    {state.content?.passages.floats.map(({ name, line, captionLines }) => {
+      const scenario = state.mentions.find(
         ({ place, leadsTo }) =>
           leadsTo.kind === "lab" && leadsTo.target.scenario !== undefined && canonicalFloatName(place) === name,
       );
@@ -36,7 +27,7 @@ export const PlayButtons = ({ floats, mentions, viewer, follow }: Props): JSX.El
           style={{ left: `${left}px`, top: `${top}px` }}
           aria-label={`Simulate ${name}`}
           title={`Simulate: ${scenario.title}`}
-          onClick={() => follow(scenario)}
+          onClick={() => actions.followMention(scenario)}
         >
           <Icon name="play" />
         </Button>

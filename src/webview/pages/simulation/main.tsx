@@ -10,8 +10,9 @@ import { enableUserLabs } from "../../player/code/lab-code";
 import { describeProblem } from "../../player/code/user-code";
 import { FirstLayoutContext, measureFirstLayout } from "../../player/first-layout";
 import { createActions } from "./actions";
-import { SimulationBar, SimulationPage } from "./simulation-page";
+import { SimulationPage } from "./simulation-page";
 import { initialState, update } from "./state";
+import { UserLabBar } from "./user-lab-bar";
 
 const handlers: RpcHandlers<typeof labPageContract> = {
   show: (target) => actions.show(target),
@@ -27,7 +28,7 @@ addEventListener("pagehide", actions.run.save);
 // The bar has a root of its own, because the simulation fills the page's element.
 const bar = htmlElement("div", { id: "own-bar" });
 pageElement().before(bar);
-render(<SimulationBar store={store} actions={actions} />, bar);
+render(<UserLabBar store={store} actions={actions} />, bar);
 render(
   <FirstLayoutContext.Provider value={measureFirstLayout()}>
     <SimulationPage store={store} actions={actions} />

@@ -2,52 +2,30 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Exercise, UserLab } from "../../../lab-kit/public/user-lab";
+import { useStore } from "../../platform/store";
 import { ScopeSectionsView } from "../../player/search/scope-view";
-import type { PlayerState } from "../../player/state/player-state";
 import { Alert } from "../../ui/alert";
 import { Button } from "../../ui/button";
 import { gradeOnSave, type Verdict } from "./grade-on-save";
+import type { PageProps } from "./simulation-page";
 
-interface UserLabBarProps {
-  /** The version that is shown. */
-  readonly lab: UserLab | undefined;
-  /** Why the last version does not run. */
-  readonly problem: string | undefined;
-  /** The error that the displayed version hits in one of its scenarios. */
-  readonly failure: string | undefined;
-  /** Opens the checker's counterexample. */
-  readonly show: (state: PlayerState) => void;
-  /** Lets the user choose another exercise. */
-  readonly another: (() => void) | undefined;
-}
-
-export function UserLabBar({ lab, problem, failure, show, another }: UserLabBarProps): JSX.Element {
-  return (
-    <>
-      {problem !== undefined && (
-        <p class="banner" role="alert">
-          {problem} {lab && "This is the last version that ran."}
-        </p>
-      )}
-      {failure !== undefined && problem === undefined && !lab?.exercise && <Alert kind="banner" text={failure} />}
-      {lab?.exercise && problem === undefined && (
-        <ExerciseView lab={lab} exercise={lab.exercise} show={show} another={another} />
-      )}
-    </>
-  );
+export function UserLabBar({ store, actions }: PageProps): JSX.Element | null {
+  const { userLab: lab, problem, failure } = useStore(store);
+  if (problem !== undefined)
+    return <Alert kind="banner" text={lab ? `${problem} This is the last version that ran.` : problem} />;
+  if (!lab) return null;
+  if (!lab.exercise) return <Alert kind="banner" text={failure} />;
+  return <ExerciseView lab={lab} exercise={lab.exercise} actions={actions} />;
 }
 
 const checking: Verdict = { kind: "checking", text: "Checking your version…" };
 
-function ExerciseView({
-  lab,
-  exercise,
-  show,
-  another,
-}: Pick<UserLabBarProps, "show" | "another"> & {
+interface ExerciseProps extends Pick<PageProps, "actions"> {
   readonly lab: UserLab;
   readonly exercise: Exercise;
-}): JSX.Element {
+}
+
+function ExerciseView({ lab, exercise, actions: { showRun, startExercise } }: ExerciseProps): JSX.Element {
   const [{ kind, text, scope, counterexample }, setVerdict] = useState(checking);
   const [hints, setHints] = useState(0);
   useEffect(() => {
@@ -75,11 +53,11 @@ function ExerciseView({
               <ScopeSectionsView sections={scope} />
             </details>
           )}
-          {another && <Button onClick={another}>Start another exercise…</Button>}
+          {startExercise && <Button onClick={startExercise}>Start another exercise…</Button>}
         </>
       )}
       {counterexample && (
-        <Button variant="primary" onClick={() => show(counterexample())}>
+        <Button variant="primary" onClick={() => showRun(counterexample())}>
           Show the run
         </Button>
       )}

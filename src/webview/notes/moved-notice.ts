@@ -1,6 +1,6 @@
 // Explains, once, why notes are no longer on the exact text that they quote.
 import { announce } from "../ui/status";
-import { localStorageIfAllowed } from "../platform/stored";
+import { localStorageIfAllowed, trySetItem } from "../platform/stored";
 
 export class MovedNotesNotice {
   readonly #key = `idsrg.movedNotes ${document.body.dataset["text"] ?? ""}`;
@@ -13,10 +13,7 @@ export class MovedNotesNotice {
     for (const id of fresh) this.#announced.add(id);
     const notes = fresh.length === 1 ? "One note now appears" : `${fresh.length} notes now appear`;
     announce(`This text has been edited. ${notes} at the closest passage or section, with the original quotation.`);
-    try {
-      localStorageIfAllowed()?.setItem(this.#key, [...this.#announced].join(" "));
-    } catch {
-      // Storage is full, so the next page repeats the notice.
-    }
+    // If storage is full, the next page repeats the notice.
+    trySetItem(localStorageIfAllowed(), this.#key, [...this.#announced].join(" "));
   }
 }

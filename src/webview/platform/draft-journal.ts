@@ -5,6 +5,7 @@ import { planDraftMigration } from "../../migrations/drafts";
 import { releasedPageDrafts } from "../../migrations/page-drafts";
 import { type DraftRecord, draftRecordSchema } from "../../wire/drafts/draft";
 import type { WriteRecord } from "../../wire/drafts/draft-store";
+import { trySetItem } from "./stored";
 
 export interface JournalOptions {
   /** Undefined if the browser denies access. */
@@ -82,13 +83,7 @@ export class DraftJournal {
   }
 
   #set(key: string, value: object): boolean {
-    const { storage } = this.#options;
-    try {
-      storage?.setItem(key, JSON.stringify(value));
-      return storage !== undefined;
-    } catch {
-      return false;
-    }
+    return trySetItem(this.#options.storage, key, JSON.stringify(value));
   }
 
   #remove(ids: readonly string[]): void {

@@ -2,7 +2,6 @@
 import type * as z from "zod/mini";
 
 export interface Stored<T> {
-  readonly key: string;
   readonly get: () => T | undefined;
   /** Returns false if the value could not be stored. */
   readonly set: (value: T) => boolean;
@@ -15,7 +14,6 @@ export function storedValue<T>(
 ): Stored<T> {
   const key = `idsrg ${name}`;
   return {
-    key,
     get: () => {
       try {
         return shape.parse(JSON.parse(window[area].getItem(key) ?? ""));
@@ -40,5 +38,15 @@ export function localStorageIfAllowed(): Storage | undefined {
     return window.localStorage;
   } catch {
     return undefined;
+  }
+}
+
+/** Returns false if there is no storage, or it is full. */
+export function trySetItem(storage: Storage | undefined, key: string, text: string): boolean {
+  try {
+    storage?.setItem(key, text);
+    return storage !== undefined;
+  } catch {
+    return false;
   }
 }

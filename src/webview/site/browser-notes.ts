@@ -3,7 +3,7 @@ import { isObject, parseJson } from "../../base/json";
 import { type AddedNote, applyNoteChange, changedNoteId, type NoteChange } from "../../reading/notes/note-change";
 import { type ImportedNote, type Note, noteSchema } from "../../wire/note";
 import { asTyped } from "../notes/notes-state";
-import { localStorageIfAllowed } from "../platform/stored";
+import { localStorageIfAllowed, trySetItem } from "../platform/stored";
 
 export interface BrowserNotes {
   readonly all: () => Note[];
@@ -22,17 +22,10 @@ export function browserNotes(name: string, onChange: () => void, storage = local
     const value = parseJson(text);
     return Array.isArray(value) ? value : [text];
   };
-  const store = (list: readonly unknown[]): boolean => {
-    try {
-      storage?.setItem(key, JSON.stringify(list));
-      return storage !== undefined;
-    } catch {
-      return false;
-    }
-  };
   const commit = (changes: readonly NoteChange[]): readonly unknown[] => {
     const list = changes.reduce(withChange, entries());
-    if (!store(list)) throw new Error("The note was not saved, because this browser's storage is disabled or full.");
+    if (!trySetItem(storage, key, JSON.stringify(list)))
+      throw new Error("The note was not saved, because this browser's storage is disabled or full.");
     // Asks the browser not to evict the notes. The API is missing over plain HTTP, and a refusal changes nothing.
     if (changes.some(({ kind }) => kind === "add")) globalThis.navigator?.storage?.persist?.().catch(() => {});
     onChange();

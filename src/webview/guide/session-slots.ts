@@ -25,11 +25,9 @@ export class SessionNoteSlots extends NoteSlots {
       // Makes a note created from VS Code's context menu target this discussion point.
       point.dataset["vscodeContext"] = JSON.stringify({ idsrgPoint: id });
     }
-    const [lost, rest] = [section("lost-notes", "Unattached notes"), section("session-notes", "Notes on this session")];
-    lost.append(this.lost);
-    rest.append(this.#sessionSlot);
-    const unsaved = section("unsaved-notes", "Unsaved notes");
-    unsaved.append(this.unsaved);
+    const lost = section("lost-notes", "Unattached notes", this.lost);
+    const rest = section("session-notes", "Notes on this session", this.#sessionSlot);
+    const unsaved = section("unsaved-notes", "Unsaved notes", this.unsaved);
     (body.nextElementSibling?.matches(".closing") ? body.nextElementSibling : body).after(lost, rest, unsaved);
   }
 
@@ -110,11 +108,8 @@ export class SessionNoteSlots extends NoteSlots {
   }
 }
 
-function section(name: string, label: string): HTMLElement {
-  const created = htmlElement("section", { className: name });
-  created.setAttribute("aria-label", label);
-  return created;
-}
+const section = (className: string, ariaLabel: string, slot: HTMLElement): HTMLElement =>
+  htmlElement("section", { className, ariaLabel }, slot);
 
 /** Returns the block in which a range starts. */
 function blockOf({ startContainer }: StaticRange): HTMLElement | undefined {

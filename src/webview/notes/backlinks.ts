@@ -27,8 +27,7 @@ export function showBacklinks(
 }
 
 function makeLine(target: Element, body: HTMLElement): HTMLElement {
-  const line = htmlElement("p", { className: "mentions" });
-  line.append("Mentioned in");
+  const line = htmlElement("p", { className: "mentions" }, "Mentioned in");
   // Insert after a heading or paragraph, or at the end of a discussion point or reading but before its notes.
   const slot = target.querySelector(":scope > .notes-slot");
   if (slot) slot.before(line);
@@ -38,9 +37,8 @@ function makeLine(target: Element, body: HTMLElement): HTMLElement {
 }
 
 function linkTo({ words, session, note }: NoteBacklink): HTMLAnchorElement {
-  const link = htmlElement("a", { href: "#" });
+  const link = htmlElement("a", { href: "#" }, `“${words}”`);
   link.dataset["session"] = session;
   link.dataset["anchor"] = note;
-  link.textContent = `“${words}”`;
   return link;
 }

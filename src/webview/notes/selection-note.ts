@@ -111,18 +111,13 @@ interface ToolbarAction {
 }
 
 function makeBar(all: readonly (ToolbarAction & Partial<Pick<Note, "kind" | "colour">>)[]): HTMLElement {
-  const bar = htmlElement("div", { className: "selection-bar" });
-  bar.setAttribute("role", "toolbar");
-  bar.setAttribute("aria-label", "Selection");
-  bar.hidden = true;
+  const bar = htmlElement("div", { className: "selection-bar", role: "toolbar", ariaLabel: "Selection", hidden: true });
   const buttons = all.map(({ name, kind, colour, act }, index) => {
     const look = colour
       ? { className: `swatch colour-${colour}`, title: name }
       : { className: "quiet", textContent: name };
-    const button = htmlElement("button", { type: "button", ...look });
+    const button = htmlElement("button", { type: "button", tabIndex: index === 0 ? 0 : -1, onclick: act, ...look });
     if (kind !== undefined) button.dataset["kind"] = kind;
-    button.tabIndex = index === 0 ? 0 : -1;
-    button.addEventListener("click", act);
     return button;
   });
   bar.append(...buttons);

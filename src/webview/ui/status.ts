@@ -32,8 +32,7 @@ export const ignoreFailure = (request: Promise<unknown>): void => void request.c
 function statusLine(): HTMLElement {
   const found = document.querySelector<HTMLElement>(".status");
   if (found) return found;
-  const created = htmlElement("p", { className: "status" });
-  created.setAttribute("role", "status");
+  const created = htmlElement("p", { className: "status", role: "status" });
   document.body.append(created);
   return created;
 }

@@ -21,12 +21,8 @@ export function selectArea(
   stop: AbortSignal,
   done: (area: NoteLocation | undefined) => void,
 ): void {
-  const frame = htmlElement("div", { className: "area-frame", tabIndex: 0 });
-  frame.setAttribute("role", "application");
-  frame.setAttribute(
-    "aria-label",
-    "Area. The arrow keys move it, Shift resizes it, Enter confirms and Escape cancels.",
-  );
+  const ariaLabel = "Area. The arrow keys move it, Shift resizes it, Enter confirms and Escape cancels.";
+  const frame = htmlElement("div", { className: "area-frame", tabIndex: 0, role: "application", ariaLabel });
   const bounds = pagesElement.getBoundingClientRect();
   // In window coordinates. The width and height are negative while dragging left or up.
   let area = new DOMRect(bounds.left + bounds.width / 4, bounds.top + bounds.height / 3, bounds.width / 2, 150);

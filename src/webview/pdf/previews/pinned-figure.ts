@@ -11,8 +11,7 @@ export const figurePreview = (name: string, image: HTMLCanvasElement, pin: () =>
 /** Docks a figure at the edge of the page, replacing any other. The stylesheet makes the page yield that space. */
 export function pinFigure(name: string, image: HTMLCanvasElement, unpinned: () => void = () => {}): void {
   unpinFigure();
-  const dock = htmlElement("aside", { className: "pinned-figure", tabIndex: 0 });
-  dock.setAttribute("aria-label", `${name}, pinned`);
+  const dock = htmlElement("aside", { className: "pinned-figure", tabIndex: 0, ariaLabel: `${name}, pinned` });
   const unpin = (): void => {
     dock.remove();
     unpinned();

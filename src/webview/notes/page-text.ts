@@ -172,8 +172,13 @@ function toSpan(segments: readonly Segment[], text: string, range: Range): TextS
     : all.filter(({ sideNote }) => sideNote === undefined);
   const [first, last] = [touched[0], touched.at(-1)];
   if (!first || !last) return undefined;
-  let start = first.start + (range.startContainer === first.node ? range.startOffset : 0);
-  let end = last.start + (range.endContainer === last.node ? range.endOffset : last.node.length);
+  const start = first.start + (range.startContainer === first.node ? range.startOffset : 0);
+  const end = last.start + (range.endContainer === last.node ? range.endOffset : last.node.length);
+  return trimSpan(text, { start, end });
+}
+
+/** Returns a span without its surrounding white space, or undefined if nothing is left. */
+export function trimSpan(text: string, { start, end }: TextSpan): TextSpan | undefined {
   while (start < end && /\s/.test(text[start] ?? "")) start++;
   while (end > start && /\s/.test(text[end - 1] ?? "")) end--;
   return start < end ? { start, end } : undefined;
@@ -185,4 +190,10 @@ export function toLiveRange({ startContainer, startOffset, endContainer, endOffs
   range.setStart(startContainer, startOffset);
   range.setEnd(endContainer, endOffset);
   return range;
+}
+
+/** Returns the selection, unless it is empty. */
+export function selectedRange(): Range | undefined {
+  const selection = getSelection();
+  return selection && !selection.isCollapsed && selection.rangeCount > 0 ? selection.getRangeAt(0) : undefined;
 }

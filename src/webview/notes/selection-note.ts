@@ -6,11 +6,11 @@ import { htmlElement } from "../platform/html-element";
 import { lastLineOf, showPopover } from "../ui/popover";
 import { noteKindLabels } from "./note-kinds";
 import type { NoteLocation, Passage } from "./note-location";
-import type { PageText } from "./page-text";
+import { type PageText, selectedRange } from "./page-text";
 
 /** Returns the selected passage, or undefined if none of the text is selected. */
 export function selectedPassage(body: Element, text: PageText): Passage | undefined {
-  const range = selectedRange(body);
+  const range = selectedIn(body);
   const span = range && text.span(range);
   return span && text.passageAt(span);
 }
@@ -27,11 +27,9 @@ export function defaultLocation(block: Element | undefined, text: PageText): Not
   return text.passageAt({ start: span.start, end: sentence === undefined ? span.end : span.start + sentence.length });
 }
 
-function selectedRange(body: Element): Range | undefined {
-  const selection = getSelection();
-  if (!selection || selection.isCollapsed || selection.rangeCount === 0) return undefined;
-  const range = selection.getRangeAt(0);
-  return range.intersectsNode(body) ? range : undefined;
+function selectedIn(body: Element): Range | undefined {
+  const range = selectedRange();
+  return range?.intersectsNode(body) ? range : undefined;
 }
 
 /** Returns a getter for the focused discussion point. It keeps its value while the focus is outside the page. */
@@ -80,7 +78,7 @@ export function installSelectionBar(
   let [pressed, wasVisible] = [false, false];
   const update = (): void => {
     if (bar.contains(document.activeElement)) return;
-    const range = selectedRange(body());
+    const range = selectedIn(body());
     // Require focus, so that matches selected by VS Code's find widget do not show the toolbar.
     const isVisible = range !== undefined && !pressed && document.hasFocus() && text().span(range) !== undefined;
     hide();

@@ -2,6 +2,7 @@
 // round trip through the extension, by which time the user may have selected something else.
 import type { Note } from "../../wire/reader";
 import { shortcutKey } from "../platform/shortcuts";
+import { selectedRange } from "./page-text";
 
 /** The second keys of the default chords, which start with Ctrl+K. */
 const chordKeys: Readonly<Record<string, Note["kind"]>> = { h: "highlight", n: "note", q: "question", t: "todo" };
@@ -32,10 +33,7 @@ export function trackShortcutSelection(): (kind: Note["kind"], compose: () => vo
   };
 }
 
-function currentRange(): Range | undefined {
-  const selection = getSelection();
-  return selection?.isCollapsed === false ? selection.getRangeAt(0).cloneRange() : undefined;
-}
+const currentRange = (): Range | undefined => selectedRange()?.cloneRange();
 
 const select = ({ startContainer, startOffset, endContainer, endOffset }: Range): void =>
   getSelection()?.setBaseAndExtent(startContainer, startOffset, endContainer, endOffset);

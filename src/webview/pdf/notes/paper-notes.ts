@@ -11,6 +11,7 @@ import { NoteService } from "../../notes/note-service";
 import { visibleNotes } from "../../notes/notes-state";
 import { type PageDrafts, pageDrafts } from "../../notes/page-drafts";
 import { NotesView } from "../../notes/notes-view";
+import { selectedRange } from "../../notes/page-text";
 import { installSelectionBar } from "../../notes/selection-note";
 import { announce, copyText, announceFailure } from "../../ui/status";
 import { anonymousAuthor } from "../export/note-records";
@@ -23,7 +24,7 @@ import { bodyOf, type EmbeddedAnnotation, isImported } from "./embedded-annotati
 import { PaperNoteSlots, type SlotFrame } from "./paper-slots";
 import type { TextLayerMap } from "./text-layer-map";
 import { citationAt, citedLocation } from "./citations";
-import { installPlainTextCopy, selectedRange } from "./selected-text";
+import { installPlainTextCopy } from "./selected-text";
 import type { PaperHost } from "../paper-host";
 import { PaperSelection } from "./paper-selection";
 

@@ -1,12 +1,8 @@
-// Reads the user's selection in the paper.
+// Copies the user's selection in the paper.
 import { joinLines } from "../../../reading/papers/lines";
 import { normalizeGlyphs } from "../../../reading/papers/text-piece";
+import { selectedRange } from "../../notes/page-text";
 import type { TextLayerMap } from "./text-layer-map";
-
-export function selectedRange(): Range | undefined {
-  const selection = getSelection();
-  return selection && !selection.isCollapsed && selection.rangeCount > 0 ? selection.getRangeAt(0) : undefined;
-}
 
 /** Makes Copy yield running text, without line breaks, hyphenation or the figures that interrupt a sentence. */
 export function installPlainTextCopy(pagesElement: HTMLElement, textLayers: () => TextLayerMap | undefined): void {

@@ -6,6 +6,7 @@ import type { CharacterPosition } from "../../../reading/papers/paper-text";
 import type { PassageFinder, PieceSpan } from "../../../reading/papers/passages";
 import type { Passage } from "../../notes/note-location";
 import type { PassageText } from "../../notes/note-slots";
+import { toLiveRange, trimSpan } from "../../notes/page-text";
 import type { RenderedPage } from "../viewer";
 
 export class TextLayerMap implements PassageText {
@@ -73,11 +74,9 @@ export class TextLayerMap implements PassageText {
     const { paper } = this.passages;
     const offset = (word: HTMLElement, node: Node, at: number, otherwise: number): number =>
       word.contains(node) ? offsetIn(word, node, at) : otherwise;
-    let start = paper.offsetOf({ ...first, offset: offset(first.word, range.startContainer, range.startOffset, 0) });
-    let end = paper.offsetOf({ ...last, offset: offset(last.word, range.endContainer, range.endOffset, Infinity) });
-    while (start < end && /\s/.test(paper.text[start] ?? "")) start++;
-    while (end > start && /\s/.test(paper.text[end - 1] ?? "")) end--;
-    return start < end ? { start, end } : undefined;
+    const start = paper.offsetOf({ ...first, offset: offset(first.word, range.startContainer, range.startOffset, 0) });
+    const end = paper.offsetOf({ ...last, offset: offset(last.word, range.endContainer, range.endOffset, Infinity) });
+    return trimSpan(paper.text, { start, end });
   }
 
   /** Returns the DOM ranges of a span on the rendered pages: one per page, and more if a figure interrupts it. */
@@ -88,12 +87,7 @@ export class TextLayerMap implements PassageText {
 
   /** Returns the boxes of a span in the window, on the rendered pages. */
   boxes(span: TextSpan): readonly DOMRect[] {
-    return this.ranges(span).flatMap(({ startContainer, startOffset, endContainer, endOffset }) => {
-      const range = document.createRange();
-      range.setStart(startContainer, startOffset);
-      range.setEnd(endContainer, endOffset);
-      return [...range.getClientRects()];
-    });
+    return this.ranges(span).flatMap((range) => [...toLiveRange(range).getClientRects()]);
   }
 
   #rangesOf(part: TextSpan): readonly StaticRange[] {

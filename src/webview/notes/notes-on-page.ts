@@ -60,7 +60,7 @@ export class NotesOnPage {
     for (const slot of this.#staleSlots())
       if (isNearViewport(slot) || this.#items.get(slot)?.some(({ kind }) => kind === "draft")) this.#draw(slot);
     this.#settle();
-    this.#paint();
+    this.repaint();
   }
 
   /** Returns a location's position, searching synchronously if necessary. */
@@ -82,17 +82,12 @@ export class NotesOnPage {
     return position?.moved ? undefined : position?.span;
   }
 
-  /** Updates the highlights after the passages' ranges may have changed. */
-  repaint(): void {
-    this.#paint();
-  }
-
   /** Renders one slot immediately. */
   renderSlot(slot: HTMLElement): void {
     this.#groupBySlot();
     this.#draw(slot);
     this.#settle();
-    this.#paint();
+    this.repaint();
   }
 
   /** Returns the note whose passage contains a DOM position: the shortest, so that none is hidden under another. */
@@ -191,10 +186,11 @@ export class NotesOnPage {
     }
     this.#settle();
     // Paint only at the end, because the browser revalidates all highlights whenever one changes.
-    if (this.#searchQueue.length === 0 && this.#staleSlots().length === 0) this.#paint();
+    if (this.#searchQueue.length === 0 && this.#staleSlots().length === 0) this.repaint();
   }
 
-  #paint(): void {
+  /** Updates the highlights, as is needed whenever the passages' ranges may have changed. */
+  repaint(): void {
     const marks = new Map<Mark, StaticRange[]>(markNames.map((name) => [name, []]));
     for (const item of [...this.#renderedBySlot.values()].flat()) {
       const { ranges, lost } = item.position;

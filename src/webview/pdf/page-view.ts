@@ -11,8 +11,6 @@ export interface PageView {
     readonly viewBox: readonly number[];
     readonly scale: number;
     readonly userUnit: number;
-    readonly width: number;
-    readonly height: number;
     convertToViewportPoint(x: number, y: number): readonly number[];
     convertToPdfPoint(x: number, y: number): readonly number[];
   };

@@ -209,7 +209,7 @@ export class PaperController implements OpenPaper {
     this.#areaTool = new AbortController();
     selectArea(this.elements.scroller, this.viewer, this.#areaTool.signal, (area) => {
       this.actions.set({ isSelectingArea: false });
-      if (area) this.notes.composeOnArea(area);
+      if (area) this.notes.composeOn("note", area);
     });
   }
 

@@ -47,7 +47,7 @@ export function useFollowPlayhead(
   { cursor, length, run, width, names, stepWidth }: FollowOptions,
 ) {
   const availableWidth = Math.max(width - names, stepWidth * 2);
-  return useScrollOffset(ref, "scrollLeft", `${run} ${cursor} ${width} ${stepWidth}`, (offset) => {
+  return useScrollOffset(ref, `${run} ${cursor} ${width} ${stepWidth}`, (offset) => {
     const x = cursor * stepWidth;
     const lookAhead = Math.min(stepWidth * 3, availableWidth / 3);
     const end = Math.max(diagramWidth(length, names, stepWidth) - width, 0);

@@ -3,7 +3,7 @@
 // diagram.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { getOrInsert } from "../../base/maps";
+import { memoize } from "../../base/maps";
 import { clamp } from "../../base/numbers";
 import type { Recording } from "../../kernel/recording";
 import { RunOverview } from "../../views/space-time/overview";
@@ -39,11 +39,7 @@ const THUMB_WIDTH = 12;
 /** Runs with at least this many steps are drawn as a strip instead of a line. */
 const LONG_RUN_STEPS = 200;
 
-const overviews = new WeakMap<Recording, RunOverview>();
-
-function overviewOf(recording: Recording): RunOverview {
-  return getOrInsert(overviews, recording, () => new RunOverview(recording.model.nodes));
-}
+const overviewOf = memoize((recording: Recording): RunOverview => new RunOverview(recording.model.nodes));
 
 export function Timeline({ state, reports, where, visibleRange, playhead, seek }: TimelineProps): JSX.Element {
   const turn = turnIn(state);

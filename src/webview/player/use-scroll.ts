@@ -1,11 +1,10 @@
-// The scroll offset of a virtualised list or diagram. It follows the user's scrolling and jumps when the position of
+// The horizontal offset of a virtualised diagram. It follows the user's scrolling and jumps when the position of
 // interest changes. The offset is computed before rendering, which avoids a second render and forced layout.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
 /** Tracks the offset. Whenever `positionKey` changes, `follow` maps the current offset to the new one. */
 export function useScrollOffset(
   ref: { readonly current: HTMLElement | null },
-  side: "scrollLeft" | "scrollTop",
   positionKey: string,
   follow: (offset: number) => number,
 ): { readonly offset: number; readonly onScroll: () => void } {
@@ -16,10 +15,10 @@ export function useScrollOffset(
   const { offset } = memory.current;
   useLayoutEffect(() => {
     const element = ref.current;
-    if (element) element[side] = offset;
+    if (element) element.scrollLeft = offset;
   }, [offset, positionKey]);
   const onScroll = (): void => {
-    const actualOffset = ref.current?.[side] ?? 0;
+    const actualOffset = ref.current?.scrollLeft ?? 0;
     if (Math.abs(actualOffset - memory.current.offset) < 1) return;
     memory.current = { ...memory.current, offset: actualOffset };
     draw(actualOffset);

@@ -40,9 +40,8 @@ export function startSessionHost(data: SessionData): void {
   const shownNotes = () => ({ notes: [...data.notes, ...notes.all()], papers: data.papers, mentions: [] });
   const refreshNotes = (): void => announceFailure(page.call("notes", shownNotes()));
   const notes = gatheredNotes(data, (path) => browserNotes(nameOf(path), refreshNotes));
-  const stored = browserProgress(data, nameOf);
-  gatherAnswerDrafts(data, nameOf, stored.earlierAnswers);
-  const progress = readingProgress(stored);
+  const progress = browserProgress(data, nameOf);
+  gatherAnswerDrafts(data, nameOf, progress.earlierAnswers);
   const openPath = (path: string, anchor: string | undefined): void => {
     if (path !== data.path) return location.assign(withAnchor(data.root + path, anchor));
     pane.uncoverText();
@@ -56,12 +55,12 @@ export function startSessionHost(data: SessionData): void {
     changeNote: ({ change }) => ({ note: notes.change(change) }),
     addNotes: (imported) => ({ added: addNotes(notes, imported.notes) }),
     ...paperHandlers(data, (method, params) => page.call(method, params)),
-    ...progress.handlers,
+    ...readingHandlers(progress),
     ready: () => {
       // The page must receive this answer before it can scroll anywhere.
       setTimeout(followUrl);
       addEventListener("popstate", followUrl);
-      return { session: data.path, id: data.id, place: null, ...shownNotes(), ...progress.current() };
+      return { session: data.path, id: data.id, place: null, ...shownNotes(), drafts: [], path: progress.path() };
     },
     openLab: async (target) => {
       if (isExercise(target.lab) && !Object.hasOwn(data.code, target.lab))
@@ -87,7 +86,7 @@ export function startSessionHost(data: SessionData): void {
   );
   // The page restores its own reading position.
   history.scrollRestoration = "manual";
-  const refreshPath = (): void => announceFailure(page.call("refreshPath", progress.current().path));
+  const refreshPath = (): void => announceFailure(page.call("refreshPath", progress.path()));
   addEventListener("focus", refreshPath);
   addEventListener("storage", refreshPath);
   // A page that Back restores from the browser's cache has missed the storage events.
@@ -128,21 +127,18 @@ async function followFragment(page: ReaderPeer, pane: SimulationPane, fragment: 
   history.replaceState(null, "", location.pathname + location.search);
 }
 
-function readingProgress(progress: BrowserProgress) {
+function readingHandlers(
+  progress: BrowserProgress,
+): Pick<ReaderHandlers, "changeProgress" | "textSize" | "place" | "unfolded"> {
   const textSize = storedValue("text size", z.int());
   const px = textSize.get();
   if (px !== undefined) setTextSize(px);
-  const handlers: Pick<ReaderHandlers, "changeProgress" | "textSize" | "place" | "unfolded"> = {
+  return {
     changeProgress: ({ changes }) => progress.change(changes),
     textSize: (params) => void textSize.set(params.px),
     place: () => {},
     unfolded: () => {},
   };
-  const current = () => ({
-    drafts: [],
-    path: progress.path(),
-  });
-  return { handlers, current };
 }
 
 /** The page's script handles every click on a link, but the site's own links and new tabs are the browser's job. */

@@ -166,7 +166,7 @@ export class PaperNotes {
     this.#notify();
     for (const { kind, range } of this.#deferredNotes.splice(0)) {
       const location = range ? this.#passageOf(range) : this.#currentPage();
-      if (location) this.#composeOn(kind, location);
+      if (location) this.composeOn(kind, location);
       else announce("The selection was lost while the paper was loading. Select the text again.");
     }
   }
@@ -290,7 +290,7 @@ export class PaperNotes {
   /** Starts a note on the selection, else on the current search match, else on the current page. */
   compose(kind: Note["kind"]): void {
     const range = selectedRange();
-    if (this.#textLayers) return this.#composeOn(kind, this.#selectedPassage() ?? this.#currentPage());
+    if (this.#textLayers) return this.composeOn(kind, this.#selectedPassage() ?? this.#currentPage());
     this.#deferredNotes.push({ kind, range: range?.cloneRange() });
     announce(`Your ${range ? "selection will be used" : "note will open"} as soon as the paper has loaded.`);
   }
@@ -299,11 +299,7 @@ export class PaperNotes {
     return onPage(this.#dependencies.viewer.view.page);
   }
 
-  composeOnArea(area: NoteLocation): void {
-    this.#composeOn("note", area);
-  }
-
-  #composeOn(kind: Note["kind"], location: NoteLocation): void {
+  composeOn(kind: Note["kind"], location: NoteLocation): void {
     if (kind === "highlight" && this.#textProblem !== undefined) return announce(this.#textProblem);
     getSelection()?.removeAllRanges();
     this.#dependencies.scroller.focus({ preventScroll: true });

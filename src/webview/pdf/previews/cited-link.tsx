@@ -10,10 +10,8 @@ interface Props {
   readonly host: ReaderHost;
 }
 
-export const CitedLink = (props: Props): JSX.Element => <BestWay key={props.work.text} {...props} />;
-
-function BestWay({ work, host }: Props): JSX.Element | null {
-  const [best] = useLoaded(() => waysToOpen(work, host)).value ?? [];
+export function CitedLink({ work, host }: Props): JSX.Element | null {
+  const [best] = useLoaded(() => waysToOpen(work, host), work.text).value ?? [];
   return best ? (
     <Button variant="link" title={best.href} onClick={best.open}>
       {best.label}

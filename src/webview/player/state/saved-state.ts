@@ -37,7 +37,6 @@ export function toSavedLab(state: PlayerState): SavedLab {
         .slice(branch.at)
         .map(({ picks, ...step }) => ({
           ...step,
-          action: toSavedAction(step.action),
           ...(picks === undefined ? {} : { picks: [...picks] }),
         })),
     })),
@@ -54,10 +53,6 @@ function comparedOf({ compared }: PlayerState): Pick<SavedLab, "compared"> {
       return { compared: { before: toSavedLab(compared.run) } };
   }
 }
-
-type SavedAction = SavedLab["branches"][number]["steps"][number]["action"];
-
-const toSavedAction = (action: PlayerState["branches"][number]["steps"][number]["action"]): SavedAction => action;
 
 /** Replays a saved run. Throws an error with a user-facing message if the run no longer fits the simulation. */
 export function fromSavedLab(lab: Lab, saved: SavedLab): PlayerState {

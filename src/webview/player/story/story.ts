@@ -1,6 +1,6 @@
 // Narration for the player. A run's "story" divides it into beats: groups of steps that share one caption. These
 // functions locate the cursor (the current position in the run) within the story.
-import { getOrInsert } from "../../../base/maps";
+import { memoize } from "../../../base/maps";
 import { beatLeadingTo, routineTailStart, type Story, tellRun } from "../../../lab-kit/story/story";
 import { type Presenter, ruleName } from "../../../views/presenter";
 import type { Beat } from "../../../views/scene/beats";
@@ -24,26 +24,23 @@ import { describeState, type StateAccount } from "../../../lab-kit/story/describ
 import { posterCursor } from "../../../lab-kit/story/poster";
 import type { Outlook } from "../../../lab-kit/public/contract";
 
-const stories = new WeakMap<PlayerState, Story>();
-
-export const storyOf = (state: PlayerState): Story =>
-  getOrInsert(stories, state, () => {
-    const { lab, scenario, setup, current } = state;
-    const run = recordingOf(state);
-    const chosen = (state.userSteps ?? []).flatMap(({ branch, index }) => (branch === current ? [index] : []));
-    const scripted = scriptedSteps(state);
-    const story = tellRun(
-      { lab, scenario, setup, run },
-      {
-        hasKeySteps: scripted >= 0,
-        abridgedUpTo: isInspecting(state) ? 0 : Math.min(scripted, ...chosen),
-        // Each step that the user chose gets its own beat.
-        stops: [...chosen, ...chosen.map((event) => event + 1), lessonIn(state)?.end ?? scenario.steps],
-        verdicts: knownVerdicts(run),
-      },
-    );
-    return { ...story, keySteps: new Map([...story.keySteps].filter(([at]) => at <= scripted)) };
-  });
+export const storyOf = memoize((state: PlayerState): Story => {
+  const { lab, scenario, setup, current } = state;
+  const run = recordingOf(state);
+  const chosen = (state.userSteps ?? []).flatMap(({ branch, index }) => (branch === current ? [index] : []));
+  const scripted = scriptedSteps(state);
+  const story = tellRun(
+    { lab, scenario, setup, run },
+    {
+      hasKeySteps: scripted >= 0,
+      abridgedUpTo: isInspecting(state) ? 0 : Math.min(scripted, ...chosen),
+      // Each step that the user chose gets its own beat.
+      stops: [...chosen, ...chosen.map((event) => event + 1), lessonIn(state)?.end ?? scenario.steps],
+      verdicts: knownVerdicts(run),
+    },
+  );
+  return { ...story, keySteps: new Map([...story.keySteps].filter(([at]) => at <= scripted)) };
+});
 
 /** Returns the beat that ends at the cursor. While the user inspects the run, that is a single step. */
 export function beatAtCursor(state: PlayerState): Beat | undefined {

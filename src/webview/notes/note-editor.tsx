@@ -102,16 +102,13 @@ export function NoteEditor({ draft, problem, failure, papers, actions }: EditorP
   );
 }
 
-/** A PDF may yield a formula as nonsense. The note stays attached by the text that is `printed`. */
-function QuotationForm({
-  draft: { citation },
-  printed,
-  change,
-}: {
+interface FormProps {
   readonly draft: NoteDraft;
-  readonly printed: string;
   readonly change: (to: DraftChange) => void;
-}) {
+}
+
+/** A PDF may yield a formula as nonsense. The note stays attached by the text that is `printed`. */
+function QuotationForm({ draft: { citation }, printed, change }: FormProps & { readonly printed: string }) {
   const [isOpen, setOpen] = useState(false);
   const around = citation?.around;
   if (!citation || !around) return null;
@@ -130,15 +127,7 @@ function QuotationForm({
   );
 }
 
-function CitationForm({
-  draft,
-  papers,
-  change,
-}: {
-  readonly draft: NoteDraft;
-  readonly papers: readonly CitablePaper[];
-  readonly change: (to: DraftChange) => void;
-}) {
+function CitationForm({ draft, papers, change }: FormProps & Pick<EditorProps, "papers">) {
   const citation = draft.citation ?? { reading: papers[0]?.id ?? "", page: "", quotation: "" };
   const cite = (part: Partial<typeof citation>): void => {
     const next = { ...citation, ...part };

@@ -11,18 +11,16 @@ interface Props {
 export const FileStatus = ({ file, cancel }: Props): JSX.Element => (
   <div class="no-paper">
     {file.kind === "loading" && <p role="status">Opening the paper…</p>}
-    {file.kind === "locked" && <Locked again={file.again} unlock={file.unlock} />}
-    {file.kind === "downloading" && <Download download={file} cancel={cancel} />}
+    {file.kind === "locked" && <Locked {...file} />}
+    {file.kind === "downloading" && <Download {...file} cancel={cancel} />}
   </div>
 );
 
 function Download({
-  download: { got, all },
+  got,
+  all,
   cancel,
-}: {
-  readonly download: { readonly got: number; readonly all?: number | undefined };
-  readonly cancel: () => void;
-}): JSX.Element {
+}: Extract<FileState, { kind: "downloading" }> & Pick<Props, "cancel">): JSX.Element {
   const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
   return (
     <>
@@ -37,13 +35,7 @@ function Download({
   );
 }
 
-function Locked({
-  again,
-  unlock,
-}: {
-  readonly again: boolean;
-  readonly unlock: (password: string) => void;
-}): JSX.Element {
+function Locked({ again, unlock }: Extract<FileState, { kind: "locked" }>): JSX.Element {
   const onSubmit = (event: Event): void => {
     event.preventDefault();
     const field = (event.currentTarget as HTMLFormElement).elements.namedItem("password");

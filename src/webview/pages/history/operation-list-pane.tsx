@@ -2,26 +2,17 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { clamp } from "../../../base/numbers";
-import type { History, Operation } from "../../../histories/history";
-import type { LaneLayout } from "../../../views/history/history-lanes";
+import type { Operation } from "../../../histories/history";
 import { HistoryListView } from "../../../views/history/history-list-view";
 import { clientLabel, describeOperation } from "../../../views/history/history-text";
-import type { Palette } from "../../../views/tint";
 import { Button } from "../../ui/button";
+import type { PaneProps } from "./timeline-pane";
 
-interface ListPaneProps {
-  readonly history: History;
-  readonly lanes: LaneLayout;
-  readonly tints: Palette;
+interface ListPaneProps extends PaneProps {
   readonly rows: readonly number[];
   readonly lines: readonly number[];
   readonly order: readonly number[] | undefined;
-  readonly positions: ReadonlyMap<number, number> | undefined;
   readonly anomalous: ReadonlySet<number>;
-  readonly selected: number | undefined;
-  readonly hovered: number | undefined;
-  readonly hover: (index: number | undefined) => void;
-  readonly select: (index: number | undefined) => void;
   readonly showLine: (line: number) => void;
 }
 

@@ -12,18 +12,22 @@ import { Button } from "../../ui/button";
 import { adjacentOperation } from "./adjacent-operation";
 import { timelinePadding, type Viewport, useTimelineViewport, type TimelineViewport } from "./use-timeline-viewport";
 
-interface PictureProps {
+/** What the timeline and the list of operations have in common. */
+export interface PaneProps {
   readonly history: History;
   readonly lanes: LaneLayout;
   readonly tints: Palette;
   readonly selected: number | undefined;
   readonly hovered: number | undefined;
   readonly positions: ReadonlyMap<number, number> | undefined;
+  readonly hover: (index: number | undefined) => void;
+  readonly select: (index: number | undefined) => void;
+}
+
+interface PictureProps extends PaneProps {
   readonly moments: ReadonlyMap<number, number> | undefined;
   readonly anomaly: Anomaly | undefined;
   readonly blockedAt: number | undefined;
-  readonly hover: (index: number | undefined) => void;
-  readonly select: (index: number | undefined) => void;
   readonly start: Viewport | undefined;
   readonly onMove: (viewport: Viewport) => void;
 }

@@ -110,7 +110,7 @@ function inFields(context: CursorContext, before: string): readonly Completion[]
     .map((field): Completion => ({
       label: field.name,
       kind: "field",
-      detail: field.need,
+      detail: field.need ?? "optional",
       documentation: field.documentation,
       from: before.length - word.length,
       text: field.form === "maps" ? `${field.name}:\n  - ` : `${field.name}: `,
@@ -182,7 +182,7 @@ function inFence(format: readonly FieldSpec[], context: CursorContext, before: s
       const word = before.trimStart();
       return format
         .filter(({ name, isGenerated }) => !isGenerated && !presentKeys.has(name))
-        .map(({ name, need, documentation }) => ({
+        .map(({ name, need = "optional", documentation }) => ({
           label: name,
           kind: "field",
           detail: need,

@@ -1,13 +1,16 @@
 // The description of one front matter field.
 
+export type Need = "required" | "optional";
+
 export interface FieldSpec {
   readonly name: string;
-  readonly need: "required" | "optional";
+  /** Default: "optional". */
+  readonly need?: Need;
   readonly form: "id" | "text" | "integer" | "flag" | "instant" | "address" | "texts" | "choice" | "maps" | "fields";
   /** Documentation for authors, in one or two sentences. */
   readonly documentation: string;
-  /** A placeholder value, as YAML. */
-  readonly sample: string;
+  /** The placeholder, as YAML, that a quick fix inserts where the field is required but missing. */
+  readonly sample?: string;
   /** Marks a field that only the product writes. Completion does not offer it. */
   readonly isGenerated?: true;
   readonly options?: readonly string[];

@@ -4,9 +4,7 @@ import { slugify } from "../slug";
 import type { ParsedYaml } from "./front-matter";
 import { closestMatch } from "./closest-match";
 import { replacementFixes, type QuickFix, type TextRange, type Problems } from "./problem";
-import type { EntryFormat, FieldName, FieldSpec, Format, OptionOf } from "./field-spec";
-
-type Need = FieldSpec["need"];
+import type { EntryFormat, FieldName, FieldSpec, Format, Need, OptionOf } from "./field-spec";
 
 /**
  * One YAML mapping, such as the whole front matter or one reading. `what` names it in error messages. Each accessor

@@ -3,7 +3,7 @@ import { routeFaults } from "../route/route";
 import type { Format } from "./field-spec";
 
 const textField = <const Name extends string>(name: Name, sample: string, documentation: string) =>
-  ({ name, need: "optional", form: "text", sample, documentation }) as const;
+  ({ name, form: "text", sample, documentation }) as const;
 
 const idField = (fallback: string) =>
   textField(

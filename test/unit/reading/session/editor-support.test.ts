@@ -308,7 +308,7 @@ describe("front matter format", () => {
   });
 
   it("agrees with the parser on required fields and allowed values", () => {
-    for (const { name, need } of sessionFieldSpecs) {
+    for (const { name, need } of sessionFieldSpecs as Format) {
       const missed = problemsOf(sessionText({ [name]: undefined })).some(({ message }) =>
         message.includes(`no "${name}"`),
       );

@@ -1,7 +1,6 @@
 // Completions and hovers for session files: fields, their values, link ids, discussion points and simulation figures.
 import { ellipsise } from "../../base/text";
-import { knownRules } from "../page/destination";
-import { labHref } from "../page/destination";
+import { knownRules, labHref } from "../page/destination";
 import { groupDeclarationEdits, nextPointId, questionGroups } from "./insertions";
 import type { LineEdit } from "./problem";
 import { linkTargetIds, linkTargetTitle } from "./season-ids";
@@ -85,15 +84,10 @@ function fenceAt({ lines, line }: CursorContext): readonly FieldSpec[] | undefin
 }
 
 /** Returns the fields allowed on this line: those of the enclosing list entry, or the session's top-level ones. */
-function fieldsAt({ lines, line }: CursorContext): readonly FieldSpec[] {
+function fieldsAt(context: CursorContext): readonly FieldSpec[] {
   const specs: readonly FieldSpec[] = sessionFieldSpecs;
-  if (/^[^\s-]/.test(lines[line] ?? "")) return specs;
-  for (let at = line - 1; at > 0; at--) {
-    const key = /^([\w-]+)\s*:/.exec(lines[at] ?? "")?.[1];
-    if (key !== undefined)
-      return /^\s|^-/.test(lines[line] ?? "") ? (specs.find(({ name }) => name === key)?.fields ?? []) : specs;
-  }
-  return specs;
+  const owner = /^[\s-]/.test(context.lines[context.line] ?? "") ? listOwner(context) : undefined;
+  return owner === undefined ? specs : (specs.find(({ name }) => name === owner)?.fields ?? []);
 }
 
 function inFields(context: CursorContext, before: string): readonly Completion[] {
@@ -202,6 +196,15 @@ function inFence(format: readonly FieldSpec[], context: CursorContext, before: s
   }
 }
 
+/** What each scheme of a link can name. */
+const linkSchemes = {
+  "lab:": "A simulation, scenario or key step",
+  "rule:": "A rule with a switch",
+  "point:": "A discussion point of the season",
+  "session:": "Another session",
+  "reading:": "A reading of the season",
+};
+
 function inLink(typed: string, from: number, { registry, season }: CursorContext): readonly Completion[] {
   const [, scheme, rest = ""] = /^(lab|rule|point|session|reading):(.*)$/.exec(typed) ?? [];
   switch (scheme) {
@@ -212,42 +215,15 @@ function inLink(typed: string, from: number, { registry, season }: CursorContext
     case "point":
     case "session":
     case "reading":
-      return linkTargetIds(scheme, season).map((id) => ({
-        label: id,
-        kind: "link",
-        text: id,
-        from: from + scheme.length + 1,
-        ...optionalDetail(linkTargetTitle(scheme, id, season)),
-      }));
+      return linkTargetIds(scheme, season).map((id) =>
+        idCompletion(id, from + scheme.length + 1, linkTargetTitle(scheme, id, season)),
+      );
     default:
-      return [
-        {
-          label: "lab:",
-          kind: "link",
-          documentation: "A simulation, scenario or key step",
-          text: "lab:",
-          from,
-          retrigger: true,
-        },
-        { label: "rule:", kind: "link", documentation: "A rule with a switch", text: "rule:", from, retrigger: true },
-        {
-          label: "point:",
-          kind: "link",
-          documentation: "A discussion point of the season",
-          text: "point:",
-          from,
-          retrigger: true,
-        },
-        { label: "session:", kind: "link", documentation: "Another session", text: "session:", from, retrigger: true },
-        {
-          label: "reading:",
-          kind: "link",
-          documentation: "A reading of the season",
-          text: "reading:",
-          from,
-          retrigger: true,
-        },
-      ];
+      return Object.entries(linkSchemes).map(([prefix, documentation]) => ({
+        ...idCompletion(prefix, from),
+        documentation,
+        retrigger: true,
+      }));
   }
 }
 
@@ -262,32 +238,24 @@ function ruleLink(typed: string, from: number, registry: LabRegistry): readonly 
   const slash = typed.indexOf("/");
   if (slash < 0) return labIds(from, registry);
   const rules = knownRules(typed.slice(0, slash), registry) ?? [];
-  return rules.map((id) => ({ label: id, kind: "link", text: id, from: from + slash + 1 }));
+  return rules.map((id) => idCompletion(id, from + slash + 1));
 }
 
 function labIds(from: number, registry: LabRegistry): readonly Completion[] {
-  return registry.ids.map((id): Completion => ({
-    label: id,
-    kind: "link",
-    text: id,
-    from,
-    ...optionalDetail(registry.lab(id)?.title),
-  }));
+  return registry.ids.map((id) => idCompletion(id, from, registry.lab(id)?.title));
 }
 
 function scenarioIds(lab: KnownLab | undefined, from: number): readonly Completion[] {
-  return (lab?.scenarios ?? []).map(({ id, title }) => ({
-    label: id,
-    kind: "link",
-    text: id,
-    from,
-    ...optionalDetail(title),
-  }));
+  return (lab?.scenarios ?? []).map(({ id, title }) => idCompletion(id, from, title));
 }
 
 function momentIds(lab: KnownLab | undefined, scenario: string, from: number): readonly Completion[] {
   const moments = lab?.scenarios.find(({ id }) => id === scenario)?.moments ?? [];
-  return moments.map(({ id, title }) => ({ label: id, kind: "link", text: id, from, ...optionalDetail(title) }));
+  return moments.map(({ id, title }) => idCompletion(id, from, title));
+}
+
+function idCompletion(id: string, from: number, title?: string): Completion {
+  return { label: id, kind: "link", text: id, from, ...(title !== undefined && { detail: ellipsise(title, 80) }) };
 }
 
 /** Offers a question for each group, and a figure whose simulation is completed next. */
@@ -350,8 +318,4 @@ export function linkAtCursor({
     (part) => part !== undefined,
   );
   return { from, to, description: parts.join(": ") };
-}
-
-function optionalDetail(detail: string | undefined): { readonly detail?: string } {
-  return detail === undefined ? {} : { detail: ellipsise(detail, 80) };
 }

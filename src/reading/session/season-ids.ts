@@ -1,30 +1,25 @@
 // The targets that links within a season can name.
 import { guideNames, papersOfGuide } from "../papers/known-papers";
-import type { Season, SeasonLink } from "./session";
+import type { Season, SeasonLink, Session } from "./session";
 
-export function linkTargetIds(kind: SeasonLink["kind"], season: Season): readonly string[] {
+/** Lists the sessions, readings or discussion points of a season. The title of a point is its text. */
+function linkTargets(kind: SeasonLink["kind"], { sessions }: Season): readonly Pick<Session, "id" | "title">[] {
   switch (kind) {
     case "session":
-      return [...season.sessions.map(({ id }) => id), ...guideNames];
+      return sessions;
     case "point":
-      return season.sessions.flatMap(({ points }) => points.map(({ id }) => id));
+      return sessions.flatMap(({ points }) => points.map(({ id, text }) => ({ id, title: text })));
     case "reading":
-      return season.sessions.flatMap(({ readings }) => readings.map(({ id }) => id));
+      return sessions.flatMap(({ readings }) => readings);
   }
+}
+
+export function linkTargetIds(kind: SeasonLink["kind"], season: Season): readonly string[] {
+  return [...linkTargets(kind, season).map(({ id }) => id), ...(kind === "session" ? guideNames : [])];
 }
 
 /** Returns the title of a session or reading, or the text of a discussion point. */
 export function linkTargetTitle(kind: SeasonLink["kind"], id: string, season: Season): string | undefined {
-  for (const session of season.sessions) {
-    const found =
-      kind === "session"
-        ? session.id === id
-          ? session.title
-          : undefined
-        : kind === "point"
-          ? session.points.find((point) => point.id === id)?.text
-          : session.readings.find((reading) => reading.id === id)?.title;
-    if (found !== undefined) return found;
-  }
-  return kind === "session" ? papersOfGuide(id)[0]?.title : undefined;
+  const title = linkTargets(kind, season).find((target) => target.id === id)?.title;
+  return title ?? (kind === "session" ? papersOfGuide(id)[0]?.title : undefined);
 }

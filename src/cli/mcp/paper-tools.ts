@@ -8,65 +8,54 @@ import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
 import { readPaper } from "./paper-text";
-import { runTool } from "./run-tool";
-import { readOnly, shortString, toolInput } from "./tool-input";
+import { addTool } from "./run-tool";
+import { readOnly, shortString } from "./tool-input";
 
 export function addPaperTools(server: McpServer, shared: SharedPapers): void {
   const paper = shortString("The id of a shared paper").optional();
-  server.registerTool(
-    "read_paper",
-    {
-      title: "Read a shared paper",
-      description:
-        "Reads a section or a page of a paper that the user has shared. With only a paper, returns its outline and captions. Without arguments, lists the shared papers.",
-      inputSchema: toolInput({
-        paper,
-        section: shortString("A number or a title, such as 5.2 or Abstract. Includes its subsections").optional(),
-        page: z
-          .union([z.int(), z.string().max(20)])
-          .optional()
-          .describe("A page number, as the outline gives it"),
-        part: z.int().min(1).optional().describe("Continues a long answer"),
-      }),
-      annotations: readOnly,
+  addTool(server, {
+    name: "read_paper",
+    title: "Read a shared paper",
+    description:
+      "Reads a section or a page of a paper that the user has shared. With only a paper, returns its outline and captions. Without arguments, lists the shared papers.",
+    input: {
+      paper,
+      section: shortString("A number or a title, such as 5.2 or Abstract. Includes its subsections").optional(),
+      page: z
+        .union([z.int(), z.string().max(20)])
+        .optional()
+        .describe("A page number, as the outline gives it"),
+      part: z.int().min(1).optional().describe("Continues a long answer"),
     },
-    (args) =>
-      runTool(() =>
-        Object.keys(args).length === 0 ? listPapers(shared) : readPaper(shared.require(args.paper), args),
-      ),
-  );
-  server.registerTool(
-    "list_ideas",
-    {
-      title: "List the ideas that a paper assumes",
-      description:
-        "Lists the ideas that a shared paper assumes, such as leases or Raft, each with a summary, its pages and any scenario that shows it. They are found by matching words.",
-      inputSchema: toolInput({ paper }),
-      annotations: readOnly,
-    },
-    (args) => runTool(() => listIdeas(shared.require(args.paper))),
-  );
-  server.registerTool(
-    "start_guide",
-    {
-      title: "Start a guide",
-      description: "Returns the steps for drafting a reading guide to a shared paper, as the prompt draft_guide does.",
-      inputSchema: toolInput({ paper }),
-      annotations: readOnly,
-    },
-    (args) => runTool(() => guidePrompt(shared.require(args.paper))),
-  );
-  server.registerTool(
-    "check_guide",
-    {
-      title: "Check a guide",
-      description:
-        "Checks a guide's format and its links into simulations, and looks up its sections, figures, quotations, numbers and plan in the shared paper. It does not prove the explanations right.",
-      inputSchema: toolInput({ file: z.string().min(1).max(4096).describe("The absolute path of a session file") }),
-      annotations: readOnly,
-    },
-    ({ file }) => runTool(() => checkDraft(file, shared)),
-  );
+    annotations: readOnly,
+    run: (args) => (Object.keys(args).length === 0 ? listPapers(shared) : readPaper(shared.require(args.paper), args)),
+  });
+  addTool(server, {
+    name: "list_ideas",
+    title: "List the ideas that a paper assumes",
+    description:
+      "Lists the ideas that a shared paper assumes, such as leases or Raft, each with a summary, its pages and any scenario that shows it. They are found by matching words.",
+    input: { paper },
+    annotations: readOnly,
+    run: (args) => listIdeas(shared.require(args.paper)),
+  });
+  addTool(server, {
+    name: "start_guide",
+    title: "Start a guide",
+    description: "Returns the steps for drafting a reading guide to a shared paper, as the prompt draft_guide does.",
+    input: { paper },
+    annotations: readOnly,
+    run: (args) => guidePrompt(shared.require(args.paper)),
+  });
+  addTool(server, {
+    name: "check_guide",
+    title: "Check a guide",
+    description:
+      "Checks a guide's format and its links into simulations, and looks up its sections, figures, quotations, numbers and plan in the shared paper. It does not prove the explanations right.",
+    input: { file: z.string().min(1).max(4096).describe("The absolute path of a session file") },
+    annotations: readOnly,
+    run: ({ file }) => checkDraft(file, shared),
+  });
   const complete = (typed: string): string[] => shared.all().flatMap(({ id }) => (id.includes(typed) ? [id] : []));
   server.registerPrompt(
     "draft_guide",

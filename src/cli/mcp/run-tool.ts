@@ -1,7 +1,9 @@
-// Formats the result of a tool. An error says what would be valid, so that the assistant can try again.
-import type { CallToolResult } from "@modelcontextprotocol/server";
+// Registers a tool and formats its result. An error says what would be valid, so that the assistant can try again.
+import type { CallToolResult, McpServer, ToolAnnotations } from "@modelcontextprotocol/server";
+import * as z from "zod";
 import { errorMessage } from "../../base/errors";
 import { UsageError } from "../arguments";
+import { type ToolContext, toolContext } from "./tool-context";
 
 /** The length limit of an answer. Longer ones would crowd out the rest of the conversation. */
 const charactersMax = 8000;
@@ -28,11 +30,25 @@ export function keepWholeParagraphs(text: string, note: string): string {
 export const toolErrorMessage = (error: unknown): string =>
   error instanceof UsageError ? error.forAssistant : errorMessage(error);
 
-/** Runs a tool, and turns an exception into an error result. */
-export async function runTool(work: () => string | Promise<string>): Promise<CallToolResult> {
-  try {
-    return textResult(await work());
-  } catch (error) {
-    return { ...textResult(toolErrorMessage(error)), isError: true };
-  }
+interface Tool<Shape extends z.ZodRawShape> {
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  readonly input: Shape;
+  readonly annotations: ToolAnnotations;
+  run(args: z.output<z.ZodObject<Shape, z.core.$strict>>, context: ToolContext): string | Promise<string>;
+}
+
+/** Registers a tool that rejects unknown arguments, and turns an exception into an error result. */
+export function addTool<Shape extends z.ZodRawShape>(server: McpServer, tool: Tool<Shape>): void {
+  const { name, input, run, ...details } = tool;
+  // VS Code 1.101 to 1.105 drop every tool whose schema declares draft 2020-12, so `$schema` is omitted.
+  const inputSchema = z.strictObject(input).meta({ $schema: undefined });
+  server.registerTool(name, { ...details, inputSchema }, async (args, context) => {
+    try {
+      return textResult(await run(args, toolContext(context)));
+    } catch (error) {
+      return { ...textResult(toolErrorMessage(error)), isError: true };
+    }
+  });
 }

@@ -24,14 +24,14 @@ import {
 } from "./manuals";
 import { findInPapers } from "./paper-text";
 import { addPaperTools } from "./paper-tools";
-import { runTool } from "./run-tool";
+import { addTool } from "./run-tool";
 import { checkSimulation } from "./check-simulation";
 import { describeSimulation } from "./describe";
 import { runToolIsolated } from "./isolated-tool";
 import { SessionLibrary } from "./sessions";
 import { runScenario } from "./simulate";
-import { runInSlices, toolContext } from "./tool-context";
-import { executesFile, readOnly, shortString, toolInput } from "./tool-input";
+import { runInSlices } from "./tool-context";
+import { executesFile, readOnly, shortString } from "./tool-input";
 
 const simulation = shortString("The id of a simulation, such as paxos. The tool find names them.");
 
@@ -56,38 +56,32 @@ function addReadingTools(server: McpServer, folder: string, shared: SharedPapers
   let sessions: SessionLibrary | undefined;
   const library = (): SessionLibrary => (sessions ??= new SessionLibrary(folder));
 
-  server.registerTool(
-    "find",
-    {
-      title: "Find sessions and simulations",
-      description:
-        "Finds the passages of shared papers, guide sections, discussion points, simulations, scenarios and rules that answer a question.",
-      inputSchema: toolInput({
-        words: shortString("A question or keywords, such as: why does Spanner wait before commit"),
-      }),
-      annotations: readOnly,
+  addTool(server, {
+    name: "find",
+    title: "Find sessions and simulations",
+    description:
+      "Finds the passages of shared papers, guide sections, discussion points, simulations, scenarios and rules that answer a question.",
+    input: {
+      words: shortString("A question or keywords, such as: why does Spanner wait before commit"),
     },
-    ({ words }) => runTool(() => library().find(words, [...findManuals(words), ...findInPapers(shared.all(), words)])),
-  );
-  server.registerTool(
-    "read",
-    {
-      title: "Read a section",
-      description: `Reads a section of a guide or a discussion point, with its sources. Without part it lists the parts. The session ${sessionManual} is the format of guides, ${simulationManual} the tutorial on simulations, and ${kitReference} their reference, lab-kit.d.ts.`,
-      inputSchema: toolInput({
-        session: shortString("As find names it, such as summer-2021/s2"),
-        part: shortString("The id of a section or point").optional(),
-      }),
-      annotations: readOnly,
+    annotations: readOnly,
+    run: ({ words }) => library().find(words, [...findManuals(words), ...findInPapers(shared.all(), words)]),
+  });
+  addTool(server, {
+    name: "read",
+    title: "Read a section",
+    description: `Reads a section of a guide or a discussion point, with its sources. Without part it lists the parts. The session ${sessionManual} is the format of guides, ${simulationManual} the tutorial on simulations, and ${kitReference} their reference, lab-kit.d.ts.`,
+    input: {
+      session: shortString("As find names it, such as summer-2021/s2"),
+      part: shortString("The id of a section or point").optional(),
     },
-    ({ session, part }) =>
-      runTool(() => {
-        const shipped = (extension: string): string =>
-          readFileSync(join(folder, "../dist", session + extension), "utf8");
-        if (session === kitReference) return readKitReference(shipped(".d.ts"), part);
-        return isManual(session) ? readManual(shipped(".md"), part) : library().read(session, part);
-      }),
-  );
+    annotations: readOnly,
+    run: ({ session, part }) => {
+      const shipped = (extension: string): string => readFileSync(join(folder, "../dist", session + extension), "utf8");
+      if (session === kitReference) return readKitReference(shipped(".d.ts"), part);
+      return isManual(session) ? readManual(shipped(".md"), part) : library().read(session, part);
+    },
+  });
 }
 
 const file = z.string().min(1).max(4096).describe("The absolute path of a *.lab.ts file");
@@ -125,135 +119,105 @@ const checkArguments = {
 };
 
 function addSimulationTools(server: McpServer): void {
-  server.registerTool(
-    "describe_simulation",
-    {
-      title: "Describe a simulation",
-      description:
-        "Lists the scenarios, settings, rules and measures of a simulation, given its id or the absolute path of a *.lab.ts file, which it executes. Without an argument, lists all simulations.",
-      inputSchema: toolInput({ simulation: z.string().min(1).max(4096).optional() }),
-      annotations: executesFile,
+  addTool(server, {
+    name: "describe_simulation",
+    title: "Describe a simulation",
+    description:
+      "Lists the scenarios, settings, rules and measures of a simulation, given its id or the absolute path of a *.lab.ts file, which it executes. Without an argument, lists all simulations.",
+    input: { simulation: z.string().min(1).max(4096).optional() },
+    annotations: executesFile,
+    run: ({ simulation: id }, context) =>
+      id !== undefined && isLabFilePath(id)
+        ? runToolIsolated(id, { tool: "describe" }, context)
+        : describeSimulation(id),
+  });
+  addTool(server, {
+    name: "run_simulation",
+    title: "Run a simulation",
+    description:
+      "Runs a scenario of a protocol and describes each step in a sentence. You can change settings, rules and the seed, and act on messages, nodes and links after any step, for example to see what happens if a node crashes there.",
+    input: { simulation, ...runArguments },
+    annotations: readOnly,
+    run: (args) => runScenario(args),
+  });
+  addTool(server, {
+    name: "run_file",
+    title: "Run a simulation file",
+    description: "Like run_simulation, for a simulation that the user wrote. Executes the file.",
+    input: { file, ...runArguments },
+    annotations: executesFile,
+    run: ({ file: path, ...args }, context) => runToolIsolated(path, { tool: "run", ...args }, context),
+  });
+  addTool(server, {
+    name: "run_study",
+    title: "Compute a chart",
+    description:
+      "Computes the numbers behind a chart, such as durability or tail latency: one measure over the values of one setting.",
+    input: {
+      simulation,
+      finding: shortString("The id of a finding, which supplies the defaults. Default: the first").optional(),
+      measure: shortString("The id of a measure").optional(),
+      over: shortString(
+        "The setting to vary, optionally with values, such as replicas=1..5 or load=10,50,90",
+      ).optional(),
+      by: shortString("A second setting, with one series for each of its values").optional(),
+      settings,
+      seeds: z.int().min(1).max(10_000).optional().describe("Random runs per value. Default 100"),
     },
-    ({ simulation: id }, context) =>
-      runTool(() =>
-        id !== undefined && isLabFilePath(id)
-          ? runToolIsolated(id, { tool: "describe" }, toolContext(context))
-          : describeSimulation(id),
-      ),
-  );
-  server.registerTool(
-    "run_simulation",
-    {
-      title: "Run a simulation",
-      description:
-        "Runs a scenario of a protocol and describes each step in a sentence. You can change settings, rules and the seed, and act on messages, nodes and links after any step, for example to see what happens if a node crashes there.",
-      inputSchema: toolInput({ simulation, ...runArguments }),
-      annotations: readOnly,
+    annotations: readOnly,
+    run: async ({ simulation: id, ...request }, context) => {
+      const study = studyOfFinding(requireStudy(id), request.finding);
+      const work = sampleCurves(study, parseCurveRequest(study, request));
+      return formatCurves(study, await runInSlices(work, context, ({ done, all }) => `${done} of ${all}`));
     },
-    (args) => runTool(() => runScenario(args)),
-  );
-  server.registerTool(
-    "run_file",
-    {
-      title: "Run a simulation file",
-      description: "Like run_simulation, for a simulation that the user wrote. Executes the file.",
-      inputSchema: toolInput({ file, ...runArguments }),
-      annotations: executesFile,
-    },
-    ({ file: path, ...args }, context) =>
-      runTool(() => runToolIsolated(path, { tool: "run", ...args }, toolContext(context))),
-  );
-  server.registerTool(
-    "run_study",
-    {
-      title: "Compute a chart",
-      description:
-        "Computes the numbers behind a chart, such as durability or tail latency: one measure over the values of one setting.",
-      inputSchema: toolInput({
-        simulation,
-        finding: shortString("The id of a finding, which supplies the defaults. Default: the first").optional(),
-        measure: shortString("The id of a measure").optional(),
-        over: shortString(
-          "The setting to vary, optionally with values, such as replicas=1..5 or load=10,50,90",
-        ).optional(),
-        by: shortString("A second setting, with one series for each of its values").optional(),
-        settings,
-        seeds: z.int().min(1).max(10_000).optional().describe("Random runs per value. Default 100"),
-      }),
-      annotations: readOnly,
-    },
-    ({ simulation: id, ...request }, context) =>
-      runTool(async () => {
-        const study = studyOfFinding(requireStudy(id), request.finding);
-        const work = sampleCurves(study, parseCurveRequest(study, request));
-        return formatCurves(
-          study,
-          await runInSlices(work, toolContext(context), ({ done, all }) => `${done} of ${all}`),
-        );
-      }),
-  );
+  });
 }
 
 function addScheduleTools(server: McpServer): void {
-  server.registerTool(
-    "check_schedule",
-    {
-      title: "Check a schedule",
-      description:
-        "Validates a reading group's schedule that you converted from a page, so that the user can save it as a .json file and import it. Format: {title, sessions: [{title, meeting (ISO date, or instant with offset), presenter, where, cancelled, points: [text], readings: [{title, link, authors: [name], year, venue, role: primary or related}]}]}. Only sessions and a reading's title are required.",
-      inputSchema: toolInput({ schedule: z.string().min(1).max(1_000_000).describe("The schedule as JSON text") }),
-      annotations: readOnly,
-    },
-    ({ schedule }) => runTool(() => checkSchedule(schedule)),
-  );
+  addTool(server, {
+    name: "check_schedule",
+    title: "Check a schedule",
+    description:
+      "Validates a reading group's schedule that you converted from a page, so that the user can save it as a .json file and import it. Format: {title, sessions: [{title, meeting (ISO date, or instant with offset), presenter, where, cancelled, points: [text], readings: [{title, link, authors: [name], year, venue, role: primary or related}]}]}. Only sessions and a reading's title are required.",
+    input: { schedule: z.string().min(1).max(1_000_000).describe("The schedule as JSON text") },
+    annotations: readOnly,
+    run: ({ schedule }) => checkSchedule(schedule),
+  });
 }
 
 function addCheckTools(server: McpServer): void {
-  server.registerTool(
-    "check_simulation",
-    {
-      title: "Check a simulation",
-      description:
-        "Model-checks the smallest configuration, then tries whichever of these apply: the scenarios, the settings of each rule, the goals and some random runs. With settings or progress, checks only that configuration. With a rule, returns the shortest run that fails without it, which shows what the rule is for. The answer lists the settings, faults, bounds and assumptions of the search: pass these on with the verdict.",
-      inputSchema: toolInput({ simulation, ...checkArguments }),
-      annotations: readOnly,
+  addTool(server, {
+    name: "check_simulation",
+    title: "Check a simulation",
+    description:
+      "Model-checks the smallest configuration, then tries whichever of these apply: the scenarios, the settings of each rule, the goals and some random runs. With settings or progress, checks only that configuration. With a rule, returns the shortest run that fails without it, which shows what the rule is for. The answer lists the settings, faults, bounds and assumptions of the search: pass these on with the verdict.",
+    input: { simulation, ...checkArguments },
+    annotations: readOnly,
+    run: (args, context) => checkSimulation(args, context),
+  });
+  addTool(server, {
+    name: "check_file",
+    title: "Check a simulation file",
+    description: `Like check_simulation, for a simulation that the user wrote. Executes the file. Errors come with their line number. To learn how to write one, call read with the session ${simulationManual}.`,
+    input: { file, ...checkArguments },
+    annotations: executesFile,
+    run: ({ file: path, ...args }, context) => runToolIsolated(path, { tool: "check", ...args }, context),
+  });
+  addTool(server, {
+    name: "check_history",
+    title: "Check a recorded history",
+    description:
+      "Says whether a consistency model explains what clients of a store recorded, and the smallest contradiction if none does. Reads EDN of Jepsen, and JSON: a list of {process, object, kind: read or write, input, output, invoked, returned}.",
+    input: {
+      history: z.string().min(1).max(1_000_000).describe("The text of the history"),
+      model: shortString(
+        "Such as linearizable, causal or serializable; without it the history suggests one",
+      ).optional(),
     },
-    (args, context) => runTool(() => checkSimulation(args, toolContext(context))),
-  );
-  server.registerTool(
-    "check_file",
-    {
-      title: "Check a simulation file",
-      description: `Like check_simulation, for a simulation that the user wrote. Executes the file. Errors come with their line number. To learn how to write one, call read with the session ${simulationManual}.`,
-      inputSchema: toolInput({ file, ...checkArguments }),
-      annotations: executesFile,
-    },
-    ({ file: path, ...args }, context) =>
-      runTool(() => runToolIsolated(path, { tool: "check", ...args }, toolContext(context))),
-  );
-  server.registerTool(
-    "check_history",
-    {
-      title: "Check a recorded history",
-      description:
-        "Says whether a consistency model explains what clients of a store recorded, and the smallest contradiction if none does. Reads EDN of Jepsen, and JSON: a list of {process, object, kind: read or write, input, output, invoked, returned}.",
-      inputSchema: toolInput({
-        history: z.string().min(1).max(1_000_000).describe("The text of the history"),
-        model: shortString(
-          "Such as linearizable, causal or serializable; without it the history suggests one",
-        ).optional(),
-      }),
-      annotations: readOnly,
-    },
-    ({ history, model }, context) =>
-      runTool(() =>
-        runInSlices(
-          checkHistoryText(history, model),
-          toolContext(context),
-          ({ statesChecked }) => `${statesChecked} states`,
-        ),
-      ),
-  );
+    annotations: readOnly,
+    run: ({ history, model }, context) =>
+      runInSlices(checkHistoryText(history, model), context, ({ statesChecked }) => `${statesChecked} states`),
+  });
 }
 
 /** Starts the server, and resolves when the assistant closes standard input. */

@@ -34,12 +34,7 @@ import { randomSearchInThreads } from "./workers";
 
 /** Returns 1 if a run fails, otherwise 0. A finished shard always returns 0, or a scheduler would run it again. */
 export async function huntCommand(values: OptionValues, positionals: readonly string[]): Promise<number> {
-  const { merge: merging = false, json = false, out, ...others } = values;
-  const [extraOption] = Object.keys(others);
-  if (merging && extraOption !== undefined)
-    throw new UsageError(`--merge puts parts together as they are: it takes no --${extraOption}.`);
-  if (!merging && positionals.length > 2)
-    throw new UsageError(`hunt cannot use "${positionals[2]}": it hunts in one scenario.`);
+  const { merge: merging = false, json = false, out } = values;
   const result = merging
     ? mergeSearchShards(readShardFiles(positionals, parseSearchShard))
     : await runHunt(values, positionals);

@@ -25,12 +25,7 @@ import { sweepInThreads } from "./workers";
 
 /** Returns 1 if at some value no run produced the measure, otherwise 0. A finished shard always returns 0. */
 export async function sweepCommand(values: OptionValues, positionals: readonly string[]): Promise<number> {
-  const { merge: merging = false, json = false, csv = false, out, ...others } = values;
-  const [extraOption] = Object.keys(others);
-  if (merging && extraOption !== undefined)
-    throw new UsageError(`--merge puts parts together as they are: it takes no --${extraOption}.`);
-  if (!merging && positionals.length > 2)
-    throw new UsageError(`sweep cannot use "${positionals[2]}": it sweeps one scenario.`);
+  const { merge: merging = false, json = false, csv = false, out } = values;
   if (merging && json && !csv) return mergeStage(readShardFiles(positionals, parseSweep), out);
   const sweep = merging
     ? mergeCompleteSweep(readShardFiles(positionals, parseSweep))
@@ -42,10 +37,10 @@ export async function sweepCommand(values: OptionValues, positionals: readonly s
     );
   else if (json || out !== undefined) writeOutput(`${serializeSweep(sweep)}\n`, out);
   else printSweep(sweep);
-  return values.shard !== undefined || sweep.samples.every((pointSamples) => summarizeSamples(pointSamples).reached > 0)
-    ? 0
-    : 1;
+  return values.shard !== undefined || hasEveryPoint(sweep) ? 0 : 1;
 }
+
+const hasEveryPoint = ({ samples }: Sweep): boolean => samples.every((point) => summarizeSamples(point).reached > 0);
 
 /**
  * Merges shards into one JSON file, which can itself be merged later. A message names any runs that are still missing.
@@ -55,9 +50,7 @@ function mergeStage(parts: readonly Sweep[], out: string | undefined): number {
   const missing = describeMissingRuns(merged, parts);
   if (missing !== undefined) console.error(`This is not the whole sweep yet: ${missing}.`);
   writeOutput(`${serializeSweep(merged)}\n`, out);
-  return missing !== undefined || merged.samples.every((pointSamples) => summarizeSamples(pointSamples).reached > 0)
-    ? 0
-    : 1;
+  return missing !== undefined || hasEveryPoint(merged) ? 0 : 1;
 }
 
 async function computeSweep(values: OptionValues, args: CommandArguments): Promise<Sweep> {

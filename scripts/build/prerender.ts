@@ -9,7 +9,7 @@ import type { Lab } from "../../src/lab-kit/lab";
 import { labs, studies } from "../../src/labs";
 import { coverKey } from "../../src/overview/prerender";
 import { outlineOf } from "../../src/reading/path/outline";
-import type { StopTarget } from "../../src/reading/route/route";
+import type { LabPlace } from "../../src/reading/route/route";
 import { readSeason } from "../../src/reading/typesetting";
 import { ExportedFigure } from "../../src/webview/figures/figure-parts";
 import { FirstLayoutContext } from "../../src/webview/player/first-layout";
@@ -43,7 +43,7 @@ function renderPoster(lab: Lab): string {
   return players.map((player) => renderToString(player).replaceAll(/ style="[^"]*"/g, "")).join("");
 }
 
-function renderCover(target: StopTarget): string {
+function renderCover(target: LabPlace): string {
   const lab = [...labs, ...studies].find(({ id }) => id === target.lab);
   if (!lab) throw new Error(`A guide's picture names the unknown simulation “${target.lab}”.`);
   return renderToString(

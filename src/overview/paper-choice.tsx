@@ -7,7 +7,7 @@ import { type KnownPdfs, withArticleSteps } from "../reading/path/article-steps"
 import { composePage } from "../reading/path/compose-page";
 import { formatMinutes, type FullPath, type Path, type PathReading } from "../reading/path/path";
 import type { PathProgress } from "../reading/path/progress";
-import type { StopTarget } from "../reading/route/route";
+import type { LabPlace } from "../reading/route/route";
 
 const SITTING_MINUTES_MAX = 90;
 
@@ -19,7 +19,7 @@ export interface ChoiceProps {
   /** The HTML of the ready-made pictures, by reading. */
   readonly covers: Readonly<Record<string, string>>;
   /** Draws any other picture. */
-  readonly draw?: (target: StopTarget) => JSX.Element;
+  readonly draw?: (target: LabPlace) => JSX.Element;
   readonly choose: (readings: readonly string[]) => void;
 }
 

@@ -5,7 +5,7 @@ import { withArticleSteps } from "../reading/path/article-steps";
 import { composePage } from "../reading/path/compose-page";
 import { outlineOf } from "../reading/path/outline";
 import { type PathProgress, resumeStep } from "../reading/path/progress";
-import type { StopTarget } from "../reading/route/route";
+import type { LabPlace } from "../reading/route/route";
 import type { Session } from "../reading/session/session";
 import { loadingForward, overviewBarText, PathBar } from "./path-bar";
 import { overviewSlots } from "./slots";
@@ -13,8 +13,7 @@ import { overviewSlots } from "./slots";
 /** The HTML of the built-in guides' pictures, by `coverKey`. The build draws them. */
 export type Covers = Readonly<Record<string, string>>;
 
-export const coverKey = ({ lab, scenario, moment, step }: StopTarget): string =>
-  [lab, scenario, moment, step].join("/");
+export const coverKey = ({ lab, scenario, moment, step }: LabPlace): string => [lab, scenario, moment, step].join("/");
 
 export function prerenderOverview(progress: PathProgress, covers: Covers, zone: string): OverviewContent {
   const cover: CoverFor = (target) => covers[coverKey(target)];

@@ -1,5 +1,6 @@
 // The URLs of a published website, and their translation to and from the editor's links. Paths are URL-encoded and
 // relative to the site's root.
+import type { LabPlace } from "../reading/route/route";
 
 export const searchCorpusPath = "search.json";
 /** Holds the `Background` of all the site's papers. */
@@ -38,15 +39,8 @@ export const paperFragmentPrefix = "/read/";
 /** The URL fragments that open a session's guided reading path and its meeting view. */
 export const [pathFragment, meetingFragment] = ["/path", "/meeting"];
 
-interface Place {
-  readonly lab: string;
-  readonly scenario?: string | undefined;
-  readonly moment?: string | undefined;
-  readonly step?: number | undefined;
-}
-
 /** Returns the path and fragment that open a scenario or one of its steps. */
-export function scenarioStepPath({ lab, scenario, moment, step }: Place): string {
+export function scenarioStepPath({ lab, scenario, moment, step }: LabPlace): string {
   const fields = Object.entries({ lab, scenario, moment, step }).flatMap(([name, value]) =>
     value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
   );

@@ -19,11 +19,5 @@ async function referenceOf(query: string): Promise<LabReference | undefined> {
   const link = await readLink("/run", decodeURIComponent(query));
   if (link.kind !== "run") return undefined;
   const { lab, scenario, moment, step, ...run } = link.run;
-  return {
-    lab,
-    ...(scenario === undefined ? {} : { scenario }),
-    ...(moment === undefined ? {} : { moment }),
-    ...(step === undefined ? {} : { step }),
-    ...(Object.keys(run).length === 0 ? {} : { run }),
-  };
+  return { lab, scenario, moment, step, ...(Object.keys(run).length > 0 && { run }) };
 }

@@ -2,14 +2,11 @@
 // images, and notes appear beside their passages.
 import { escapeHtml } from "../markdown/escape";
 import type { Note } from "../notes/note";
+import type { LabPlace } from "../route/route";
 import type { FigureView, Reading } from "../session/session";
 
 /** A position in a simulation, either as a session specifies it or as a page reports it. */
-export interface PictureReference {
-  readonly lab: string;
-  readonly scenario?: string | undefined;
-  readonly moment?: string | undefined;
-  readonly step?: number | undefined;
+export interface PictureReference extends LabPlace {
   readonly view?: FigureView | undefined;
   /** The settings and steps as a session specifies them. A page reports them as top-level fields instead. */
   readonly run?: Readonly<Record<string, unknown>> | undefined;

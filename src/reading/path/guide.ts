@@ -1,5 +1,5 @@
 // A guide is the teaching material for one paper. A session's file holds one for each reading on its path.
-import type { RouteStop, StopTarget } from "../route/route";
+import type { RouteStop, LabPlace } from "../route/route";
 import type { BorrowedGuide, DiscussionPoint, Reading, Session } from "../session/session";
 import { checkSteps, mainReadings, pathReadings, seeSteps } from "./steps";
 
@@ -14,7 +14,7 @@ export interface Lesson {
 export interface Guide extends Lesson {
   readonly reading: Reading;
   readonly summary: string | undefined;
-  readonly picture: StopTarget | undefined;
+  readonly picture: LabPlace | undefined;
   /** The discussion points that are not nested under another. */
   readonly questions: readonly DiscussionPoint[];
 }

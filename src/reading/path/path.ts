@@ -1,6 +1,6 @@
 // The guided path through a session: See it (simulations), Read it (the paper), Think it over (questions) and My
 // brief. It is plain data, ready to be rendered.
-import type { RouteStop, StopTarget } from "../route/route";
+import type { RouteStop, LabPlace } from "../route/route";
 import type { Credit, Evidence, LabReference, ProposalReference, Reading, ReadingDepth } from "../session/session";
 
 export const pathParts = ["see", "read", "check", "ready"] as const;
@@ -128,7 +128,7 @@ export interface PathReading extends Pick<
   readonly isOption: boolean;
   /** A short name, such as "Spanner" or "Lamport". */
   readonly name: string;
-  readonly picture?: StopTarget | undefined;
+  readonly picture?: LabPlace | undefined;
   /** The text to read without the PDF. `guide` is "SEASON/SESSION" if borrowed, and otherwise empty. */
   readonly article?: { readonly guide: string; readonly minutes: number } | undefined;
   /** What has happened since the paper appeared. */
@@ -166,7 +166,7 @@ export interface Path {
   readonly summary?: string | undefined;
   /** Set if an assistant drafted the guide. */
   readonly isDraft?: true;
-  readonly picture?: StopTarget | undefined;
+  readonly picture?: LabPlace | undefined;
   /** The session's glossary. `terms` lists the synonyms. */
   readonly words: readonly { readonly terms: string; readonly meaning: string }[];
   readonly recapHtml: readonly string[];

@@ -21,7 +21,8 @@ export type StopTask =
   | { readonly kind: "break"; readonly rule: string }
   | { readonly kind: "write"; readonly exercise: string };
 
-export interface StopTarget {
+/** A simulation, one of its scenarios, or a key step or numbered step of that scenario. */
+export interface LabPlace {
   readonly lab: string;
   readonly scenario?: string | undefined;
   readonly moment?: string | undefined;
@@ -55,7 +56,7 @@ export type RouteStop = StopTask & {
   /** Whether the stop was added after readers had begun the lesson. */
   readonly isAddition?: boolean;
   /** What to open. "conclude" and "write" stops name only the previous stop's simulation, whose run stays as it is. */
-  readonly target: StopTarget;
+  readonly target: LabPlace;
   /** The anchor of the section of the guide that explains the stop. */
   readonly section?: string | undefined;
 };

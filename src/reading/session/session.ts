@@ -1,5 +1,5 @@
 // The parsed form of sessions and seasons. Plain data, and as complete as the source file allows.
-import type { RouteStop } from "../route/route";
+import type { LabPlace, RouteStop } from "../route/route";
 import type { TextRange, Problem } from "./problem";
 
 export const readingRoles = ["primary", "choose-one", "related"] as const;
@@ -134,11 +134,7 @@ export interface RetiredPoint {
 }
 
 /** The target of a link or figure in a simulation, as written in the source. */
-export interface LabReference {
-  readonly lab: string;
-  readonly scenario?: string;
-  readonly moment?: string;
-  readonly step?: number;
+export interface LabReference extends LabPlace {
   /** The run's settings and steps. Opaque to this layer. */
   readonly run?: Readonly<Record<string, unknown>>;
 }

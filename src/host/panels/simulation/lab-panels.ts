@@ -39,7 +39,8 @@ export class LabPanels implements vscode.WebviewPanelSerializer {
   /** `preserveFocus` applies only if a new panel is created. */
   async open(target: LabTarget, preserveFocus = false): Promise<void> {
     const { known } = this.#dependencies.userLabs;
-    const answer = resolveLabReference(labReference(target), known);
+    const { scenario, moment, step } = target;
+    const answer = resolveLabReference({ lab: target.lab, scenario, moment, step }, known);
     const lab = known.find(target.lab);
     if (lab === undefined && isExercise(target.lab)) {
       await executeCommand("newSimulation", { template: target.lab });
@@ -141,13 +142,4 @@ export class LabPanels implements vscode.WebviewPanelSerializer {
       vscode.ViewColumn.Active
     );
   }
-}
-
-function labReference({ lab, scenario, moment, step }: LabTarget) {
-  return {
-    lab,
-    ...(scenario === undefined ? {} : { scenario }),
-    ...(moment === undefined ? {} : { moment }),
-    ...(step === undefined ? {} : { step }),
-  };
 }

@@ -1,8 +1,7 @@
 // Renders a `figure` fence as a built-in static drawing with its caption, identically in the panel and in exports.
 import type { MarkdownIt } from "markdown-it";
 import { figureSvg } from "../figures/index";
-import { YamlFields } from "../session/fields";
-import { parseYaml } from "../session/front-matter";
+import { fenceFields } from "../session/fields";
 import { Problems } from "../session/problem";
 import { figureFieldSpecs } from "../session/fence-format";
 import { htmlAttributes, escapeProse } from "./escape";
@@ -18,14 +17,7 @@ export function isFigureFence(token: { readonly type: string; readonly info: str
 
 /** `line` is the fence's opening line. Returns undefined unless the fence names a known figure. */
 export function parseFigureFence(content: string, line: number, problems: Problems): DrawnFigure | undefined {
-  const yaml = parseYaml(content, line + 1, problems);
-  const fields = new YamlFields(
-    yaml.root,
-    "This figure",
-    yaml,
-    yaml.isComplete ? problems : new Problems(),
-    figureFieldSpecs,
-  );
+  const fields = fenceFields({ content, line }, "This figure", problems, figureFieldSpecs);
   const name = fields.choice("name");
   const caption = fields.text("caption");
   return name === undefined ? undefined : { name, ...(caption === undefined ? {} : { caption }) };

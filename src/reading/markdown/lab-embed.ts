@@ -1,7 +1,6 @@
 // Parses the body of a `lab` fence: the simulation, and the scenario and key step ("moment") or the custom run to show.
-import { parseYaml } from "../session/front-matter";
-import { YamlFields } from "../session/fields";
-import { type TextRange, Problems } from "../session/problem";
+import { fenceFields } from "../session/fields";
+import type { TextRange, Problems } from "../session/problem";
 import type { LabEmbed } from "../session/session";
 import { embedFieldSpecs } from "../session/fence-format";
 
@@ -24,14 +23,7 @@ export function readEmbed(
   line: number,
   problems: Problems,
 ): (LabEmbed & { readonly places: EmbedFieldRanges }) | undefined {
-  const yaml = parseYaml(content, line + 1, problems);
-  const fields = new YamlFields(
-    yaml.root,
-    "This simulation",
-    yaml,
-    yaml.isComplete ? problems : new Problems(),
-    embedFieldSpecs,
-  );
+  const fields = fenceFields({ content, line }, "This simulation", problems, embedFieldSpecs);
   const lab = fields.unvalidated("id", "lab");
   const scenario = fields.unvalidated("id", "scenario");
   const at = fields.unvalidated("id", "at");

@@ -1,9 +1,9 @@
 // Typed access to YAML fields. Each accessor returns a value or reports a problem on the field's line.
 import { isAlias, isMap, isScalar, isSeq, type ParsedNode, type Scalar, type YAMLMap } from "yaml";
 import { slugify } from "../slug";
-import type { ParsedYaml } from "./front-matter";
+import { type ParsedYaml, parseYaml } from "./front-matter";
 import { closestMatch } from "./closest-match";
-import { replacementFixes, type QuickFix, type TextRange, type Problems } from "./problem";
+import { replacementFixes, type QuickFix, type TextRange, Problems } from "./problem";
 import type { EntryFormat, FieldName, FieldSpec, Format, Need, OptionOf } from "./field-spec";
 
 /**
@@ -265,6 +265,17 @@ export class YamlFields<F extends Format = Format> {
     this.error(name, `"${name}" must be ${expected}.`);
     return undefined;
   }
+}
+
+/** Parses the body of a fence that opens on `line`. If its YAML is broken, its fields report no further problems. */
+export function fenceFields<F extends Format>(
+  { content, line }: { readonly content: string; readonly line: number },
+  what: string,
+  problems: Problems,
+  format: F,
+): YamlFields<F> {
+  const yaml = parseYaml(content, line + 1, problems);
+  return new YamlFields(yaml.root, what, yaml, yaml.isComplete ? problems : new Problems(), format);
 }
 
 function plainData(node: unknown): unknown {

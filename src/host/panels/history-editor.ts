@@ -16,21 +16,18 @@ export function showHistory(
   resources: PanelResources,
   log: vscode.LogOutputChannel,
 ): void {
-  const link: PageConnection<typeof historyHostContract, typeof historyPageContract> = new PageConnection(
-    panel,
-    {
-      serves: historyHostContract,
-      calls: historyPageContract,
-      handlers: {
-        ready: () => readHistoryFile(uri),
-        showLine: async ({ line }) => {
-          const at = new vscode.Range(Math.max(line - 1, 0), 0, Math.max(line - 1, 0), 0);
-          await vscode.window.showTextDocument(uri, { selection: at, viewColumn: vscode.ViewColumn.Beside });
-        },
+  const link: PageConnection<typeof historyHostContract, typeof historyPageContract> = new PageConnection(panel, {
+    serves: historyHostContract,
+    calls: historyPageContract,
+    handlers: {
+      ready: () => readHistoryFile(uri),
+      showLine: async ({ line }) => {
+        const at = new vscode.Range(Math.max(line - 1, 0), 0, Math.max(line - 1, 0), 0);
+        await vscode.window.showTextDocument(uri, { selection: at, viewColumn: vscode.ViewColumn.Beside });
       },
     },
-    (line) => log.warn(`${uri.toString()}: ${line}`),
-  );
+    log: (line) => log.warn(`${uri.toString()}: ${line}`),
+  });
   const sendFile = async (): Promise<void> => {
     if (link.listening) link.notify("show", await readHistoryFile(uri));
   };

@@ -98,11 +98,12 @@ async function openPdfPage(resources: PanelResources): Promise<{
   let settle = (): void => {};
   const started = new Promise<void>((resolve) => (settle = resolve));
   const handlers = { ...resourceHandlers(resources.extensionUri), ready: settle };
-  const link = new PageConnection(
-    panel,
-    { serves: identifyHostContract, handlers, calls: identifyPageContract },
-    () => {},
-  );
+  const link = new PageConnection(panel, {
+    serves: identifyHostContract,
+    handlers,
+    calls: identifyPageContract,
+    log: () => {},
+  });
   panel.onDidDispose(settle);
   const html = `<p>${vscode.l10n.t("Reading PDFs. This tab closes by itself, and you can work in another meanwhile.")}</p>`;
   resources.fill(panel, "identify", html);

@@ -59,11 +59,12 @@ export class LibraryPanel {
     const { library, log, notes, resources } = services;
     this.#open?.panel.dispose();
     const posters = resources.posters();
-    const link: Connection = new PageConnection(
-      panel,
-      { serves: libraryHostContract, calls: libraryPageContract, handlers: handlersOf(services, posters) },
-      (line) => log.warn(line),
-    );
+    const link: Connection = new PageConnection(panel, {
+      serves: libraryHostContract,
+      calls: libraryPageContract,
+      handlers: handlersOf(services, posters),
+      log: (line) => log.warn(line),
+    });
     let timer: number | undefined;
     const send = async (): Promise<void> => {
       if (link.listening) link.notify("changed", await contentOf(services, await posters));

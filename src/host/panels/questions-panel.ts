@@ -33,38 +33,35 @@ async function addQuestions(services: CoreServices): Promise<void> {
 
 /** Fills a new panel, or one that the editor has restored after a reload. */
 function showQuestionsDialog({ library, resources, log }: CoreServices, panel: vscode.WebviewPanel): void {
-  void new PageConnection(
-    panel,
-    {
-      serves: questionsHostContract,
-      calls: {},
-      handlers: {
-        ready: async () => ({ sessions: agendaSessions(await library.catalogue()) }),
-        add: async ({ questions: pasted, publish }) => {
-          // A private question is refused before any session has changed.
-          const questions = pasted.map(publicQuestion);
-          const uris = new Set(questions.map(({ session }) => session));
-          for (const uri of uris) {
-            const entry = await library.session(uri);
-            if (!entry) throw new Error(vscode.l10n.t("This session no longer exists at {0}.", uri));
-            await addQuestionsTo(
-              library,
-              entry,
-              questions.filter(({ session }) => session === uri),
-            );
-          }
-          panel.dispose();
-          if (publish) {
-            const season = (await library.session([...uris][0] ?? ""))?.folder;
-            return void executeCommand("updateSite", { season });
-          }
-          const counts = [formatCount(questions.length, "question"), formatCount(uris.size, "session")];
-          void vscode.window.showInformationMessage(vscode.l10n.t("Added {0} to {1}.", ...counts));
-        },
-        cancel: () => panel.dispose(),
+  void new PageConnection(panel, {
+    serves: questionsHostContract,
+    calls: {},
+    handlers: {
+      ready: async () => ({ sessions: agendaSessions(await library.catalogue()) }),
+      add: async ({ questions: pasted, publish }) => {
+        // A private question is refused before any session has changed.
+        const questions = pasted.map(publicQuestion);
+        const uris = new Set(questions.map(({ session }) => session));
+        for (const uri of uris) {
+          const entry = await library.session(uri);
+          if (!entry) throw new Error(vscode.l10n.t("This session no longer exists at {0}.", uri));
+          await addQuestionsTo(
+            library,
+            entry,
+            questions.filter(({ session }) => session === uri),
+          );
+        }
+        panel.dispose();
+        if (publish) {
+          const season = (await library.session([...uris][0] ?? ""))?.folder;
+          return void executeCommand("updateSite", { season });
+        }
+        const counts = [formatCount(questions.length, "question"), formatCount(uris.size, "session")];
+        void vscode.window.showInformationMessage(vscode.l10n.t("Added {0} to {1}.", ...counts));
       },
+      cancel: () => panel.dispose(),
     },
-    (line) => log.warn(line),
-  );
+    log: (line) => log.warn(line),
+  });
   resources.fill(panel, "questions");
 }

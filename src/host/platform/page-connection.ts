@@ -2,13 +2,7 @@
 // shown again. Each page therefore starts by calling `ready`, whose answer holds all the state that it needs.
 import type * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
-import { type RpcContract, type RpcHandlers, type RpcParams, RpcPeer, type RpcResult } from "../../wire/rpc";
-
-interface PageContracts<Serves extends RpcContract, Calls extends RpcContract> {
-  readonly serves: Serves;
-  readonly handlers: RpcHandlers<Serves>;
-  readonly calls: Calls;
-}
+import { type RpcContract, type RpcParams, RpcPeer, type RpcPeerOptions, type RpcResult } from "../../wire/rpc";
 
 export class PageConnection<Serves extends RpcContract, Calls extends RpcContract> {
   readonly #peer: RpcPeer<Serves, Calls>;
@@ -21,21 +15,20 @@ export class PageConnection<Serves extends RpcContract, Calls extends RpcContrac
   /** A response may be ready only after the panel has been disposed, when its webview is no longer accessible. */
   #isDisposed = false;
 
-  constructor(panel: vscode.WebviewPanel, contracts: PageContracts<Serves, Calls>, log: (line: string) => void) {
-    this.#log = log;
+  constructor(panel: vscode.WebviewPanel, options: Omit<RpcPeerOptions<Serves, Calls>, "post" | "onAnswered">) {
+    this.#log = options.log;
     this.#peer = new RpcPeer<Serves, Calls>({
-      ...contracts,
+      ...options,
       handlers: {
-        ...contracts.handlers,
+        ...options.handlers,
         ready: (params: never) => {
           this.#phase = "starting";
-          return contracts.handlers["ready"]?.(params);
+          return options.handlers["ready"]?.(params);
         },
       },
       onAnswered: (method) => {
         if (method === "ready" && this.listening) this.#flush();
       },
-      log,
       post: (message) => {
         if (!this.#isDisposed) void panel.webview.postMessage(message);
       },

@@ -19,7 +19,7 @@ function connect() {
     onDidDispose: () => {},
   } as unknown as vscode.WebviewPanel;
   const handlers = { ready: () => Promise.resolve("state"), save: () => "internal value" };
-  const link = new PageConnection(panel, { serves, calls, handlers }, () => {});
+  const link = new PageConnection(panel, { serves, calls, handlers, log: () => {} });
   const ask = (method: string) => receive({ kind: "request", id: 1, method, params: {} });
   return { link, posted, ask };
 }

@@ -93,7 +93,7 @@ class PlannerPanel {
     this.#draft = planDraftFile(services.context.globalStorageUri, season ?? `new in ${writableFolders().join()}`);
     const log = (problem: unknown): void => library.log.warn(errorMessage(problem));
     const contracts = { serves: plannerHostContract, calls: plannerPageContract, handlers: this.#handlers() };
-    this.#page = new PageConnection(panel, contracts, log);
+    this.#page = new PageConnection(panel, { ...contracts, log });
     const watcher = library.onDidChange(() => {
       if (season !== undefined && this.#page.listening)
         this.#read().then((stored) => this.#page.notify("filesChanged", stored), log);

@@ -114,11 +114,12 @@ export class ReaderPanel {
     );
     panel.onDidDispose(() => this.papers.dispose());
     const log = (line: string): void => dependencies.log.warn(`${entry.uri}: ${line}`);
-    this.#link = new PageConnection(
-      panel,
-      { serves: readerHostContract, handlers: this.#handlers(), calls: readerPageContract },
+    this.#link = new PageConnection(panel, {
+      serves: readerHostContract,
+      handlers: this.#handlers(),
+      calls: readerPageContract,
       log,
-    );
+    });
     panel.webview.options = dependencies.resources.options();
     panel.iconPath = dependencies.resources.icon("reader");
     panel.onDidChangeViewState(() => {

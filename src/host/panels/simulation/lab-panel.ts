@@ -68,49 +68,46 @@ export class LabPanel {
     const log = (line: string): void => dependencies.log.warn(`Lab ${lab.id}: ${line}`);
     const programs = new RealProgramRunner();
     panel.onDidDispose(() => programs.close());
-    this.#link = new PageConnection(
-      panel,
-      {
-        serves: labHostContract,
-        calls: labPageContract,
-        handlers: {
-          ready: ({ kept }) => this.#ready(kept, dependencies),
-          // The editor itself restores panels for saved-run files.
-          place: (saved) => {
-            if (start.file === undefined) progress.ran(saved);
-          },
-          share: async (params) => ({ said: await sharing.share(params) }),
-          exportAs: async (params) => ({ said: await sharing.exportAs(params) }),
-          openSession: async ({ session, anchor }) => {
-            dependencies.panelHistory.recordActivity(panel);
-            await dependencies.openSession(lab, session, anchor);
-          },
-          sentences: async () => ({ sentences: await dependencies.sentencesOn(lab) }),
-          notes: async () => ({ notes: await dependencies.notesOn(lab) }),
-          hasPaper: async () => ({ has: await dependencies.hasPaper(lab) }),
-          openPaper: async ({ place }) => {
-            dependencies.panelHistory.recordActivity(panel);
-            await dependencies.openPaper(lab, place);
-          },
-          codeOf: ({ lab: id }) => dependencies.userLabs.codeOf(id),
-          ran: ({ problem, ...version }) => dependencies.userLabs.recordTrial(version, problem ?? undefined),
-          // Does not wait for the command, which may prompt the user.
-          startExercise: () => void executeCommand("startExercise"),
-          openSource: ({ rule }) => {
-            if (!this.#isWorkspaceLab) void executeCommand("openSimulationSource", { lab: lab.id, rule });
-          },
-          copy,
-          whyNothingReal: () => ({ why: programs.problem ?? null }),
-          askReal: (request) => {
-            // Workspace code runs in the page and could send this request too.
-            if (this.#isWorkspaceLab) throw new Error("This simulation starts no programs.");
-            return programs.ask(request);
-          },
-          stopReal: () => programs.stop(),
+    this.#link = new PageConnection(panel, {
+      serves: labHostContract,
+      calls: labPageContract,
+      handlers: {
+        ready: ({ kept }) => this.#ready(kept, dependencies),
+        // The editor itself restores panels for saved-run files.
+        place: (saved) => {
+          if (start.file === undefined) progress.ran(saved);
         },
+        share: async (params) => ({ said: await sharing.share(params) }),
+        exportAs: async (params) => ({ said: await sharing.exportAs(params) }),
+        openSession: async ({ session, anchor }) => {
+          dependencies.panelHistory.recordActivity(panel);
+          await dependencies.openSession(lab, session, anchor);
+        },
+        sentences: async () => ({ sentences: await dependencies.sentencesOn(lab) }),
+        notes: async () => ({ notes: await dependencies.notesOn(lab) }),
+        hasPaper: async () => ({ has: await dependencies.hasPaper(lab) }),
+        openPaper: async ({ place }) => {
+          dependencies.panelHistory.recordActivity(panel);
+          await dependencies.openPaper(lab, place);
+        },
+        codeOf: ({ lab: id }) => dependencies.userLabs.codeOf(id),
+        ran: ({ problem, ...version }) => dependencies.userLabs.recordTrial(version, problem ?? undefined),
+        // Does not wait for the command, which may prompt the user.
+        startExercise: () => void executeCommand("startExercise"),
+        openSource: ({ rule }) => {
+          if (!this.#isWorkspaceLab) void executeCommand("openSimulationSource", { lab: lab.id, rule });
+        },
+        copy,
+        whyNothingReal: () => ({ why: programs.problem ?? null }),
+        askReal: (request) => {
+          // Workspace code runs in the page and could send this request too.
+          if (this.#isWorkspaceLab) throw new Error("This simulation starts no programs.");
+          return programs.ask(request);
+        },
+        stopReal: () => programs.stop(),
       },
       log,
-    );
+    });
     // A file's editor keeps the file name as its title.
     if (start.file === undefined) panel.title = lab.title;
     panel.iconPath = resources.icon("lab");

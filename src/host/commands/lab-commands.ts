@@ -1,6 +1,6 @@
 // The commands that open simulations, saved runs, recorded histories and links.
 import * as vscode from "vscode";
-import { baseName } from "../platform/files";
+import { baseName, browse } from "../platform/files";
 import type { LabDescription } from "../../labs/descriptions";
 import { runFileExtension } from "../../wire/run-text";
 import { parseWebLink } from "../../wire/site-links";
@@ -85,12 +85,11 @@ async function openSavedRun(): Promise<void> {
 }
 
 async function askForRunFile(): Promise<vscode.Uri | undefined> {
-  const files = await vscode.window.showOpenDialog({
+  return browse({
     title: vscode.l10n.t("Select a saved run to open"),
     canSelectMany: false,
     filters: { [vscode.l10n.t("Saved run")]: [runFileExtension, "json"] },
   });
-  return files?.[0];
 }
 
 /** Prompts for a link, for editors to which the system cannot pass links, such as one in a browser. */

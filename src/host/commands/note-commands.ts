@@ -1,6 +1,6 @@
 // The commands for writing, searching, filtering, attaching, importing and exporting notes.
 import * as vscode from "vscode";
-import { baseName } from "../platform/files";
+import { baseName, browse } from "../platform/files";
 import { addToGroup } from "../../base/maps";
 import type { Note, NoteKind } from "../../reading/notes/note";
 import type { NoteChange } from "../../reading/notes/note-change";
@@ -222,15 +222,14 @@ function annotationFiles(
 }
 
 async function importAnnotations(services: FeatureServices, subject: unknown): Promise<void> {
-  const [uri] =
-    (await vscode.window.showOpenDialog({
-      title: vscode.l10n.t("Import Annotations (Hypothesis, Readium, Web Annotations)"),
-      openLabel: vscode.l10n.t("Import"),
-      filters: {
-        [vscode.l10n.t("Annotations")]: ["jsonld", "json", "annotation"],
-        [vscode.l10n.t("All files")]: ["*"],
-      },
-    })) ?? [];
+  const uri = await browse({
+    title: vscode.l10n.t("Import Annotations (Hypothesis, Readium, Web Annotations)"),
+    openLabel: vscode.l10n.t("Import"),
+    filters: {
+      [vscode.l10n.t("Annotations")]: ["jsonld", "json", "annotation"],
+      [vscode.l10n.t("All files")]: ["*"],
+    },
+  });
   if (uri) await importFrom(services, subject, uri);
 }
 

@@ -5,6 +5,7 @@ import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { createSession } from "./create-session";
+import { browse } from "../platform/files";
 
 export function paperCommands(services: FeatureServices) {
   const withStandalone = (act: (entry: SessionEntry) => Promise<void>) => async (subject: unknown) => {
@@ -35,12 +36,7 @@ async function openPaper(services: FeatureServices, subject: unknown): Promise<v
 }
 
 async function openPdf({ papers }: FeatureServices, subject: unknown): Promise<void> {
-  const [file] =
-    subject instanceof vscode.Uri
-      ? [subject]
-      : ((await vscode.window.showOpenDialog({
-          title: vscode.l10n.t("Select a PDF to read"),
-          filters: { PDF: ["pdf"] },
-        })) ?? []);
+  const title = vscode.l10n.t("Select a PDF to read");
+  const file = subject instanceof vscode.Uri ? subject : await browse({ title, filters: { PDF: ["pdf"] } });
   if (file) await papers.openAndAdd(file);
 }

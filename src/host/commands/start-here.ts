@@ -4,7 +4,7 @@ import { featuredSession } from "../library/featured-session";
 import { forwardCommand } from "../library/start-page";
 import { showStartPanel } from "../panels/start-panel";
 import { executeCommand, type FeatureCommands } from "../platform/commands";
-import { baseName, exists } from "../platform/files";
+import { baseName, exists, browse } from "../platform/files";
 import type { FeatureServices } from "./services";
 
 /** The argument "if empty" makes the page a greeting. "forward" acts as its forward button, for a keybinding. */
@@ -19,7 +19,7 @@ export function startHereCommands(services: FeatureServices) {
 /** Opens the folder of a group that the reader has joined, or explains why the chosen folder is not one. */
 async function openGroup(): Promise<void> {
   const title = vscode.l10n.t("Select your copy of the group's folder");
-  const [chosen] = (await vscode.window.showOpenDialog({ title, canSelectFiles: false, canSelectFolders: true })) ?? [];
+  const chosen = await browse({ title, canSelectFiles: false, canSelectFolders: true });
   if (!chosen) return;
   // The reader may have gone on into sessions/, or into a season.
   for (const path of [".", "..", "../.."]) {

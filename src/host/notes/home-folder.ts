@@ -3,21 +3,20 @@ import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { homeSetting, type NoteFolders, seasonsWithNotes } from "../library/note-folders";
 import { homeFolderName } from "../library/notes-path";
-import { baseName, exists, isSameFolder, listFolder } from "../platform/files";
+import { baseName, exists, isSameFolder, listFolder, browse } from "../platform/files";
 import { isInGroupFolder } from "../platform/group-gate";
 
 /** The kinds of remote host whose home directory is lost when they are rebuilt. */
 const containers = ["dev-container", "attached-container", "k8s-container", "codespaces"];
 
 export async function chooseHomeFolder({ home }: Pick<NoteFolders, "home">): Promise<void> {
-  const [folder] =
-    (await vscode.window.showOpenDialog({
-      title: vscode.l10n.t("Select a folder for your personal notes"),
-      openLabel: vscode.l10n.t("Use This Folder"),
-      defaultUri: vscode.Uri.joinPath(home, ".."),
-      canSelectFiles: false,
-      canSelectFolders: true,
-    })) ?? [];
+  const folder = await browse({
+    title: vscode.l10n.t("Select a folder for your personal notes"),
+    openLabel: vscode.l10n.t("Use This Folder"),
+    defaultUri: vscode.Uri.joinPath(home, ".."),
+    canSelectFiles: false,
+    canSelectFolders: true,
+  });
   if (!folder) return;
   if (await isInGroupFolder(folder))
     throw new Error(vscode.l10n.t("The group can read that folder. Choose one outside it for your personal notes."));

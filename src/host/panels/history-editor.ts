@@ -1,11 +1,11 @@
 // The editor for history files: sends the file's text to the page, resends it on changes, and reveals source lines.
 // Also provides the picker for history files and examples.
 import * as vscode from "vscode";
-import { baseName } from "../platform/files";
+import { baseName, browse } from "../platform/files";
 import { type HistoryFile, historyHostContract, historyPageContract } from "../../wire/history";
 import { PageConnection } from "../platform/page-connection";
 import type { PanelResources } from "../platform/panel-resources";
-import { watchFile } from "../platform/watch-file";
+import { watchFile, listenTo } from "../platform/watch-file";
 
 /** Larger histories are impractical to inspect. */
 const bytesMax = 30_000_000;
@@ -31,10 +31,7 @@ export function showHistory(
   const sendFile = async (): Promise<void> => {
     if (link.listening) link.notify("show", await readHistoryFile(uri));
   };
-  const watcher = watchFile(uri);
-  watcher.onDidChange(sendFile);
-  watcher.onDidCreate(sendFile);
-  watcher.onDidDelete(sendFile);
+  const watcher = listenTo(watchFile(uri), sendFile);
   panel.onDidDispose(() => watcher.dispose());
   panel.webview.options = resources.options();
   panel.webview.html = resources.document(panel.webview, "history", {
@@ -64,10 +61,7 @@ async function readHistoryFile(uri: vscode.Uri): Promise<HistoryFile> {
     }
     const bytes = await vscode.workspace.fs.readFile(uri);
     // `decode` rejects binary content.
-    const text = await vscode.workspace.decode(bytes, { uri }).then(
-      (decoded) => decoded,
-      () => undefined,
-    );
+    const text = await vscode.workspace.decode(bytes, { uri }).then(undefined, () => undefined);
     return text === undefined
       ? { name, problem: vscode.l10n.t("This is not a text file. A history is an EDN or JSON file or a Jepsen log.") }
       : { name, text };
@@ -90,14 +84,13 @@ export async function pickHistory(extensionUri: vscode.Uri): Promise<vscode.Uri 
     matchOnDetail: true,
   });
   if (choice === undefined || choice.uri !== undefined) return choice?.uri;
-  const files = await vscode.window.showOpenDialog({
+  return browse({
     openLabel: vscode.l10n.t("Check"),
     filters: {
       [vscode.l10n.t("Histories")]: ["edn", "log", "json", "jsonl", "txt"],
       [vscode.l10n.t("All files")]: ["*"],
     },
   });
-  return files?.[0];
 }
 
 async function listChoices(extensionUri: vscode.Uri): Promise<readonly Choice[]> {

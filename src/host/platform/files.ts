@@ -6,6 +6,9 @@ export const baseName = (uri: vscode.Uri): string => uri.path.split("/").at(-1) 
 
 export const exists = (uri: vscode.Uri): Thenable<boolean> => vscode.workspace.fs.stat(uri).then(Boolean, () => false);
 
+export const statIfExists = (uri: vscode.Uri): Thenable<vscode.FileStat | undefined> =>
+  vscode.workspace.fs.stat(uri).then(undefined, () => undefined);
+
 /** Reads a UTF-8 file from disk, ignoring unsaved edits. */
 export const readText = async (uri: vscode.Uri): Promise<string> =>
   new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
@@ -35,6 +38,10 @@ export const isWritable = ({ scheme }: vscode.Uri): boolean =>
 
 export const writableFolders = (): readonly vscode.Uri[] =>
   (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => uri).filter(isWritable);
+
+/** Asks for one file or folder. Returns undefined if the user cancels. */
+export const browse = async (options: vscode.OpenDialogOptions): Promise<vscode.Uri | undefined> =>
+  (await vscode.window.showOpenDialog(options))?.[0];
 
 /** Returns a subfolder of a writable workspace folder, prompting if there are several and throwing if none. */
 export async function pickWritableFolder(name: string, ifNone: string): Promise<vscode.Uri | undefined> {

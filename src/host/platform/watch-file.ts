@@ -16,7 +16,7 @@ type Listener = (changed: vscode.Uri) => void;
 
 export type FolderWatch = (folder: vscode.Uri, onChange: Listener) => vscode.Disposable;
 
-const listenTo = (watcher: vscode.FileSystemWatcher, onEvent: Listener): vscode.Disposable =>
+export const listenTo = (watcher: vscode.FileSystemWatcher, onEvent: Listener): vscode.Disposable =>
   vscode.Disposable.from(
     watcher,
     watcher.onDidCreate(onEvent),

@@ -9,10 +9,9 @@ import { extractPdfTexts, identifyPdfs } from "../../panels/identify-pdfs";
 import { findZoteroReplacement, lastingPathOf } from "../../library/papers/fingerprint";
 import { recognisePdfs } from "../../library/papers/recognise-pdfs";
 import type { IncomingPaper } from "../../library/papers/plan-additions";
-import { statIfExists } from "../../library/papers/read-files";
 import { checkHomeFolder } from "../../notes/home-folder";
 import { executeCommand } from "../../platform/commands";
-import { baseName, exists, readText } from "../../platform/files";
+import { baseName, exists, readText, browse, statIfExists, listEntries } from "../../platform/files";
 import type { FeatureServices } from "../services";
 
 /** Exports include abstracts and notes, so they are much larger than schedules. */
@@ -80,14 +79,13 @@ async function pickSource(): Promise<vscode.Uri | undefined> {
     { title: vscode.l10n.t("Import papers from") },
   );
   if (!kind) return undefined;
-  const chosen = await vscode.window.showOpenDialog({
+  return browse({
     title: kind.label,
     openLabel: vscode.l10n.t("Import"),
     canSelectFolders: kind.isFolder,
     canSelectFiles: !kind.isFolder,
     ...(!kind.isFolder && { filters: { [vscode.l10n.t("Bibliographies")]: ["csv", "bib", "ris", "json", "rdf"] } }),
   });
-  return chosen?.[0];
 }
 
 async function readSource(services: FeatureServices, uri: vscode.Uri, work: Work): Promise<Source> {
@@ -252,7 +250,7 @@ async function askToKeep(read: number, all: number): Promise<void> {
 /** Skips hidden entries, and links to folders, which may form a cycle. */
 async function* pdfsUnder(folder: vscode.Uri, depth: number, work: Work): AsyncGenerator<vscode.Uri> {
   work.check();
-  const entries = await vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
+  const entries = await listEntries(folder);
   for (const [name, type] of entries.toSorted(([one], [other]) => one.localeCompare(other))) {
     if (name.startsWith(".") || name === "node_modules") continue;
     const uri = vscode.Uri.joinPath(folder, name);

@@ -2,8 +2,7 @@
 import * as vscode from "vscode";
 import { hashText } from "../../../reading/hash";
 import { maxPaperBytes } from "../../../wire/paper-file";
-import { exists, listFolder } from "../../platform/files";
-import { statIfExists } from "./read-files";
+import { exists, listFolder, statIfExists } from "../../platform/files";
 
 /** How many bytes at each end of a file are hashed. A PDF ends with its id and the offsets of all its objects. */
 const sampleBytes = 65_536;

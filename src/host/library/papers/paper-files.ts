@@ -2,14 +2,13 @@
 // season's notes. Downloads go to the extension's storage, so that a shared notes folder never refers to them.
 import * as vscode from "vscode";
 import { memoize } from "../../../base/maps";
-import { isWritable } from "../../platform/files";
+import { isWritable, browse, statIfExists } from "../../platform/files";
 import { randomId } from "../../platform/random-id";
 import type { SessionEntry } from "../catalogue";
 import type { NoteFolderList, NoteFolders } from "../note-folders";
 import { renamedFile } from "./follow-open-files";
 import { findMovedPdf, fingerprintOf, sizeIn } from "./fingerprint";
 import type { PaperIndexes, PaperLink, PaperLinks } from "./paper-indexes";
-import { statIfExists } from "./read-files";
 import type { SessionReading } from "./same-paper";
 import { writeFile } from "../../platform/group-gate";
 
@@ -188,12 +187,11 @@ export class PaperFiles implements vscode.Disposable {
 
   /** Prompts for a file and attaches it. Returns false if the user cancels. */
   async choose(entry: SessionEntry, reading: string): Promise<boolean> {
-    const [file] =
-      (await vscode.window.showOpenDialog({
-        title: vscode.l10n.t("Select a PDF of this reading"),
-        openLabel: vscode.l10n.t("Attach"),
-        filters: { PDF: ["pdf"], [vscode.l10n.t("All files")]: ["*"] },
-      })) ?? [];
+    const file = await browse({
+      title: vscode.l10n.t("Select a PDF of this reading"),
+      openLabel: vscode.l10n.t("Attach"),
+      filters: { PDF: ["pdf"], [vscode.l10n.t("All files")]: ["*"] },
+    });
     if (file) await this.attach(entry, reading, file);
     return file !== undefined;
   }

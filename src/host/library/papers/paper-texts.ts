@@ -8,8 +8,9 @@ import { hashText } from "../../../reading/hash";
 import { type PaperPages, paperPagesSchema } from "../../../wire/paper-file";
 import { lazy } from "../../platform/lazy";
 import type { ReadingFile } from "./paper-files";
-import { fileVersion, readPdf, statIfExists } from "./read-files";
+import { fileVersion, readPdf } from "./read-files";
 import { writeFile } from "../../platform/group-gate";
+import { statIfExists, readText } from "../../platform/files";
 
 /** Extracts a PDF's text in a webview. Returns undefined, or rejects, if that webview has closed. */
 type TextExtractor = (bytes: Uint8Array) => Promise<PaperPages> | undefined;
@@ -117,9 +118,7 @@ export class PaperTexts {
   async #cached(version: string, file: vscode.Uri): Promise<PaperPages | undefined> {
     const cache = this.#cacheOf(file);
     if (!(await statIfExists(cache))) return undefined;
-    const { data } = cacheSchema.safeParse(
-      parseJson(new TextDecoder().decode(await vscode.workspace.fs.readFile(cache))),
-    );
+    const { data } = cacheSchema.safeParse(parseJson(await readText(cache)));
     return data?.version === version && (data.wasRead || data.pages.length > 0) ? data : undefined;
   }
 }

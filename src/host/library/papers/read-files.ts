@@ -8,6 +8,7 @@ import {
   type resourceHostContract,
 } from "../../../wire/paper-file";
 import type { RpcHandlers } from "../../../wire/rpc";
+import { statIfExists } from "../../platform/files";
 
 export const resourceHandlers = (extensionUri: vscode.Uri): RpcHandlers<typeof resourceHostContract> => ({
   resource: async (resource) => ({
@@ -45,9 +46,6 @@ export async function fileVersion(uri: vscode.Uri | undefined): Promise<string> 
   const stat = uri && (await statIfExists(uri));
   return uri && stat ? `${uri.toString()} ${stat.mtime} ${stat.size}` : "";
 }
-
-export const statIfExists = (uri: vscode.Uri): Thenable<vscode.FileStat | undefined> =>
-  vscode.workspace.fs.stat(uri).then(undefined, () => undefined);
 
 /** Node returns a Buffer, which VS Code would not pass to a webview as bytes. */
 async function readBytes(uri: vscode.Uri): Promise<Uint8Array> {

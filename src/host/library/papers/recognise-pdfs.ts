@@ -4,7 +4,7 @@ import type * as vscode from "vscode";
 import { addToGroup } from "../../../base/maps";
 import { fingerprintOf, sizeIn } from "./fingerprint";
 import type { IncomingPdf, KnownPaper } from "./plan-additions";
-import { statIfExists } from "./read-files";
+import { statIfExists } from "../../platform/files";
 
 /**
  * Returns the files by URI. One is read only if it is not linked yet, and has the size of a known paper or of another

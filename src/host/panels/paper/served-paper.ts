@@ -20,7 +20,7 @@ import { downloadPaper } from "../../library/download/download";
 import { describeDownloadError } from "../../library/download/download-messages";
 import type { PaperTexts } from "../../library/papers/paper-texts";
 import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
-import { fileVersion, statIfExists } from "../../library/papers/read-files";
+import { fileVersion } from "../../library/papers/read-files";
 import { findReading, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
 import { GatheredNotes } from "../../notes/gathered-notes";
 import { userName } from "../../library/note-folders";
@@ -28,6 +28,7 @@ import { areUnrelatedTitles } from "../../../reading/papers/unrelated-titles";
 import { describePaper } from "../../library/papers/mentions";
 import { builtInLabs } from "../../library/simulations/known-labs";
 import { isPdf, type PaperIdentityMessage } from "../../../wire/paper-file";
+import { statIfExists } from "../../platform/files";
 
 export interface PaperDependencies extends NotesDependencies {
   readonly library: SessionLibrary;

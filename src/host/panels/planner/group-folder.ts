@@ -2,19 +2,18 @@
 import * as vscode from "vscode";
 import { groupFolderName } from "../../../reading/planner/plan";
 import { parseHomeFolder } from "../../library/notes-path";
-import { listFolder, pickWritableFolder, writableFolders } from "../../platform/files";
+import { listFolder, pickWritableFolder, writableFolders, browse } from "../../platform/files";
 
 export const pickSessionsFolder = (): Promise<vscode.Uri | undefined> =>
   pickWritableFolder("sessions", vscode.l10n.t("Open a folder first. Sessions are saved in its subfolder “sessions”."));
 
 export async function askForGroupFolder(): Promise<vscode.Uri | undefined> {
-  const chosen = await vscode.window.showOpenDialog({
+  return browse({
     title: vscode.l10n.t("Select a folder for your group"),
     openLabel: vscode.l10n.t("Save Here"),
     canSelectFiles: false,
     canSelectFolders: true,
   });
-  return chosen?.[0];
 }
 
 /** Returns a folder in the user's home directory, or asks for one in a browser, which has no such directory. */

@@ -1,6 +1,6 @@
 // Selects and loads what to import: a page, the data file behind it, or a folder of PDFs.
 import * as vscode from "vscode";
-import { baseName } from "../../platform/files";
+import { baseName, browse, statIfExists } from "../../platform/files";
 import { bytesMax, fileTooLarge } from "../../../importer/limits";
 import { readGroupPage } from "../../../importer/read-page";
 import { type ImportSource, importSource, withDataFile } from "../../../importer/season/source";
@@ -10,10 +10,7 @@ import { readCurrentText, workspaceFiles } from "./workspace-files";
 
 export async function readImportSource(resources: PanelResources, uri: vscode.Uri): Promise<ImportSource<vscode.Uri>> {
   // An untitled document has no file.
-  const { type = 0, size = 0 } = await vscode.workspace.fs.stat(uri).then(
-    (stat): Partial<vscode.FileStat> => stat,
-    (): Partial<vscode.FileStat> => ({}),
-  );
+  const { type = 0, size = 0 } = (await statIfExists(uri)) ?? {};
   if ((type & vscode.FileType.Directory) !== 0)
     return importSource(uri, baseName(uri), await scheduleFromPdfs(resources, uri));
   if (size > bytesMax) throw new Error(fileTooLarge);
@@ -36,7 +33,7 @@ export async function pickFileToImport(): Promise<vscode.Uri | undefined> {
     if (chosen !== other) return chosen === undefined ? undefined : here;
   }
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const found = await vscode.window.showOpenDialog({
+  const found = await browse({
     // Otherwise the dialog opens at the last file viewed, which may be inside this extension.
     ...(folder === undefined ? {} : { defaultUri: folder }),
     title: vscode.l10n.t("Import a Schedule"),
@@ -49,5 +46,5 @@ export async function pickFileToImport(): Promise<vscode.Uri | undefined> {
     },
   });
   // A file dialog cannot offer both files and folders on every platform, so choosing a PDF selects its folder.
-  return found?.[0] && /\.pdf$/i.test(found[0].path) ? vscode.Uri.joinPath(found[0], "..") : found?.[0];
+  return found && /\.pdf$/i.test(found.path) ? vscode.Uri.joinPath(found, "..") : found;
 }

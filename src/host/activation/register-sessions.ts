@@ -17,7 +17,7 @@ type Dependencies = Pick<Services, "context" | "notesTree" | "papers" | "seriali
 
 export function registerSessions(services: Dependencies): Pick<Services, "sessions" | "sessionsTree"> {
   const { context, library, notes, papers } = services;
-  const sessions = new ReaderPanels(library, {
+  const sessions = new ReaderPanels({
     ...services,
     openPaper: (target, origin) => papers.follow(target, origin),
     mentionsOf: async (entry) => {

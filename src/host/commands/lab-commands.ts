@@ -130,8 +130,5 @@ async function openRunAsText(subject: unknown): Promise<void> {
 
 /** Opens the run described by the body of a `lab` fence. */
 async function openRunInText({ labs }: FeatureServices, fence: unknown): Promise<void> {
-  if (typeof fence !== "string") return;
-  const answer = await parseLabFence(fence);
-  if (answer.kind === "refused") throw new Error(answer.sentence);
-  await labs.open(answer.target);
+  if (typeof fence === "string") await labs.open(await parseLabFence(fence));
 }

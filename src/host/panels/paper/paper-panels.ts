@@ -4,29 +4,24 @@ import { type PaperRequest, topOfPage } from "../../../wire/paper";
 import type { PaperTarget } from "../../../wire/paper-target";
 import { errorMessage } from "../../../base/errors";
 import type { SessionEntry } from "../../library/catalogue";
-import type { SessionLibrary } from "../../library/library";
 import { currentEntry } from "../../library/papers/my-papers";
 import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
 import { fingerprintOf } from "../../library/papers/fingerprint";
 import { readPaperFile } from "../../library/papers/read-files";
 import type { SessionReading } from "../../library/papers/same-paper";
-import type { ReadingProgress } from "../../library/progress";
 import type { NoteStore } from "../../notes/note-store";
 import { baseName, exists } from "../../platform/files";
 import { showMessageInPanel } from "../../platform/message-panel";
 import { openExternal } from "../../platform/open-external";
-import type { PanelResources } from "../../platform/panel-resources";
 import { viewTypes } from "../../platform/view-types";
 import { watchFile } from "../../platform/watch-file";
 import type { ReaderPanels } from "../session/reader-panels";
 import { isOtherFile } from "./served-paper";
+import type { CoreServices } from "../../library/core";
 
-interface Dependencies {
-  readonly library: SessionLibrary;
+interface Dependencies extends Pick<CoreServices, "library" | "progress" | "resources"> {
   readonly notes: Pick<NoteStore, "prepare">;
   readonly paperFiles: PaperFiles;
-  readonly progress: ReadingProgress;
-  readonly resources: PanelResources;
 }
 
 export class PaperPanels {

@@ -9,11 +9,7 @@ import type { readerHostContract, readerPageContract } from "../../../wire/reade
 import { draftScope } from "../../notes/drafts";
 import type { NotesDependencies } from "../../notes/note-handlers";
 import type { PageConnection } from "../../platform/page-connection";
-import type { PanelResources } from "../../platform/panel-resources";
 import type { SessionEntry } from "../../library/catalogue";
-import type { SessionLibrary } from "../../library/library";
-import type { PaperProgress } from "../../library/paper-progress";
-import type { ReadingProgress } from "../../library/progress";
 import { executeCommand } from "../../platform/commands";
 import { watchFile } from "../../platform/watch-file";
 import { downloadPaper } from "../../library/download/download";
@@ -29,16 +25,13 @@ import { describePaper } from "../../library/papers/mentions";
 import { builtInLabs } from "../../library/simulations/known-labs";
 import { isPdf, type PaperIdentityMessage } from "../../../wire/paper-file";
 import { statIfExists } from "../../platform/files";
+import type { CoreServices } from "../../library/core";
 
-export interface PaperDependencies extends NotesDependencies {
-  readonly library: SessionLibrary;
+export interface PaperDependencies
+  extends NotesDependencies, Pick<CoreServices, "library" | "progress" | "paperProgress" | "resources" | "log"> {
   readonly paperFiles: PaperFiles;
   readonly paperTexts: PaperTexts;
   readonly paperDetails: PaperDetails;
-  readonly progress: ReadingProgress;
-  readonly paperProgress: PaperProgress;
-  readonly resources: PanelResources;
-  readonly log: vscode.LogOutputChannel;
 }
 
 /** Manages the titles and authors of standalone papers. */

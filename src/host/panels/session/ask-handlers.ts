@@ -9,15 +9,11 @@ import { exists } from "../../platform/files";
 import { agendaSessions } from "../../library/agenda-sessions";
 import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
-import type { StateStore } from "../../library/progress";
 import { addQuestionsTo } from "../../library/session-file";
 import { sessionWebLink } from "../../library/web-links";
+import type { CoreServices } from "../../library/core";
 
-export interface AskDependencies {
-  readonly library: SessionLibrary;
-  readonly memory: StateStore;
-  readonly linkBase: string;
-}
+export type AskDependencies = Pick<CoreServices, "library" | "memory" | "linkBase">;
 
 const authorKey = "questions.author";
 

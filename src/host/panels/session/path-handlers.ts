@@ -9,16 +9,11 @@ import type { pathCoreContract, pathEditorContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
-import type { SessionLibrary } from "../../library/library";
-import type { PaperProgress } from "../../library/paper-progress";
 import { saveExport } from "../../library/save-export";
 import { stemOf } from "../../library/note-locations";
+import type { CoreServices } from "../../library/core";
 
-interface Dependencies {
-  readonly library: SessionLibrary;
-  readonly paperProgress: PaperProgress;
-  readonly linkBase: string;
-}
+type Dependencies = Pick<CoreServices, "library" | "paperProgress" | "linkBase">;
 
 /** Closes the sidebar, because the guided path's diagrams and PDF need the window's full width. */
 export const makeRoomForPath = (): Thenable<unknown> => vscode.commands.executeCommand("workbench.action.closeSidebar");

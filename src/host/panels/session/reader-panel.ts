@@ -45,8 +45,6 @@ export interface ReaderPanelDependencies extends AskDependencies, PaperDependenc
   mentionsOf(entry: SessionEntry): Promise<NoteBacklink[]>;
   readonly covers: Covers;
   readonly userLabs: UserLabs;
-  /** The scheme and authority of links to the extension. */
-  readonly linkBase: string;
   /** Opens a reading, by default from the session `origin`. */
   openPaper(target: PaperTarget, origin: SessionEntry): Promise<void>;
   openSession(session: string, origin: SessionEntry, anchor: string | undefined): Promise<void>;
@@ -368,12 +366,9 @@ export class ReaderPanel {
         await openPaper(target, this.#entry);
       },
       copyLink: async ({ anchor }) => {
-        const {
-          session: { id },
-          seasonName,
-        } = this.#entry;
+        const { session, seasonName } = this.#entry;
         await copyPreferredLink(
-          writePlaceLink(linkBase, { kind: "session", id, season: seasonName, at: anchor }),
+          writePlaceLink(linkBase, { kind: "session", id: session.id, season: seasonName, at: anchor }),
           sessionWebLink(this.#entry, anchor),
         );
       },

@@ -4,7 +4,6 @@ import type { RenderedPicture } from "../../../reading/export/printable";
 import type { PathProgress } from "../../../reading/path/progress";
 import { readerStateSchema } from "../../../wire/reader";
 import type { SessionEntry } from "../../library/catalogue";
-import type { SessionLibrary } from "../../library/library";
 import { isGuideTo } from "../../library/papers/same-paper";
 import { configuredTextSize } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
@@ -27,7 +26,6 @@ interface OpenOptions {
 const hiddenPagesMax = 3;
 
 export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSerializer {
-  readonly #library: SessionLibrary;
   readonly #dependencies: ReaderPanelDependencies;
   readonly #open = new Set<ReaderPanel>();
   readonly #changed = new vscode.EventEmitter<void>();
@@ -38,8 +36,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   /** The hidden panels that are still loaded, most recently shown first. */
   #hidden: readonly ReaderPanel[] = [];
 
-  constructor(library: SessionLibrary, dependencies: ReaderPanelDependencies) {
-    this.#library = library;
+  constructor(dependencies: ReaderPanelDependencies) {
+    const { library } = dependencies;
     this.#dependencies = dependencies;
     dependencies.paperProgress.onDidChange(() => {
       for (const panel of this.#open) panel.refreshPath();
@@ -204,7 +202,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
 
   /** Follows a link to a session, optionally at an anchor. */
   async follow(name: string, origin: SessionEntry | undefined, anchor: string | undefined): Promise<void> {
-    const entry = await this.#library.session(name, origin);
+    const entry = await this.#dependencies.library.session(name, origin);
     if (entry === undefined) throw new Error(vscode.l10n.t("Session “{0}” not found.", name));
     this.open(entry, anchor === undefined ? {} : { navigation: { method: "reveal", params: { anchor } } });
   }
@@ -218,7 +216,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   /** Restores a panel. Shows a message if its session is gone, and closes it if the session is already open. */
   async deserializeWebviewPanel(panel: vscode.WebviewPanel, state: unknown): Promise<void> {
     const parsed = readerStateSchema.safeParse(state);
-    const entry = parsed.success ? await this.#library.session(parsed.data.session) : undefined;
+    const entry = parsed.success ? await this.#dependencies.library.session(parsed.data.session) : undefined;
     if (entry === undefined) return this.#showMissing(panel, parsed.success ? parsed.data.session : undefined);
     const panels = [panel, ...this.#panelsOf(entry.uri).map((reader) => reader.panel)];
     if (panels.filter(({ viewType }) => viewType === viewTypes.reader).length > 1) return panel.dispose();

@@ -8,23 +8,21 @@ import type { NoteBacklink } from "../../../wire/note-backlink";
 import type { RpcResult } from "../../../wire/rpc";
 import { type LabTarget, namesOnlyLab, type SavedLab } from "../../../wire/run";
 import { executeCommand } from "../../platform/commands";
-import { type UserLabs, untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
+import { untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
 import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
-import type { PanelHistory } from "../../platform/panel-history";
 import { showMessageInPanel } from "../../platform/message-panel";
-import type { ReadingProgress } from "../../library/progress";
 import { builtInLabs } from "../../library/simulations/known-labs";
 import type { UserLabProblem } from "../../library/simulations/user-lab-diagnostics";
 import { RealProgramRunner } from "./real-programs";
 import type { RunSharing } from "./run-sharing";
+import type { CoreServices } from "../../library/core";
 
-export interface LabPanelDependencies {
-  readonly progress: ReadingProgress;
-  readonly resources: PanelResources;
+export interface LabPanelDependencies extends Pick<
+  CoreServices,
+  "progress" | "resources" | "log" | "panelHistory" | "userLabs"
+> {
   readonly sharing: RunSharing;
-  readonly log: vscode.LogOutputChannel;
-  readonly panelHistory: PanelHistory<vscode.WebviewPanel>;
   openSession(lab: LabDescription, session: string, anchor: string | undefined): Promise<void>;
   /** Returns the sessions' links into a simulation. */
   sentencesOn(lab: LabDescription): Promise<LinkingSentence[]>;
@@ -34,7 +32,6 @@ export interface LabPanelDependencies {
   hasPaper(lab: LabDescription): Promise<boolean>;
   /** Opens a simulation's paper at a location such as "§2.1". */
   openPaper(lab: LabDescription, place: string): Promise<void>;
-  readonly userLabs: UserLabs;
   /** Whether a session is open. */
   isReading(): boolean;
 }

@@ -2,7 +2,7 @@
 // or zone, the result is a date. Anything unusable is explained in a remark.
 import { twoDigits } from "../../base/text";
 import { toLocalDateTime, parseDay, instantInZone } from "../schedule/instant";
-import { parseInstant, isoInstant, zoneOffsetMinutes, utcOffsetOf } from "../schedule/instant";
+import { parseInstant, isoInstant, offsetText, zoneOffsetMinutes, utcOffsetOf } from "../schedule/instant";
 import type { NamedTimeZone } from "../session/session";
 import { englishMonths, parseDateTime, englishWeekdays } from "./parse-date-time";
 import type { ParsedDateTime, PartialDate } from "./parse-date-time";
@@ -64,8 +64,6 @@ export function formatMeetingWithOffset(meeting: string): string {
 }
 
 const readableInstant = /^(\d+ \p{L}+ \d{4}), (\d\d:\d\d) \(UTC([+-]\d\d:\d\d)?\)$/u;
-const offsetText = (offsetMinutes: number): string =>
-  `${offsetMinutes < 0 ? "-" : "+"}${twoDigits(Math.floor(Math.abs(offsetMinutes) / 60))}:${twoDigits(Math.abs(offsetMinutes) % 60)}`;
 
 const separator = new RegExp(String.raw`\s*[|;]\s*|\s+/\s+|\s*(?<!${regionPattern})/\s*(?!\d)|(?<!\d\s*)/\s*(?=\d)`);
 /** Splits a meeting given in several zones. A slash between digits belongs to a date. */

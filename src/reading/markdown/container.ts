@@ -22,7 +22,7 @@ export const foldedContainerName = "more";
 export function containerAt(state: StateBlock, start: number, end: number): MarkdownContainer | undefined {
   if (state.blkIndent > 0 || (state.sCount[start] ?? 0) >= 4 || state.src[lineStart(state, start)] !== ":")
     return undefined;
-  const [, name, rest = ""] = openingFence.exec(textOf(state, start)) ?? [];
+  const [, name, rest = ""] = openingFence.exec(lineText(state, start)) ?? [];
   if (name === undefined) return undefined;
   const inside = (state.parentType as string) === "container";
   if (state.level > 0 && !(inside && name === foldedContainerName)) return undefined;
@@ -58,7 +58,7 @@ function findEnd(state: StateBlock, start: number, end: number): Pick<MarkdownCo
     if ((state.sCount[line] ?? 0) >= 4 && fence === "") continue;
     const first = state.src[lineStart(state, line)] ?? "";
     if (!":#`~".includes(first)) continue;
-    const text = textOf(state, line);
+    const text = lineText(state, line);
     const [, marks = "", info = ""] = codeFence.exec(text) ?? [];
     if (fence !== "") {
       if (marks.startsWith(fence) && info.trim() === "") fence = "";
@@ -72,13 +72,14 @@ function findEnd(state: StateBlock, start: number, end: number): Pick<MarkdownCo
 }
 
 function isFolded(state: StateBlock, line: number): boolean {
-  return openingFence.exec(textOf(state, line))?.[1] === foldedContainerName;
+  return openingFence.exec(lineText(state, line))?.[1] === foldedContainerName;
 }
 
-function textOf(state: StateBlock, line: number): string {
+/** Returns a line without its indentation. */
+export function lineText(state: StateBlock, line: number): string {
   return state.src.slice(lineStart(state, line), state.eMarks[line]);
 }
 
-function lineStart(state: StateBlock, line: number): number {
+export function lineStart(state: StateBlock, line: number): number {
   return (state.bMarks[line] ?? 0) + (state.tShift[line] ?? 0);
 }

@@ -8,6 +8,7 @@ import { contextFromEnv } from "./markdown-context";
 import { replaceInTextTokens } from "./replace-words";
 import { type TermMatch, wordFinder } from "./word-finder";
 import type { GlossaryEntry } from "../session/session";
+import { lineText } from "./container";
 
 /** The entries of a text's glossaries, and the errors in their tables by line. */
 export interface Glossary {
@@ -23,9 +24,7 @@ export function glossaryPlugin(md: MarkdownIt): void {
     "comment",
     "key",
     (state, start, _end, silent) => {
-      const found = markerPattern.exec(
-        state.src.slice((state.bMarks[start] ?? 0) + (state.tShift[start] ?? 0), state.eMarks[start]),
-      );
+      const found = markerPattern.exec(lineText(state, start));
       const others = found?.[1];
       if (!found || (others === undefined && state.level !== 0 && (state.parentType as string) !== "container"))
         return false;

@@ -8,13 +8,13 @@ import { plainText } from "./blocks-plugin";
 import { htmlAttributes } from "./escape";
 import { isFoldedTitle } from "./folded-parts-plugin";
 import { contextFromEnv } from "./markdown-context";
+import { lineText } from "./container";
 
 const markerPattern = /^<!--[ \t]*(formerly|renamed from):(.*?)[ \t]*-->[ \t]*$/;
 
 export function headingsPlugin(md: MarkdownIt): void {
   md.block.ruler.before("comment", "formerly", (state, start, _end, silent) => {
-    const from = (state.bMarks[start] ?? 0) + (state.tShift[start] ?? 0);
-    const [, keyword, titles] = markerPattern.exec(state.src.slice(from, state.eMarks[start])) ?? [];
+    const [, keyword, titles] = markerPattern.exec(lineText(state, start)) ?? [];
     if (titles === undefined) return false;
     if (!silent) {
       Object.assign(state.push("formerly", "", 0), { info: keyword, content: titles });

@@ -2,6 +2,7 @@
 // lists and callouts. Also converts dashes, without turning an enumeration's "(c)" into a copyright sign.
 import type { MarkdownIt, StateBlock, StateCore, StateInline, Token } from "markdown-it";
 import { upperFirst } from "../../base/text";
+import { lineStart } from "./container";
 
 export function lenientSyntaxPlugin(md: MarkdownIt): void {
   md.set({ linkify: true });
@@ -20,7 +21,7 @@ const tagOf = (token: Token | undefined): string => (token?.tag === "sub" ? "sub
 
 /** Parses a comment that occupies whole lines. */
 function commentBlock(state: StateBlock, start: number, end: number, silent: boolean): boolean {
-  const from = (state.bMarks[start] ?? 0) + (state.tShift[start] ?? 0);
+  const from = lineStart(state, start);
   if (!state.src.startsWith("<!--", from)) return false;
   const close = state.src.indexOf("-->", from + 4);
   let last = start;

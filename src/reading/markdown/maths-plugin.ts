@@ -1,6 +1,7 @@
 // Formulas in Markdown: inline `$…$`, display `$$` on separate lines, GitHub's and GitLab's "$`…`$" and `math` fence,
 // and TeX's `\(…\)`. A dollar sign is literal if it is escaped or has a space on its inner side.
 import type { MarkdownIt, StateBlock, StateInline, Token } from "markdown-it";
+import { lineText } from "./container";
 import { htmlAttributes, escapeHtml } from "./escape";
 import { renderFormula } from "./formula";
 
@@ -91,6 +92,4 @@ function parseDisplayMaths(state: StateBlock, start: number, end: number, silent
   return true;
 }
 
-function lineOf(state: StateBlock, line: number): string {
-  return state.src.slice((state.bMarks[line] ?? 0) + (state.tShift[line] ?? 0), state.eMarks[line]).trimEnd();
-}
+const lineOf = (state: StateBlock, line: number): string => lineText(state, line).trimEnd();

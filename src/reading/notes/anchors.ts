@@ -1,6 +1,6 @@
 // Finds a quoted passage again, even after the text has been edited. A match is accepted only if enough of the passage
 // and its context agree, and no other match is nearly as good.
-import { getOrInsert } from "../../base/maps";
+import { memoize } from "../../base/maps";
 import { type Candidate, findCandidates } from "./anchor-candidates";
 import { buildQuery, chunkLength, type PassageQuery, scoreMatch, wasInContext } from "./anchor-evidence";
 import { type CompactText, compactText, findIgnoringSpacing } from "./match-ignoring-spacing";
@@ -49,11 +49,7 @@ export function quoteOf(page: SearchableText, span: TextSpan): Quote {
   return distinct ?? (quotes.at(-1) as Quote);
 }
 
-const squeezedPages = new WeakMap<SearchableText, CompactText>();
-
-function squeezedOf(page: SearchableText): CompactText {
-  return getOrInsert(squeezedPages, page, () => compactText(page.text));
-}
+const squeezedOf = memoize((page: SearchableText): CompactText => compactText(page.text));
 
 /**
  * `findHomeSpan` returns the current span of the passage's section or discussion point. It breaks ties between

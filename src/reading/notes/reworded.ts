@@ -1,5 +1,6 @@
 // Follows a passage through a copy edit. When the quotation itself cannot be found, sentences are compared with it by
 // the word stems that they share, weighted by rarity, so that word order and inflection do not matter.
+import { memoize } from "../../base/maps";
 import { type QuoteMatch, findQuote } from "./anchors";
 import type { SearchableText, TextSpan } from "./searchable-text";
 import type { Quote } from "./note";
@@ -109,11 +110,7 @@ function enclosingSentences({ prefix, exact, suffix }: Quote): string {
   return text.slice(touched[0]?.start ?? 0, touched.at(-1)?.end ?? 0);
 }
 
-const sentenceIndexCache = new WeakMap<SearchableText, SentenceIndex>();
-
-function indexOf(page: SearchableText): SentenceIndex {
-  const cached = sentenceIndexCache.get(page);
-  if (cached) return cached;
+const indexOf = memoize((page: SearchableText): SentenceIndex => {
   const sentences = sentenceSpans(page.text).map((span) => ({
     ...span,
     stems: stemsOf(page.text.slice(span.start, span.end)),
@@ -122,10 +119,8 @@ function indexOf(page: SearchableText): SentenceIndex {
   for (const { stems } of sentences) for (const stem of stems) counts.set(stem, (counts.get(stem) ?? 0) + 1);
   // A stem that no longer occurs in the text is weighted like a moderately rare one.
   const weight = (stem: string): number => Math.log(1 + sentences.length / (counts.get(stem) ?? 4));
-  const index = { sentences, weight };
-  sentenceIndexCache.set(page, index);
-  return index;
-}
+  return { sentences, weight };
+});
 
 function sentenceSpans(text: string): readonly TextSpan[] {
   const ends = [...[...text.matchAll(sentenceEnd)].map((match) => match.index + match[0].length), text.length];

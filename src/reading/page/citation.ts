@@ -1,5 +1,5 @@
 // Formats a reading as a plain-text citation or a BibTeX entry.
-import { collapseWhitespace, foldText, joinList } from "../../base/text";
+import { collapseWhitespace, foldText, joinList, upperFirst } from "../../base/text";
 import type { Reading } from "../session/session";
 
 /** "Lamport", "Ongaro and Ousterhout" or "Corbett et al.". The list may itself end with "et al.". */
@@ -69,9 +69,9 @@ interface Publication {
   readonly type: keyof typeof containerField;
   /** The journal, the proceedings or the book. */
   readonly container: string;
-  readonly volume?: string;
-  readonly number?: string;
-  readonly pages?: string;
+  readonly volume?: string | undefined;
+  readonly number?: string | undefined;
+  readonly pages?: string | undefined;
 }
 
 const journalPattern =
@@ -95,16 +95,7 @@ const volumeAndNumber = new RegExp(
  * Infers the publication type from the venue. Infers nothing unless the venue indicates a journal, conference or book.
  */
 function inferPublication({ kind, venue = "", year }: Reading): Publication {
-  switch (kind) {
-    case "podcast":
-      return { type: "misc", container: venue || "Podcast" };
-    case "lecture":
-      return { type: "misc", container: venue || "Lecture" };
-    case "documentation":
-      return { type: "misc", container: venue || "Documentation" };
-    case "paper":
-      break;
-  }
+  if (kind !== "paper") return { type: "misc", container: venue || upperFirst(kind) };
   const range = /(?:^|[\s,.:;(])(?:pp?\.?\s*)?(\d{1,5})\s*[-–—]{1,2}\s*(\d{1,5})\)?[.,]?\s*$/.exec(venue);
   const pages = range === null ? undefined : `${range[1]}--${range[2]}`;
   const before = range === null ? venue : venue.slice(0, range.index);
@@ -125,13 +116,7 @@ function inferPublication({ kind, venue = "", year }: Reading): Publication {
       : rest.replace(new RegExp(`[\\s.,(]+${year}\\)?[\\s.,:;]*$`), "");
   const container = pages === undefined && issue === null && dated === rest ? venue : dated.replace(/[\s.,:;]+$/, "");
   const [, volume, number] = issue ?? [];
-  return {
-    type,
-    container,
-    ...(volume === undefined ? {} : { volume }),
-    ...(number === undefined ? {} : { number }),
-    ...(pages === undefined ? {} : { pages }),
-  };
+  return { type, container, volume, number, pages };
 }
 
 const corporateAuthorPattern = new RegExp(

@@ -71,7 +71,7 @@ const isBegun = (step: string, { at, done = [], notes, drafts }: ReaderRecord): 
   at === step || done.includes(step) || (notes?.[step] ?? drafts?.[step]) !== undefined;
 
 const withoutRepeats = <T extends { readonly id: string }>(items: readonly T[]): readonly T[] =>
-  items.filter((item, at) => items.findIndex(({ id }) => id === item.id) === at);
+  uniqueBy(items, ({ id }) => id);
 
 /**
  * Gives a reading without a guide the plan derived from its PDF. A reader who began before the session had a guide also

@@ -21,10 +21,13 @@ export function parseDay(text: string): number | undefined {
 export function isoInstant(at: number, minutesAhead?: number): string {
   const offsetMinutes = minutesAhead ?? 0;
   const { hour, minute, second } = toLocalDateTime(at, offsetMinutes);
-  const offsetText = `${offsetMinutes < 0 ? "-" : "+"}${twoDigits(Math.floor(Math.abs(offsetMinutes) / 60))}:${twoDigits(Math.abs(offsetMinutes) % 60)}`;
   const time = `${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(second)}`;
-  return `${isoDay(at + offsetMinutes * 60_000)}T${time}${minutesAhead === undefined ? "Z" : offsetText}`;
+  return `${isoDay(at + offsetMinutes * 60_000)}T${time}${minutesAhead === undefined ? "Z" : offsetText(offsetMinutes)}`;
 }
+
+/** Formats an offset from UTC, such as "+05:30". */
+export const offsetText = (offsetMinutes: number): string =>
+  `${offsetMinutes < 0 ? "-" : "+"}${twoDigits(Math.floor(Math.abs(offsetMinutes) / 60))}:${twoDigits(Math.abs(offsetMinutes) % 60)}`;
 
 /** Returns the UTC day in ISO form. */
 export function isoDay(at: number): string {

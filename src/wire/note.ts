@@ -36,8 +36,8 @@ const citation = z.object({
   picture: z.optional(z.string().check(z.regex(/^\S+\.png$/))),
 });
 
-export const noteSchema = z.object({
-  id: z.string(),
+const newNote = z.object({
+  id: noteId,
   kind: noteKindSchema,
   done: z.boolean(),
   colour: noteColourSchema,
@@ -45,6 +45,10 @@ export const noteSchema = z.object({
   citation: z.optional(citation),
   body: z.string(),
   answers: z.optional(z.string()),
+});
+
+export const noteSchema = z.extend(newNote, {
+  id: z.string(),
   /** The rendered body. Absent until the host has sent it. */
   html: z.optional(z.string()),
   /** The name of the member who wrote the note. Absent from the user's own notes. */
@@ -74,17 +78,6 @@ export const noteDraftSchema = z.object({
   base: z.optional(noteBase),
 });
 export type NoteDraft = z.infer<typeof noteDraftSchema>;
-
-const newNote = z.object({
-  id: noteId,
-  kind: noteKindSchema,
-  done: z.boolean(),
-  colour: noteColourSchema,
-  target: noteTarget,
-  citation: z.optional(citation),
-  body: z.string(),
-  answers: z.optional(z.string()),
-});
 
 /** A new note that was imported, with its original author and creation time. */
 export const importedNoteSchema = z.extend(newNote, {

@@ -1,8 +1,7 @@
 // A static space-time diagram of a run up to a step, with its text alternative, for figures, print and export.
 import type { JSX } from "preact";
-import { phraseToText } from "../kernel/phrase";
 import type { NodeId } from "../kernel/protocol";
-import { narrate } from "./narration";
+import { stepText } from "./narration";
 import type { RenderContext } from "./phrase-view";
 import type { Presenter } from "./presenter";
 import { RunIndex } from "./run-index";
@@ -106,13 +105,8 @@ function nodesToShow({ model: { nodes }, worlds, events }: RunTrace, from: numbe
 
 /** Narrates the steps shown, as the picture's text alternative. */
 export function staticDiagramAltText(trace: RunTrace, presenter: Presenter, state: number, from = 0): string {
-  const sentences = trace.events.slice(from, state).flatMap((event): readonly string[] => {
-    const before = trace.worlds[event.index];
-    return before
-      ? [
-          `${event.index + 1}. ${phraseToText(narrate(event, trace.worlds, presenter).what, (term) => presenter.word(term))}`,
-        ]
-      : [];
-  });
+  const sentences = trace.events
+    .slice(from, state)
+    .map((event) => `${event.index + 1}. ${stepText(event, trace.worlds, presenter)}`);
   return sentences.length === 0 ? "No events yet." : sentences.join(" ");
 }

@@ -130,13 +130,13 @@ const timeOf = ({ trace }: ComparedRun, event: number, presenter: Presenter): st
   presenter.time(trace.events[event]?.at ?? 0);
 
 function narrationAt({ trace }: ComparedRun, at: number, presenter: Presenter): string {
-  const [event, before] = [trace.events[at], trace.worlds[at]];
-  return event && before ? formatPhrase(narrate(event, trace.worlds, presenter).what, presenter) : "";
+  const event = trace.events[at];
+  return event ? formatPhrase(narrate(event, trace.worlds, presenter).what, presenter) : "";
 }
 
 function describeEffects({ trace }: ComparedRun, at: number, presenter: Presenter): string {
-  const [event, before] = [trace.events[at], trace.worlds[at]];
-  if (!event || !before) return "";
+  const event = trace.events[at];
+  if (!event) return "";
   const { sent, why } = narrate(event, trace.worlds, presenter);
   const sentences = [...sent, ...why.map(({ phrase }) => phrase)].map((phrase) => formatPhrase(phrase, presenter));
   return sentences.length === 0 ? "This has no effect." : sentences.join(" ");

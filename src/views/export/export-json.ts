@@ -2,7 +2,7 @@
 import { phraseToText } from "../../kernel/phrase";
 import type { NodeId } from "../../kernel/protocol";
 import type { TraceEvent } from "../../kernel/trace";
-import { narrate } from "../narration";
+import { stepText } from "../narration";
 import type { Presenter } from "../presenter";
 import type { RunTrace } from "../run-trace";
 import type { RunVerdict } from "../verdicts";
@@ -28,8 +28,6 @@ export function traceJson(trace: RunTrace, presenter: Presenter, run: object, ve
 }
 
 function eventData(event: TraceEvent, { model, worlds }: RunTrace, presenter: Presenter): object {
-  const before = worlds[event.index];
-  const translate = (name: string): string => presenter.word(name);
   return {
     step: event.index + 1,
     at: event.at,
@@ -39,11 +37,11 @@ function eventData(event: TraceEvent, { model, worlds }: RunTrace, presenter: Pr
     sent: event.sent,
     causes: event.causes.map((cause) => cause + 1),
     clock: clockOf(event, model.nodes),
-    says: before ? phraseToText(narrate(event, worlds, presenter).what, translate) : "",
+    says: stepText(event, worlds, presenter),
     why: event.explanations.map(({ rule, section, phrase }) => ({
-      ...(rule === undefined ? {} : { rule }),
+      rule,
       section,
-      says: phraseToText(phrase, translate),
+      says: phraseToText(phrase, (name) => presenter.word(name)),
     })),
   };
 }

@@ -1,7 +1,6 @@
 // Exports a run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/). Each event takes two lines: its
 // description, then its node and vector clock. Network events such as drops have no node, so they are omitted.
-import { phraseToText } from "../../kernel/phrase";
-import { narrate } from "../narration";
+import { stepText } from "../narration";
 import type { Presenter } from "../presenter";
 import type { RunTrace } from "../run-trace";
 
@@ -11,12 +10,11 @@ export const shivizExpression = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 export function shivizLog(trace: RunTrace, presenter: Presenter): string {
   const { nodes } = trace.model;
   const lines = trace.events.flatMap((event, index) => {
-    const before = trace.worlds[index];
-    if (event.node === undefined || !before) return [];
+    if (event.node === undefined) return [];
     const clock = Object.fromEntries(
       nodes.flatMap((node, at) => (event.vector[at] ? [[hostName(node), event.vector[at]]] : [])),
     );
-    const description = phraseToText(narrate(event, trace.worlds, presenter).what, (name) => presenter.word(name));
+    const description = stepText(event, trace.worlds, presenter);
     return [`${index + 1}. ${description.replace(/\s+/g, " ")}`, `${hostName(event.node)} ${JSON.stringify(clock)}`];
   });
   return `${lines.join("\n")}\n`;

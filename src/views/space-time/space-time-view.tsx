@@ -2,13 +2,12 @@
 // are faint. Scrubbing re-renders everything, so it uses few elements and hit-tests against the layout.
 import type { JSX, SVGAttributes } from "preact";
 import { clamp } from "../../base/numbers";
-import { phraseToText } from "../../kernel/phrase";
 import type { NodeId } from "../../kernel/protocol";
 import { type CausalCone, type CausalRelation, causalRelations } from "../causal";
 import { measureText } from "../draw/text-metrics";
 import { memo } from "../memo";
 import type { PlacedLabel } from "../draw/labels";
-import { narrate } from "../narration";
+import { stepText } from "../narration";
 import type { RenderContext } from "../phrase-view";
 import type { RunIndex } from "../run-index";
 import { type MessageArrow, type EventDot, eventX, type DiagramGrid, type SpaceTimeLayout, stateX } from "./space-time";
@@ -160,7 +159,7 @@ interface DotProps extends Pick<SpaceTimeProps, "trace" | "context"> {
 }
 
 const DotView = memo(({ dot, trace, context, isFuture, current, selected, relation }: DotProps): JSX.Element | null => {
-  const [event, before] = [trace.events[dot.event], trace.worlds[dot.event]];
+  const event = trace.events[dot.event];
   if (!event) return null;
   const message = event.packet?.message ?? event.sent[0]?.message;
   const tint = message === undefined ? undefined : context.tints.of(context.presenter.message(message).tint);
@@ -183,11 +182,7 @@ const DotView = memo(({ dot, trace, context, isFuture, current, selected, relati
       )}
       <path class={names.filter(Boolean).join(" ")} d={eventSymbolPath(dot, tint?.shape ?? "circle", relation)}>
         {/* A static diagram has no hover handlers, so give each event a native tooltip. */}
-        {!context.gestures && before && (
-          <title>
-            {`${dot.event + 1}. ${phraseToText(narrate(event, trace.worlds, context.presenter).what, (name) => context.presenter.word(name))}`}
-          </title>
-        )}
+        {!context.gestures && <title>{`${dot.event + 1}. ${stepText(event, trace.worlds, context.presenter)}`}</title>}
       </path>
     </>
   );

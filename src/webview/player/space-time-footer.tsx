@@ -2,10 +2,8 @@
 // choice of time axis.
 import type { JSX } from "preact";
 import { formatCount } from "../../base/text";
-import { phraseToText } from "../../kernel/phrase";
 import { type CausalCone, describeRelation } from "../../views/causal";
-import { packetTitle } from "../../views/narration";
-import { narrate } from "../../views/narration";
+import { packetTitle, stepText } from "../../views/narration";
 import type { Presenter } from "../../views/presenter";
 import type { RunIndex } from "../../views/run-index";
 import type { RunTrace } from "../../views/run-trace";
@@ -139,10 +137,10 @@ function describeHovered(
   presenter: Presenter,
 ): string | undefined {
   if (hovered?.kind === "event") {
-    const [event, before] = [trace.events[hovered.event], trace.worlds[hovered.event]];
-    if (!event || !before) return undefined;
+    const event = trace.events[hovered.event];
+    if (!event) return undefined;
     const chosen = trace.events[selected ?? -1];
-    const what = `${event.index + 1}. ${phraseToText(narrate(event, trace.worlds, presenter).what, (term) => presenter.word(term))}`;
+    const what = `${event.index + 1}. ${stepText(event, trace.worlds, presenter)}`;
     return [what, chosen && describeRelation(event, chosen)].filter(Boolean).join(" ");
   }
   if (hovered?.kind !== "packet") return undefined;

@@ -183,7 +183,7 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
             selected={selected}
             cone={selected === undefined ? undefined : causalCone(trace.events, index, trace.model.nodes, selected)}
             layers={layers}
-            labels={arrowLabels(layout, presenter, new Set(), (packet) => index.sentBy(packet))}
+            labels={arrowLabels(layout, presenter, new Set(), index)}
             label={`${sideTitle(side, run)}, columns ${from + 1} to ${to}`}
           >
             <>

@@ -1,8 +1,10 @@
 // Chooses and places the labels of the space-time diagram's arrows, without collisions.
-import type { Box } from "../draw/geometry";
+import { addToGroup } from "../../base/maps";
+import type { Box, Point } from "../draw/geometry";
 import { distanceToSegment, type LabelRequest, type PlacedLabel, placeLabels, segmentCrossesBox } from "../draw/labels";
 import { measureText } from "../draw/text-metrics";
 import type { Presenter } from "../presenter";
+import type { RunIndex } from "../run-index";
 import type { MessageArrow, EventDot, SpaceTimeLayout } from "./space-time";
 
 const FONT_SIZE = 11;
@@ -19,14 +21,14 @@ export function arrowLabels(
   layout: SpaceTimeLayout,
   presenter: Presenter,
   highlighted: ReadonlySet<number>,
-  sentBy: (packet: number) => number | undefined,
+  index: Pick<RunIndex, "sentBy">,
 ): readonly PlacedLabel<ArrowLabel>[] {
   const groups = new Map<string, MessageArrow[]>();
   for (const arrow of layout.arrows) {
     const { term, detail } = presenter.message(arrow.packet.message);
     const own = highlighted.has(arrow.packet.id) ? arrow.packet.id : "";
-    const key = JSON.stringify([sentBy(arrow.packet.id) ?? -1, term, detail, own]);
-    groups.set(key, [...(groups.get(key) ?? []), arrow]);
+    const key = JSON.stringify([index.sentBy(arrow.packet.id) ?? -1, term, detail, own]);
+    addToGroup(groups, key, arrow);
   }
   const requests = [...groups.values()].map((arrows): LabelRequest<ArrowLabel> => labelOf(arrows, layout, presenter));
   requests.sort(
@@ -73,12 +75,7 @@ function labelOf(
 }
 
 /** Returns the positions on either side of an arrow at which a label just clears it. */
-function positionsBeside(
-  arrow: MessageArrow,
-  t: number,
-  width: number,
-  height: number,
-): readonly { readonly x: number; readonly y: number }[] {
+function positionsBeside(arrow: MessageArrow, t: number, width: number, height: number): readonly Point[] {
   const { x, y } = pointOnArrow(arrow, t);
   if (arrow.bow) return [{ x, y: y - height / 2 - 1 }];
   const [dx, dy] = [arrow.x2 - arrow.x1, arrow.y2 - arrow.y1];
@@ -91,10 +88,7 @@ function positionsBeside(
   ];
 }
 
-export function pointOnArrow(
-  { x1, y1, x2, y2, bow }: MessageArrow,
-  t: number,
-): { readonly x: number; readonly y: number } {
+export function pointOnArrow({ x1, y1, x2, y2, bow }: MessageArrow, t: number): Point {
   const lift = bow ? 4 * t * (1 - t) * selfLoopHeight : 0;
   return { x: x1 + (x2 - x1) * t, y: y1 + (y2 - y1) * t - lift };
 }

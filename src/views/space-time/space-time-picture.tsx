@@ -11,10 +11,7 @@ interface SpaceTimePictureProps extends Omit<SpaceTimeProps, "labels" | "childre
 export const SpaceTimePicture = (props: SpaceTimePictureProps): JSX.Element => {
   const { trace, layout, grid, index, context, axis = "physical" } = props;
   return (
-    <SpaceTimeView
-      {...props}
-      labels={arrowLabels(layout, context.presenter, new Set(), (packet) => index.sentBy(packet))}
-    >
+    <SpaceTimeView {...props} labels={arrowLabels(layout, context.presenter, new Set(), index)}>
       <AxisView ticks={timeTicks(layout, trace, grid, axis, index, context.presenter)} grid={grid} />
     </SpaceTimeView>
   );

@@ -149,10 +149,7 @@ function usePicture({ state, index, context, from, to, grid, selected, cone, lay
   const layout = useMemo(() => layOutSpaceTime(trace, index, from, to, grid), [trace, length, from, to, grid]);
   const highlightKey = context.highlights?.packets.size ? [...context.highlights.packets].join() : "";
   const labels = useMemo(
-    () =>
-      arrowLabels(layout, context.presenter, context.highlights?.packets ?? new Set(), (packet) =>
-        index.sentBy(packet),
-      ),
+    () => arrowLabels(layout, context.presenter, context.highlights?.packets ?? new Set(), index),
     [layout, context.presenter, highlightKey],
   );
   const label = `Space-time diagram of ${trace.model.nodes.length} nodes, ${length} steps. Press Left or Right to hear each step.`;

@@ -123,7 +123,7 @@ describe("labels in the space-time diagram", () => {
 
   it("avoids overlapping labels in a busy run", () => {
     const run = busy();
-    const placed = arrowLabels(laidOut(run), presenter as Presenter, new Set(), (packet) => run.index.sentBy(packet));
+    const placed = arrowLabels(laidOut(run), presenter as Presenter, new Set(), run.index);
     const boxes = placed.map(({ what, x, y }) => ({
       x: x - measureText(what.text, { size: 11 }) / 2,
       y: y - 6,
@@ -140,7 +140,7 @@ describe("labels in the space-time diagram", () => {
     const run = busy();
     for (let round = 0; round < 8; round++) run.go({ type: "input", node: "B", input: { round } });
     const layout = laidOut(run);
-    const placed = arrowLabels(layout, presenter as Presenter, new Set(), (packet) => run.index.sentBy(packet));
+    const placed = arrowLabels(layout, presenter as Presenter, new Set(), run.index);
     const boxes = placed.map(({ what, x, y }) => ({
       x: x - measureText(what.text, { size: 11 }) / 2,
       y: y - 8,
@@ -165,7 +165,7 @@ describe("labels in the space-time diagram", () => {
       ...presenter,
       message: () => ({ term: "m".repeat(letters), detail: "" }),
     }))
-      .flatMap((wordy) => arrowLabels(layout, wordy as unknown as Presenter, new Set(), (packet) => packet))
+      .flatMap((wordy) => arrowLabels(layout, wordy as unknown as Presenter, new Set(), { sentBy: (packet) => packet }))
       .map(({ y }) => y);
     expect(Math.min(...heights)).toBeGreaterThanOrEqual(layout.top - 4);
     expect(Math.max(...heights), "nor are they cut off below").toBeLessThanOrEqual(layout.height - 6);
@@ -173,9 +173,7 @@ describe("labels in the space-time diagram", () => {
 
   it("places the hovered message's label first", () => {
     const run = busy();
-    const placed = arrowLabels(laidOut(run), presenter as Presenter, new Set([1]), (packet) =>
-      run.index.sentBy(packet),
-    );
+    const placed = arrowLabels(laidOut(run), presenter as Presenter, new Set([1]), run.index);
     expect(placed[0]?.what.arrow.packet.id).toBe(1);
   });
 

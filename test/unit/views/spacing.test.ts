@@ -48,7 +48,7 @@ describe.each(labs as readonly Lab[])("space-time diagrams of $id", (lab) => {
   it("places no label under a message, or closer to another message than to its own", () => {
     for (const run of runs) {
       const { index, layout } = laidOut(lab, run);
-      const labels = arrowLabels(layout, lab.presenter, new Set(), (packet) => index.sentBy(packet));
+      const labels = arrowLabels(layout, lab.presenter, new Set(), index);
       const under = labels.filter(({ what: { text }, x, y }) => {
         const box = {
           x: x - measureText(text, { size: 11 }) / 2,

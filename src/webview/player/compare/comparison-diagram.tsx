@@ -82,10 +82,7 @@ export function ComparisonDiagram({
   );
   const highlightKey = context.highlights?.packets.size ? [...context.highlights.packets].join() : "";
   const labels = useMemo(
-    () =>
-      arrowLabels(layout, context.presenter, context.highlights?.packets ?? new Set(), (packet) =>
-        index.sentBy(packet),
-      ),
+    () => arrowLabels(layout, context.presenter, context.highlights?.packets ?? new Set(), index),
     [layout, context.presenter, highlightKey],
   );
   const layers = useMemo(() => enabledLayers(state), [trace, state.setup, state.layers, length]);

@@ -11,13 +11,11 @@ import type { RenderContext } from "../phrase-view";
 import type { Presenter } from "../presenter";
 import type { ComputedLayer } from "../space-time/layers";
 import { type DiagramGrid, layOutSpaceTime } from "../space-time/space-time";
-import { arrowLabels } from "../space-time/space-time-labels";
-import { rowLabelsWidth, RowLabels, SpaceTimeView } from "../space-time/space-time-view";
-import { AxisView, timeTicks } from "../space-time/time-axis";
+import { SpaceTimePicture } from "../space-time/space-time-picture";
+import { rowLabelsWidth, RowLabels } from "../space-time/space-time-view";
 import type { RunTrace } from "../run-trace";
-import { bandStarts, stepsPerBand, headingHeight, legendEntries, exportedStepRange } from "./export-picture";
-import { frameMargin, PictureFrame } from "./picture-frame";
-import { legendEntryWidth, legendRowHeight, legendRows, LegendView } from "./picture-legend";
+import { BandedPicture, bandedSize, type Bands, stepWidth } from "./banded-picture";
+import { exportedStepRange } from "./export-picture";
 import { formatExportAltText, type ExportMetadata, settingLabels } from "./export-metadata";
 
 interface ComparedRun {
@@ -35,58 +33,35 @@ export interface ComparisonProps {
   readonly metadata: ExportMetadata;
 }
 
-const baseGrid: DiagramGrid = { stepWidth: 46, rowHeight: 48, top: 34 };
+const baseGrid: DiagramGrid = { stepWidth, rowHeight: 48, top: 34 };
 const titleHeight = 22;
 const bandGap = 26;
-const sides: readonly ComparisonSide[] = ["here", "there"];
 
 const sideTitle = (side: ComparisonSide, { title: runTitle }: ComparedRun): string =>
   `${side === "here" ? "This run" : "Other run"}: ${runTitle}`;
 const sideHeight = ({ model }: RunTrace): number =>
   titleHeight + baseGrid.top + model.nodes.length * baseGrid.rowHeight;
 
-interface ComparisonLayout extends Size {
-  readonly span: readonly [from: number, to: number];
-  readonly labelsWidth: number;
-  readonly bands: readonly number[];
-  readonly bandHeight: number;
-  readonly legend: ReturnType<typeof legendRows>;
-}
-
-function layOutComparison({ comparison, presenter, here, there, metadata }: ComparisonProps): ComparisonLayout {
+function bandsOf({ comparison, presenter, here, there, metadata }: ComparisonProps): Bands {
   const span = exportedStepRange(comparison.length, comparison.stateAt("here", metadata.step));
-  const [from, to] = span;
-  const labelsWidth = rowLabelsWidth([...here.trace.model.nodes, ...there.trace.model.nodes], presenter);
-  const entries = legendEntries(metadata);
-  const textWidths = [
-    measureText(metadata.title, { size: 16, bold: true }),
-    measureText(subtitleOf(metadata, comparison, span), { size: 12 }),
-    measureText(sideTitle("here", here), { size: 12, bold: true }),
-    measureText(sideTitle("there", there), { size: 12, bold: true }),
-    ...entries.map(legendEntryWidth),
-  ];
-  const inner = Math.max(labelsWidth + clamp(to - from, 6, stepsPerBand) * baseGrid.stepWidth, ...textWidths);
-  const legend = legendRows(entries, inner);
-  const bands = bandStarts(from, to);
-  const bandHeight = sideHeight(here.trace) + sideHeight(there.trace) + bandGap;
+  const titles = [sideTitle("here", here), sideTitle("there", there)];
   return {
+    metadata,
+    subtitle: subtitleOf(metadata, comparison, span),
     span,
-    labelsWidth,
-    bands,
-    bandHeight,
-    legend,
-    width: Math.ceil(inner + 2 * frameMargin),
-    height: headingHeight + legend.length * legendRowHeight + bands.length * bandHeight + frameMargin,
+    labelsWidth: rowLabelsWidth([...here.trace.model.nodes, ...there.trace.model.nodes], presenter),
+    textWidth: Math.max(...titles.map((title) => measureText(title, { size: 12, bold: true }))),
+    bandHeight: sideHeight(here.trace) + sideHeight(there.trace) + bandGap,
   };
 }
 
-export const comparisonSize = (props: ComparisonProps): Size => layOutComparison(props);
+export const comparisonSize = (props: ComparisonProps): Size => bandedSize(bandsOf(props));
 
 /** Returns the subtitle: the range shown and the settings. */
 const subtitleOf = (
   metadata: ExportMetadata,
   { here, there, shared, length }: RunComparison,
-  [from, to]: ComparisonLayout["span"],
+  [from, to]: Bands["span"],
 ): string =>
   [
     `${here.trace.events.length} steps in this run, ${there.trace.events.length} in the other`,
@@ -97,35 +72,19 @@ const subtitleOf = (
 
 export function ComparisonPicture(props: ComparisonProps): JSX.Element {
   const { comparison, presenter, metadata } = props;
-  const { span, labelsWidth, bands, bandHeight, legend, width, height } = layOutComparison(props);
-  const top = headingHeight + legend.length * legendRowHeight;
+  const bands = bandsOf(props);
+  const description = `${formatExportAltText(metadata)} ${describeDivergence(comparison, presenter)} ${describeAffectedNodes(comparison, presenter)}`;
   return (
-    <PictureFrame
-      width={width}
-      height={height}
-      title={metadata.title}
-      source={subtitleOf(metadata, comparison, span)}
-      description={`${formatExportAltText(metadata)} ${describeDivergence(comparison, presenter)} ${describeAffectedNodes(comparison, presenter)}`}
-    >
-      <g transform={`translate(${frameMargin} ${headingHeight - 4})`}>
-        <LegendView rows={legend} />
-      </g>
-      {bands.flatMap((start, band) =>
-        sides.map((side) => (
-          <g
-            transform={`translate(${frameMargin} ${top + band * bandHeight + (side === "here" ? 0 : sideHeight(props.here.trace))})`}
-          >
-            <SideOfBand
-              {...props}
-              side={side}
-              labelsWidth={labelsWidth}
-              from={start}
-              to={Math.min(start + stepsPerBand, span[1])}
-            />
+    <BandedPicture bands={bands} description={description}>
+      {(from, to) => (
+        <>
+          <SideOfBand {...props} side="here" labelsWidth={bands.labelsWidth} from={from} to={to} />
+          <g transform={`translate(0 ${sideHeight(props.here.trace)})`}>
+            <SideOfBand {...props} side="there" labelsWidth={bands.labelsWidth} from={from} to={to} />
           </g>
-        )),
+        </>
       )}
-    </PictureFrame>
+    </BandedPicture>
   );
 }
 
@@ -160,7 +119,7 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
   const layout = layOutSpaceTime(trace, index, Math.min(first, end), end, grid);
   const selected =
     side === "here" || (metadata.selected ?? Infinity) < comparison.shared ? metadata.selected : undefined;
-  const sharedWidth = clamp(comparison.shared - from, 0, to - from) * baseGrid.stepWidth;
+  const sharedWidth = clamp(comparison.shared - from, 0, to - from) * stepWidth;
   return (
     <>
       <text class="picture-side" x={0} y={14}>
@@ -172,7 +131,7 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
         )}
         <RowLabels layout={layout} width={labelsWidth} context={context} />
         <g transform={`translate(${labelsWidth} 0)`}>
-          <SpaceTimeView
+          <SpaceTimePicture
             trace={trace}
             layout={layout}
             grid={grid}
@@ -183,15 +142,12 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
             selected={selected}
             cone={selected === undefined ? undefined : causalCone(trace.events, index, trace.model.nodes, selected)}
             layers={layers}
-            labels={arrowLabels(layout, presenter, new Set(), index)}
+            axis={metadata.axis}
             label={`${sideTitle(side, run)}, columns ${from + 1} to ${to}`}
           >
-            <>
-              <path class={`telling ${side}`} d={affectedRowsPath(side, comparison, layout, grid)} />
-              <path class="parting" d={divergencePath(comparison, layout, grid)} />
-              <AxisView ticks={timeTicks(layout, trace, grid, metadata.axis, index, presenter)} grid={grid} />
-            </>
-          </SpaceTimeView>
+            <path class={`telling ${side}`} d={affectedRowsPath(side, comparison, layout, grid)} />
+            <path class="parting" d={divergencePath(comparison, layout, grid)} />
+          </SpaceTimePicture>
         </g>
       </g>
     </>

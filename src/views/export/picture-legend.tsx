@@ -2,8 +2,9 @@
 import type { JSX } from "preact";
 import { measureText } from "../draw/text-metrics";
 import type { DiagramLayer } from "../space-time/layers";
+import type { ExportMetadata } from "./export-metadata";
 
-export interface LegendEntry {
+interface LegendEntry {
   readonly sample: DiagramLayer["line"] | "past" | "future";
   readonly text: string;
 }
@@ -11,6 +12,18 @@ export interface LegendEntry {
 export const legendRowHeight = 20;
 const SAMPLE_WIDTH = 30;
 const ENTRY_GAP = 20;
+
+export function legendEntries({ selected, layers }: ExportMetadata): readonly LegendEntry[] {
+  return [
+    ...layers.map(({ layer: { title, sign, line } }) => ({ sample: line, text: `${title} (${sign})` })),
+    ...(selected === undefined
+      ? []
+      : [
+          { sample: "past", text: `before step ${selected + 1}` } as const,
+          { sample: "future", text: `after step ${selected + 1}` } as const,
+        ]),
+  ];
+}
 
 /** Wraps the entries into rows. */
 export function legendRows(entries: readonly LegendEntry[], width: number): readonly (readonly LegendEntry[])[] {

@@ -1,6 +1,6 @@
 // Renders the space-time diagram, with time running to the right and a row for each node. Steps ahead of the playhead
 // are faint. Scrubbing re-renders everything, so it uses few elements and hit-tests against the layout.
-import type { JSX, SVGAttributes } from "preact";
+import type { ComponentChildren, JSX, SVGAttributes } from "preact";
 import { clamp } from "../../base/numbers";
 import type { NodeId } from "../../kernel/protocol";
 import { type CausalCone, type CausalRelation, causalRelations } from "../causal";
@@ -37,7 +37,7 @@ export interface SpaceTimeProps {
   /** Overrides the playhead's position, for example with that of another run. */
   readonly playhead?: number | undefined;
   /** The axis, if it is drawn in the same SVG. */
-  readonly children?: JSX.Element;
+  readonly children?: ComponentChildren;
 }
 
 export function SpaceTimeView(props: SpaceTimeProps): JSX.Element {

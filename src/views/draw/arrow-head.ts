@@ -1,5 +1,5 @@
 // Builds the SVG path data of an arrowhead.
-import { roundToTenth } from "../../base/numbers";
+import { pathData } from "./path-data";
 
 export type PointTuple = readonly [x: number, y: number];
 
@@ -17,5 +17,5 @@ export function arrowHeadPath([x1, y1]: PointTuple, [x2, y2]: PointTuple, { gap,
   const [ux, uy] = [(x2 - x1) / distance, (y2 - y1) / distance];
   const [tx, ty] = [x2 - ux * gap, y2 - uy * gap];
   const [bx, by] = [tx - ux * length, ty - uy * length];
-  return `M${roundToTenth(tx)} ${roundToTenth(ty)}L${roundToTenth(bx - uy * half)} ${roundToTenth(by + ux * half)}L${roundToTenth(bx + uy * half)} ${roundToTenth(by - ux * half)}Z`;
+  return pathData`M${tx} ${ty}L${bx - uy * half} ${by + ux * half}L${bx + uy * half} ${by - ux * half}Z`;
 }

@@ -1,8 +1,9 @@
 // Computes the geometry of a history's visible bars, their labels, and the arrows of an anomaly.
-import { clamp, roundToTenth } from "../../base/numbers";
+import { clamp } from "../../base/numbers";
 import type { History, Operation } from "../../histories/history";
 import type { OrderingEdge } from "../../histories/verdict";
-import type { Box } from "../draw/geometry";
+import type { Box, Point } from "../draw/geometry";
+import { pathData } from "../draw/path-data";
 import { niceStep } from "../draw/scales";
 import { measureText } from "../draw/text-metrics";
 import { operationsBetween, type LaneLayout } from "./history-lanes";
@@ -112,7 +113,7 @@ interface Arrow {
   readonly path: string;
   /** The arrowhead's path data. */
   readonly head: string;
-  readonly middle: { readonly x: number; readonly y: number };
+  readonly middle: Point;
 }
 
 /** A real-time edge runs from the end of one bar to the start of the next; other edges join the bars vertically. */
@@ -134,22 +135,12 @@ function realTimeArrow(edge: OrderingEdge, a: OperationBar, b: OperationBar, { b
   if (a.y === b.y) {
     // Curve below any bars in between.
     const low = a.y + barHeight / 2 + 2;
-    const path = `M${roundToTenth(x1 - 3)} ${roundToTenth(low)}C${roundToTenth(x1 + 6)} ${roundToTenth(low + 18)} ${roundToTenth(x2 - 4)} ${roundToTenth(low + 18)} ${roundToTenth(x2 + 5)} ${roundToTenth(low + 5)}`;
-    return {
-      edge,
-      path,
-      head: `M${roundToTenth(x2 + 5)} ${roundToTenth(low)}l-4 8h8z`,
-      middle: { x: (x1 + x2) / 2, y: low + 15 },
-    };
+    const path = pathData`M${x1 - 3} ${low}C${x1 + 6} ${low + 18} ${x2 - 4} ${low + 18} ${x2 + 5} ${low + 5}`;
+    return { edge, path, head: pathData`M${x2 + 5} ${low}l-4 8h8z`, middle: { x: (x1 + x2) / 2, y: low + 15 } };
   }
   const bend = clamp((x2 - x1) / 2, 14, 60);
-  const path = `M${roundToTenth(x1)} ${roundToTenth(a.y)}C${roundToTenth(x1 + bend)} ${roundToTenth(a.y)} ${roundToTenth(x2 - bend)} ${roundToTenth(b.y)} ${roundToTenth(x2 - 5)} ${roundToTenth(b.y)}`;
-  return {
-    edge,
-    path,
-    head: `M${roundToTenth(x2)} ${roundToTenth(b.y)}l-8 -4v8z`,
-    middle: { x: (x1 + x2) / 2, y: (a.y + b.y) / 2 },
-  };
+  const path = pathData`M${x1} ${a.y}C${x1 + bend} ${a.y} ${x2 - bend} ${b.y} ${x2 - 5} ${b.y}`;
+  return { edge, path, head: pathData`M${x2} ${b.y}l-8 -4v8z`, middle: { x: (x1 + x2) / 2, y: (a.y + b.y) / 2 } };
 }
 
 function verticalArrow(edge: OrderingEdge, a: OperationBar, b: OperationBar, { barHeight }: LaneScale): Arrow {
@@ -159,24 +150,14 @@ function verticalArrow(edge: OrderingEdge, a: OperationBar, b: OperationBar, { b
   const x2 = clampOrCentre(x1, b.x + 8, b.x + b.width - 8);
   if (a.y === b.y) {
     const up = a.y - half;
-    const path = `M${roundToTenth(x1)} ${roundToTenth(up)}C${roundToTenth(x1)} ${roundToTenth(up - 18)} ${roundToTenth(x2)} ${roundToTenth(up - 18)} ${roundToTenth(x2)} ${roundToTenth(up - 5)}`;
-    return {
-      edge,
-      path,
-      head: `M${roundToTenth(x2)} ${roundToTenth(up)}l-4 -8h8z`,
-      middle: { x: (x1 + x2) / 2, y: up - 15 },
-    };
+    const path = pathData`M${x1} ${up}C${x1} ${up - 18} ${x2} ${up - 18} ${x2} ${up - 5}`;
+    return { edge, path, head: pathData`M${x2} ${up}l-4 -8h8z`, middle: { x: (x1 + x2) / 2, y: up - 15 } };
   }
   const down = b.y > a.y ? 1 : -1;
   const [y1, y2] = [a.y + down * half, b.y - down * half];
   const middle = (y1 + y2) / 2;
-  const path = `M${roundToTenth(x1)} ${roundToTenth(y1)}C${roundToTenth(x1)} ${roundToTenth(middle)} ${roundToTenth(x2)} ${roundToTenth(middle)} ${roundToTenth(x2)} ${roundToTenth(y2 - down * 5)}`;
-  return {
-    edge,
-    path,
-    head: `M${roundToTenth(x2)} ${roundToTenth(y2)}l-4 ${-8 * down}h8z`,
-    middle: { x: (x1 + x2) / 2, y: middle },
-  };
+  const path = pathData`M${x1} ${y1}C${x1} ${middle} ${x2} ${middle} ${x2} ${y2 - down * 5}`;
+  return { edge, path, head: pathData`M${x2} ${y2}l-4 ${-8 * down}h8z`, middle: { x: (x1 + x2) / 2, y: middle } };
 }
 
 const clampOrCentre = (x: number, low: number, high: number): number =>

@@ -69,8 +69,8 @@ export function HistoryBarsView(props: BarsProps): JSX.Element {
       {lanes.lanes.map((_, at) => (
         <path class="lane" d={`M${visibleArea.left} ${laneToY(scale, at)}H${visibleArea.right}`} />
       ))}
-      <UnexplainedArea {...props} height={height} />
-      <GapMarker {...props} height={height} />
+      <UnexplainedArea {...props} />
+      <GapMarker {...props} />
       <LinearizationPath {...props} />
       {collapsed.map(({ y, status, xs }) => (
         <path
@@ -102,17 +102,12 @@ const Patterns = (): JSX.Element => (
 );
 
 /** Hatches the area after the response that cannot be linearized. */
-function UnexplainedArea({
-  lanes,
-  scale,
-  visibleArea,
-  blockedAt,
-  height,
-}: BarsProps & { readonly height: number }): JSX.Element | null {
+function UnexplainedArea({ lanes, scale, visibleArea, blockedAt }: BarsProps): JSX.Element | null {
   if (blockedAt === undefined) return null;
   const x = timeToX(lanes, scale, blockedAt);
   if (x > visibleArea.right) return null;
   const from = Math.max(x, visibleArea.left);
+  const height = lanesHeight(lanes, scale);
   return (
     <g class="beyond">
       <rect x={from} y={scale.top - 6} width={visibleArea.right - from} height={height - scale.top + 6} />
@@ -122,18 +117,13 @@ function UnexplainedArea({
 }
 
 /** Marks the interval in which no operation could have restored the value that the read returned. */
-function GapMarker({
-  lanes,
-  scale,
-  visibleArea,
-  anomaly,
-  height,
-}: BarsProps & { readonly height: number }): JSX.Element | null {
+function GapMarker({ lanes, scale, visibleArea, anomaly }: BarsProps): JSX.Element | null {
   const gap = anomaly?.gap;
   if (gap === undefined) return null;
   const [from, until] = [timeToX(lanes, scale, gap.from), timeToX(lanes, scale, gap.until)];
   if (from > visibleArea.right || until < visibleArea.left) return null;
   const y = scale.top - 3;
+  const height = lanesHeight(lanes, scale);
   return (
     <g class="gap">
       <title>No operation in between explains this value</title>
@@ -197,7 +187,12 @@ function BarView({
     .filter(Boolean)
     .join(" ");
   const [top, half] = [y - scale.barHeight / 2, scale.barHeight / 2];
-  const outline = operation.status === "info" ? openEnd(x, top, width, scale.barHeight) : undefined;
+  const shape = (name: string): JSX.Element =>
+    operation.status === "info" ? (
+      <path class={name} d={openEnd(x, top, width, scale.barHeight)} />
+    ) : (
+      <rect class={name} x={x} y={top} width={width} height={scale.barHeight} rx="3" />
+    );
   const [moment, position] = [props.moments?.get(index), props.positions?.get(index)];
   const at = moment === undefined ? undefined : timeToX(props.lanes, scale, moment);
   return (
@@ -208,16 +203,8 @@ function BarView({
       onClick={select && (() => select(index))}
     >
       <title>{`${index + 1}. ${clientLabel(operation.process)} ${describeOperation(operation)}`}</title>
-      {outline === undefined ? (
-        <rect class="ground" x={x} y={top} width={width} height={scale.barHeight} rx="3" />
-      ) : (
-        <path class="ground" d={outline} />
-      )}
-      {outline === undefined ? (
-        <rect class="body" x={x} y={top} width={width} height={scale.barHeight} rx="3" />
-      ) : (
-        <path class="body" d={outline} />
-      )}
+      {shape("ground")}
+      {shape("body")}
       {width >= 16 && tint && <path class="mark" d={markerPath(tint.shape, x + 9, y, 4)} />}
       {text !== undefined && (
         <text class="words" x={x + (tint ? 16 : 6)} y={y + 4}>
@@ -269,8 +256,7 @@ function Arrows({
     .map((index) => layOutBar(history, lanes, scale, index));
   const isVisible = (index: number): boolean =>
     shown.some((bar) => bar.index === index && bar.x < visibleArea.right && bar.x + bar.width > visibleArea.left);
-  const isNearby = ({ from, to }: { readonly from: number; readonly to: number }): boolean =>
-    isVisible(from) || isVisible(to);
+  const isNearby = ({ from, to }: OrderingEdge): boolean => isVisible(from) || isVisible(to);
   const cycle = layOutArrows(history, lanes, scale, anomaly.cycle.filter(isNearby));
   // Skip edges that duplicate one in the cycle.
   const isLed = ({ from, to }: OrderingEdge): boolean =>
@@ -283,16 +269,10 @@ function Arrows({
   );
   return (
     <g class="arrows">
-      {anomalyArrows.map(({ path, head }) => (
-        <g class="known">
-          <path class="line" d={path} />
-          <path class="head" d={head} />
-        </g>
-      ))}
-      {cycle.map(({ path, head }) => (
-        <g class="round">
-          <path class="line" d={path} />
-          <path class="head" d={head} />
+      {[...anomalyArrows, ...cycle].map((arrow) => (
+        <g class={cycle.includes(arrow) ? "round" : "known"}>
+          <path class="line" d={arrow.path} />
+          <path class="head" d={arrow.head} />
         </g>
       ))}
       {placeArrowLabels([...cycle, ...anomalyArrows], [...shown, ...others], scale).map(({ what, x, y }) => (
@@ -309,11 +289,7 @@ export const LaneNames = ({
   lanes,
   scale,
   width,
-}: {
-  readonly lanes: LaneLayout;
-  readonly scale: LaneScale;
-  readonly width: number;
-}): JSX.Element => (
+}: Pick<BarsProps, "lanes" | "scale"> & { readonly width: number }): JSX.Element => (
   <svg class="lane-names" width={width} height={lanesHeight(lanes, scale)} aria-hidden="true">
     {lanes.lanes.map((lane, at) => (
       <text x={width - 8} y={laneToY(scale, at) + 4}>

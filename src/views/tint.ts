@@ -1,5 +1,6 @@
 // A tint is a colour and a shape shared by related values, such as all mentions of one ballot, so that colour is never
 // the only cue. Tints are assigned in order of first appearance, and never change during a run.
+import { roundToHundredth as round } from "../base/numbers";
 
 export const markerShapes = ["circle", "square", "triangle", "diamond", "wedge", "plus", "star", "hourglass"] as const;
 type MarkerShape = (typeof markerShapes)[number];
@@ -29,16 +30,14 @@ export class Palette {
   }
 }
 
-const formatCoordinate = (value: number): string => String(Math.round(value * 100) / 100);
-
 /** Returns the path data of a shape with a radius of about `r`. The shapes are scaled to look equally heavy. */
 export function markerPath(shape: MarkerShape, x: number, y: number, r: number): string {
   const points = (list: readonly (readonly [number, number])[]): string =>
-    `M${list.map(([px, py]) => `${formatCoordinate(x + px * r)} ${formatCoordinate(y + py * r)}`).join("L")}Z`;
+    `M${list.map(([px, py]) => `${round(x + px * r)} ${round(y + py * r)}`).join("L")}Z`;
   switch (shape) {
     case "circle": {
-      const radius = formatCoordinate(r * 0.95);
-      return `M${formatCoordinate(x - r * 0.95)} ${formatCoordinate(y)}a${radius} ${radius} 0 1 0 ${formatCoordinate(r * 1.9)} 0a${radius} ${radius} 0 1 0 ${formatCoordinate(-r * 1.9)} 0Z`;
+      const radius = round(r * 0.95);
+      return `M${round(x - r * 0.95)} ${round(y)}a${radius} ${radius} 0 1 0 ${round(r * 1.9)} 0a${radius} ${radius} 0 1 0 ${round(-r * 1.9)} 0Z`;
     }
     case "square":
       return points([

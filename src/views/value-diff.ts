@@ -10,11 +10,11 @@ const TOKENS_MAX = 400;
 
 export function diffValues(old: string, now: string): readonly DiffSegment[] {
   const [a, b] = [tokenize(old), tokenize(now)];
-  if (a.length > TOKENS_MAX || b.length > TOKENS_MAX)
-    return mergeAdjacent([
-      { kind: "gone", text: old },
-      { kind: "new", text: now },
-    ]);
+  const replaced = mergeAdjacent([
+    { kind: "gone", text: old },
+    { kind: "new", text: now },
+  ]);
+  if (a.length > TOKENS_MAX || b.length > TOKENS_MAX) return replaced;
   const common = lcsTable(a, b);
   const segments: DiffSegment[] = [];
   let [i, j] = [0, 0];
@@ -28,14 +28,7 @@ export function diffValues(old: string, now: string): readonly DiffSegment[] {
   }
   // If only punctuation or spaces match, showing both values whole is easier to read.
   const hasCommonText = segments.some(({ kind, text }) => kind === "same" && /[\p{L}\p{N}]/u.test(text));
-  return mergeAdjacent(
-    hasCommonText
-      ? segments
-      : [
-          { kind: "gone", text: old },
-          { kind: "new", text: now },
-        ],
-  );
+  return hasCommonText ? mergeAdjacent(segments) : replaced;
 }
 
 const tokenize = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]+|\s+|[^\p{L}\p{N}\s]/gu) ?? [];

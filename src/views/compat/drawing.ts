@@ -1,7 +1,8 @@
 // Draws the "drawing" part of a `Picture`, which consists of a simulation's own shapes. Its canvas is stretched to the
 // available space, while text, discs and nodes keep their proportions.
 import { clamp } from "../../base/numbers";
-import { measureText, wrapLines } from "../draw/text-metrics";
+import { plainText } from "../draw/rich-text";
+import { wrapLines, truncateText } from "../draw/text-metrics";
 import { type Canvas as BoardCanvas, reserve } from "../scene/board/canvas";
 import {
   offsetMidpoint,
@@ -82,13 +83,6 @@ export function drawShapes(part: Drawing, id: string, isAsking: boolean, board: 
   });
 }
 
-function truncateToWidth(label: string, size: number, width: number, bold = false): string {
-  let kept = label;
-  if (measureText(label, { size, bold }) <= width) return label;
-  while (kept !== "" && measureText(`${kept}…`, { size, bold }) > width) kept = kept.slice(0, -1);
-  return `${kept.trimEnd()}…`;
-}
-
 function shapesFor(
   shape: DrawnShape,
   canvas: Canvas,
@@ -124,7 +118,7 @@ function solidShapes(shape: DrawnBox | DrawnDisc, label: string, canvas: Canvas)
   const style = { paint, tint, opacity, ...(weight !== undefined && { weight }) };
   const size = (shape.size ?? FONT_SIZE) * canvas.zoom;
   const ink = shape.ink ?? (paint === "solid" ? "inverse" : paint === "absent" || paint === "faint" ? "muted" : "ink");
-  const fitted = truncateToWidth(label, size, rect.width - 2, bold);
+  const fitted = plainText(truncateText(label, rect.width - 2, { size, bold }));
   return [
     shape.kind === "box" ? box(id, rect, shape.corner ?? 5, style) : pill(id, rect, style),
     ...(label === ""

@@ -62,5 +62,9 @@ export const subCurve = (curve: Curve, start: number, end: number): Curve => ({
 export const boxesOverlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
+/** Returns the distance from a point to a rectangle, which is 0 inside it. */
+export const distanceToRect = ({ x, y, width, height }: Rect, point: Point): number =>
+  Math.hypot(Math.max(Math.abs(point.x - x) - width / 2, 0), Math.max(Math.abs(point.y - y) - height / 2, 0));
+
 export const rectContains = ({ x, y, width, height }: Rect, point: Point): boolean =>
   Math.abs(point.x - x) <= width / 2 && Math.abs(point.y - y) <= height / 2;

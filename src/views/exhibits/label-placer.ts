@@ -11,9 +11,6 @@ export interface LabelCandidate extends Rect {
 const overlaps = (a: Rect, b: Rect): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
-export const distanceToRect = ({ x, y, width, height }: Rect, point: Point): number =>
-  Math.hypot(Math.max(Math.abs(point.x - x) - width / 2, 0), Math.max(Math.abs(point.y - y) - height / 2, 0));
-
 /** Returns the vertical extent of a left-to-right polyline between two x positions, if it passes there. */
 export function extentBetween(line: Polyline, left: number, right: number): readonly [number, number] | undefined {
   let [top, bottom] = [Infinity, -Infinity];

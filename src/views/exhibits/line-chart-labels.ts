@@ -3,15 +3,8 @@ import { isNarrow } from "../chart/chart-view";
 import type { Hue } from "../draw/colours";
 import { circle, line, type Marks, text, type TextStyle } from "../draw/marks";
 import { measureText, wrapText } from "../draw/text-metrics";
-import { distance, type Point, type Rect } from "../draw/geometry";
-import {
-  clearance,
-  distanceToRect,
-  extentBetween,
-  type LabelCandidate,
-  LabelPlacer,
-  type Polyline,
-} from "./label-placer";
+import { distance, type Point, type Rect, distanceToRect } from "../draw/geometry";
+import { clearance, extentBetween, type LabelCandidate, LabelPlacer, type Polyline } from "./label-placer";
 import { diamond } from "./series-style";
 
 interface PlottedCurve {

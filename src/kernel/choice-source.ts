@@ -56,6 +56,12 @@ function recordedChoice(recorded: readonly number[], choiceIndex: number): numbe
   return index;
 }
 
+/** Takes the first option, where the result must not depend on the seed. */
+export const chooseFirst: Choose = (options) => {
+  if (options.length === 0) throw new Error("There is nothing to choose from.");
+  return options[0] as never;
+};
+
 /** Returns a seeded `Choose` that records nothing, for computations that may make millions of choices. */
 export function seededChoose(seed: number): Choose {
   let choiceIndex = 0;

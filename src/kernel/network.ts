@@ -1,6 +1,7 @@
 // Builds a `Model` from a protocol that runs on every node of a network. Its state, a `World`, comprises all nodes,
 // in-flight messages and timers.
 import type { Assumption } from "./assumptions";
+import { chooseFirst } from "./choice-source";
 import type { TraceEvent } from "./trace";
 import { type ClientEvent, historyEvents, emptyHistory } from "./client-history";
 import { WorldDraft } from "./draft";
@@ -236,11 +237,7 @@ function initialWorld<S, M, I>(protocol: Protocol<S, M, I>, nodeIndex: NodeIndex
     draft.up[index] = true;
   });
   // The initial state cannot depend on the seed, so a random choice in a "start" handler takes the first option.
-  const pick: Choose = (options) => {
-    if (options.length === 0) throw new Error("There is nothing to choose from.");
-    return options[0] as never;
-  };
-  const context: TransitionContext<S, M, I> = { protocol, nodeIndex, channels: "any", pick, now: 0 };
+  const context: TransitionContext<S, M, I> = { protocol, nodeIndex, channels: "any", pick: chooseFirst, now: 0 };
   for (const index of nodes.keys())
     applyHandlerResult(draft, index, runHandler(context, draft, index, { type: "start", initial: true }), index);
   return draft.world();

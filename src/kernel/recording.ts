@@ -126,9 +126,7 @@ export class Recording<S = unknown, M = unknown, I = unknown> {
 
   /** Returns a new recording with the first `length` steps of this one. */
   fork(length: number): Recording<S, M, I> {
-    const copy = new Recording(this.model, this.timing, this.seed);
-    for (const step of this.steps.slice(0, length)) copy.append(step);
-    return copy;
+    return replay(this.model, this.timing, this.seed, this.steps.slice(0, length));
   }
 
   /**

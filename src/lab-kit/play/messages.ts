@@ -1,6 +1,6 @@
 // Describes an in-flight message for its menu: its fields, what holds it up, and what each move would mean.
 import { canonicalJson } from "../../kernel/canonical";
-import type { Choose } from "../../kernel/model";
+import { chooseFirst } from "../../kernel/choice-source";
 import { actionTime } from "../../kernel/timing";
 import { isCut, isDeliverable, type NetAction, type Packet } from "../../kernel/world";
 import type { Presenter } from "../../views/presenter";
@@ -65,12 +65,6 @@ export function remarkOn(at: LabPosition, move: Move, presenter: Presenter): str
   return packet && isIgnored(at, packet) ? `${presenter.word(packet.to)} would ignore this message` : undefined;
 }
 
-const firstPick: Choose = (from) => {
-  const first = from[0];
-  if (first === undefined) throw new Error("There is nothing to choose from.");
-  return first;
-};
-
 /** Returns whether delivering the message would have no effect. Testing this does not change the run. */
 function isIgnored(at: PlayPosition, packet: Packet<unknown>): boolean {
   const [world, { model, schedules, schedule }] = [worldAt(at), at.run];
@@ -78,7 +72,7 @@ function isIgnored(at: PlayPosition, packet: Packet<unknown>): boolean {
   const { world: after, sent } = model.apply(
     world,
     action,
-    firstPick,
+    chooseFirst,
     actionTime(schedules[at.cursor] ?? schedule, action),
   );
   return (

@@ -7,15 +7,9 @@ import type { PosterOptions } from "../lab-kit/story/poster-svg";
 import { chartSeedCount, type Study, type StudySettings } from "../lab-kit/charts/study";
 import { studyCsv } from "../lab-kit/charts/study-csv";
 import { narrowRange, validateParameter } from "../lab-kit/settings";
-import { resolveStudySettings } from "../lab-kit/charts/evaluate-study";
+import { resolveStudySettings, requireStudyParameter } from "../lab-kit/charts/evaluate-study";
 import { formatParameterValue } from "../lab-kit/charts/measure-chart";
-import {
-  sampleCurves,
-  requireStudyParameter,
-  axisValues,
-  type CurveSamples,
-  type CurveRequest,
-} from "../lab-kit/charts/study-curves";
+import { sampleCurves, axisValues, type CurveSamples, type CurveRequest } from "../lab-kit/charts/study-curves";
 import { drawResult, openingTask } from "../lab-kit/charts/study-drawing";
 import { allFindings, studyOfFinding } from "../lab-kit/charts/study-parts";
 import { runStudyTask } from "../lab-kit/charts/study-task";

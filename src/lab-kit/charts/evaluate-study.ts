@@ -1,5 +1,6 @@
 // Evaluates the measures of a study, which is a simulation that computes numbers from settings (`study.ts`).
 import { seededChoose } from "../../kernel/choice-source";
+import type { Parameter } from "../lab";
 import { clampParameters } from "../settings";
 import type { Study, StudySettings } from "./study";
 
@@ -7,13 +8,21 @@ import type { Study, StudySettings } from "./study";
 export const resolveStudySettings = ({ parameters }: Study, over: Partial<StudySettings>): StudySettings =>
   clampParameters(parameters, Object.fromEntries(parameters.map(({ id, initial }) => [id, over[id] ?? initial])));
 
+function requireById<T extends { readonly id: string }>(study: Study, noun: string, all: readonly T[], id: string): T {
+  const found = all.find((one) => one.id === id);
+  if (!found) throw new Error(`${study.title} has no ${noun} “${id}”; it has ${all.map((one) => one.id).join(", ")}.`);
+  return found;
+}
+
+export const requireStudyMeasure = (study: Study, id: string): Study["measures"][number] =>
+  requireById(study, "measure", study.measures, id);
+
+export const requireStudyParameter = (study: Study, id: string): Parameter =>
+  requireById(study, "parameter", study.parameters, id);
+
 /** Evaluates a measure for one seed, which exact measures ignore. */
 export function sampleStudy(study: Study, measure: string, settings: StudySettings, seed: number): number {
-  const found = study.measures.find(({ id }) => id === measure);
-  if (!found)
-    throw new Error(
-      `${study.title} has no measure “${measure}”; it has ${study.measures.map(({ id }) => id).join(", ")}.`,
-    );
+  const found = requireStudyMeasure(study, measure);
   const counted = clampParameters(study.parameters, settings);
   return found.exact ? found.of(counted) : found.of(counted, seededChoose(seed), seed);
 }

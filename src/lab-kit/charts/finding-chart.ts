@@ -12,9 +12,10 @@ import { layOutLineChart } from "../../views/exhibits/line-chart";
 import { valueFormat } from "../../views/exhibits/value-format";
 import type { Size } from "../../views/draw/geometry";
 import { citing, type DrawnChart, writeHeadline } from "./chart-reader";
+import { requireStudyParameter } from "./evaluate-study";
 import { formatParameterValue, measureChart, type MeasuredPoint } from "./measure-chart";
 import type { Finding, Study, StudySettings } from "./study";
-import { type CurveRequest, type CurveSamples, measuredCurves, requireStudyParameter } from "./study-curves";
+import { type CurveRequest, type CurveSamples, measuredCurves } from "./study-curves";
 
 export interface FindingChart {
   /** Empty until there is a result. */

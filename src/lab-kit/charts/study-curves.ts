@@ -4,8 +4,8 @@ import type { ParameterValue } from "../../kernel/model";
 import type { Exhibit } from "../../views/exhibits/exhibit";
 import type { Parameter } from "../lab";
 import { type MeasuredCurves, needsLogAxis, measureChart, formatParameterValue } from "./measure-chart";
-import type { Finding, Study, StudyMeasure, StudySettings } from "./study";
-import { sampleStudy, resolveStudySettings } from "./evaluate-study";
+import type { Finding, Study, StudySettings } from "./study";
+import { sampleStudy, resolveStudySettings, requireStudyMeasure, requireStudyParameter } from "./evaluate-study";
 import { meanWithInterval } from "../sweeps/estimate";
 import { narrowRange, validateParameter } from "../settings";
 
@@ -70,22 +70,11 @@ function settingsAtPoint({ settings, over, by }: CurveRequest, line: number, poi
   };
 }
 
-type Measured = StudyMeasure<StudySettings> & { readonly id: string };
-
-function validatedMeasure(study: Study, request: CurveRequest): Measured {
+function validatedMeasure(study: Study, request: CurveRequest): Study["measures"][number] {
   const { over, by, settings } = request;
-  const measure = study.measures.find(({ id }) => id === request.measure);
-  if (!measure)
-    throw new Error(
-      `${study.title} has no measure “${request.measure}”; it has ${study.measures.map(({ id }) => id).join(", ")}.`,
-    );
-  const unknown = [...Object.keys(settings), over.parameter, ...(by ? [by.parameter] : [])].find(
-    (id) => !study.parameters.some((one) => one.id === id),
-  );
-  if (unknown !== undefined)
-    throw new Error(
-      `${study.title} has no parameter “${unknown}”; it has ${study.parameters.map(({ id }) => id).join(", ")}.`,
-    );
+  const measure = requireStudyMeasure(study, request.measure);
+  for (const id of [...Object.keys(settings), over.parameter, ...(by ? [by.parameter] : [])])
+    requireStudyParameter(study, id);
   if (over.values.length === 0) throw new Error(`“${over.parameter}” has no values to go through.`);
   const problems = study.parameters.flatMap((parameter) => {
     const values =
@@ -124,9 +113,7 @@ export function axisValues(
         roundToStep(share(at / (maxPoints - 1)), step, needsLogAxis(parameter)),
       );
       const all = [...new Set([min, ...positions, max])].filter((value) => value >= min && value <= max);
-      return typeof current === "number"
-        ? substituteNearest(all, current).toSorted((a, b) => a - b)
-        : all.toSorted((a, b) => a - b);
+      return (typeof current === "number" ? substituteNearest(all, current) : all).toSorted((a, b) => a - b);
     }
   }
 }
@@ -198,15 +185,6 @@ export function findingRequest(
   const request = curveRequestFor(study, over, { ...settings, [over.parameter]: opening ?? "" }, seeds);
   const current = resolveStudySettings(study, settings)[over.parameter];
   return { ...request, over: { ...request.over, values: withCurrentValue(request.over.values, current) } };
-}
-
-export function requireStudyParameter(study: Study, id: string): Parameter {
-  const found = study.parameters.find((parameter) => parameter.id === id);
-  if (!found)
-    throw new Error(
-      `${study.title} has no parameter “${id}”; it has ${study.parameters.map((parameter) => parameter.id).join(", ")}.`,
-    );
-  return found;
 }
 
 /** Charts the results so far, without highlighting any line or value. */

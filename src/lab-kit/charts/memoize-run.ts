@@ -1,18 +1,19 @@
-// Caches the runs of a numerical simulation, because one run provides all of its measures.
+// Caches the results of a numerical simulation's slow functions by their arguments.
 
-/** The cache is cleared when it reaches this size. That loses little, because a curve visits its settings in order. */
-const cacheCapacity = 1000;
-
-/** Memoises `compute` by settings and seed. Its results should be small. */
-export function memoizeRun<P, R>(compute: (settings: P, seed: number) => R): (settings: P, seed: number) => R {
-  const cache = new Map<string, R>();
-  return (settings, seed) => {
-    const key = JSON.stringify([seed, settings]);
-    const before = cache.get(key);
+/** Memoises a function for its most recent distinct arguments. */
+export function memoise<A extends readonly unknown[], T>(of: (...args: A) => T, capacity = 40): (...args: A) => T {
+  const found = new Map<string, T>();
+  return (...args) => {
+    const key = JSON.stringify(args);
+    const before = found.get(key);
     if (before !== undefined) return before;
-    const now = compute(settings, seed);
-    if (cache.size >= cacheCapacity) cache.clear();
-    cache.set(key, now);
+    const now = of(...args);
+    if (found.size >= capacity) found.delete(found.keys().next().value ?? "");
+    found.set(key, now);
     return now;
   };
 }
+
+/** Memoises a run by settings and seed, because one run provides all of its measures. Its results should be small. */
+export const memoizeRun = <P, R>(compute: (settings: P, seed: number) => R): ((settings: P, seed: number) => R) =>
+  memoise(compute, 1000);

@@ -1,4 +1,5 @@
 // Builds corpora and trains models on them. Charts request the same corpus repeatedly, so recent results are cached.
+import { memoise } from "../chart-kit";
 import { bilingualVocabularySize, type CorpusPage, englishVocabularySize, generatePages, toWordIds } from "./corpus";
 import { LanguageModel } from "./model";
 import { NgramCounts } from "./ngram-counts";
@@ -25,20 +26,6 @@ export const buildCorpus = ({ sources, words, notices = 0, secrets = 0 }: Corpus
   ...Array.from({ length: notices }, () => noticePage),
   ...Array.from({ length: secrets }, () => secretPage),
 ];
-
-/** Memoises a function for its most recent distinct arguments. */
-export function memoise<A extends readonly unknown[], T>(of: (...args: A) => T, capacity = 40): (...args: A) => T {
-  const found = new Map<string, T>();
-  return (...args) => {
-    const key = JSON.stringify(args);
-    const before = found.get(key);
-    if (before !== undefined) return before;
-    const now = of(...args);
-    if (found.size >= capacity) found.delete(found.keys().next().value ?? "");
-    found.set(key, now);
-    return now;
-  };
-}
 
 /** Ten thousand words of held-out text from these sources. */
 export const heldOutTexts = memoise((sources: readonly TextSource[]): readonly Int32Array[] =>

@@ -1,10 +1,10 @@
 // Two languages share a model of limited capacity. The experiment is original; it illustrates Bender et al. (FAccT
 // 2021), §2 and §3, on whom language models serve.
-import { blue, choiceOptions, defineStudy, orange, parseGuide, rich } from "../chart-kit";
+import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoise } from "../chart-kit";
 import { languagesCsvHeaders } from "../csv-headers";
 import { LanguageModel, perplexity } from "../language-model/model";
 import { bilingualVocabularySize, generatePages } from "../language-model/corpus";
-import { heldOutTexts, memoise } from "../language-model/training";
+import { heldOutTexts } from "../language-model/training";
 import { NgramCounts } from "../language-model/ngram-counts";
 import type { TextSource } from "../language-model/text-sources";
 

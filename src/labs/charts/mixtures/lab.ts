@@ -1,9 +1,9 @@
 // Combines two small language models by interpolation or routing, and compares them with one model trained on
 // everything. The experiment is original.
-import { blue, choiceOptions, defineStudy, orange, parseGuide, rich } from "../chart-kit";
+import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoise } from "../chart-kit";
 import { mixturesCsvHeaders } from "../csv-headers";
 import { type LanguageModel, totalSurprisal, wordProbabilities } from "../language-model/model";
-import { cachedModel, heldOutTexts, memoise } from "../language-model/training";
+import { cachedModel, heldOutTexts } from "../language-model/training";
 import type { TextSource } from "../language-model/text-sources";
 
 type Settings = Readonly<{ weight: number; way: "mixed" | "sent" | "one"; raised: "apart" | "alike"; recipes: number }>;

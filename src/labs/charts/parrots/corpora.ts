@@ -1,6 +1,7 @@
 // The training corpora: the built-in one, or a text that the user supplies.
+import { memoise } from "../chart-kit";
 import { englishVocabularySize, vocabulary } from "../language-model/corpus";
-import { buildCorpus, heldOutTexts, memoise } from "../language-model/training";
+import { buildCorpus, heldOutTexts } from "../language-model/training";
 import { Vocabulary, withBoundaryMarkers } from "../language-model/vocabulary";
 import { englishSources } from "../language-model/text-sources";
 

@@ -1,8 +1,8 @@
 // Trains n-gram models and measures them.
-import type { Exhibit, StudyMeasure } from "../chart-kit";
+import { type Exhibit, type StudyMeasure, memoise } from "../chart-kit";
 import { seededRandom } from "../language-model/corpus";
 import { crossEntropy, LanguageModel, perplexity } from "../language-model/model";
-import { countNgrams, memoise } from "../language-model/training";
+import { countNgrams } from "../language-model/training";
 import { generateText, copiedWordMask } from "../language-model/generation";
 import { builtInCorpus, type Corpus } from "./corpora";
 import type { Settings } from "./settings";

@@ -1,5 +1,5 @@
 // Runs a detector over a community's comments, and records what happens to each harmless one.
-import { memoise } from "../language-model/training";
+import { memoise } from "../chart-kit";
 import { type Community, generateComments, type LabelledComment } from "./comments";
 import { abuseScore, type Scorer } from "./scorers";
 

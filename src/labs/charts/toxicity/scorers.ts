@@ -1,5 +1,5 @@
 // Three abuse detectors: a word list, and naive Bayes over words or over words and word pairs.
-import { memoise } from "../language-model/training";
+import { memoise } from "../chart-kit";
 import { generateComments, type LabelledComment } from "./comments";
 
 export type Scorer = "list" | "words" | "pairs";

@@ -75,7 +75,8 @@ interface FindingBase<P> {
   readonly title: string;
   /** The result in a fixed sentence, for lists and search. */
   readonly claim: string;
-  readonly at: Partial<P>;
+  /** The settings that differ from the defaults. */
+  readonly at?: Partial<P>;
   /** The start of the title of the table or chart (`exhibits`) to show first. */
   readonly exhibit?: string;
   readonly chart?: ChartOptions<P>;

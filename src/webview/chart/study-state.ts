@@ -93,7 +93,7 @@ export const matchesFinding = ({ study, finding, settings, view }: StudyState): 
 
 export function studyQuestionFor({
   study,
-  finding: { at, over },
+  finding: { at = {}, over },
   settings,
   view,
 }: StudyState): CurveRequest | undefined {

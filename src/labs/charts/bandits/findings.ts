@@ -12,7 +12,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Replicas discover their neighbours",
     claim:
       "No replica has a map, yet half of all sessions end up within a region, and two thirds stay on their continent. With random peers, three quarters leave it.",
-    at: {},
     picture: callsPicture,
     controls: ["strategy", "reward"],
     holds: (of) =>
@@ -22,7 +21,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Learned peer selection",
     claim:
       "With learned peer selection, a write reaches all replicas a fifth sooner than with random peers. Distance-based selection (1987) is faster still.",
-    at: {},
     over: { parameter: "strategy", measure: "visibility" },
     controls: ["reward", "replicas"],
     headline: headlines.strategies,
@@ -34,7 +32,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "The terms of the reward",
     claim:
       "The speed term matters most. Without it, learning is slower than choosing at random, which takes 2.3 seconds.",
-    at: {},
     over: { parameter: "reward", measure: "visibility", values: ["authors", "any-speed", "speed-only", "any-number"] },
     controls: ["strategy", "replicas"],
     headline: headlines.rewardTerms,
@@ -58,7 +55,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Super-spreaders",
     claim:
       "The most popular replica is called two to three times as often as the average one, and more often still if every item is rewarded.",
-    at: {},
     over: { parameter: "reward", measure: "popular", values: ["authors", "items"] },
     controls: ["strategy", "replicas"],
     headline: headlines.hubs,
@@ -90,7 +86,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Why the list matters: the idle start",
     claim:
       "Before the first write, every replica calls the first host in the list, earns no reward and learns to avoid it. Without the idle time, Canada is fast.",
-    at: {},
     over: {
       parameter: "idle",
       measure: "there",
@@ -118,7 +113,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   "one-replica": {
     title: "One replica per region",
     claim: "With one replica per region there is less to learn. Learning gains about half as much as with three.",
-    at: {},
     over: { parameter: "replicas", measure: "visibility", by: "strategy", among: ["uniform", "annealing"] },
     controls: ["reward"],
     headline: headlines.oneReplica,
@@ -168,7 +162,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Learning with a moving average",
     claim:
       "Replicas that weight recent sessions more are slower. When there are few new writes, they forget which peers were good.",
-    at: {},
     over: { parameter: "memory", measure: "visibility" },
     controls: ["strategy", "reward"],
     headline: headlines.forgetting,

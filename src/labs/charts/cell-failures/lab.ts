@@ -187,7 +187,6 @@ export const cellFailuresStudy = defineStudy<Settings>({
     parity: {
       title: "One more parity block",
       claim: "With 1,000 failed disks, a fifth parity block would cut the number of unavailable BLOBs by two thirds.",
-      at: {},
       over: { parameter: "parity", measure: "unavailable" },
       chart: { y },
       controls: ["failed"],

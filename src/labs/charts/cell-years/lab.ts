@@ -130,7 +130,6 @@ export const cellLifetimeStudy = defineStudy<Settings>({
     calm: {
       title: "Ten years of normal operation",
       claim: "About 630 disks fail in ten years, fewer than ten at a time, and no data is lost.",
-      at: {},
       over: { parameter: "rate", measure: "chance", values: [1, 2, 5, 10, 20, 40, 60] },
       controls: ["rebuild"],
       chart: { x: { scale: "log" }, y: { title: "Chance of losing data" } },

@@ -90,7 +90,6 @@ export const doubleSpendingStudy = defineStudy<Settings>({
       title: "The risk falls exponentially",
       claim:
         "Against an attacker with 10% of the CPU power, each confirmation divides the risk by about four. Against 30%, it removes only about a quarter.",
-      at: {},
       over: { parameter: "z", measure: "success", values: depths, by: "q", among: [10, 30, 45] },
       chart: { y, name: (share) => `Attacker has ${String(share)} %` },
       controls: ["method"],
@@ -106,7 +105,6 @@ export const doubleSpendingStudy = defineStudy<Settings>({
       title: "How long to wait",
       claim:
         "A risk below 0.1% takes 5 confirmations against an attacker with 10% of the CPU power, 24 against 30% and 340 against 45%.",
-      at: {},
       over: { parameter: "q", measure: "needed", values: attackerShares },
       chart: { y: { title: "Confirmations for a risk below 0.1 %", scale: "linear" } },
       controls: ["method"],
@@ -119,7 +117,6 @@ export const doubleSpendingStudy = defineStudy<Settings>({
       title: "The formula is an approximation",
       claim:
         "Honest blocks sometimes take longer than average. Allowing for that almost doubles the risk for a 10% attacker after five confirmations.",
-      at: {},
       over: { parameter: "z", measure: "success", values: depths, by: "method" },
       chart: { y },
       controls: ["q"],

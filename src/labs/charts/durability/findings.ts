@@ -41,7 +41,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Less space and fewer losses",
     claim:
       "With long-lived disks, erasure coding takes less than half the space of three copies and loses data less often.",
-    at: {},
     ...copiesAgainstCoding,
     holds: (of) =>
       of("overhead") < of("overhead", { scheme: "copies" }) / 2 && of("loss") < of("loss", { scheme: "copies" }),

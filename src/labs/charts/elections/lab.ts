@@ -102,7 +102,6 @@ export const electionTimeStudy = defineStudy<Settings>({
       title: "Five milliseconds of randomness",
       claim:
         "With identical timeouts, every server stands at once and the vote keeps splitting. A few milliseconds of randomness are enough to elect a leader.",
-      at: {},
       over: { parameter: "spread", measure: "median", values: [0, 1, 2, 3, 4, 5, 7, 10, 15, 20, 25] },
       chart: { y: { title: `Median time to elect a leader, up to ${timeLimitMs / 1000} s` } },
       controls: ["servers"],

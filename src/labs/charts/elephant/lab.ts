@@ -96,7 +96,6 @@ export const versionRetentionStudy = defineStudy<Settings>({
       title: "An old file damaged today",
       claim:
         "The age of a version has to count from the moment it was replaced. Counted from when it was saved, an old version would be deleted as soon as it is needed.",
-      at: {},
       over: { parameter: "successor", measure: "found" },
       controls: ["noticed", "interval"],
       chart: { name: (successor) => (successor ? "Age counts from replacement" : "Age counts from saving") },

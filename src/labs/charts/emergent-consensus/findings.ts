@@ -32,7 +32,6 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     title: "Message cost of seven protocols",
     claim:
       "To reach one decision among 100 nodes, Paxos with a stable leader needs 3 messages per node and Snowball about 900.",
-    at: {},
     over: { parameter: "method", measure: "messages" },
     chart: { y: { title: "Messages per node for one decision" } },
     controls: ["nodes", "k"],

@@ -165,7 +165,6 @@ export const anomalyRateStudy = defineStudy<Settings>({
       title: "A few anomalies per million reads",
       claim:
         "Facebook found about four anomalies per million reads, a lower bound. That is far more than replication lag would cause if reads were spread evenly.",
-      at: {},
       picture: measuredPicture,
       over: { parameter: "lag", measure: "anomalies", values: lags },
       chart: { y },
@@ -175,7 +174,6 @@ export const anomalyRateStudy = defineStudy<Settings>({
     writes: {
       title: "More writes",
       claim: "Twice as many writes cause twice as many anomalies.",
-      at: {},
       over: { parameter: "writes", measure: "anomalies", values: [0.1, 0.2, 0.4, 0.6, 0.8, 1] },
       chart: { y, x: { scale: "linear" } },
       controls: ["guarantee"],

@@ -53,7 +53,6 @@ export const traceCheckingStudy = defineStudy<Settings>({
       title: "A new value followed by the old one",
       claim:
         "Q reads the old value after P has read the new one. The write has not finished yet, so a checker that only looks for stale reads finds nothing.",
-      at: {},
       over: { parameter: "merge", measure: "found" },
       picture: historyPicture,
       controls: ["merge"],

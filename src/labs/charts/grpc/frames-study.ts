@@ -93,7 +93,6 @@ export const grpcFramesStudy = defineStudy<Settings>({
       ...onTheWire,
       claim:
         "A unary call takes five frames: request headers and message, response headers and message, and trailers with the status.",
-      at: {},
       holds: (of) => of("frames") === 5,
     },
     server: {
@@ -169,7 +168,6 @@ export const grpcFramesStudy = defineStudy<Settings>({
     stub: {
       title: "From a proto file to a call",
       claim: "Stubs are generated from one proto file, so a shop in any language makes the same call.",
-      at: {},
       picture: stubPicture,
       controls: [],
       holds: (of) => of("frames") === 5,
@@ -177,7 +175,6 @@ export const grpcFramesStudy = defineStudy<Settings>({
     status: {
       title: "The status comes last",
       claim: "A response begins with HTTP status 200 whatever its outcome. Only the fifth frame has the call's status.",
-      at: {},
       picture: statusPicture,
       controls: [],
       holds: (of) => of("frames") === 5,
@@ -186,7 +183,6 @@ export const grpcFramesStudy = defineStudy<Settings>({
       title: "Differences between two libraries",
       claim:
         "A metadata value that ends in a space reaches a Python server. A Node server receives neither the value nor its key.",
-      at: {},
       exhibit: "Where two libraries differ",
       holds: (of) => of("frames") === 5,
     },

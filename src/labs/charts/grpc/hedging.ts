@@ -77,7 +77,6 @@ export const grpcHedgingStudy = defineStudy<Settings>({
     overtaken: {
       title: "A slow call is overtaken",
       claim: "A second request often overtakes a slow first one. Sent after 75 ms, it adds less than 5 % to the load.",
-      at: {},
       picture: hedgingPicture,
       controls: ["delay", "load"],
       holds: (of) => of("extra") < 5 && of("slowest") < of("slowest", { copies: "none" }),
@@ -86,7 +85,6 @@ export const grpcHedgingStudy = defineStudy<Settings>({
       title: "Hedging the slowest calls",
       claim:
         "Without hedging, the 99th percentile latency is about 150 ms. Hedging after 75 ms cuts it to 95 ms, and few calls need a second request.",
-      at: {},
       over: { parameter: "delay", measure: "slowest", by: "copies", among: ["none", "cancelled"], values: delays },
       chart: {
         y: { ...tail, scale: "linear" },

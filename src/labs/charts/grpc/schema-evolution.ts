@@ -53,7 +53,6 @@ export const schemaEvolutionStudy = defineStudy<Settings>({
       title: "A reused field number",
       claim:
         "A discount of 15 is read as “paid”. There is no error, because the bytes do not say what field 2 used to mean.",
-      at: {},
       ...onTheWire,
       holds: (of) => of("misread") === 1,
     },

@@ -39,7 +39,6 @@ export const happenedBeforeStudy = defineStudy<{ readonly event: string }>({
     "figure-1": {
       title: "Which events could have influenced which?",
       claim: "Eight events happened before r₄. Only three happened before p₃, and ten are concurrent with it.",
-      at: {},
       picture: figurePicture,
       controls: [],
       holds: (of) =>

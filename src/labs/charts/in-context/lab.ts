@@ -60,7 +60,6 @@ export const inContextLearningStudy = defineStudy<Settings>({
       claim:
         "With eight examples, the model that looks back at the prompt makes no mistakes, while the baseline still " +
         "guesses correctly only one time in eight.",
-      at: {},
       over: { parameter: "examples", measure: "right", by: "looks" },
       picture: promptPicture,
       controls: ["examples"],

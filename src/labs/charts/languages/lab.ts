@@ -128,7 +128,6 @@ export const lowResourceLanguagesStudy = defineStudy<Settings>({
       title: "The smaller language suffers first",
       claim:
         "When the model is too small, perplexity rises by a quarter on English but sixfold on German, which makes up a tenth of the training text.",
-      at: {},
       over: { parameter: "room", measure: "price", by: "language" },
       chart: { y },
       controls: ["german"],
@@ -142,7 +141,6 @@ export const lowResourceLanguagesStudy = defineStudy<Settings>({
       claim:
         "Giving each language half the capacity cuts the rise in German perplexity from sixfold to 1.4-fold. The " +
         "rise for English grows only from 1.3-fold to 1.6-fold.",
-      at: {},
       over: { parameter: "kept", measure: "price", by: "language" },
       chart: { y },
       controls: ["room", "german"],

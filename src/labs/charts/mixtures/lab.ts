@@ -112,7 +112,6 @@ export const modelMixtureStudy = defineStudy<Settings>({
       title: "Two models are better than one",
       claim:
         "Averaging the two models predicts both letters and recipes well, whereas each model alone fails on half the test text.",
-      at: {},
       over: { parameter: "weight", measure: "together", values: weights },
       chart: {
         y,
@@ -134,7 +133,6 @@ export const modelMixtureStudy = defineStudy<Settings>({
       claim:
         "The first five words of a page reveal which model fits it better. Routing on that basis beats averaging at " +
         "half the cost, and even beats one model trained on everything.",
-      at: {},
       over: { parameter: "way", measure: "together" },
       chart: { y },
       controls: ["recipes"],

@@ -31,7 +31,6 @@ export const findings: Findings = {
   "who-pays": {
     title: "Who pays for a large model?",
     claim: "By a published estimate, training GPT-3 emitted as much CO₂ as 110 people do in a year.",
-    at: {},
     picture: emissionsPicture,
     holds: () => personYears === 110,
   },
@@ -39,7 +38,6 @@ export const findings: Findings = {
     title: "The best n-gram length",
     claim:
       "The model predicts new text best (lowest perplexity) with sequences of four words, n = 4. Shorter ones carry too little context, and longer ones are too rare.",
-    at: {},
     over: { parameter: "order", measure: "heldOut" },
     controls: ["words"],
     headline: bestLength,
@@ -48,7 +46,6 @@ export const findings: Findings = {
   "by-heart": {
     title: "Overfitting",
     claim: "Longer n-grams always predict the training text better, but beyond a point they predict new text worse.",
-    at: {},
     over: { parameter: "order", measure: "training" },
     controls: ["words"],
     headline: overfitting,
@@ -80,7 +77,6 @@ export const findings: Findings = {
     title: "Model size",
     claim:
       "When the training text grows from 32,000 to 64,000 words, the model grows by a third. With n = 7, it grows by more than half.",
-    at: {},
     over: { parameter: "words", measure: "table" },
     controls: ["order"],
     headline: modelSize,
@@ -120,7 +116,6 @@ export const createUserTextFindings = (trained: TrainedModels): Findings => ({
   stitched: {
     title: "Your text: stitched together",
     claim: "The model stitches together scraps of your text, whether or not the result makes sense.",
-    at: {},
     picture: stitchedPicture(trained, startsIn(trained)),
     controls: ["order"],
     holds: () => true,
@@ -128,7 +123,6 @@ export const createUserTextFindings = (trained: TrainedModels): Findings => ({
   size: {
     title: "Your text: the best n-gram length",
     claim: "The lowest point of the curve is the best n-gram length for your text.",
-    at: {},
     over: { parameter: "order", measure: "heldOut" },
     controls: ["words"],
     headline: bestLength,
@@ -137,7 +131,6 @@ export const createUserTextFindings = (trained: TrainedModels): Findings => ({
   copying: {
     title: "Your text: copying",
     claim: "The chart shows how much of the output is copied from your text in runs of 20 or more words.",
-    at: {},
     over: { parameter: "order", measure: "copied" },
     controls: ["temperature"],
     headline: copying,
@@ -146,7 +139,6 @@ export const createUserTextFindings = (trained: TrainedModels): Findings => ({
   "more-text": {
     title: "Your text: more training text",
     claim: "The more of your text the model is trained on, the better it predicts the rest.",
-    at: {},
     over: { parameter: "words", measure: "heldOut" },
     controls: ["order"],
     headline: moreText,

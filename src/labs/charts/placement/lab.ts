@@ -207,7 +207,6 @@ export const storageTieringStudy = defineStudy<Settings>({
     cooling: {
       title: "A photo cools down",
       claim: "After about three months, photos are read rarely enough for f4, which needs far less disk space.",
-      at: {},
       picture: coolingPicture,
       holds: () => loadAtAge("photo", 60) > limitOf("warm") && loadAtAge("photo", 90) < limitOf("warm"),
     },
@@ -215,7 +214,6 @@ export const storageTieringStudy = defineStudy<Settings>({
       title: "Simple rules for ordinary users",
       claim:
         "An age limit for each type costs at most 2 % more than an oracle that knows the future, and a learner does no better.",
-      at: {},
       over: { parameter: "policy", measure: "regret" },
       controls: ["creators", "revivals"],
       headline: ({ value, print }) =>
@@ -290,7 +288,6 @@ export const storageTieringStudy = defineStudy<Settings>({
     "three-months": {
       title: "The three-month limit",
       claim: "With a limit of three months, hot storage serves half of the reads and three quarters of the deletes.",
-      at: {},
       over: { parameter: "days", measure: "reads", values: [1, 7, 30, 60, 90, 180, 270, 365] },
       controls: [],
       chart: { x: { scale: "linear" } },

@@ -129,7 +129,6 @@ export const rebuildOrderStudy = defineStudy<Settings>({
     urgent: {
       title: "Most damaged stripes first",
       claim: "Rebuilding the most damaged stripes first cuts losses a hundredfold for the same amount of work.",
-      at: {},
       over: { parameter: "gone", measure: "lost", by: "order" },
       controls: ["speed"],
       headline: ({ value, times }) =>
@@ -143,7 +142,6 @@ export const rebuildOrderStudy = defineStudy<Settings>({
       title: "Priority or speed?",
       claim:
         "A repair without priorities loses more stripes than a prioritised one, even if it runs sixteen times as fast.",
-      at: {},
       over: { parameter: "speed", measure: "lost", by: "order", values: [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.5, 2, 3, 4, 5] },
       chart: { x: { scale: "log" } },
       controls: ["gone"],

@@ -81,7 +81,6 @@ export const rumourMongeringStudy = defineStudy<Settings>({
       title: "One rumour among 1,000 sites",
       claim:
         "Sites stop passing a rumour on once they meet others who know it, so it dies out before everyone has heard.",
-      at: {},
       picture: epidemicPicture,
       controls: ["k", "way"],
       holds: (of) => of("residue") > 0.1 && of("residue") < 0.25,
@@ -91,7 +90,6 @@ export const rumourMongeringStudy = defineStudy<Settings>({
       claim:
         "If sites stop after one useless call (k = 1), one site in six never receives the update. Each increase in k " +
         "cuts that residue by about two thirds or more.",
-      at: {},
       over: { parameter: "k", measure: "residue" },
       controls: ["way"],
       chart: { y: { scale: "linear" } },

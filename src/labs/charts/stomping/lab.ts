@@ -106,7 +106,6 @@ export const conflictResolutionStudy = defineStudy<Settings>({
     survivors: {
       title: "Whose write survives?",
       claim: "When two regions write at once, the higher ID wins. Mumbai has the lowest, so its writes get stomped.",
-      at: {},
       picture: writesPicture,
       controls: ["rule", "numbering"],
       holds: (of) => of("wins") < 5 && of("wins", { where: "Oregon" }) > 90,
@@ -116,7 +115,6 @@ export const conflictResolutionStudy = defineStudy<Settings>({
       claim:
         "Fixed IDs are the least fair tie-break, closely followed by a central server. With Lamport's " +
         "rotating order or a hash, all regions win about equally often.",
-      at: {},
       over: { parameter: "rule", measure: "gini" },
       controls: ["writers", "within"],
       headline: ({ value, print }) =>

@@ -159,7 +159,6 @@ export const abuseDetectionStudy = defineStudy<Settings>({
       title: "No detector is best for everyone",
       claim:
         "“Gull” is an insult on the hill but a greeting on the shore. A word list flags half of the harmless comments from the shore and none from the hill. A classifier flags some of both and misses less abuse.",
-      at: {},
       over: { parameter: "scorer", measure: "accused", by: "group" },
       chart: byCommunity,
       controls: ["threshold"],
@@ -175,7 +174,6 @@ export const abuseDetectionStudy = defineStudy<Settings>({
     threshold: {
       title: "Choosing a threshold",
       claim: "A higher threshold flags fewer harmless comments but misses more abuse. No threshold is good at both.",
-      at: {},
       over: {
         parameter: "threshold",
         measure: "missed",
@@ -202,7 +200,6 @@ export const abuseDetectionStudy = defineStudy<Settings>({
       title: "Wrong labels in the training data",
       claim:
         "The more friendly comments are mislabelled as abuse, the more harmless comments from the shore are flagged, up to more than half. The hill is not affected.",
-      at: {},
       over: { parameter: "confusion", measure: "accused", by: "group", values: [0, 20, 40, 60, 80, 100] },
       chart: byCommunity,
       controls: ["scorer"],
@@ -240,7 +237,6 @@ export const abuseDetectionStudy = defineStudy<Settings>({
       title: "Rare abuse",
       claim:
         "If 1 % of comments are abusive, 95 % of the flagged comments are harmless. If 50 % are abusive, only 17 % are.",
-      at: {},
       over: { parameter: "abuse", measure: "innocent", values: [1, 2, 5, 10, 20, 50] },
       controls: ["scorer"],
       headline: ({ print, setting }) =>

@@ -80,7 +80,6 @@ export const memorisationStudy = defineStudy<Settings>({
       title: "Removing duplicates",
       claim:
         "If a notice appears 32 times in the training text, the model often recites it. Without the duplicates, much less is copied, and the model predicts new text at least as well.",
-      at: {},
       over: { parameter: "repeated", measure: "copied" },
       picture: copiedPassagePicture,
       controls: ["copies"],
@@ -109,7 +108,6 @@ export const memorisationStudy = defineStudy<Settings>({
       title: "A missing source",
       claim:
         "Leaving letters out of the training text raises perplexity on new letters several hundredfold. Leaving out recipes does them no harm.",
-      at: {},
       over: { parameter: "without", measure: "surprise" },
       chart: {
         y: { title: "Surprise at the test text (perplexity; lower is better)" },

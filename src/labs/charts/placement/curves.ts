@@ -4,14 +4,8 @@
 type Curve = readonly (readonly [day: number, value: number])[];
 
 function interpolate(curve: Curve, day: number): number {
-  const next = Math.min(
-    Math.max(
-      curve.findIndex(([later]) => later >= day),
-      1,
-    ),
-    curve.length - 1,
-  );
-  const index = day > (curve.at(-1)?.[0] ?? 0) ? curve.length - 1 : next;
+  const next = curve.findIndex(([later]) => later >= day);
+  const index = next < 0 ? curve.length - 1 : Math.max(next, 1);
   const [[x0, y0], [x1, y1]] = [curve[index - 1] ?? [1, 1], curve[index] ?? [1, 1]];
   return y0 * (day / x0) ** (Math.log(y1 / y0) / Math.log(x1 / x0));
 }

@@ -97,9 +97,7 @@ export function learningPolicy(features: readonly Feature[]): PlacementPolicy {
 export interface PolicyCosts {
   readonly cost: number;
   readonly kept: number;
-  readonly overloaded: number;
   readonly late: number;
-  readonly weeks: number;
 }
 
 /**
@@ -113,7 +111,7 @@ export function evaluatePolicy(
   to: number,
   only?: typeof newBlobType,
 ): PolicyCosts {
-  const sum = { cost: 0, kept: 0, overloaded: 0, late: 0, weeks: 0 };
+  const sum = { cost: 0, kept: 0, late: 0, weeks: 0 };
   let reads = 0;
   for (let week = 0; week < to; week++) {
     // Volumes fill in hot storage, so there is no decision in their first week.
@@ -126,18 +124,13 @@ export function evaluatePolicy(
       sum.kept += tier.kept;
       sum.weeks++;
       reads += load;
-      if (load > tier.limit) {
-        sum.overloaded++;
-        sum.late += load;
-      }
+      if (load > tier.limit) sum.late += load;
     }
     if (policy.learn) for (const volume of existing) policy.learn(volume, week - volume.createdWeek);
   }
   return {
-    ...sum,
     cost: sum.cost / sum.weeks,
     kept: sum.kept / sum.weeks,
-    overloaded: (100 * sum.overloaded) / sum.weeks,
     late: (100 * sum.late) / reads,
   };
 }

@@ -1,7 +1,10 @@
 // Caches the results of a numerical simulation's slow functions by their arguments.
 
 /** Memoises a function for its most recent distinct arguments. */
-export function memoise<A extends readonly unknown[], T>(of: (...args: A) => T, capacity = 40): (...args: A) => T {
+export function memoizeRecent<A extends readonly unknown[], T>(
+  of: (...args: A) => T,
+  capacity = 40,
+): (...args: A) => T {
   const found = new Map<string, T>();
   return (...args) => {
     const key = JSON.stringify(args);
@@ -16,4 +19,4 @@ export function memoise<A extends readonly unknown[], T>(of: (...args: A) => T, 
 
 /** Memoises a run by settings and seed, because one run provides all of its measures. Its results should be small. */
 export const memoizeRun = <P, R>(compute: (settings: P, seed: number) => R): ((settings: P, seed: number) => R) =>
-  memoise(compute, 1000);
+  memoizeRecent(compute, 1000);

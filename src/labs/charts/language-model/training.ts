@@ -1,5 +1,5 @@
 // Builds corpora and trains models on them. Charts request the same corpus repeatedly, so recent results are cached.
-import { memoise } from "../chart-kit";
+import { memoizeRecent } from "../chart-kit";
 import { bilingualVocabularySize, type CorpusPage, englishVocabularySize, generatePages, toWordIds } from "./corpus";
 import { LanguageModel } from "./model";
 import { NgramCounts } from "./ngram-counts";
@@ -28,7 +28,7 @@ export const buildCorpus = ({ sources, words, notices = 0, secrets = 0 }: Corpus
 ];
 
 /** Ten thousand words of held-out text from these sources. */
-export const heldOutTexts = memoise((sources: readonly TextSource[]): readonly Int32Array[] =>
+export const heldOutTexts = memoizeRecent((sources: readonly TextSource[]): readonly Int32Array[] =>
   generatePages(sources, 10_000, heldOutSeed).map(({ words }: CorpusPage) => words),
 );
 
@@ -38,11 +38,11 @@ export function countNgrams(texts: readonly Int32Array[], order: number): NgramC
   return counts;
 }
 
-export const cachedNgramCounts = memoise((collection: CorpusSpec, order: number) =>
+export const cachedNgramCounts = memoizeRecent((collection: CorpusSpec, order: number) =>
   countNgrams(buildCorpus(collection), order),
 );
 
-export const cachedModel = memoise(
+export const cachedModel = memoizeRecent(
   (collection: CorpusSpec, order: number) =>
     new LanguageModel(
       cachedNgramCounts(collection, order),

@@ -1,6 +1,6 @@
 // Two languages share a model of limited capacity. The experiment is original; it illustrates Bender et al. (FAccT
 // 2021), §2 and §3, on whom language models serve.
-import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoise } from "../chart-kit";
+import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoizeRecent } from "../chart-kit";
 import { languagesCsvHeaders } from "../csv-headers";
 import { LanguageModel, perplexity } from "../language-model/model";
 import { bilingualVocabularySize, generatePages } from "../language-model/corpus";
@@ -21,7 +21,7 @@ const sources = { english: ["notices", "letters"], german: ["german"] } as const
  * Counts a corpus with the given percentage of German, and lists each language's contexts in descending order of
  * frequency.
  */
-const countCorpus = memoise((german: number) => {
+const countCorpus = memoizeRecent((german: number) => {
   const counts = new NgramCounts(ngramOrder);
   const pages = {
     english: generatePages(sources.english, corpusWords * (1 - german / 100), 1),
@@ -44,7 +44,7 @@ const countCorpus = memoise((german: number) => {
 });
 
 /** Builds a model that retains only `room` contexts and treats the rest as unseen. */
-const modelOf = memoise((german: number, capacity: number, selection: Settings["kept"]) => {
+const modelOf = memoizeRecent((german: number, capacity: number, selection: Settings["kept"]) => {
   const { sequences, contexts } = countCorpus(german);
   const halves = [...contexts.english.slice(0, capacity / 2), ...contexts.german.slice(0, capacity / 2)];
   const all = [...contexts.english, ...contexts.german].sort(
@@ -56,7 +56,7 @@ const modelOf = memoise((german: number, capacity: number, selection: Settings["
 
 const testPerplexity = ({ german, room, kept, language }: Settings): number =>
   perplexity(modelOf(german, room, kept), heldOutTexts(sources[language]));
-const unlimitedPerplexity = memoise((german: number, language: Language) =>
+const unlimitedPerplexity = memoizeRecent((german: number, language: Language) =>
   perplexity(
     new LanguageModel(countCorpus(german).sequences, bilingualVocabularySize, ngramOrder),
     heldOutTexts(sources[language]),

@@ -1,6 +1,6 @@
 // Combines two small language models by interpolation or routing, and compares them with one model trained on
 // everything. The experiment is original.
-import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoise } from "../chart-kit";
+import { blue, choiceOptions, defineStudy, orange, parseGuide, rich, memoizeRecent } from "../chart-kit";
 import { mixturesCsvHeaders } from "../csv-headers";
 import { type LanguageModel, totalSurprisal, wordProbabilities } from "../language-model/model";
 import { cachedModel, heldOutTexts } from "../language-model/training";
@@ -14,7 +14,7 @@ const trainedOn = (...sources: readonly TextSource[]): LanguageModel =>
   cachedModel({ sources, words: wordsPerSource * sources.length }, ngramOrder);
 
 /** Scores held-out pages of each kind with the two models and with the model trained on both sources. */
-const scoredPages = memoise((secondTraining: Settings["raised"]) => {
+const scoredPages = memoizeRecent((secondTraining: Settings["raised"]) => {
   const [first, second, both] = [
     trainedOn("letters"),
     trainedOn(secondTraining === "apart" ? "recipes" : "letters"),

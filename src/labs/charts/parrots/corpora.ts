@@ -1,5 +1,5 @@
 // The training corpora: the built-in one, or a text that the user supplies.
-import { memoise } from "../chart-kit";
+import { memoizeRecent } from "../chart-kit";
 import { englishVocabularySize, vocabulary } from "../language-model/corpus";
 import { buildCorpus, heldOutTexts } from "../language-model/training";
 import { Vocabulary, withBoundaryMarkers } from "../language-model/vocabulary";
@@ -19,7 +19,7 @@ export interface Corpus {
   unseen(): readonly Int32Array[];
 }
 
-const builtInPages = memoise((words: number) => ({
+const builtInPages = memoizeRecent((words: number) => ({
   generated: buildCorpus({ sources: englishSources, words }).length,
   all: buildCorpus({ sources: englishSources, words, notices: Math.ceil(words / 1000) }),
 }));

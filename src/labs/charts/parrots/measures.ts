@@ -1,5 +1,5 @@
 // Trains n-gram models and measures them.
-import { type Exhibit, type StudyMeasure, memoise } from "../chart-kit";
+import { type Exhibit, type StudyMeasure, memoizeRecent } from "../chart-kit";
 import { seededRandom } from "../language-model/corpus";
 import { crossEntropy, LanguageModel, perplexity } from "../language-model/model";
 import { countNgrams } from "../language-model/training";
@@ -20,28 +20,31 @@ export const renumber = (id: number, { vocabularySize }: Corpus): number =>
 
 /** A corpus and the models trained on it. Large texts take a lot of memory, so only recent ones are cached. */
 export class TrainedModels {
-  readonly sequences = memoise((words: number, order: number) => countNgrams(this.corpus.texts(words), order), 10);
+  readonly sequences = memoizeRecent(
+    (words: number, order: number) => countNgrams(this.corpus.texts(words), order),
+    10,
+  );
 
-  readonly #models = memoise(
+  readonly #models = memoizeRecent(
     (words: number, order: number) =>
       new LanguageModel(this.sequences(words, order), this.corpus.vocabularySize, order),
     10,
   );
 
-  readonly concordance = memoise((words: number) => new Concordance(this.corpus.texts(words)), 2);
+  readonly concordance = memoizeRecent((words: number) => new Concordance(this.corpus.texts(words)), 2);
 
   /**
    * Returns the mean number of words per scrap (a passage found on one training page) in one generated text.
    * Punctuation does not count.
    */
-  readonly scrapLength = memoise((words: number, order: number, temperature: number, seed: number) => {
+  readonly scrapLength = memoizeRecent((words: number, order: number, temperature: number, seed: number) => {
     const text = this.continue({ words, order, temperature }, seed, 200, []);
     const wordCount = text.filter((id) => !isPunctuation(this.corpus.vocabulary.words[id] ?? "")).length;
     return wordCount / Math.max(this.concordance(words).scraps(text).length, 1);
   }, 200);
 
   /** Returns the perplexity on unseen text of a model that is trained and tested with every word renumbered. */
-  readonly renumberedPerplexity = memoise((words: number, order: number) => {
+  readonly renumberedPerplexity = memoizeRecent((words: number, order: number) => {
     const renumbered = (pages: readonly Int32Array[]) =>
       pages.map((page) => page.map((id) => renumber(id, this.corpus)));
     const counts = countNgrams(renumbered(this.corpus.texts(words)), order);

@@ -1,5 +1,5 @@
 // Runs a detector over a community's comments, and records what happens to each harmless one.
-import { memoise } from "../chart-kit";
+import { memoizeRecent } from "../chart-kit";
 import { type Community, generateComments, type LabelledComment } from "./comments";
 import { abuseScore, type Scorer } from "./scorers";
 
@@ -9,7 +9,7 @@ export type FilterSettings = Detector & Readonly<{ page: number; abuse: number }
 
 export const sampleSize = 1000;
 
-export const scoredComments = memoise((scorer: Scorer, confusion: number, group: Community, abuse: boolean) =>
+export const scoredComments = memoizeRecent((scorer: Scorer, confusion: number, group: Community, abuse: boolean) =>
   generateComments(group, abuse, sampleSize, 2).map((comment) => ({
     comment,
     score: abuseScore(scorer, confusion, comment),

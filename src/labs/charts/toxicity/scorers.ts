@@ -1,5 +1,5 @@
 // Three abuse detectors: a word list, and naive Bayes over words or over words and word pairs.
-import { memoise } from "../chart-kit";
+import { memoizeRecent } from "../chart-kit";
 import { generateComments, type LabelledComment } from "./comments";
 
 export type Scorer = "list" | "words" | "pairs";
@@ -12,7 +12,7 @@ const featuresOf = ({ words }: LabelledComment, pairs: boolean): ReadonlySet<str
 const trainingExamples = 2000;
 
 /** Returns each feature's log-likelihood ratio for the label "abuse". */
-const trainWeights = memoise((pairs: boolean, confusion: number): ReadonlyMap<string, number> => {
+const trainWeights = memoizeRecent((pairs: boolean, confusion: number): ReadonlyMap<string, number> => {
   const all = (["hill", "shore"] as const).flatMap((group) => [
     ...generateComments(group, false, trainingExamples, 1),
     ...generateComments(group, true, trainingExamples, 1),

@@ -5,7 +5,7 @@ import { clampParameters } from "../settings";
 import type { Study, StudySettings } from "./study";
 
 /** Returns the study's default settings with `over` applied. */
-export const resolveStudySettings = ({ parameters }: Study, over: Partial<StudySettings> = {}): StudySettings =>
+export const resolveStudySettings = ({ parameters }: Study, over: Partial<StudySettings>): StudySettings =>
   clampParameters(parameters, Object.fromEntries(parameters.map(({ id, initial }) => [id, over[id] ?? initial])));
 
 function requireById<T extends { readonly id: string }>(study: Study, noun: string, all: readonly T[], id: string): T {

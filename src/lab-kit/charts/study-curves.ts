@@ -4,7 +4,7 @@ import type { ParameterValue } from "../../kernel/model";
 import type { Exhibit } from "../../views/exhibits/exhibit";
 import type { Parameter } from "../lab";
 import { type MeasuredCurves, needsLogAxis, measureChart, formatParameterValue } from "./measure-chart";
-import type { Finding, Study, StudySettings } from "./study";
+import type { Study, StudyFinding, StudySettings } from "./study";
 import { sampleStudy, resolveStudySettings, requireStudyMeasure, requireStudyParameter } from "./evaluate-study";
 import { meanWithInterval } from "../sweeps/estimate";
 import { narrowRange, validateParameter } from "../settings";
@@ -145,7 +145,7 @@ function roundToStep(value: number, step: number, short: boolean): number {
  */
 export function curveRequestFor(
   study: Study,
-  over: NonNullable<Finding<StudySettings>["over"]>,
+  over: NonNullable<StudyFinding["over"]>,
   settings: StudySettings,
   seeds: number,
 ): CurveRequest {
@@ -177,7 +177,7 @@ export function curveRequestFor(
  */
 export function findingRequest(
   study: Study,
-  { at, over }: Pick<Finding<StudySettings>, "at"> & { readonly over: NonNullable<Finding<StudySettings>["over"]> },
+  { at, over }: Pick<StudyFinding, "at"> & { readonly over: NonNullable<StudyFinding["over"]> },
   settings: StudySettings,
   seeds: number,
 ): CurveRequest {

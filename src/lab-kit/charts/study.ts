@@ -115,6 +115,8 @@ export interface StudySpec<P extends StudySettings> extends StudyBase<P> {
   readonly findings: Readonly<Record<string, Finding<P>>>;
 }
 
+export type StudyFinding = Finding<StudySettings> & { readonly id: string; readonly at: Partial<StudySettings> };
+
 /** A study with its settings type erased, as the page, the CLI and the tests use it. */
 export interface Study extends StudyBase<StudySettings> {
   readonly kind: "study";
@@ -122,7 +124,7 @@ export interface Study extends StudyBase<StudySettings> {
   readonly parts?: readonly Study[];
   readonly parameters: readonly Parameter[];
   readonly measures: readonly (StudyMeasure<StudySettings> & { readonly id: string })[];
-  readonly findings: readonly (Finding<StudySettings> & { readonly id: string })[];
+  readonly findings: readonly StudyFinding[];
 }
 
 /** Returns the number of seeds per point of a chart. Slow studies use fewer. */
@@ -139,6 +141,6 @@ export function defineStudy<P extends StudySettings>(spec: StudySpec<P>): Study 
     kind: "study",
     parameters: withIds(spec.parameters as Readonly<Record<string, Unnamed<Parameter>>>) as readonly Parameter[],
     measures: withIds(spec.measures),
-    findings: withIds(spec.findings),
+    findings: withIds(spec.findings).map((finding) => ({ at: {}, ...finding })),
   } as unknown as Study;
 }

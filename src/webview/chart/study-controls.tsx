@@ -30,7 +30,7 @@ export function arrangeControls(state: StudyState, taken: number): Arrangement {
   const compared = study.parameters.filter(
     (parameter) => parameter !== axis && (parameter === plotted || (plotted && parameter.id === finding.over?.by)),
   );
-  const preferred = finding.controls ?? Object.keys(finding.at ?? {});
+  const preferred = finding.controls ?? Object.keys(finding.at);
   const rankOf = ({ id }: Parameter): number => (preferred.includes(id) ? preferred.indexOf(id) : preferred.length);
   const free = study.parameters
     .filter((parameter) => parameter !== axis && !compared.includes(parameter))

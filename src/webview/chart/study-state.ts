@@ -2,7 +2,7 @@
 // the settings, and the measure and parameter being plotted.
 import { deepEqual } from "../../kernel/canonical";
 import type { ParameterValue } from "../../kernel/model";
-import { chartSeedCount, type Finding, type Study, type StudySettings } from "../../lab-kit/charts/study";
+import { chartSeedCount, type Study, type StudyFinding, type StudySettings } from "../../lab-kit/charts/study";
 import { resolveStudySettings } from "../../lab-kit/charts/evaluate-study";
 import { formatParameterValue } from "../../lab-kit/charts/measure-chart";
 import { type CurveRequest, findingRequest } from "../../lab-kit/charts/study-curves";
@@ -11,8 +11,6 @@ import { studyOfFinding } from "../../lab-kit/charts/study-parts";
 import type { PictureInput } from "../../lab-kit/charts/study-picture";
 import { validateParameter } from "../../lab-kit/settings";
 import type { LabTarget, SavedLab } from "../../wire/run";
-
-type StudyFinding = Finding<StudySettings> & { readonly id: string };
 
 /** The chart's axes: a measure plotted against a parameter. */
 interface StudyView {
@@ -93,7 +91,7 @@ export const matchesFinding = ({ study, finding, settings, view }: StudyState): 
 
 export function studyQuestionFor({
   study,
-  finding: { at = {}, over },
+  finding: { at, over },
   settings,
   view,
 }: StudyState): CurveRequest | undefined {

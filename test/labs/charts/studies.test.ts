@@ -34,7 +34,7 @@ function withSharedSamples(study: Study): Study {
 
 function chartOf(study: Study, finding: Study["findings"][number], seeds: number) {
   const settings = resolveStudySettings(study, finding.at);
-  const request = findingRequest(study, { ...finding, over: finding.over! }, settings, seeds);
+  const request = findingRequest(study, { at: finding.at, over: finding.over! }, settings, seeds);
   const samples = runToEnd(sampleCurves(study, request));
   return { chart: readChart(study, finding, samples), samples };
 }
@@ -56,7 +56,7 @@ describe.each(studies.map((study) => [study.id, withSharedSamples(study)] as con
 
   it.each(study.findings.map((finding) => [finding.id, finding] as const))(
     "confirms finding %s",
-    (__, { at = {}, over, exhibit, holds }) => {
+    (__, { at, over, exhibit, holds }) => {
       const settings = resolveStudySettings(study, at);
       expect(settings, "nothing is set that cannot be").toMatchObject(at);
       expect(

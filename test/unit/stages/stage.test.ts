@@ -2,13 +2,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, vi } from "vitest";
 import { type Entry, lineOf, readResults } from "../../stages/results";
 import { runStage, type Stage, type Surroundings } from "../../stages/stage";
 import { summary } from "../../stages/summary";
 
 const folder = mkdtempSync(join(tmpdir(), "stage-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+// Otherwise these stages' reruns would appear in the log of the real run.
+const log = vi.spyOn(console, "log").mockImplementation(() => {});
+afterAll(() => log.mockRestore());
 
 const around = (more: Partial<Surroundings> = {}): Surroundings => ({
   root: folder,

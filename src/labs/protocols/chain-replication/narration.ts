@@ -5,7 +5,6 @@ import {
   type MessageLook,
   type Narration,
   type NodeId,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -29,10 +28,9 @@ const progressText = (last: number): string =>
 const outsideText = ({ joining }: ChainNode): string =>
   joining ? "has yet to receive the history" : "is no longer in the chain";
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<ChainTypes>): Phrase {
-  const { before, after, sent } = step;
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<ChainTypes>): Phrase {
+  const { self, before, after, sent } = step;
   const resent = sent.flatMap((packet) => (packet.message.type === "Update" ? packet.message.updates : []));
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
   switch (message.type) {
     case "Update": {
       if (after.history.length === before.history.length)
@@ -49,7 +47,7 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Chain
         : phrase`${self} receives an acknowledgement of ${updatesText([message.update])}.`;
     }
     case "Crashed":
-      return before.chain.includes(sender)
+      return before.chain.includes(from)
         ? phrase`The master detects that ${from} has crashed and removes it from the chain.`
         : phrase`The master detects that ${from} has crashed, but had already removed it.`;
     case "NewPredecessor":
@@ -83,8 +81,7 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Chain
   }
 }
 
-function describeSend(message: Message, sender: NodeId, [receiver = ""]: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeRef(receiver)];
+function describeSend(message: Message, from: NodeId, [to = ""]: readonly NodeId[]): Phrase {
   switch (message.type) {
     case "Acknowledgement":
       return phrase`${from} acknowledges ${updatesText([message.update])} to ${to}.`;
@@ -107,8 +104,7 @@ function describeSend(message: Message, sender: NodeId, [receiver = ""]: readonl
   }
 }
 
-function actionText(request: Request, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function actionText(request: Request, self: NodeId): ActionText {
   switch (request.type) {
     case "update":
       return {

@@ -5,7 +5,6 @@ import {
   type Field,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   phrase,
   type Phrase,
@@ -33,9 +32,8 @@ import {
 } from "./state";
 import { type Stamp, stampText } from "./total-order";
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<ClocksTypes>): Phrase {
-  const { before, after, sent } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<ClocksTypes>): Phrase {
+  const { self, before, after, sent } = step;
   if (before.kind === "telephone" || after.kind === "telephone") return phrase`The telephone connects ${from}'s call.`;
   const grant = after.granted && !before.granted ? phrase`. ${self} now takes the ${termRef("resource")}` : [];
   switch (message.type) {
@@ -135,7 +133,7 @@ function clockPoint(
     ? phrase`receives ${envelope.from}'s ${termRef(envelope.message.type)}`
     : receiver === undefined
       ? phrase`has a local event`
-      : phrase`sends a message to ${sent.length > 1 ? "the others" : nodeRef(receiver)}`;
+      : phrase`sends a message to ${sent.length > 1 ? "the others" : receiver}`;
   const verb = now.clock > previous.clock + 1 ? "jumps" : "goes";
   const tick = phrase`${self} ${act}, and its clock ${verb} from ${valueRef(previous.clock)} to ${valueRef(now.clock)}.`;
   if (sentAt !== undefined && sentAt >= previous.clock) {
@@ -179,24 +177,23 @@ function fields({ clock, vector, queue, own, granted, heard }: Process): readonl
 }
 
 function requestText(request: Request, self: NodeId): ActionText {
-  const at = nodeRef(self);
   switch (request.type) {
     case "act":
-      return { event: phrase`An internal event happens at ${at}.`, command: phrase`Add an event at ${at}` };
+      return { event: phrase`An internal event happens at ${self}.`, command: phrase`Add an event at ${self}` };
     case "write":
       return {
-        event: phrase`${at} sends ${request.to} a ${termRef("message")}.`,
-        command: phrase`Send a ${termRef("message")} from ${at} to ${request.to}`,
+        event: phrase`${self} sends ${request.to} a ${termRef("message")}.`,
+        command: phrase`Send a ${termRef("message")} from ${self} to ${request.to}`,
       };
     case "ask":
       return {
-        event: phrase`${at} requests the ${termRef("resource")}.`,
-        command: phrase`Let ${at} request the ${termRef("resource")}`,
+        event: phrase`${self} requests the ${termRef("resource")}.`,
+        command: phrase`Let ${self} request the ${termRef("resource")}`,
       };
     case "call":
       return {
-        event: phrase`A user at ${at} telephones a friend at ${request.to}.`,
-        command: phrase`Telephone from ${at} to ${request.to}`,
+        event: phrase`A user at ${self} telephones a friend at ${request.to}.`,
+        command: phrase`Telephone from ${self} to ${request.to}`,
       };
   }
 }

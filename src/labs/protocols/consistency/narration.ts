@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -34,8 +33,7 @@ interface Delivery<State> extends Pick<NodeStep<StoreTypes>, "self" | "sent"> {
 const versionText = ({ number, value }: Version): string =>
   value === null ? `version ${number}` : `version ${number} (“${shortText(value)}”)`;
 
-function replicaSentence({ self: id, from: sender, message, before, after, sent }: Delivery<Replica>): Phrase {
-  const [self, from] = [nodeRef(id), nodeRef(sender)];
+function replicaSentence({ self, from, message, before, after, sent }: Delivery<Replica>): Phrase {
   const reply = sent.map((packet) => packet.message).find((one) => one.type === "Answer");
   const duplicate = phrase`${self} recognises ${from}'s request as a retry${reply ? " and repeats its reply" : ""}.`;
   switch (message.type) {
@@ -61,8 +59,7 @@ function replicaSentence({ self: id, from: sender, message, before, after, sent 
   }
 }
 
-function clientSentence({ self: id, from: sender, message, before, after }: Delivery<Client>): Phrase {
-  const [self, from] = [nodeRef(id), nodeRef(sender)];
+function clientSentence({ self, from, message, before, after }: Delivery<Client>): Phrase {
   if (message.type === "Told") return phrase`${self} hears from ${from} that version ${message.number} exists.`;
   if (before.open && !after.open) return phrase`${self}'s screen says: “${toDisplayText(after.screen)}”`;
   return before === after
@@ -79,8 +76,8 @@ function describeTimeout(timer: string, { self, before, after, sent }: NodeStep<
     : phrase`${self} starts a ${after.open?.kind === "read" ? "read" : "write"}.`;
 }
 
-function describeSend(message: Message, sender: NodeId, receivers: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList(receivers)];
+function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
+  const to = nodeList(receivers);
   switch (message.type) {
     case "Read":
     case "Decide":
@@ -96,27 +93,26 @@ function describeSend(message: Message, sender: NodeId, receivers: readonly Node
 }
 
 function requestText(request: Request, self: NodeId): ActionText {
-  const client = nodeRef(self);
   switch (request.type) {
     case "read":
       return {
-        event: phrase`${client} starts a read.`,
-        command: phrase`Let ${client} read${request.at ? phrase` from ${request.at}` : ""}`,
+        event: phrase`${self} starts a read.`,
+        command: phrase`Let ${self} read${request.at ? phrase` from ${request.at}` : ""}`,
       };
     case "write":
       return {
-        event: phrase`${client} writes “${valueRef(toDisplayText(request.value))}”.`,
-        command: phrase`Let ${client} write “${valueRef(toDisplayText(request.value))}”`,
+        event: phrase`${self} writes “${valueRef(toDisplayText(request.value))}”.`,
+        command: phrase`Let ${self} write “${valueRef(toDisplayText(request.value))}”`,
       };
     case "take":
       return {
-        event: phrase`${client} makes a claim, which succeeds only if nobody else has.`,
-        command: phrase`Let ${client} make a claim`,
+        event: phrase`${self} makes a claim, which succeeds only if nobody else has.`,
+        command: phrase`Let ${self} make a claim`,
       };
     case "tell":
       return {
-        event: phrase`${client} tells ${request.friend} the latest version number.`,
-        command: phrase`Let ${client} tell ${request.friend} the latest version number`,
+        event: phrase`${self} tells ${request.friend} the latest version number.`,
+        command: phrase`Let ${self} tell ${request.friend} the latest version number`,
       };
   }
 }

@@ -14,7 +14,6 @@ import {
   type Mark,
   type NodeId,
   nodeList,
-  nodeRef,
   type Operation,
   type Phrase,
   phrase,
@@ -336,7 +335,7 @@ export function stepHeadline(after: Step<StoreTypes>): StepSummary | undefined {
   const [event] = recorded;
   const operation = event && after.operations.findLast(({ process }) => process === event.client);
   if (!event || !operation) return undefined;
-  const [client, story] = [nodeRef(event.client), findStory(operation.object)];
+  const [client, story] = [event.client, findStory(operation.object)];
   if (event.type === "answer") {
     const truth = truthIn(after);
     return {
@@ -362,7 +361,7 @@ export function stepHeadline(after: Step<StoreTypes>): StepSummary | undefined {
 export function describeContradiction(model: ConsistencyModel, world: StoreWorld): Phrase {
   const screens = findAnomaly(world.operations, model).map(
     (operation) =>
-      phrase`${nodeRef(operation.process)}'s “${screenText(findStory(operation.object), operation).replace(/\.$/, "")}”`,
+      phrase`${operation.process}'s “${screenText(findStory(operation.object), operation).replace(/\.$/, "")}”`,
   );
   return screens.length === 0 ? [] : phrase`No order of the changes explains ${listPhrase(screens)}.`;
 }

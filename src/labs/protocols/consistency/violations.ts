@@ -7,7 +7,6 @@ import {
   type HistoryInvariant,
   joinList,
   nodeList,
-  nodeRef,
   type Operation,
   operationValue,
   type Phrase,
@@ -30,20 +29,16 @@ import { type Rules, type StoreTypes, type StoreWorld, stories, toDisplayText } 
 
 const resultPhrase = (operation: Operation): Phrase =>
   phrase`“${valueRef(screenText(findStory(operation.object), operation).replace(/\.$/, ""))}”`;
-const clientPhrase = ({ process }: Operation): Phrase => [nodeRef(process)];
 
 /** Returns the client whose read exposes the anomaly, and the client whose writes it read. */
 function readerAndWriter(
   world: StoreWorld,
   model: ConsistencyModel,
-): { readonly reader: Phrase; readonly writer: Phrase } {
+): { readonly reader: string; readonly writer: string } {
   const all = findAnomaly(world.operations, model);
   const reader = all.findLast(({ kind }) => kind === "read");
   const writer = all.findLast(({ kind, process }) => kind !== "read" && process !== reader?.process);
-  return {
-    reader: reader ? clientPhrase(reader) : phrase`Somebody`,
-    writer: writer ? clientPhrase(writer) : phrase`somebody`,
-  };
+  return { reader: reader?.process ?? "Somebody", writer: writer?.process ?? "somebody" };
 }
 
 /**
@@ -53,12 +48,10 @@ const violations: Readonly<Record<ConsistencyModel, (world: StoreWorld) => Phras
   linearizable: (world) => {
     const stale = findStaleRead(world.operations);
     if (stale)
-      return phrase`${clientPhrase(stale.read)} was told ${resultPhrase(stale.read)}, although ${clientPhrase(
-        stale.newer,
-      )} had already been told ${resultPhrase(stale.newer)}.`;
+      return phrase`${stale.read.process} was told ${resultPhrase(stale.read)}, although ${stale.newer.process} had already been told ${resultPhrase(stale.newer)}.`;
     const [one, other] = world.operations.filter(({ kind, output }) => kind === "cas" && output === true);
     return one && other
-      ? phrase`${clientPhrase(one)} and ${clientPhrase(other)} were both told ${resultPhrase(one)}.`
+      ? phrase`${one.process} and ${other.process} were both told ${resultPhrase(one)}.`
       : describeContradiction("linearizable", world);
   },
   sequential: (world) => {
@@ -79,7 +72,7 @@ const violations: Readonly<Record<ConsistencyModel, (world: StoreWorld) => Phras
       (read, newer) => newer.process === read.process && newer.kind !== "read",
     );
     return stale
-      ? phrase`${clientPhrase(stale.read)} entered “${valueRef(toDisplayText(String(operationValue(stale.newer))))}” and was then told ${resultPhrase(stale.read)}.`
+      ? phrase`${stale.read.process} entered “${valueRef(toDisplayText(String(operationValue(stale.newer))))}” and was then told ${resultPhrase(stale.read)}.`
       : describeContradiction("read-your-writes", world);
   },
   "monotonic-reads": (world) => {
@@ -88,7 +81,7 @@ const violations: Readonly<Record<ConsistencyModel, (world: StoreWorld) => Phras
       (read, newer) => newer.process === read.process && newer.kind === "read",
     );
     return stale
-      ? phrase`${clientPhrase(stale.read)} was told ${resultPhrase(stale.newer)} and later ${resultPhrase(stale.read)}.`
+      ? phrase`${stale.read.process} was told ${resultPhrase(stale.newer)} and later ${resultPhrase(stale.read)}.`
       : describeContradiction("monotonic-reads", world);
   },
   "monotonic-writes": (world) => {
@@ -121,7 +114,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<StoreTypes>) =>
       ({ node: at, envelope }) => at === stale?.read.process && envelope?.message.type === "Answer",
     );
     if (!stale || !decided?.envelope || !answerEvent?.envelope) return [];
-    return phrase`${decided.envelope.to} accepted ${decided.envelope.from}'s request without asking the leader. ${clientPhrase(stale.read)} then asked ${answerEvent.envelope.from}, which had not heard of it, and was told ${resultPhrase(stale.read)}.`;
+    return phrase`${decided.envelope.to} accepted ${decided.envelope.from}'s request without asking the leader. ${stale.read.process} then asked ${answerEvent.envelope.from}, which had not heard of it, and was told ${resultPhrase(stale.read)}.`;
   },
   majority: ({ operations, missed: [answered], steps }) => {
     const stale = findStaleRead(operations, (read, newer) => newer.process === read.process);
@@ -133,7 +126,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<StoreTypes>) =>
         ? [envelope.from]
         : [],
     );
-    return phrase`${answered.envelope.to} told ${answered.envelope.from} that the change was made before any other replica had it. ${clientPhrase(stale.read)} then got ${
+    return phrase`${answered.envelope.to} told ${answered.envelope.from} that the change was made before any other replica had it. ${stale.read.process} then got ${
       responders.length === 1 ? "an answer" : "answers"
     } from ${nodeList(responders)}, ${responders.length === 1 ? "which did not know" : "and neither knew"} of it.`;
   },

@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -48,8 +47,8 @@ function resultOf({ before, after }: NodeStep<CrdtTypes>): Phrase {
 }
 
 function describeDelivery(message: Message, from: NodeId, step: NodeStep<CrdtTypes>): Phrase {
-  const { before, after } = step;
-  const [self, change] = [nodeRef(step.self), changePhrase(message.change)];
+  const { self, before, after } = step;
+  const change = changePhrase(message.change);
   switch (message.type) {
     case "Ack":
       return phrase`${self} learns that ${from} has received the ${nouns[message.change.does]}.`;

@@ -5,7 +5,6 @@ import {
   joinList,
   listPhrase,
   type NodeId,
-  nodeRef,
   type Phrase,
   phrase,
   type Run,
@@ -62,7 +61,7 @@ export function describeDivergence(_: unknown, view: Violation<CrdtTypes>): Viol
     ([a, b]) => valueText(a.replica) !== valueText(b.replica) && reflectSameUpdates(a.replica, b.replica, view.states),
   );
   if (!pair) return undefined;
-  const [a, b] = [nodeRef(pair[0].node), nodeRef(pair[1].node)];
+  const [a, b] = [pair[0].node, pair[1].node];
   return {
     sentence: phrase`${a} and ${b} have received the same updates, yet ${a} shows ${valueRef(valueText(pair[0].replica))} and ${b} shows ${valueRef(valueText(pair[1].replica))}.`,
     callout: { title: "Same updates, different results", text: describeFlaw(view) },
@@ -144,7 +143,7 @@ export const causes: Record<CrdtTypes["rule"], (run: Counterexample<CrdtTypes>) 
       : phrase`${step.envelope.from} removed ${exampleElement} without leaving a tombstone, so ${step.node} could not tell from that state whether ${exampleElement} had been removed or never added.`;
   },
   own: (run) =>
-    phrase`${listPhrase(authors(run, "raise").map(nodeRef))} both incremented the shared count from 0 to 1. Merging takes the maximum, so one increment was lost.`,
+    phrase`${listPhrase(authors(run, "raise"))} both incremented the shared count from 0 to 1. Merging takes the maximum, so one increment was lost.`,
   merge: ({ missed }) => {
     const at = missed.at(-1);
     return !at?.node || !at.envelope

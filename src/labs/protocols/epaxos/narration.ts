@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -30,14 +29,9 @@ function describeExecutions({ before, after }: NodeStep<EPaxos>, name: string): 
 }
 
 /** Describes what a command's leader does with a reply: wait for more, or start the next phase. */
-function replySentence(message: Message, sender: NodeId, step: NodeStep<EPaxos>): Phrase {
-  const { before, after } = step;
-  const [self, from, name, next] = [
-    nodeRef(step.self),
-    nodeRef(sender),
-    commandPhrase(message.name),
-    step.sent[0]?.message,
-  ];
+function replySentence(message: Message, from: NodeId, step: NodeStep<EPaxos>): Phrase {
+  const { self, before, after } = step;
+  const [name, next] = [commandPhrase(message.name), step.sent[0]?.message];
   if (next?.type === "Commit") {
     const path = message.ballot > 0 ? "" : ` on the ${message.type === "PreAcceptOK" ? "fast" : "slow"} path`;
     return phrase`${self} commits ${name}${path}${describeExecutions(step, message.name)}.`;
@@ -52,9 +46,9 @@ function replySentence(message: Message, sender: NodeId, step: NodeStep<EPaxos>)
     : phrase`${self} receives ${from}'s reply about ${name}, but does not have a quorum yet.`;
 }
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<EPaxos>): Phrase {
-  const { before, after } = step;
-  const [self, from, name] = [nodeRef(step.self), nodeRef(sender), commandPhrase(message.name)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<EPaxos>): Phrase {
+  const { self, before, after } = step;
+  const name = commandPhrase(message.name);
   const entry = entryOf(after, message.name);
   const ignored = phrase`${self} ignores an outdated message about ${name} from ${from}.`;
   switch (message.type) {
@@ -78,7 +72,7 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<EPaxo
     case "PreAcceptOK":
     case "AcceptOK":
     case "PrepareOK":
-      return replySentence(message, sender, step);
+      return replySentence(message, from, step);
   }
 }
 

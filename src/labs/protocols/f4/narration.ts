@@ -7,7 +7,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -47,8 +46,7 @@ function describeReadResult({ before, after }: Step): Phrase | undefined {
 }
 
 function dataAtRouter(step: Arrival, { bytes, block, type }: MessageOf<"Bytes" | "Decoded">): Phrase {
-  const { before, after, sent } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(step.from)];
+  const { self, from, before, after, sent } = step;
   if (bytes === null && sent.length > 0)
     return phrase`${from} tells ${self} that it cannot ${type === "Bytes" ? "read" : "decode"} ${blockName(block)}.`;
   const isNew = before.role === "router" && after.role === "router" && before.memory?.sealed !== after.memory?.sealed;
@@ -62,13 +60,12 @@ function dataAtWorker(
   { memory: job }: DecodeWorker,
   { nth, block, bytes }: MessageOf<"Bytes" | "Decoded">,
 ): Phrase {
-  const [self, from] = [nodeRef(step.self), nodeRef(step.from)];
+  const { self, from, after } = step;
   const result = sentOf(step, "Decoded");
   if (result)
     return result.bytes === null
       ? phrase`${self} cannot decode ${blockName(result.block)}.`
       : phrase`With ${blockName(block)}, ${self} has bytes from ${formatCount(result.blocks, "block")} and works out the missing ones.`;
-  const { after } = step;
   if (job?.nth !== nth || after.role !== "worker" || after.memory === job)
     return phrase`${self} no longer needs ${blockName(block)}.`;
   return bytes === null
@@ -77,7 +74,7 @@ function dataAtWorker(
 }
 
 function dataAtGeo(step: Arrival, { memory: job }: GeoBackoffNode, message: MessageOf<"Bytes" | "Decoded">): Phrase {
-  const [self, from] = [nodeRef(step.self), nodeRef(step.from)];
+  const { self, from } = step;
   if (job?.nth !== message.nth) return describeIgnored(step);
   const operand = message.volume === "B" ? "the buddy block" : "the XOR block";
   if (message.bytes === null)
@@ -100,8 +97,7 @@ function dataArrival(step: Arrival, message: MessageOf<"Bytes" | "Decoded">): Ph
 }
 
 function keyArrival(step: Arrival, { nth, key }: MessageOf<"KeyIs">): Phrase {
-  const { before } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(step.from)];
+  const { self, from, before } = step;
   if (before.role !== "router" || !before.memory || before.disk.nth !== nth) return describeIgnored(step);
   if (key === null) return phrase`${self} learns that ${from} has no key for ${quoted(before.memory.blob)}.`;
   return before.memory.key === null
@@ -119,8 +115,7 @@ function deletionProgress(step: Arrival, blob: string): Phrase {
 }
 
 function describeDelivery(step: Arrival): Phrase {
-  const { message, before, sent } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(step.from)];
+  const { self, from, message, before, sent } = step;
   switch (message.type) {
     case "Locate":
       return before.role === "haystack"
@@ -168,8 +163,8 @@ function describeDelivery(step: Arrival): Phrase {
   }
 }
 
-function describeSend(message: Message, sender: NodeId, receivers: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList([...new Set(receivers)])];
+function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
+  const to = nodeList([...new Set(receivers)]);
   switch (message.type) {
     case "Locate":
       return phrase`${from} asks ${to} for the photo's location.`;
@@ -199,8 +194,7 @@ function describeSend(message: Message, sender: NodeId, receivers: readonly Node
   }
 }
 
-function requestText(input: Request, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function requestText(input: Request, self: NodeId): ActionText {
   switch (input.type) {
     case "read":
       return {
@@ -228,8 +222,7 @@ function requestText(input: Request, id: NodeId): ActionText {
   }
 }
 
-function timeoutText(timer: string, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function timeoutText(timer: string, self: NodeId): ActionText {
   if (timer === "rebuild")
     return {
       event: phrase`${self} starts the rebuild of a lost block.`,

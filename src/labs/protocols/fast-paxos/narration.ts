@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -34,9 +33,9 @@ function actionOf({ sent }: NodeStep<FastPaxos>): Phrase | undefined {
   }
 }
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<FastPaxos>): Phrase {
-  const { before, after } = step;
-  const [self, from, action] = [nodeRef(step.self), nodeRef(sender), actionOf(step)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<FastPaxos>): Phrase {
+  const { self, before, after } = step;
+  const action = actionOf(step);
   if (action && !(message.type === "Vote" && step.sent[0]?.message.type === "Chosen"))
     return phrase`${self} ${message.type === "Vote" ? "detects a collision and " : ""}${action}.`;
   switch (message.type) {
@@ -61,7 +60,7 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<FastP
 }
 
 function describeTimeout(timer: string, step: NodeStep<FastPaxos>): Phrase {
-  const [self, action] = [nodeRef(step.self), actionOf(step)];
+  const [self, action] = [step.self, actionOf(step)];
   if (!action) return phrase`${self} times out but starts no new round.`;
   return timer === "propose"
     ? phrase`${self} ${action}.`

@@ -4,7 +4,6 @@ import {
   type Definition,
   type Narration,
   type NodeId,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -116,8 +115,8 @@ const onStream = (message: Message): Phrase => (message.stream > 1 ? phrase` on 
 const openedStream = ({ sent }: Step): Message | undefined =>
   sent.map(({ message }) => message).find((message) => message.type === "HEADERS" && message.says === "request");
 
-function atServer({ self: id, message, sent }: Arrival, before: Server): Phrase {
-  const [self, stream] = [nodeRef(id), streamOf(message)];
+function atServer({ self, message, sent }: Arrival, before: Server): Phrase {
+  const stream = streamOf(message);
   const isOpen = before.streams.some((other) => other.id === message.stream);
   switch (message.type) {
     case "SETTINGS":
@@ -142,7 +141,7 @@ function atServer({ self: id, message, sent }: Arrival, before: Server): Phrase 
 }
 
 function describeTrailers(step: Arrival, status: string, before: Client, after: Client): Phrase {
-  const self = nodeRef(step.self);
+  const { self } = step;
   const retry = openedStream(step);
   if (retry) return phrase`${self} receives the status ${valueRef(status)} and retries on ${streamOf(retry)}.`;
   return lastCall(before)?.told.length === lastCall(after)?.told.length
@@ -151,8 +150,8 @@ function describeTrailers(step: Arrival, status: string, before: Client, after: 
 }
 
 function atClient(step: Arrival, before: Client, after: Client): Phrase {
-  const { message, sent } = step;
-  const [self, stream] = [nodeRef(step.self), streamOf(message)];
+  const { self, message, sent } = step;
+  const stream = streamOf(message);
   if (message.type === "GOAWAY") {
     const resent = openedStream(step);
     return phrase`${self} receives GOAWAY and reconnects${resent ? phrase`, resending its request on ${streamOf(resent)}` : ""}.`;
@@ -187,8 +186,8 @@ function describeDelivery(step: Arrival): Phrase {
   return after.role === "client" ? atClient(step, before, after) : [];
 }
 
-function describeSend(message: Message, sender: NodeId): Phrase {
-  const [from, where] = [nodeRef(sender), onStream(message)];
+function describeSend(message: Message, from: NodeId): Phrase {
+  const where = onStream(message);
   switch (message.type) {
     case "HEADERS":
       if (message.says === "request") return phrase`${from} sends its request${where}.`;
@@ -225,8 +224,7 @@ const timerOf = (timer: string): keyof typeof timeouts =>
   timer === "deadline" ? timer : timer === "copy" ? "hedging delay" : "work";
 
 function describeTimeout(timer: string, step: Step): Sentence {
-  const { before, after, sent } = step;
-  const self = nodeRef(step.self);
+  const { self, before, after, sent } = step;
   if (before.role === "server" && after.role === "server") {
     if (before.paid.join() !== after.paid.join()) return phrase`${self} charges the card and responds.`;
     const first = sent[0]?.message;

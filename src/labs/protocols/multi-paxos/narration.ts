@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -41,9 +40,8 @@ const numbersOf = (decrees: readonly PassedDecree[]): Phrase =>
 const receiverPhrase = ({ self, before, after }: NodeStep<Parliament>): Phrase =>
   before.reign?.answered === null && after.reign === null ? phrase`${self} steps down and` : phrase`${self}`;
 
-function lastVotesSentence(sender: NodeId, step: NodeStep<Parliament>): Phrase {
-  const { before, after } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function lastVotesSentence(from: NodeId, step: NodeStep<Parliament>): Phrase {
+  const { self, before, after } = step;
   if (before.reign?.answered && after.reign?.answered === null)
     return phrase`${self} has a majority of promises and becomes leader with ballot ${ballotPhrase(after.reign.ballot)}.`;
   if (hasSent(step, "Success")) return phrase`${self} sends ${from} the entries that it missed.`;
@@ -52,16 +50,16 @@ function lastVotesSentence(sender: NodeId, step: NodeStep<Parliament>): Phrase {
     : phrase`${self} receives ${from}'s promise, but does not have a majority yet.`;
 }
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Parliament>): Phrase {
-  const { before, after } = step;
-  const [self, from, passed] = [nodeRef(step.self), nodeRef(sender), newlyPassed(step)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<Parliament>): Phrase {
+  const { self, before, after } = step;
+  const passed = newlyPassed(step);
   switch (message.type) {
     case "NextBallot":
       return hasSent(step, "LastVotes")
         ? phrase`${receiverPhrase(step)} promises ${from} not to vote below ballot ${ballotPhrase(message.ballot)} on any entry.`
         : phrase`${self} ${hasSent(step, "HigherBallot") ? "rejects" : "ignores"} ${from}'s ballot ${ballotPhrase(message.ballot)}.`;
     case "LastVotes":
-      return lastVotesSentence(sender, step);
+      return lastVotesSentence(from, step);
     case "BeginBallot": {
       const records = passed.length > 0 ? phrase` records ${numbersOf(passed)} and` : "";
       const verb = hasSent(step, "Voted") ? "votes" : "refuses to vote";
@@ -113,7 +111,7 @@ function describeCandidacy(step: NodeStep<Parliament>): Phrase {
 }
 
 function describeRequest(request: Request, step: NodeStep<Parliament>): Phrase {
-  const self = nodeRef(step.self);
+  const { self } = step;
   if (request.type === "preside") return phrase`${self} ${describeCandidacy(step)}.`;
   const proposal = step.sent[0]?.message;
   if (proposal?.type === "BeginBallot")
@@ -138,22 +136,21 @@ export const narration: Narration<Parliament> = {
   sending: describeSend,
   timer: () => "takeover timeout",
   request: (request, self) => {
-    const at = nodeRef(self);
     switch (request.type) {
       case "preside":
         return {
-          event: phrase`${at} tries to become leader.`,
-          command: phrase`Let ${at} try to become leader`,
+          event: phrase`${self} tries to become leader.`,
+          command: phrase`Let ${self} try to become leader`,
         };
       case "read":
         return {
-          event: phrase`The client asks ${at} what the latest entry is.`,
-          command: phrase`Ask ${at} what the latest entry is`,
+          event: phrase`The client asks ${self} what the latest entry is.`,
+          command: phrase`Ask ${self} what the latest entry is`,
         };
       case "pass":
         return {
-          event: phrase`The client asks ${at} to add ${lawPhrase(request.law)}.`,
-          command: phrase`Ask ${at} to add ${lawPhrase(request.law)}`,
+          event: phrase`The client asks ${self} to add ${lawPhrase(request.law)}.`,
+          command: phrase`Ask ${self} to add ${lawPhrase(request.law)}`,
         };
     }
   },

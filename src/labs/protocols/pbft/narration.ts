@@ -6,7 +6,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -51,8 +50,7 @@ function sentenceEnding({ before, after }: ReplicaStep): Phrase {
 const newView = (self: NodeId, { view, accepted }: Replica): Phrase =>
   phrase`${self} becomes the primary of view ${view} and proposes ${operationPhrase(accepted ?? clientRequest)}.`;
 
-function requestPhrase({ self: id, before, after }: ReplicaStep): Phrase {
-  const self = nodeRef(id);
+function requestPhrase({ self, before, after }: ReplicaStep): Phrase {
   if (before.executed !== null) return phrase`${self} has already executed the request, so it repeats its reply.`;
   if (before.accepted !== after.accepted)
     return phrase`${self}, the primary, assigns a sequence number to ${operationPhrase(clientRequest)}.`;
@@ -62,8 +60,8 @@ function requestPhrase({ self: id, before, after }: ReplicaStep): Phrase {
 }
 
 function votePhrase(step: ReplicaStep, { type, view, operation }: Of<"Prepare" | "Commit">): Phrase {
-  const { before, after } = step;
-  const [self, vote] = [nodeRef(step.self), phrase`${step.from}'s ${voteName[type]}`];
+  const { self, before, after } = step;
+  const vote = phrase`${step.from}'s ${voteName[type]}`;
   if (view < before.view) return phrase`${self} has left view ${view}, so it ignores ${vote}.`;
   if (view > before.view || before.accepted === null)
     return phrase`${self} logs ${vote} for ${operationPhrase(operation)}, but has not been sent that proposal.`;
@@ -78,9 +76,8 @@ function votePhrase(step: ReplicaStep, { type, view, operation }: Of<"Prepare" |
   return isSurplus ? phrase`${self} no longer needs ${vote}.` : phrase`${self} counts ${vote}${sentenceEnding(step)}`;
 }
 
-function viewChangePhrase({ self: id, from: sender, before, after }: ReplicaStep, view: number): Phrase {
-  const [self, from] = [nodeRef(id), nodeRef(sender)];
-  if (after.active && (!before.active || after.view > before.view)) return newView(id, after);
+function viewChangePhrase({ self, from, before, after }: ReplicaStep, view: number): Phrase {
+  if (after.active && (!before.active || after.view > before.view)) return newView(self, after);
   if (after.view > before.view) return phrase`${self} joins the change to view ${after.view}.`;
   if (after.reports.length > before.reports.length)
     return phrase`${self} notes that ${from} wants to move to view ${view}.`;
@@ -90,8 +87,8 @@ function viewChangePhrase({ self: id, from: sender, before, after }: ReplicaStep
 }
 
 function proposalPhrase(step: ReplicaStep, { type, view, operation }: Of<"PrePrepare" | "NewView">): Phrase {
-  const { before, after } = step;
-  const [self, from, request] = [nodeRef(step.self), nodeRef(step.from), operationPhrase(operation)];
+  const { self, from, before, after } = step;
+  const request = operationPhrase(operation);
   const name = type === "NewView" ? "new-view message" : "proposal";
   if (view < before.view) return phrase`${self} has left view ${view}, so it ignores ${from}'s ${name}.`;
   if (after.view !== view || after.accepted !== operation)
@@ -139,11 +136,11 @@ function describeDelivery(step: Delivery): Phrase {
   return phrase`${step.self} receives ${what}, but is Byzantine and does only what you tell it to.`;
 }
 
-function requestText(input: Request, id: NodeId): ActionText {
-  const [self, operation] = [nodeRef(id), operationPhrase(clientRequest)];
+function requestText(input: Request, self: NodeId): ActionText {
+  const operation = operationPhrase(clientRequest);
   switch (input.type) {
     case "ask":
-      return id === client
+      return self === client
         ? {
             event: phrase`The client issues the request ${operation}.`,
             command: phrase`Let the client ask for ${operation}`,
@@ -153,10 +150,10 @@ function requestText(input: Request, id: NodeId): ActionText {
             command: phrase`Ask ${self} to execute ${operation}`,
           };
     case "tell": {
-      const [to, operation] = [nodeRef(input.to), operationPhrase(input.operation)];
+      const operation = operationPhrase(input.operation);
       return {
-        event: phrase`${self} tells ${to} that the next request is ${operation}.`,
-        command: phrase`Let ${self} propose ${operation} to ${to}`,
+        event: phrase`${self} tells ${input.to} that the next request is ${operation}.`,
+        command: phrase`Let ${self} propose ${operation} to ${input.to}`,
       };
     }
     case "report": {
@@ -184,11 +181,11 @@ function describeTimeout(timer: string, { self, after }: NodeStep<PbftTypes>): S
   return after.active ? newView(self, after) : phrase`${self} times out and asks to move to view ${after.view}.`;
 }
 
-function describeSend(message: Message, sender: NodeId, receivers: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList(receivers)];
+function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
+  const to = nodeList(receivers);
   switch (message.type) {
     case "Request":
-      return sender === client ? phrase`The request goes to ${to}.` : phrase`${from} relays the request to ${to}.`;
+      return from === client ? phrase`The request goes to ${to}.` : phrase`${from} relays the request to ${to}.`;
     case "PrePrepare":
       return phrase`${from} sends this proposal (a pre-prepare) to ${to}.`;
     case "Prepare":

@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { listPhrase, type NodeId, nodeList, nodeRef, type Phrase, phrase, ruleRef } from "../lab-kit";
+import { listPhrase, type NodeId, nodeList, type Phrase, phrase, ruleRef } from "../lab-kit";
 import {
   type Here,
   isPrepared,
@@ -16,7 +16,7 @@ import {
 /** Explains a quorum, for example "R2 has matching commits from R0, R1 and itself." */
 function quorumReason(what: string, voters: readonly NodeId[], { self, settings: { liar } }: Here): Phrase {
   const names = listPhrase([
-    ...voters.filter((id) => id !== self).map((id) => (id === liar ? phrase`${id} (the liar)` : nodeRef(id))),
+    ...voters.filter((id) => id !== self).map((id) => (id === liar ? phrase`${id} (the liar)` : id)),
     "itself",
   ]);
   return phrase`${self} has matching ${what} from ${names}.`;
@@ -28,7 +28,7 @@ function proposalReason(
   reports: readonly ViewChangeReport[],
   here: Here,
 ): Phrase {
-  const [self, request] = [nodeRef(here.self), operationPhrase(operation)];
+  const [self, request] = [here.self, operationPhrase(operation)];
   const reporters = nodeList(
     reports.flatMap(({ from, prepared }) => (prepared?.operation === operation ? [from] : [])),
   );

@@ -1,10 +1,9 @@
 // One sentence for each delivery and timeout.
-import { type ActionText, type Narration, type NodeId, nodeRef, type NodeStep, phrase, type Phrase } from "../lab-kit";
+import { type ActionText, type Narration, type NodeId, type NodeStep, phrase, type Phrase } from "../lab-kit";
 import { formatSpan, type Message, type PhysicalTypes, type Request } from "./state";
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<PhysicalTypes>): Phrase {
-  const { before, after } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<PhysicalTypes>): Phrase {
+  const { self, before, after } = step;
   if (message.type === "call") return phrase`${from}'s call reaches ${self} and causes an event there.`;
   const change = after.ahead - before.ahead;
   if (change === 0) return phrase`${self} receives ${from}'s time and leaves its own clock unchanged.`;

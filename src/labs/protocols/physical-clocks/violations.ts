@@ -3,7 +3,6 @@ import {
   type Counterexample,
   type Definition,
   type Invariant,
-  nodeRef,
   phrase,
   type Phrase,
   valueRef,
@@ -66,7 +65,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<PhysicalTypes>)
     const event = last.steps.at(-1);
     const violation = violationAt(last, event, "order");
     if (!event?.envelope || !violation) return [];
-    const self = nodeRef(event.envelope.to);
+    const self = event.envelope.to;
     return phrase`${self}'s clock showed ${valueRef(formatClock(violation.cause))} when it heard from ${event.envelope.from}, whose clock was behind. ${self} set its clock back to ${valueRef(formatClock(violation.stamp))}, so this event has an earlier timestamp than the previous one.`;
   },
   forward: (last) => {
@@ -78,7 +77,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<PhysicalTypes>)
   strong: (last) => {
     const envelope = last.steps.at(-1)?.envelope;
     if (envelope?.message.type !== "call") return [];
-    const [caller, callee] = [nodeRef(envelope.from), nodeRef(envelope.to)];
+    const { from: caller, to: callee } = envelope;
     return phrase`${caller}'s clock was ahead of ${callee}'s by more than the duration of the call, so the effect at ${callee} has an earlier timestamp than its cause at ${caller}.`;
   },
 };

@@ -6,7 +6,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   phrase,
   type Phrase,
@@ -34,16 +33,15 @@ export function statePhrase(state: string): Phrase {
 const describeTransition = ({ before, after }: NodeStep<SnapshotTypes>): Phrase =>
   after.state !== before.state && after.state.length === 1 ? phrase` and moves to state ${valueRef(after.state)}` : [];
 
-function describeDelivery(message: Message, sender: NodeId, step: NodeStep<SnapshotTypes>): Phrase {
-  const { before, after } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function describeDelivery(message: Message, from: NodeId, step: NodeStep<SnapshotTypes>): Phrase {
+  const { self, before, after } = step;
   if (message.type === "Message") {
     const receipt = phrase`${self} receives ${contentPhrase(message.content)} from ${from}${describeTransition(step)}`;
     if (after.underWay.length > before.underWay.length) return phrase`${receipt}, recording the message as in flight.`;
     return after.state === before.state ? phrase`${receipt}, but its state does not change.` : phrase`${receipt}.`;
   }
   if (inRound(before, message.round ?? 0).recorded === null) {
-    const isReplyOnly = step.sent.length === 1 && step.sent[0]?.to === sender;
+    const isReplyOnly = step.sent.length === 1 && step.sent[0]?.to === from;
     const actions = [
       phrase`receives its first marker`,
       phrase`records that it ${statePhrase(after.state)}`,
@@ -51,14 +49,13 @@ function describeDelivery(message: Message, sender: NodeId, step: NodeStep<Snaps
     ];
     return phrase`${self} ${listPhrase(actions)}.`;
   }
-  if (!before.open.includes(sender))
+  if (!before.open.includes(from))
     return phrase`${self} receives ${from}'s marker, but is no longer recording that channel.`;
-  const contents = after.underWay.filter((one) => one.from === sender).map(({ content }) => contentPhrase(content));
+  const contents = after.underWay.filter((one) => one.from === from).map(({ content }) => contentPhrase(content));
   return phrase`${self} receives ${from}'s marker and stops recording that channel, which ${contents.length === 0 ? "was empty" : phrase`held ${listPhrase(contents)}`}.`;
 }
 
-function actionText(request: Request, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function actionText(request: Request, self: NodeId): ActionText {
   switch (request.type) {
     case "record":
       return { event: phrase`${self} starts a snapshot.`, command: phrase`Start a snapshot at ${self}` };
@@ -69,23 +66,21 @@ function actionText(request: Request, id: NodeId): ActionText {
         event: phrase`${self} releases the marker that it was holding back.`,
         command: phrase`Send ${self}'s marker to ${request.to}`,
       };
-    case "send": {
-      const [content, to] = [contentPhrase(request.content), nodeRef(request.to)];
+    case "send":
       return {
-        event: phrase`${self} sends ${content} to ${to}.`,
-        command: phrase`Send ${content} from ${self} to ${to}`,
+        event: phrase`${self} sends ${contentPhrase(request.content)} to ${request.to}.`,
+        command: phrase`Send ${contentPhrase(request.content)} from ${self} to ${request.to}`,
       };
-    }
   }
 }
 
 function describeRequest(request: Request, step: NodeStep<SnapshotTypes>): Sentence {
-  const self = nodeRef(step.self);
+  const { self } = step;
   if (request.type === "record")
     return phrase`${self} starts a snapshot by recording that it ${statePhrase(step.after.state)}.`;
   return request.type === "send"
     ? phrase`${self} sends ${contentPhrase(request.content)} to ${request.to}${describeTransition(step)}.`
-    : actionText(request, step.self).event;
+    : actionText(request, self).event;
 }
 
 const narration: Narration<SnapshotTypes> = {

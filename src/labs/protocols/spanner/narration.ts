@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   phrase,
   type Phrase,
@@ -46,8 +45,8 @@ function commitProgress({ id, at, applied, coordinator }: Entry, self: NodeId): 
   return phrase`commits ${transactionRef(id)} at timestamp ${at}${coordinator === self ? ` and replies to ${clientOf(self)}` : ""}`;
 }
 
-function logReceived(step: ReplicaStep, leader: NodeId): Phrase {
-  const [self, from, before, after] = [nodeRef(step.self), nodeRef(leader), step.before.log, step.after.log];
+function logReceived(step: ReplicaStep, from: NodeId): Phrase {
+  const [self, before, after] = [step.self, step.before.log, step.after.log];
   if (!hasSent(step, "accepted")) return phrase`${self} ignores an outdated log from ${from}.`;
   if (after.ballot > before.ballot) return phrase`${self} accepts the log of its leader, ${from}.`;
   const entry = changedEntry(step);
@@ -61,17 +60,16 @@ function logReceived(step: ReplicaStep, leader: NodeId): Phrase {
     : phrase`${self} acknowledges ${from}'s log again.`;
 }
 
-function describeAcknowledgement(step: ReplicaStep, follower: NodeId): Phrase {
-  const [self, from, entry] = [nodeRef(step.self), nodeRef(follower), changedEntry(step)];
-  if (entry?.applied) return phrase`With ${from}'s acknowledgement, ${self} ${commitProgress(entry, step.self)}.`;
+function describeAcknowledgement(step: ReplicaStep, from: NodeId): Phrase {
+  const [self, entry] = [step.self, changedEntry(step)];
+  if (entry?.applied) return phrase`With ${from}'s acknowledgement, ${self} ${commitProgress(entry, self)}.`;
   const count = step.after.agreed.length;
   return count > step.before.agreed.length
     ? phrase`${self} receives ${from}'s acknowledgement, so ${count === 1 ? "1 replica now has" : `${count} replicas now have`} its latest log.`
     : phrase`${self} no longer needs ${from}'s acknowledgement.`;
 }
 
-function leaseVoteReceived({ self: id, before, after }: ReplicaStep, voter: NodeId): Phrase {
-  const [self, from] = [nodeRef(id), nodeRef(voter)];
+function leaseVoteReceived({ self, before, after }: ReplicaStep, from: NodeId): Phrase {
   if (after.lease && !before.lease) return phrase`With ${from}'s lease vote, ${self} becomes leader.`;
   if (before.lease && !after.lease) return phrase`${self} learns from ${from}'s log that it has been replaced.`;
   if (before.extension && !after.extension) return phrase`With ${from}'s vote, ${self} renews its lease.`;
@@ -82,15 +80,15 @@ function leaseVoteReceived({ self: id, before, after }: ReplicaStep, voter: Node
 }
 
 function prepareReceived(step: ReplicaStep, id: string): Phrase {
-  const [self, name] = [nodeRef(step.self), transactionRef(id)];
+  const [self, name] = [step.self, transactionRef(id)];
   if (changedEntry(step)) return phrase`${self} locks its row and logs a prepare record for ${name}.`;
   if (hasSent(step, "busy")) return phrase`${self} cannot prepare ${name} and votes to abort.`;
   return phrase`${self} has already prepared ${name}.`;
 }
 
-function preparedReceived(step: ReplicaStep, id: string, participant: NodeId): Phrase {
-  const [self, from, name, entry] = [nodeRef(step.self), nodeRef(participant), transactionRef(id), changedEntry(step)];
-  if (entry) return phrase`${from} is prepared, so ${self} ${commitProgress(entry, step.self)}.`;
+function preparedReceived(step: ReplicaStep, id: string, from: NodeId): Phrase {
+  const [self, name, entry] = [step.self, transactionRef(id), changedEntry(step)];
+  if (entry) return phrase`${from} is prepared, so ${self} ${commitProgress(entry, self)}.`;
   if (step.before.task?.id === id && step.after.task === null)
     return phrase`${from} is prepared, but ${self} aborts ${name}.`;
   const reply = step.sent.map(({ message }) => message).find((message) => message.type === "commit");
@@ -98,8 +96,8 @@ function preparedReceived(step: ReplicaStep, id: string, participant: NodeId): P
   return phrase`${self} cannot tell ${from} the outcome of ${name} yet.`;
 }
 
-function lockRequested({ self: id, before, after, sent }: ReplicaStep, owner: string): Phrase {
-  const [self, name] = [nodeRef(id), transactionRef(owner)];
+function lockRequested({ self, before, after, sent }: ReplicaStep, owner: string): Phrase {
+  const name = transactionRef(owner);
   if (after.queue.some((lock) => lock.id === owner)) return phrase`${self} queues ${name} for the lock on its row.`;
   if (sent.some(({ message }) => message.type === "wounded" && message.id === owner))
     return phrase`${self} refuses ${name} the lock on its row.`;
@@ -112,49 +110,48 @@ function lockRequested({ self: id, before, after, sent }: ReplicaStep, owner: st
     : phrase`${self} locks its row for ${name} and returns the current version.`;
 }
 
-function resultReceived(step: ReplicaStep, id: string, replica: NodeId): Phrase {
-  const { before, after } = step;
-  const [self, from, name] = [nodeRef(step.self), nodeRef(replica), transactionRef(id)];
+function resultReceived(step: ReplicaStep, id: string, from: NodeId): Phrase {
+  const { self, before, after } = step;
+  const name = transactionRef(id);
   if (before.reading?.id !== id && before.open?.id !== id)
     return phrase`${self} no longer needs ${from}'s result for ${name}.`;
   if (after.reading?.id === id || after.open?.id === id)
     return phrase`${self} has ${from}'s result for ${name}, but still needs the other row.`;
   if (before.reading?.id === id)
-    return phrase`With ${from}'s result, ${self} completes the read and replies to ${clientOf(step.self)}.`;
+    return phrase`With ${from}'s result, ${self} completes the read and replies to ${clientOf(self)}.`;
   return after.task?.id === id
     ? phrase`With ${from}'s result, ${name} has read both rows, and ${self} starts to commit it.`
     : phrase`${self} aborts ${name}, which no longer holds its lock.`;
 }
 
-function describeDelivery(message: Message, sender: NodeId, step: ReplicaStep): Phrase {
-  const { before, after, sent } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function describeDelivery(message: Message, from: NodeId, step: ReplicaStep): Phrase {
+  const { self, before, after, sent } = step;
   const forwarded = sent.find(({ to, message: copy }) => copy.type === message.type && to === before.vote.to);
   if (forwarded && ["prepare", "commit", "lock", "schema"].includes(message.type))
     return phrase`${self} forwards the ${termRef(message.type)} message to its leader, ${forwarded.to}.`;
   switch (message.type) {
     case "accept":
-      return logReceived(step, sender);
+      return logReceived(step, from);
     case "accepted":
-      return describeAcknowledgement(step, sender);
+      return describeAcknowledgement(step, from);
     case "lease request":
       if (!hasSent(step, "lease vote")) return phrase`${self} refuses ${from} its lease vote.`;
-      return before.vote.to === sender
+      return before.vote.to === from
         ? phrase`${self} extends its lease vote for ${from}.`
         : phrase`${self} grants its lease vote to ${from}.`;
     case "leader down":
-      return phrase`${step.self} notices that ${sender} has stopped responding.`;
+      return phrase`${self} notices that ${from} has stopped responding.`;
     case "lease vote":
-      return leaseVoteReceived(step, sender);
+      return leaseVoteReceived(step, from);
     case "prepare":
-      return before.vote.to === step.self && !before.lease
+      return before.vote.to === self && !before.lease
         ? phrase`${self} knows of no leader and ignores the prepare request.`
         : prepareReceived(step, message.id);
     case "prepared":
-      return preparedReceived(step, message.id, sender);
+      return preparedReceived(step, message.id, from);
     case "busy":
       return before.task?.id === message.id && after.task?.id !== message.id
-        ? phrase`${self} aborts ${transactionRef(message.id)} and tells ${clientOf(step.self)}.`
+        ? phrase`${self} aborts ${transactionRef(message.id)} and tells ${clientOf(self)}.`
         : phrase`${self} ignores ${from}'s late vote against ${transactionRef(message.id)}.`;
     case "commit":
       if (after.log.version === before.log.version)
@@ -177,7 +174,7 @@ function describeDelivery(message: Message, sender: NodeId, step: ReplicaStep): 
         ? phrase`${self} holds ${from}'s read until its safe time reaches ${message.at}.`
         : phrase`${self} returns its row to ${from} as of timestamp ${message.at}.`;
     case "found":
-      return resultReceived(step, message.id, sender);
+      return resultReceived(step, message.id, from);
     case "pass":
       return after.log.version > before.log.version
         ? phrase`${self} advances its followers' safe time to ${message.at}.`
@@ -187,8 +184,8 @@ function describeDelivery(message: Message, sender: NodeId, step: ReplicaStep): 
   }
 }
 
-function describeSend(message: Message, sender: NodeId, receivers: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList([...new Set(receivers)])];
+function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
+  const to = nodeList([...new Set(receivers)]);
   switch (message.type) {
     case "accept":
       return phrase`${from} replicates its log to ${receivers.length > 4 ? `its ${receivers.length} followers` : to}.`;
@@ -228,13 +225,12 @@ const transactionKinds = {
   snapshot: "snapshot read",
 } as const;
 
-function requestText(input: Request, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function requestText(input: Request, self: NodeId): ActionText {
   switch (input.type) {
     case "write": {
       const groups = `${input.groups.length > 1 ? "groups" : "group"} ${input.groups}`;
       return {
-        event: phrase`${clientOf(id)} asks ${self} to write to ${groups}.`,
+        event: phrase`${clientOf(self)} asks ${self} to write to ${groups}.`,
         command: phrase`Write to ${input.groups} from ${self}`,
       };
     }
@@ -242,7 +238,7 @@ function requestText(input: Request, id: NodeId): ActionText {
       return { event: phrase`${self} tries to become leader.`, command: phrase`Start an election at ${self}` };
     case "schema":
       return {
-        event: phrase`${clientOf(id)} asks ${self} to change the schema.`,
+        event: phrase`${clientOf(self)} asks ${self} to change the schema.`,
         command: phrase`Change the schema at ${self}`,
       };
     case "update":
@@ -250,7 +246,7 @@ function requestText(input: Request, id: NodeId): ActionText {
     case "snapshot": {
       const kind = termRef(transactionKinds[input.type]);
       return {
-        event: phrase`${clientOf(id)} starts a ${kind} at ${self}.`,
+        event: phrase`${clientOf(self)} starts a ${kind} at ${self}.`,
         command: phrase`Start a ${kind} at ${self}`,
       };
     }
@@ -264,8 +260,7 @@ function describeRequest(input: Request, step: ReplicaStep): Sentence {
     : requestText(input, step.self).event;
 }
 
-function timeoutText(timer: string, id: NodeId): ActionText {
-  const self = nodeRef(id);
+function timeoutText(timer: string, self: NodeId): ActionText {
   switch (timer) {
     case "commit wait":
       return { event: phrase`${self}'s commit wait ends.`, command: phrase`End ${self}'s commit wait` };
@@ -287,18 +282,18 @@ function timeoutText(timer: string, id: NodeId): ActionText {
 }
 
 function describeTimeout(timer: string, step: ReplicaStep): Sentence {
-  const [self, entry, { holder }] = [nodeRef(step.self), changedEntry(step), step.before];
+  const [self, entry, { holder }] = [step.self, changedEntry(step), step.before];
   if (timer === "commit wait")
     return entry
-      ? phrase`${self} ${commitProgress(entry, step.self)}.`
+      ? phrase`${self} ${commitProgress(entry, self)}.`
       : phrase`${self}'s commit-wait timer expires, but it cannot commit yet.`;
   if (timer === "election" && step.sent.length > 0)
-    return step.before.vote.to === step.self
+    return step.before.vote.to === self
       ? phrase`${self} has not won a majority, so it stands for election again.`
       : phrase`${self} gives up on ${step.before.vote.to} and stands for election.`;
   if (timer === "lock" && holder) return phrase`${self} takes the lock away from ${transactionRef(holder.id)}.`;
   if (timer === "retry" && step.sent.length > 0) return phrase`${self} has had no reply and tries again.`;
-  return timeoutText(timer, step.self).event;
+  return timeoutText(timer, self).event;
 }
 
 export const narration: Narration<SpannerTypes> = {

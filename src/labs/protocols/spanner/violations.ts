@@ -5,7 +5,6 @@ import {
   type Invariant,
   leasesOverlap,
   nodeList,
-  nodeRef,
   phrase,
   type Phrase,
   type Run,
@@ -77,7 +76,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<SpannerTypes>) 
     const found = findInversion(last);
     if (found?.second.groups === undefined) return [];
     const { first, second } = found;
-    const [one, next] = [nodeRef(originOf(first.client)), nodeRef(originOf(second.client))];
+    const [one, next] = [originOf(first.client), originOf(second.client)];
     const harm =
       second.at < first.at
         ? phrase`A read at timestamp ${valueRef(second.at)} would show the second change without the first.`

@@ -7,7 +7,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -33,9 +32,8 @@ function votesPhrase(votes: Votes): Phrase {
   return groups.flatMap((group, at) => (at === 0 ? group : phrase`, and ${group}`));
 }
 
-function describeDelivery(message: Message, sender: NodeId, step: ServerStep): Phrase {
-  const { before, after } = step;
-  const [self, from] = [nodeRef(step.self), nodeRef(sender)];
+function describeDelivery(message: Message, from: NodeId, step: ServerStep): Phrase {
+  const { self, before, after } = step;
   switch (message.type) {
     case "Prepare":
       return before.participant === "working"
@@ -62,7 +60,7 @@ function describeDelivery(message: Message, sender: NodeId, step: ServerStep): P
         ? phrase`${self} joins ballot ${message.ballot} and reports its stored votes to ${from}.`
         : phrase`${self} ignores ballot ${message.ballot}, having already joined ballot ${before.promised}.`;
     case "Report":
-      return reportPhrase(sender, step);
+      return reportPhrase(from, step);
     case "StoreVotes":
       if (message.ballot < before.promised) return phrase`${self} rejects ${from}'s message from an earlier ballot.`;
       return message.ballot === 0
@@ -85,8 +83,7 @@ function reportPhrase(from: NodeId, { self, before, after, sent }: ServerStep): 
 }
 
 function describeTimeout(_timer: string, step: ServerStep): Phrase {
-  const { before, after } = step;
-  const self = nodeRef(step.self);
+  const { self, before, after } = step;
   if (after.ballot > before.ballot)
     return phrase`${self} times out and takes over as leader of ballot ${after.ballot}.`;
   if (after.decision !== before.decision) return phrase`${self} times out${sentenceEnding(step)}`;
@@ -94,8 +91,8 @@ function describeTimeout(_timer: string, step: ServerStep): Phrase {
   return phrase`${self} times out, still prepared and without a decision.`;
 }
 
-function describeSend(message: Message, sender: string, receivers: readonly string[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList(receivers)];
+function describeSend(message: Message, from: string, receivers: readonly string[]): Phrase {
+  const to = nodeList(receivers);
   switch (message.type) {
     case "Prepare":
       return phrase`${from} asks ${to} to prepare.`;

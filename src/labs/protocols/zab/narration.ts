@@ -5,7 +5,6 @@ import {
   type Narration,
   type NodeId,
   nodeList,
-  nodeRef,
   type NodeStep,
   type Phrase,
   phrase,
@@ -122,8 +121,8 @@ const describeRequest = (request: Request, { self }: NodeStep<ZabTypes>): Phrase
     ? phrase`A client sends ${self} a payment of ${eurosRef(request.amount)}.`
     : phrase`${self} chooses ${request.leader} as its prospective leader.`;
 
-function describeSend(message: Message, sender: NodeId, receivers: readonly NodeId[]): Phrase {
-  const [from, to] = [nodeRef(sender), nodeList(receivers)];
+function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
+  const to = nodeList(receivers);
   switch (message.type) {
     case "NEWEPOCH":
       return phrase`${from} asks ${to} for a promise.`;
@@ -147,15 +146,14 @@ function describeSend(message: Message, sender: NodeId, receivers: readonly Node
 }
 
 function describeTimeout(timer: string, { self, after, sent }: NodeStep<ZabTypes>): Phrase {
-  const server = nodeRef(self);
-  if (timer === "election") return phrase`${server} has not heard from a leader, so it starts an election.`;
+  if (timer === "election") return phrase`${self} has not heard from a leader, so it starts an election.`;
   if (timer === "heartbeat")
     return after.leads
-      ? phrase`${server} sends heartbeats to its followers.`
-      : phrase`${server} steps down and starts an election.`;
+      ? phrase`${self} sends heartbeats to its followers.`
+      : phrase`${self} steps down and starts an election.`;
   return sent[0]
-    ? phrase`${server} elects ${sent[0].to} as its prospective leader.`
-    : phrase`${server} finds no other server to follow, and waits.`;
+    ? phrase`${self} elects ${sent[0].to} as its prospective leader.`
+    : phrase`${self} finds no other server to follow, and waits.`;
 }
 
 const narration: Narration<ZabTypes> = {

@@ -32,7 +32,6 @@ export default protocol<ChainTypes>({
     setting: "servers",
     title: "Servers",
     names: serverNames,
-    min: 2,
     initial: 3,
     extra: () => [master],
   },

@@ -107,20 +107,14 @@ function describeTimeout(timer: string, step: NodeStep<ChordTypes>): string {
     : `${self} times out waiting for ${waiting} and drops it from its successor list.`;
 }
 
-const timerName = (timer: string): string =>
-  timer === timers.hop ? "hop timeout" : timer === timers.lookup ? "lookup timeout" : "successor timeout";
-
 const narration: Narration<ChordTypes> = {
   delivered: describeDelivery,
   sending: describeSend,
   request: actionText,
   requested: describeRequest,
   expired: describeTimeout,
-  timer: timerName,
-  timeout: (timer, self) => ({
-    event: `${self}'s ${timerName(timer)} expires.`,
-    command: `Let ${self}'s ${timerName(timer)} expire`,
-  }),
+  timer: (timer) =>
+    timer === timers.hop ? "hop timeout" : timer === timers.lookup ? "lookup timeout" : "successor timeout",
 };
 
 /** Describes the node's key range, which runs from just after its predecessor to its own identifier. */

@@ -223,7 +223,6 @@ const lawScenarios: Readonly<Record<string, Spec>> = {
     settings: { reads: "another", retries: false },
     title: "Send somebody back in time",
     watch: "Nothing has happened yet. You decide who asks and which messages arrive.",
-    schedule: [],
     claim: "There is no law yet. The next step is yours.",
     shows: ({ steps }) => steps.length === 0,
     goal: {
@@ -389,7 +388,6 @@ const changeScenarios: Readonly<Record<string, Spec>> = {
     title: "One gift card, two shops that disagree",
     question: "Do replicas converge if an update is lost?",
     watch: "One shop records a gift card, but its message to Ben's shop is lost. Watch Ben try to pay with the card.",
-    schedule: [],
     script: [
       cue.request("Ann", { type: "write" }),
       cue.deliver("Decide", "Ann", "R2"),

@@ -31,7 +31,7 @@ export default protocol<CrdtTypes>({
     "Timestamps are logical counters, and the name that comes later in the alphabet wins ties.",
     "Tombstones are never garbage-collected (§4).",
   ],
-  nodes: { title: "Replicas", names: ["R1", "R2", "R3", "R4"], min: 2, initial: 3 },
+  nodes: { title: "Replicas", names: ["R1", "R2", "R3", "R4"], initial: 3 },
   displayNames,
   settings: {
     type: {

@@ -341,13 +341,13 @@ export function messageAppearance(message: Message): MessageLook {
   const { type } = message;
   switch (message.type) {
     case "Locate":
-      return { name: type, detail: `“${message.blob}”`, says: `locate “${message.blob}”` };
+      return { detail: `“${message.blob}”`, says: `locate “${message.blob}”` };
     case "Key":
       return { name: "Get key", detail: `of “${message.blob}”`, says: "get key" };
     case "Destroy":
-      return { name: type, detail: message.blob, says: "destroy the key" };
+      return { detail: message.blob, says: "destroy the key" };
     case "Destroyed":
-      return { name: type, detail: message.blob, says: "destroyed" };
+      return { detail: message.blob, says: "destroyed" };
     case "At":
       return {
         name: "Location",
@@ -356,17 +356,15 @@ export function messageAppearance(message: Message): MessageLook {
       };
     case "Read":
       return {
-        name: type,
         detail: `${message.volume}, ${rangeText(message.range)}`,
         says: `read ${blockName(message.range.block)}`,
         tint: `volume ${message.volume}`,
       };
     case "Decode":
-      return { name: type, detail: `${message.volume}, ${rangeText(message.range)}`, says: "decode" };
+      return { detail: `${message.volume}, ${rangeText(message.range)}`, says: "decode" };
     case "Bytes":
     case "Decoded":
       return {
-        name: type,
         detail: `of ${blockName(message.block)}${message.bytes === null ? ", unavailable" : ""}`,
         says: message.bytes === null ? "unavailable" : type === "Bytes" ? blockName(message.block) : "decoded",
         // A result labelled A⊕B is either an operand or the recovered bytes of A, so it has no colour of its own.
@@ -380,12 +378,12 @@ export function messageAppearance(message: Message): MessageLook {
       };
     case "Volume":
     case "Mirror":
-      return { name: type, detail: `${message.blocks.length} blocks`, says: "its blocks" };
+      return { detail: `${message.blocks.length} blocks`, says: "its blocks" };
     case "Write":
-      return { name: type, detail: "", says: "a new photo" };
+      return { says: "a new photo" };
     case "Kept":
-      return { name: type, detail: "", says: "stored" };
+      return { says: "stored" };
     case "Moved":
-      return { name: type, detail: "", says: "now in f4" };
+      return { says: "now in f4" };
   }
 }

@@ -131,7 +131,6 @@ export const scenarios: Readonly<Record<string, Scenario<FlpTypes>>> = {
       "Three processes need two votes for tea or for coffee. A delayed message spoils round 1, but the bad luck does not repeat.",
     spotlight: { on: "P3 stage 4", text: "Two votes: decided at the second attempt" },
     watch: "With no adversary, messages arrive in random order. Watch how quickly the processes decide.",
-    steps: 40,
     moments: {
       first: { title: "The first process decides", when: (after) => Object.values(after.states).some(hasDecided) },
       decided: allDecided,
@@ -249,7 +248,6 @@ export const scenarios: Readonly<Record<string, Scenario<FlpTypes>>> = {
     spotlight: { on: "P2 stage 2", text: "By luck, all three now want tea" },
     settings: { assumptions: "coin" },
     watch: "Every process abstains in round 1, so each tosses a coin. Watch how soon their preferences line up.",
-    steps: 40,
     script: [
       deliverPreference("P2", "P1"),
       deliverPreference("P1", "P2"),

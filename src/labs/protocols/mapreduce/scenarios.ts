@@ -161,7 +161,6 @@ export const scenarios: Readonly<Record<string, Scenario<MapReduceTypes>>> = {
     premise: "W1 is slow to start the only map task, so the master will give it to W2 as well.",
     watch: "Both workers will complete m0 and report it. Watch which output the reduce task reads.",
     settings: { M: 1, R: 1 },
-    steps: 40,
     script: [
       cue.request("Master", { type: "submit" }),
       cue.timer("Master", "ping"),

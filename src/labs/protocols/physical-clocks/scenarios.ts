@@ -117,7 +117,6 @@ export const scenarios: Readonly<Record<string, Scenario<PhysicalTypes>>> = {
     premise: "P0's clock has been set an hour ahead by mistake. It is about to tell the others its time.",
     poster: "wrong",
     settings: { skews: 1 },
-    steps: 40,
     schedule: fastClock,
     watch: "P0's clock is accidentally set an hour ahead. Watch what P1 and P2 do when they hear from it.",
     moments: {
@@ -155,7 +154,6 @@ export const scenarios: Readonly<Record<string, Scenario<PhysicalTypes>>> = {
     title: "Ignoring a clock that is far ahead",
     question: "Can the others ignore a clock that is far ahead?",
     settings: { skews: 1, refuse: true },
-    steps: 40,
     schedule: fastClock,
     watch:
       "P0's clock jumps ahead again, but processes now ignore any clock that is more than five minutes ahead of their own.",

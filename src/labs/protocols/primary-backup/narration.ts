@@ -24,7 +24,6 @@ export const narration: Narration<BackupTypes> = {
     event: `Ann contacts ${at}.`,
   }),
   timer: (timer) => (servers.includes(timer) ? `timeout for ${timer}` : `${timer} timer`),
-  requested: ({ at }) => `Ann contacts ${at}.`,
   delivered: ({ type }, from, { self }) =>
     `${upperFirst(nameOf(from))}'s ${messageNames[type]} reaches ${nameOf(self)}.`,
   expired: (timer, { self }) =>

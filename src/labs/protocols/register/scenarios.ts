@@ -88,7 +88,6 @@ export const scenarios: Readonly<Record<string, Scenario<RegisterTypes>>> = {
     watch: "Here readers do not write back. Let a write reach only one replica, and read twice.",
     settings: { operations: 2, clients: 2, crashes: 0, drops: 0 },
     without: ["writeBack"],
-    schedule: [],
     claim: "Nothing has been written yet. The next step is yours.",
     shows: ({ steps }) => steps.length === 0,
     goal: {

@@ -24,7 +24,7 @@ export default protocol<SnapshotTypes>({
     "The recorded states are shown side by side rather than collected by a process (§3.3).",
     "A message that has no transition from the receiver's current state is consumed without effect.",
   ],
-  nodes: { title: "Processes", names: ["P", "Q", "R"], min: 2, initial: 2 },
+  nodes: { title: "Processes", names: ["P", "Q", "R"], initial: 2 },
   settings: {
     system: {
       title: "System",

@@ -130,10 +130,9 @@ export const presenter: Pick<Definition<SnapshotTypes>, "status" | "inspect" | "
   tints: ["marker"],
   label: (message) =>
     message.type === "Marker"
-      ? { detail: "", says: "marker", tint: "marker" }
+      ? { says: "marker", tint: "marker" }
       : {
           name: upperFirst(message.content),
-          detail: "",
           says: message.content,
           tint: message.content,
         },

@@ -164,7 +164,6 @@ function requestText(request: Request): ActionText {
 
 export const narration: Narration<StorageTypes> = {
   request: requestText,
-  requested: (request) => requestText(request).event,
   summary: (step, run) => {
     const sentence = caption(activityOf(step, step, run), run);
     return sentence === undefined ? undefined : { sentence };

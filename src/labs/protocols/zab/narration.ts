@@ -2,6 +2,7 @@
 import {
   type Definition,
   formatCount,
+  type MessageLook,
   type Narration,
   type NodeId,
   nodeList,
@@ -217,7 +218,7 @@ export const presenter = {
   label: (message) => ({ tint: epochTint(message.epoch), ...labelOf(message) }),
 } satisfies Partial<Definition<ZabTypes>>;
 
-function labelOf(message: Message): { readonly detail: string; readonly says: string } {
+function labelOf(message: Message): MessageLook {
   const { epoch } = message;
   switch (message.type) {
     case "CEPOCH":
@@ -244,7 +245,7 @@ function labelOf(message: Message): { readonly detail: string; readonly says: st
     case "PONG":
       return { detail: `${epoch}`, says: "still following" };
     case "LOOKING":
-      return { detail: "", says: "who leads?" };
+      return { says: "who leads?" };
     case "STATUS":
       return { detail: `${epoch}`, says: epoch > 0 ? `I lead epoch ${epoch}` : "not me" };
     case "COMMIT":

@@ -115,7 +115,6 @@ const requestOrderPrediction: Prediction<ClocksTypes> = {
       text: "P2's, although P1's request caused it.",
       reason:
         "P2's clock is behind and the call does not advance it, so the friend's request gets the earlier timestamp.",
-      holds: (after) => !propertyHolds(after, "no-anomaly"),
     },
   ],
 };

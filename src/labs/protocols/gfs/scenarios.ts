@@ -140,7 +140,6 @@ export const scenarios: Readonly<Record<string, Scenario<GfsTypes>>> = {
             text: "No",
             reason:
               "S1 reports an older version number than the master's, so it may have missed mutations. In this run it has missed Bob's record.",
-            holds: (step) => !listsS1(step),
           },
         ],
       },

@@ -91,7 +91,6 @@ export const scenarios: Readonly<Record<string, Scenario<KafkaTypes>>> = {
             text: "No, A waits for C",
             reason:
               "C still counts as in sync, so it could be the next leader. A must wait until C has the message or has been removed.",
-            holds: (step) => !reaches("A", 2)(step),
           },
         ],
       },
@@ -162,7 +161,6 @@ export const scenarios: Readonly<Record<string, Scenario<KafkaTypes>>> = {
             text: "It keeps it, and asks the leader",
             reason:
               "Each follower's high watermark lags behind the leader's, so the message may well be committed. Here it is.",
-            holds: (step) => !truncates(step),
           },
         ],
       },

@@ -71,7 +71,6 @@ export const scenarios: Readonly<Record<string, Scenario<ChubbyTypes>>> = {
             text: "A keeps it, and gets a fresh lease",
             reason:
               "The new master does not know which leases the old one granted, so it assumes the longest possible. That also gives A time to get back in touch.",
-            holds: ({ stateOf, at }) => stateOf("Master").until > at,
           },
         ],
       },

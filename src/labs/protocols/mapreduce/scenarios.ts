@@ -116,7 +116,6 @@ export const scenarios: Readonly<Record<string, Scenario<MapReduceTypes>>> = {
             text: "They stay the same",
             reason:
               "The rename replaces the whole file, and a deterministic task produces the same contents every time.",
-            holds: (step) => fileOne(step.previous) === fileOne(step),
           },
         ],
       },

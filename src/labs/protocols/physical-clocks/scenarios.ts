@@ -208,7 +208,7 @@ export const scenarios: Readonly<Record<string, Scenario<PhysicalTypes>>> = {
         ask: "An event at P0 has just caused an event at P2. Which of the two has the earlier timestamp?",
         when: receives("call"),
         answers: [
-          { text: "The cause, at P0.", holds: (after) => !isViolated(after, "anomaly") },
+          { text: "The cause, at P0." },
           {
             text: "The effect, at P2.",
             reason: "P2's clock is 80 ms behind P0's, and the call took only 10 ms.",

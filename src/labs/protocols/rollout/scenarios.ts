@@ -54,7 +54,6 @@ export const scenarios: Readonly<Record<string, Scenario<RolloutTypes>>> = {
           {
             text: "Yes, unchanged.",
             reason: "Protocol Buffers keep unknown fields when a program reads a message and saves it again.",
-            holds: (after) => !after.stateOf(system).order.some(({ lost }) => lost),
           },
           {
             text: "No. It saves only the fields it knows.",

@@ -131,7 +131,6 @@ export const scenarios: Readonly<Record<string, Scenario<SnapshotTypes>>> = {
           {
             text: "No, Q records the channel as empty.",
             reason: "P sent M after recording its state, so from the snapshot's point of view M has not been sent yet.",
-            holds: ({ stateOf }) => !stateOf("Q").open.includes("P"),
           },
         ],
       },

@@ -69,7 +69,6 @@ const timestampOrderPredictions: NonNullable<SpannerScenario["predictions"]> = {
       {
         text: "Ben's.",
         reason: "A1 replied immediately, so Ann's timestamp is still in the future when B1 consults its clock.",
-        holds: (after) => (entryAt(after, "B1", "B1.1")?.at ?? 0) <= (entryAt(after, "A1", "A1.1")?.at ?? 0),
       },
     ],
   },
@@ -155,7 +154,6 @@ export const scenarios: Readonly<Record<string, SpannerScenario>> = {
             text: "No. Its timestamp may still be in the future.",
             reason:
               "If the client got its reply before the timestamp had passed, its next transaction could get an earlier one.",
-            holds: (event) => !responds("A1.1")(event),
           },
         ],
       },

@@ -1,5 +1,5 @@
 // The Bitcoin simulation: settings, properties, labels and guide.
-import { protocol } from "../lab-kit";
+import { formatCount, protocol } from "../lab-kit";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -7,7 +7,7 @@ import { assumptions, findDoubleSpend, findInvalidBlock, findLaggingNode, findRe
 import { handlers } from "./protocol";
 import { proposals, rules } from "./rules";
 import { scenarios } from "./scenarios";
-import { type BitcoinTypes, forkOf, honestNodes, miners, pluralise, type State, tipOf } from "./state";
+import { type BitcoinTypes, forkOf, honestNodes, miners, type State, tipOf } from "./state";
 import { describeDoubleSpend, describeInvalidChain, describeLag, describeReversal } from "./violations";
 
 export default protocol<BitcoinTypes>({
@@ -44,7 +44,7 @@ export default protocol<BitcoinTypes>({
       caveat: ({ z, honest, attacker }) =>
         attacker > z || miners.length * honest < z
           ? undefined
-          : `The payment is safe only because the attacker may find at most ${pluralise(attacker, "block")}. With ${z + 1}, it can take the payment back while every rule is on. Bitcoin makes that unlikely, not impossible (§11).`,
+          : `The payment is safe only because the attacker may find at most ${formatCount(attacker, "block")}. With ${z + 1}, it can take the payment back while every rule is on. Bitcoin makes that unlikely, not impossible (§11).`,
     },
     once: {
       title: "No honest node's chain spends the coin twice",
@@ -73,7 +73,7 @@ export default protocol<BitcoinTypes>({
     const ids = (blocks: State["blocks"]) => blocks.map(({ id }) => id).join(" ");
     const common = { chain: ids(s.chain), blocks: ids(s.blocks) };
     if (self === "Shop") return { ...common, shipped: s.shipped ? "yes" : "no" };
-    const found = pluralise(s.found, "block");
+    const found = formatCount(s.found, "block");
     return self === "Attacker" ? { ...common, found, secret: ids(s.secret) } : { ...common, found };
   },
   tints: ["pays Shop", "pays Attacker"],

@@ -1,15 +1,6 @@
 // Describes each step of Bitcoin in the paper's terms.
-import type { MessageLook, Narration, NodeStep } from "../lab-kit";
-import {
-  type BitcoinTypes,
-  type Block,
-  confirmations,
-  containsBlock,
-  formatBlockIds,
-  pluralise,
-  spendsIn,
-  tipOf,
-} from "./state";
+import { formatCount, type MessageLook, type Narration, type NodeStep } from "../lab-kit";
+import { type BitcoinTypes, type Block, confirmations, containsBlock, formatBlockIds, spendsIn, tipOf } from "./state";
 
 type Step = NodeStep<BitcoinTypes>;
 
@@ -57,7 +48,7 @@ function describePaymentOutcome({ self, before, after }: Step): string {
   const depth = confirmations(after.chain);
   if (self !== "Shop" || depth === confirmations(before.chain)) return "";
   if (depth === 0) return " The payment is no longer in its chain.";
-  const count = pluralise(depth, "confirmation");
+  const count = formatCount(depth, "confirmation");
   return after.shipped && !before.shipped ? ` With ${count}, it hands over the goods.` : ` The payment has ${count}.`;
 }
 

@@ -7,6 +7,7 @@ import {
   clamp,
   draw,
   type Extent,
+  formatCount,
   type Trace,
   type View,
 } from "../lab-kit";
@@ -20,7 +21,6 @@ import {
   genesis,
   isAttackerBlock,
   miners,
-  pluralise,
   spendsIn,
   tipOf,
 } from "./state";
@@ -107,9 +107,9 @@ function verdict(branch: Branch, tip: Block | undefined, hasFork: boolean, view:
   const say = (outcome: string, tone: "strong" | "good" | "bad" = "strong", detail = "") =>
     label(`${branch} name`, `${name}: ${outcome}`, { tone, align: "start", detail });
   if (!tip) return undefined;
-  const length = pluralise(tip.height, "block");
+  const length = formatCount(tip.height, "block");
   if (tip.id.startsWith("X") && containsBlock(view.stateOf("Attacker").secret, tip.id)) return say(`${length}, secret`);
-  const depth = confirmations(chain) > 0 ? `the payment has ${pluralise(confirmations(chain), "confirmation")}` : "";
+  const depth = confirmations(chain) > 0 ? `the payment has ${formatCount(confirmations(chain), "confirmation")}` : "";
   if (!containsBlock(blocks, tip.id)) return say(length, "strong", tip.parent === tipOf(chain) ? depth : "");
   if (!containsBlock(chain, tip.id))
     return say(`${length}, ${tip.height < chain.length ? "loses" : "set aside"}`, "bad");
@@ -192,7 +192,7 @@ export function picture(_: unknown, view: Scene): Board<BitcoinTypes["message"]>
   ];
   const root = column([callout(focus(blocks, shown, view)), plot("blocks", pins, { height: 440 })], { gap: "tight" });
   return board(root, {
-    description: `The shop's chain ends at ${tipOf(chain)}, and its payment has ${pluralise(confirmations(chain), "confirmation")}.`,
+    description: `The shop's chain ends at ${tipOf(chain)}, and its payment has ${formatCount(confirmations(chain), "confirmation")}.`,
     arrows: [...links, shipped && { id: "goods", from: "Shop", to: "Attacker", text: "goods", icon: "parcel" }],
     message: () => ({ route: "arch" }),
   });

@@ -1,6 +1,7 @@
 // Free play: the user stands in for luck, and decides who finds each block.
 import {
   describeObstacles,
+  formatCount,
   type FreePlay,
   type Move,
   type Outlook,
@@ -18,7 +19,6 @@ import {
   honestNodes,
   isAttackerBlock,
   miners,
-  pluralise,
   spendsIn,
   type State,
   tipOf,
@@ -39,7 +39,7 @@ function describePayment({ stateOf, settings, rules, connected }: Scene): string
   const isBehind = miners.some((id) => !connected("Shop", id) && stateOf(id).chain.length > chain.length);
   const subject = isBehind ? "As far as the shop knows, the payment" : "The payment";
   const status =
-    depth > 0 ? `${subject} has ${pluralise(depth, "confirmation")}` : "The payment is not in the shop's chain";
+    depth > 0 ? `${subject} has ${formatCount(depth, "confirmation")}` : "The payment is not in the shop's chain";
   if (shipped) return `${status}, and the goods have been handed over.`;
   return depth > 0 && rules.wait ? `${status}, and the shop wants ${settings.z}.` : `${status}.`;
 }
@@ -84,7 +84,7 @@ function race(view: Scene): Outlook<Request> {
     const needed = chain.length + 1 - secret.length;
     return needed > 0
       ? {
-          headline: `The attacker needs ${pluralise(needed, "more block")} to overtake the shop's chain.`,
+          headline: `The attacker needs ${formatCount(needed, "more block")} to overtake the shop's chain.`,
           detail,
           offer,
         }

@@ -1,5 +1,6 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { type Chain, confirmations, type Here, pluralise, spendsIn } from "./state";
+import { formatCount } from "../lab-kit";
+import { type Chain, confirmations, type Here, spendsIn } from "./state";
 
 export const why = {
   rejectsUnproven: (here: Here) =>
@@ -26,7 +27,7 @@ export const why = {
     const { rules } = here;
     if (rules.wait && rules.work && rules.mostWork && rules.firstSeen)
       here.explain(
-        `To undo the payment now, the attacker would have to outdo ${pluralise(confirmations(chain), "block")} of work.`,
+        `To undo the payment now, the attacker would have to outdo ${formatCount(confirmations(chain), "block")} of work.`,
         { rule: "wait" },
       );
   },

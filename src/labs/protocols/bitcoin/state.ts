@@ -1,5 +1,5 @@
 // The state and messages of Bitcoin, and queries on chains.
-import type { Context } from "../lab-kit";
+import { type Context, joinList } from "../lab-kit";
 
 export interface Block {
   /** Stands for the block's hash: its finder and its height, such as “A2”. The attacker's begin with X. */
@@ -51,14 +51,7 @@ export const tipOf = (chain: Chain) => chain.at(-1)?.id ?? genesis;
 export const containsBlock = (blocks: Chain, id: string) => id === genesis || blocks.some((block) => block.id === id);
 export const spendsIn = (chain: Chain) => chain.flatMap(({ pays }) => pays ?? []);
 export const isAttackerBlock = ({ id }: Block) => id.startsWith("X");
-export const formatBlockIds = (blocks: Chain) =>
-  blocks.length > 1
-    ? `${blocks
-        .slice(0, -1)
-        .map(({ id }) => id)
-        .join(", ")} and ${tipOf(blocks)}`
-    : tipOf(blocks);
-export const pluralise = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
+export const formatBlockIds = (blocks: Chain) => joinList(blocks.map(({ id }) => id)) || genesis;
 
 /** The number of blocks from the payment to the tip, both included, or 0 if the chain lacks the payment. */
 export function confirmations(chain: Chain): number {

@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { phrase, ruleRef } from "../lab-kit";
+import { joinList, phrase, ruleRef } from "../lab-kit";
 import {
   type FileName,
   fileNames,
@@ -25,7 +25,7 @@ const versionList = (all: readonly VersionId[]): string =>
       const numbers = all.flatMap(({ file, version }) => (file === of ? [version + 1] : []));
       return numbers.length === 0
         ? []
-        : [`version${numbers.length > 1 ? "s" : ""} ${numbers.join(", ").replace(/, (\d+)$/, " and $1")} of the ${of}`];
+        : [`version${numbers.length > 1 ? "s" : ""} ${joinList(numbers.map(String))} of the ${of}`];
     })
     .join(" and ");
 

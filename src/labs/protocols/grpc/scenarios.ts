@@ -25,7 +25,7 @@ const resendMoment = {
 };
 const goawayMoment = {
   title: "The server closes the connection",
-  when: ({ sent }: GrpcStep) => sent.some(({ message }) => message.type === "GOAWAY"),
+  when: sends("GOAWAY"),
 };
 /** Counts the streams that the client opened. */
 const streamsOf = (last: GrpcWorld): number =>

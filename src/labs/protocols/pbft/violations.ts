@@ -5,6 +5,7 @@ import {
   nodeList,
   phrase,
   type Phrase,
+  sends,
   type Trace,
   type Violation,
   type ViolationReport,
@@ -91,8 +92,7 @@ export const describeWrongResult = (world: PbftWorld): ViolationReport => ({
 });
 
 /** The primary that sent the first new-view message. */
-const newPrimary = ({ steps }: Trace<PbftTypes>): NodeId | undefined =>
-  steps.find(({ sent }) => sent.some(({ message }) => message.type === "NewView"))?.node;
+const newPrimary = ({ steps }: Trace<PbftTypes>): NodeId | undefined => steps.find(sends("NewView"))?.node;
 
 /** Without a Byzantine replica, a cause that blames one says nothing. */
 const byLiar =

@@ -9,6 +9,7 @@ import {
   reachableFrom,
   repairOf,
   requestMove,
+  sends,
   subjectIs,
 } from "../lab-kit";
 import { acceptors, type CommitTypes, leaderOf, type Request, type Server, usesPaxos } from "./state";
@@ -30,8 +31,7 @@ const inDoubt = (view: CommitView): readonly NodeId[] =>
   );
 
 /** Returns the step in which a leader first decided. */
-const firstDecision = ({ steps }: CommitView) =>
-  steps.find(({ sent }) => sent.some(({ message }) => message.type === "Decision"));
+const firstDecision = ({ steps }: CommitView) => steps.find(sends("Decision"));
 
 /** Describes the prepared servers that have lost their coordinator, if any. */
 function orphans(view: CommitView): Outlook<Request> | undefined {

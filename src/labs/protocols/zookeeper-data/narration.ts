@@ -1,5 +1,5 @@
 // One sentence for each step.
-import type { Narration } from "../lab-kit";
+import { type ActionText, type Narration } from "../lab-kit";
 import { clientOf, type DataTypes, type Request, type State, txnText } from "./state";
 
 /** Says what a client has just learnt, as a predicate: “reads 1”. */
@@ -10,7 +10,7 @@ export function outcomeOf({ result }: State): string {
   return `${result.type === "read" ? "reads" : "has written"} ${result.value}`;
 }
 
-function requestText(request: Request, self: string): { readonly command: string; readonly event: string } {
+function requestText(request: Request, self: string): ActionText {
   const client = clientOf(self);
   switch (request.type) {
     case "write":

@@ -55,23 +55,6 @@ export const inspect = (of: GrpcNode) => {
   ];
 };
 
-function frameLabel(message: Message): string {
-  switch (message.type) {
-    case "HEADERS":
-      return message.says === "request" || message.says === "answer" ? "headers" : `trailers: ${message.says}`;
-    case "DATA":
-      return `message: ${dataLabel(message.text)}`;
-    case "RST_STREAM":
-      return "reset: cancel";
-    case "WINDOW_UPDATE":
-      return "window update";
-    case "GOAWAY":
-      return `GOAWAY: stream ${message.stream}`;
-    case "SETTINGS":
-      return "settings";
-  }
-}
-
 export const status: NonNullable<Definition<GrpcTypes>["status"]> = (state) => {
   const last = state.role === "client" ? state.calls.at(-1) : undefined;
   const waits = last ? (hasEnded(last) ? `got ${last.told.join(", then ")}` : "waiting") : "";
@@ -80,23 +63,23 @@ export const status: NonNullable<Definition<GrpcTypes>["status"]> = (state) => {
 
 export const label: NonNullable<Definition<GrpcTypes>["label"]> = (message) => {
   const tint = `stream ${message.stream}`;
-  const label = frameLabel(message);
   switch (message.type) {
     case "HEADERS":
       return {
         detail: message.says === "answer" ? "response" : message.says,
-        says: label,
+        says: message.says === "request" || message.says === "answer" ? "headers" : `trailers: ${message.says}`,
         tint,
       };
     case "DATA":
       return {
         detail: `${dataLabel(message.text)}${message.last ? ", end" : ""}`,
-        says: label,
+        says: `message: ${dataLabel(message.text)}`,
         tint,
       };
     case "RST_STREAM":
+      return { says: "reset: cancel", tint };
     case "WINDOW_UPDATE":
-      return { detail: "", says: label, tint };
+      return { says: "window update", tint };
     case "GOAWAY":
       return { detail: `last stream ${message.stream}` };
     case "SETTINGS":

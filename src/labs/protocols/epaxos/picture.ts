@@ -221,7 +221,7 @@ function quorumBoard(commands: readonly Entry[], heads: readonly Mark[], view: V
     return draw.person(`client ${at}`, { name: "Client", role, tint: command?.name, click });
   });
 
-  const callout = draw.callout(lessonOf(commands, true, view));
+  const callout = draw.callout(lessonOf(commands, view));
   const rows = isOrdered
     ? [commandRows[0], draw.space(1), commandRows[1], callout, ...places.map((at) => executedRow(at, names, view))]
     : [...commandRows.flatMap((row, at) => splitRow(row, shown[at]?.name ?? "", view)), callout];
@@ -341,7 +341,7 @@ function graphBoard(commands: readonly Entry[], heads: readonly Mark[], view: Vi
         view.live && draw.row([draw.person("client", { name: "Client", click })]),
         draw.grid(valueRows(keys, view), { heads }),
         draw.column([graph], { title }),
-        draw.callout(lessonOf(commands, false, view)),
+        draw.callout(undefined),
       ],
       { gap: "tight" },
     ),
@@ -349,9 +349,9 @@ function graphBoard(commands: readonly Entry[], heads: readonly Mark[], view: Vi
   };
 }
 
-function lessonOf(commands: readonly Entry[], hasRows: boolean, view: View<EPaxos>): BoardFocus | undefined {
+function lessonOf(commands: readonly Entry[], view: View<EPaxos>): BoardFocus | undefined {
   const [one, other] = commands;
-  if (!hasRows || !one || !other || commands.some(({ status: phase }) => phase !== "committed")) return undefined;
+  if (!one || !other || commands.some(({ status: phase }) => phase !== "committed")) return undefined;
   const on = [entryId(historyOf(other.name, view).quorum.at(-1) ?? "", other.name)];
   if (one.after.includes(other.name) && other.after.includes(one.name))
     return { on, title: "Each depends on the other", text: "Every replica breaks the cycle in the same way." };

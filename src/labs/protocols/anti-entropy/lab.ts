@@ -8,7 +8,7 @@ import { findUnsharedEntry, hasAllValuesOf, historyVariables, unguardedPeer } fr
 import { handlers } from "./protocol";
 import { rules } from "./rules";
 import { antiEntropyScenarios } from "./scenarios";
-import { type AntiEntropyTypes, peersOf, regionOf, replicaNames, type Settings, topologies } from "./state";
+import { type AntiEntropyTypes, linksOf, regionOf, replicaNames, type Settings, topologies } from "./state";
 import { describeStaleReplica, describeStuckSession, describeVersionRegression } from "./violations";
 
 const { regions: _regions, ...topologyOptions } = topologies;
@@ -104,14 +104,7 @@ export default protocol<AntiEntropyTypes>({
   featured: ["two-meet", "who-wins", "forty-five", "line"],
   tints: ["Canada 1", "Tokyo 1"],
   exhibits: antiEntropyExhibits,
-  links: (config) =>
-    config.settings.topology === "all"
-      ? undefined
-      : config.nodes.flatMap((one, index) =>
-          peersOf(one, config)
-            .filter((peer) => config.nodes.indexOf(peer) > index)
-            .map((peer) => [one, peer] as const),
-        ),
+  links: linksOf,
   status,
   inspect,
   narration,

@@ -223,6 +223,16 @@ export function peersOf(self: NodeId, { nodes, settings }: Config): readonly Nod
   return peers.get(self) ?? [];
 }
 
+/** Lists each link once, unless the network is a full mesh. */
+export const linksOf = (config: Config): readonly (readonly [NodeId, NodeId])[] | undefined =>
+  config.settings.topology === "all"
+    ? undefined
+    : config.nodes.flatMap((one, index) =>
+        peersOf(one, config)
+          .filter((peer) => config.nodes.indexOf(peer) > index)
+          .map((peer) => [one, peer] as const),
+      );
+
 export const formatEntries = (entries: Entries): string =>
   Object.entries(entries)
     .map(([key, { value: held }]) => `${keyName(key)} = ${valueName(held)}`)

@@ -1,21 +1,17 @@
 // The scenarios of the gRPC simulation.
-import { receives, request, type Scenario, sends, type Step, sum, type World } from "../lab-kit";
-import { callsIn, client, clientsIn, type GrpcTypes, type Request, server, serversIn } from "./state";
+import { receives, request, type Scenario, sends, type Step, type World } from "../lab-kit";
+import { callsIn, chargesIn, client, clientsIn, type GrpcTypes, type Request, server, statusesIn } from "./state";
 
 type GrpcWorld = World<GrpcTypes>;
 type GrpcStep = Step<GrpcTypes>;
 
-const statusesIn = (world: GrpcWorld): readonly string[] =>
-  callsIn(Object.values(world.states)).flatMap(({ told }) => told);
-const paidIn = (world: GrpcWorld): number => sum(serversIn(Object.values(world.states)).flatMap(({ paid }) => paid));
-
 const endMoment = {
   title: "The call ends for the client",
-  when: (after: GrpcWorld) => statusesIn(after).length > 0,
+  when: (after: GrpcWorld) => statusesIn(after.states).length > 0,
 };
 const paidMoment = {
   title: "The server makes the payment",
-  when: (after: GrpcWorld) => paidIn(after) > 0,
+  when: (after: GrpcWorld) => chargesIn(after.states) > 0,
 };
 const callsAgain = (step: GrpcStep): boolean => step.request?.type === "again";
 
@@ -32,7 +28,7 @@ const streamsOf = (last: GrpcWorld): number =>
   clientsIn(Object.values(last.states)).reduce((sum, { nextStream }) => sum + (nextStream - 1) / 2, 0);
 
 const callAt = (at: number) => request<Request>(at, client, { type: "call" });
-const finished = (last: GrpcWorld): boolean => statusesIn(last).join() === "OK" && paidIn(last) === 1;
+const finished = (last: GrpcWorld): boolean => statusesIn(last.states).join() === "OK" && chargesIn(last.states) === 1;
 
 export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
   unary: {
@@ -44,7 +40,7 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
       paid: paidMoment,
       trailers: {
         title: "The trailers deliver the status",
-        when: (after) => statusesIn(after).includes("OK"),
+        when: (after) => statusesIn(after.states).includes("OK"),
       },
     },
     claim:
@@ -81,32 +77,32 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
       paid: paidMoment,
       passes: {
         title: "The deadline expires",
-        when: (after) => statusesIn(after).includes("DEADLINE_EXCEEDED"),
+        when: (after) => statusesIn(after.states).includes("DEADLINE_EXCEEDED"),
       },
       late: {
         title: "The response arrives too late",
-        when: (after) => after.envelope?.to === client && statusesIn(after).length > 0,
+        when: (after) => after.envelope?.to === client && statusesIn(after.states).length > 0,
       },
     },
     predictions: {
       who: {
         ask: "The client's deadline expires now. Has the payment been made?",
-        when: (after) => statusesIn(after).includes("DEADLINE_EXCEEDED"),
+        when: (after) => statusesIn(after.states).includes("DEADLINE_EXCEEDED"),
         answers: [
           {
             text: "Yes.",
             reason:
               "The server made the payment after 180 ms. Its response is still in flight, so the client cannot know.",
-            holds: (after) => paidIn(after) === 1,
+            holds: (after) => chargesIn(after.states) === 1,
           },
-          { text: "No.", holds: (after) => paidIn(after) === 0 },
+          { text: "No.", holds: (after) => chargesIn(after.states) === 0 },
         ],
       },
     },
     claim:
       "The card was charged, yet the client got DEADLINE_EXCEEDED. An expired deadline says nothing about whether a call took effect.",
     tryNext: { text: "Retry the payment", scenario: "twice" },
-    shows: (last) => statusesIn(last).join() === "DEADLINE_EXCEEDED" && paidIn(last) === 1,
+    shows: (last) => statusesIn(last.states).join() === "DEADLINE_EXCEEDED" && chargesIn(last.states) === 1,
   },
   again: {
     title: "Retrying with a payment ID",
@@ -129,14 +125,16 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
       confirmed: {
         title: "The retry succeeds without a second charge",
         meanwhile: "The server recognises ID 1, and answers without charging again.",
-        when: (step) => statusesIn(step).includes("OK"),
+        when: (step) => statusesIn(step.states).includes("OK"),
       },
     },
     claim:
       "The client called twice, but the card was charged once. The payment ID makes the call idempotent, and so safe to retry.",
     tryNext: { text: "Remove the payment ID", scenario: "twice" },
     shows: (last) =>
-      last.steps.some(callsAgain) && paidIn(last) === 1 && statusesIn(last).join() === "DEADLINE_EXCEEDED,OK",
+      last.steps.some(callsAgain) &&
+      chargesIn(last.states) === 1 &&
+      statusesIn(last.states).join() === "DEADLINE_EXCEEDED,OK",
   },
   twice: {
     title: "Retrying without a payment ID",
@@ -150,12 +148,12 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     moments: {
       paid: paidMoment,
       again: { title: "The client retries the payment", when: callsAgain },
-      violated: { title: "The card is charged twice", when: (after) => paidIn(after) === 2 },
+      violated: { title: "The card is charged twice", when: (after) => chargesIn(after.states) === 2 },
     },
     claim:
       "The card is charged twice, although neither side made a mistake. Retrying is safe only if the operation is idempotent.",
     tryNext: { text: "Add a payment ID", scenario: "again" },
-    shows: (last) => paidIn(last) === 2,
+    shows: (last) => chargesIn(last.states) === 2,
   },
   retry: {
     title: "The library retries a call",
@@ -210,11 +208,11 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     moments: {
       copy: resendMoment,
       paid: paidMoment,
-      violated: { title: "The card is charged twice", when: (after) => paidIn(after) === 2 },
+      violated: { title: "The card is charged twice", when: (after) => chargesIn(after.states) === 2 },
     },
     claim: "The card is charged twice, although nothing failed. Hedging is safe only for idempotent operations.",
     tryNext: { text: "See when a client stops retrying", scenario: "throttle" },
-    shows: (last) => paidIn(last) === 2 && statusesIn(last).join() === "OK",
+    shows: (last) => chargesIn(last.states) === 2 && statusesIn(last.states).join() === "OK",
   },
   throttle: {
     title: "A server that always fails",
@@ -228,8 +226,8 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     watch:
       "Every attempt fails, and each failure costs one of ten tokens. Watch what the client does when half of them are gone.",
     moments: {
-      fourth: { title: "Four attempts have failed", when: (after) => statusesIn(after).length === 1 },
-      stops: { title: "The client stops retrying", when: (after) => statusesIn(after).length === 2 },
+      fourth: { title: "Four attempts have failed", when: (after) => statusesIn(after.states).length === 1 },
+      stops: { title: "The client stops retrying", when: (after) => statusesIn(after.states).length === 2 },
     },
     claim:
       "The first payment got four attempts and the second only one: with half its tokens gone, the client stops adding load to a failing server.",
@@ -237,7 +235,7 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     shows: (last) =>
       callsIn(Object.values(last.states))
         .map(({ made }) => made)
-        .join() === "4,1" && statusesIn(last).join() === "UNAVAILABLE,UNAVAILABLE",
+        .join() === "4,1" && statusesIn(last.states).join() === "UNAVAILABLE,UNAVAILABLE",
   },
   goaway: {
     title: "The server closes the connection before a call",
@@ -288,6 +286,6 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     },
     claim: "Without a payment ID, every request that the client sends can charge the card.",
     tryNext: { text: "Add a payment ID", scenario: "again" },
-    shows: (run) => paidIn(run) <= streamsOf(run),
+    shows: (run) => chargesIn(run.states) <= streamsOf(run),
   },
 };

@@ -155,7 +155,7 @@ export interface Span {
 
 const serverOf = (states: GrpcStep["states"]): Server | undefined => serversIn(Object.values(states))[0];
 export const chargesIn = (states: GrpcStep["states"]): number => sum(serverOf(states)?.paid ?? []);
-const statusesIn = (states: GrpcStep["states"]): readonly Status[] =>
+export const statusesIn = (states: GrpcStep["states"]): readonly Status[] =>
   callsIn(Object.values(states)).flatMap(({ told }) => told);
 
 /** Returns the status that a step reports to the application, if any. */

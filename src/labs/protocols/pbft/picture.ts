@@ -4,6 +4,7 @@ import { quorumSize } from "./protocol";
 import {
   type ByzantineReplica,
   client,
+  honestReplicas,
   isSigned,
   type Message,
   operations,
@@ -23,12 +24,6 @@ type Scene = View<PbftTypes>;
 type Phase = Vote["type"];
 
 const phases = ["Prepare", "Commit"] as const;
-
-const replicasIn = (view: Scene) =>
-  view.nodes.flatMap((node) => {
-    const state = view.stateOf(node);
-    return state.role === "replica" ? [{ node, ...state }] : [];
-  });
 
 /** The latest view that has begun. */
 const currentView = (view: Scene) =>
@@ -57,7 +52,7 @@ function votersAt(node: NodeId, replica: Replica, phase: Phase, view: Scene): re
 
 /** Ticks the one request that has been executed, and crosses out its rival. */
 function signOf({ accepted, executed }: Replica, view: Scene) {
-  const [winner, rival] = new Set(replicasIn(view).flatMap((one) => one.executed ?? []));
+  const [winner, rival] = new Set(honestReplicas(view).flatMap((one) => one.executed ?? []));
   if (!winner || rival || !isSigned(winner, view)) return undefined;
   return executed ? "success" : accepted && accepted !== winner ? "failure" : undefined;
 }
@@ -131,12 +126,12 @@ function clientFigure(state: PbftNode | undefined) {
 }
 
 function focusOf(view: Scene): BoardFocus | undefined {
-  const replicas = replicasIn(view);
+  const replicas = honestReplicas(view);
   const latest = replicas.filter(({ prepared }) => prepared?.view === currentView(view));
   const agreed = operations.find((operation) => replicas.every(({ executed }) => executed === operation));
   if (agreed && currentView(view) > 0 && new Set(allLies(view).map(({ operation }) => operation)).size > 1)
     return {
-      on: replicas.slice(1, 2).map(({ node }) => `${node} request`),
+      on: replicas.slice(1, 2).map(({ id }) => `${id} request`),
       title: "The honest replicas agree despite the liar",
       text: "Its two stories stalled them, so they chose a new primary.",
     };
@@ -147,9 +142,9 @@ function focusOf(view: Scene): BoardFocus | undefined {
     const text = `“${requestName(winner.prepared.operation)}” has ${quorumSize(view)} votes, which leaves too few for the other.`;
     return { on: [], title: "The liar cannot get both requests through", text };
   }
-  const undecided = replicas.find(({ node }) => !liesIn(view).some(({ to }) => to === node));
-  const text = `Each needs ${quorumSize(view)} votes, and ${undecided ? `${undecided.node} can back only one` : "an honest replica backs only one"}.`;
-  return { on: [undecided?.node ?? view.settings.liar], title: "The liar cannot get both requests through", text };
+  const undecided = replicas.find(({ id }) => !liesIn(view).some(({ to }) => to === id));
+  const text = `Each needs ${quorumSize(view)} votes, and ${undecided ? `${undecided.id} can back only one` : "an honest replica backs only one"}.`;
+  return { on: [undecided?.id ?? view.settings.liar], title: "The liar cannot get both requests through", text };
 }
 
 const allLies = (view: Scene) =>
@@ -193,9 +188,9 @@ export function picture(_: unknown, view: Scene): Board<Message> {
     {
       description: [
         `${primaryOf(currentView(view), view.nodes)} is the primary.`,
-        ...replicasIn(view).map(
-          ({ node, accepted, executed }) =>
-            `${node} has ${executed ? resultName(executed) : `accepted ${accepted ? `“${requestName(accepted)}”` : "nothing"}`}.`,
+        ...honestReplicas(view).map(
+          ({ id, accepted, executed }) =>
+            `${id} has ${executed ? resultName(executed) : `accepted ${accepted ? `“${requestName(accepted)}”` : "nothing"}`}.`,
         ),
       ].join(" "),
       arrows: liesIn(view)

@@ -13,12 +13,12 @@ import {
 import { quorumSize } from "./protocol";
 import {
   client,
+  honestReplicas,
   isSigned,
   type Operation,
   operations,
   type PbftTypes,
   primaryOf,
-  type Replica,
   type Request,
   requestName,
   resultName,
@@ -31,11 +31,6 @@ const propose = (to: NodeId, operation: Operation): Move<Request> =>
   requestMove("R0", { type: "tell", view: 0, to, operation });
 const twoStories = [propose("R1", "x"), () => propose("R2", "y")];
 
-const honestReplicas = ({ nodes, stateOf }: PbftView): readonly (Replica & { readonly id: NodeId })[] =>
-  nodes.flatMap((id) => {
-    const state = stateOf(id);
-    return state.role === "replica" ? [{ ...state, id }] : [];
-  });
 const executedRequests = (view: PbftView): readonly Operation[] =>
   operations.filter((one) => replicasThatExecuted(view, one).length > 0);
 const isSafe = ({ nodes, rules }: PbftView): boolean => nodes.length > 3 && Object.values(rules).every(Boolean);

@@ -1,5 +1,14 @@
 // State and messages for agreement on one sequence number (Castro and Liskov, §4).
-import { type Context, type NodeId, type Phrase, phrase, type Renaming, type Run, valueRef } from "../lab-kit";
+import {
+  type Context,
+  type NodeId,
+  type Phrase,
+  phrase,
+  type Renaming,
+  type Run,
+  valueRef,
+  type World,
+} from "../lab-kit";
 
 /** The two requests that compete for the sequence number. */
 export const operations = ["x", "y"] as const;
@@ -217,3 +226,6 @@ export const initialByzantineReplica: ByzantineReplica = {
 };
 
 export const initialClient: Client = { role: "client", asked: false, replies: [], result: null };
+
+export const honestReplicas = ({ states }: World<PbftTypes>): readonly (Replica & { readonly id: NodeId })[] =>
+  Object.entries(states).flatMap(([id, state]) => (state.role === "replica" ? [{ ...state, id }] : []));

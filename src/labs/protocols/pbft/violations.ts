@@ -15,28 +15,25 @@ import { quorumSize } from "./protocol";
 import {
   client,
   clientRequest,
+  honestReplicas,
   type Operation,
   operationPhrase,
   operations,
   type PbftNode,
   type PbftTypes,
-  type Replica,
   requestName,
   type Rules,
 } from "./state";
 
 type PbftWorld = World<PbftTypes>;
 
-const replicasIn = ({ states }: PbftWorld): readonly (readonly [NodeId, Replica])[] =>
-  Object.entries(states).flatMap(([id, state]) => (state.role === "replica" ? [[id, state] as const] : []));
-
 export const replicasThatExecuted = (world: PbftWorld, operation: Operation): readonly NodeId[] =>
-  replicasIn(world).flatMap(([id, { executions }]) => (executions.includes(operation) ? [id] : []));
+  honestReplicas(world).flatMap(({ id, executions }) => (executions.includes(operation) ? [id] : []));
 
 export function describeDivergence(view: Violation<PbftTypes>): ViolationReport {
   const [x = "", y = ""] = operations.map((operation) => replicasThatExecuted(view, operation)[0]);
   const isOneView =
-    new Set(replicasIn(view).flatMap(([id, state]) => (id === x || id === y ? state.view : []))).size === 1;
+    new Set(honestReplicas(view).flatMap((one) => (one.id === x || one.id === y ? one.view : []))).size === 1;
   const text =
     isOneView && quorumSize(view) < 3
       ? "With only 2 votes needed, the liar's vote completes both."
@@ -60,7 +57,7 @@ export function describeForgedRequest(world: PbftWorld): ViolationReport {
 }
 
 export function describeConflictingPrepares(world: PbftWorld): ViolationReport | undefined {
-  const all = replicasIn(world).flatMap(([id, { certificates }]) => certificates.map((one) => ({ id, ...one })));
+  const all = honestReplicas(world).flatMap(({ id, certificates }) => certificates.map((one) => ({ id, ...one })));
   const one = all.find(({ view, operation }) =>
     all.some((other) => other.view === view && other.operation !== operation),
   );
@@ -108,8 +105,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<PbftTypes>) => 
       : phrase`The Byzantine primary, ${liar}, proposed ${operationPhrase("x")} to ${nodeList(x)} and ${operationPhrase("y")} to ${nodeList(y)}, and voted for both. The two quorums had only the faulty replica in common.`;
   },
   once: byLiar((run) => {
-    const [both = run.missed.at(-1)?.node] =
-      replicasIn(run).find(([, { certificates }]) => certificates.length > 1) ?? [];
+    const both = honestReplicas(run).find(({ certificates }) => certificates.length > 1)?.id ?? run.missed.at(-1)?.node;
     return both === undefined
       ? []
       : phrase`The Byzantine primary, ${liarIn(run)}, proposed two requests for the same sequence number, and ${both} accepted both. Each request therefore gathered a quorum, and the replicas can go on to execute different ones.`;

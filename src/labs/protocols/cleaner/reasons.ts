@@ -40,25 +40,24 @@ function explainCleanerRun(before: State, alone: Pick<State, FileName>, after: S
   const removes = `The cleaner removes ${versionList(freed)}`;
   const broken = guarantees.find((claim) => lostVersions(claim, after, policy).some((one) => isAmong(freed, one)));
   if (broken) {
-    const { rule, section, although } = wrongRemovals[broken];
-    here.explain(phrase`${removes} ${although}, because ${ruleRef(rule)} is off.`, { section, rule });
+    const { rule, although } = wrongRemovals[broken];
+    here.explain(phrase`${removes} ${although}, because ${ruleRef(rule)} is off.`, { rule });
   } else if (policy === "safe") {
     here.explain(`${removes}. This policy, Keep Safe, retains a replaced version for only a week.`, {
       section: "§3.5",
     });
   } else {
     const sentence = `${removes}. After a month, only the ${here.rules.newest ? "last" : "first"} version from each minute is kept.`;
-    here.explain(sentence, { section: "§3.6", rule: "newest" });
+    here.explain(sentence, { rule: "newest" });
   }
   here.cite("gaps");
-  if (!here.rules.gaps)
-    here.explain(phrase`${ruleRef("gaps")} is off, so the history shows no gap.`, { section: "§3.6", rule: "gaps" });
+  if (!here.rules.gaps) here.explain(phrase`${ruleRef("gaps")} is off, so the history shows no gap.`, { rule: "gaps" });
 }
 
-const wrongRemovals: Readonly<Record<Guarantee, { rule: Rules; section: string; although: string }>> = {
-  undo: { rule: "successor", section: "§3.5", although: "although it was replaced only today" },
-  landmark: { rule: "newest", section: "§3.6", although: "and keeps the one before it" },
-  together: { rule: "group", section: "§3.6", although: "but keeps the other file from the same time" },
+const wrongRemovals: Readonly<Record<Guarantee, { rule: Rules; although: string }>> = {
+  undo: { rule: "successor", although: "although it was replaced only today" },
+  landmark: { rule: "newest", although: "and keeps the one before it" },
+  together: { rule: "group", although: "but keeps the other file from the same time" },
 };
 
 /** Explains a run that removed nothing, naming any version that only a rule has spared. */
@@ -69,14 +68,14 @@ function explainNoRemoval(before: State, alone: Pick<State, FileName>, here: Her
     const age = formatDays(before.now - (before[young.file][young.version]?.at ?? 0));
     const when = before.now - replacedAt(before[young.file], young.version) < ticksPerDay ? "today" : "this week";
     const sentence = `The cleaner keeps ${versionName(young)}, which is ${age} old but was replaced only ${when}.`;
-    return here.explain(sentence, { section: "§3.5", rule: "successor" });
+    return here.explain(sentence, { rule: "successor" });
   }
   const [spared] = freedIn(alone).filter((version) => !isAmong(freedIn(before), version));
   if (!spared)
     return here.explain("No version is due for removal.", { section: settings.policy === "safe" ? "§3.5" : "§3.6" });
   const other = spared.file === "report" ? "budget" : "report";
   const sentence = `The cleaner keeps ${versionName(spared)}, because the ${other} from the same time is kept too.`;
-  here.explain(sentence, { section: "§3.6", rule: "group" });
+  here.explain(sentence, { rule: "group" });
 }
 
 export const why = {

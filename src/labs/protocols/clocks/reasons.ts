@@ -142,7 +142,7 @@ export const why = {
     here.explain(
       () =>
         phrase`The caller mentions request ${requestPhrase(own)}${named ? " and its timestamp" : ""}. The call happens outside the system, so no clock advances.`,
-      { section: paperSections.anomaly, rule: "by-hand" },
+      { rule: "by-hand" },
     ),
   ignoresCall: (here: Here) =>
     here.explain(() => phrase`The friend already has a request pending, or has none left to make.`, {
@@ -154,7 +154,7 @@ export const why = {
         named
           ? phrase`The caller passed on the timestamp of ${requestPhrase(peerRequest)}, so the friend's request gets a later one.`
           : phrase`${ruleRef("by-hand")} is off, so the friend's request is timestamped by the local clock alone.`,
-      { section: paperSections.anomaly, rule: "by-hand" },
+      { rule: "by-hand" },
     ),
   relays: (message: PhoneCall, here: Here) =>
     here.explain(() => `The call to ${message.friend} bypasses the system, so no clock advances.`, {

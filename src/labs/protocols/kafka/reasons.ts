@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { designCitation, type Here, isBelowMinIsr, kip101, kip966, type State } from "./state";
+import { designCitation, type Here, isBelowMinIsr, kip966, type State } from "./state";
 
 export const why = {
   refusesMessage: (isr: readonly string[], here: Here): void =>
@@ -22,14 +22,10 @@ export const why = {
   },
   awaitsRecord: (here: Here): void =>
     here.explain(`Any follower can be elected until its removal is recorded, so ${here.self} must go on waiting.`, {
-      section: designCitation,
       rule: "recorded",
     }),
   elects: (here: Here): void =>
-    here.explain("Only an in-sync replica is sure to have every committed message.", {
-      section: designCitation,
-      rule: "clean",
-    }),
+    here.explain("Only an in-sync replica is sure to have every committed message.", { rule: "clean" }),
   fences: (broker: string, isr: readonly string[], here: Here): void =>
     here.explain(
       isr.includes(broker)
@@ -41,7 +37,6 @@ export const why = {
     here.explain(`${here.self}'s log was still in the page cache, which the crash has erased.`, { section: kip966 }),
   asksBeforeTruncating: (here: Here): void =>
     here.explain(`Messages beyond ${here.self}'s high watermark may be committed, and only the leader can tell.`, {
-      section: kip101,
       rule: "epochs",
     }),
 };

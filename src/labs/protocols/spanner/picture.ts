@@ -325,6 +325,16 @@ interface Period {
 }
 
 const rows = { flag: 0, clock: 1, client: 2, replication: 3 } as const;
+const pole: { readonly top: number; readonly bottom: number } = { top: rows.flag, bottom: rows.clock + 0.5 };
+const upright = (id: string, x: number, { top, bottom }: typeof pole, look: Parameters<typeof stroke>[2]): Stroke =>
+  stroke(
+    id,
+    [
+      [x, top],
+      [x, bottom],
+    ],
+    look,
+  );
 const rounded = (time: number): number => Number(time.toFixed(time < 1000 ? 1 : 0));
 export const formatTime = (time: number): string =>
   time >= 1000 ? `${rounded(time / 1000)} s` : `${rounded(time)} ms`;
@@ -401,15 +411,7 @@ function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, v
   const x = clamp(at, ...axis);
   const text = own?.isRead ? `reads as of ${at}` : `${view.rules.start ? "timestamp" : "own counter:"} ${at}`;
   return [
-    x === at &&
-      stroke(
-        `pole ${group}`,
-        [
-          [x, rows.flag],
-          [x, rows.clock + 0.5],
-        ],
-        { tint, style: "thick" },
-      ),
+    x === at && upright(`pole ${group}`, x, pole, { tint, style: "thick" }),
     pin(x, rows.flag, cell(`flag ${group}`, { text, icon: "flag", size: "small", tint })),
   ];
 }
@@ -433,14 +435,7 @@ function clientItems(own: Transaction, { axis, until }: Period, { rules, setting
   const state = repliedAt === undefined && until <= waitEnd ? "pending" : "final";
   const reply = aborted ? "aborted" : repliedAt === invokedAt ? "and is told at once" : `${name} is told`;
   return [
-    stroke(
-      `arrival ${group}`,
-      [
-        [invokedAt, rows.client - 0.5],
-        [invokedAt, rows.client + 0.4],
-      ],
-      { style: "strong" },
-    ),
+    upright(`arrival ${group}`, invokedAt, { top: rows.client - 0.5, bottom: rows.client + 0.4 }, { style: "strong" }),
     pin(
       invokedAt - gap,
       rows.client,
@@ -538,14 +533,7 @@ function timeline(
     ...(own ? clientItems(own, period, view) : []),
     ...(typeof next === "number"
       ? [
-          stroke(
-            `pole if now ${group}`,
-            [
-              [next, rows.flag],
-              [next, rows.clock + 0.5],
-            ],
-            { tint: `${id}.1`, style: "dashed" },
-          ),
+          upright(`pole if now ${group}`, next, pole, { tint: `${id}.1`, style: "dashed" }),
           pin(
             next,
             rows.flag,
@@ -618,14 +606,7 @@ const formatSeconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 function stallTimeline({ write, crashedAt, expiresAt, commit }: Stall, { now }: SpannerView): PlotMark {
   const length = expiresAt - crashedAt;
   const marker = (id: string, at: number, text: string): Items => [
-    stroke(
-      `${id} line`,
-      [
-        [at, 0.3],
-        [at, 2.4],
-      ],
-      { style: "strong" },
-    ),
+    upright(`${id} line`, at, { top: 0.3, bottom: 2.4 }, { style: "strong" }),
     pin(at, 0, label(id, text, { tone: "strong" })),
   ];
   const isOver = now >= expiresAt;

@@ -9,6 +9,13 @@ const forwardUpdates = (from: NodeId, to: NodeId) => [cue.timer(from), cue.deliv
 const sendsMissing = (from: NodeId, to: NodeId) => cue.deliver("Update", from, to);
 const deliverAck = (from: NodeId, to: NodeId) => cue.deliver("Acknowledgement", from, to);
 const deliverCrashNotice = (id: NodeId) => cue.deliver("Crashed", id, master);
+const crashAndBypassB = [
+  cue.crash("B"),
+  deliverCrashNotice("B"),
+  cue.deliver("NewPredecessor", master, "C"),
+  cue.deliver("LastUpdate", "C", master),
+  cue.deliver("NewSuccessor", master, "A"),
+];
 
 const historyAt = ({ stateOf }: World<ChainTypes>, id: NodeId): string => stateOf(id).history.join(" ");
 const isRead = (step: Step<ChainTypes>): boolean => step.request?.type === "read";
@@ -74,11 +81,7 @@ export const scenarios: Readonly<Record<string, Scenario<ChainTypes>>> = {
       requestUpdate("A"),
       requestUpdate("A"),
       ...forwardUpdates("A", "B"),
-      cue.crash("B"),
-      deliverCrashNotice("B"),
-      cue.deliver("NewPredecessor", master, "C"),
-      cue.deliver("LastUpdate", "C", master),
-      cue.deliver("NewSuccessor", master, "A"),
+      ...crashAndBypassB,
       sendsMissing("A", "C"),
     ],
     moments: {
@@ -198,11 +201,7 @@ export const scenarios: Readonly<Record<string, Scenario<ChainTypes>>> = {
     script: [
       requestUpdate("A"),
       ...forwardUpdates("A", "B"),
-      cue.crash("B"),
-      deliverCrashNotice("B"),
-      cue.deliver("NewPredecessor", master, "C"),
-      cue.deliver("LastUpdate", "C", master),
-      cue.deliver("NewSuccessor", master, "A"),
+      ...crashAndBypassB,
       requestUpdate("A"),
       ...forwardUpdates("A", "C"),
       requestRead("C"),

@@ -24,6 +24,14 @@ const addWhileRemoving = [
 const isRemoval = ({ node, message }: Step<CrdtTypes>): boolean =>
   node === "R3" && message?.type === "Change" && message.change.does === "remove";
 
+const removalDuringAddition = [
+  requestAdd("R1"),
+  requestAdd("R2"),
+  requestRemove("R1"),
+  ...deliverChange("R2", "R1"),
+  ...deliverChange("R1", "R2", "R2"),
+];
+
 export const scenarios: Readonly<Record<string, Scenario<CrdtTypes>>> = {
   "plain-set": {
     title: "An ordinary set (Figure 11)",
@@ -116,13 +124,7 @@ export const scenarios: Readonly<Record<string, Scenario<CrdtTypes>>> = {
     watch:
       "Ann and Ben each keep a copy of a shopping list; both will add milk, and Ann will remove it again before hearing from Ben.",
     steps: 6,
-    script: [
-      requestAdd("R1"),
-      requestAdd("R2"),
-      requestRemove("R1"),
-      ...deliverChange("R2", "R1"),
-      ...deliverChange("R1", "R2", "R2"),
-    ],
+    script: removalDuringAddition,
     moments: {
       removed: { title: "Ann has not seen Ben's milk", when: (step) => step.request?.type === "remove" },
       converged: {
@@ -174,13 +176,7 @@ export const scenarios: Readonly<Record<string, Scenario<CrdtTypes>>> = {
     settings: { type: "2p-set", nodes: 2 },
     watch: "Ben's addition reaches Ann after her removal. Watch whether milk returns.",
     steps: 6,
-    script: [
-      requestAdd("R1"),
-      requestAdd("R2"),
-      requestRemove("R1"),
-      ...deliverChange("R2", "R1"),
-      ...deliverChange("R1", "R2", "R2"),
-    ],
+    script: removalDuringAddition,
     moments: {
       removed: { title: "Ann removes milk", when: (step) => step.request?.type === "remove" },
       ignored: {

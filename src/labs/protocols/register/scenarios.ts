@@ -2,6 +2,12 @@
 import { cue, request, responds, type Scenario, sends } from "../lab-kit";
 import type { RegisterTypes } from "./state";
 
+const readMoment = {
+  title: "The read is complete",
+  meanwhile: "R2 stores “apple” on a quorum, so that no later read can miss it.",
+  when: responds("R2"),
+};
+
 export const scenarios: Readonly<Record<string, Scenario<RegisterTypes>>> = {
   "write-then-read": {
     title: "A read finds what was written",
@@ -12,11 +18,7 @@ export const scenarios: Readonly<Record<string, Scenario<RegisterTypes>>> = {
     schedule: [request(0, "R1", { type: "write", value: "R1.1" }), request(200, "R2", { type: "read" })],
     moments: {
       written: { title: "The write is complete", when: responds("R1") },
-      read: {
-        title: "The read is complete",
-        meanwhile: "R2 stores “apple” on a quorum, so that no later read can miss it.",
-        when: responds("R2"),
-      },
+      read: readMoment,
     },
     predictions: {
       found: {
@@ -73,11 +75,7 @@ export const scenarios: Readonly<Record<string, Scenario<RegisterTypes>>> = {
         title: "R1 is in both quorums, so R2 finds the value",
         when: ({ stateOf }) => stateOf("R2").operation?.phase === 2,
       },
-      read: {
-        title: "The read is complete",
-        meanwhile: "R2 stores “apple” on a quorum, so that no later read can miss it.",
-        when: responds("R2"),
-      },
+      read: readMoment,
     },
     claim: "The write never reached R2, but R1 was in both quorums, so R2's read found the value anyway.",
     tryNext: { text: "Skip the write-back", breakRule: "writeBack" },

@@ -1,7 +1,7 @@
 // Installs a real VS Code from npm: code-server's lib/vscode (VS Code's own server and workbench) and the matching
 // Node. Runs no install scripts or native builds, and does nothing if these versions are already installed.
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { editorHome } from "./paths";
 import { spdlog, watchdog } from "./stand-ins";
@@ -59,7 +59,9 @@ export function installEditor(home = editorHome()): Editor {
   npmInstall(home, node);
   unpack(codeServer, join(home, "node_modules/code-server"));
   leaveOutUnused(join(editor.vscode, "package.json"));
-  npmInstall(editor.vscode, "--omit=dev"); // pinned by the npm-shrinkwrap.json that ships beside it
+  // The editor pins its packages in a shrinkwrap file, which npm 12 ignores. Every version reads this name.
+  renameSync(join(editor.vscode, "npm-shrinkwrap.json"), join(editor.vscode, "package-lock.json"));
+  npmInstall(editor.vscode, "--omit=dev");
   standIn(editor, ["@vscode/spdlog"], spdlog);
   standIn(editor, ["@vscode/native-watchdog", "native-watchdog"], watchdog);
   prune(home, editor);

@@ -18,7 +18,7 @@ const size = { width: 612, height: 540 };
 const FRAMES_MAX = 40;
 
 const isPlate = ({ kind, key }: Shape): boolean =>
-  kind === "box" && key.startsWith("callout") && !key.includes(" pointer ");
+  kind === "box" && key.startsWith("callout") && !key.includes(" pointer");
 
 function defectsOf({ state, headline, shot, motion }: FilmFrame): readonly string[] {
   const { presenter } = state.lab;

@@ -21,7 +21,8 @@ for (let number = 4; number <= sessions; number++) {
 }
 const start = performance.now();
 execFileSync(process.execPath, [join(projectRoot, "dist/cli.js"), "site", project.season, "--out", project.out], {
-  stdio: "pipe",
+  // The output quotes all the text that becomes public, which is more than a pipe's buffer holds.
+  stdio: ["ignore", "ignore", "pipe"],
 });
 const seconds = (performance.now() - start) / 1000;
 rmSync(project.root, { recursive: true });

@@ -6,6 +6,7 @@ import type { TextSpan } from "../../reading/notes/searchable-text";
 import type { NoteDraft, Note } from "../../wire/note";
 import { toLiveRange } from "./page-text";
 import { whenIdle } from "../platform/idle";
+import { unfoldAncestors } from "../ui/folded-parts";
 import { MovedNotesNotice } from "./moved-notice";
 import { type HighlightName, noteStyles, setHighlights, stylesOf } from "./note-highlights";
 import { type LocatedNote, type NoteLocation, quoteAt } from "./note-location";
@@ -48,9 +49,15 @@ export class NotesOnPage {
 
   /** Replaces the notes. Items that match `forceRender` are rendered again even if unchanged. */
   show(notes: readonly NoteOrDraft[], forceRender: (item: NoteOrDraft) => boolean = () => false): void {
+    const shownDrafts = new Set(this.#notes.flatMap((each) => (each.kind === "draft" ? [each.draft.key] : [])));
     this.#notes = notes;
     for (const [slot, items] of this.#renderedBySlot) if (items.some(forceRender)) this.#renderedBySlot.delete(slot);
-    for (const each of notes) if (each.kind === "draft") this.position(each.location);
+    for (const each of notes) {
+      if (each.kind !== "draft") continue;
+      const { slot } = this.position(each.location);
+      // A restored draft inside a closed fold would seem lost.
+      if (!shownDrafts.has(each.draft.key)) unfoldAncestors(slot);
+    }
     const unlocated = notes.filter((each) => !this.#positionWithoutSearch(each.location));
     const viewportStart = unlocated.length === 0 ? 0 : this.#slots.viewportStartOffset();
     const above = (each: NoteOrDraft): boolean => (quoteAt(each.location)?.start ?? 0) < viewportStart;

@@ -70,6 +70,20 @@ test("an interrupted save is resent with the same id, and a draft that was alrea
   expect(await page.locator(`[data-point="${point}"]`).getByRole("textbox").count()).toBe(0);
 });
 
+test("a restored draft opens the fold that would hide it, but only once", async () => {
+  const released = [
+    { key: "begun", kind: "note", target: { session: entry.session.id, point }, text: "Half a thought" },
+  ];
+  const { page } = await openSession(entry, { drafts: releasedNotes("", released, false) });
+  const field = page.locator(`[data-point="${point}"] [data-draft] > textarea`);
+  await field.waitFor({ state: "attached" });
+  expect([await field.inputValue(), await field.isVisible()]).toEqual(["Half a thought", true]);
+  await page.locator("details.folded > summary", { hasText: "Discussion" }).click();
+  await page.locator(".session-notes").getByRole("button", { name: "Add note" }).click();
+  await page.locator(".session-notes [data-draft] > textarea").waitFor();
+  expect(await field.isVisible()).toBe(false);
+});
+
 test("Ctrl+Z undoes adding a note, and Undo restores a deleted one", async () => {
   const { page, storedNotes } = await openSession(entry);
   await unfoldDiscussion(page);

@@ -3,7 +3,8 @@
 // out/shots/open.png and exits.
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
 import { findEditor, launchCommand } from "./desktop-editors";
 import { hasDisplay } from "./display";
 import { webviewFrame } from "./drive";
@@ -31,8 +32,8 @@ function openDesktopEditor(launcher: string, vsix: string, folder: string): void
 }
 
 async function serve(vsix: string, folder: string): Promise<void> {
-  // This editor's home directory is temporary, so notes go to the sample folder.
-  const editor = await startEditor({ vsix, settings: { "idsrg.notes.folder": "notes" } });
+  // This editor's home directory is temporary, so name the folder that an installed editor would use for notes.
+  const editor = await startEditor({ vsix, settings: { "idsrg.notes.home": join(homedir(), "IDSRG Notes") } });
   console.log(`\n${DISPLAY_NAME} is at ${workbenchUrl(editor.server, { folder })}\nCtrl+C ends it.`);
   await new Promise<void>((done) => {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => done());

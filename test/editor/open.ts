@@ -9,7 +9,7 @@ import { findEditor, launchCommand } from "./desktop-editors";
 import { hasDisplay } from "./display";
 import { webviewFrame } from "./drive";
 import { outPath } from "./paths";
-import { startDrivenEditor, startEditor, writeFiles } from "./session";
+import { dataOf, startDrivenEditor, startEditor, writeFiles } from "./session";
 import { DISPLAY_NAME, findVsix } from "./vsix";
 import { closeWorkbench, openWorkbench, workbenchUrl } from "./workbench";
 
@@ -32,8 +32,11 @@ function openDesktopEditor(launcher: string, vsix: string, folder: string): void
 }
 
 async function serve(vsix: string, folder: string): Promise<void> {
-  // This editor's home directory is temporary, so name the folder that an installed editor would use for notes.
-  const editor = await startEditor({ vsix, settings: { "idsrg.notes.home": join(homedir(), "IDSRG Notes") } });
+  const editor = await startEditor({ vsix });
+  // This editor's home directory is temporary, so name the folder that an installed editor would use for notes. A
+  // server ignores a setting with machine scope unless it is in this file.
+  const settings = JSON.stringify({ "idsrg.notes.home": join(homedir(), "IDSRG Notes") });
+  writeFiles(dataOf(editor.folder), { "data/Machine/settings.json": settings });
   console.log(`\n${DISPLAY_NAME} is at ${workbenchUrl(editor.server, { folder })}\nCtrl+C ends it.`);
   await new Promise<void>((done) => {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => done());

@@ -5,10 +5,10 @@ import { historyOf } from "../lab-kit/checks/client-anomalies";
 import type { Lab, Scenario } from "../lab-kit/lab";
 import { moveOf } from "../lab-kit/play/moves";
 import { restoreTurn } from "../lab-kit/play/saved-turn";
-import { type RunPosition, takeOver } from "../lab-kit/play/start";
+import { type TurnStart, takeOver } from "../lab-kit/play/start";
 import { act, advance, isAtRest, isCutShort, outlookOf, truncate, type Turn, wake } from "../lab-kit/play/turn";
 import { replayRun } from "../lab-kit/runs/replay";
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import { ScriptRunner } from "../lab-kit/runs/script-runner";
 import { type Stall, stallAfterTakeover, stallOf } from "../lab-kit/runs/stall";
 import { openScenario, setupFor, type SetupOverrides, withParameters } from "../lab-kit/settings";
@@ -16,7 +16,7 @@ import { conclusionAt } from "../lab-kit/story/conclusion";
 import { accountText, describeState } from "../lab-kit/story/describe-state";
 import { findMove, type Injection, moveName } from "./injection";
 
-export interface PlayedRun extends Omit<RunPosition, "cursor"> {
+export interface PlayedRun extends Omit<TurnStart, "cursor"> {
   /** Set if the user took over. */
   readonly turn?: Turn;
   /** How the run departs from its script, or from what was saved. */
@@ -73,7 +73,7 @@ export function playScenario(lab: Lab, scenario: Scenario, overrides: SetupOverr
 }
 
 /** Replays a saved run. A move replaces the rest of it, and a greater length continues it as free play. */
-export function playSaved(lab: Lab, saved: Run, steering: Steering): PlayedRun {
+export function playSaved(lab: Lab, saved: SavedRun, steering: Steering): PlayedRun {
   const { scenario, setup, recording: run, changes: notices } = replayRun(lab, saved);
   const isSteered = steering.injections.length > 0;
   const length = isSteered ? firstStepOf(steering) : (steering.steps ?? run.length);

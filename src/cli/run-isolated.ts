@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import { decodeText } from "../reading/decode-text";
 import { withUserPath } from "./user-lab";
 
@@ -33,7 +33,7 @@ interface IsolationOptions {
   /** Whether to capture standard output and standard error instead of passing them through. */
   readonly out?: boolean;
   readonly error?: boolean;
-  readonly savedRun?: Run | undefined;
+  readonly savedRun?: SavedRun | undefined;
   /** Kills the process. */
   readonly signal?: AbortSignal;
 }

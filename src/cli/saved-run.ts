@@ -2,21 +2,21 @@
 import { type Dirent, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { errorMessage } from "../base/errors";
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import { findLab } from "../labs/index";
 import { decodeText } from "../reading/decode-text";
 import { readRunFile } from "../wire/run-text";
 import { UsageError } from "./arguments";
 import { isLabFilePath, loadedUserFile } from "./user-lab";
 
-interface SavedRun {
-  readonly run: Run;
+interface OpenedRun {
+  readonly run: SavedRun;
   /** The id of a built-in simulation, or the path of a user's. */
   readonly simulation: string;
 }
 
 /** Returns the saved run among the arguments of `run`, if there is one. A simulation's file may precede it. */
-export function openSavedRun(positionals: readonly string[]): SavedRun | undefined {
+export function openSavedRun(positionals: readonly string[]): OpenedRun | undefined {
   const isolated = loadedUserFile();
   if (isolated) return isolated.savedRun && { run: isolated.savedRun, simulation: isolated.path };
   const path = positionals.find((word) => word.endsWith(".json"));
@@ -28,7 +28,7 @@ export function openSavedRun(positionals: readonly string[]): SavedRun | undefin
   return { run, simulation: named ?? findLab(run.lab)?.id ?? findLabFile(`${run.lab}.lab.ts`, path) };
 }
 
-function readRun(path: string): Run {
+function readRun(path: string): SavedRun {
   let text: string;
   try {
     text = decodeText(readFileSync(path));

@@ -7,7 +7,7 @@ import { compiledScriptName } from "../lab-kit/public/call-guard";
 import { loadUserLab, type CompiledScript } from "../lab-kit/public/kit";
 import type { UserLab } from "../lab-kit/public/user-lab";
 import type { Lab } from "../lab-kit/lab";
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import { asCopyOf, likelyOriginal } from "../lab-kit/copies";
 import { scenarioIds } from "../labs/descriptions";
 import { findLab } from "../labs/index";
@@ -18,7 +18,7 @@ export interface UserFile {
   /** The compiled script. */
   readonly code: string;
   /** The run to replay, which the isolated process cannot read for itself. */
-  readonly savedRun?: Run;
+  readonly savedRun?: SavedRun;
   /** One heartbeat counter per thread. See `Watchdog`. */
   readonly beats: Int32Array;
 }

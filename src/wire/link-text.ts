@@ -1,6 +1,6 @@
 // Writes and parses links to runs, sessions, discussion points, notes and papers. Fields stay readable, except for a
 // run's steps and settings, which are compressed. An invalid link yields an error message.
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import type { LabTarget } from "./run";
 import { parseRun } from "./run-text";
 import { compressText, decompressText } from "./compress-text";
@@ -27,7 +27,7 @@ export const linkCharactersMax = 2000;
 const maxParsedLength = 16_000;
 
 /** Returns a link that opens the run. `base` consists of the editor's URI scheme and the extension's id. */
-export async function writeRunLink(base: string, run: Run): Promise<string> {
+export async function writeRunLink(base: string, run: SavedRun): Promise<string> {
   const { off, parameters, steps, turn, ...plain } = run;
   const packed = {
     ...(parameters && { parameters }),

@@ -1,7 +1,7 @@
 // Writes and parses a shared run as a file or as a fenced block in Markdown. Both have the same fields and the same
 // validator, which returns an error message for invalid input.
 import { parseJson } from "../base/json";
-import type { Run } from "../lab-kit/runs/run";
+import type { SavedRun } from "../lab-kit/runs/run";
 import type { LabReference } from "../reading/session/session";
 import { branchSchema, type LabTarget, labTarget } from "./run";
 
@@ -58,7 +58,7 @@ export function parseRun(value: unknown): RunParseResult {
 export const runOfReference = ({ run, ...target }: LabReference): RunParseResult => parseRun({ ...run, ...target });
 
 /** Writes one field or step per line, so that files diff well. `by` is the extension's version. */
-export function writeRunFile({ more, ...run }: Run, by: string): string {
+export function writeRunFile({ more, ...run }: SavedRun, by: string): string {
   const { steps, branches, ...rest } = run;
   const fields = [...fieldLines({ format, version, savedBy: by, ...rest, ...more }), ...stepLines(steps)];
   const list = branches
@@ -74,7 +74,7 @@ const fieldLines = (fields: Readonly<Record<string, unknown>>): readonly string[
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`);
 
-const stepLines = (steps: Run["steps"]): readonly string[] =>
+const stepLines = (steps: SavedRun["steps"]): readonly string[] =>
   steps === undefined ? [] : [`"steps": [\n${steps.map((step) => indent(JSON.stringify(step))).join(",\n")}\n]`];
 
 const block = (fields: readonly string[]): string => `{\n${fields.map(indent).join(",\n")}\n}`;
@@ -123,7 +123,7 @@ export function readRunFile(text: string): RunParseResult {
 }
 
 /** Writes YAML: plain scalars where that is safe, for editing by hand, and otherwise JSON, which YAML includes. */
-export function writeRunFence(run: Run, caption: string): string {
+export function writeRunFence(run: SavedRun, caption: string): string {
   const { step, moment, ...rest } = run;
   const at = moment ?? step;
   const fields = Object.entries({ ...rest, at, caption }).filter(([, value]) => value !== undefined);

@@ -7,7 +7,7 @@ import { keyedRandom, uniformIndex, randomPurpose } from "../../src/kernel/rando
 import { labs } from "../../src/labs/index";
 import { replayBranches } from "../../src/lab-kit/runs/branches";
 import { replayRun } from "../../src/lab-kit/runs/replay";
-import { type Run, runStepsMax } from "../../src/lab-kit/runs/run";
+import { type SavedRun, runStepsMax } from "../../src/lab-kit/runs/run";
 import { shortRun, type DisplayedRun, wholeRun } from "../../src/lab-kit/runs/write-run";
 import { readEmbed } from "../../src/reading/markdown/lab-embed";
 import { Problems } from "../../src/reading/session/problem";
@@ -136,14 +136,14 @@ function expectSound(answer: RunParseResult, what: string): "opened" | "refused"
   return "opened";
 }
 
-function source(seed: number): { readonly whole: Run; readonly short: Run } {
+function source(seed: number): { readonly whole: SavedRun; readonly short: SavedRun } {
   const told = sources[seed % sources.length];
   if (!told) throw new Error("There is no run to mangle.");
   return { whole: forked(wholeRun(told), told), short: shortRun(told) };
 }
 
 /** Adds branches as a run file stores them, making `run` a fork of another run. */
-function forked(run: Run, { recording: { steps, length } }: DisplayedRun): Run {
+function forked(run: SavedRun, { recording: { steps, length } }: DisplayedRun): SavedRun {
   const root = { id: 0, parent: null, at: 0, title: "The root", steps: steps.slice(0, length - 2) };
   return {
     ...run,

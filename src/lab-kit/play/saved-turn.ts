@@ -1,7 +1,7 @@
 // Saves and restores what a turn adds to its run. The journal and the wins are derived again from the steps.
 import type { SavedTurn } from "../runs/run";
 import { moveOf } from "./moves";
-import { beginTurn, type RunPosition } from "./start";
+import { beginTurn, type TurnStart } from "./start";
 import { extendTo, movesOf, rewind, type Turn } from "./turn";
 import { challengesIn } from "./challenges";
 
@@ -15,7 +15,7 @@ export function saveTurn(turn: Turn): SavedTurn {
 const JOURNAL_STEPS_MAX = 3000;
 
 /** Restores a turn on a replayed run. Whatever does not fit the run is ignored. */
-export function restoreTurn(position: RunPosition, saved: SavedTurn): Turn {
+export function restoreTurn(position: TurnStart, saved: SavedTurn): Turn {
   const { lab, scenario, run } = position;
   const challenge = challengesIn(lab, scenario).find(({ id }) => id === saved.challenge)?.id;
   const ends = new Map(saved.moves.filter(([before, after]) => before < after && after <= run.length));

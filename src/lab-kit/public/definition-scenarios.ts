@@ -1,7 +1,7 @@
 // Converts the scenarios in a simulation's definition to the form that `Lab` uses.
 import type { PlanEntry } from "../../kernel/timing";
 import { type FaultKind, faultKindOf, type NetAction } from "../../kernel/world";
-import type { KeyStep } from "../lab";
+import type { LabMoment } from "../lab";
 import { faultParameters } from "../fault-parameters";
 import type { AnyDefinition, AnyLab, AnyMessage, AnyTypes, Settings } from "./any-types";
 import { type CallGuard, callWithFallback } from "./call-guard";
@@ -90,7 +90,7 @@ function scenarioOf(
   const { title, watch = "", without = [], seed = 1, schedule = [], moments = {}, claim = "" } = scenario;
   const { question, opens, steps = 40, predictions, goal, shows, tryNext, script, repeatsFrom, layers } = scenario;
   const onStep =
-    (test: (step: Step<AnyTypes>) => boolean): KeyStep<object, AnyMessage, object>["when"] =>
+    (test: (step: Step<AnyTypes>) => boolean): LabMoment<object, AnyMessage, object>["when"] =>
     (event, after, before) =>
       holdsSafely(calls, () => test(new PublicStep(event, after, before)));
   return {

@@ -4,7 +4,7 @@ import { canonicalJson } from "../../kernel/canonical";
 import type { NetStep, Recording } from "../../kernel/recording";
 import type { Lab } from "../lab";
 import { type Replay, replayBranch } from "./replay";
-import type { Run, RunBranch, TimedStep } from "./run";
+import type { SavedRun, RunBranch, TimedStep } from "./run";
 
 type Steps = readonly NetStep<unknown>[];
 
@@ -26,7 +26,7 @@ interface OpenedBranches {
 const stepsAtOnce = 1_000;
 
 /** Replays a run's branches. A run without forks has a single branch. */
-export function replayBranches(lab: Lab, run: Run, replay: Replay): OpenedBranches {
+export function replayBranches(lab: Lab, run: SavedRun, replay: Replay): OpenedBranches {
   const { branches: savedBranches = [], shown = 0 } = run;
   if (!savedBranches.some(({ id }) => id === shown)) {
     return savedBranches.length === 0
@@ -81,7 +81,7 @@ const inOrder = (branches: readonly RunBranch[]): readonly RunBranch[] =>
  * Returns the saved steps, because child branches forked from them. If the file has only step counts, returns the
  * replayed steps.
  */
-const stepsOfDisplayedBranch = ({ steps = [] }: Run, { recording }: Replay): Steps => {
+const stepsOfDisplayedBranch = ({ steps = [] }: SavedRun, { recording }: Replay): Steps => {
   const allSteps = steps.flatMap((step) =>
     typeof step === "number" || step.at === undefined ? [] : [toNetStep({ ...step, at: step.at })],
   );

@@ -1,13 +1,13 @@
 // Versions of a simulation's defaults. A saved run omits whatever its scenario supplies, so it records the version
 // that it was made with, and replays on the scenario as it was then.
 import type { Lab, Scenario } from "../lab";
-import type { Run } from "./run";
+import type { SavedRun } from "./run";
 
 /**
  * Returns the `defaults` field of a saved run: how many times the defaults had changed when it was made. Version 0 is
  * omitted, as it was before runs had the field.
  */
-export function defaultsField(lab: Lab, scenario: Scenario): Pick<Run, "defaults"> {
+export function defaultsField(lab: Lab, scenario: Scenario): Pick<SavedRun, "defaults"> {
   const defaults = scenario.defaults ?? lab.formerDefaults?.length ?? 0;
   return defaults > 0 ? { defaults } : {};
 }
@@ -28,7 +28,7 @@ export function scenarioInVersion(lab: Lab, scenario: Scenario, version: number)
 }
 
 /** Returns the scenario that a run refers to. A plain link to a scenario records nothing, and gets today's defaults. */
-export function scenarioOfRun(lab: Lab, scenario: Scenario, { defaults, check, steps }: Run): Scenario {
+export function scenarioOfRun(lab: Lab, scenario: Scenario, { defaults, check, steps }: SavedRun): Scenario {
   const version = defaults ?? (check === undefined && steps === undefined ? undefined : 0);
   return version === undefined ? scenario : scenarioInVersion(lab, scenario, version);
 }

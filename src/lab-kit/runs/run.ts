@@ -31,7 +31,7 @@ export interface RunBranch {
   /** The length of the prefix shared with the parent. */
   readonly at: number;
   readonly title: string;
-  /** The steps after the fork. Those of the displayed branch are in `Run.steps` instead. */
+  /** The steps after the fork. Those of the displayed branch are in `SavedRun.steps` instead. */
   readonly steps?: readonly TimedStep[] | undefined;
   readonly turn?: SavedTurn | undefined;
   readonly check?: string | undefined;
@@ -41,7 +41,7 @@ export interface RunBranch {
 /** Unknown fields of a file, which are preserved when the run is saved again. */
 export type UnknownFields = Readonly<Record<string, unknown>>;
 
-export interface Run {
+export interface SavedRun {
   readonly lab: string;
   readonly scenario?: string | undefined;
   readonly parameters?: Readonly<Record<string, ParameterValue>> | undefined;

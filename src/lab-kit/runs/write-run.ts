@@ -8,7 +8,7 @@ import { defaultsField } from "./defaults";
 import { ScriptRunner } from "./script-runner";
 import type { Lab, Scenario } from "../lab";
 import type { RunSetup } from "../../kernel/model";
-import type { Run, RunStep, SavedTurn } from "./run";
+import type { SavedRun, RunStep, SavedTurn } from "./run";
 import { checkOf } from "./run-check";
 import { setupFor } from "../settings";
 
@@ -22,7 +22,7 @@ export interface DisplayedRun {
   readonly turn?: SavedTurn | undefined;
 }
 
-export function wholeRun({ lab, scenario, setup, recording, step, turn }: DisplayedRun): Run {
+export function wholeRun({ lab, scenario, setup, recording, step, turn }: DisplayedRun): SavedRun {
   return {
     lab: lab.id,
     scenario: scenario.id,
@@ -37,7 +37,7 @@ export function wholeRun({ lab, scenario, setup, recording, step, turn }: Displa
   };
 }
 
-export function shortRun({ lab, scenario, setup, recording, step, turn }: DisplayedRun): Run {
+export function shortRun({ lab, scenario, setup, recording, step, turn }: DisplayedRun): SavedRun {
   const scenarioSetup = setupFor(lab, scenario);
   const parameters = Object.entries(setup.parameters).filter(([id, value]) => scenarioSetup.parameters[id] !== value);
   const { steps, prepared } = shortSteps(recording, scenario, turn);

@@ -8,7 +8,7 @@ import type { LabTarget } from "../../wire/run";
 import { revealableSteps } from "./asking/asking";
 import { type ContextMenuState, highlightedSelection } from "./state/gestures";
 import { followLink } from "./state/opening";
-import { type Finding, type PlayerState, recordingOf, type SetState, storyIn } from "./state/player-state";
+import { type FoundRun, type PlayerState, recordingOf, type SetState, storyIn } from "./state/player-state";
 import { playFinding } from "./story/playback";
 import { prefersReducedMotion } from "./story/use-playback";
 
@@ -73,11 +73,11 @@ export function useFollowTarget(target: LabTarget, setState: SetState): void {
 
 /** Plays each counterexample that the checker finds, once, up to its failure. */
 export function useFindingPlayback(state: PlayerState, setState: SetState): void {
-  const finding = storyIn(state)?.finding;
-  const played = useMemo(() => new WeakSet<Finding>(), []);
+  const found = storyIn(state)?.found;
+  const played = useMemo(() => new WeakSet<FoundRun>(), []);
   useLayoutEffect(() => {
-    if (!finding || played.has(finding)) return;
-    played.add(finding);
+    if (!found || played.has(found)) return;
+    played.add(found);
     setState((prev) => playFinding(prev, prefersReducedMotion()));
-  }, [finding]);
+  }, [found]);
 }

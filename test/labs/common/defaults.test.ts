@@ -6,7 +6,7 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { builtInLab } from "../../../src/lab-kit/public/built-in";
 import type { Context } from "../../../src/lab-kit/public/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
-import type { Run } from "../../../src/lab-kit/runs/run";
+import type { SavedRun } from "../../../src/lab-kit/runs/run";
 import { shortRun, wholeRun } from "../../../src/lab-kit/runs/write-run";
 import { findLab } from "../../../src/labs/index";
 import { readEmbed } from "../../../src/reading/markdown/lab-embed";
@@ -19,7 +19,7 @@ import { isTested } from "../selection";
 it("replays every scenario of version 0.2.0, and two runs with faults per simulation, as they were shared", () => {
   const lines = readFileSync(join(projectRoot, "test/labs/common/released-runs.jsonl"), "utf8").trim().split("\n");
   const changed = lines.flatMap((line) => {
-    const run = JSON.parse(line) as Run;
+    const run = JSON.parse(line) as SavedRun;
     if (!isTested(run.lab)) return [];
     return replayRun(findLab(run.lab)!, run).changes.map((change) => `${run.lab}/${run.scenario}: ${change}`);
   });
@@ -58,8 +58,8 @@ describe("a simulation whose defaults have changed twice", () => {
     counter({ by: ["By", 1, 3, 9], times: ["Times", 1, 5, 9] }, { schedule: [add(0), add(9)] }, changes),
   ];
   const today = versions[2]!;
-  const save = (lab: Lab, run: Run, form = shortRun): Run => form({ lab, ...replayRun(lab, run), step: 0 });
-  const outcome = (run: Run) => {
+  const save = (lab: Lab, run: SavedRun, form = shortRun): SavedRun => form({ lab, ...replayRun(lab, run), step: 0 });
+  const outcome = (run: SavedRun) => {
     const { recording, changes: differences } = replayRun(today, run);
     return { ...(recording.last.nodes["B"]!.state as object), differences };
   };

@@ -9,7 +9,7 @@ import { ScriptRunner } from "../../../src/lab-kit/runs/script-runner";
 import { paxos } from "../../../src/labs/index";
 import type { Lab, Scenario } from "../../../src/lab-kit/lab";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
-import { type Run, runStepsMax } from "../../../src/lab-kit/runs/run";
+import { type SavedRun, runStepsMax } from "../../../src/lab-kit/runs/run";
 import { checkOf, checksumPattern, compareWithChecksum, runFingerprint } from "../../../src/lab-kit/runs/run-check";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";
 import { shortRun, type DisplayedRun, wholeRun } from "../../../src/lab-kit/runs/write-run";
@@ -34,13 +34,13 @@ const all = testedLabs.flatMap((each) => each.scenarios.map((scenario) => [each,
 const told = (each: Lab, scenario: Scenario): DisplayedRun => anyRun(each, scenario, 0, scenario.steps);
 const b3 = (seed = 5): DisplayedRun => anyRun(lab, scenarioOf(lab, "b3-bites"), seed, 30, { off: ["B3"], seed: 9 });
 
-function runIn(answer: RunParseResult): Run {
+function runIn(answer: RunParseResult): SavedRun {
   if (answer.kind === "refused") throw new Error(answer.sentence);
   return answer.run;
 }
 
 /** Parses a `lab` code fence as the reader page does. */
-function inFence(text: string): Run {
+function inFence(text: string): SavedRun {
   const problems = new Problems();
   const embed = readEmbed(text.replace(/^```lab\n|```\n$/g, ""), 0, problems);
   expect(problems.all()).toEqual([]);
@@ -179,7 +179,7 @@ describe("run checksum", () => {
 });
 
 describe("replaying a run in a changed simulation", () => {
-  const changes = (run: Run, of: Lab = lab): readonly string[] => replayRun(of, run).changes;
+  const changes = (run: SavedRun, of: Lab = lab): readonly string[] => replayRun(of, run).changes;
   const whole = wholeRun(b3());
 
   it("reports the step at which the run diverges", () => {
@@ -258,7 +258,7 @@ describe("replaying a run in a changed simulation", () => {
 });
 
 describe("a hand-edited run", () => {
-  const act = (...steps: NonNullable<Run["steps"]>): readonly string[] =>
+  const act = (...steps: NonNullable<SavedRun["steps"]>): readonly string[] =>
     replayRun(lab, { lab: "paxos", steps }).changes;
 
   it.each([

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type DeepLink, linkCharactersMax, readLink, writePlaceLink, writeRunLink } from "../../../src/wire/link-text";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { paxos } from "../../../src/labs/index";
-import type { Run } from "../../../src/lab-kit/runs/run";
+import type { SavedRun } from "../../../src/lab-kit/runs/run";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
 import { anyRun } from "../../labs/any-run";
 import { scenarioOf } from "../../labs/scenario-run";
@@ -17,7 +17,7 @@ function arrived(link: string): readonly [path: string, query: string] {
   return [url.pathname, decodeURIComponent(url.search.slice(1))];
 }
 
-const again = async (run: Run): Promise<unknown> => {
+const again = async (run: SavedRun): Promise<unknown> => {
   const link = await readLink(...arrived(await writeRunLink(base, run)));
   return link.kind === "run" ? link.run : link;
 };

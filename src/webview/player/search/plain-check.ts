@@ -60,6 +60,6 @@ export function showFailure(state: PlayerState, failure: SurveyFinding): PlayerS
     return showSearchPath(state, failure.setup, failure.path, "A run that goes wrong", `${violated}.`);
   const { scenario, step } = failure;
   const opened = openTarget(lab, { lab: lab.id, scenario, off: [], steps: [step], step });
-  const finding = { text: `${violated} with every rule on.`, undo: undoSnapshot(state), isDeadEnd: false };
-  return withStory(opened, { finding });
+  const found = { text: `${violated} with every rule on.`, undo: undoSnapshot(state), isDeadEnd: false };
+  return withStory(opened, { found });
 }

@@ -91,8 +91,8 @@ export function showRuleCounterexample(
   const title = `${upperFirst(ruleOffText)}: ${isLonger ? "a short" : pathLengthQualifier(result).toLowerCase()} run that fails`;
   const reply = isLonger ? ` With the client's reply, it has ${path.length}.` : "";
   const shown = showSearchPath(state, setup, path, title, `${upperFirst(ruleOffText)}, ${finding}.${reply}`);
-  const told = storyIn(shown)?.finding;
-  return withStory(shown, { finding: told && { ...told, aside: fewerNodes(state, shown) } });
+  const told = storyIn(shown)?.found;
+  return withStory(shown, { found: told && { ...told, aside: fewerNodes(state, shown) } });
 }
 
 /** Returns a note if the counterexample has fewer nodes than the run that it replaces. */
@@ -168,7 +168,7 @@ export function showSearchPath(
     notice: undefined,
     tab: "",
     side: undefined,
-    mode: { ...plainStory, finding: { text, undo: before, isDeadEnd } },
+    mode: { ...plainStory, found: { text, undo: before, isDeadEnd } },
     replaced: setup.off.length === 0 ? before : replayWithRulesOn(state, setup, run),
   };
 }

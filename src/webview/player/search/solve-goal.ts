@@ -1,7 +1,7 @@
 // Asks the checker whether a scenario's goal can be reached, and shows the run that reaches it.
 import { formatCount } from "../../../base/text";
 import type { SafetyResult } from "../../../lab-kit/checks/ablation";
-import type { Challenge } from "../../../lab-kit/lab";
+import type { ScenarioGoal } from "../../../lab-kit/lab";
 import type { PlayerHandle } from "./break-rule";
 import {
   describeSearchEffort,
@@ -13,7 +13,7 @@ import {
 
 export const pathToGoal = (
   { violations, witnesses }: SafetyResult,
-  { property }: Challenge,
+  { property }: ScenarioGoal,
 ): SafetyResult["violations"][number]["path"] | undefined =>
   [...violations, ...witnesses].find((found) => found.property === property)?.path;
 

@@ -1,6 +1,6 @@
 // Shares the run as a link, code block or file, and exports its diagrams and traces.
 import { h, type JSX } from "preact";
-import type { Run } from "../../../lab-kit/runs/run";
+import type { SavedRun } from "../../../lab-kit/runs/run";
 import { checkOf } from "../../../lab-kit/runs/run-check";
 import { shortRun, type DisplayedRun, wholeRun } from "../../../lab-kit/runs/write-run";
 import { traceJson } from "../../../views/export/export-json";
@@ -127,9 +127,9 @@ const displayedRunOf = (state: PlayerState): DisplayedRun => ({
 });
 
 /** Returns the run with all its branches, including unknown fields that a newer version wrote into its file. */
-function withBranches(state: PlayerState): Run {
+function withBranches(state: PlayerState): SavedRun {
   const { branches, current, unknownFields } = state;
-  const run: Run = { ...wholeRun(displayedRunOf(state)), more: unknownFields };
+  const run: SavedRun = { ...wholeRun(displayedRunOf(state)), more: unknownFields };
   if (branches.length === 1) return run;
   const own = { steps: undefined, check: undefined };
   return {
@@ -147,7 +147,7 @@ function savedSteps(state: PlayerState, { id, at, steps, check }: Branch): Pick<
 }
 
 /** Copies the run through the schema, so that invalid data is never sent. */
-const toWire = (run: Run): SharedRun => labTarget.parse(run);
+const toWire = (run: SavedRun): SharedRun => labTarget.parse(run);
 
 interface SizedPicture {
   readonly picture: JSX.Element;

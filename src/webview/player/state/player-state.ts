@@ -69,7 +69,7 @@ interface PlayedBeat extends Beat {
 }
 
 /** The description of a run found by the checker, shown during and after its playback. */
-export interface Finding extends Pick<Notice, "text" | "undo"> {
+export interface FoundRun extends Pick<Notice, "text" | "undo"> {
   /** A note on how the run's nodes differ from those of the run that it replaced. */
   readonly aside?: string | undefined;
   /** The run ends without a violation, but will never reach a goal. */
@@ -84,7 +84,7 @@ interface StoryMode {
   /** Whether the scenario's questions are enabled. */
   readonly asking: boolean;
   readonly answers: Answers;
-  readonly finding?: Finding | undefined;
+  readonly found?: FoundRun | undefined;
 }
 
 /** The page around the player decides how far the run plays, and supplies the questions and results. */

@@ -24,7 +24,7 @@ export function CaptionActions({ kind, ...props }: ActionsProps & { readonly kin
     </Button>
   );
   const isFailure = kind === "violation";
-  const previous = isFailure ? storyIn(state)?.finding?.undo : undefined;
+  const previous = isFailure ? storyIn(state)?.found?.undo : undefined;
   return (
     <>
       {pause?.kind === "conclusion" && <TryNext {...props} />}

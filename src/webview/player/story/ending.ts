@@ -11,10 +11,10 @@ interface Ending {
 }
 
 export function endingOf(run: PlayerState): Ending {
-  const finding = storyIn(run)?.finding;
-  const end = finding ? run.length : Math.max(Math.min(run.scenario.steps, run.length), run.cursor);
+  const found = storyIn(run)?.found;
+  const end = found ? run.length : Math.max(Math.min(run.scenario.steps, run.length), run.cursor);
   const last = headlineOf({ ...run, cursor: end, playing: false, animation: undefined }, run.lab.presenter);
-  if (finding) return { until: end, conclusion: finding.isDeadEnd ? last : undefined };
+  if (found) return { until: end, conclusion: found.isDeadEnd ? last : undefined };
   if (last.kind !== "conclusion") return { until: end };
   const keySteps = [...momentIndices(run).values()].map((event) => event + 1);
   // The steps after the last key step only tidy up, unless something goes wrong in them.

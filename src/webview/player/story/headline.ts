@@ -14,7 +14,7 @@ import { explanationAtCursor } from "../explanation";
 import type { CaptionKind } from "../frame/frame";
 import { animationOf } from "../state/animation";
 import { rootBranchTitle } from "../state/moments";
-import { type Finding, type PlayerState, recordingOf, lessonIn, storyIn } from "../state/player-state";
+import { type FoundRun, type PlayerState, recordingOf, lessonIn, storyIn } from "../state/player-state";
 import { runIndexOf } from "../state/selectors";
 import { beatAtCursor, comingPause, modifiedRunTitle, pauseAtCursor, showsPoster, storyOf } from "./story";
 import { isScripted } from "../state/scripted";
@@ -59,13 +59,13 @@ export function headlineOf(state: PlayerState, presenter: Presenter): Headline {
     label: `${answer.verdict}${answer.icon === "reached" ? ":" : ""} ${answer.text}`,
   };
   const violation = violationHeadline(state, beat, pause?.kind === "conclusion" ? pause.claim : undefined, presenter);
-  const finding = storyIn(state)?.finding;
-  if (violation) return { ...violation, label: finding && describeFinding(finding), ...verdict };
+  const found = storyIn(state)?.found;
+  if (violation) return { ...violation, label: found && describeFound(found), ...verdict };
   switch (pause?.kind) {
     case "conclusion":
       return { ...fromSentences("conclusion", pause.claim), label: "Conclusion", ...verdict };
     case "dead end":
-      return { ...fromSentences("violation", pause.finding.text), label: "No progress" };
+      return { ...fromSentences("violation", pause.found.text), label: "No progress" };
     case "outcome":
       return { ...plain("conclusion", pause.outlook.headline, pause.outlook.detail), label: "Outcome", ...verdict };
     case undefined:
@@ -75,7 +75,7 @@ export function headlineOf(state: PlayerState, presenter: Presenter): Headline {
   }
 }
 
-const describeFinding = ({ text, aside }: Finding): string => (aside === undefined ? text : `${text} ${aside}`);
+const describeFound = ({ text, aside }: FoundRun): string => (aside === undefined ? text : `${text} ${aside}`);
 
 export function beatHeadline(state: PlayerState, beat: Beat, presenter: Presenter): Headline {
   const { headline, detail, reason, section, keyTitle } = captionOf(storyOf(state), beat, presenter);
@@ -134,8 +134,8 @@ const lowerFirst = (title: string): string =>
 /** Returns the headline before the first step. */
 function openingHeadline(state: PlayerState, presenter: Presenter): Headline {
   const { scenario, setup } = state;
-  const [finding, lesson] = [storyIn(state)?.finding, lessonIn(state)];
-  if (finding) return plain("opening", `${rootBranchTitle(state)}.`, finding.isDeadEnd ? "" : describeFinding(finding));
+  const [found, lesson] = [storyIn(state)?.found, lessonIn(state)];
+  if (found) return plain("opening", `${rootBranchTitle(state)}.`, found.isDeadEnd ? "" : describeFound(found));
   // A lesson's page has enough space to show the whole hint.
   if (scenario.goal) return plain("opening", scenario.goal.title, lesson ? "" : scenario.goal.hint);
   if (lesson?.conceals) return plain("opening", "This is how the run starts.");

@@ -37,7 +37,7 @@ export function playUpTo(state: PlayerState, until: number, conceals: boolean): 
 
 /** Plays the run again from its start. */
 export const replay = (state: PlayerState): PlayerState =>
-  play({ ...seek(state, 0), selected: undefined }, storyIn(state)?.finding && state.length);
+  play({ ...seek(state, 0), selected: undefined }, storyIn(state)?.found && state.length);
 
 /** Starts the next beat. Playback stops after it if it ends at a pause, or at `state.until` or else a violation. */
 export function playBeat(state: PlayerState): PlayerState {
@@ -83,8 +83,8 @@ const isAboutToPause = (state: PlayerState): boolean =>
 export function hasNext(state: PlayerState): boolean {
   if (state.playing || isAboutToPause(state)) return true;
   if (comingPause(state)?.kind === "outcome") return !isRunOver(state);
-  const endsFinding = storyIn(state)?.finding !== undefined && state.current === 0 && state.cursor === state.length;
-  return !(comingPause(state) ?? (endsFinding || isAtStoryEnd(state) || isRunOver(state)));
+  const endsFoundRun = storyIn(state)?.found !== undefined && state.current === 0 && state.cursor === state.length;
+  return !(comingPause(state) ?? (endsFoundRun || isAtStoryEnd(state) || isRunOver(state)));
 }
 
 /**
@@ -134,4 +134,4 @@ export function leadIn(state: PlayerState): number {
  * instead.
  */
 export const playFinding = (state: PlayerState, jumps: boolean): PlayerState =>
-  !storyIn(state)?.finding || jumps ? state : play(seek(state, leadIn(state)), state.length);
+  !storyIn(state)?.found || jumps ? state : play(seek(state, leadIn(state)), state.length);

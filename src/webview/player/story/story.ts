@@ -10,7 +10,7 @@ import { knownVerdicts } from "../search/worker-verdicts";
 import { animationOf } from "../state/animation";
 import { rootBranchTitle } from "../state/moments";
 import {
-  type Finding,
+  type FoundRun,
   isInspecting,
   type PlayerState,
   recordingOf,
@@ -68,17 +68,17 @@ export function skippedTail(state: PlayerState): Beat {
 type Pause =
   | { readonly kind: "question"; readonly question: PredictionQuestion }
   | { readonly kind: "conclusion"; readonly claim: string }
-  | { readonly kind: "dead end"; readonly finding: Finding }
+  | { readonly kind: "dead end"; readonly found: FoundRun }
   | { readonly kind: "outcome"; readonly outlook: Outlook };
 
 /** Returns the pause that follows the current beat. A lesson has no pauses, because its page supplies them. */
 export function comingPause(state: PlayerState): Pause | undefined {
   const { mode, cursor, length } = state;
   if (mode.kind !== "story") return undefined;
-  const { finding } = mode;
+  const { found } = mode;
   const question = questionAt(state, recordingOf(state));
   if (question) return { kind: "question", question };
-  if (finding?.isDeadEnd && cursor === length && state.current === 0) return { kind: "dead end", finding };
+  if (found?.isDeadEnd && cursor === length && state.current === 0) return { kind: "dead end", found };
   const claim = conclusionOf(state);
   if (claim !== undefined) return { kind: "conclusion", claim };
   const outlook = outcomeOf(state);
@@ -91,7 +91,7 @@ export const pauseAtCursor = (state: PlayerState): Pause | undefined =>
 /** Sums up the end of a run that has no conclusion. A scenario with a goal has no end, since it waits for the user. */
 function outcomeOf(state: PlayerState): Outlook | undefined {
   const { scenario, cursor, length, work } = state;
-  if (cursor === 0 || cursor !== length || scenario.goal || work || storyIn(state)?.finding) return undefined;
+  if (cursor === 0 || cursor !== length || scenario.goal || work || storyIn(state)?.found) return undefined;
   return isRunOver(state) || cursor === scenario.steps ? accountOf(state) : undefined;
 }
 

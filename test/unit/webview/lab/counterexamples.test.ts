@@ -38,7 +38,7 @@ it("shows a counterexample for a simulation with a fixed number of nodes", () =>
   const state = openTarget(labFrom({ "own.lab.ts": wrong }) as Lab, { lab: "own" });
   const setup = setupToCheck(state);
   const shown = showPropertyCounterexample(state, "linearizable", { setup, result: found(state.lab, setup) });
-  expect(storyIn(shown)?.finding?.text).toMatch(
+  expect(storyIn(shown)?.found?.text).toMatch(
     /^“A read finds the value of every complete write” is violated after \d+ steps/,
   );
 });
@@ -64,7 +64,7 @@ it.each([
   const rule = lab.rules.find(({ id }) => id === "B3") as ProtocolRule;
   const request = breakRuleRequest(lab, rule, state.setup);
   const shown = showRuleCounterexample(state, rule, request, found(lab, request.setup, request), 1);
-  expect(storyIn(shown)?.finding?.text).toContain("the shortest run that fails has 8 steps");
+  expect(storyIn(shown)?.found?.text).toContain("the shortest run that fails has 8 steps");
   expect(recordingOf(shown).model.nodes).toEqual(nodes);
 });
 

@@ -218,7 +218,7 @@ describe("runs with a rule off", () => {
         .map(({ action }) => action.type)
         .join();
     expect(told(other?.recording.steps ?? [])).toBe(told(recordingOf(found).steps));
-    expect(storyIn(found)?.finding?.undo?.scenario).toBe(start.scenario);
+    expect(storyIn(found)?.found?.undo?.scenario).toBe(start.scenario);
   });
 
   it("does not narrate a counterexample with the key steps of the previous scenario", () => {

@@ -76,7 +76,7 @@ describe("counterexample with drifting clocks", () => {
   it("reproduces the violation in the player and after sharing", async () => {
     const broken = { property: "order", decidedAt: found.length };
     expect(recordingOf(found).verdicts()).toContainEqual(broken);
-    expect(storyIn(found)?.finding?.text).toMatch(
+    expect(storyIn(found)?.found?.text).toMatch(
       /^“.+” is violated after 3 steps and 1 wait\. There may be a shorter run\.$/,
     );
     const { heard, port } = listening();

@@ -29,6 +29,46 @@ const paths: readonly string[] = ["src", "test", "sessions", "docs", "media", "s
   ),
 );
 
+/** Joins the files under these paths, without their comment lines, which may outlive the names that they mention. */
+const codeIn = (pattern: RegExp): string =>
+  [...paths.filter((path) => pattern.test(path)), "package.json", "package.nls.json"]
+    .map((path) => read(path).replaceAll(/^ *(\/\/|\/?\*).*/gm, ""))
+    .join("\n");
+const wordsOf = (text: string): readonly string[] => text.match(/\w+/g) ?? [];
+const straighten = (text: string): string => text.replaceAll("’", "'");
+
+const product = straighten(codeIn(/^\/(src|media\/examples\/simulations)\/.*\.tsx?$/));
+const productWords = new Set(wordsOf(product));
+const projectWords = new Set([...productWords, ...wordsOf(codeIn(/^\/(test|scripts)\/.*\.(ts|mjs)$/))]);
+
+/** The users' pages. */
+const manual = documents.filter((path) => dirname(path) === "docs");
+/** The changelog names what has gone, and the other two name other people's tools. */
+const forContributors = documents.filter((path) => !manual.includes(path) && !/CHANGELOG|README|releasing/.test(path));
+
+const codeSpansIn = (path: string): readonly string[] =>
+  [...proseOf(read(path)).matchAll(/`([^`\n]+)`/g)].map(([, code = ""]) => code);
+
+/** Omits numbers, and placeholders such as FILE. */
+const identifiersIn = (path: string): readonly string[] =>
+  codeSpansIn(path)
+    .flatMap(wordsOf)
+    .filter((word) => /^[a-z]/i.test(word) && !/^[A-Z]+$/.test(word));
+
+/** Bold text is a label, or a path through menus, unless it ends a sentence. */
+const labelsIn = (path: string): readonly string[] =>
+  [...proseOf(read(path)).matchAll(/\*\*([^*]+)\*\*/g)]
+    .flatMap(([, bold = ""]) => (bold.endsWith(".") ? [] : bold.split(" → ")))
+    .filter((label) => label !== "⋯");
+
+/** Looks for a whole string, or a whole text in JSX. The interface may add an ellipsis, or a colon and more. */
+function isLabel(label: string): boolean {
+  const text = straighten(label)
+    .replace(/…$/, "")
+    .replaceAll(/[.?()[\]]/g, "\\$&");
+  return new RegExp(`${text}(?<=["\`>}\\n] *${text})…?["\`<{:\\n]`).test(product);
+}
+
 describe("documentation", () => {
   it("describes every screenshot", () => {
     const pictures = documents.flatMap((path) => proseOf(read(path)).match(/!\[[^\]]*\]/g) ?? []);
@@ -49,8 +89,7 @@ describe("documentation", () => {
   });
 
   it.each(documents)("%s refers only to links, files, scripts and settings that exist", (path) => {
-    const text = read(path);
-    const prose = proseOf(text);
+    const prose = proseOf(read(path));
 
     const links = [...prose.matchAll(/\]\((?!\w+:)([^)#\s]*)(?:#([^)]*))?\)/g)];
     const dead = links.filter(([, file = "", heading]) => {
@@ -59,7 +98,7 @@ describe("documentation", () => {
     });
     expect(dead.map(([link]) => link)).toEqual([]);
 
-    const named = [...prose.matchAll(/`([^`\n]+)`/g)].map(([, code = ""]) => code);
+    const named = codeSpansIn(path);
     const files = named.filter((code) => /^[\w./-]+\.(ts|tsx|mjs)$/.test(code) && !code.includes("two-phase-commit"));
     expect(
       files.filter((file) => !paths.some((one) => one.endsWith(`/${file}`)) && !existsSync(join(root, file))),
@@ -70,5 +109,15 @@ describe("documentation", () => {
     expect(scripts.filter((script) => !(script in manifest.scripts))).toEqual([]);
     const settings = named.filter((code) => /^idsrg\.(textSize|notes\.)/.test(code));
     expect(settings.filter((name) => !(name in manifest.contributes.configuration.properties))).toEqual([]);
+  });
+
+  it.each(manual)("%s uses only the product's identifiers and labels, and does not lead into its source", (path) => {
+    expect(identifiersIn(path).filter((word) => !productWords.has(word))).toEqual([]);
+    expect(labelsIn(path).filter((label) => !isLabel(label))).toEqual([]);
+    expect(proseOf(read(path)).match(/[`(/](src|test)\/\S*/g)).toBeNull();
+  });
+
+  it.each(forContributors)("%s uses only the project's identifiers", (path) => {
+    expect(identifiersIn(path).filter((word) => !projectWords.has(word))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 // Splits a BibTeX or BibLaTeX file into entries, expanding @string macros and cross-references. Unlike the libraries
 // that were measured, it reports each entry's lines, and one bad entry costs only that entry
-// (see docs/contributing/measured.md).
+// (see docs/contributing/internals.md).
 import { LimitError, sessionsMax, tooManySessions } from "../limits";
 import { latexToText } from "./latex";
 

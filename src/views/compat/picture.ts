@@ -1,7 +1,11 @@
 // The older picture language, `{ nodes, parts }`. It is frozen, and kept because users' files depend on it: write new
 // pictures with `draw`. This file must import nothing, because it is appended to the declarations that authors receive.
 
-/** What to draw for one state, in the older language. Prefer a `Board`. */
+/**
+ * What to draw for one state, in the older language, which cannot contain marks. To convert it to a `Board`, draw each
+ * node as a `disc`, renaming `text` to `name`, `note` to `role`, `count` to `votes` and `outside` to `faint`. Replace
+ * "cluster" with `ring`, "logs" and "quorums" with `grid`, "pipes" and "places" with rows, and "drawing" with `plot`.
+ */
 export interface Picture {
   /** The appearance of each node, keyed by its name. */
   readonly nodes?: Readonly<Record<string, NodeLook>>;

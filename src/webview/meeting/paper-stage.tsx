@@ -5,6 +5,7 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Spot } from "../../reading/meeting/spots";
 import { drawRectangle, inkOf, rectangleOf } from "../pdf/previews/draw-float";
+import { onResolutionChange } from "../platform/resolution";
 import { IconButton } from "../ui/button";
 import { ignoreFailure } from "../ui/status";
 import { useLoaded } from "../ui/use-loaded";
@@ -110,8 +111,9 @@ type PrintProps = Readonly<{ pdf: PDFDocumentProxy; number: number; scale: numbe
 /** Draws an area of a page while it is in view. */
 function Print({ pdf, number, scale, area }: PrintProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
+  const [resolution, setResolution] = useState(devicePixelRatio);
   useEffect(() => {
-    const density = Math.min(devicePixelRatio, canvasSideMax / Math.max(area.width, area.height));
+    const density = Math.min(resolution, canvasSideMax / Math.max(area.width, area.height));
     const draw = async (): Promise<void> => {
       const canvas = await drawRectangle(await pdf.getPage(number), scaled(area, density), scale * density);
       frame.current?.replaceChildren(canvas);
@@ -121,6 +123,7 @@ function Print({ pdf, number, scale, area }: PrintProps): JSX.Element {
     );
     if (frame.current) observer.observe(frame.current);
     return () => observer.disconnect();
-  }, [pdf]);
+  }, [pdf, resolution]);
+  useEffect(() => onResolutionChange(() => setResolution(devicePixelRatio)), []);
   return <div ref={frame} style={styleOf(area)} />;
 }

@@ -1,5 +1,6 @@
-// The keyboard in a paper: Space reads on, Shift+arrows select, and Tab visits only the controls that are in view.
-import { isTyping, shortcutKey } from "../platform/shortcuts";
+// The keyboard in a paper: Space reads on, Shift+arrows select, the zoom keys zoom the pages, and Tab visits only the
+// controls that are in view.
+import { commandKeyOf, isTyping, zoomOf } from "../platform/shortcuts";
 import type { OpenPaper } from "./paper-actions";
 
 export function enablePaperKeys(paper: OpenPaper): void {
@@ -8,12 +9,14 @@ export function enablePaperKeys(paper: OpenPaper): void {
     if (!scroller.isConnected || scroller.closest("[inert]")) return;
     const { key, target, ctrlKey, metaKey, altKey } = event;
     if (key === "Tab") skipHiddenControls(paper);
-    const shortcut = commandKeyOf(event);
-    if (shortcut === "f" || (shortcut === "a" && !isTyping(document.activeElement))) {
-      // VS Code would search the hidden guide and only the rendered pages, and select the controls too.
+    const [shortcut, zoom] = [commandKeyOf(event), zoomOf(event)];
+    if (zoom || shortcut === "f" || (shortcut === "a" && !isTyping(document.activeElement))) {
+      // VS Code would zoom the window, which shrinks a fitted paper. It would search the hidden guide and only the
+      // rendered pages, and select the controls too.
       event.preventDefault();
       event.stopPropagation();
-      if (shortcut === "f") paper.actions.set({ find: { query: "" } });
+      if (zoom) paper.viewer.zoom(zoom);
+      else if (shortcut === "f") paper.actions.set({ find: { query: "" } });
       else getSelection()?.selectAllChildren(scroller.querySelector(".pdfViewer") ?? scroller);
       return;
     }
@@ -25,13 +28,6 @@ export function enablePaperKeys(paper: OpenPaper): void {
   notes.addEventListener("keydown", ({ key, target }) => {
     if (key === "Escape" && target instanceof Element && target.closest(".note")) paper.actions.focus();
   });
-}
-
-/** Returns the key that was pressed with Ctrl or, on macOS, where Ctrl moves the cursor, with Cmd. */
-function commandKeyOf(event: KeyboardEvent): string | undefined {
-  const { ctrlKey, metaKey, shiftKey, altKey } = event;
-  const isApple = /Mac|iP/.test(navigator.platform);
-  return !shiftKey && !altKey && metaKey === isApple && ctrlKey !== isApple ? shortcutKey(event) : undefined;
 }
 
 /** Returns whether the key was handled. */

@@ -7,6 +7,25 @@ export function shortcutKey({ key, keyCode }: Pick<KeyboardEvent, "key" | "keyCo
   return (isOtherScript ? String.fromCharCode(keyCode) : key).toLowerCase();
 }
 
+/** Whether Ctrl is held or, on macOS, where Ctrl moves the cursor, Cmd. */
+function hasCommandModifier({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const isApple = /Mac|iP/.test(navigator.platform);
+  return !altKey && metaKey === isApple && ctrlKey !== isApple;
+}
+
+/** Returns the key that was pressed with Ctrl or Cmd alone. */
+export const commandKeyOf = (event: KeyboardEvent): string | undefined =>
+  hasCommandModifier(event) && !event.shiftKey ? shortcutKey(event) : undefined;
+
+/** Allows Shift, which many layouts need for "+" or "=". A French layout has "à" on the unshifted 0 key. */
+export function zoomOf(event: KeyboardEvent): "in" | "out" | "page-width" | undefined {
+  if (!hasCommandModifier(event)) return undefined;
+  const { key, code, shiftKey } = event;
+  if (key === "=" || key === "+") return "in";
+  if (key === "-" && !shiftKey) return "out";
+  return key === "0" || (code === "Digit0" && !shiftKey) ? "page-width" : undefined;
+}
+
 export function undoDirection(event: KeyboardEvent): UndoDirection | undefined {
   const { ctrlKey, metaKey, shiftKey, altKey } = event;
   if (!(ctrlKey || metaKey) || altKey) return undefined;

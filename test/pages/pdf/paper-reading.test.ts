@@ -208,6 +208,42 @@ test("figures, citations and sections are previewed", async () => {
     await useTool(page, "Fit width");
   });
 
+  await step("the zoom keys zoom the pages, and are kept from the editor", async () => {
+    const scale = () =>
+      page.locator(".pdfViewer").evaluate(({ style }) => Number(style.getPropertyValue("--scale-factor")));
+    await page.evaluate(() => addEventListener("keydown", ({ key }) => key.length === 1 && (document.title = "seen")));
+    const fitted = await scale();
+    await page.keyboard.press("ControlOrMeta+=");
+    const enlarged = await scale();
+    expect(enlarged).toBeGreaterThan(fitted);
+    await page.keyboard.press("ControlOrMeta+-");
+    expect(await scale()).toBeLessThan(enlarged);
+    await page.keyboard.press("ControlOrMeta+0");
+    expect(await scale()).toBe(fitted);
+    expect(await page.title()).not.toBe("seen");
+  });
+
+  await step("the pages are drawn again whenever the screen's resolution changes", async () => {
+    const screen = await page.context().newCDPSession(page);
+    const density = () =>
+      page
+        .locator(".page canvas[width]:not([width='0'])")
+        .evaluateAll((all: HTMLCanvasElement[]) =>
+          all.slice(0, 1).map((canvas) => Math.round(canvas.width / canvas.clientWidth)),
+        );
+    const { width, height } = page.viewportSize()!;
+    for (const deviceScaleFactor of [2, 1]) {
+      await screen.send("Emulation.setDeviceMetricsOverride", {
+        width,
+        // An emulated screen updates media queries only when its size changes too.
+        height: height + deviceScaleFactor - 1,
+        deviceScaleFactor,
+        mobile: false,
+      });
+      await eventually(density).toEqual([deviceScaleFactor]);
+    }
+  });
+
   await step(
     "a citation leads to its guide and link, a section is a link, and Find ignores detached accents",
     async () => {

@@ -1,4 +1,5 @@
-// Shown in place of the pages while the PDF is downloading, opening or waiting for its password.
+// Shown in place of the pages while the PDF is downloading, opening or waiting for its password, and until it is known
+// whether there is one.
 import type { JSX } from "preact";
 import { Button } from "../ui/button";
 import type { FileState } from "./paper-state";
@@ -10,7 +11,7 @@ interface Props {
 
 export const FileStatus = ({ file, cancel }: Props): JSX.Element => (
   <div class="no-paper">
-    {file.kind === "loading" && <p role="status">Opening the paper…</p>}
+    {file.kind === "loading" && <p role="status">Loading…</p>}
     {file.kind === "locked" && <Locked {...file} />}
     {file.kind === "downloading" && <Download {...file} cancel={cancel} />}
   </div>

@@ -48,7 +48,7 @@ test("a highlight that is requested early and interrupted by a reload is saved, 
     const sendFile = new Promise<() => void>((asked) => (fileRequest = () => new Promise((send) => asked(send))));
     await page.reload();
     const send = await sendFile;
-    await page.getByRole("status").getByText("Opening the paper…").waitFor();
+    await page.getByRole("status").getByText("Loading…").waitFor();
     await call("compose", { kind: "note" });
     await release(page);
     send();

@@ -77,11 +77,14 @@ function showPicker<T>(
   input.title = title;
   input.matchOnDescription = true;
   input.matchOnDetail = true;
-  // The editor matches only the text that it shows, and only words in their order.
-  if (rows.some(({ keywords }) => keywords !== undefined))
-    input.onDidChangeValue(
-      (query) => (input.items = rankRows(rows, query).map((row) => ({ ...row, alwaysShow: rowMatches(row, query) }))),
-    );
+  // The editor matches only the text that it shows, and only words in their order. It would also put a label that
+  // matches by its initials before an exact short title.
+  Object.assign(input, { sortByLabel: false });
+  const choices = rows.filter((row) => !("kind" in row)); // without separators
+  input.onDidChangeValue((query) => {
+    const found = rankRows(choices, query).map((row) => ({ ...row, alwaysShow: rowMatches(row, query) }));
+    input.items = query.trim() === "" ? rows : found;
+  });
   if (step) [input.step, input.totalSteps] = [step, 2];
   if (step === 2) input.buttons = [vscode.QuickInputButtons.Back];
   return new Promise((settle) => {

@@ -1,5 +1,5 @@
 // Builds the quick pick rows for sessions, simulations, scenarios and readings, as plain data.
-import { matchesWords } from "../../base/text";
+import { foldedWords, matchesWords } from "../../base/text";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
 import { challengeTitles, type LabDescription, labSummaries, type ScenarioDescription } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
@@ -17,18 +17,28 @@ export interface QuickPickRow<T> {
   readonly label: string;
   readonly description?: string;
   readonly detail?: string;
+  /** A short title or an id, which finds the row as its label does. It is not shown. */
+  readonly name?: string | undefined;
   /** Further words that find the row. They are not shown. */
   readonly keywords?: string;
   readonly value: T;
 }
 
 /** Whether a row's texts and keywords have every word of the query, in any order. */
-export const rowMatches = ({ label, description, detail, keywords }: QuickPickRow<unknown>, query: string): boolean =>
-  matchesWords(query, [label, description, detail, keywords]);
+export const rowMatches = (row: QuickPickRow<unknown>, query: string): boolean =>
+  matchesWords(query, [row.label, row.name, row.description, row.detail, row.keywords]);
 
-/** Puts the rows whose own names match a query before those that match only by their other words. */
-export const rankRows = <T>(rows: readonly QuickPickRow<T>[], query: string): readonly QuickPickRow<T>[] =>
-  rows.toSorted((a, b) => Number(matchesWords(query, [b.label])) - Number(matchesWords(query, [a.label])));
+/** Orders the rows by how they match a query: by their whole name, by words of it, by other words, or not at all. */
+export function rankRows<T>(rows: readonly QuickPickRow<T>[], query: string): readonly QuickPickRow<T>[] {
+  const wanted = foldedWords(query).join(" ");
+  const rankOf = (row: QuickPickRow<T>): number => {
+    const names = [row.label, row.name ?? row.label];
+    if (names.some((name) => foldedWords(name).join(" ") === wanted)) return 0;
+    return matchesWords(query, names) ? 1 : rowMatches(row, query) ? 2 : 3;
+  };
+  const ranked = rows.map((row) => ({ row, rank: rankOf(row) }));
+  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ row }) => row);
+}
 
 /** Escapes text such as "$(zap)", which a quick pick would render as an icon. */
 export const escapeIcons = (text: string): string => text.replaceAll("$(", "\\$(");
@@ -37,6 +47,7 @@ export function sessionRows(catalogue: Catalogue, current: string | undefined): 
   const hasSeveralSeasons = catalogue.length > 1;
   const rows = allSessions(catalogue).map((entry) => ({
     label: escapeIcons(`${topicTitleOf(entry) ? "" : `${entry.session.number}. `}${entry.session.title}`),
+    name: entry.session.short ?? entry.session.title,
     description: [
       readingsSummary(entry.session),
       ...(hasSeveralSeasons ? [topicTitleOf(entry) ?? entry.season.title] : []),
@@ -66,7 +77,7 @@ export function sessionAndPaperRows(
     entry.session.readings
       .filter(({ kind }) => kind === "paper")
       .map((reading) => ({
-        // VS Code ranks matches in a label first, so with its title there a paper would outrank its session.
+        // Matches in a label rank first, so with its title there a paper would outrank its session.
         label: "$(file-pdf) Paper",
         description: escapeIcons([...new Set([reading.title, readingShortName(reading, entry.session)])].join(" · ")),
         detail: escapeIcons(formatPlainCitation(reading)),
@@ -95,6 +106,7 @@ export const labRows = (labs: readonly LabDescription[]): readonly QuickPickRow<
     const { paper = "", summary = "" } = labSummaries[lab.id] ?? {};
     return {
       label: lab.title,
+      name: lab.id,
       description: paper,
       detail: summary,
       keywords: simulationKeywords(lab, labs),

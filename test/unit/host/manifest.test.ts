@@ -94,6 +94,11 @@ describe("the manifest", () => {
       expect(words[`command.runSimulation.${id}`]).toBe(title);
   });
 
+  it.each(["truetime", "erasure", "double-spending"])("has a simulation that the palette finds by %s", (word) => {
+    const titles = commands.filter(({ category }) => category === "%category.simulation%").map(({ title }) => title);
+    expect(titles.map((title) => words[title.replaceAll("%", "")]?.toLowerCase()).join("\n")).toContain(word);
+  });
+
   it("always offers to open a PDF, and offers a group's commands whenever the folder has a season", () => {
     expect(conditionOf("commandPalette", "readPdf")).toBeUndefined();
     for (const name of ["discuss", "publishSeason"])

@@ -62,6 +62,14 @@ describe("session quick pick", () => {
     expect(found.map(({ value }) => value.session.number)).toContain(number);
   });
 
+  it("offers first the session whose short title is typed, in any case", () => {
+    const rows = sessionAndPaperRows(shipped, undefined);
+    for (const { session } of shipped.flatMap(({ sessions }) => sessions))
+      expect(rankRows(rows, (session.short ?? session.title).toLowerCase())[0]?.value.entry.session.title).toBe(
+        session.title,
+      );
+  });
+
   it("escapes icon syntax in a title", () => {
     const [season] = catalogue;
     const [entry] = season?.sessions ?? [];
@@ -105,9 +113,9 @@ describe("simulation keywords", () => {
   const offered = (query: string) => rows.filter((row) => rowMatches(row, query)).map(({ value }) => value.id);
   const index = new SearchIndex(builtInLabs.map((lab) => ({ ...lab, summary: "", keywords: keywordsOf(lab.id) })));
 
-  it("offers first the simulation whose name matches", () => {
-    const [first] = rankRows(rows, "primary-backup").filter((row) => rowMatches(row, "primary-backup"));
-    expect(first?.value.id).toBe("primary-backup");
+  it("offers first the simulation whose title or id is typed", () => {
+    for (const { value } of rows)
+      for (const query of [value.id, value.title]) expect(rankRows(rows, query)[0]?.value.title).toBe(value.title);
   });
 
   it.each([

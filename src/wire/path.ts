@@ -66,8 +66,6 @@ export const pathCoreContract = {
 export const pathEditorContract = {
   /** Closes the sidebar, because the paper and its simulation need the width. */
   makeRoom: { params: z.object({}) },
-  /** Reopens the sidebar that `makeRoom` has closed. */
-  returnRoom: { params: z.object({}) },
 } as const satisfies RpcContract;
 
 /** The requests that the page handles. */

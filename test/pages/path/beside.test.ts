@@ -237,33 +237,19 @@ test("on the pages before the plan, neither the margin nor the forward button sp
   await margin.getByText("§3 · Read").waitFor();
 });
 
-test("a simulation borrows the sidebar's room", async () => {
+test("a simulation closes the sidebar only if it needs the room, and the window can have one", async () => {
   const { page, sent } = await openWithRule();
-  const playIn = async (width: number): Promise<void> => {
+  for (const [width, outerWidth, requests] of [
+    [1872, 2220, 0],
+    [1092, 1092, 0],
+    [1092, 1440, 1],
+  ] as const) {
     await page.setViewportSize({ width, height: 812 });
+    await page.evaluate((size) => void Object.assign(window, size), { outerWidth });
     await page.getByRole("switch").press("Space");
     await page.locator(".beside-player").getByRole("slider").waitFor();
-  };
-  const closeIn = async (width: number): Promise<void> => {
-    await page.setViewportSize({ width, height: 812 });
     await page.getByRole("button", { name: "Close the simulation" }).click();
     await page.getByRole("textbox", { name: "My notes on" }).click();
-  };
-  await step("only in a narrow tab", async () => {
-    await playIn(1872);
-    expect(sent("makeRoom")).toHaveLength(0);
-    await closeIn(1872);
-    await playIn(1092);
-    await eventually(() => sent("makeRoom")).toHaveLength(1);
-  });
-  await step("and returns it when it closes", async () => {
-    await closeIn(1392);
-    await eventually(() => sent("returnRoom")).toHaveLength(1);
-  });
-  await step("unless the sidebar was closed before", async () => {
-    await playIn(1092);
-    await eventually(() => sent("makeRoom")).toHaveLength(2);
-    await closeIn(1092);
-    expect(sent("returnRoom")).toHaveLength(1);
-  });
+    expect(sent("makeRoom")).toHaveLength(requests);
+  }
 });

@@ -18,12 +18,6 @@ type Dependencies = Pick<CoreServices, "library" | "paperProgress" | "linkBase">
 /** Closes the sidebar, because the guided path's diagrams and PDF need the window's full width. */
 export const makeRoomForPath = (): Thenable<unknown> => vscode.commands.executeCommand("workbench.action.closeSidebar");
 
-/** Toggling would close a sidebar that the reader has reopened, and the only other way to show it is to focus it. */
-async function reopenSidebar(): Promise<void> {
-  await vscode.commands.executeCommand("workbench.action.focusSideBar");
-  await vscode.commands.executeCommand("workbench.action.focusActiveEditorGroup");
-}
-
 export function pathHandlers(
   services: Dependencies,
   onOpen: () => void,
@@ -41,7 +35,6 @@ export function pathHandlers(
       );
     },
     makeRoom: () => void makeRoomForPath(),
-    returnRoom: () => void reopenSidebar(),
   };
 }
 

@@ -29,7 +29,7 @@ export function IdeaPopover({ paper, card }: Props): JSX.Element {
     }),
     [card],
   );
-  const isWide = innerWidth >= breakpoints.wide;
+  const isWide = innerWidth >= breakpoints.column;
   const body = useRef<HTMLElement>(null);
   useEffect(() => {
     body.current?.focus({ preventScroll: true });

@@ -28,7 +28,7 @@ export function ThinkItOver(props: StepProps<CheckStep | DiscussStep>): JSX.Elem
     ) : (
       question && <PointExhibit {...props} question={question} />
     );
-  const isWide = width >= breakpoints.wide;
+  const isWide = width >= breakpoints.column;
   const unfinished = unfinishedSteps(checks, progress);
   const goTo = (id: string | undefined): void => update((before) => withStepOpen(before, id));
   const isRecord = path.topics.some(({ credit }) => credit?.url);

@@ -8,25 +8,29 @@ const sections = ["The six sessions", "First steps", "What else you can do", "Li
 /** Matches a screenshot's paragraph, and the caption in italics that may follow it. */
 const screenshot = /^!\[[^\]]*\]\([./]*media\/screenshots\/[^)]+\)\n+(?:\*[^*\n]+\*\n+)?/gm;
 
-/** The public address of the project's files at this commit. Only a build on GitHub Actions knows one. */
-function publicAddress({ GITHUB_SERVER_URL, GITHUB_REPOSITORY, GITHUB_SHA }) {
-  return GITHUB_REPOSITORY && `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/raw/${GITHUB_SHA}`;
-}
+const relativeLink = /(!?)\[([^\]]*)\]\((?!\w+:)([^)]+)\)/g;
+
+/** Returns the web address in a manifest's `repository` or `bugs`, which is a string or an object. */
+const urlIn = (field) => /https:.*?(?=(?:\.git)?\/?$)/.exec(field?.url ?? field ?? "")?.[0];
 
 /**
  * Makes the details page from the README. The editor loads that page's pictures over HTTPS only (neither the
- * extension's files nor data URLs), so they are omitted without a public address. Relative links become text.
+ * extension's files nor data URLs). So if neither the manifest nor GitHub Actions names the repository, pictures are
+ * omitted and relative links become text.
  */
-export function detailsPageFrom(readme, env) {
-  const address = publicAddress(env);
+export function detailsPageFrom(readme, manifest, { GITHUB_SERVER_URL, GITHUB_REPOSITORY, GITHUB_SHA = "HEAD" }) {
+  const repository = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : urlIn(manifest.repository);
   const [beginning, ...rest] = readme.split(/^(?=## )/m);
   const chosen = sections.map((title) => rest.find((section) => section.startsWith(`## ${title}\n`)));
   const missing = sections.filter((_, at) => chosen[at] === undefined);
   if (missing.length > 0) throw new Error(`README.md has no section “${missing.join("”, “")}”.`);
-  return [beginning, ...chosen]
-    .join("")
-    .replaceAll(screenshot, (whole) => (address ? whole.replace("](", `](${address}/`) : ""))
-    .replaceAll(/\[([^\]]*)\]\((?!\w+:)[^)]+\)/g, "$1");
+  if (!repository) return [beginning, ...chosen].join("").replaceAll(screenshot, "").replaceAll(relativeLink, "$2");
+  const reports = urlIn(manifest.bugs) ?? `${repository}/issues`;
+  const help = `This is a preview. Read [the manual](README.md#documentation), or [report a problem](${reports}).\n\n`;
+  return [beginning, help, ...chosen].join("").replaceAll(relativeLink, (_, picture, text, path) => {
+    const file = path.startsWith("#") ? `README.md${path}` : path;
+    return `${picture}[${text}](${repository}/${picture ? "raw" : "blob"}/${GITHUB_SHA}/${file})`;
+  });
 }
 
 /** Removes screenshots and replaces links to other documents with their text, because neither ships. */
@@ -39,7 +43,8 @@ export function writeDetailsPage() {
       resolve(root, "dist", name),
       change(readFileSync(resolve(root, from), "utf8").replaceAll("\r\n", "\n")),
     );
-  write("details.md", "README.md", (readme) => detailsPageFrom(readme, process.env));
+  const manifest = JSON.parse(readFileSync(resolve(root, "package.json"), "utf8"));
+  write("details.md", "README.md", (readme) => detailsPageFrom(readme, manifest, process.env));
   write("write-a-session.md", "docs/write-a-session.md", withoutOthers);
   write("write-your-own-simulation.md", "docs/write-your-own-simulation.md", withoutOthers);
 }

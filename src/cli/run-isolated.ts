@@ -97,6 +97,7 @@ function permissionFlags(): readonly string[] {
     "--disallow-code-generation-from-strings",
     "--allow-worker",
     `--allow-fs-read=${__filename}`,
+    `--allow-fs-read=${join(__dirname, "libraries")}`,
     // The built-in simulations, which the terminal shares with the pages.
     `--allow-fs-read=${join(__dirname, "webview/labs")}`,
   ];

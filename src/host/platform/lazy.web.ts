@@ -30,19 +30,27 @@ function loadCached<Module>(name: string): Promise<Module> {
   return module as Promise<Module>;
 }
 
+/** Loads the libraries that a bundle requires in advance, because `require` cannot wait. Returns them by path. */
+function loadLibraries(source: string): Promise<readonly (readonly [string, unknown])[]> {
+  const names = new Set(source.match(/(?<=require\("\.\/)libraries\/[\w-]+/g));
+  return Promise.all([...names].map(async (name) => [`./${name}.js`, await loadCached(name)] as const));
+}
+
 async function loadBundle(name: string): Promise<unknown> {
   const folder = vscode.extensions.getExtension("idsrg.reading-group")?.extensionUri;
   if (folder === undefined) throw new Error("The extension has no folder.");
   const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, "dist", `${name}.js`));
-  const script = ["export default (require, module) => {", new TextDecoder().decode(bytes), "\n};"];
+  const source = new TextDecoder().decode(bytes);
+  // Bundles require "./lazy.js", which in Node is the build of lazy.ts. Substitute this implementation.
+  const supplied = new Map([["./lazy.js", { lazy }], ...(await loadLibraries(source))]);
+  const script = ["export default (require, module) => {", source, "\n};"];
   const url = URL.createObjectURL(new Blob(script, { type: "text/javascript" }));
   try {
     const { default: define } = (await import(url)) as {
       readonly default: (load: typeof require, module: { exports: unknown }) => void;
     };
     const module = { exports: {} };
-    // Bundles require "./lazy.js", which in Node is the build of lazy.ts. Substitute this implementation.
-    define((other) => (other === "./lazy.js" ? { lazy } : require(other)), module);
+    define((other) => supplied.get(other) ?? require(other), module);
     return module.exports;
   } finally {
     URL.revokeObjectURL(url);

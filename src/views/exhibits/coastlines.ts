@@ -1,7 +1,7 @@
 // Land outlines for maps: Natural Earth at 1:110 million (public domain), simplified and without Antarctica.
 
-/** SVG path data in half degrees, with east and south positive. */
-export const coastlines = [
+/** SVG path data in half degrees, with east and south positive. Pure, so that charts without a map omit it. */
+export const coastlines = /* @__PURE__ */ [
   "M-136 108l6 1-1 1-3 0-2 1-6-1-5-2-2-2 7 2 1-2 4-1zM-117 102l2 1-4 1-3 0zM141 99l-4 1 1-3 3 1zM291 82l2 0 4 0-1 4-4 1-3-5zM346 82l2 2-3 3 1 1",
   "-3 0-2 4-2 1-6-1 1-2 3-2 4-2 5-5zM349 72l2 2 4 2 2-1-1 3-2 0-2 5-3 0 1-2-2-2 1-1 0-5-4-4 4 2zM334 44l-3-1-3-3 2 1zM357 35l0 1-2 0zM-360 33l",
   "-1 1 0-1 1-1zM100 27l1 3-2 6-5 14-3 1-3-1-1-6 2-4-1-5 1-3 4 0 2-3 3-5zM287 28l4 2 2 8 5 3 1 4 2 0 1 2 4 4 1 5-1 7-3 3-3 7 0 2-3 1-4 2-3-1-3",

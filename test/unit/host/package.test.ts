@@ -100,14 +100,22 @@ describe("the .vsix package", () => {
     expect(needed.filter((file) => !packed.includes(file))).toEqual([]);
   });
 
-  it("has a details page with a first step, no dead links, and pictures if the build has a public address", async () => {
+  it("has a details page with a first step, no dead links, and pictures and links if the repository is known", async () => {
     const script: string = "../../../scripts/build/docs.mjs";
     const { detailsPageFrom } = await import(script);
     const readme = readFileSync(join(projectRoot, "README.md"), "utf8");
-    expect(detailsPageFrom(readme, {})).toMatch(/^# IDSRG Reader\n[^]*\n## First steps\n/);
-    expect(detailsPageFrom(readme, {})).not.toMatch(/\]\(|npm |dist\/|stand-in/);
+    const local = detailsPageFrom(readme, {}, {});
+    expect(local).toMatch(/^# IDSRG Reader\n[^]*\n## First steps\n/);
+    expect(local).not.toMatch(/\]\(|npm |dist\/|stand-in/);
     const hosted = { GITHUB_SERVER_URL: "https://git.example", GITHUB_REPOSITORY: "a/b", GITHUB_SHA: "c0ffee" };
-    expect(detailsPageFrom(readme, hosted)).toContain("](https://git.example/a/b/raw/c0ffee/media/screenshots/");
+    const built = detailsPageFrom(readme, {}, hosted);
+    expect(built).toContain("](https://git.example/a/b/raw/c0ffee/media/screenshots/");
+    expect(built).toContain("[report a problem](https://git.example/a/b/issues)");
+    expect(built).not.toMatch(/\]\((?!https:)/);
+    const manifest = { repository: { url: "git+https://git.example/c/d.git" }, bugs: "https://bugs.example" };
+    expect(detailsPageFrom(readme, manifest, {})).toContain(
+      "[the manual](https://git.example/c/d/blob/HEAD/README.md#documentation), or [report a problem](https://bugs.example)",
+    );
   });
 
   it("includes the licence text of bundled packages, those of workers and indirect dependencies too", () => {
@@ -128,12 +136,12 @@ describe("the .vsix package", () => {
     expect(readFileSync(join(projectRoot, `dist/${name}.md`), "utf8")).not.toMatch(/\.md[#)]|!\[|\]\(\.\./);
   });
 
-  it("is at most 9 MB", () => {
+  it("is at most 8.5 MB", () => {
     // A zip entry has a local header, a data descriptor and a directory record. The first and last hold its name.
     const entryBytes = (file: string): number =>
       deflateRawSync(readFileSync(join(projectRoot, file))).length + 30 + 16 + 46 + 2 * `extension/${file}`.length;
     const manifestBytes = 5000;
     const files = packed.filter((file) => statSync(join(projectRoot, file)).isFile());
-    expect(files.reduce((sum, file) => sum + entryBytes(file), manifestBytes)).toBeLessThanOrEqual(9_000_000);
+    expect(files.reduce((sum, file) => sum + entryBytes(file), manifestBytes)).toBeLessThanOrEqual(8_500_000);
   });
 });

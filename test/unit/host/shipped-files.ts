@@ -1,5 +1,5 @@
 // Helpers for tests that inspect dist/. They fail, rather than skip, if the project has not been built.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
@@ -21,12 +21,13 @@ export function withImports(script: string): readonly string[] {
   return [...new Set([script, ...imports.flatMap((name) => withImports(`dist/webview/${name}`))])];
 }
 
-/** Returns the bundles of the host's lazily imported modules, such as "dist/finding.js", and of their loader. */
+/** Returns the bundles of the host's lazily imported modules, such as "dist/finding.js", their loader and libraries. */
 export function lazyFiles(): readonly string[] {
   const script = readFileSync(join(projectRoot, "scripts/build.mjs"), "utf8");
   const named = (list: string): readonly string[] => {
     const [, names = ""] = new RegExp(`^const ${list} = \\[([^\\]]*)\\]`, "m").exec(script) ?? [];
     return [...names.matchAll(/\/([\w-]+)\.tsx?"/g)].map((match) => match[1] ?? "");
   };
-  return ["lazy", ...named("lazyModules"), ...named("lazyInNode")].map((name) => `dist/${name}.js`);
+  const bundles = ["lazy", ...named("lazyModules"), ...named("lazyInNode")].map((name) => `dist/${name}.js`);
+  return [...bundles, ...readdirSync(join(projectRoot, "dist/libraries")).map((name) => `dist/libraries/${name}`)];
 }

@@ -1,0 +1,34 @@
+// Keeps large dependencies from shipping more than once, or at all if they are never used.
+
+/** The modules that several bundles of the host and the terminal need, keyed by their name in dist/libraries. */
+export const libraries = {
+  descriptions: "./src/labs/descriptions.ts",
+  htmlparser2: "htmlparser2",
+  ical: "ical.js",
+  "markdown-it": "markdown-it",
+  yaml: "yaml",
+};
+
+/** Makes a bundle `require` the libraries that it uses. In a web extension host, lazy.web.ts supplies them. */
+export const librariesPlugin = {
+  name: "libraries",
+  setup({ onResolve }) {
+    const filter = new RegExp(`^(\\..*/)?(${Object.keys(libraries).join("|")})(\\.js)?$`);
+    onResolve({ filter }, ({ path }) => ({
+      path: `./libraries/${filter.exec(path)[2]}.js`,
+      external: true,
+      sideEffects: false,
+    }));
+  },
+};
+
+/** pdf-lib includes the metrics of fourteen fonts, for setting text. An exported PDF gains only annotations. */
+export const withoutFontMetricsPlugin = {
+  name: "without font metrics",
+  setup({ onLoad }) {
+    onLoad({ filter: /standard-fonts.*[\\/][A-Z][\w-]+\.compressed\.json$/ }, () => ({
+      contents: '""',
+      loader: "json",
+    }));
+  },
+};

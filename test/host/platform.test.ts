@@ -37,6 +37,11 @@ async function probe(fs: vscode.FileSystem, uris: typeof vscode.Uri, folder: str
   ]);
 }
 
+const setEditorAssociations = (associations: Readonly<Record<string, string>> | undefined): Thenable<void> =>
+  vscode.workspace
+    .getConfiguration("workbench")
+    .update("editorAssociations", associations, vscode.ConfigurationTarget.Global);
+
 describe("on this platform", () => {
   afterEach(closeAll);
 
@@ -48,6 +53,8 @@ describe("on this platform", () => {
     const paper = await eventually("its title", async () =>
       (await library.standalone()).find((entry) => entry.session.title === title),
     );
+    // Otherwise the editor would reopen the file in our reader by itself.
+    await setEditorAssociations({ "*.pdf": "default" });
     const edit = new vscode.WorkspaceEdit();
     edit.renameFile(inWorkspace("inbox"), inWorkspace("read"));
     await vscode.workspace.applyEdit(edit);
@@ -55,7 +62,7 @@ describe("on this platform", () => {
       const [input, ...others] = vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map((tab) => tab.input));
       const isReader = input instanceof vscode.TabInputCustom && input.uri.path.endsWith("/read/a.pdf");
       return (isReader && others.length === 0) || undefined;
-    });
+    }).finally(() => setEditorAssociations(undefined));
     await eventually(
       "its new link",
       async () => (await paperFiles.attachedFiles(paper)).get("a")?.path.endsWith("/read/a.pdf") || undefined,

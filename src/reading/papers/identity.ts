@@ -63,8 +63,17 @@ function readTitlePage(
   const last = title.at(-1);
   if (!last) return { title: "", authors: [] };
   const below = page.slice(page.indexOf(last) + 1).filter(({ top }) => top < last.top);
-  return { title: joinLines(title).replace(/(?:[\s*∗†‡⋆✩]| \?)+$/, ""), authors: authorsIn(below, pieces) };
+  return {
+    title: joinLines(title)
+      .replaceAll(speckPattern, " ")
+      .trim()
+      .replace(/(?:[\s*∗†‡⋆✩]| \?)+$/, ""),
+    authors: authorsIn(below, pieces),
+  };
 }
+
+/** Matches the marks that OCR makes of dust on a scan: punctuation that no title has between two spaces. */
+const speckPattern = /(?:^| )(?:[.,'`‘’"·•_~^]{1,2} )+| [.,'`‘·•_~^]{1,2}$/g;
 
 /** Fonts without a character map yield strings of symbols. */
 const isLegible = (text: string): boolean =>

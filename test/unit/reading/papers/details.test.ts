@@ -43,6 +43,15 @@ describe("identifyPaper", () => {
     expect(identifyPaper([titlePage(byline)], noMetadata)).toEqual({ title, authors });
   });
 
+  it.each([
+    [["The Ledger of", ". the Lighthouse"], title],
+    [["' The Ledger · of", "the Lighthouse ,"], title],
+    [["Ledgers & Lamps - a", "Study of .NET"], "Ledgers & Lamps - a Study of .NET"],
+  ])("drops the specks of a scan from the title %j, and nothing else", (lines, expected) => {
+    const page = [...lines.map((line, at) => piece(line, 150, 762 - 22 * at, 18)), ...plain.slice(1)];
+    expect(identifyPaper([page], noMetadata).title).toBe(expected);
+  });
+
   it("reads past a cover sheet, and takes the DOI from it", () => {
     const cover = [
       piece("RESEARCH-ARTICLE", 54, 740, 20),

@@ -24,7 +24,15 @@ async function anotherWindow(uri: vscode.Uri): Promise<NoteStore> {
   const { log, versions, linkBase } = await theReader();
   const folders: NoteFolderList = [{ uri, kind: "elsewhere", member: "" }];
   const layout = { foldersOf: () => folders, onDidChange: () => new vscode.Disposable(() => {}) };
-  return new NoteStore({ files: new FileCache(log), layout, versions, log, linkBase, prepare: async (entry) => entry });
+  return new NoteStore({
+    files: new FileCache(log),
+    layout,
+    versions,
+    log,
+    linkBase,
+    prepare: async (entry) => entry,
+    pdfOf: async () => undefined,
+  });
 }
 
 const isRefused = (request: Thenable<unknown>): Thenable<boolean> =>

@@ -11,7 +11,7 @@ vi.mock("vscode", () => import("../stand-in/vscode"));
 beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
 afterEach(() => void vi.useRealTimers());
 
-const byHand = ["section", "opening", "property", "remark", "cut"] as const;
+const byHand = ["section", "opening", "property", "remark", "cut", "heading"] as const;
 const byPage = ["add", "quote", "extend", "colour", "delete", "prepend", "append", "reword", "strike"] as const;
 
 const steps = fc.array(
@@ -78,7 +78,7 @@ it("hand edits and page edits of one file lose, move and duplicate nothing", asy
           const lead = end === "\n\n" && !before.slice(0, offset).endsWith("\n\n") ? "\n" : "";
           write(before.slice(0, offset) + lead + text + end + before.slice(offset));
         };
-        const headings = [...before.matchAll(/^## (?!in code).*/gm)];
+        const headings = [...before.matchAll(/^## (?!in code).*|^.* \^n-\w+$/gm)];
         const endOf = (offset: number): number => headings.find(({ index }) => index > offset)?.index ?? before.length;
         const card = at(
           seen.filter((note) => !isSummary(note) && now.some(({ id }) => id === note.id)),
@@ -121,11 +121,16 @@ it("hand edits and page edits of one file lose, move and duplicate nothing", asy
             forget(wordsIn(before.slice(cardStart, endOf(cardStart))));
             write(before.slice(0, cardStart) + before.slice(endOf(cardStart)));
             break;
+          case "heading":
+            // Earlier releases started each note with a heading.
+            write(before.replaceAll(/^(?:- (\[.\] ))?\*\*(\w+)\*\*/gm, "## $1$2"));
+            break;
           case "add":
           case "quote": {
             const id = `n-${count}`;
+            const kind = pick % 3 === 0 ? "question" : "note";
             const citation = act === "quote" ? { reading: "one", page: `${pick}`, quotation: fresh(id) } : undefined;
-            await send({ kind: "add", note: { ...content, id, citation, body: paragraph(id) } });
+            await send({ kind: "add", note: { ...content, id, kind, citation, body: paragraph(id) } });
             break;
           }
           case "extend":

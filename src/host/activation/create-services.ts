@@ -36,7 +36,7 @@ export async function createServices(
 ): Promise<Services> {
   const covers = JSON.parse((await readPrerendered(context.extensionUri, "covers.json")) ?? "{}") as Covers;
   const core = createCoreServices(context);
-  const notes = registerNotes(core, notesView);
+  const notes = registerNotes(core, notesView, () => services.paperFiles);
   // These callbacks reach features that are created later. They run only after a user's action.
   const navigation: Pick<ReaderPanelDependencies, "openLab" | "openSession"> = {
     openLab: (target) => services.labs.open(target),

@@ -21,6 +21,7 @@ type Dependencies = Pick<Services, "context" | "files" | "log" | "library" | "li
 export function registerNotes(
   { context, files, log, library, linkBase, memory, paperProgress }: Dependencies,
   view: vscode.TreeView<NotesNode>,
+  paperFiles: () => Services["paperFiles"],
 ): Pick<Services, "notes" | "drafts" | "versions" | "versionFiles" | "finder" | "notesTree"> {
   const versions = new VersionStore(context.globalStorageUri, log);
   const { noteFolders: layout } = library;
@@ -30,7 +31,9 @@ export function registerNotes(
       await (homeChecked ??= checkHomeFolder(layout).catch((error: unknown) => log.warn(String(error))));
     return joinMyPapers(library, entry);
   };
-  const notes = new NoteStore({ files, layout, versions, log, linkBase, prepare });
+  const pdfOf = async (entry: SessionEntry): Promise<vscode.Uri | undefined> =>
+    entry.session.paper === undefined ? undefined : paperFiles().existing(entry, entry.session.paper);
+  const notes = new NoteStore({ files, layout, versions, log, linkBase, prepare, pdfOf });
   const finder = new NoteFinder(library, notes);
   const notesTree = new NotesTree(library, notes, finder, memory);
   context.subscriptions.push(

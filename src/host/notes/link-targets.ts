@@ -1,5 +1,5 @@
-// What a wiki link in a note can name: a paper or session, one of its notes, or another Markdown file in the reader's
-// personal folder.
+// What a wiki link in a note can name: a paper or session, one of its notes, a PDF in the open folder, or another
+// Markdown file in the reader's personal folder.
 import * as vscode from "vscode";
 import { memoize, uniqueBy } from "../../base/maps";
 import { matchesWords } from "../../base/text";
@@ -8,13 +8,16 @@ import { isSummary } from "../../reading/notes/note";
 import { sourceName } from "../../reading/notes/paper-link";
 import { formatWikiLink, nameKey, wikiLinksIn } from "../../reading/notes/personal-links";
 import { citationKey } from "../../reading/page/citation";
+import { uniquePaperId } from "../../reading/papers/paper-session";
 import type { Session } from "../../reading/session/session";
 import type { NoteLink } from "../../wire/note";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
 import { stemOf } from "../library/note-locations";
+import { pdfsInWorkspace } from "../library/papers/fingerprint";
+import type { PaperFiles } from "../library/papers/paper-files";
 import { homeOf } from "../library/papers/same-paper";
-import { listEntries } from "../platform/files";
+import { baseName, listEntries } from "../platform/files";
 import type { NoteIndex } from "./note-index";
 import { notePreview } from "./note-previews";
 import { recentPapers } from "./recent-papers";
@@ -22,6 +25,15 @@ import { recentPapers } from "./recent-papers";
 const choicesMax = 6;
 /** The personal folder may be a whole vault, or even a home directory. */
 const searched = { depthMax: 4, foldersMax: 200 };
+/** How long a search for PDFs is reused, so that it is not repeated for each letter. */
+const pdfsLastMs = 5000;
+
+/** A PDF that has never been opened. `id` is the name that its notes file will get. */
+interface UnopenedPdf {
+  readonly file: vscode.Uri;
+  readonly id: string;
+  readonly name: string;
+}
 
 const mainPapers = ({ readings }: Session) => readings.filter(({ role }) => role !== "related");
 
@@ -36,8 +48,11 @@ const labelOf = ({ session }: SessionEntry): string => session.short ?? mainTitl
 export class LinkTargets {
   readonly #library: SessionLibrary;
   readonly #notes: NoteIndex;
+  readonly #paperFiles: PaperFiles;
+  #pdfs: { readonly at: number; readonly found: Promise<readonly UnopenedPdf[]> } | undefined;
 
-  constructor(library: SessionLibrary, notes: NoteIndex) {
+  constructor(library: SessionLibrary, notes: NoteIndex, paperFiles: PaperFiles) {
+    this.#paperFiles = paperFiles;
     this.#library = library;
     this.#notes = notes;
   }
@@ -48,7 +63,13 @@ export class LinkTargets {
     const papers = await recentPapers(this.#library, this.#notes);
     const isNamed = ({ session }: SessionEntry): boolean => namesOf(session).has(key);
     const own = papers.find(({ entry, home }) => isNamed(entry) || (home.origin === "built-in" && isNamed(home)));
-    return own?.entry ?? allSessions(await this.#library.annotatable()).find(isNamed);
+    return own?.entry ?? (await this.#library.openable()).find(isNamed);
+  }
+
+  /** Returns the PDF in the open folder that has this name and has never been opened. */
+  async pdf(name: string): Promise<vscode.Uri | undefined> {
+    const key = nameKey(name.replace(/\.pdf$/i, ""));
+    return (await this.#findUnopened()).find((pdf) => [pdf.id, pdf.name].map(nameKey).includes(key))?.file;
   }
 
   /** Returns the Markdown file whose path ends in this name. */
@@ -57,27 +78,36 @@ export class LinkTargets {
     return (await this.#ownFiles()).find(({ path }) => path.toLowerCase().endsWith(end));
   }
 
-  /** Offers the papers that the reader has added or opened, then the guides, their other files, and single notes. */
+  /** Offers the reader's papers, the open folder's other PDFs, the guides, their other files, and then single notes. */
   async complete(query: string, from: SessionEntry): Promise<NoteLink[]> {
     const own = await recentPapers(this.#library, this.#notes);
     const entries = allSessions(await this.#library.annotatable());
     const others = entries.filter(({ origin }) => origin !== "pdf").map((entry) => ({ entry, home: entry }));
     const opened = (await this.#library.openable())
       .filter(({ pdf }) => pdf?.isInMyPapers === false)
-      .map((entry) => ({ entry, home: homeOf({ entry, reading: entry.session.id }, entries).entry }))
-      // A paper that was only viewed has no file to link to, unless it has a guide.
-      .filter(({ entry, home }) => home !== entry);
-    const papers = uniqueBy([...own, ...opened, ...others], ({ home }) => home.uri)
-      .filter(({ entry, home }) => entry.uri !== from.uri && home.uri !== from.uri)
-      .filter(({ entry: { session }, home }) =>
-        matchesWords(query, [
-          labelOf(home),
-          session.title,
-          ...mainPapers(session).flatMap((p) => [p.title, ...p.authors]),
-        ]),
-      )
+      .map((entry) => ({ entry, home: homeOf({ entry, reading: entry.session.id }, entries).entry }));
+    const matching = (all: typeof others): NoteLink[] =>
+      all
+        .filter(({ entry, home }) => entry.uri !== from.uri && home.uri !== from.uri)
+        .filter(({ entry: { session }, home }) =>
+          matchesWords(query, [
+            labelOf(home),
+            session.title,
+            ...mainPapers(session).flatMap((p) => [p.title, ...p.authors]),
+          ]),
+        )
+        .slice(0, choicesMax)
+        .map(({ home }) => paperChoice(home));
+    if (!this.#pdfs || Date.now() - this.#pdfs.at > pdfsLastMs)
+      this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
+    const pdfs = (await this.#pdfs.found)
+      .filter(({ name }) => matchesWords(query, [name]))
       .slice(0, choicesMax)
-      .map(({ home }) => paperChoice(home));
+      .map(({ id, name }) => ({ link: formatWikiLink(id, name), label: name, detail: "PDF" }));
+    const papers = uniqueBy([...matching([...own, ...opened]), ...pdfs, ...matching(others)], ({ link }) => link).slice(
+      0,
+      choicesMax,
+    );
     if (query.trim() === "" || papers.length === choicesMax) return papers;
     const files = (await this.#ownFiles())
       .map(({ path }) => /([^/]*)\.md$/i.exec(path)?.[1] ?? "")
@@ -105,6 +135,18 @@ export class LinkTargets {
     return (await this.#notes.annotated(entries.filter(({ uri }) => uri !== page.uri && uri !== home.uri)))
       .filter(({ notes }) => notes.some(({ author, body }) => author === undefined && wikiLinksIn(body).some(isNamed)))
       .map(({ entry }) => paperChoice(entry));
+  }
+
+  async #findUnopened(): Promise<readonly UnopenedPdf[]> {
+    const entries = await this.#library.openable();
+    const [files, linked] = await Promise.all([pdfsInWorkspace(), this.#paperFiles.all(entries)]);
+    const known = new Set(linked.map(({ file }) => file.toString()));
+    const usedIds = new Set(entries.flatMap(({ pdf }) => pdf?.id ?? []));
+    return files
+      .filter((file) => !known.has(file.toString()))
+      .map((file) => ({ file, name: baseName(file).replace(/\.pdf$/i, "") }))
+      .map((pdf) => ({ ...pdf, id: uniquePaperId(pdf.name, usedIds) }))
+      .toSorted((one, other) => one.name.localeCompare(other.name));
   }
 
   /** Lists the Markdown files in the personal folder, nearest first, except the notes files, which have anchors. */

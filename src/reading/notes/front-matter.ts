@@ -17,6 +17,7 @@ export const mainTitle = (title: string): string => title.split(/:\s/)[0] ?? tit
 export function propertiesOf(
   { title, authors, year, venue, link }: Reading,
   citekey: string,
+  pdf: string | undefined,
   short = mainTitle(title),
 ): Properties {
   // JSON is valid YAML, and quotes whatever a PDF may contain.
@@ -28,6 +29,7 @@ export function propertiesOf(
     year,
     venue: venue && text(venue),
     url: link && text(link),
+    pdf: pdf && text(pdf),
     citekey: text(citekey),
     aliases: list([...new Set([short, citekey])]),
   };

@@ -1,15 +1,16 @@
-// Parses and edits the Markdown file of notes, preserving every byte outside the change. A note starts at a heading
-// that ends in its id, and extends to the next heading of level one or two.
+// Parses and edits the Markdown file of notes, preserving every byte outside the change. A note starts at a line
+// that ends in its id, and extends to the next note or the next heading of level one or two.
 import { collapseWhitespace } from "../../base/text";
 import { formatCitationBlock, toBlockQuote as quoted, parseCitationBlock, blockQuoteLines } from "./citation-block";
 import type { Citation, NoteContent, Note } from "./note";
+import { formatNoteLine, parseNoteLine, splitLines } from "./note-line";
 import { type NamedTarget, parseNoteHeading, updateNoteHeading, formatNoteHeading, withoutPage } from "./notes-heading";
 
 export interface NoteBlock {
   readonly kind: "note";
   readonly id: string;
   /**
-   * The raw text of the heading line, the quoted passage and the citation. `rest` is the remaining text of the note.
+   * The raw text of the first line, the quoted passage and the citation. `rest` is the remaining text of the note.
    */
   readonly title: string;
   readonly passage: string;
@@ -17,7 +18,7 @@ export interface NoteBlock {
   /** Text that the user typed inside the block quote, below the attribution. It is part of the body. */
   readonly typed: string;
   readonly rest: string;
-  /** The heading's text, without the hashes and the id. */
+  /** The first line's text, without its markup and the id. */
   readonly heading: string;
   readonly quote: string | undefined;
   readonly citation: Citation | undefined;
@@ -31,25 +32,29 @@ export interface NotesFile {
   readonly eol: "\n" | "\r\n";
 }
 
-const noteHeading = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/;
 const topHeading = /^#{1,2}([ \t]|$)/;
+const annotationsHeading = "## Annotations";
+/** Matches the heading that we put above the first note, at the end of a text. */
+export const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
 const noReadings: ReadonlySet<string> = new Set();
 const fenceMark = /^ {0,3}(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 
 /** `readings` are the session's reading ids, by which citations are recognised. */
 export function parseNotesFile(text: string, readings: ReadonlySet<string> = noReadings): NotesFile {
-  const lines = text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
+  const lines = splitLines(text);
   const parts: Part[] = [];
   const fence = new Fence();
-  let start = 0;
+  let [start, startLine] = [0, 0];
   const flush = (end: number): void => {
-    if (end > start) parts.push(parsePart(lines.slice(start, end), start, readings));
+    const raw = lines.slice(start, end);
+    if (end > start) parts.push(parsePart(raw, startLine, readings));
+    startLine += raw.length + (raw[0]?.trimEnd().match(/\n/g)?.length ?? 0);
     start = end;
   };
   lines.forEach((raw, index) => {
     const line = withoutLineEnding(raw);
-    const isNote = noteHeading.test(line);
-    // A note's heading closes an open code fence, so that one missing fence cannot swallow later notes.
+    const isNote = parseNoteLine(line) !== undefined;
+    // A note's first line closes an open code fence, so that one missing fence cannot swallow later notes.
     if (isNote) fence.close();
     if (isNote || (!fence.open && topHeading.test(line))) flush(index);
     fence.pass(line);
@@ -107,7 +112,7 @@ export function withNoteHeader(file: NotesFile, id: string, note: Omit<NoteConte
     const quote = note.target?.quote;
     const isSame = sameCitation(note.citation, block.citation);
     const heading = updateNoteHeading(isSame ? block.heading : withoutPage(block.heading), note);
-    const title = heading === block.heading ? block.title : block.title.replace(block.heading, () => heading);
+    const title = titleWith(block, heading, eol);
     const passage =
       quote === undefined || quote.exact === block.quote || !parseNoteHeading(heading).passage
         ? block.passage
@@ -117,9 +122,28 @@ export function withNoteHeader(file: NotesFile, id: string, note: Omit<NoteConte
   });
 }
 
+/** Returns a note's first line with another text. A heading stays a heading. */
+export function titleWith({ id, title, heading: before }: NoteBlock, heading: string, eol: string): string {
+  if (heading === before) return title;
+  return title.startsWith("#") ? title.replace(before, () => heading) : formatNoteLine(heading, id) + eol;
+}
+
+/** Also removes the heading above the notes, if it would be left empty. */
 export function withoutNote(file: NotesFile, id: string): NotesFile {
-  const block = noteBlocks(file).find((each) => each.id === id);
-  return { ...file, parts: file.parts.filter((each) => each !== block) };
+  const at = file.parts.findIndex((each) => each.kind === "note" && each.id === id);
+  if (at < 0) return file;
+  const isAlone = isAnnotationsHeading(file.parts[at - 1]) && file.parts[at + 1]?.kind !== "note";
+  return { ...file, parts: isAlone ? file.parts.toSpliced(at - 1, 2) : file.parts.toSpliced(at, 1) };
+}
+
+const isAnnotationsHeading = (part: Part | undefined): boolean =>
+  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
+
+/** Puts a heading between the summary and the first note. */
+export function withAnnotationsHeading({ parts, eol }: NotesFile): NotesFile {
+  const first = parts.findIndex(({ kind }) => kind === "note");
+  if (first < 0 || isAnnotationsHeading(parts[first - 1])) return { parts, eol };
+  return { parts: parts.toSpliced(first, 0, { kind: "text", raw: annotationsHeading + eol + eol }), eol };
 }
 
 /** A new note, and the id of the note to insert it before. Without an id it follows the last note. */
@@ -144,7 +168,7 @@ export function withNotes(file: NotesFile, added: readonly AddedNote[], title: s
     const last = parts[split - 1];
     parts.splice(Math.max(0, split - 1), last ? 1 : 0, ...withTrailingGap(last, gap), ...block);
   }
-  return { parts, eol };
+  return noteBlocks(file).length === 0 ? withAnnotationsHeading({ parts, eol }) : { parts, eol };
 }
 
 /** Returns the separator needed before a new note. */
@@ -161,7 +185,7 @@ function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): string 
     ...(note.citation ? [formatCitationBlock(note.citation, eol)] : []),
     ...(note.body.trim() === "" ? [] : [`${serializeBody(note.body, eol)}${eol}`]),
   ];
-  const heading = `## ${formatNoteHeading(note.kind, note.done, note.target, note.label)} ^${note.id}${eol}`;
+  const heading = formatNoteLine(formatNoteHeading(note.kind, note.done, note.target, note.label), note.id) + eol;
   return [heading, ...sections].join(eol) + (isLast ? "" : eol);
 }
 
@@ -172,9 +196,9 @@ function withTrailingGap(part: Part | undefined, gap: string): readonly Part[] {
 }
 
 function parsePart(raw: readonly string[], line: number, readings: ReadonlySet<string>): Part {
-  const match = noteHeading.exec(withoutLineEnding(raw[0] ?? ""));
+  const match = parseNoteLine(withoutLineEnding(raw[0] ?? ""));
   if (!match) return { kind: "text", raw: raw.join("") };
-  const heading = match[1] ?? "";
+  const { heading, id } = match;
   const afterPassage = parseNoteHeading(heading).passage ? endOfQuote(raw, 1) : 1;
   const afterCited = endOfQuote(raw, afterPassage);
   const isSeparated = withoutLineEnding(raw[afterCited] ?? "").trim() === "";
@@ -183,7 +207,7 @@ function parsePart(raw: readonly string[], line: number, readings: ReadonlySet<s
   const quote = blockQuoteLines(raw.slice(1, afterPassage).join("")).join("\n");
   return {
     kind: "note",
-    id: match[2] ?? "",
+    id,
     heading,
     line,
     citation: cited?.citation,
@@ -255,7 +279,7 @@ function endsNote(line: string, inCode: boolean): boolean {
   return startsNote(line) || (!inCode && topHeading.test(line.replace(/^\\+/, "")));
 }
 
-const startsNote = (line: string): boolean => noteHeading.test(line.replace(/^\\+/, ""));
+const startsNote = (line: string): boolean => parseNoteLine(line.replace(/^\\+/, "")) !== undefined;
 
 /** Serialises text that lies outside the notes, and so may have headings. */
 export const escapeProse = (text: string): string => serializeBody(text, "\n", startsNote);

@@ -28,7 +28,7 @@ const kinds: Readonly<Record<string, NoteKind>> = {
 const checkboxPattern = /^\[([ xX])\][ \t]+/;
 const colourPattern = new RegExp(` \\((${highlightColours.join("|")})\\)$`, "i");
 const pagePattern = /(?<=^[\w-]+) on p\. [\p{L}\d–-]+(: “[^“”]*”)?$/u;
-/** How many words of its quotation a heading repeats, so that the file's outline tells the notes apart. */
+/** How many words of its quotation a heading repeats, so that a list of tasks tells them apart. */
 const openingWords = 5;
 const targetPattern = String.raw`(?:\[[^\]]*\]\((?:point:([^\s()]+)|#([^\s()]*))\)|(\S+))`;
 const standardHeading = new RegExp(
@@ -65,8 +65,8 @@ export const withoutPage = (heading: string): string =>
   heading.replace(/(?<=^(?:\[.\][ \t]+)?[\w-]+) on p\. [\p{L}\d–-]+: “[^“”]*”/u, "");
 
 /**
- * Gives a standard heading its note's page and the opening of a long quotation, unless it names another target, and its
- * colour, unless that is yellow.
+ * Gives a standard heading its note's page, unless it names another target, and its colour, unless that is yellow. A
+ * task also gets the opening of a long quotation.
  */
 export function withPageAndColour(heading: string, { citation, colour = "yellow" }: Note): string {
   if (parseNoteHeading(heading).kind === undefined) return heading;
@@ -74,7 +74,8 @@ export function withPageAndColour(heading: string, { citation, colour = "yellow"
   const present = pagePattern.exec(heading.replace(checkboxPattern, "").replace(colourPattern, ""))?.[1];
   const quoted = collapseWhitespace((citation?.quotation ?? "").replaceAll(/[“”[\]^#|*`$<\\]/g, "")).split(" ");
   const opening = quoted.length > openingWords ? `: “${quoted.slice(0, openingWords).join(" ")}…”` : "";
-  const withPage = `${bare} on p. ${citation?.page}${present ?? opening}`;
+  const isOwnWording = present !== undefined && !present.endsWith("…”");
+  const withPage = `${bare} on p. ${citation?.page}${checkboxPattern.test(heading) || isOwnWording ? (present ?? opening) : ""}`;
   const words = citation && pagePattern.test(withPage) ? withPage : bare;
   const hasColour = colour !== "yellow" || colourPattern.test(heading);
   return `${checkboxPattern.exec(heading)?.[0] ?? ""}${words}${hasColour ? ` (${colour})` : ""}`;

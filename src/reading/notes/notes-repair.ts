@@ -3,7 +3,8 @@
 import type { CitationAnchor } from "./anchors-file";
 import { blockQuoteLines } from "./citation-block";
 import type { Citation, Quote } from "./note";
-import { bodyOf, type NoteBlock, type NotesFile } from "./notes-file";
+import { parseNoteLine } from "./note-line";
+import { bodyOf, type NoteBlock, type NotesFile, rawTextOf } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import type { Problem } from "../session/problem";
 
@@ -70,8 +71,8 @@ export function textAfterQuote(quoted: string | undefined, anchored: Quote | und
 const plainLetters = (text: string): string => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join("");
 
 /**
- * Reports note headings without an id while the anchors have an unused id. Such a note is not shown until its id is
- * restored.
+ * Reports the first lines of notes that lack an id while the anchors have an unused one. Such a note has no card until
+ * its id is restored.
  */
 export function missingIdProblems({ parts }: NotesFile, anchored: readonly string[]): readonly Problem[] {
   const presentIds = new Set(parts.flatMap((part) => (part.kind === "note" ? [part.id] : [])));
@@ -83,32 +84,24 @@ export function missingIdProblems({ parts }: NotesFile, anchored: readonly strin
   let line = 0;
   let before = -1;
   for (const part of parts) {
-    if (part.kind === "note") {
-      before = positionOf(part.id);
-      line = part.line + linesIn(part.title + part.passage + part.cited + part.typed + part.rest);
-      continue;
-    }
-    const [title = ""] = part.raw.split(/\r?\n/, 1);
-    // Both files are in the same order, so the likeliest id is the one after that of the preceding note.
-    const id = free.find((each) => positionOf(each) > before) ?? free[0];
-    if (
-      id !== undefined &&
-      parseNoteHeading(title.replace(/^#+\s+/, "").trim()).kind !== undefined &&
-      title.startsWith("#")
-    ) {
+    if (part.kind === "note") before = positionOf(part.id);
+    const lines = rawTextOf(part).split(/\r?\n/);
+    for (const [at, title] of lines.entries()) {
+      if (parseNoteHeading(parseNoteLine(`${title} ^n-0`)?.heading ?? "").kind === undefined) continue;
+      // Both files are in the same order, so the likeliest id is the one after that of the preceding note.
+      const id = free.find((each) => positionOf(each) > before) ?? free[0];
+      if (id === undefined) break;
       free.splice(free.indexOf(id), 1);
       before = positionOf(id);
-      const text = `${title.endsWith(" ") ? "" : " "}^${id}`;
+      const edit = { line: line + at, from: title.length, to: title.length };
       problems.push({
-        line,
-        message: `This note has lost its id, so the reader does not show it. Add “^${id}” to the end of the heading.`,
+        line: edit.line,
+        message: `This note has lost its id, so it has no card of its own. Add “^${id}” to the end of the line.`,
         severity: "warning",
-        fixes: [{ title: `Add “^${id}”`, edits: [{ line, from: title.length, to: title.length, text }] }],
+        fixes: [{ title: `Add “^${id}”`, edits: [{ ...edit, text: `${title.endsWith(" ") ? "" : " "}^${id}` }] }],
       });
     }
-    line += linesIn(part.raw);
+    line += lines.length - 1;
   }
   return problems;
 }
-
-const linesIn = (text: string): number => text.split("\n").length - 1;

@@ -1,5 +1,5 @@
 // Makes a notes file readable without the extension: the paper's details go into its front matter, each quotation's
-// page becomes a link, and headings give their page and colour. Only lines that we wrote, and that the user has left
+// page becomes a link, and notes give their page and colour. Only lines that we wrote, and that the user has left
 // alone, are changed. The anchors file records those lines.
 import { isObject, stringOrEmpty } from "../../base/json";
 import type { Session } from "../session/session";
@@ -8,8 +8,16 @@ import { plainAttribution } from "./citation-block";
 import { type Properties, propertiesOf, withProperties } from "./front-matter";
 import type { Note } from "./note";
 import { type NoteFileContents, readingsOf, readNotes, reasonNotToWrite } from "./notes";
-import { type NoteBlock, parseNotesFile, serializeNotesFile } from "./notes-file";
-import { withPageAndColour } from "./notes-heading";
+import { formatNoteLine } from "./note-line";
+import {
+  type NoteBlock,
+  noteBlocks,
+  parseNotesFile,
+  serializeNotesFile,
+  titleWith,
+  withAnnotationsHeading,
+} from "./notes-file";
+import { parseNoteHeading, withPageAndColour } from "./notes-heading";
 import { linkLabel, paperLink, sourceName } from "./paper-link";
 
 interface DetailsOptions {
@@ -17,21 +25,27 @@ interface DetailsOptions {
   readonly linkBase: string;
   /** The key of the main paper's BibTeX entry, if that is not its id. */
   readonly citekey?: string | undefined;
+  /** The URL of the main paper's PDF. */
+  readonly pdf?: string | undefined;
 }
 
 const stringsIn = (value: unknown): Properties =>
   Object.fromEntries(Object.entries(isObject(value) ? value : {}).map(([key, each]) => [key, stringOrEmpty(each)]));
 
+/** Whether a note starts with a heading exactly as an earlier release wrote it. */
+const isReleasedHeading = ({ title, heading, id }: NoteBlock): boolean =>
+  title.trimEnd() === `## ${heading} ^${id}` && parseNoteHeading(heading).kind !== undefined;
+
 /** Idempotent. Returns the texts unchanged if they must not be written. */
 export function withPaperDetails(
   texts: NoteFileContents,
   session: Session,
-  { linkBase, citekey }: DetailsOptions,
+  { linkBase, citekey, pdf }: DetailsOptions,
 ): NoteFileContents {
   const anchors = parseAnchorsFile(texts.anchors);
   if (!anchors || texts.markdown === "" || reasonNotToWrite(texts, anchors) !== undefined) return texts;
   const main = session.readings.find(({ id }) => id === session.paper);
-  const properties = main ? propertiesOf(main, citekey ?? main.id, session.short) : {};
+  const properties = main ? propertiesOf(main, citekey ?? main.id, pdf, session.short) : {};
   const notes = new Map(readNotes(texts.markdown, texts.anchors, session).notes.map((note) => [note.id, note]));
   const cited = new Set([...notes.values()].map(({ citation }) => citation?.reading));
   const sources = Object.fromEntries(
@@ -48,19 +62,23 @@ export function withPaperDetails(
       .replace(/^>.*(?=\s*$(?![^]))/m, (line) => (line === plain ? linked : line))
       .replace(`— ${formerLabel}(`, () => `— ${linkLabel(source, citation.page)}(`);
   };
-  const describe = (block: NoteBlock, note: Note): NoteBlock => ({
-    ...block,
-    title: block.title.replace(block.heading, () => withPageAndColour(block.heading, note)),
-    cited: attribution(block),
-  });
   const file = parseNotesFile(texts.markdown, readingsOf(session));
+  const describe = (block: NoteBlock, note: Note): NoteBlock => {
+    const heading = withPageAndColour(block.heading, note);
+    const title = isReleasedHeading(block)
+      ? formatNoteLine(heading, block.id) + file.eol
+      : titleWith(block, heading, file.eol);
+    return { ...block, title, cited: attribution(block) };
+  };
   const parts = file.parts.map((part) => {
     const note = part.kind === "note" ? notes.get(part.id) : undefined;
     // A note without a time of creation was typed into the file. A second one with the same id is not the note.
     if (part.kind !== "note" || !note?.created || !notes.delete(part.id)) return part;
     return describe(part, note);
   });
-  const markdown = serializeNotesFile({ ...file, parts });
+  const described = { ...file, parts };
+  const [wasHeading, isHeading] = [file, described].map((each) => noteBlocks(each)[0]?.title.startsWith("#"));
+  const markdown = serializeNotesFile(wasHeading && !isHeading ? withAnnotationsHeading(described) : described);
   const { notes: entries, ...others } = anchors;
   return {
     markdown: withProperties(markdown, stringsIn(anchors["properties"]), properties, file.eol),

@@ -1,9 +1,18 @@
-// Reads and edits the summary: everything in a notes file besides its front matter, its title and its notes. The
-// summary may lie in several stretches, between which there are notes. An edit leaves each section in its stretch.
+// Reads and edits the summary: everything in a notes file besides its front matter, its title, its notes and their
+// heading. The summary may lie in several stretches, between which there are notes. An edit leaves each section in its
+// stretch.
 import { sum } from "../../base/numbers";
 import { collapseWhitespace } from "../../base/text";
 import { frontMatterIn } from "./front-matter";
-import { escapeProse, parseNotesFile, rawTextOf, splitAtHeadings, trimBlankLines, unescapeProse } from "./notes-file";
+import {
+  annotationsHeadingAtEnd,
+  escapeProse,
+  parseNotesFile,
+  rawTextOf,
+  splitAtHeadings,
+  trimBlankLines,
+  unescapeProse,
+} from "./notes-file";
 
 /** A file is its head, followed by the text of each stretch and the note that ends it. */
 interface Layout {
@@ -20,7 +29,10 @@ function layoutOf(markdown: string): Layout {
   const stretches: { raw: string; note: string }[] = [];
   let raw = "";
   for (const part of parts) {
-    if (part.kind === "note") stretches.push({ raw, note: rawTextOf(part) });
+    if (part.kind === "note") {
+      const end = (stretches.length === 0 ? annotationsHeadingAtEnd.exec(raw)?.index : undefined) ?? raw.length;
+      stretches.push({ raw: raw.slice(0, end), note: raw.slice(end) + rawTextOf(part) });
+    }
     raw = part.kind === "note" ? "" : raw + part.raw;
   }
   const [first = { raw, note: "" }, ...others] = [...stretches, { raw, note: "" }];

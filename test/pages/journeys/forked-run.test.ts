@@ -98,7 +98,7 @@ async function writeNote({ editor, read }: Workspace, reader: Frame): Promise<st
   await editor.settled();
   const written = read(notesFile);
   expect(written).toContain(NOTE);
-  expect(written).toMatch(/^## Note on \[.+\]\(point:own\.lamp\.1\) \^n-/m);
+  expect(written).toMatch(/^\*\*Note\*\* on \[.+\]\(point:own\.lamp\.1\) \^n-/m);
   return written;
 }
 

@@ -98,11 +98,11 @@ test("notes stay anchored after a reload and after the guide is edited", async (
       .getByRole("checkbox", { name: "Done" })
       .press("Space");
     await editor.settled();
-    expect(file().match(/^## .*(?= \^n-)/gm)).toEqual(
+    expect(file().match(/^.*(?= \^n-)/gm)).toEqual(
       expect.arrayContaining([
-        "## Highlight on a passage in [The lamp](#the-lamp)",
-        "## [ ] Question on a passage in [The lamp](#the-lamp)",
-        "## [x] To-do on a passage in [The ledger](#the-ledger)",
+        "**Highlight** on a passage in [The lamp](#the-lamp)",
+        "- [ ] **Question** on a passage in [The lamp](#the-lamp)",
+        "- [x] **To-do** on a passage in [The ledger](#the-ledger)",
       ]),
     );
   });
@@ -135,7 +135,7 @@ test("notes stay anchored after a reload and after the guide is edited", async (
     expect(await marked(again, "done")).toEqual(["Pages are numbered."]);
     await expectBelow(again, "Nothing that was written", "Ask for an example.");
     expect(file()).toMatch(
-      /^## \[x\] To-do on a passage in .+ \^n-\w+\n\n> Pages are numbered\.\n\nAsk for an example\.$/m,
+      /^- \[x\] \*\*To-do\*\* on a passage in .+ \^n-\w+\n\n> Pages are numbered\.\n\nAsk for an example\.$/m,
     );
   });
 });

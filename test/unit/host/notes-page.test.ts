@@ -25,7 +25,7 @@ const tides = { title: "Tides: A Ledger for Harbours", authors: ["A. Keeper", "B
 async function start(files: Record<string, string> = {}) {
   const machine = new Machine({ "/in/tides.pdf": pdfSaying("1"), "/in/lamps.pdf": pdfSaying("2"), ...files });
   machine.disk.guides = "none";
-  const services = await machine.open();
+  const services = await machine.open("/in");
   const lamps = await openPdf(services, "/in/lamps.pdf", { title: "Lamps at Dusk", authors: ["C. Warden"] });
   await lamps.add(highlight("n-lamp", "lamps", "the lamp is lit"));
   const paper = await openPdf(services, "/in/tides.pdf", tides);
@@ -61,7 +61,9 @@ describe("the summary", () => {
     const before = read();
     const body = "# Mine\n\nShort.\n\n## Looks like one ^n-fake";
     for (let times = 0; times < 2; times++) await change({ kind: "add", note: { ...summary, body } });
-    expect(read()).toMatch(/Harbours”\n\n# Mine\n\nShort\.\n\n\\## Looks like one \^n-fake\n\n## Highlight/);
+    expect(read()).toMatch(
+      /Harbours”\n\n# Mine\n\nShort\.\n\n\\## Looks like one \^n-fake\n\n## Annotations\n\n\*\*Highlight/,
+    );
     const [saved, ...others] = await notes();
     expect([saved?.body, others.length]).toEqual([body, 1]);
     await change({ kind: "delete", id: saved!.id, seenBody: body });
@@ -94,9 +96,9 @@ describe("the paper's details", () => {
   it("are front matter, and each quotation has its page, its colour and a link to its passage", async () => {
     const { services, read } = await start();
     const citekey = "keepertides";
-    expect(properties(read())).toEqual({ ...tides, citekey, aliases: ["Tides", citekey] });
+    expect(properties(read())).toEqual({ ...tides, pdf: "file:///in/tides.pdf", citekey, aliases: ["Tides", citekey] });
     const [, link = ""] = /^> — \[Keeper and Pilot, p\. 1\]\((.*)\)$/m.exec(read()) ?? [];
-    expect(read()).toContain("## Highlight on p. 1 (green) ^n-tide\n");
+    expect(read()).toContain("**Highlight** on p. 1 (green) ^n-tide\n");
     const open = vi.spyOn(services.papers, "open").mockResolvedValue();
     for (const href of [link, link.replace("n-tide", "n-gone")]) await services.links.followText(href);
     expect(open.mock.calls.map((call) => call.slice(1))).toEqual([
@@ -105,22 +107,32 @@ describe("the paper's details", () => {
     ]);
   });
 
+  it("leave no heading behind when the last note is deleted", async () => {
+    const { read, change, notes } = await start();
+    await change({ kind: "delete", id: "n-tide" });
+    expect([await notes(), read()]).toEqual([[], expect.stringMatching(/Harbours”\s*$/)]);
+  });
+
   it("follow a correction, except where the reader has changed or deleted them", async () => {
     const { paper, read, edit } = await start();
     await edit((text) => text.replace(/^title: .*/m, "title: Mine\ntags: [sea]").replace(/^aliases.*\n/m, ""));
     await paper.call("saveDetails", { reading: "tides", details: { ...tides, authors: ["D. Mate"], year: 2031 } });
-    const details = { authors: ["D. Mate"], year: 2031, citekey: "mate2031tides" };
+    const details = { authors: ["D. Mate"], year: 2031, pdf: "file:///in/tides.pdf", citekey: "mate2031tides" };
     expect(properties(read())).toEqual({ title: "Mine", tags: ["sea"], ...details });
     expect(read()).toContain("> — [Mate 2031, p. 1](");
   });
 
-  it("include the opening of a long quotation in its heading, which follows the note to another passage", async () => {
+  it("include the opening of a long quotation in a task, which follows the note to another passage", async () => {
     const { read, change, notes } = await start();
     for (const quotation of ["one two three four five six", "a b c d e f"]) {
-      await change({ kind: "edit", id: "n-tide", fields: { citation: { reading: "tides", page: "2", quotation } } });
-      expect(read()).toContain(`## Highlight on p. 2: “${quotation.replace(/ \w+$/, "")}…” (green) ^n-tide\n`);
+      await change({
+        kind: "edit",
+        id: "n-tide",
+        fields: { kind: "question", citation: { reading: "tides", page: "2", quotation } },
+      });
+      expect(read()).toContain(`\n- [ ] **Question** on p. 2: “${quotation.replace(/ \w+$/, "")}…” (green) ^n-tide\n`);
     }
-    expect(await notes()).toMatchObject([{ kind: "highlight", colour: "green" }]);
+    expect(await notes()).toMatchObject([{ kind: "question", colour: "green" }]);
   });
 
   it("give way to a colour that is typed into a heading, until the page chooses another", async () => {
@@ -146,6 +158,7 @@ describe("the paper's details", () => {
     expect([notes.length, texts()]).toEqual([14, files.map(([, text]) => text)]);
     await call("changeNote", { change: { kind: "edit", id: "n-fer12", fields: { done: true } }, records: [] });
     expect(texts()[1]).toMatch(/^---\ntitle: [^]*p\. 3\]\(/);
+    expect(texts()[1]?.match(/^#.*/gm)).toEqual(["# Notes on “One Timetable”", "## Annotations"]);
     expect((await call("ready", {})).notes).toEqual(
       notes.map((note) => (note.id === "n-fer12" ? { ...note, modified: expect.any(String) } : note)),
     );
@@ -189,9 +202,32 @@ describe("a link in the reader's note", () => {
     const { choices } = await paper.call("completeLink", { query: "lamp" });
     const links = choices.map(({ link }) => link);
     expect(links).toEqual(["[[lamps|Lamps at Dusk]]", "[[lamp oil]]", "[[lamps#^n-lamp|the lamp is lit]]"]);
-    expect((await lamps.call("linkingPapers", {})).papers).toEqual([]);
+    expect((await lamps.call("aboutNotes", {})).linkedFrom).toEqual([]);
     await change({ kind: "add", note: { ...summary, body: `Unlike ${links[0]}.` } });
-    expect((await lamps.call("linkingPapers", {})).papers).toMatchObject([{ link: "[[tides|Tides]]" }]);
+    expect((await lamps.call("aboutNotes", {})).linkedFrom).toMatchObject([{ link: "[[tides|Tides]]" }]);
+  });
+
+  it("names a PDF in the open folder before it is opened, and still leads to it afterwards", async () => {
+    const { services, paper, change, follow, commands } = await start({ "/in/old/2019 Buoys.pdf": pdfSaying("3") });
+    const offered = async (query: string) =>
+      (await paper.call("completeLink", { query })).choices.map(({ link }) => link);
+    const link = "[[paper-2019-buoys|2019 Buoys]]";
+    expect(await offered("")).toEqual(["[[lamps|Lamps at Dusk]]", link]);
+    await change({ kind: "add", note: { ...summary, body: link } });
+    await follow(link);
+    expect(commands).toMatchObject([
+      ["vscode.openWith", expect.stringContaining("Buoys.pdf"), "idsrg.paper", expect.anything()],
+    ]);
+    const buoys = await openPdf(services, "/in/old/2019 Buoys.pdf", { title: "Moorings", authors: ["E. Diver"] });
+    await pause(10_000);
+    expect(await offered("moor")).toEqual(["[[paper-2019-buoys|Moorings]]"]);
+    const open = vi.spyOn(services.sessions, "open").mockReturnValue();
+    await follow(link);
+    expect(open.mock.calls.map(([{ session }]) => session.title)).toEqual(["Moorings"]);
+    expect(await buoys.call("aboutNotes", {})).toMatchObject({
+      place: { path: `${home}/pdfs/paper-2019-buoys.md` },
+      linkedFrom: [{ label: "Tides" }],
+    });
   });
 
   it("comes with a copied quotation, which stays in the body of a note on another paper", async () => {
@@ -226,4 +262,5 @@ it("a PDF shares its progress and its summary with its guide, and not with one t
   await add({ ...summary, body: "On ZooKeeper." });
   const bodies = [call, citing.call].map(async (page) => (await page("ready", {})).notes.map(({ body }) => body));
   expect(await Promise.all(bodies)).toEqual([["On ZooKeeper."], ["On Chubby."]]);
+  expect(machine.disk.textsUnder(home)["more-classics/8-zookeeper.md"]).toContain('pdf: "file:///in/zk.pdf"');
 });

@@ -198,6 +198,7 @@ describe("a new note", () => {
     const page = await openPdf(await machine.open("/thesis"), offer, details);
     await page.add(highlight("n-1", page.reading, "the salary"));
     expect(filesWith("the salary")).toEqual(["/thesis/reading/pdfs/offer.md"]);
+    expect(filesWith("Downloads")).toEqual([]);
   });
 
   it("is shared by choice, in the member's own file and with that group alone", async () => {

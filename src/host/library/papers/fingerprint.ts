@@ -30,6 +30,9 @@ export const hasFingerprint = async (file: vscode.Uri, fingerprint: string): Pro
 
 const searchedMax = 5000;
 
+export const pdfsInWorkspace = async (): Promise<readonly vscode.Uri[]> =>
+  vscode.workspace.findFiles("**/*.[pP][dD][fF]", undefined, searchedMax);
+
 /** Looks for a file's content in its former folder and then in the workspace. */
 export async function findMovedPdf(
   former: vscode.Uri,
@@ -38,7 +41,7 @@ export async function findMovedPdf(
   if (fingerprint === undefined) return findZoteroReplacement(former);
   return (
     (await findAmong(await pdfsBeside(former), fingerprint)) ??
-    (await findAmong(await vscode.workspace.findFiles("**/*.[pP][dD][fF]", undefined, searchedMax), fingerprint)) ??
+    (await findAmong(await pdfsInWorkspace(), fingerprint)) ??
     findZoteroReplacement(former)
   );
 }

@@ -65,13 +65,28 @@ export class PaperFiles implements vscode.Disposable {
   async all(entries: readonly SessionEntry[]): Promise<readonly ReadingFile[]> {
     const found = entries.flatMap((entry) =>
       entry.session.readings.map(async ({ id: reading }) => {
-        const attached = await this.#attachmentsOf({ entry, reading });
-        for (const file of [...attached.map((each) => each.file), ...this.#unattachedFiles({ entry, reading })])
-          if (await statIfExists(file)) return [{ entry, reading, file }];
-        return [];
+        const file = await this.#fileInPlace({ entry, reading });
+        return file ? [{ entry, reading, file }] : [];
       }),
     );
     return (await Promise.all(found)).flat();
+  }
+
+  /** Like `find`, but returns only a file that exists, and looks for no moved ones. */
+  async existing(entry: SessionEntry, reading: string): Promise<vscode.Uri | undefined> {
+    const own = { entry, reading };
+    for (const paper of [own, ...(await this.#otherReadings(own))]) {
+      const file = await this.#fileInPlace(paper);
+      if (file) return file;
+    }
+    return undefined;
+  }
+
+  async #fileInPlace(paper: SessionReading): Promise<vscode.Uri | undefined> {
+    const attached = await this.#attachmentsOf(paper);
+    for (const file of [...attached.map((each) => each.file), ...this.#unattachedFiles(paper)])
+      if (await statIfExists(file)) return file;
+    return undefined;
   }
 
   /** Prefers an attached file, then the group's copy, then a download, possibly from before the season was renamed. */

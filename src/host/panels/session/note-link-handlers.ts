@@ -4,39 +4,44 @@ import { linkedQuotation } from "../../../reading/notes/paper-link";
 import { parsePersonalLink } from "../../../reading/notes/personal-links";
 import type { readerHostContract } from "../../../wire/reader";
 import type { RpcHandlers } from "../../../wire/rpc";
-import type { SessionEntry } from "../../library/catalogue";
+import { allSessions, type SessionEntry } from "../../library/catalogue";
 import type { CoreServices } from "../../library/core";
-import { findReading } from "../../library/papers/same-paper";
+import type { PaperFiles } from "../../library/papers/paper-files";
+import { findReading, homeOf } from "../../library/papers/same-paper";
 import type { GatheredNotes } from "../../notes/gathered-notes";
 import { LinkTargets } from "../../notes/link-targets";
 import type { NoteStore } from "../../notes/note-store";
 import { executeCommand } from "../../platform/commands";
-import { statIfExists } from "../../platform/files";
+import { baseName, statIfExists } from "../../platform/files";
 import { openInApplication } from "../../platform/open-external";
+import { viewTypes } from "../../platform/view-types";
 
 interface Dependencies extends Pick<CoreServices, "library" | "linkBase"> {
   readonly notes: NoteStore;
+  readonly paperFiles: PaperFiles;
   openSession(session: string, origin: SessionEntry, anchor: string | undefined): Promise<void>;
 }
 
 type Handlers = Pick<
   RpcHandlers<typeof readerHostContract>,
-  "followNoteLink" | "completeLink" | "linkingPapers" | "copyQuotation"
+  "followNoteLink" | "completeLink" | "aboutNotes" | "chooseNotesLocation" | "copyQuotation"
 >;
 
 export function noteLinkHandlers(
-  { library, notes, linkBase, openSession }: Dependencies,
+  { library, notes, paperFiles, linkBase, openSession }: Dependencies,
   shown: Pick<GatheredNotes, "locate">,
   entry: () => SessionEntry,
 ): Handlers {
-  const targets = new LinkTargets(library, notes);
+  const targets = new LinkTargets(library, notes, paperFiles);
   const followWikiLink = async (name: string, note: string | undefined): Promise<unknown> => {
     if (note !== undefined) return executeCommand("openLink", `${linkBase}/note?id=${note}`);
     const session = name === "" ? entry() : await targets.session(name);
     if (session) return openSession(session.uri, entry(), undefined);
     const file = await targets.file(name);
-    if (!file) throw new Error(vscode.l10n.t("No paper, and no file in your notes folder, is called “{0}”.", name));
-    return openBeside(file);
+    if (file) return openBeside(file);
+    const pdf = await targets.pdf(name);
+    if (!pdf) throw new Error(vscode.l10n.t("No paper, and no file in your notes folder, is called “{0}”.", name));
+    return vscode.commands.executeCommand("vscode.openWith", pdf, viewTypes.paper, { preview: false });
   };
   const followPath = async (path: string, from: string): Promise<unknown> => {
     const source = (await shown.locate(entry(), from))?.uri;
@@ -59,10 +64,19 @@ export function noteLinkHandlers(
         throw new Error(vscode.l10n.t("This link cannot be opened: {0}", href));
     }
   };
+  const describePlace = async (): Promise<{ folder: string; path: string }> => {
+    const { entry: home } = homeOf(
+      { entry: entry(), reading: entry().session.id },
+      allSessions(await library.annotatable()),
+    );
+    const { markdown } = notes.destinationOf(home);
+    return { folder: baseName(vscode.Uri.joinPath(markdown, "..", "..")), path: markdown.fsPath };
+  };
   return {
     followNoteLink: async ({ href, from }) => void (await follow(href, from)),
     completeLink: async ({ query }) => ({ choices: await targets.complete(query, entry()) }),
-    linkingPapers: async () => ({ papers: await targets.linkingTo(entry()) }),
+    aboutNotes: async () => ({ place: await describePlace(), linkedFrom: await targets.linkingTo(entry()) }),
+    chooseNotesLocation: async () => void (await executeCommand("chooseNotesLocation")),
     copyQuotation: async ({ reading, page, quotation }) => {
       const paper = findReading({ entry: entry(), reading });
       if (!paper) throw new Error(vscode.l10n.t("Reading “{0}” not found in this session.", reading));

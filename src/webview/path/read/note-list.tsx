@@ -10,7 +10,7 @@ import { visibleNotes } from "../../notes/notes-state";
 import type { PaperController } from "../../pdf/paper-controller";
 import { useStore } from "../../platform/store";
 import { Button } from "../../ui/button";
-import { ignoreFailure } from "../../ui/status";
+import { announceFailure, ignoreFailure } from "../../ui/status";
 import type { PaperProps } from "../step-props";
 import { ListedNote } from "./listed-note";
 import { PaperSummary } from "./paper-summary";
@@ -57,7 +57,7 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
       {isOnPath && (
         <PaperSummary paper={paper} note={summary} inFile={all.find(({ author }) => author === undefined)?.id} />
       )}
-      {isOnPath && <LinkingPapers paper={paper} />}
+      {isOnPath && <AboutNotes paper={paper} />}
       {state.importable.length > 0 && (
         <p class="path-meta">
           {`This PDF contains ${formatCount(state.importable.length, "annotation")}. `}
@@ -97,25 +97,48 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
   );
 }
 
-function LinkingPapers({ paper }: { readonly paper: PaperController }): JSX.Element | null {
+interface About {
+  readonly place: { readonly folder: string; readonly path: string };
+  readonly linkedFrom: readonly NoteLink[];
+}
+
+/** Says which papers link to this one, and where its notes are kept. */
+function AboutNotes({ paper }: { readonly paper: PaperController }): JSX.Element | null {
   const { editor } = paper.host;
   // The host sends the notes again whenever any paper's have changed.
   const { notes } = paper.notes.service.state;
-  const [papers, setPapers] = useState<readonly NoteLink[]>([]);
+  const [about, setAbout] = useState<About>();
   useLayoutEffect(() => {
-    if (editor) ignoreFailure(editor("linkingPapers", {}).then((found) => setPapers(found.papers)));
+    if (editor) ignoreFailure(editor("aboutNotes", {}).then(setAbout));
   }, [notes]);
-  if (papers.length === 0) return null;
+  if (!editor || !about) return null;
+  const { place, linkedFrom } = about;
+  const choose = (): void =>
+    announceFailure(
+      editor("chooseNotesLocation", {})
+        .then(() => editor("aboutNotes", {}))
+        .then(setAbout),
+    );
   return (
-    <p class="path-meta">
-      Linked from{" "}
-      {papers.flatMap(({ link, label }, at) => [
-        at > 0 && ", ",
-        <a key={link} href="#" data-link={link}>
-          {label}
-        </a>,
-      ])}
-    </p>
+    <>
+      {linkedFrom.length > 0 && (
+        <p class="path-meta">
+          Linked from{" "}
+          {linkedFrom.flatMap(({ link, label }, at) => [
+            at > 0 && ", ",
+            <a key={link} href="#" data-link={link}>
+              {label}
+            </a>,
+          ])}
+        </p>
+      )}
+      <p class="path-meta">
+        Saved as Markdown in <span title={place.path}>{place.folder}</span>.{" "}
+        <Button variant="link" class="in-sentence" aria-label="Change where notes are saved" onClick={choose}>
+          Change…
+        </Button>
+      </p>
+    </>
   );
 }
 

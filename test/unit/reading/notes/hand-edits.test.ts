@@ -8,6 +8,7 @@ import {
   editNote,
   type NoteChangeResult,
   type NoteFileContents,
+  noteHeadingLine,
   readNotes,
 } from "../../../../src/reading/notes/notes";
 import { parse, sessionText } from "../session/session-text";
@@ -175,6 +176,24 @@ describe("text typed into a passage's quotation", () => {
   });
 });
 
+it.each([
+  ["wrapped by a formatter", "- [x] **Question** on p. 2: “Every entry\n      names…” (green)\n      ^n-q"],
+  ["with other list and bold marks", "* [x] __Question__ on p. 2 (green) ^n-q"],
+  ["made a heading", "### [x] Question on p. 2 (green) ^n-q"],
+])("a note's first line is read and ticked when %s", (_, line) => {
+  const markdown = `**Note** ^n-a\n\nA\n\n${line}\n\nWhy?\n\n**Note** ^n-b\n\nB\n`;
+  const question = { kind: "question", colour: "green", body: "Why?" };
+  expect(readNotes(markdown, "", session).notes).toMatchObject([
+    { body: "A" },
+    { ...question, done: true },
+    { body: "B" },
+  ]);
+  expect(noteHeadingLine(markdown, "n-b")).toBe(markdown.split("\n").indexOf("**Note** ^n-b"));
+  const change = { id: "n-q", done: false, colour: "green", at } as const;
+  const after = texts(editNote({ markdown, anchors: "" }, session, change)).markdown;
+  expect(readNotes(after, "", session).notes[1]).toMatchObject({ ...question, done: false });
+});
+
 it("editing a note's text leaves its heading as the user wrote it", () => {
   const markdown = "##   question:  why? ^n-1\n\nOld.\n";
   const change = editNote({ markdown, anchors: "" }, session, { id: "n-1", body: "New.", at });
@@ -193,5 +212,5 @@ it("a note on a retired point keeps that point's question as its passage", () =>
 it.each(["", "\n", "\n\n"])("a new note follows one blank line in a file that ends in %j", (ending) => {
   const note = { id: "n-2", kind: "note", done: false, target: { session: "s9" }, body: "New.", at } as const;
   const markdown = `# Notes\n\n## Note ^n-0\n\nFirst.\n\n## Note ^n-1\n\nOld.${ending}`;
-  expect(texts(addNote({ markdown, anchors: "" }, session, note)).markdown).toContain("Old.\n\n## ");
+  expect(texts(addNote({ markdown, anchors: "" }, session, note)).markdown).toContain("Old.\n\n**Note**");
 });

@@ -62,11 +62,13 @@ describe("note kinds", () => {
   it("stores the kind in the heading, and the rest as plain Markdown", () => {
     expect(file.markdown).toBe(`# Notes on “One”
 
-## Highlight on a passage ^n-h
+## Annotations
+
+**Highlight** on a passage ^n-h
 
 > Words at 3.
 
-## [ ] Question on a passage ^n-q
+- [ ] **Question** on a passage ^n-q
 
 > Words at 9.
 
@@ -77,7 +79,7 @@ describe("note kinds", () => {
 
 Why?
 
-## [ ] To-do on [Is it?](point:s9.first.1) ^n-t
+- [ ] **To-do** on [Is it?](point:s9.first.1) ^n-t
 
 Ask Ben #open
 `);
@@ -95,7 +97,7 @@ Ask Ben #open
       addNote(none, guide, { id: "n-1", kind: "note", done: false, body: "Mine.", target, at }),
     );
     expect(markdown).toContain(
-      "## Note on a passage in [Why sic & how](#why-sic-how) ^n-1\n\n> Words at 3.\n\nMine.\n",
+      "**Note** on a passage in [Why sic & how](#why-sic-how) ^n-1\n\n> Words at 3.\n\nMine.\n",
     );
     expect(readNotes(markdown, "", guide).notes[0]?.target).toEqual({
       session: "s9",
@@ -106,19 +108,19 @@ Ask Ben #open
 
   it("marks a note as done by changing one character, from the page or by hand", () => {
     const ticked = texts(editNote(file, session, { id: "n-t", done: true, at }));
-    expect(ticked.markdown).toBe(file.markdown.replace("[ ] To-do", "[x] To-do"));
-    const byHand = { ...file, markdown: file.markdown.replace("[ ] Question", "[X] Question") };
+    expect(ticked.markdown).toBe(file.markdown.replace("[ ] **To-do", "[x] **To-do"));
+    const byHand = { ...file, markdown: file.markdown.replace("[ ] **Question", "[X] **Question") };
     expect(notesOf(byHand).map(({ done }) => done)).toEqual([false, true, false]);
   });
 
   it("keeps the kind and target when the heading is reworded", () => {
     const mine = {
       ...file,
-      markdown: file.markdown.replace("## [ ] Question on a passage ^n-q", "## [ ] What I wonder ^n-q"),
+      markdown: file.markdown.replace("- [ ] **Question** on a passage ^n-q", "- [ ] What I wonder ^n-q"),
     };
     expect(notesOf(mine).find(({ id }) => id === "n-q")).toMatchObject({ kind: "question", target: passage(9) });
     expect(texts(editNote(mine, session, { id: "n-q", done: true, at })).markdown).toContain(
-      "## [x] What I wonder ^n-q",
+      "- [x] What I wonder ^n-q",
     );
     expect(notesOf({ markdown: "## [ ] Buy context ^n-1\n\nBlue.\n", anchors: "" })).toMatchObject([
       { kind: "todo", done: false, body: "Blue." },
@@ -127,10 +129,10 @@ Ask Ben #open
 
   it("changes a note's kind, and adds or removes its citation", () => {
     const other = texts(editNote(file, session, { id: "n-q", kind: "note", citation: null, at }));
-    expect(other.markdown).toContain("## Note on a passage ^n-q\n\n> Words at 9.\n\nWhy?\n");
+    expect(other.markdown).toContain("**Note** on a passage ^n-q\n\n> Words at 9.\n\nWhy?\n");
     const cited = texts(editNote(file, session, { id: "n-t", citation: { ...citation, quotation: "" }, at }));
     expect(cited.markdown).toContain(
-      "## [ ] To-do on [Is it?](point:s9.first.1) ^n-t\n\n> — one, p. 142–143\n\nAsk Ben #open\n",
+      "- [ ] **To-do** on [Is it?](point:s9.first.1) ^n-t\n\n> — one, p. 142–143\n\nAsk Ben #open\n",
     );
     expect(notesOf(cited).at(-1)).toMatchObject({ citation: { ...citation, quotation: "" }, body: "Ask Ben #open" });
   });

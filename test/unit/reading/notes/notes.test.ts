@@ -69,13 +69,15 @@ describe("notes file", () => {
     const both = add(add(none, "n-one", point, "On the point."), "n-two", passage, "On the passage.");
     expect(both.markdown).toBe(`# Notes on “One”
 
-## Note on a passage ^n-two
+## Annotations
+
+**Note** on a passage ^n-two
 
 > It is.
 
 On the passage.
 
-## Note on [Is it?](point:s9.first.1) ^n-one
+**Note** on [Is it?](point:s9.first.1) ^n-one
 
 On the point.
 `);
@@ -123,7 +125,7 @@ On the point.
     const edited = texts(editNote({ markdown: windows, anchors: "" }, session, { id: "n-one", body: "One\nTwo", at }));
     expect(edited.markdown).toBe(windows.replace("First body.\r\n\r\n### A part of it\r\n\r\nMore.", "One\r\nTwo"));
     const added = add({ markdown: windows, anchors: "" }, "n-three", passage, "Three\nFour").markdown;
-    expect(added.replace(/## Note on a passage \^n-three[\s\S]*?Four\r\n\r\n/, "")).toBe(windows);
+    expect(added.replace(/\*\*Note\*\* on a passage \^n-three[\s\S]*?Four\r\n\r\n/, "")).toBe(windows);
     expect(added.replaceAll("\r\n", "")).not.toContain("\n");
     expect(bodies({ markdown: added, anchors: "" })[0]).toEqual(["n-three", "Three\nFour"]);
   });
@@ -139,6 +141,8 @@ On the point.
       "\\\\## twice",
       "~~~\n## Note ^n-x1\n~~~",
       "a\r\nb",
+      "**Note** on p. 3 ^n-x2\n\n- [ ] Ask ^n-x3",
+      "2 ^n-1",
       "    indented code\n\nand words",
     ];
     let file = none;

@@ -72,8 +72,8 @@ describe("NoteCard", () => {
   });
 
   it("shows a checkbox for to-dos and questions only", () => {
-    expect(card({ kind: "todo" })).toMatch(/<input type="checkbox"\/?>.*Done/);
-    expect(card({ kind: "question", done: true })).toMatch(/<input type="checkbox" checked\/?>.*Answered/);
+    expect(card({ kind: "todo" })).toMatch(/<input type="checkbox" aria-label="Done"\/?>.*To-do</);
+    expect(card({ kind: "question", done: true })).toMatch(/aria-label="Answered" checked\/?>.*Question, answered</);
     expect(card({ kind: "note" })).not.toContain("checkbox");
   });
 
@@ -89,7 +89,7 @@ describe("NoteCard", () => {
   it("in a paper, quotes the cited passage once and offers to adjust it", () => {
     const citation = { reading: "synod", page: "7", quotation: quote.exact };
     const html = card({ citation }, undefined, { kind: "passage", page: 7, quote });
-    expect(buttons(html)).toEqual(["“a passage of the text”", "Edit", "Adjust", "Delete", "Open file"]);
+    expect(buttons(html)).toEqual(["“a passage of the text”", "Edit", "Adjust", "Delete"]);
   });
 });
 

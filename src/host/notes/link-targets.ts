@@ -145,7 +145,11 @@ export class LinkTargets {
     return files
       .filter((file) => !known.has(file.toString()))
       .map((file) => ({ file, name: baseName(file).replace(/\.pdf$/i, "") }))
-      .map((pdf) => ({ ...pdf, id: uniquePaperId(pdf.name, usedIds) }))
+      .map(({ file, name }) => ({
+        file,
+        id: uniquePaperId(name, usedIds),
+        name: name.includes(" ") ? name : name.replaceAll(/[-_]+/g, " "),
+      }))
       .toSorted((one, other) => one.name.localeCompare(other.name));
   }
 

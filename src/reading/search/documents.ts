@@ -186,10 +186,9 @@ export const isPassage = ({ kind }: SearchPlace): boolean => kind === "text" || 
 export function noteDocument(group: string, session: IndexedSession, note: Note): SearchDocument {
   const point = session.points.find(({ id }) => id === note.target.point);
   // Leave out the marks of headings and quotations, and the targets of links.
-  const words = note.body.replaceAll(
-    /^(?:>|#+ )+|(?<=\])\([a-z][\w+.-]*:\/\/[\w.-]+\/paper\?\S*\)|(?<=\[\[)[^[\]|]*\|/gm,
-    "",
-  );
+  const words = note.body
+    .replaceAll(/^(?:>|#+ )+|(?<=\])\([a-z][\w+.-]*:\/\/[\w.-]+\/paper\?\S*\)/gm, "")
+    .replaceAll(/\[\[(?:[^[\]|\n]*\|)?([^[\]\n]*)\]\]/g, "$1");
   const text = collapseWhitespace([words, note.citation?.quotation ?? ""].join(" "));
   const passage = note.target.quote?.exact;
   return {

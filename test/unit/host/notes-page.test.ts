@@ -48,12 +48,14 @@ async function start(files: Record<string, string> = {}) {
 describe("the summary", () => {
   it("is whatever stands outside the notes, is searched, and is not split by the next note", async () => {
     const { services, paper, read, edit, notes } = await start();
-    await edit((text) => `${text}\n## Summary\n\nA zebrafish.\n`);
+    await edit((text) => `${text}\n## Summary\n\nA [[fish|zebrafish]].\n`);
     await paper.add(highlight("n-next", "tides", "twice a day"));
-    expect(read()).toMatch(/\^n-tide[^]*\^n-next[^]*\n\n## Summary\n\nA zebrafish\.\n$/);
-    expect((await notes()).map(({ body }) => body)).toEqual(["## Summary\n\nA zebrafish.", "", ""]);
+    expect(read()).toMatch(/\^n-tide[^]*\^n-next[^]*\n\n## Summary\n\nA \[\[fish\|zebrafish\]\]\.\n$/);
+    expect((await notes()).map(({ body }) => body)).toEqual(["## Summary\n\nA [[fish|zebrafish]].", "", ""]);
     const search = await services.finder.search({ isCancellationRequested: false } as never);
-    expect(search("zebrafish")).toMatchObject([{ place: { note: { answers: "summary" } } }]);
+    expect(search("zebrafish")).toMatchObject([
+      { excerpt: "Summary A zebrafish.", place: { note: { answers: "summary" } } },
+    ]);
   });
 
   it("goes above the notes when it is written in the page, once, and leaves no trace when deleted", async () => {
@@ -132,7 +134,9 @@ describe("the paper's details", () => {
       });
       expect(read()).toContain(`\n- [ ] **Question** on p. 2: “${quotation.replace(/ \w+$/, "")}…” (green) ^n-tide\n`);
     }
-    expect(await notes()).toMatchObject([{ kind: "question", colour: "green" }]);
+    await change({ kind: "edit", id: "n-tide", fields: { done: true } });
+    expect(read()).toContain("\n- [x] **Question** on p. 2: “a b c d e…” (green) ^n-tide\n");
+    expect(await notes()).toMatchObject([{ kind: "question", colour: "green", done: true }]);
   });
 
   it("give way to a colour that is typed into a heading, until the page chooses another", async () => {

@@ -12,7 +12,7 @@ import type { GatheredNotes } from "../../notes/gathered-notes";
 import { LinkTargets } from "../../notes/link-targets";
 import type { NoteStore } from "../../notes/note-store";
 import { executeCommand } from "../../platform/commands";
-import { baseName, statIfExists } from "../../platform/files";
+import { statIfExists } from "../../platform/files";
 import { openInApplication } from "../../platform/open-external";
 import { viewTypes } from "../../platform/view-types";
 
@@ -70,7 +70,7 @@ export function noteLinkHandlers(
       allSessions(await library.annotatable()),
     );
     const { markdown } = notes.destinationOf(home);
-    return { folder: baseName(vscode.Uri.joinPath(markdown, "..", "..")), path: markdown.fsPath };
+    return { folder: vscode.Uri.joinPath(markdown, "..", "..").fsPath, path: markdown.fsPath };
   };
   return {
     followNoteLink: async ({ href, from }) => void (await follow(href, from)),

@@ -17,6 +17,12 @@ const notes = [
   note("a1", "2", 90, { kind: "highlight", colour: "green" }),
 ];
 
+it("lists an area after its page's passages, as the notes file does", () => {
+  const citation = { reading: "r", page: "9", quotation: "", area: { left: 0, bottom: 0, right: 1, top: 1 } };
+  const listed = listAnnotations([note("area", "9", 0, { citation }), ...notes], { query: "", colours: [] });
+  expect(listed.map(({ id }) => id)).toEqual(["a1", "b2", "c3", "area", "d4"]);
+});
+
 it.each<[string, HighlightColour[], string]>([
   ["", [], "a1 b2 c3 d4"],
   ["LEASE", [], "c3 d4"],

@@ -96,6 +96,29 @@ test.each(["paper", "guide"] as const)(
         await clearNotes(editor);
       });
 
+    if (text === "paper")
+      await step("a question fits the narrowest card and is ticked there, and the status covers no page", async () => {
+        await select(page, { first: 1, last: 2 });
+        await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Question" }).click();
+        await page.locator(".note-editor textarea").first().fill("Why?");
+        await page.keyboard.press("Control+Enter");
+        await editor.settled();
+        const [status, sheets] = await Promise.all(
+          [".status", ".sheets"].map((each) => page.locator(each).boundingBox()),
+        );
+        expect(status!.y + status!.height).toBeLessThanOrEqual(sheets!.y);
+        const card = await openCard(page, notesInFiles(editor)[0]!.id);
+        const head = await card.locator(".note-kind").evaluate((row) => {
+          row.style.inlineSize = "190px";
+          return { overflow: row.scrollWidth - row.clientWidth, height: row.clientHeight };
+        });
+        expect(head).toEqual({ overflow: 0, height: 24 });
+        await card.getByRole("checkbox", { name: "Answered" }).click();
+        await editor.settled();
+        expect(Object.values(editor.disk.textsUnder(home)).join()).toContain("\n- [x] **Question**");
+        await clearNotes(editor);
+      });
+
     await step("one click highlights in a colour, and one key deletes", async () => {
       await select(page, { first: 1, last: 2 });
       await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Green" }).click();

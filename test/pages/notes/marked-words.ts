@@ -46,7 +46,7 @@ export async function openWords(editor: Editor, text: Text): Promise<EditorWindo
 export function notesInFiles({ disk }: Editor): readonly { id: string; quotation: string; body: string }[] {
   const files = Object.entries(disk.textsUnder(home)).filter(([path]) => path.endsWith(".md"));
   return files.flatMap(([, text]) =>
-    text.split(/^(?=## )/m).flatMap((block) => {
+    text.split(/^(?=## |.* \^n-\S+$)/m).flatMap((block) => {
       const [heading = "", ...rest] = block.split("\n").filter((line) => line !== "");
       const id = /\^(n-\S+)$/.exec(heading)?.[1];
       const body = rest.filter((line) => !line.startsWith(">")).join(" ");

@@ -4,7 +4,7 @@ import { type HighlightColour, isSummary, type Note } from "./note";
 
 const pages = new Intl.Collator("en", { numeric: true });
 
-/** Compares two notes on one paper by page, and then by their position in its text. Areas end their page, as in the file. */
+/** Compares two notes on one paper by page, and then by their position in its text. Areas end their page. */
 export function byPosition(one: Note, other: Note): number {
   const offset = ({ citation, target }: Note): number =>
     citation?.area ? Number.MAX_SAFE_INTEGER : (citation?.around?.start ?? target.quote?.start ?? 0);

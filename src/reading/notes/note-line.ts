@@ -1,5 +1,5 @@
-// The line that starts a note in a notes file, and ends in its id. It is a paragraph, "**Highlight** on p. 7 ^n-a", or a
-// task, "- [ ] **Question** on p. 7 ^n-b", so that the file's outline is the reader's own. It may also be a heading,
+// The line that starts a note in a notes file, and ends in its id. It is a paragraph, "**Highlight** on p. 7 ^n-a", or
+// a task, "- [ ] **Question** on p. 7 ^n-b", so that the file's outline is the reader's own. It may also be a heading,
 // which is what earlier releases wrote.
 import { collapseWhitespace } from "../../base/text";
 

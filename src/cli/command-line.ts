@@ -22,6 +22,7 @@ import { runIsolated } from "./run-isolated";
 import { studyCommand } from "./study";
 import { sweepCommand } from "./sweep";
 import { installedVersion } from "./version";
+import { expandTilde } from "./wildcards";
 
 /** The commands that take a simulation, by id or by path. */
 const simulationCommands: ReadonlySet<CommandName> = new Set(["list", "run", "check", "hunt", "sweep", "study"]);
@@ -29,7 +30,7 @@ const simulationCommands: ReadonlySet<CommandName> = new Set(["list", "run", "ch
 /** Runs a command and returns its exit code. Any error is printed to standard error, without a stack trace. */
 export async function runCommandLine(args: readonly string[]): Promise<number> {
   try {
-    return await dispatch(args);
+    return await dispatch(args.map(expandTilde));
   } catch (error) {
     const file = loadedUserFile();
     const located = file ? withUserPath(file.path, error) : error;

@@ -1,6 +1,11 @@
-// Expands wildcards in file arguments, because cmd and PowerShell pass them on unexpanded.
+// Expands wildcards and "~" in file arguments, because cmd and PowerShell pass them on unexpanded.
 import { existsSync, readdirSync } from "node:fs";
+import { homedir } from "node:os";
 import { basename, dirname, join } from "node:path";
+
+/** Also expands "--out=~/site" and "--pdf=raft=~/raft.pdf", which most shells leave alone. */
+export const expandTilde = (argument: string): string =>
+  argument.replace(/(?<=^(?:[\w-]+=)*)~(?=[/\\])|^~$/, () => homedir());
 
 /** Expands `*` and `?` in a path's last segment. A path that exists or matches nothing is returned unchanged. */
 export function expandWildcards(path: string): readonly string[] {

@@ -1,4 +1,6 @@
-// Serves a published website on loopback, because browsers do not run its scripts from a file: URL.
+// Serves files on loopback: a published website, whose scripts browsers do not run from a file: URL, or an export
+// on a remote host.
+import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,7 +13,7 @@ export interface PreviewServer {
 }
 
 /** Most hosts serve a site under a sub-path, so the preview does too. */
-const basePath = "/preview/";
+const previewPath = "/preview/";
 
 const contentTypes: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -30,10 +32,25 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".txt": "text/plain; charset=utf-8",
 };
 
-/** Listens on a free port, and serves only the files that the publisher wrote. */
-export async function startPreviewServer(out: string): Promise<PreviewServer> {
+/** Serves only the files that the publisher wrote. */
+export const startPreviewServer = (out: string): Promise<PreviewServer> =>
+  serve(previewPath, async (path) => {
+    const isPublished = (await readManifest(out))?.files.includes(path);
+    return isPublished ? readFile(join(out, path)) : undefined;
+  });
+
+/** Serves one exported file. It may be personal, and the machine shared, so its address cannot be guessed. */
+export async function serveFile(name: string, read: () => PromiseLike<Uint8Array>): Promise<PreviewServer> {
+  const { url, dispose } = await serve(`/${randomUUID()}/`, async (path) => (path === name ? read() : undefined));
+  return { url: url + encodeURIComponent(name), dispose };
+}
+
+type ReadFile = (path: string) => Promise<Uint8Array | undefined>;
+
+/** Listens on a free port. */
+async function serve(basePath: string, read: ReadFile): Promise<PreviewServer> {
   const server = createServer(({ url = "/" }, response) => {
-    respond(out, url.replace(/\?.*/, ""), response).catch(() => response.writeHead(404).end("Not found"));
+    respond(basePath, read, url.replace(/\?.*/, ""), response).catch(() => response.writeHead(404).end("Not found"));
   });
   await new Promise<void>((resolve, reject) => server.once("error", reject).listen(0, "127.0.0.1", resolve));
   return {
@@ -42,11 +59,11 @@ export async function startPreviewServer(out: string): Promise<PreviewServer> {
   };
 }
 
-async function respond(out: string, url: string, response: ServerResponse): Promise<void> {
-  if (url === "/") return void response.writeHead(302, { location: `.${basePath}` }).end();
+async function respond(basePath: string, read: ReadFile, url: string, response: ServerResponse): Promise<void> {
+  if (url === "/" && basePath === previewPath) return void response.writeHead(302, { location: `.${basePath}` }).end();
   const path = decodeURIComponent(url.slice(basePath.length)) || "index.html";
-  if (!url.startsWith(basePath) || !(await readManifest(out))?.files.includes(path)) throw new Error("Not found");
-  const body = await readFile(join(out, path));
+  const body = url.startsWith(basePath) && (await read(path));
+  if (!body) throw new Error("Not found");
   response.writeHead(200, {
     "content-type": contentTypes[extname(path).toLowerCase()] ?? "application/octet-stream",
     // The path of an asset changes whenever its content does.

@@ -53,8 +53,11 @@ export function createPrompts(world: { readonly answer: Answer; readonly message
     showWarningMessage: showMessage("notification"),
     showInformationMessage: showMessage("notification"),
     showInputBox: async ({ title }: Options = {}) => world.answer(["input"], { kind: "input", title }),
-    showOpenDialog: async ({ title }: Options = {}) =>
-      askForFile("path", { kind: "open", title }).then((file) => file && [file]),
+    showOpenDialog: async ({ title, defaultUri }: Options = {}) => {
+      const file = await askForFile("path", { kind: "open", title });
+      // The editor shows the file system of the default folder.
+      return file && [file.with({ scheme: defaultUri?.scheme ?? "file" })];
+    },
     showSaveDialog: ({ defaultUri, title }: Options) => askForFile(defaultUri?.path ?? "path", { kind: "save", title }),
     showQuickPick: async (items: readonly Item[] | Promise<readonly Item[]>, { canPickMany, title }: Options = {}) => {
       const item = await choose(await items, { kind: "pick", title });

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { UsageError } from "../arguments";
 import { isLabFilePath } from "../user-lab";
 import { runIsolated, toolCommand } from "../run-isolated";
+import { expandTilde } from "../wildcards";
 import type { FileToolCall } from "./file-tools";
 import { toolTimeoutSeconds, type ToolContext } from "./tool-context";
 
@@ -17,7 +18,11 @@ export async function runToolIsolated(
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   try {
     const options = { out: true, error: true, signal: AbortSignal.any([signal, timeout]) };
-    const { code, out, error } = await runIsolated([toolCommand, JSON.stringify(call)], resolve(file), options);
+    const { code, out, error } = await runIsolated(
+      [toolCommand, JSON.stringify(call)],
+      resolve(expandTilde(file)),
+      options,
+    );
     if (code !== 0) throw new Error(error.trim());
     return out.trimEnd();
   } catch (error) {

@@ -8,6 +8,7 @@ import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
 import { readPaper } from "./paper-text";
+import { expandTilde } from "../wildcards";
 import { addTool } from "./run-tool";
 import { readOnly, shortString } from "./tool-input";
 
@@ -81,7 +82,7 @@ async function listIdeas({ content, project }: SharedPaper): Promise<string> {
 }
 
 async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
-  const guide = await readGuideFile(path);
+  const guide = await readGuideFile(expandTilde(path));
   const { readings, fileName, drafted } = guide.session;
   const papers = new Map(
     readings.flatMap((reading) => {

@@ -1,7 +1,7 @@
 // Registers the CLI as a Model Context Protocol (MCP) server, so that AI assistants in the editor can run simulations.
-// The editor starts the server on first use.
+// The editor starts the server on first use. Other assistants start it through a launcher, which is kept up to date.
 import * as vscode from "vscode";
-import { mcpServerCommand } from "../platform/mcp-command";
+import { mcpServerCommand, updateMcpLauncher } from "../platform/mcp-command";
 
 /** The MCP API, available since VS Code 1.101. */
 interface WithAssistants {
@@ -34,9 +34,11 @@ interface WithAssistants {
  * Registers nothing if the editor lacks the MCP API or runs in a browser, which cannot start processes. The server can
  * run workspace simulations, so it is offered only in a trusted workspace.
  */
-export function registerMcpServer({ extension, extensionUri }: vscode.ExtensionContext): readonly vscode.Disposable[] {
+export function registerMcpServer(context: vscode.ExtensionContext): readonly vscode.Disposable[] {
+  const { extension, extensionUri } = context;
   const { lm, cursor, McpStdioServerDefinition } = vscode as unknown as WithAssistants;
   if (extensionUri.scheme !== "file") return [];
+  void updateMcpLauncher(context);
   const mcp = cursor?.mcp;
   if (mcp) {
     const register = (): void => mcp.registerServer({ name: "idsrg", server: mcpServerCommand(extensionUri) });

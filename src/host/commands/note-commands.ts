@@ -1,6 +1,7 @@
 // The commands for writing, searching, filtering, attaching, importing and exporting notes.
 import * as vscode from "vscode";
-import { baseName, browse } from "../platform/files";
+import { baseName } from "../platform/files";
+import { browseFiles } from "../platform/own-computer";
 import { addToGroup } from "../../base/maps";
 import type { Note, NoteKind } from "../../reading/notes/note";
 import type { NoteChange } from "../../reading/notes/note-change";
@@ -222,7 +223,7 @@ function annotationFiles(
 }
 
 async function importAnnotations(services: FeatureServices, subject: unknown): Promise<void> {
-  const uri = await browse({
+  const [uri] = await browseFiles({
     title: vscode.l10n.t("Import Annotations (Hypothesis, Readium, Web Annotations)"),
     openLabel: vscode.l10n.t("Import"),
     filters: {

@@ -5,7 +5,6 @@ import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { createSession } from "./create-session";
-import { browse } from "../platform/files";
 
 export function paperCommands(services: FeatureServices) {
   const withStandalone = (act: (entry: SessionEntry) => Promise<void>) => async (subject: unknown) => {
@@ -35,8 +34,8 @@ async function openPaper(services: FeatureServices, subject: unknown): Promise<v
   if (selection) await services.papers.open(selection.entry, selection.reading.id);
 }
 
-async function openPdf({ papers }: FeatureServices, subject: unknown): Promise<void> {
+async function openPdf({ papers, paperFiles }: FeatureServices, subject: unknown): Promise<void> {
   const title = vscode.l10n.t("Select a PDF to read");
-  const file = subject instanceof vscode.Uri ? subject : await browse({ title, filters: { PDF: ["pdf"] } });
+  const file = subject instanceof vscode.Uri ? subject : await paperFiles.browse({ title, filters: { PDF: ["pdf"] } });
   if (file) await papers.openAndAdd(file);
 }

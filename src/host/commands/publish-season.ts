@@ -1,7 +1,7 @@
 // Publish Website: says what will become public, writes the site, and offers a preview.
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
-import { exists } from "../platform/files";
+import { exists, userHome } from "../platform/files";
 import { audienceChange, needsAudience } from "../../reading/publishing/audience";
 import type { PreparedSite, PublishRequest, PreviewServer } from "../../site/publishing";
 import type { FeatureCommands } from "../platform/commands";
@@ -95,8 +95,10 @@ async function rememberSite({ memory }: FeatureServices, { seasons, path }: Site
 const lastSeasons = ({ memory }: FeatureServices, catalogue: Catalogue): Catalogue =>
   catalogue.filter(({ name }) => [memory.get(seasonsKey)].flat().includes(name));
 
-const resolveFolder = (project: vscode.Uri, path: string): vscode.Uri =>
-  /^(?:[/\\]|[a-z]:)/i.test(path) ? vscode.Uri.file(path) : vscode.Uri.joinPath(project, path);
+function resolveFolder(project: vscode.Uri, typed: string): vscode.Uri {
+  const path = typed.replace(/^~(?=[/\\]|$)/, (tilde) => userHome()?.fsPath ?? tilde);
+  return /^(?:[/\\]|[a-z]:)/i.test(path) ? vscode.Uri.file(path) : vscode.Uri.joinPath(project, path);
+}
 
 /** Returns undefined if no site has been published yet, or if it lacks the requested season. */
 function lastSite(services: FeatureServices, catalogue: Catalogue, requested: unknown): Site | undefined {

@@ -2,6 +2,7 @@
 // application.
 import * as vscode from "vscode";
 import { baseName } from "./files";
+import { lazy } from "./lazy";
 
 export async function openExternal(href: string): Promise<void> {
   if (!/^https?:\/\/[^\s]+$/i.test(href))
@@ -18,9 +19,12 @@ export async function openInApplication(href: string, scheme: string): Promise<v
     await vscode.env.openExternal(href as unknown as vscode.Uri);
 }
 
+/** How long an exported file stays available to the browser. */
+const servedMs = 60 * 60_000;
+
 /**
- * Opens an exported file. Local applications cannot open a remote file, so it is revealed in the Explorer for download
- * instead.
+ * Opens an exported file. Local applications cannot open a remote file, so it is served to the browser, through a port
+ * that the editor forwards. An editor that runs wholly in a browser can only reveal it for download.
  */
 export async function openExported(file: vscode.Uri): Promise<void> {
   const isLocalDesktop = vscode.env.remoteName === undefined && vscode.env.uiKind === vscode.UIKind.Desktop;
@@ -29,6 +33,12 @@ export async function openExported(file: vscode.Uri): Promise<void> {
     const isUnopenable = file.fsPath.includes("\\") && /[^ -~]/.test(file.fsPath);
     if (isUnopenable) return vscode.commands.executeCommand("revealFileInOS", file);
     if (await vscode.env.openExternal(file)) return;
+  }
+  if (vscode.env.remoteName !== undefined && lazy.publishing) {
+    const { serveFile } = await lazy.publishing();
+    const { url, dispose } = await serveFile(baseName(file), () => vscode.workspace.fs.readFile(file));
+    setTimeout(dispose, servedMs);
+    return openExternal(url);
   }
   if (vscode.workspace.getWorkspaceFolder(file) === undefined) {
     await vscode.window.showTextDocument(file);

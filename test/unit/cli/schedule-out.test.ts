@@ -8,7 +8,7 @@ import { runCommandLine } from "../../../src/cli/command-line";
 let root = "";
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), "schedule-out-"))));
 afterEach(() => {
-  vi.restoreAllMocks();
+  vi.restoreAllMocks().unstubAllEnvs();
   rmSync(root, { recursive: true });
 });
 
@@ -45,6 +45,14 @@ it("writes the season, and records the page for the next import", async () => {
   expect(read("1-leases.md")).toContain("meeting: 2027-01-05");
   expect(output).toMatch(/Wrote 5 files[^]*idsrg site /);
   expect((await importPage(table("Club", leases, logs))).output).toContain("is already up to date");
+});
+
+it("reads ~ as the home directory, where the shell has not", async () => {
+  vi.stubEnv("HOME", root).stubEnv("USERPROFILE", root);
+  vi.spyOn(console, "log").mockImplementation(() => {});
+  writeFileSync(join(root, "club.md"), table("Club", leases));
+  expect(await runCommandLine(["schedule", "~/club.md", "--out=~/season"])).toBe(0);
+  expect(read("season.md")).toContain("Club");
 });
 
 it("names the sessions that a second import adds or changes, and counts every file that it writes", async () => {

@@ -51,12 +51,13 @@ describe("the code", () => {
     const reasons = {
       "host/commands/authoring/add-to-session.ts": "inserts a placeholder into an editor, and saves nothing",
       "host/commands/create-session.ts": "renames notes within one kind of folder",
-      "host/library/papers/paper-files.ts": "renames a download within the extension's storage",
+      "host/library/papers/paper-files.ts": "renames a download or a copy within the extension's storage",
       "host/notes/drafts-file.ts": "renames a draft within the extension's storage",
       "host/notes/versions/version-store.ts": "renames a version within the extension's storage",
       "host/panels/planner/planned-pdfs.ts": "copies the PDFs that the organiser has added to the plan",
       "host/platform/editor-file.ts": "performs the writes of SharedTextFiles",
       "host/platform/group-gate.ts": "is the gate",
+      "host/platform/mcp-command.ts": "writes a launcher in the extension's storage",
       "host/platform/shared-text-file.ts": "passes the gate before each change",
     };
     const write =

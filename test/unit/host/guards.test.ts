@@ -9,7 +9,7 @@ import { clubFiles, noteSaying, offer, offerDetails, openBoats, openClub, season
 import type { Prompt, User } from "./scripted-user";
 
 const { site, mcp } = vi.hoisted(() => ({
-  site: { unseen: [] as object[], written: [] as unknown[] },
+  site: { unseen: [] as object[], written: [] as unknown[], out: "" },
   mcp: { providers: [] as { provideMcpServerDefinitions(): readonly object[] }[] },
 }));
 
@@ -20,13 +20,13 @@ vi.mock("vscode", async () => ({
   McpStdioServerDefinition: Object,
 }));
 vi.mock("../../../src/site/publishing", () => ({
-  prepareSite: async ({ audience }: PublishRequest) => ({
+  prepareSite: async ({ audience, out }: PublishRequest) => ({
     audience,
     published: ["The schedule"],
     withheld: [],
     warnings: [],
     unseen: site.unseen,
-    write: async () => site.written.push(audience),
+    write: async () => Object.assign(site, { out }).written.push(audience),
   }),
   findExposures: async () => [],
   workflowPath: "site.yml",
@@ -306,6 +306,15 @@ describe("publishing", () => {
       expect(filesWith(`audience: ${audience}`)).toContain("sessions/autumn/season.md");
     },
   );
+
+  it.each([
+    ["~/site", "/reader/site"],
+    ["~site", "/club/~site"],
+  ])("to %s writes in %s", async (input, out) => {
+    const { services } = await openClub(recordingUser({ input }));
+    await services.run("idsrg.publishSeason", undefined);
+    expect(site.out).toBe(out);
+  });
 
   it("from a task asks nothing, and is not remembered as the usual site", async () => {
     const { prompts, user } = recordingUser();

@@ -10,7 +10,7 @@ export function guideCommands(services: FeatureServices) {
   return {
     draftGuide: async (subject) => (await loadAuthoring()).guides.draftGuide(services, subject),
     stopSharingPaper: async () => (await loadAuthoring()).guides.stopSharingPaper(),
-    copyMcpConfiguration: () => copyMcpConfiguration(services.context.extensionUri),
+    copyMcpConfiguration: () => copyMcpConfiguration(services.context),
     checkGuide: async (subject) => {
       const { guides } = await loadAuthoring();
       await (checks ??= new guides.GuideChecks(services)).run(subject);

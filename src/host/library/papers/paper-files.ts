@@ -1,14 +1,18 @@
 // Locates the file of a reading. The user's own PDFs stay where they are and are linked from an index beside the
-// season's notes. Downloads go to the extension's storage, so that a shared notes folder never refers to them.
+// season's notes. Downloads go to the extension's storage, so that a shared notes folder never refers to them, and so
+// do the copies that a remote window makes of PDFs on the user's own computer.
 import * as vscode from "vscode";
 import { memoize } from "../../../base/maps";
-import { isWritable, browse, statIfExists } from "../../platform/files";
+import { fingerprintOfBytes } from "../../../reading/papers/fingerprint";
+import { baseName, isWritable, statIfExists } from "../../platform/files";
+import { browseFiles, isOnOwnComputer } from "../../platform/own-computer";
 import { randomId } from "../../platform/random-id";
 import type { SessionEntry } from "../catalogue";
 import type { NoteFolderList, NoteFolders } from "../note-folders";
 import { renamedFile } from "./follow-open-files";
 import { findMovedPdf, fingerprintsOf, hasFingerprint, sizeIn } from "./fingerprint";
 import type { PaperIndexes, PaperLink, PaperLinks } from "./paper-indexes";
+import { requirePdf } from "./read-files";
 import type { SessionReading } from "./same-paper";
 import { writeFile } from "../../platform/group-gate";
 
@@ -178,13 +182,8 @@ export class PaperFiles implements vscode.Disposable {
     }
   }
 
-  /** Stores a downloaded PDF atomically. */
   async storeDownload(entry: SessionEntry, reading: string, bytes: Uint8Array): Promise<void> {
-    const file = this.#downloadOf(entry.seasonName, reading);
-    const temporary = vscode.Uri.joinPath(file, "..", `.${randomId(8)}.part`);
-    await vscode.workspace.fs.createDirectory(vscode.Uri.joinPath(file, ".."));
-    await writeFile(temporary, bytes);
-    await vscode.workspace.fs.rename(temporary, file, { overwrite: true });
+    await writeAtomically(this.#downloadOf(entry.seasonName, reading), bytes);
     this.#changed.fire(reading);
   }
 
@@ -204,13 +203,25 @@ export class PaperFiles implements vscode.Disposable {
 
   /** Prompts for a file and attaches it. Returns false if the user cancels. */
   async choose(entry: SessionEntry, reading: string): Promise<boolean> {
-    const file = await browse({
+    const file = await this.browse({
       title: vscode.l10n.t("Select a PDF of this reading"),
       openLabel: vscode.l10n.t("Attach"),
       filters: { PDF: ["pdf"], [vscode.l10n.t("All files")]: ["*"] },
     });
     if (file) await this.attach(entry, reading, file);
     return file !== undefined;
+  }
+
+  /** Prompts for a PDF. One from beyond a remote window's host is copied, so that it outlasts the connection. */
+  async browse(options: vscode.OpenDialogOptions): Promise<vscode.Uri | undefined> {
+    const [file] = await browseFiles(options);
+    if (!file || !isOnOwnComputer(file)) return file;
+    const title = vscode.l10n.t("Copying {0}…", baseName(file));
+    const progress = { location: vscode.ProgressLocation.Notification, title };
+    const bytes = await vscode.window.withProgress(progress, () => requirePdf(file));
+    const copy = vscode.Uri.joinPath(this.#downloads, ".copies", fingerprintOfBytes(bytes), baseName(file));
+    await writeAtomically(copy, bytes);
+    return copy;
   }
 
   dispose(): void {
@@ -245,6 +256,13 @@ export class PaperFiles implements vscode.Disposable {
   #indexesOf(entry: SessionEntry): readonly vscode.Uri[] {
     return entry.pdf?.isInMyPapers === false ? this.#viewed : indexesIn(this.#folders.foldersOf(entry));
   }
+}
+
+async function writeAtomically(file: vscode.Uri, bytes: Uint8Array): Promise<void> {
+  const temporary = vscode.Uri.joinPath(file, "..", `.${randomId(8)}.part`);
+  await vscode.workspace.fs.createDirectory(vscode.Uri.joinPath(file, ".."));
+  await writeFile(temporary, bytes);
+  await vscode.workspace.fs.rename(temporary, file, { overwrite: true });
 }
 
 /** A read-only file outside the workspace, such as a commit's version of a PDF, is a view that does not last. */

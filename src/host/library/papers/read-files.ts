@@ -29,6 +29,13 @@ export async function readPaperFile(uri: vscode.Uri | undefined): Promise<PaperF
   );
 }
 
+/** Rejects with a message for the user if the file is too large, unreadable or not a PDF. */
+export async function requirePdf(uri: vscode.Uri): Promise<Uint8Array> {
+  const file = await readPaperFile(uri);
+  if (file.kind !== "bytes") throw new Error(file.kind === "problem" ? file.sentence : uri.toString(true));
+  return file.bytes;
+}
+
 const problem = (sentence: string): PaperFile => ({ kind: "problem", sentence });
 
 /** Returns a problem only if it lies in the file's content. Rejects if the file cannot be read now. */

@@ -1,6 +1,7 @@
 // Selects and loads what to import: a page, the data file behind it, or a folder of PDFs.
 import * as vscode from "vscode";
-import { baseName, browse, statIfExists } from "../../platform/files";
+import { baseName, statIfExists } from "../../platform/files";
+import { browseFiles } from "../../platform/own-computer";
 import { bytesMax, fileTooLarge } from "../../../importer/limits";
 import { readGroupPage } from "../../../importer/read-page";
 import { type ImportSource, importSource, withDataFile } from "../../../importer/season/source";
@@ -33,7 +34,7 @@ export async function pickFileToImport(): Promise<vscode.Uri | undefined> {
     if (chosen !== other) return chosen === undefined ? undefined : here;
   }
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri;
-  const found = await browse({
+  const [found] = await browseFiles({
     // Otherwise the dialog opens at the last file viewed, which may be inside this extension.
     ...(folder === undefined ? {} : { defaultUri: folder }),
     title: vscode.l10n.t("Import a Schedule"),

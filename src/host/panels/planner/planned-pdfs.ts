@@ -3,7 +3,7 @@
 import * as vscode from "vscode";
 import { attachmentOf, parsePdfPath, type Plan } from "../../../reading/planner/plan";
 import { claimUniqueName, slugify } from "../../../reading/slug";
-import { readPaperFile } from "../../library/papers/read-files";
+import { requirePdf } from "../../library/papers/read-files";
 import { baseName, exists, listFolder } from "../../platform/files";
 import { writeFile } from "../../platform/group-gate";
 
@@ -20,8 +20,7 @@ export async function stagePdf(
   groupFolder: vscode.Uri | undefined,
   staging: vscode.Uri,
 ): Promise<string> {
-  const file = await readPaperFile(pdf);
-  if (file.kind !== "bytes") throw new Error(file.kind === "problem" ? file.sentence : pdf.toString(true));
+  const bytes = await requirePdf(pdf);
   const root = `${groupFolder?.toString(true)}/`;
   const path = pdf.toString(true).startsWith(root) && parsePdfPath(pdf.toString(true).slice(root.length));
   if (path) return path;
@@ -29,7 +28,7 @@ export async function stagePdf(
   const names = (await Promise.all(folders.map((each) => listFolder(vscode.Uri.joinPath(each, papersFolder))))).flat();
   const taken = new Set(names.map((name) => name.toLowerCase().replace(/\.pdf$/, "")));
   const staged = `${papersFolder}/${claimUniqueName(slugify(baseName(pdf).replace(/\.pdf$/i, "")) || "paper", taken)}.pdf`;
-  await writeFile(vscode.Uri.joinPath(staging, staged), file.bytes);
+  await writeFile(vscode.Uri.joinPath(staging, staged), bytes);
   return staged;
 }
 

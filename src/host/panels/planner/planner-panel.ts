@@ -28,6 +28,7 @@ import { randomId } from "../../platform/random-id";
 import { viewTypes } from "../../platform/view-types";
 import type { ReaderPanels } from "../session/reader-panels";
 import { askForGroupFolder, newGroupFolder } from "./group-folder";
+import { browseFiles } from "../../platform/own-computer";
 import { pickFileToImport, readImportSource } from "./import-source";
 import { lookUpDetails } from "./look-up-details";
 import { openGroupFolder } from "./open-group-folder";
@@ -153,13 +154,13 @@ class PlannerPanel {
     const pdfs =
       paths.length > 0
         ? paths.map((path) => (path.startsWith("file:") ? vscode.Uri.parse(path) : vscode.Uri.file(path)))
-        : await vscode.window.showOpenDialog({
+        : await browseFiles({
             ...(group && { defaultUri: group }),
             openLabel: vscode.l10n.t("Add"),
             canSelectMany: target === undefined,
             filters: { PDF: ["pdf"] },
           });
-    if (!pdfs) return;
+    if (pdfs.length === 0) return;
     // A paper that is planned already has its title.
     const identities = target?.index === undefined ? await identifyPdfs(this.#services.resources, pdfs) : undefined;
     if (identities && identities.length < pdfs.length) return;

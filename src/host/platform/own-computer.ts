@@ -1,0 +1,31 @@
+// Reaches the reader's own computer from a remote window, such as WSL or SSH, where the extension runs elsewhere.
+import * as vscode from "vscode";
+
+/** The scheme under which a remote extension host sees the files of the computer that shows the window. */
+const ownComputerScheme = "vscode-local";
+
+export const isOnOwnComputer = ({ scheme }: vscode.Uri): boolean => scheme === ownComputerScheme;
+
+/**
+ * Asks for files to read. A remote window first asks where they are, because an extension's dialog shows only one
+ * machine: that of its default folder (microsoft/vscode#131138). Returns nothing if the user cancels.
+ */
+export async function browseFiles(options: vscode.OpenDialogOptions): Promise<readonly vscode.Uri[]> {
+  const place = vscode.env.remoteName === undefined ? { options } : await pickMachine(options);
+  return (place && (await vscode.window.showOpenDialog(place.options))) ?? [];
+}
+
+function pickMachine(options: vscode.OpenDialogOptions) {
+  const defaultUri = vscode.Uri.from({ scheme: ownComputerScheme, path: "/" });
+  const remote = vscode.env.remoteName === "wsl" ? vscode.l10n.t("In WSL") : vscode.l10n.t("On the remote host");
+  const places = [
+    { label: vscode.l10n.t("On this computer"), options: { ...options, defaultUri } },
+    { label: remote, options },
+  ];
+  return vscode.window.showQuickPick(places, {
+    ...(options.title && { title: options.title }),
+    placeHolder: vscode.l10n.t("Where is the file?"),
+    // A page that was clicked can take the focus back.
+    ignoreFocusOut: true,
+  });
+}

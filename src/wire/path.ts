@@ -64,7 +64,7 @@ export const pathCoreContract = {
 } as const satisfies RpcContract;
 
 export const pathEditorContract = {
-  /** Closes the sidebar, because the paper and its simulation need the width. */
+  /** Closes the sidebar, because a text and its simulation need the width. */
   makeRoom: { params: z.object({}) },
 } as const satisfies RpcContract;
 

@@ -101,7 +101,7 @@ async function startPath(services: FeatureServices, subject: unknown): Promise<v
   chooseOption(services, entry, subject);
   services.sessions.changePath(entry, (before) => withPathResumed(before, outlineSteps(entry.session, before)));
   services.sessions.open(entry);
-  // The guide fits beside the sidebar.
+  // A guide's page asks for room only if it lacks it.
   if (services.paperProgress.pathIn(entry).isOpen) await makeRoomForPath();
 }
 

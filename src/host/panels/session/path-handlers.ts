@@ -5,7 +5,7 @@ import { briefAsHtml, briefAsMarkdown, type ExportedBrief } from "../../../readi
 import { formatPlainCitation } from "../../../reading/page/citation";
 import { composePage } from "../../../reading/path/compose-page";
 import { outlineOf } from "../../../reading/path/outline";
-import type { pathCoreContract, pathEditorContract } from "../../../wire/path";
+import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
@@ -22,7 +22,7 @@ export function pathHandlers(
   services: Dependencies,
   onOpen: () => void,
   entry: () => SessionEntry,
-): RpcHandlers<typeof pathCoreContract & typeof pathEditorContract> {
+): RpcHandlers<typeof pathCoreContract> {
   return {
     changeProgress: async ({ changes }) => {
       if (changes.some(({ field, value }) => field === "isOpen" && value)) onOpen();
@@ -34,7 +34,6 @@ export function pathHandlers(
         vscode.window.showErrorMessage(errorMessage(error)),
       );
     },
-    makeRoom: () => void makeRoomForPath(),
   };
 }
 

@@ -350,6 +350,8 @@ export class ReaderPanel {
         () => void (this.tab.file ?? makeRoomForPath()),
         () => this.#entry,
       ),
+      // A preview beside its source leaves the layout alone.
+      makeRoom: () => void (this.panel.active && makeRoomForPath()),
       ...meetingHandlers(this.#dependencies.library, () => this.#entry, this.panel),
       ...askHandlers(this.#dependencies, () => this.#entry),
       ...localFileHandlers(() => this.#entry),

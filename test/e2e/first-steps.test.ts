@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { pick, webviewFrame } from "../editor/drive";
+import { pick, reachFileDialog, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { START_MS } from "../editor/timeouts";
 import { limitPageLoads } from "../editor/visits";
@@ -25,8 +25,7 @@ const session = useSession({ isEmptyWindow: true, context: { viewport: { width: 
 async function choosePdf(name: string, pdf: Uint8Array): Promise<void> {
   const { page, home } = session();
   const folder = writeFiles(join(home, "../Downloads"), { [name]: pdf });
-  // The dialog resets its path when its first listing arrives.
-  await page.locator(".quick-input-list .monaco-list-row").first().waitFor();
+  await reachFileDialog(page);
   await pick(page, `${folder}/`, name);
 }
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { startPreviewServer } from "../../src/site/preview-server";
-import { pick, runCommand, setTheme, webviewFrame } from "../editor/drive";
+import { pick, reachFileDialog, runCommand, setTheme, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { readAt, stageOf } from "../pages/guide/article-parts";
 import { act, labFrame, node, openSession2, openSidebar, row, scrubber, situation, yourTurn } from "./panels";
@@ -54,7 +54,7 @@ async function clickRow(page: Page, name: string | RegExp): Promise<void> {
 
 /** Chooses one of the folder's files in the open file dialog. */
 async function chooseFile({ page, folder }: Setup, name: string): Promise<void> {
-  await page.locator(".quick-input-list .monaco-list-row").first().waitFor();
+  await reachFileDialog(page);
   await pick(page, `${folder}/`, name);
 }
 

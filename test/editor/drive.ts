@@ -23,6 +23,14 @@ export async function pick(page: Page, text: string, row = text): Promise<void> 
   await accept(rowOf(page, row));
 }
 
+/** Waits for the file dialog's first listing, which resets its path. A remote window first asks for the machine. */
+export async function reachFileDialog(page: Page): Promise<void> {
+  const rows = page.locator(`${QUICK_INPUT} .monaco-list-row`);
+  await rows.first().waitFor();
+  if (await rowOf(page, "On the remote host").isVisible()) await pick(page, "On the remote host");
+  await rows.filter({ hasNotText: "On the remote host" }).first().waitFor();
+}
+
 /** The initial timeout for the palette to list a command. It doubles each time the palette is reopened. */
 const LISTED_MS = 4000;
 

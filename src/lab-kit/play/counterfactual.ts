@@ -11,7 +11,7 @@ import { worldAt } from "./lab-play";
 import { isPossible, type LabPosition } from "./moves";
 import { nextStep } from "./next-step";
 import { beginTurn } from "./start";
-import { challengeOf, extendTo, movesOf, type Turn } from "./turn";
+import { challengeOf, extendTo, hasWon, movesOf, type Turn } from "./turn";
 
 /** The other run, at its end. */
 export interface Counterfactual extends LabPosition {
@@ -148,6 +148,6 @@ export function replayWithout(turn: Turn, off: readonly string[]): Turn {
     const made = moves.find(({ from, to }) => from === cursor && to > cursor);
     next = extendTo(next, Math.min(made?.to ?? cursor + 1, last), made?.move);
   }
-  const restored = turn.setup.off.find((id) => !off.includes(id));
+  const restored = hasWon(turn) ? turn.setup.off.find((id) => !off.includes(id)) : undefined;
   return { ...next, cursor: movesOf(next)[0]?.before ?? next.from, replay: { to: last, restored } };
 }

@@ -27,7 +27,11 @@ export const claims: readonly Claim<ZabTypes>[] = [
   [/There is no leader/, ({ states }) => Object.values(states).every(({ leads }) => leads?.phase !== 3)],
   [/lacks the confirmed|payment is lost/, ({ rules }) => Object.values(rules).includes(false)],
   [/^(S\d): (?:.* \| )?(?:new )?leader\b/, ({ stateOf }, id) => stateOf(id).leads !== null, { picture: true }],
-  [/^(S\d): .*, epoch (\d+)/, ({ stateOf }, id, epoch) => stateOf(id).accepted === Number(epoch), { picture: true }],
+  [
+    /^(S\d): .*(?:leads|in) epoch (\d+)/,
+    ({ stateOf }, id, epoch) => stateOf(id).accepted === Number(epoch),
+    { picture: true },
+  ],
   [
     /^(S\d) log \d: epoch (\d+): €(\d+)/,
     ({ stateOf }, id, ...numbers) =>

@@ -70,7 +70,9 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     await outcome(lab)
       .getByRole("heading", { name: "One rule stopped you: “Adopt the latest earlier vote”" })
       .waitFor();
-    await stage(lab).getByText("Adopt the latest earlier vote").waitFor();
+    await stage(lab)
+      .getByText(/^Adopt the latest/)
+      .waitFor();
     expect(await findings(lab.page(), "a verdict")).toEqual([]);
     await outcome(lab).getByRole("button", { name: "Switch it off and replay" }).click();
     await outcome(lab).getByRole("heading", { name: "Done, without “Adopt the latest earlier vote”" }).waitFor();

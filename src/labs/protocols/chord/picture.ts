@@ -216,7 +216,7 @@ const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Scene) =>
 
 /** Sums up a lookup that has been answered. */
 function costOf({ key, path, found, isJoin }: Lookup, view: Scene): BoardFocus | undefined {
-  if (found === undefined || isJoin || path.length < 3) return undefined;
+  if (found === undefined || isJoin || path.length < 3 || (view.live && view.down.length > 0)) return undefined;
   const left = path.map((node) => clockwiseDistance(ringIdOf(node), key));
   const halves = left.slice(1).every((distance, at) => 2 * distance <= (left[at] ?? 0));
   const text = "So a few shortcuts cross even a huge ring.";

@@ -57,9 +57,12 @@ function lookupResult(view: ChordView): Case {
       offer: wrongPointer(view)?.offer,
     };
   const route = latestLookup(view);
+  const detour = view.recent.some(({ timer }) => timer === timers.hop)
+    ? "A node did not answer, so the lookup went round it, and"
+    : "The lookup";
   return {
     headline: `${asker} has found key ${key} at ${found}.`,
-    ...(route && route.asker === asker && { detail: `The lookup visited ${formatCount(route.path.length, "node")}.` }),
+    ...(route && route.asker === asker && { detail: `${detour} visited ${formatCount(route.path.length, "node")}.` }),
     tone: "good",
     offer: { kind: "crash", node: found },
   };

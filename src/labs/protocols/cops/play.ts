@@ -119,6 +119,15 @@ export function situation(view: Scene): Outlook<Operation> {
         ...findWait(view),
       };
   }
+  for (const client of clients)
+    for (const { key } of stateOf(client).reads.filter(({ version }) => version > 0))
+      if (view.isAtRest)
+        return {
+          headline: `${client}'s read is waiting for the ${key}.`,
+          detail: `One of its results depends on a ${key} that has not reached the ${sideOf(client)}.`,
+          tone: "warning",
+          ...findWait(view),
+        };
   const reader = recent.findLast(({ message }) => message?.type === "Value")?.node;
   const results = reader && !stateOf(reader).operation ? stateOf(reader).results : [];
   const read =
@@ -168,10 +177,11 @@ function label(move: Move<Operation>): string | undefined {
   if (request.type === "get" && request.keys[0] === "event") return `Let ${node} read`;
   if (request.type === "put" && request.key === "photo") return `Let ${node} upload “${request.value}”`;
   if (request.type === "put" && request.value === "has photo") return `Let ${node} add it to the album`;
+  if (request.type === "put" && request.key === "album") return `Let ${node} edit the album`;
   if (request.type === "get" && request.keys.length > 1) return `Let ${node} read both`;
   return request.type === "put"
     ? `Let ${node} write “${request.value}” as the ${request.key}`
-    : `Let ${node} read the ${request.keys[0]}`;
+    : `Let ${node} read ${request.keys[0]}`;
 }
 
 const photoIn = ({ inFlight }: Scene) =>

@@ -18,9 +18,9 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
     },
   },
   exactVersion: {
-    title: "Wait for the version that dep_check names",
+    title: "Wait for the exact version",
     statement:
-      "A dep_check blocks until that very version has been written. Off: any higher version of the key will do.",
+      "A dependency check (dep_check) blocks until the very version that it names has been written. Off: any higher version of the key will do.",
     section: "§4.4",
     protects: "causal",
     settings: { workload: "chain" },

@@ -108,6 +108,7 @@ function valueCell(line: Row, view: View<CrdtTypes>): CellMark {
     text,
     short: text === "empty" ? "none" : text.replaceAll(/[{} ]/g, ""),
     detail: payloadText(replica, view),
+    heading: view.live ? `${nameOf(node)} sees` : undefined,
     state: "selected",
     width: CELL_WIDTH,
     click: { label: `${nameOf(node)}'s ${title}: ${text}`, node, requests },

@@ -54,7 +54,8 @@ function valency(view: FlpView): Outlook<never> {
     };
   return {
     headline: `In round ${roundOf(view)}, either value can still win.`,
-    detail: "Click a message to deliver it next.",
+    detail:
+      roundOf(view) > 1 ? "Whole rounds have passed, and nothing is settled." : "Click a message to deliver it next.",
   };
 }
 

@@ -83,8 +83,9 @@ function describeWait(client: string, view: Scene): Outlook<Request> {
   const copies = replicas.filter((id) => stateOf(id).chunk.filter((one) => one === record).length > 1);
   const repeats = copies.length > 0 ? `, and more than once at ${joinList(copies)}` : "";
   const progress = holders.length > 0 ? `${retry} It is on disk at ${joinList(holders)}${repeats}.` : retry;
+  const duplicate = copies.length > 0 ? `A retry has stored “${recordName(record)}” more than once.` : undefined;
   return say(
-    describePhase(client, `“${recordName(record)}”`, view) ?? headline,
+    duplicate ?? describePhase(client, `“${recordName(record)}”`, view) ?? headline,
     isCutOff ? `${retry} The master replaces only the replicas that it cannot reach itself.` : progress,
   );
 }

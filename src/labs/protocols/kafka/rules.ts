@@ -11,7 +11,7 @@ const lossCause = (sentence: (committer: string, leader: string) => string) => (
 
 export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   allInSync: {
-    title: "A commit waits for the whole ISR",
+    title: "A commit waits for all in-sync replicas",
     statement: "The high watermark covers what every in-sync replica has. Off: it covers what the leader has.",
     section: "§2",
     protects: "durable",
@@ -21,7 +21,7 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
     ),
   },
   recorded: {
-    title: "The ISR shrinks in ZooKeeper first",
+    title: "Record a dropped replica in ZooKeeper first",
     statement: "The leader waits for a slow follower until its removal is recorded. Off: it stops waiting at once.",
     section: designCitation,
     protects: "durable",
@@ -31,7 +31,7 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
     ),
   },
   clean: {
-    title: "The leader comes from the ISR",
+    title: "Elect only an in-sync replica",
     statement: "If no in-sync replica is alive, the partition waits. Off: any live replica is elected.",
     section: designCitation,
     protects: "durable",

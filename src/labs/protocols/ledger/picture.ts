@@ -41,6 +41,8 @@ export function picture(_: World<Ledger>["states"], view: View<Ledger>): Board<M
       const entry = draw.cell(`${id} entry ${at + 1}`, {
         ...look,
         text: entries[at],
+        // Only the entry that can be forged looks touchable.
+        faint: view.live && at !== 1,
         width: 1.5,
         click: at === 1 ? forge(id) : undefined,
       });

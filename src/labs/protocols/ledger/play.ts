@@ -63,17 +63,21 @@ export function situation(view: PlayView<Ledger>): Outlook<Request> {
 }
 
 /** Asks `question` while some copies are forged and some are not. */
-function nudgeForger({ nodes, stateOf }: PlayView<Ledger>, question: string): Nudge<Request> {
+function nudgeForger({ nodes, stateOf, rules }: PlayView<Ledger>, question: string): Nudge<Request> {
   const forged = nodes.filter((id) => isAltered(stateOf(id)));
   if (nodes.some((id) => isComparing(stateOf(id), nodes)))
-    return { text: "A hash is a fingerprint of everything up to it, so the replicas compare only their last hashes." };
+    return {
+      text: `A hash is a fingerprint of ${rules.chain ? "everything up to it, so" : "one entry now, but"} the replicas compare only their last hashes.`,
+    };
   if (forged.length === 0)
     return {
       text: "The fingerprints match. You are the forger: what would one changed payment do to them?",
       move: ask("alter", "R1"),
     };
   return forged.length < nodes.length
-    ? { text: `The last hash has changed at ${joinList(forged)}. ${question}` }
+    ? {
+        text: `${rules.chain ? "The last hash has" : "Only the second hash has"} changed at ${joinList(forged)}. ${question}`,
+      }
     : { text: "Every copy is forged. Will that survive a comparison?" };
 }
 
@@ -81,6 +85,11 @@ export const play: FreePlay<Ledger> = {
   from: "your-turn#0",
   settings: ["nodes"],
   faults: [],
+  gesture: { thing: "Ben's payment", verb: "forge" },
+  label: (move) =>
+    move.kind === "request"
+      ? `${move.request.type === "alter" ? "Forge entry 2" : "Compare hashes"} at ${move.node}`
+      : undefined,
   requests: (node, { stateOf, nodes }) =>
     isComparing(stateOf(node), nodes)
       ? []
@@ -88,7 +97,7 @@ export const play: FreePlay<Ledger> = {
   challenges: {
     unnoticed: {
       title: "Forge a payment and pass the check",
-      hint: "Change entry 2 at every replica, and only then let one of them compare.",
+      hint: "Forge entry 2 at every replica, and only then let one of them compare.",
       lesson:
         "A forgery shows only if the last hash covers every entry, and is compared with a copy that the forger cannot reach.",
       waives: ["honest"],

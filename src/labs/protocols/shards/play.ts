@@ -69,7 +69,10 @@ export function situation(view: Scene): Outlook<Request> {
   const answer = lookup ? `The lookup ${lookup.isFound ? "found" : "missed"} ${lookup.key}'s record.` : "";
   if (misplaced > 0) {
     const detail = `The router would miss ${formatCount(misplaced, "key")} now. ${answer}`.trim();
-    if (inFlight.length > 0) return { headline: "The keys are not yet all in place.", detail, offer: repairOf(view) };
+    if (inFlight.length > 0)
+      return lookup?.isFound === false
+        ? { headline: answer, detail: "The keys are not yet all in place.", tone: "warning", offer: repairOf(view) }
+        : { headline: "The keys are not yet all in place.", detail, offer: repairOf(view) };
     return { headline: "Some keys are in the wrong place.", detail, tone: "warning" };
   }
   if (settings.mode === "hot") return ofTraffic(view, canGrow);

@@ -232,8 +232,10 @@ export function picture(states: States, view: Scene): Board<Message> {
           ? "new leader"
           : "leader";
     const { accepted } = view.stateOf(node);
-    const epoch = view.live && accepted > 0 ? `, epoch ${accepted}` : "";
-    return server(node, { role: role + epoch, leads: phase > 0, icon: phase > 0 ? "crown" : undefined });
+    // The crown marks the leader, and a column is too narrow for both a role and an epoch.
+    const note =
+      view.live && accepted > 0 && role !== "crashed" ? `${phase > 0 ? "leads" : "in"} epoch ${accepted}` : role;
+    return server(node, { role: note, leads: phase > 0, icon: phase > 0 ? "crown" : undefined });
   });
   const table = grid(view.live ? logRows(view) : recoveryRows(view), { heads });
   const servers = column([space(0.4), table], { gap: "tight" });

@@ -57,6 +57,14 @@ function withoutLeader(view: ZabView, stranded: NodeId | undefined): Outlook<Req
     ? undefined
     : requestMove(second ?? "", { type: "follow", leader: first });
   const candidate = viable.find((id) => view.stateOf(id).leads?.phase);
+  const choice = view.recent.findLast(({ node, message }) => node === candidate && message?.type === "ACK-E");
+  const [before, after] = choice ? historyChange(choice) : [[], []];
+  if (after.some((one) => lacks(before, one)))
+    return {
+      headline: `${candidate} had missed a payment, and has copied it before leading.`,
+      detail: "It asked a majority for their histories, and adopted the newest.",
+      offer,
+    };
   if (candidate !== undefined)
     return {
       headline: `${candidate} is trying to start a new epoch.`,

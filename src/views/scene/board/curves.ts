@@ -91,7 +91,8 @@ function arch(a: Rect, b: Rect, m: Metrics): Route {
     { x: a.x + side * a.width * 0.12, y: top(a) },
     { x: b.x - side * b.width * 0.12, y: top(b) },
   ];
-  const y = Math.max(Math.min(from.y, to.y) - clamp(Math.abs(to.x - from.x) * 0.2, m.band, m.band * 1.75), -4);
+  const lift = clamp(Math.abs(to.x - from.x) * 0.2, m.band, m.band * 1.75) * Math.round(m.sky / m.band);
+  const y = Math.max(Math.min(from.y, to.y) - lift, -m.band * Math.round(m.sky / m.band - 1) - 4);
   return sample(cubic(from, { x: lerp(from.x, to.x, 0.1), y }, { x: lerp(from.x, to.x, 0.9), y }, to));
 }
 

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Parameter } from "../../../lab-kit/lab";
 import { playSettings } from "../../../lab-kit/play/offers";
+import { challengeOf } from "../../../lab-kit/play/turn";
 import { applyVocabulary } from "../../../views/presenter";
 import { gesturesOf } from "./touch";
 import type { TurnControls } from "./use-turn";
@@ -60,6 +61,12 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
     .filter(isSmallCount)
     .filter(({ id, applies }) => isPage && !lab.bounds?.includes(id) && applies?.(setup.parameters) !== false)
     .slice(0, STEPPERS_MAX);
+  const invitation = isPage && challengeOf(state.mode.turn)?.guards && (
+    <>
+      {" "}
+      When a rule stops you, <b>switch it off</b>.
+    </>
+  );
   const remark = isPage && lab.play.remark?.(setup);
   return (
     <>
@@ -73,8 +80,10 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
             </>
           ))}
           .<span class="for-touch"> Press and hold for more.</span>
+          {invitation}
         </p>
       )}
+      {gestures.length === 0 && invitation && <p class="turn-gestures">{invitation}</p>}
       {counts.length > 0 && (
         <div class="turn-settings">
           {counts.map((count) => (

@@ -4,7 +4,7 @@ import { useMemo, useState } from "preact/hooks";
 import type { Move } from "../../../lab-kit/public/contract";
 import { distance, type Point, type Rect } from "../../../views/draw/geometry";
 import { type MenuAnchor, sameSelection, type SelectionTarget } from "../../../views/selection";
-import { type Verb, verbsOf } from "./touch";
+import { clickVerb, type Verb, verbsOf } from "./touch";
 import type { TurnControls } from "./use-turn";
 
 /** What the user is pointing at or has focused. `rect` is set for a message. */
@@ -66,7 +66,7 @@ export function useTouch({ state, source, context, take }: TurnControls) {
       take(move);
     },
     press: (subject, handle) => {
-      const [verb] = touch.verbsOf(subject);
+      const verb = clickVerb(touch.verbsOf(subject), subject);
       if (verb) touch.move(verb.move);
       else touch.more(subject, handle);
     },

@@ -73,6 +73,26 @@ it("stops at the refusal, names the rule, and wins the replay without it", () =>
   expect(outcome(press(won, "Replay with the rule")).title).toBe("With “Keep your promise” on, the same moves fail");
 });
 
+const flip = (state: TurnState, ...off: readonly string[]): TurnState =>
+  run(update(state, { kind: "replay", off }), 200);
+
+it("keeps the moves when a rule is switched, and stops where their next choice is still open", () => {
+  const racing = make(start("paxos", "overturn"), "Propose coffee at Rome");
+  const flipped = flip(racing, "B3");
+  expect([movesOf(flipped.mode.turn).length, flipped.playing, outcome(flipped).text]).toEqual([
+    1,
+    false,
+    outcome(racing).text,
+  ]);
+  expect(outcome(flip(flipped)).tone).toBe("plain");
+  expect(outcome(play(flipped, "Hold “tea is chosen” to Rome")).title).toMatch(/^Done, without/);
+});
+
+it("explains a win by the rule that it needed, if the goal is about something else", () => {
+  const forged = play(flip(start("ledger", "unnoticed"), "chain"), "Forge entry 2 at R1", "Compare hashes at R2");
+  expect(outcome(forged).text).toMatch(/^Each hash covers .* with that rule on\?$/);
+});
+
 it("blames no rule before the moves would win without it, and ticks a goal that is reached on the way", () => {
   const state = coffeeChosen();
   expect([outcome(state).tone, state.mode.turn.won]).toEqual(["plain", ["overtaken"]]);

@@ -5,10 +5,11 @@ import { startPreviewServer } from "../../src/site/preview-server";
 import { pick, reachFileDialog, runCommand, setTheme, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { readAt, stageOf } from "../pages/guide/article-parts";
-import { act, labFrame, node, openSession2, openSidebar, row, scrubber, situation, yourTurn } from "./panels";
+import { Film } from "./film";
+import { act, labFrame, node, openSidebar, row, situation, yourTurn } from "./panels";
 import { chooseForRow, pasteIntoFocus } from "./planner";
 import { standInPaper, standInRaft } from "./picture-paper";
-import { openStep } from "./path-bar";
+import { openOverview, openStep } from "./path-bar";
 
 interface Setup {
   readonly page: Page;
@@ -16,8 +17,8 @@ interface Setup {
   readonly browser: Browser;
 }
 
-/** Yields each screenshot's name, with the page that shows it. */
-type Stops = AsyncGenerator<readonly [name: string, page: Page]>;
+/** Yields each screenshot's name, with the page that shows it or with its film. */
+type Stops = AsyncGenerator<readonly [name: string, shown: Page | Film]>;
 
 const YEAR = new Date().getFullYear() + 1;
 const SCHEDULE = `# Autumn ${YEAR}
@@ -35,12 +36,6 @@ We also meet on 9 November ${YEAR} to read [the Raft paper](https://raft.github.
 
 const press = (within: Page | Frame | Locator, name: string): Promise<void> =>
   within.getByRole("button", { name }).first().click();
-
-/** Jumps to the end of a run, and leaves no focus ring behind. */
-async function seekToEnd(player: Frame): Promise<void> {
-  await scrubber(player).press("End");
-  await scrubber(player).blur();
-}
 
 async function hideSidebar(page: Page): Promise<void> {
   if (await page.locator(".part.sidebar").isVisible())
@@ -79,14 +74,23 @@ async function* reading(setup: Setup): Stops {
 
 async function* article({ page }: Setup): Stops {
   await setTheme(page, "Light Modern");
-  const reader = await openSession2(page);
+  await runCommand(page, "IDSRG: Open Session…");
+  await pick(page, "Raft");
+  const reader = await webviewFrame(page, ".path");
+  await openOverview(reader);
   await hideSidebar(page);
-  const rule = reader.locator(".body").getByRole("switch").last();
+  const rule = reader.locator(".body").getByRole("switch").first();
   await readAt(rule);
-  await rule.click();
+  await page.waitForTimeout(3000);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const film = await Film.start(page);
+  await film.hold(1500);
+  await film.click(rule);
   await stageOf(reader).locator(".stage-pair").waitFor();
-  await seekToEnd(reader);
-  yield ["rule-off", page];
+  await film.roll(9000);
+  await film.hold(3500);
+  await page.clock.resume();
+  yield ["rule-off", film];
 }
 
 async function* pdf(setup: Setup): Stops {
@@ -198,5 +202,5 @@ async function* writing({ page }: Setup): Stops {
   yield ["own-simulation", page];
 }
 
-/** In order: Start here shows a newcomer's page only until a session has been started. */
-export const tours = { reading, article, pdf, simulations, history, group, importing, writing };
+/** In order: Start here shows a newcomer's page only until a session has been started, and a film stops the clock. */
+export const tours = { reading, pdf, simulations, history, group, importing, writing, article };

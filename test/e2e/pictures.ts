@@ -1,4 +1,5 @@
-// Takes the manual's screenshots in one editor. `npm run pictures -- group` retakes only those of one tour.
+// Takes the manual's screenshots and the README's animation in one editor.
+// `npm run pictures -- group` retakes only those of one tour.
 // Needs libwebp's img2webp.
 import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
@@ -9,6 +10,7 @@ import { projectRoot } from "../editor/paths";
 import { startDrivenEditor, writeFiles } from "../editor/session";
 import { findVsix } from "../editor/vsix";
 import { closeWorkbench, openWorkbench } from "../editor/workbench";
+import { Film, type Still } from "./film";
 import { known, openSidebar } from "./panels";
 import { tours } from "./picture-tours";
 
@@ -17,9 +19,10 @@ export interface Picture {
   readonly kilobytes: number;
 }
 
-const SIZE = { width: 1440, height: 900 };
+const SIZE = { width: 1280, height: 720 };
 const SETTINGS = {
   "window.title": "${activeEditorShort}",
+  "workbench.reduceMotion": "auto",
   "breadcrumbs.enabled": false,
   "editor.stickyScroll.enabled": false,
   "editor.wordWrap": "on",
@@ -44,11 +47,10 @@ export async function* takePictures(names: readonly string[]): AsyncGenerator<Pi
     await openSidebar(page);
     for (const [, tour] of chosen) {
       for await (const [name, shown] of tour({ page, folder, browser })) {
-        writeFiles(editor.folder, { [`${name}.png`]: await screenshot(shown) });
-        const png = join(editor.folder, `${name}.png`);
+        const stills = shown instanceof Film ? shown.stills : [{ png: await screenshot(shown), milliseconds: 100 }];
         const path = `media/screenshots/${name}.webp`;
         const file = join(projectRoot, path);
-        execFileSync("img2webp", ["-min_size", "-lossy", "-q", "70", png, "-o", file], { stdio: "pipe" });
+        encode(stills, join(editor.folder, name), file);
         yield { path, kilobytes: Math.ceil(statSync(file).size / 1000) };
       }
       await runCommand(page, "View: Close All Editor Groups");
@@ -57,6 +59,15 @@ export async function* takePictures(names: readonly string[]): AsyncGenerator<Pi
   } finally {
     await editor.close();
   }
+}
+
+/** Writes a WebP file, which is animated if there are several stills. */
+function encode(stills: readonly Still[], scratch: string, file: string): void {
+  writeFiles(scratch, Object.fromEntries(stills.map(({ png }, index) => [`${index}.png`, png])));
+  const frames = stills.flatMap(({ milliseconds }, index) => ["-d", `${milliseconds}`, `${index}.png`]);
+  // Lossy frames would leave trails behind whatever moves.
+  const quality = stills.length > 1 ? ["-lossless"] : ["-lossy", "-q", "75"];
+  execFileSync("img2webp", ["-min_size", ...quality, ...frames, "-o", file], { cwd: scratch, stdio: "pipe" });
 }
 
 /** Moves the pointer out of the way, and takes screenshots until two in a row are the same. */

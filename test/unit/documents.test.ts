@@ -80,7 +80,8 @@ describe("documentation", () => {
     const text = documents.map(read).join("");
     const screenshots = readdirSync(join(root, "media/screenshots")).map((name) => `media/screenshots/${name}`);
     expect(screenshots.filter((path) => !text.includes(`${path})`))).toEqual([]);
-    expect(screenshots.filter((path) => statSync(join(root, path)).size > 200_000)).toEqual([]);
+    const limitOf = (path: string): number => (read(path).slice(0, 40).includes("ANIM") ? 1_000_000 : 200_000);
+    expect(screenshots.filter((path) => statSync(join(root, path)).size > limitOf(path))).toEqual([]);
   });
 
   it("lists every page in the README", () => {

@@ -1,4 +1,5 @@
-// Keeps large dependencies from shipping more than once, or at all if they are never used.
+// Keeps large dependencies from shipping more than once, or at all if they are never used, and speeds one up.
+import { readFileSync } from "node:fs";
 
 /** The modules that several bundles of the host and the terminal need, keyed by their name in dist/libraries. */
 export const libraries = {
@@ -29,6 +30,22 @@ export const withoutFontMetricsPlugin = {
     onLoad({ filter: /standard-fonts.*[\\/][A-Z][\w-]+\.compressed\.json$/ }, () => ({
       contents: '""',
       loader: "json",
+    }));
+  },
+};
+
+/** The start of a call that initialises a class field, up to its value. */
+const fieldDefinition = /_defineProperty\(\s*this,\s*(?:\/\*[^]*?\*\/\s*)?"(\w+)",/g;
+
+/**
+ * markdown-it's release initialises every field of every token through one helper, which V8 cannot optimise. None of
+ * its classes has a setter, so a plain assignment is equivalent.
+ */
+export const plainFieldsPlugin = {
+  name: "markdown-it's fields",
+  setup({ onLoad }) {
+    onLoad({ filter: /markdown-it\.mjs$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replaceAll(fieldDefinition, "(this.$1 ="),
     }));
   },
 };

@@ -26,9 +26,13 @@ export const twoDigits = (value: number): string => String(value).padStart(2, "0
 /** Lower-cases the text and drops everything but letters and digits, for loose comparisons. */
 export const lettersAndDigits = (text: string): string => text.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "");
 
-/** Like `matchAll`, which copies its pattern on every call. Faster where most texts are short and have no match. */
-export const allMatches = (text: string, pattern: RegExp): readonly RegExpExecArray[] =>
-  text.search(pattern) < 0 ? [] : [...text.matchAll(pattern)];
+/** Like `matchAll`, which copies its pattern on every call. `pattern` must be global. Stops at an empty match. */
+export function allMatches(text: string, pattern: RegExp): readonly RegExpExecArray[] {
+  const matches: RegExpExecArray[] = [];
+  pattern.lastIndex = 0;
+  for (let match = pattern.exec(text); match?.[0]; match = pattern.exec(text)) matches.push(match);
+  return matches;
+}
 
 const numberWords = "zero one two three four five six seven eight nine ten".split(" ");
 

@@ -69,11 +69,12 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
 /** Returns the season without call links. A season that has none is returned as it is. */
 export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
   const calls = callLinkPattern(season, moved);
+  const json = JSON.stringify(season);
   const hasCall =
     locationsOf(season).some((location) => privateLocationPattern.test(location) || location.includes(withheldText)) ||
-    JSON.stringify(season).search(calls) >= 0;
+    json.search(calls) >= 0;
   if (!hasCall) return season;
-  return JSON.parse(JSON.stringify(season), (key, value: unknown) => {
+  return JSON.parse(json, (key, value: unknown) => {
     if (typeof value !== "string") return value;
     if (key === "where") return publicPart(value);
     // A reading whose link is a call has no link.

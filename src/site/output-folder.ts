@@ -48,20 +48,23 @@ export async function writeOutputFolder(out: string, files: SiteFiles, texts: Ma
   await writeManifest(out, { files: [...contents.keys(), ...stale], texts: [] });
   // Remove before writing, because a renamed file may differ only in case.
   for (const path of stale) await remove(out, path);
-  for (const [path, content] of contents) await replace(out, path, content);
+  for (const folder of new Set([...contents.keys()].map((path) => dirname(join(out, path)))))
+    await createFolder(out, folder);
+  for (const [path, content] of contents) await replace(join(out, path), content);
   await writeManifest(out, { files: [...contents.keys()], texts });
   return stale.length;
 }
 
 const writeManifest = (out: string, { files, texts }: Manifest): Promise<void> =>
-  replace(out, manifestName, `${JSON.stringify({ files: files.toSorted(), texts }, undefined, 1)}\n`);
+  replace(join(out, manifestName), `${JSON.stringify({ files: files.toSorted(), texts }, undefined, 1)}\n`);
 
-/** Never writes through a symbolic link. */
-async function replace(out: string, path: string, content: string | Uint8Array): Promise<void> {
-  const file = join(out, path);
-  await mkdir(dirname(file), { recursive: true });
-  if (!(await isInsideFolder(out, dirname(file))))
-    throw new Error(`${dirname(file)} is a link to a folder outside ${out}.`);
+async function createFolder(out: string, folder: string): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  if (!(await isInsideFolder(out, folder))) throw new Error(`${folder} is a link to a folder outside ${out}.`);
+}
+
+/** Replaces a symbolic link instead of writing through it. */
+async function replace(file: string, content: string | Uint8Array): Promise<void> {
   await rm(file, { force: true });
   await writeFile(file, content);
 }

@@ -43,9 +43,11 @@ export async function publishableSeason(
     ? { published: ["Call links and their passcodes"], withheld: [] }
     : { published: [], withheld: [`Call links. ${publishingHint("call-links")}`] };
   const papers = await readPdfs(folder, season);
-  const repeatsCall =
-    redacted === written ? undefined : withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions));
-  const isWithheld: WithheldTest = (passage) => source.isWithheld(passage) || repeatsCall?.(passage) === true;
+  let callTest: WithheldTest | undefined;
+  const repeatsCall: WithheldTest = (passage) =>
+    (callTest ??= withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions)))(passage);
+  const isWithheld: WithheldTest = (passage) =>
+    source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
   const notes = await readSeasonNotes(folder, season, registry, isWithheld);
   const path = seasonPath(folderName(folder));
   const files = new SeasonFiles({ folder, path, season, pages });

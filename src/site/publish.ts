@@ -130,7 +130,8 @@ async function renderFiles(
 ): Promise<Map<string, string | Uint8Array>> {
   const files = new Map(assets.map(([path, bytes]) => [content.assets + path, bytes]));
   for (const [path, text] of renderSite(content)) {
-    files.set(path, text);
+    // A rendered page is a rope of thousands of strings, which every garbage collection would visit.
+    files.set(path, Buffer.from(text));
     await setImmediate();
     if (isCancelled?.()) throw new Error("Publishing was cancelled.");
   }

@@ -71,7 +71,7 @@ export function unseenTexts(
   fingerprints: readonly string[],
 ): readonly PublishedText[] {
   const published = new Set(fingerprints);
-  const isSeen = (part: string): boolean => published.has(fingerprintOf(part));
+  const isSeen = (part: string): boolean => published.size > 0 && published.has(fingerprintOf(part));
   return texts
     .map(({ place, lines }) => ({
       place,

@@ -9,7 +9,7 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => entities[character] ?? "");
+  return /[&<>"']/.test(text) ? text.replace(/[&<>"']/g, (character) => entities[character] ?? "") : text;
 }
 
 export const withCurlyQuotes = (text: string): string =>
@@ -26,7 +26,7 @@ export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** Formats attributes for an opening tag, each preceded by a space. Undefined values are omitted. */
 export function htmlAttributes(values: Attributes): string {
-  return Object.entries(values)
-    .map(([name, value]) => (value === undefined ? "" : ` ${name}="${escapeHtml(String(value))}"`))
-    .join("");
+  let html = "";
+  for (const name in values) if (values[name] !== undefined) html += ` ${name}="${escapeHtml(String(values[name]))}"`;
+  return html;
 }

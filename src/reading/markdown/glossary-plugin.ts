@@ -5,7 +5,7 @@ import type { MarkdownIt, StateCore, Token } from "markdown-it";
 import { memoize } from "../../base/maps";
 import { plainText } from "./blocks-plugin";
 import { htmlAttributes, escapeHtml } from "./escape";
-import { contextFromEnv } from "./markdown-context";
+import { asWrittenKey, contextFromEnv } from "./markdown-context";
 import { replaceInTextTokens } from "./replace-words";
 import { type TermMatch, wordFinder } from "./word-finder";
 import type { GlossaryEntry } from "../session/session";
@@ -56,8 +56,19 @@ export function glossaryCardName(word: string): string {
   return `key:${word}`;
 }
 
+interface Terms {
+  /** The terms that the text does not define itself. */
+  readonly general: ReadonlySet<string>;
+  readonly find: (text: string) => readonly TermMatch[];
+}
+
+function termsOf(own: readonly string[], glossary: readonly GlossaryEntry[]): Terms {
+  const general = glossary.map(({ word }) => word).filter((word) => !own.includes(word));
+  return { general: new Set(general), find: wordFinder([...own, ...general]) };
+}
+
 /** A page renders hundreds of short texts with the same glossary. */
-const finderOf = memoize((glossary: readonly GlossaryEntry[]) => wordFinder(glossary.map(({ word }) => word)));
+const generalTermsOf = memoize((glossary: readonly GlossaryEntry[]) => termsOf([], glossary));
 
 function markWords(state: StateCore): void {
   const words = new Map<string, GlossaryEntry>();
@@ -80,14 +91,8 @@ function markWords(state: StateCore): void {
   }
   (state.env as Record<string, unknown>)[envKey] = { words: [...words.values()], errors } satisfies Glossary;
   const { glossary = [] } = contextFromEnv(state.env);
-  const general = glossary.map(({ word }) => word).filter((word) => !words.has(word));
-  if (words.size + general.length > 0)
-    linkFirst(
-      state,
-      tables,
-      new Set(general),
-      words.size > 0 ? wordFinder([...words.keys(), ...general]) : finderOf(glossary),
-    );
+  if (words.size + glossary.length > 0 && !state.env[asWrittenKey])
+    linkFirst(state, tables, words.size > 0 ? termsOf([...words.keys()], glossary) : generalTermsOf(glossary));
   state.tokens = state.tokens.filter(({ type }) => type !== "key" && type !== "not_key");
 }
 
@@ -145,12 +150,7 @@ function splitSynonyms(cell: string): readonly string[] {
 }
 
 /** Links the first use of each term, except in headings, the glossary itself and the opening question of a point. */
-function linkFirst(
-  state: StateCore,
-  tables: ReadonlySet<Token>,
-  general: ReadonlySet<string>,
-  find: (text: string) => readonly TermMatch[],
-): void {
+function linkFirst(state: StateCore, tables: ReadonlySet<Token>, { general, find }: Terms): void {
   let seen = new Set<string>();
   const outside: Set<string>[] = [];
   state.tokens.forEach((token, index) => {

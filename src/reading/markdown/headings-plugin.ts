@@ -76,8 +76,6 @@ function attachComments(state: StateCore): void {
   }
 }
 
-const isLinkOpening = ({ type }: Token): boolean => type === "link_open";
-
 function anchorHeadings(state: StateCore): void {
   const anchorCounts = new Map<string, number>();
   const named = new Map<string, string>();
@@ -109,10 +107,12 @@ function anchorHeadings(state: StateCore): void {
     if (!named.has(asTyped)) named.set(asTyped, anchor);
   });
   state.tokens = state.tokens.filter(({ type }) => type !== "formerly");
-  for (const link of state.tokens.flatMap(({ children }) => children?.filter(isLinkOpening) ?? [])) {
-    const href = String(link.attrGet("href") ?? "");
-    const anchor = href.startsWith("#") ? named.get(safeDecodeUri(href.slice(1))) : undefined;
-    if (anchor !== undefined) link.attrSet("href", `#${anchor}`);
+  for (const { children } of state.tokens) {
+    for (const child of children ?? []) {
+      const href = child.type === "link_open" ? String(child.attrGet("href") ?? "") : "";
+      const anchor = href.startsWith("#") ? named.get(safeDecodeUri(href.slice(1))) : undefined;
+      if (anchor !== undefined) child.attrSet("href", `#${anchor}`);
+    }
   }
 }
 

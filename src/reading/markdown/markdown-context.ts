@@ -46,6 +46,9 @@ export interface MarkdownContext {
 
 const envKey = "session";
 
+/** An environment with this key keeps the tokens as they were written, for code that analyses a text. */
+export const asWrittenKey = "asWritten";
+
 export function contextToEnv(context: MarkdownContext): Record<string, unknown> {
   return { [envKey]: context };
 }

@@ -1,4 +1,5 @@
 // Gives each step of a reading plan the passages of the written guide that cite its section.
+import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import { parsePaperLocation } from "../papers/location";
 import { canonicalSectionNumber } from "../papers/numerals";
@@ -36,12 +37,16 @@ export function stepAt(place: string, steps: readonly ReadStep[]): ReadStep | un
   if (location?.kind === "heading")
     return steps.find(({ title = "" }) => lettersAndDigits(title) === lettersAndDigits(location.title));
   if (location?.kind !== "section") return undefined;
-  const numbered = steps
-    .flatMap((step) => (step.number === undefined ? [] : [{ step, number: canonicalSectionNumber(step.number) }]))
-    .toSorted((one, other) => compareNumbers(one.number, other.number));
+  const numbered = inNumberOrder(steps);
   const within = numbered.find(({ number }) => `${number}.`.startsWith(`${location.number}.`));
   return (within ?? numbered.findLast(({ number }) => compareNumbers(number, location.number) < 0))?.step;
 }
+
+const inNumberOrder = memoize((steps: readonly ReadStep[]) =>
+  steps
+    .flatMap((step) => (step.number === undefined ? [] : [{ step, number: canonicalSectionNumber(step.number) }]))
+    .toSorted((one, other) => compareNumbers(one.number, other.number)),
+);
 
 /** Created on first use. `localeCompare` with options would create one for every comparison. */
 let collator: Intl.Collator | undefined;

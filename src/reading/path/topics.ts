@@ -13,14 +13,17 @@ const isFromMember = ({ by, group }: DiscussionPoint): boolean =>
   by === undefined ? group === "members" : by !== guideAuthor;
 
 export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session, excerpt: Excerpt): readonly Topic[] {
-  const lent = borrowed.flatMap((source) => lentTopics(source, excerpt));
+  const lent = borrowed.flatMap((source) => lentTopics(source).map((topic) => ({ topic, source })));
+  // Answers are rendered on demand, because the first one parses its whole guide.
   const answers = new Map(
-    lent.flatMap(({ questions }) => questions.map(({ text, html }) => [questionKey(text), html])),
+    lent.flatMap(({ topic, source }) =>
+      topic.questions.map(({ id, text }) => [questionKey(text), () => excerpt(id, source)]),
+    ),
   );
   const asked = new Set(points.map(({ text }) => questionKey(text)));
   // A question that was adopted from a guide keeps that guide's answer.
   const toQuestion = ({ id, text, by }: DiscussionPoint): GroupQuestion =>
-    by === guideAuthor ? { id, text, html: answers.get(questionKey(text)) } : { id, text, by };
+    by === guideAuthor ? { id, text, html: answers.get(questionKey(text))?.() } : { id, text, by };
   const topics: readonly Topic[] = [
     { title: "From members", source: "members", questions: points.filter(isFromMember).map(toQuestion) },
     ...withLead(
@@ -30,10 +33,12 @@ export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session,
       }),
       leadPoints,
     ),
-    ...lent.map((topic) => ({
+    ...lent.map(({ topic, source }) => ({
       ...topic,
       title: points.length > 0 ? `From the guide: ${topic.title}` : topic.title,
-      questions: topic.questions.filter(({ text }) => !asked.has(questionKey(text))),
+      questions: topic.questions
+        .filter(({ text }) => !asked.has(questionKey(text)))
+        .map(({ id, text }) => ({ id, text, html: excerpt(id, source) })),
     })),
   ];
   return topics.filter(({ questions }) => questions.length > 0);
@@ -61,7 +66,7 @@ function withLead(topics: readonly Topic[], ids: readonly string[]): readonly To
 /** A point that asks nothing is a remark. Whatever a member sends is meant as a question. */
 export const isRemark = ({ text, by }: GroupQuestion): boolean => by === undefined && !/[?？]/.test(text);
 
-function lentTopics(source: BorrowedGuide, excerpt: Excerpt): readonly Topic[] {
+function lentTopics(source: BorrowedGuide): readonly Topic[] {
   const lentGroups = new Set(lentGuide(source)?.questions.map(({ group }) => group));
   const { groups, points, leadPoints } = source.session;
   const topics = groups
@@ -70,9 +75,7 @@ function lentTopics(source: BorrowedGuide, excerpt: Excerpt): readonly Topic[] {
       title: group.title,
       source: "guide",
       reading: source.reading,
-      questions: points
-        .filter((point) => point.group === group.id)
-        .map(({ id, text }) => ({ id, text, html: excerpt(id, source) })),
+      questions: points.filter((point) => point.group === group.id),
     }));
   return withLead(topics, leadPoints);
 }

@@ -1,5 +1,6 @@
 // Parses and validates two fields of a session's front matter: "route", the list of simulation lessons ("stops"), and
 // "picture", the cover image.
+import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import { labHref, parseLabReference, resolveLabReference, suggestReference } from "../page/destination";
 import type { FieldName, Format } from "../session/field-spec";
@@ -207,9 +208,10 @@ export function parseSectionField<F extends Format>(
   const title = fields.text(name);
   if (title === undefined) return undefined;
   const current = sections.filter(({ replacedBy }) => replacedBy === undefined);
+  const key = lettersAndDigits(title);
   const found =
-    current.find((section) => lettersAndDigits(section.title) === lettersAndDigits(title)) ??
-    current.find((section) => lettersAndDigits(section.title).startsWith(lettersAndDigits(title)));
+    current.find((section) => titleKeyOf(section) === key) ??
+    current.find((section) => titleKeyOf(section).startsWith(key));
   if (found) return found;
   const suggestion = closestMatch(
     title,
@@ -222,3 +224,5 @@ export function parseSectionField<F extends Format>(
   );
   return undefined;
 }
+
+const titleKeyOf = memoize(({ title }: Section) => lettersAndDigits(title));

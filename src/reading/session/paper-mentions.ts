@@ -1,6 +1,6 @@
 // Extracts the sentences that cite a section, figure or page of a paper. The paper viewer shows them in its margin.
 import type { Token } from "markdown-it";
-import { ellipsise } from "../../base/text";
+import { allMatches, ellipsise } from "../../base/text";
 import { paperLinkOf } from "../markdown/paper-locations-plugin";
 import { pointHeaderOf } from "./point-header";
 import { sideNoteOf } from "../markdown/side-notes-plugin";
@@ -22,21 +22,18 @@ export function findPaperMentions(tokens: readonly Token[]): readonly PaperMenti
 
 function mentionsOf(children: readonly Token[], anchor: string | undefined): readonly PaperMention[] {
   const words = children.map(({ type, content }) => (type === "softbreak" || type === "hardbreak" ? " " : content));
-  return children.flatMap((child, index): readonly PaperMention[] => {
-    const notes =
-      sideNoteOf(child)?.paragraphs.flatMap((paragraph) => mentionsOf(paragraph.children ?? [], anchor)) ?? [];
+  const found: PaperMention[] = [];
+  let sentenceAt: ((offset: number) => string) | undefined;
+  for (const [index, child] of children.entries()) {
+    for (const paragraph of sideNoteOf(child)?.paragraphs ?? [])
+      found.push(...mentionsOf(paragraph.children ?? [], anchor));
     const location = paperLinkOf(child) ?? linkedLocation(child);
-    if (!location) return notes;
-    return [
-      ...notes,
-      {
-        reading: location.reading,
-        place: location.place,
-        sentence: sentenceAt(words.join(""), words.slice(0, index).join("").length),
-        anchor,
-      },
-    ];
-  });
+    if (!location) continue;
+    sentenceAt ??= sentenceFinder(words.join(""));
+    const sentence = sentenceAt(words.slice(0, index).join("").length);
+    found.push({ reading: location.reading, place: location.place, sentence, anchor });
+  }
+  return found;
 }
 
 function linkedLocation(token: Token): Pick<PaperMention, "reading" | "place"> | undefined {
@@ -45,15 +42,12 @@ function linkedLocation(token: Token): Pick<PaperMention, "reading" | "place"> |
 }
 
 /** A full stop after a single letter, as in "p. 7", does not end a sentence. */
-const sentenceEnd = /(?<=[\p{L}\p{N})]{2})[.!?]["”’)]*\s+(?=[\p{Lu}"“(])/gu;
+const sentenceEnd = /[.!?](?<=[\p{L}\p{N})]{2}.)["”’)]*\s+(?=[\p{Lu}"“(])/gu;
 
-function sentenceAt(text: string, at: number): string {
-  const ends = [...text.matchAll(sentenceEnd)].map(({ 0: end, index }) => index + end.length);
-  const sentence = text
-    .slice(
-      ends.findLast((end) => end <= at) ?? 0,
-      ends.find((end) => end > at),
-    )
-    .trim();
-  return ellipsise(sentence, sentenceMax + 1);
+function sentenceFinder(text: string): (offset: number) => string {
+  const ends = allMatches(text, sentenceEnd).map(({ 0: end, index }) => index + end.length);
+  return (offset) => {
+    const [from = 0, to] = [ends.findLast((end) => end <= offset), ends.find((end) => end > offset)];
+    return ellipsise(text.slice(from, to).trim(), sentenceMax + 1);
+  };
 }

@@ -48,8 +48,8 @@ export interface Agenda {
   /** The group's name, and the day of the meeting. Either may be empty. */
   readonly group: string;
   readonly day: string;
-  /** The session's papers, with the main one first. */
-  readonly papers: readonly { readonly id: string; readonly title: string }[];
+  /** The session's papers, with the main one first. `note` is its guide's remark on editions. */
+  readonly papers: readonly { readonly id: string; readonly title: string; readonly note?: string | undefined }[];
   /** The session's own simulations. */
   readonly labs: readonly { readonly id: string; readonly title: string }[];
   /** The ids of the simulations, here and in the questions, that draw a chart instead of playing a run. */

@@ -9,6 +9,8 @@ import type { Stop } from "./running-order";
 
 export interface Recap {
   readonly concluded: readonly (MinutedQuestion & { readonly lines: readonly string[] })[];
+  /** The lines that begin with "TODO" or "Action:", without that word. They are not in `concluded`. */
+  readonly actions: readonly string[];
   /** Members' questions that have no minutes. */
   readonly open: readonly Stop[];
 }
@@ -21,6 +23,8 @@ export const minuteLines = (minutes: string): readonly string[] =>
     .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,}) +/, "")))
     .filter(Boolean);
 
+const actionPrefix = /^(?:TODO\b:?|(?:to ?do|action):)\s*(?=\S)/i;
+
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(
   stops: readonly Stop[],
@@ -28,22 +32,32 @@ export function recapOf(
   entryOf: (id: string) => MinutesEntry,
 ): Recap {
   const shared = uniqueBy([...stops, ...others], ({ id }) => id).filter(({ text }) => !hasPrivateTag(text));
-  const concluded = shared
-    .map(({ id, text }) => ({ id, text, lines: minuteLines(entryOf(id).text) }))
+  const minuted = shared.map(({ id, text }) => {
+    const by = stops.find((stop) => stop.id === id && stop.kind === "member")?.question?.by;
+    return { id, text: by ? `${text} (${by})` : text, lines: minuteLines(entryOf(id).text) };
+  });
+  const concluded = minuted
+    .map((each) => ({ ...each, lines: each.lines.filter((line) => !actionPrefix.test(line)) }))
     .filter(({ lines }) => lines.length > 0);
+  const actions = minuted.flatMap(({ lines }) => lines.filter((line) => actionPrefix.test(line)));
   const isOpen = (stop: Stop): boolean =>
     shared.includes(stop) && !entryOf(stop.id).answered && !concluded.some(({ id }) => id === stop.id);
-  return { concluded, open: stops.filter((stop) => stop.kind === "member" && isOpen(stop)) };
+  return {
+    concluded,
+    actions: actions.map((line) => line.replace(actionPrefix, "")),
+    open: stops.filter((stop) => stop.kind === "member" && isOpen(stop)),
+  };
 }
 
 /** Plain text, because chat programs disagree about markup. */
-export function recapText({ title, group, day, next }: Agenda, { concluded, open }: Recap): string {
+export function recapText({ title, group, day, next }: Agenda, { concluded, actions, open }: Recap): string {
   const list = (heading: string, lines: readonly string[]): string =>
     [heading, ...lines.map((line) => `• ${line}`)].join("\n");
   const meeting = [group, day].filter(Boolean).join(", ");
   return [
     meeting === "" ? title : `${title} (${meeting})`,
     ...concluded.map(({ text, lines }) => list(text, lines)),
+    actions.length > 0 && list("To do", actions),
     open.length > 0 &&
       list(
         "Still open",

@@ -38,7 +38,10 @@ export function agendaOf(
     questions,
     minutes: readMinutes(body, [...questions, ...minuted]),
     minuted,
-    papers: uniqueBy(papers, ({ id }) => id).flatMap(({ id, title, kind }) => (kind === "paper" ? { id, title } : [])),
+    papers: uniqueBy(papers, ({ id }) => id).flatMap(({ id, title, kind, note: own }) => {
+      const note = borrowed.find(({ reading }) => reading === id)?.listed?.note ?? own;
+      return kind === "paper" ? { id, title, note: hasPrivateTag(note ?? "") ? undefined : note } : [];
+    }),
     labs: labs.flatMap((id) => {
       const title = registry.lab(id)?.title;
       return title === undefined ? [] : [{ id, title }];

@@ -1,8 +1,7 @@
 // Turns an agenda and a PDF into the *stops* of a meeting. Each stop has a heading, under which its minutes are filed,
 // and may have a spot in the paper and a run to show.
 import { ellipsise } from "../../base/text";
-import { firstLook } from "../papers/first-look";
-import { isBibliographyTitle } from "../papers/headings";
+import { firstLook, type PaperFigure } from "../papers/first-look";
 import { findSections } from "../papers/plan-anchors";
 import { sentencesOf } from "../papers/prose";
 import { canonicalFloatName } from "../papers/reference";
@@ -11,6 +10,7 @@ import { standardQuestions } from "../path/steps";
 import { guideAuthor } from "../session/point-header";
 import type { LabReference } from "../session/session";
 import type { AgendaQuestion } from "./agenda";
+import { highlightsOf } from "./highlights";
 import type { MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
 import {
@@ -64,43 +64,59 @@ const headingLengthMax = 150;
 /** A scan with more pages than this is left to jumps. */
 const pageStopsMax = 40;
 
-/** Returns the figures or, failing those, the sections or the pages. */
-function paperStops(material: Material, paper: ReadPaper): readonly Stop[] {
-  const stop = (label: string, heading: string, spot: Spot | undefined): Stop => ({
-    id: `paper.${material.reading}.${label}`
-      .toLowerCase()
-      .replace("§", "section-")
-      .replaceAll(/[^\w.]+/g, "-"),
-    text: label === heading ? label : `${label}: ${heading}`,
+function paperStop(material: Pick<Material, "reading" | "runs">, label: string, heading: string, spot?: Spot): Stop {
+  const id = `paper.${material.reading}.${label}`.toLowerCase().replace("§", "section-");
+  const text = label === heading ? label : `${label}: ${heading}`;
+  return {
+    id: id.replaceAll(/[^\w.]+/g, "-"),
+    text,
     kind: "paper",
     label,
     heading,
     spot,
     run: runOfPlace(material, label),
-  });
+  };
+}
+
+function figureStop(material: Pick<Material, "reading" | "runs">, paper: ReadPaper, figure: PaperFigure): Stop {
+  const sentence = ellipsise(sentencesOf(figure.caption)[0] ?? "", headingLengthMax).replace(/,? \S*…$/, "…");
+  return paperStop(material, figure.name, sentence.replace(/\.$/, "") || figure.name, figureSpot(paper, figure));
+}
+
+/** Returns the main figures and sections or, failing those, the pages. */
+function paperStops(material: Material, paper: ReadPaper, hasGuide: boolean): readonly Stop[] {
   const text = paper.passages.paper;
-  const figures = firstLook(text).figures.map((figure) => {
-    const sentence = ellipsise(sentencesOf(figure.caption)[0] ?? "", headingLengthMax).replace(/\.$/, "");
-    return stop(figure.name, sentence || figure.name, figureSpot(paper, figure));
-  });
-  if (figures.length > figuresMin) return figures;
-  const sections = findSections(text.lines)
-    .filter(
-      ({ title, heading }) =>
-        heading.depth === 1 && !isBibliographyTitle(title) && !/^(abstract|acknowl|contents)/i.test(title),
-    )
-    .map(({ title, printedNumber, start }) =>
-      stop(printedNumber ? `§${printedNumber}` : title, title, linesSpot(paper, start)),
-    );
-  if (figures.length + sections.length > 0) return [...figures, ...sections];
+  const { figures, sections } = highlightsOf(text, hasGuide);
+  if (hasGuide || figures.length + sections.length > 0)
+    return [
+      ...figures.map((figure) => figureStop(material, paper, figure)),
+      ...sections.map(({ title, printedNumber, start }) =>
+        paperStop(material, printedNumber ? `§${printedNumber}` : title, title, linesSpot(paper, start)),
+      ),
+    ];
   return text.pages.slice(1, pageStopsMax).map((_, at) => {
     const label = `Page ${paper.labels.labelOf(at + 2)}`;
-    return stop(label, label, pageSpot(paper, at + 2));
+    return paperStop(material, label, label, pageSpot(paper, at + 2));
   });
 }
 
-/** So few figures do not carry a meeting, so the sections join them. */
-const figuresMin = 2;
+/** Returns the figures that no stop shows. */
+export function otherFigures(
+  material: Pick<Material, "reading" | "runs" | "paper">,
+  stops: readonly Stop[],
+): readonly Stop[] {
+  const { paper } = material;
+  if (!paper) return [];
+  return firstLook(paper.passages.paper)
+    .figures.filter((figure) => !stops.some(({ spot }) => spot?.figure === figure))
+    .map((figure) => figureStop(material, paper, figure));
+}
+
+/** Returns a warning for a figure's run, if the guide's note on editions names that figure. */
+export function editionWarning(note: string | undefined, figure: string | undefined): string | undefined {
+  const sentence = figure && sentencesOf(note ?? "").find((each) => placeNamedIn(each) === figure);
+  return sentence && `This run follows the guide’s edition of the paper. ${sentence}`;
+}
 
 function questionStop(material: Material, question: AgendaQuestion): Stop {
   const { id, text, by, credit, passage, lab, hands, reading = material.reading } = question;
@@ -109,6 +125,11 @@ function questionStop(material: Material, question: AgendaQuestion): Stop {
   const isMember = by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
   const quoted = paper && passage !== undefined ? quotationSpot(paper, passage) : undefined;
   const named = paper && place !== undefined ? placeSpot(paper, place) : undefined;
+  const asker = by
+    ? `${by} asks`
+    : Object.hasOwn(material.askedAt, questionKey(text))
+      ? "From the floor"
+      : "A member asks";
   const source = credit?.url
     ? credit.label
     : (by ?? credit ?? question.answerHtml)
@@ -120,13 +141,13 @@ function questionStop(material: Material, question: AgendaQuestion): Stop {
     question,
     heading: text,
     kind: isMember ? "member" : "guide",
-    label: hands ? "A show of hands" : isMember ? `${by ?? "A member"} asks` : source,
+    label: hands ? "A show of hands" : isMember ? asker : source,
     spot: named?.figure || passage === undefined ? named : quoted,
     run: lab ?? (place === undefined ? undefined : runOfPlace(material, place)),
   };
 }
 
-function standardStops(paper: ReadPaper | undefined): readonly [Stop, Stop, Stop] {
+function standardStops(paper: ReadPaper | undefined): readonly [Stop, Stop, ...Stop[]] {
   const sections = paper ? findSections(paper.passages.paper.lines) : [];
   const evidence =
     sections.find((section) => isEvaluation(section, sections)) ??
@@ -142,7 +163,9 @@ function standardStops(paper: ReadPaper | undefined): readonly [Stop, Stop, Stop
   return [
     stop("problem", "To begin", standardQuestions[0], paper && (abstractSpot(paper) ?? pageSpot(paper, 1))),
     stop("idea", "The idea", standardQuestions[1]),
-    stop("evidence", "To end", standardQuestions[2], paper && evidence && linesSpot(paper, evidence.start)),
+    stop("assumptions", "The price", "What does it assume, and what happens when an assumption fails?"),
+    stop("evidence", "The evidence", standardQuestions[2], paper && evidence && linesSpot(paper, evidence.start)),
+    stop("use", "To end", "What would you use in your own work, and what would you do differently?"),
   ];
 }
 
@@ -157,25 +180,26 @@ export function runningOrder(material: Material): readonly Stop[] {
     prepared.filter(({ kind }) => kind === "guide"),
   ];
   const positionOf = ({ spot }: Stop): number => (spot ? spot.page * 1e6 + spot.line : Number.MAX_SAFE_INTEGER);
+  const hasAnswers = guide.some(({ question }) => question?.answerHtml);
   // A question about a figure takes the figure's place.
-  const unasked = (paper ? paperStops(material, paper) : []).filter(
+  const unasked = (paper ? paperStops(material, paper, hasAnswers) : []).filter(
     ({ spot }) => !spot?.figure || !members.some((stop) => stop.spot?.figure === spot.figure),
   );
-  const [opening, idea, closing] = standardStops(paper);
-  const hasAnswers = guide.some(({ question }) => question?.answerHtml);
+  const [opening, idea, ...closing] = standardStops(paper);
   const order = [
     opening,
-    ...(paper || hasAnswers ? [] : [idea]),
+    ...(hasAnswers ? [] : [idea]),
     ...[...unasked, ...members].toSorted((one, other) => positionOf(one) - positionOf(other)),
     ...guide,
-    ...(hasAnswers ? [] : [closing]),
+    ...(hasAnswers ? [] : closing),
   ];
   for (const stop of questions.filter((each) => !prepared.includes(each))) {
     const origin = order.find(({ id }) => id === originOf(stop));
     const last = order.findLastIndex((each) => each === origin || originOf(each) === originOf(stop));
-    // Unless it names something else, a question from the floor is about what was on the stage.
-    const keepsStage = stop.question?.under === undefined && placeNamedIn(stop.text) === undefined;
-    order.splice(last < 0 ? order.length : last + 1, 0, keepsStage ? { ...stop, spot: origin?.spot } : stop);
+    // Unless it names something else, a question from the floor is about the figure on the stage. A passage is too specific.
+    const keepsStage =
+      origin?.spot?.figure && stop.question?.under === undefined && placeNamedIn(stop.text) === undefined;
+    order.splice(last < 0 ? order.length : last + 1, 0, keepsStage ? { ...stop, spot: origin.spot } : stop);
   }
   return [...order, recapStop];
 }

@@ -76,8 +76,25 @@ export function figureSpot(paper: ReadPaper, figure: PaperFigure): Spot {
   };
 }
 
+/** In PDF units. The small print of a figure that is taller than `whole` cannot be read on a shared screen. */
+const figureHeightMax = { whole: 240, closeUp: 170 };
+const closeUpOverlap = 20;
+
+/** Returns overlapping bands of a tall figure, from the top down. */
+export function closeUpsOf(spot: Spot): readonly Spot[] {
+  const { box, figure } = spot;
+  if (!box || !figure || box.top - box.bottom <= figureHeightMax.whole) return [];
+  const length = Math.ceil((box.top - box.bottom - closeUpOverlap) / figureHeightMax.closeUp);
+  const stride = (box.top - box.bottom - closeUpOverlap) / length;
+  return Array.from({ length }, (_, at) => ({
+    ...spot,
+    focus: { ...box, top: box.top - at * stride, bottom: box.top - (at + 1) * stride - closeUpOverlap },
+  }));
+}
+
 export function pageSpot({ passages, labels }: ReadPaper, page: number): Spot {
-  const where = `page ${labels.labelOf(page)}`;
+  const label = labels.labelOf(page);
+  const where = `page ${label}${label === String(page) ? "" : ` (${page} in the PDF)`}`;
   return { page, where, text: where, line: passages.paper.lines.findIndex((line) => line.page >= page) };
 }
 

@@ -41,6 +41,10 @@ function placeOf(match: RegExpExecArray | null): string | undefined {
 
 export const placeNamedIn = (question: string): string | undefined => placeOf(placeInText.exec(question));
 
+/** "@mei Why?" and "Mei: Why?" name the asker. "Question: Why?" does not. */
+const askedLine =
+  /^(?:@(\S{1,80}?)[:,]?\s+|(?!(?:Question|Note|Todo|Action|Aside|Also|Open|Idea):)(\p{Lu}\p{Ll}{1,30}):\s+)?(.*[\p{L}\p{N}].*[?？])$/u;
+
 /** Longer text would not fit in a heading. */
 const questionLengthMax = 600;
 
@@ -53,10 +57,10 @@ export function parseLine(typed: string, isCounting = false): TypedLine {
   if (text.startsWith("/")) return { kind: "find", query: text.slice(1).trim() };
   if (isCounting && /^\d{1,3}([\s,]+\d{1,3}){2}$/.test(text))
     return { kind: "count", hands: text.split(/[\s,]+/).map(Number) };
-  const [, by = "", question] = /^(?:@(\S{1,80}?)[:,]?\s+)?(.*[\p{L}\p{N}].*[?？])$/u.exec(text) ?? [];
+  const [, handle, name, question] = askedLine.exec(text) ?? [];
   return question === undefined || question.length > questionLengthMax || hasPrivateTag(text)
     ? { kind: "minutes", text }
-    : { kind: "question", text: question, by };
+    : { kind: "question", text: question, by: handle ?? name ?? "" };
 }
 
 /** Appends each line of `typed` as a list item. */

@@ -15,7 +15,7 @@ interface HeadingProps {
 }
 
 export function Heading({ meeting, length = 0, isSmall = false, children }: HeadingProps): JSX.Element {
-  const { agenda, stop, stops, at, progress, isOverview, logo, startedAt } = meeting;
+  const { agenda, stop, stops, at, progress, isOverview, logo, startedAt, source } = meeting;
   const [, setTick] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => setTick((tick) => tick + 1), 5000);
@@ -27,9 +27,10 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
   const place = detour
     ? [detour.label, detour.spot?.where]
     : [stop.question && stop.spot?.figure?.name, stop.spot?.where];
+  const progressNote = !["missing", "locked"].includes(source.file.kind) && !source.paper && "opening the paper…";
   const [label, ...details] = isOverview
     ? [agenda.group || "Meeting", agenda.day]
-    : [stop.label, stop.kind === "recap" && !detour ? agenda.title : "", ...place];
+    : [stop.label, stop.kind === "recap" && !detour ? agenda.title : "", ...place, progressNote];
   return (
     <header class={isSmall || length > 200 ? "small" : length > 105 ? "long" : undefined}>
       <p data-kind={isOverview ? undefined : stop.kind}>

@@ -1,8 +1,7 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
-import { recapStop, runOfPlace } from "../../reading/meeting/running-order";
-import { placeSpot, spanSpot } from "../../reading/meeting/spots";
-import { parseLine, type TypedLine, withMinute } from "../../reading/meeting/typed-line";
-import { findText } from "../../reading/papers/find-text";
+import { detourTo } from "../../reading/meeting/detour";
+import { recapStop } from "../../reading/meeting/running-order";
+import { parseLine, withMinute } from "../../reading/meeting/typed-line";
 import type { Meeting } from "./use-meeting";
 
 /** Earlier releases kept the question that was being added under this key. */
@@ -32,32 +31,13 @@ export function lineOf(meeting: Meeting) {
       case "count":
         return { hint: "count the hands", act: () => meeting.set({ hands: typed.hands }) };
       case "question":
-        return { hint: "ask the room", act: () => ask(typed.text, typed.by) };
+        return { hint: typed.by ? `${typed.by} asks the room` : "ask the room", act: () => ask(typed.text, typed.by) };
       case "jump":
-      case "find":
-        return detourTo(meeting, typed);
+      case "find": {
+        const { hint, detour } = detourTo(meeting.source, typed, meeting.progress.detour);
+        return detour ? { hint, act: () => meeting.open(stop.id, { detour }) } : { hint };
+      }
     }
   };
   return { ...enter(), text: draft.text, typed, isCounting, filedUnder, file, type };
-}
-
-function detourTo({ source, stop, progress, open }: Meeting, typed: Extract<TypedLine, { kind: "jump" | "find" }>) {
-  const { paper } = source;
-  if (typed.kind === "jump") {
-    const { place } = typed;
-    const detour = {
-      label: /^[§p]/.test(place) ? "" : place,
-      spot: paper && placeSpot(paper, place),
-      run: runOfPlace(source, place),
-    };
-    if (!detour.spot && !detour.run) return { hint: paper ? `${place} is not in this PDF` : "No PDF is open" };
-    return { hint: `show ${place}`, act: () => open(stop.id, { detour }) };
-  }
-  if (!paper) return { hint: "No PDF is open" };
-  const [{ query }, matches] = [typed, findText(paper.passages, typed.query)];
-  const match = progress.detour?.query === query ? ((progress.detour.match ?? 0) + 1) % matches.length : 0;
-  const [span, count] = [matches[match], `${match + 1} of ${matches.length}`];
-  if (!span) return { hint: query === "" ? "Type the words to find" : "Not in the paper" };
-  const detour = { label: `“${query}”, ${count}`, query, match };
-  return { hint: `show ${count}`, act: () => open(stop.id, { detour: { ...detour, spot: spanSpot(paper, span) } }) };
 }

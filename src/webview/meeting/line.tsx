@@ -1,8 +1,6 @@
 // The bar at the bottom of the shared screen: the one line in which the leader types, and the keys that move on.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { formatCount } from "../../base/text";
-import { minuteLines } from "../../reading/meeting/recap";
 import { newPrivateLineTest } from "../../reading/publishing/private-lines";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
@@ -27,10 +25,12 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     act();
   };
   const goOn = move(typed.kind === "count" ? () => meeting.set({ hands: typed.hands, step: 1 }) : forward.act);
-  const nextQuestion = stops.slice(at + 1).find(({ kind }) => kind !== "paper");
-  const skip = move(() => nextQuestion && meeting.open(nextQuestion.id));
   const toggleOverview = move(() => (isOverview ? meeting.open(stop.id) : meeting.select(stop)));
   const toggleEditor = (): void => meeting.set({ isEditing: !isEditing });
+  const endSearch = (): void => {
+    line.type("");
+    meeting.set({ detour: undefined });
+  };
   const enter = (): void => {
     line.act?.();
     // A search stays for the next match, until typing replaces it.
@@ -40,8 +40,9 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   useKeys((event, isLineEmpty) => {
     const { key, shiftKey, ctrlKey, metaKey, target } = event;
     if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.type("/")) : undefined;
-    if (key === "PageDown") return shiftKey ? skip : goOn;
+    if (key === "PageDown") return goOn;
     if (key === "PageUp") return move(meeting.back);
+    if (key === "Escape" && typed.kind === "find") return endSearch;
     if (key === "Escape" && !document.querySelector(":popover-open")) return isEditing ? toggleEditor : toggleOverview;
     if (key === "Enter" && target === field.current)
       return shiftKey && typed.kind === "question" ? move(() => {}) : enter;
@@ -49,20 +50,11 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     if (/^\S$/u.test(key) && !isTyping(target) && !(target instanceof HTMLSelectElement)) field.current?.focus();
     if (!isLineEmpty) return undefined;
     if (!isOverview) return { ArrowRight: forward.act, ArrowLeft: meeting.back, ArrowUp: toggleEditor }[key];
-    const columns = getComputedStyle(
-      document.querySelector(".meeting-overview ol") ?? document.body,
-    ).gridTemplateColumns.split(" ").length;
-    const offset = {
-      ArrowRight: 1,
-      ArrowLeft: -1,
-      ArrowDown: columns,
-      ArrowUp: -columns,
-      Home: -at,
-      End: stops.length,
-    }[key];
+    const grid = getComputedStyle(document.querySelector(".meeting-overview ol") ?? document.body);
+    const row = grid.gridTemplateColumns.split(" ").length;
+    const offset = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: row, ArrowUp: -row, Home: -at, End: stops.length }[key];
     return offset === undefined ? undefined : () => meeting.select(stops[Math.min(at + offset, stops.length - 1)]);
   });
-  const count = minuteLines(minutes.entry(line.filedUnder.id).text).length;
   return (
     <footer>
       {isEditing && <MinutesEditor meeting={meeting} stop={line.filedUnder} close={toggleEditor} />}
@@ -94,14 +86,9 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
       <button type="button" id="meeting-hint" hidden={line.hint === ""} onClick={enter}>
         {line.act && <kbd>Enter</kbd>} {line.hint}
       </button>
-      {line.hint === "" && count > 0 && (
-        <Button variant="link" title="Edit the minutes (↑)" aria-expanded={isEditing} onClick={toggleEditor}>
-          <Icon name="minutes" /> {formatCount(count, "line")}
-        </Button>
-      )}
-      {line.hint === "" && !isOverview && stops[at + 1]?.kind === "paper" && (
-        <Button variant="link" title="Skip to the next question (Shift+Page Down)" onClick={skip}>
-          Skip to a question
+      {line.hint === "" && minutes.entry(line.filedUnder.id).text !== "" && (
+        <Button variant="link" aria-expanded={isEditing} onClick={toggleEditor}>
+          <Icon name="minutes" /> Edit <kbd aria-hidden="true">↑</kbd>
         </Button>
       )}
       {!isOverview && <IconButton name="Back" keys="Page Up" icon="back" press={move(meeting.back)} />}
@@ -115,19 +102,15 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolean): string {
   if (isOverview) return "Type a question to add it, or choose with the arrow keys";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
-  if (stop.kind === "recap") return "Anything else for the minutes?";
-  return source.paper ? "Minutes, a question, “fig 3” or “/words to find”" : "Minutes, or a question from the floor";
+  if (stop.kind === "recap") return "More minutes, or “TODO name: task”";
+  return source.paper
+    ? "Minutes, “Name: a question?”, “fig 3” or “/search”"
+    : "Minutes, “Name: a question?” or “TODO name: task”";
 }
 
-function MinutesEditor({
-  meeting,
-  stop,
-  close,
-}: {
-  readonly meeting: Meeting;
-  readonly stop: Meeting["stop"];
-  readonly close: () => void;
-}): JSX.Element {
+type EditorProps = Readonly<{ meeting: Meeting; stop: Meeting["stop"]; close: () => void }>;
+
+function MinutesEditor({ meeting, stop, close }: EditorProps): JSX.Element {
   const { minutes } = meeting;
   const { text } = minutes.entry(stop.id);
   const field = useRef<HTMLTextAreaElement>(null);

@@ -2,6 +2,8 @@
 // the agenda and the printed pages alone, so the leader's notes cannot appear in it.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
+import { minuteLines } from "../../reading/meeting/recap";
+import { editionWarning } from "../../reading/meeting/running-order";
 import { rendered } from "../path/step-props";
 import { Heading } from "./heading";
 import { Line } from "./line";
@@ -44,28 +46,42 @@ function keepLinks(event: MouseEvent): void {
 }
 
 function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
-  const { stop, view, progress } = meeting;
+  const { stop, view, progress, minutes, spot, run } = meeting;
   const { html, answerHtml, followUpHtml } = stop.question ?? {};
   const answer = view.isRevealed && !progress.detour ? answerHtml : undefined;
+  const lines = minuteLines(minutes.entry(stop.id).text);
+  // A figure or a run needs the height, so its heading shrinks sooner.
+  const length = stop.heading.length * (stop.kind === "paper" ? 3 : (run ?? spot?.figure) ? 1.8 : 1);
   return (
     <>
-      <Heading meeting={meeting} isSmall={answer !== undefined} length={stop.heading.length}>
+      <Heading meeting={meeting} isSmall={answer !== undefined} length={length}>
         {html === undefined ? withCurlyQuotes(stop.heading) : <span {...rendered(html)} />}
       </Heading>
       <div class="meeting-stage">
         <Exhibit meeting={meeting} />
-        {answer !== undefined && (
-          <div
-            class={answer.length > 260 ? "meeting-answer long" : "meeting-answer"}
-            role="status"
-            aria-label="Answer"
-            tabIndex={0}
-          >
-            <div {...rendered(answer)} />
-            {followUpHtml && (
-              <p class="meeting-follow-up">
-                <b>To discuss</b> <i {...rendered(followUpHtml)} />
-              </p>
+        {(answer !== undefined || lines.length > 0) && (
+          <div class="meeting-side">
+            {answer !== undefined && (
+              <div
+                class={`meeting-answer${answer.length > 260 || lines.length > 0 ? " long" : ""}`}
+                role="status"
+                aria-label="Answer"
+                tabIndex={0}
+              >
+                <div {...rendered(answer)} />
+                {followUpHtml && (
+                  <p class="meeting-follow-up">
+                    <b>To discuss</b> <i {...rendered(followUpHtml)} />
+                  </p>
+                )}
+              </div>
+            )}
+            {lines.length > 0 && (
+              <ul aria-label="Minutes so far" tabIndex={0} ref={(list) => list?.scrollTo(0, list.scrollHeight)}>
+                {lines.map((line) => (
+                  <li>{line}</li>
+                ))}
+              </ul>
             )}
           </div>
         )}
@@ -75,17 +91,14 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 }
 
 function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null {
-  const { stop, view, progress, source, casts } = meeting;
-  const { detour } = progress;
-  const { spot, run } = detour ?? stop;
-  if (run && (detour ? !spot : view.shows === "run"))
-    return (
-      <RunStage key={JSON.stringify(run)} target={run} casts={casts} isRevealed={Boolean(detour) || view.isRevealed} />
-    );
-  // Half of a quotation would mislead, so one that continues in another column is set as text.
-  if (spot && source.pdf && (detour || !spot.isPartial))
+  const { stop, view, progress, source, casts, spot, run, agenda } = meeting;
+  const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
+  const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
+  const isRevealed = Boolean(progress.detour) || view.isRevealed;
+  if (run) return <RunStage key={JSON.stringify(run)} target={run} {...{ casts, isRevealed, warning }} />;
+  if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.focus])} pdf={source.pdf} spot={spot} />;
-  const { passage = spot?.text, contextHtml } = stop.question ?? {};
+  const { passage = stop.spot?.text, contextHtml } = stop.question ?? {};
   if (passage === undefined && contextHtml === undefined) return null;
   return (
     <div class="meeting-quotation" tabIndex={0}>

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
+import { otherFigures } from "../../reading/meeting/running-order";
 import { Icon } from "../../views/icon";
 import { FileStatus } from "../pdf/file-status";
 import { FigureCrop } from "../pdf/previews/figure-view";
@@ -14,23 +15,24 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
   const { agenda, stops, stop: current, source, minutes, open } = meeting;
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => list.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }), [current]);
+  const title = (agenda.papers.length === 1 && agenda.papers[0]?.title) || agenda.title;
   return (
     <>
-      <Heading meeting={meeting} length={2 * agenda.title.length}>
-        {withCurlyQuotes(agenda.title)}
+      <Heading meeting={meeting} length={2 * title.length}>
+        {withCurlyQuotes(title)}
       </Heading>
       <nav class="meeting-overview" aria-label="Running order">
         <ol ref={list}>
-          {stops.map(({ id, kind, label, heading, spot }) => (
+          {[...stops, ...otherFigures(source, stops)].map(({ id, kind, label, heading, spot, run }, at) => (
             <li key={id}>
               <button
                 type="button"
-                data-kind={kind}
+                data-kind={at < stops.length ? kind : "other"}
                 aria-current={id === current.id ? "step" : undefined}
-                onClick={() => open(id)}
+                onClick={() => (at < stops.length ? open(id) : open(current.id, { detour: { label, spot, run } }))}
               >
                 <b>
-                  {label}{" "}
+                  {at < stops.length ? label : `If needed: ${label}`}{" "}
                   {minutes.entry(id).text.trim() !== "" && (
                     <span role="img" aria-label="has minutes">
                       <Icon name="tick" />

@@ -3,6 +3,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { clamp } from "../../base/numbers";
 import type { Spot } from "../../reading/meeting/spots";
 import { drawRectangle, inkOf, rectangleOf } from "../pdf/previews/draw-float";
 import { onResolutionChange } from "../platform/resolution";
@@ -14,30 +15,21 @@ import { useKeys } from "./use-keys";
 
 /** The stage spans at least this many PDF units: about one column of text. */
 const widthMin = { text: 290, figure: 180 };
-const [zoomStep, canvasSideMax] = [1.4, 4096];
+const [zoomStep, canvasSideMax] = [1.6, 4096];
 
 const scaled = ({ x, y, width, height }: DOMRect, by: number) => new DOMRect(x * by, y * by, width * by, height * by);
-const styleOf = ({ x, y, width, height }: DOMRect) => ({
-  left: `${x}px`,
-  top: `${y}px`,
-  width: `${width}px`,
-  height: `${height}px`,
-});
+const styleOf = ({ x, y, width, height }: DOMRect) => `left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
 
 /** Returns the spot's rectangles at the printed size. A figure's area is an estimate, so it is trimmed to its ink. */
 async function measure(pdf: PDFDocumentProxy, { page: number, box, focus, marks = [], figure }: Spot) {
   const page = await pdf.getPage(number);
   const { width, height } = page.getViewport({ scale: 1 });
-  const area = box ? rectangleOf(page, box, 1) : new DOMRect(0, 0, width, height);
+  const sheet = new DOMRect(0, 0, width, height);
+  const area = box ? rectangleOf(page, box, 1) : sheet;
   const ink = figure && inkOf(await drawRectangle(page, area, 1), 4);
   const lit = ink ? new DOMRect(area.x + ink.x, area.y + ink.y, ink.width, ink.height) : area;
   const needed = focus ? rectangleOf(page, focus, 1) : box ? lit : new DOMRect(0, 0, width, 1);
-  return {
-    sheet: new DOMRect(0, 0, width, height),
-    lit,
-    needed,
-    marks: marks.map((mark) => rectangleOf(page, mark, 1)),
-  };
+  return { sheet, lit, needed, marks: marks.map((mark) => rectangleOf(page, mark, 1)) };
 }
 
 export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; readonly spot: Spot }): JSX.Element {
@@ -48,11 +40,13 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   const { sheet, lit = new DOMRect(), needed = lit, marks = [] } = measured ?? {};
   const width = Math.max(needed.width / 0.93, widthMin[spot.figure ? "figure" : "text"]);
   const scale = Math.min(room.width / width, (0.95 * room.height) / needed.height) * zoomStep ** zoom;
-  const centred = scaled(lit.height * scale > room.height ? needed : lit, scale);
-  const [x, y] = [
+  const [shown, isTall] = [scaled(lit, scale), lit.height * scale > room.height];
+  const centred = isTall ? scaled(needed, scale) : shown;
+  const [x, top] = [
     centred.x - (room.width - centred.width) / 2,
     centred.y - Math.max(room.height - centred.height, 0) / 2,
   ];
+  const y = isTall ? clamp(top, shown.top, shown.bottom - room.height) : top;
   const inView = new DOMRect(Math.round(x), spot.box ? Math.round(y) : 0, room.width, room.height);
   const aimed = useRef("");
   const positionOf = ({ scrollLeft, scrollTop }: Element): string => `${scrollLeft} ${scrollTop}`;
@@ -64,23 +58,27 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   }, [measured, scale, room]);
   useKeys(({ key }, isLineEmpty) => {
     const share = { ArrowDown: 0.4, ArrowUp: hasScrolled ? -0.4 : 0 }[key];
-    const step = { "+": zoom < 4 ? 1 : 0, "-": zoom > 0 ? -1 : 0 }[key];
+    const step = { "+": zoom < 3 ? 1 : 0, "-": zoom > 0 ? -1 : 0 }[key];
     if (!isLineEmpty || !(share || step)) return undefined;
     return () =>
       step ? setZoom(zoom + step) : scroller.current?.scrollBy({ top: Math.round((share ?? 0) * room.height) });
   }, true);
   const renderSheet = (whole: DOMRect, number: number): JSX.Element => {
-    const [isOwn, { width: w, height: h }] = [number === spot.page, styleOf(whole)];
+    // The first drawing covers only the part of the page that is in view.
+    const [left, top] = [Math.max(inView.x, 0), Math.max(inView.y, 0)];
+    const area = new DOMRect(
+      left,
+      top,
+      Math.min(inView.right, whole.width) - left,
+      Math.min(inView.bottom, whole.height) - top,
+    );
+    const isOwn = number === spot.page;
     return (
-      <div
-        class="meeting-sheet"
-        style={{ width: w, height: h }}
-        {...(isOwn && { role: "img", "aria-label": spot.text })}
-      >
-        {isOwn && <Print key={[scale, room.width, room.height].join()} {...{ pdf, number, scale }} area={inView} />}
+      <div class="meeting-sheet" style={styleOf(whole)} {...(isOwn && { role: "img", "aria-label": spot.text })}>
+        {isOwn && <Print key={[scale, room.width, room.height].join()} {...{ pdf, number, scale }} area={area} />}
         {(hasScrolled || !isOwn) && <Print key={scale} {...{ pdf, number, scale }} area={whole} />}
         {isOwn && marks.map((mark) => <mark style={styleOf(scaled(mark, scale))} />)}
-        {isOwn && spot.box && !hasScrolled && <i class={spot.figure && "figure"} style={styleOf(scaled(lit, scale))} />}
+        {isOwn && spot.box && !hasScrolled && <i class={spot.figure && "figure"} style={styleOf(shown)} />}
       </div>
     );
   };
@@ -93,14 +91,14 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
         aria-label="The paper"
         onScroll={({ currentTarget }) => setScrolled(positionOf(currentTarget) !== aimed.current)}
       >
-        {error}
+        {!sheet && (error ?? "Drawing the page…")}
         {sheet &&
           scale > 0 &&
           Array.from({ length: pdf.numPages }, (_, at) => renderSheet(scaled(sheet, scale), at + 1))}
       </div>
       <p>
         <IconButton name="Zoom out" keys="−" icon="minus" press={() => setZoom(zoom - 1)} off={zoom < -2} />
-        <IconButton name="Zoom in" keys="+" icon="plus" press={() => setZoom(zoom + 1)} off={zoom > 3} />
+        <IconButton name="Zoom in" keys="+" icon="plus" press={() => setZoom(zoom + 1)} off={zoom > 2} />
       </p>
     </div>
   );

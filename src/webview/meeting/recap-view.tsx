@@ -1,46 +1,50 @@
 // The end of a meeting: its minutes, the questions that are still open, the next meeting, and the way to the website.
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { errorMessage } from "../../base/errors";
 import { uniqueBy } from "../../base/maps";
 import { useStore } from "../platform/store";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { copyText } from "../ui/status";
+import { useSize } from "../ui/use-size";
 import { minutesSection } from "./draft-questions";
 import { Heading } from "./heading";
+import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
 
 export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { agenda, stops, minuted, minutes } = meeting;
-  const [{ concluded, open }, { next }] = [meeting.recap(), agenda];
-  const copySection = (): void =>
-    copyText(
-      minutesSection(
-        uniqueBy([...stops, ...minuted], ({ id }) => id),
-        (id) => minutes.entry(id),
-      ),
-    );
+  const [{ concluded, actions, open }, { next }] = [meeting.recap(), agenda];
+  const headings = uniqueBy([...stops, ...minuted], ({ id }) => id);
+  const copySection = (): void => copyText(minutesSection(headings, (id) => minutes.entry(id)));
+  const [list, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
+  const [hasMore, setMore] = useState(false);
+  const measure = (): void => setMore((list.current?.scrollHeight ?? 0) > (list.current?.scrollTop ?? 0) + height + 4);
+  useLayoutEffect(measure);
+  const scroll = (): void => (hasMore ? list.current?.scrollBy(0, 0.8 * height) : list.current?.scrollTo(0, 0));
+  useKeys(({ key }, isLineEmpty) => (isLineEmpty && key === "ArrowDown" ? scroll : undefined));
+  const sections = [
+    ...(actions.length > 0 ? [{ label: "To do", lines: actions }] : []),
+    ...concluded,
+    ...open.map(({ text, question }) => ({
+      label: `Still open${question?.by ? `, from ${question.by}` : ""}`,
+      lines: [text],
+    })),
+  ];
+  const hasMinutes = concluded.length + actions.length > 0;
   return (
     <>
       <Heading meeting={meeting}>{meeting.stop.heading}</Heading>
       <div class="meeting-recap">
-        <div tabIndex={0} role="group" aria-label="Recap">
-          {concluded.length === 0 && <h2>There are no minutes yet. Type them in the line below.</h2>}
-          {concluded.map(({ id, text, lines }) => (
-            <section key={id}>
-              <h2>{text}</h2>
-              {lines.map((line) => (
+        <div ref={list} tabIndex={0} role="group" aria-label="Recap" onScroll={measure}>
+          {!hasMinutes && <h2>There are no minutes yet. Type them in the line below.</h2>}
+          {sections.map((section) => (
+            <section>
+              <h2 data-kind="guide">{"label" in section ? <b>{section.label}</b> : section.text}</h2>
+              {section.lines.map((line) => (
                 <p>{line}</p>
               ))}
-            </section>
-          ))}
-          {open.map(({ id, text, question }) => (
-            <section key={id}>
-              <h2 data-kind="guide">
-                <b>Still open{question?.by && `, from ${question.by}`}</b>
-              </h2>
-              <p>{text}</p>
             </section>
           ))}
         </div>
@@ -50,12 +54,13 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
               Next, on {next.day} <b>{next.title}</b> {next.presenter && `${next.presenter} leads`}
             </p>
           )}
+          {hasMore && <Button onClick={scroll}>More of the recap ↓</Button>}
           {agenda.file ? (
             <Publish meeting={meeting} />
           ) : (
             <p>These minutes are a draft on this device. Copy them to share them.</p>
           )}
-          {concluded.length > 0 && (!agenda.file || minutes.status.kind === "failed") && (
+          {hasMinutes && (!agenda.file || minutes.status.kind === "failed") && (
             <Button onClick={copySection}>Copy for the session’s file</Button>
           )}
         </aside>

@@ -1,4 +1,4 @@
-// A run on the shared screen. It has no title, and stops at its set-up until the leader reveals the rest.
+// A run on the shared screen. It has no title, and stands still at its set-up until the leader reveals the rest.
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
@@ -24,7 +24,9 @@ interface RunProps {
 /** The picture is laid out for a frame of this size, and magnified to fill a larger one. */
 const frameSize = { width: 560, height: 370 };
 
-export function RunStage({ casts, ...props }: RunProps & { readonly casts: Casts }): JSX.Element {
+type StageProps = RunProps & { readonly casts: Casts; readonly warning: string | undefined };
+
+export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element {
   const { target } = props;
   const { lab, error } = useGuideLab(target.lab, casts);
   const [frame, { width, height }] = useSize<HTMLDivElement>(frameSize);
@@ -41,6 +43,7 @@ export function RunStage({ casts, ...props }: RunProps & { readonly casts: Casts
       ) : (
         lab && <Run lab={lab} {...props} />
       )}
+      {warning && <p role="note">{warning}</p>}
     </div>
   );
 }
@@ -50,10 +53,10 @@ function Run({ lab, target, isRevealed }: RunProps & { readonly lab: Lab }): JSX
   const played = useMemo(() => playCue(lab, { ...run, ...place }, {}), [lab]);
   const setUp = useMemo(() => setUpOf(played, played.to), [played]);
   const take = useMemo(() => takeOf(played, 0, isRevealed ? played.to : setUp), [played, isRevealed]);
-  const [state, setState] = useState<PlayerState>(() => startTake(take, true));
+  const [state, setState] = useState<PlayerState>(() => startTake(take, isRevealed));
   const [wasRevealed] = useState(isRevealed);
   useLayoutEffect(() => {
-    const started = startTake(take, isRevealed === wasRevealed || isRevealed);
+    const started = startTake(take, isRevealed);
     setState(isRevealed && !wasRevealed && started.playing ? { ...started, cursor: setUp } : started);
   }, [take]);
   const takeTurn = (): void => setState({ ...enterTurn(state, turnFromPicture(state)), playing: false });
@@ -65,7 +68,10 @@ function Run({ lab, target, isRevealed }: RunProps & { readonly lab: Lab }): JSX
     </div>
   ) : (
     <div class="stage-frame shows-run">
-      <TakeView {...{ take, state, setState }} problem={played.problems[0]}>
+      <TakeView
+        {...{ take, state, setState }}
+        problem={played.problems[0] ?? (take.to === 0 ? "Before the run starts" : undefined)}
+      >
         <Button onClick={takeTurn}>Your turn</Button>
       </TakeView>
     </div>

@@ -20,11 +20,9 @@ interface Props {
   readonly detour: ComponentChildren;
 }
 
-export function ShowOfHands({
-  lab: id,
-  seen,
-  ...props
-}: Props & { readonly lab: string; readonly seen: readonly string[] }): JSX.Element {
+type HandsProps = Props & { readonly lab: string; readonly seen: readonly string[] };
+
+export function ShowOfHands({ lab: id, seen, ...props }: HandsProps): JSX.Element {
   const { meeting } = props;
   const { lab, error } = useGuideLab(id, {});
   const [minutes] = useState(meeting.minutes.entry(meeting.stop.id).text);
@@ -52,11 +50,7 @@ interface VoteProps extends Props {
 }
 
 function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Element {
-  const {
-    stop,
-    view: { isRevealed },
-    progress: { hands = [] },
-  } = meeting;
+  const [{ stop }, { isRevealed }, { hands = [] }] = [meeting, meeting.view, meeting.progress];
   const [isTrying, setTrying] = useState(false);
   const verdict = useVerdict(lab, isRevealed ? proposal : undefined);
   const { result } = verdict;

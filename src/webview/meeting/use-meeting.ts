@@ -1,14 +1,8 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { type Position, stageAt, stepBack, stepForward } from "../../reading/meeting/moves";
 import { type Recap, recapOf, recapText } from "../../reading/meeting/recap";
-import {
-  type Material,
-  recapStop,
-  runningOrder,
-  type Stop,
-  type View,
-  viewsOf,
-} from "../../reading/meeting/running-order";
+import { type Material, recapStop, runningOrder } from "../../reading/meeting/running-order";
 import type { PaperState } from "../pdf/paper-state";
 import { createStore, type ReadableStore, useStore } from "../platform/store";
 import { copyText } from "../ui/status";
@@ -18,15 +12,8 @@ import type { ScreenProps } from "./meeting-model";
 
 export type Meeting = ReturnType<typeof useMeeting>;
 
-/** What the leader has done at the current stop. */
-interface Progress {
+interface Progress extends Position {
   readonly stop: string;
-  /** An index into the stop's views. */
-  readonly step: number;
-  /** Replaces the stage, but not the heading. */
-  readonly detour?:
-    | (Pick<Stop, "label" | "spot" | "run"> & { readonly query?: string; readonly match?: number })
-    | undefined;
   readonly hands?: Hands;
   readonly isEditing?: boolean;
 }
@@ -86,39 +73,30 @@ export function useMeeting(props: ScreenProps) {
   const set = (change: Partial<Progress>): void => setProgress({ ...progress, ...change });
   const open = (id: string, change?: Partial<Progress>): void => {
     setOverview(false);
-    setProgress({ ...(id === stop.id ? progress : { stop: id, step: 0 }), isEditing: false, ...change });
+    setProgress({ ...(id === stop.id ? progress : { stop: id, step: 0 }), isEditing: false, closeUp: 0, ...change });
     actions.turnTo(id);
   };
-  const select = (other: Pick<Stop, "id"> | undefined): void => {
+  const select = (other: { readonly id: string } | undefined): void => {
     setOverview(true);
     if (other) actions.turnTo(other.id);
   };
-  const views = viewsOf(stop, agenda.charts);
-  const { step, detour } = progress;
   const drafted = actions.drafts.all("minutes").map(({ question }) => question);
   const minuted = [...agenda.minuted, ...drafted];
   const recap = (): Recap => recapOf(stops, minuted, (id) => actions.minutes.entry(id));
   const forward = (): { readonly label: string; readonly act: () => void } => {
-    const [view, next] = [views[step + 1], stops[at + 1]];
+    const [move, next] = [stepForward(stop, agenda.charts, progress), stops[at + 1]];
     if (isOverview) return { label: at === 0 ? "Begin" : `Go to: ${stop.label}`, act: () => open(stop.id) };
-    if (detour?.spot && detour.run)
-      return { label: "Run it", act: () => set({ detour: { ...detour, spot: undefined } }) };
-    if (view) {
-      const label = view.isRevealed && stop.question ? "Reveal" : "Run it";
-      return { label, act: () => open(stop.id, { step: step + 1, detour: undefined }) };
-    }
+    if (move) return { label: move.label, act: () => open(stop.id, move.to) };
     if (!next) return { label: "Copy for the chat", act: () => copyText(recapText(agenda, recap())) };
     const isNamed = next.kind === "paper" || next.kind === "recap";
     return { label: isNamed ? `Next: ${next.label}` : "Next question", act: () => open(next.id) };
   };
   const back = (): void => {
-    const previous = stops[at - 1];
-    if (isOverview || (!detour && step === 0 && !previous)) select(previous);
-    else if (detour) set({ detour: undefined });
-    else if (step > 0) set({ step: step - 1 });
-    else if (previous) open(previous.id);
+    const [move, previous] = [stepBack(progress), stops[at - 1]];
+    if (move && !isOverview) set(move);
+    else if (previous && !isOverview) open(previous.id);
+    else select(previous);
   };
-  const view: View = views[step] ?? { shows: "subject", isRevealed: false };
-  const position = { stops, stop, at, view, progress, isOverview, minuted, recap };
+  const position = { ...stageAt(stop, agenda.charts, progress), stops, stop, at, progress, isOverview, minuted, recap };
   return { ...props, ...actions, ...position, source, set, open, select, back, forward: forward() };
 }

@@ -6,7 +6,8 @@ import { debounce } from "../platform/debounce";
 const displayMs = 6000;
 
 const clearLater = debounce(() => {
-  statusLine().textContent = "";
+  // Text that is offered for copying stays until the focus leaves it.
+  if (!statusLine().querySelector("textarea:focus")) statusLine().textContent = "";
 }, displayMs);
 
 /** A button next to the message. */
@@ -38,8 +39,24 @@ function statusLine(): HTMLElement {
 }
 
 export function copyText(text: string): void {
-  navigator.clipboard.writeText(text).then(
+  // Over plain HTTP, `navigator.clipboard` is undefined.
+  const write = async (): Promise<void> => navigator.clipboard.writeText(text);
+  write().then(
     () => announce("Copied."),
-    () => announce("Could not copy to the clipboard."),
+    () => copySelected(text),
   );
+}
+
+/** A browser that denies the clipboard to scripts may still copy a selection. If not, the user can. */
+function copySelected(text: string): void {
+  const focused = document.activeElement;
+  const field = htmlElement("textarea", { value: text, readOnly: true, rows: 4, cols: 36, ariaLabel: "Text to copy" });
+  statusLine().replaceChildren("Could not copy. The text is selected, so copy it with the keyboard. ", field);
+  field.focus();
+  field.select();
+  field.addEventListener("blur", clearLater);
+  // oxlint-disable-next-line typescript/no-deprecated -- Nothing else copies without the clipboard permission.
+  if (!document.execCommand("copy")) return;
+  if (focused instanceof HTMLElement) focused.focus();
+  announce("Copied.");
 }

@@ -96,6 +96,9 @@ test("a leader goes through a paper without showing a note, and keeps the minute
       .waitFor();
     expect(await pixels()).toEqual({ dark: expect.toSatisfy((count: number) => count > 1000), red: 0 });
     expect(await findings(page, "a passage in the meeting")).toEqual([]);
+    await enter("/seal");
+    await press("Escape");
+    await heading("What if the seal is lost?");
     await enter("fig 2");
     await meeting()
       .getByRole("img", { name: /^Figure 2/ })
@@ -114,6 +117,7 @@ test("a leader goes through a paper without showing a note, and keeps the minute
       /^(?=[^]*<!-- point: (\S+) -->\n### And with a hot key\?\n\n- Not m)[^]*::: point \1 by="Ife"/,
     );
     await enter("A doubt #private");
+    await eventually(() => meeting().getByRole("listitem").allTextContents()).toEqual(["Not measured"]);
     await page.keyboard.type("Half a li");
     await editor.settled();
     await window.reload();
@@ -123,7 +127,7 @@ test("a leader goes through a paper without showing a note, and keeps the minute
       .getByRole("img", { name: /^Figure 1/ })
       .waitFor();
     await eventually(() => meeting().getByRole("textbox").inputValue()).toBe("Half a li");
-    await meeting().getByRole("textbox").press("Shift+PageDown");
+    for (const _ of [1, 2, 3]) await meeting().getByRole("textbox").press("PageDown");
   });
 
   await step("a run waits at its set-up until the leader reveals the answer", async () => {
@@ -131,6 +135,7 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     await meeting().locator("svg.scene").waitFor();
     const lastStep = async () => Number(await meeting().getByRole("slider").getAttribute("max"));
     const setUp = await lastStep();
+    expect(await meeting().getByRole("slider").inputValue()).toBe(String(setUp));
     expect(await meeting().innerHTML()).not.toMatch(/twice|backups|two leaders/i);
     await press("PageDown");
     await meeting().getByText("It can vote twice.").waitFor();
@@ -138,14 +143,17 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     expect(await lastStep()).toBeGreaterThan(setUp);
   });
 
-  await step("the recap is copied without private lines", async () => {
-    await page.evaluate(() =>
+  await step("the recap is copied without private lines, even if the browser denies the clipboard", async () => {
+    await page.evaluate(() => {
       Object.defineProperty(navigator, "clipboard", {
-        value: { writeText: async (text: string) => void (document.title = text) },
-      }),
-    );
+        value: { writeText: () => Promise.reject(new Error("Denied")) },
+      });
+      document.addEventListener("copy", () => (document.title = String(getSelection())));
+    });
     await press("PageDown", "PageDown");
-    await eventually(() => page.title()).toMatch(/• It is retried And with a hot key\? • Not measured • Half a li$/);
+    await eventually(() => page.title()).toMatch(
+      /• It is retried And with a hot key\? \(Ife\) • Not measured • Half a li$/,
+    );
     expect((await meeting().innerText()) + file()).not.toContain("A doubt");
     expect(await findings(page, "the meeting's recap")).toEqual([]);
     expect(sent("fillWindow")).toEqual([{ isOn: true }]);

@@ -95,7 +95,7 @@ test("a show of hands starts with a proposal that the guide has not given away, 
   await meeting.locator(".player.turn").waitFor();
   expect(await meeting.innerHTML()).not.toContain(reason);
   await press("Reveal");
-  await press("2 lines");
+  await press("Edit");
   await eventually(() => minutes.inputValue()).toBe(
     `- 1 doubt\n- “${text}” Hands: 2 for “it works”, 1 for “it breaks”, 1 for “it gets stuck”. It breaks. ${reason}`,
   );

@@ -12,6 +12,7 @@ import { newSeasonChanges } from "../../../src/reading/planner/write-plan";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
 import { parsePastedQuestions } from "../../../src/wire/pasted-questions";
+import { meetingFragment, pathFragment } from "../../../src/wire/site-links";
 import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
@@ -86,8 +87,8 @@ const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).click();
 const paperIsRead = (page: Page): Promise<void> => page.locator('.read-paper[aria-busy="false"]').waitFor();
 
-async function choose(page: Page, buffer: Buffer): Promise<void> {
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Read your copy here")]);
+async function choose(page: Page, buffer: Buffer, button = "Read your copy here"): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, button)]);
   await chooser.setFiles({ name: "mine.pdf", mimeType: "application/pdf", buffer });
 }
 
@@ -167,8 +168,17 @@ test("a paper without a guide is read from a copy, even one that cannot be store
         return request;
       };
     });
-    await choose(page, relayPdf());
+    await page.evaluate((fragment) => (location.hash = fragment), meetingFragment);
+    await choose(page, relayPdf(), "Show your copy of the paper…");
     await warning.waitFor();
+  });
+
+  await step("the leader's copy joins the meeting", async () => {
+    await page.locator(".meeting-overview [data-kind=paper]").first().click();
+    await page.locator(".meeting-paper [role=img] canvas").waitFor();
+    await page.keyboard.press("Escape");
+    await press(page, "Stop leading");
+    await page.getByRole("link", { name: "Read your copy here" }).click();
   });
 
   await step("the copy's ideas are explained, with the group's own, and a known one stays quiet", async () => {

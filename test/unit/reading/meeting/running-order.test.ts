@@ -2,12 +2,21 @@
 import { describe, expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import type { AgendaQuestion } from "../../../../src/reading/meeting/agenda";
+import { detourTo } from "../../../../src/reading/meeting/detour";
 import { noMinutes } from "../../../../src/reading/meeting/minutes";
+import { type Position, stageAt, stepBack, stepForward } from "../../../../src/reading/meeting/moves";
 import { recapOf, recapText } from "../../../../src/reading/meeting/recap";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
-import { type Material, runningOrder, viewsOf } from "../../../../src/reading/meeting/running-order";
+import {
+  editionWarning,
+  type Material,
+  otherFigures,
+  runningOrder,
+  viewsOf,
+} from "../../../../src/reading/meeting/running-order";
 import { placeSpot, type ReadPaper } from "../../../../src/reading/meeting/spots";
 import { parseLine, placeNamedIn, withMinute } from "../../../../src/reading/meeting/typed-line";
+import { firstLook } from "../../../../src/reading/papers/first-look";
 import { inferPageLabels } from "../../../../src/reading/papers/page-labels";
 import { buildPaperText, type PaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
@@ -34,6 +43,25 @@ const fromGuide: AgendaQuestion = {
   lab: run,
 };
 
+/** A page with a heading, some prose and a caption for each of `figures`. */
+const pageOf = (heading: string, figures: readonly number[]) =>
+  [
+    heading,
+    ...Array<string>(8).fill("The replicas agree on each entry before any of them applies it."),
+    ...figures.map((number) => `Figure ${number}: A drawing.`),
+  ].map((text, at) => {
+    const height = at === 0 ? 14 : 10;
+    return {
+      text,
+      endsLine: true,
+      x: 72,
+      y: 720 - 12 * at - (at > 0 ? 12 : 0) - 60 * Math.max(at - 8, 0),
+      width: text.length * 5,
+      height,
+      font: at === 0 ? "bold" : "roman",
+    };
+  });
+
 describe("the running order", () => {
   it("puts figures and members' questions in the paper's order, and then the guide's", () => {
     const questions = [fromGuide, asked("C", "Why?"), asked("B", "Is fig 2 fair?"), asked("A", "How?", quotation)];
@@ -42,7 +70,11 @@ describe("the running order", () => {
   });
 
   it("shows what each heading names", () => {
-    const [opening, passage, figure, question] = orderOf([asked("A", "How?", quotation), asked("B", "Is fig 2 fair?")]);
+    const [opening, passage, figure, question] = orderOf([
+      asked("A", "How?", quotation),
+      asked("B", "Is fig 2 fair?"),
+      fromGuide,
+    ]);
     expect(opening?.spot?.text.slice(-20)).toBe(slipwayAbstract.slice(-20));
     expect([passage?.spot?.text, passage?.spot?.where]).toEqual([quotation, "§2, page 133"]);
     expect([figure?.heading, figure?.spot?.figure?.name]).toEqual(["Writes are relayed during the copy", "Figure 1"]);
@@ -61,20 +93,82 @@ describe("the running order", () => {
 
   it("puts a question from the floor after its stop, on the same stage but without its run", () => {
     const at = "paper.p.figure-2";
-    const stops = orderOf([asked("A", "Why?"), asked("B", "How?")], { askedAt: { why: at, how: at } });
-    expect(stops.slice(2, 5).map(({ id, spot, run: own }) => [id, spot?.figure?.name, own])).toEqual([
+    const stops = orderOf([asked("A", "Why?"), asked("B", "How?")], { askedAt: { why: at, how: at } }).filter(
+      ({ kind }) => kind !== "standard",
+    );
+    expect(stops.slice(1, 4).map(({ id, spot, run: own }) => [id, spot?.figure?.name, own])).toEqual([
       [at, "Figure 2", run],
       ["A", "Figure 2", undefined],
       ["B", "Figure 2", undefined],
     ]);
   });
 
-  it("falls back on sections, then on pages, and then on the standard questions", async () => {
-    expect(labelsOf([], { paper: read(await textOf(slipway())) })).toEqual(
-      expect.arrayContaining(["§1", "Figure 1", "§4"]),
+  it("gives a question from the floor no passage of another question", () => {
+    const stops = orderOf([asked("A", "How?", quotation), { id: "draft-1", text: "Why?" }], { askedAt: { why: "A" } });
+    expect(stops.find(({ id }) => id === "draft-1")).toMatchObject({ label: "From the floor", spot: undefined });
+  });
+
+  it("asks the same standard questions with sections, with pages and with no PDF", async () => {
+    const around = (...labels: string[]) => [
+      "To begin",
+      "The idea",
+      ...labels,
+      "The price",
+      "The evidence",
+      "To end",
+      "Recap",
+    ];
+    expect(labelsOf([], { paper: undefined })).toEqual(around());
+    expect(labelsOf([], { paper: read(buildPaperText([[], []])) })).toEqual(around("Page 2"));
+    expect(labelsOf([])).toEqual(around("Figure 1", "Figure 2", "Figure 3"));
+  });
+
+  it("keeps a long paper to an hour, has a stop for a section without figures, and offers the other figures", () => {
+    const titles = ["Introduction", "Design", "Consistency", "Evaluation", "Related Work"];
+    const long = read(
+      buildPaperText(
+        titles.map((title, at) => pageOf(`${at + 1} ${title}`, { 1: [1, 2], 3: [3, 4, 5, 6, 7, 8, 9] }[at] ?? [])),
+      ),
     );
-    expect(labelsOf([], { paper: read(buildPaperText([[], []])) })).toEqual(["To begin", "Page 2", "To end", "Recap"]);
-    expect(labelsOf([], { paper: undefined })).toEqual(["To begin", "The idea", "To end", "Recap"]);
+    expect(firstLook(long.passages.paper).figures).toHaveLength(9);
+    for (const [questions, count, isSectionShown] of [
+      [[], 7, true],
+      [[fromGuide], 3, false],
+    ] as const) {
+      const stops = orderOf(questions, { paper: long });
+      const labels = stops.flatMap(({ kind, label }) => (kind === "paper" ? label : []));
+      expect([labels.length, labels.includes("§3")]).toEqual([count, isSectionShown]);
+      expect(labels.slice(0, 2)).toEqual(["Figure 1", "Figure 2"]);
+      const others = otherFigures({ paper: long, reading: "p", runs: [] }, stops);
+      expect([...stops, ...others].filter(({ spot }) => spot?.figure)).toHaveLength(9);
+    }
+  });
+
+  it("shows a tall figure whole, then all of it in close-ups, and then its run", () => {
+    const figure = orderOf([asked("A", "Is fig 2 fair?")]).find(({ id }) => id === "A")!;
+    const stop = { ...figure, spot: { ...figure.spot!, box: { left: 0, right: 400, top: 420, bottom: 100 } } };
+    const seen: unknown[] = [];
+    let position: Position = { step: 0 };
+    for (let move; (move = stepForward(stop, [], position)); position = move.to) {
+      const { spot, run: shown } = stageAt(stop, [], move.to);
+      seen.push([move.label, shown ?? [spot?.focus?.top, spot?.focus?.bottom]]);
+    }
+    expect(seen).toEqual([
+      ["Look closer", [420, 250]],
+      ["Further down", [270, 100]],
+      ["Run it", run],
+      ["Play the rest", run],
+    ]);
+    expect(stepForward(figure, [], { step: 0 })?.label).toBe("Run it");
+    const { detour } = detourTo({ paper, runs: [] }, { kind: "jump", place: "Figure 1" });
+    expect(stageAt(stop, [], { step: 1, detour }).spot?.figure?.name).toBe("Figure 1");
+    expect(stageAt(stop, [], stepBack({ step: 1, detour })!).run).toBe(run);
+  });
+
+  it("warns of another edition only for the figure that differs", () => {
+    const note = "Numbers follow the long version. A draft has a different Figure 12.";
+    expect(editionWarning(note, "Figure 12")).toMatch(/edition of the paper\. A draft has a different Figure 12\.$/);
+    expect(editionWarning(note, "Figure 1")).toBeUndefined();
   });
 
   it("reveals last, and shows a chart only then", () => {
@@ -95,6 +189,9 @@ describe("the bottom line", () => {
     ["p 7", { kind: "jump", place: "p. 7" }],
     ["/lease", { kind: "find", query: "lease" }],
     ["@Mei Why not?", { kind: "question", text: "Why not?", by: "Mei" }],
+    ["Mei: why not?", { kind: "question", text: "why not?", by: "Mei" }],
+    ["Question: why not?", { kind: "question", text: "Question: why not?", by: "" }],
+    ["Mei: agreed", { kind: "minutes", text: "Mei: agreed" }],
     ["fig 3 is unfair", { kind: "minutes" }],
     ["#private was that wrong?", { kind: "minutes" }],
     ["4 2 1", { kind: "minutes" }],
@@ -141,6 +238,7 @@ Why?
 ### Figure 1: A 2\\*f
 
 - Unfair
+- TODO Noor: measure it
 - A doubt #private
 `;
   const files = [source, front(2, "presenter: Noor\n")].map((text, at) => ({
@@ -163,6 +261,7 @@ Why?
     expect(recapText({ ...agenda, group: "Club" }, recap).split("\n\n")).toEqual([
       "Paper 1 (Club, 1 January)",
       "Figure 1: A 2*f\n• Unfair",
+      "To do\n• Noor: measure it",
       "Still open\n• Why? (Mei)",
       "Next, on 2 January: Paper 2, led by Noor",
     ]);

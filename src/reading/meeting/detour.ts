@@ -1,0 +1,31 @@
+// A *detour* replaces a stop's stage, but not its heading: a place that the leader typed, or a match of a search.
+import { findText } from "../papers/find-text";
+import { type Material, runOfPlace, type Stop } from "./running-order";
+import { placeSpot, spanSpot } from "./spots";
+import type { TypedLine } from "./typed-line";
+
+export type Detour = Pick<Stop, "label" | "spot" | "run"> & { readonly query?: string; readonly match?: number };
+
+/** There is no `detour` if the line leads nowhere, and the hint then says why. A repeated search finds the next match. */
+export function detourTo(
+  material: Pick<Material, "paper" | "runs">,
+  typed: Extract<TypedLine, { kind: "jump" | "find" }>,
+  current?: Detour,
+): { readonly hint: string; readonly detour?: Detour } {
+  const { paper } = material;
+  if (typed.kind === "jump") {
+    const { place } = typed;
+    const [spot, run] = [paper && placeSpot(paper, place), runOfPlace(material, place)];
+    if (!spot && !run) return { hint: paper ? `${place} is not in this PDF` : "No PDF is open" };
+    return { hint: `show ${place}`, detour: { label: /^[§p]/.test(place) ? "" : place, spot, run } };
+  }
+  if (!paper) return { hint: "No PDF is open" };
+  const [{ query }, matches] = [typed, findText(paper.passages, typed.query)];
+  const match = current?.query === query ? ((current.match ?? 0) + 1) % matches.length : 0;
+  const [span, count] = [matches[match], `${match + 1} of ${matches.length}`];
+  if (!span) return { hint: query === "" ? "Type the words to find" : "Not in the paper" };
+  return {
+    hint: `show ${count}`,
+    detour: { label: `“${query}”, ${count}`, query, match, spot: spanSpot(paper, span) },
+  };
+}

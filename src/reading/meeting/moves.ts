@@ -1,0 +1,47 @@
+// What Page Down and Page Up do within a stop.
+import type { Detour } from "./detour";
+import { type Stop, type View, viewsOf } from "./running-order";
+import { closeUpsOf } from "./spots";
+
+/** What the leader has done at a stop. */
+export interface Position {
+  /** An index into the stop's views. */
+  readonly step: number;
+  /** 1-based: the close-up of a tall figure that is shown. 0 or absent for the whole figure. */
+  readonly closeUp?: number;
+  readonly detour?: Detour | undefined;
+}
+
+/** Returns the current view, and the run or the spot that is on the stage. */
+export function stageAt(stop: Stop, charts: readonly string[], { step, closeUp = 0, detour }: Position) {
+  const view: View = viewsOf(stop, charts)[step] ?? { shows: "subject", isRevealed: false };
+  const { spot, run } = detour ?? stop;
+  if (run && (detour ? !spot : view.shows === "run")) return { view, run };
+  // Half of a quotation would mislead, so one that continues in another column is set as text.
+  return { view, spot: spot && (detour || !spot.isPartial) ? (closeUpsOf(spot)[closeUp - 1] ?? spot) : undefined };
+}
+
+/** Returns undefined if the stop has nothing more to show. */
+export function stepForward(
+  stop: Stop,
+  charts: readonly string[],
+  position: Position,
+): { readonly label: string; readonly to: Position } | undefined {
+  const { step, closeUp = 0, detour } = position;
+  const { spot, view } = stageAt(stop, charts, { step, detour });
+  if (spot && (detour || !view.isRevealed) && closeUp < closeUpsOf(spot).length)
+    return { label: closeUp === 0 ? "Look closer" : "Further down", to: { step, detour, closeUp: closeUp + 1 } };
+  if (detour?.spot && detour.run) return { label: "Run it", to: { step, detour: { ...detour, spot: undefined } } };
+  const next = viewsOf(stop, charts)[step + 1];
+  if (!next) return undefined;
+  const hasAnswer = Boolean(stop.question?.answerHtml ?? stop.question?.hands);
+  const label = next.isRevealed && hasAnswer ? "Reveal" : view.shows === "run" ? "Play the rest" : "Run it";
+  return { label, to: { step: step + 1, detour: undefined, closeUp: 0 } };
+}
+
+/** Returns undefined at the start of a stop. */
+export function stepBack({ step, closeUp = 0, detour }: Position): Position | undefined {
+  if (detour) return { step, detour: undefined, closeUp: 0 };
+  if (closeUp > 0) return { step, closeUp: closeUp - 1 };
+  return step > 0 ? { step: step - 1 } : undefined;
+}

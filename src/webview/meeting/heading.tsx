@@ -8,7 +8,7 @@ import type { Meeting } from "./use-meeting";
 
 interface HeadingProps {
   readonly meeting: Meeting;
-  /** The number of characters in the heading. */
+  /** The number of characters in the heading, scaled up if the stage needs the room. */
   readonly length?: number;
   readonly isSmall?: boolean;
   readonly children: ComponentChildren;

@@ -50,7 +50,6 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { html, answerHtml, followUpHtml } = stop.question ?? {};
   const answer = view.isRevealed && !progress.detour ? answerHtml : undefined;
   const lines = minuteLines(minutes.entry(stop.id).text);
-  // A figure or a run needs the height, so its heading shrinks sooner.
   const length = stop.heading.length * (stop.kind === "paper" ? 3 : (run ?? spot?.figure) ? 1.8 : 1);
   return (
     <>

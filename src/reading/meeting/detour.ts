@@ -6,7 +6,7 @@ import type { TypedLine } from "./typed-line";
 
 export type Detour = Pick<Stop, "label" | "spot" | "run"> & { readonly query?: string; readonly match?: number };
 
-/** There is no `detour` if the line leads nowhere, and the hint then says why. A repeated search finds the next match. */
+/** If the line leads nowhere, the hint says why. A repeated search finds the next match. */
 export function detourTo(
   material: Pick<Material, "paper" | "runs">,
   typed: Extract<TypedLine, { kind: "jump" | "find" }>,

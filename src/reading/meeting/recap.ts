@@ -9,7 +9,7 @@ import type { Stop } from "./running-order";
 
 export interface Recap {
   readonly concluded: readonly (MinutedQuestion & { readonly lines: readonly string[] })[];
-  /** The lines that begin with "TODO" or "Action:", without that word. They are not in `concluded`. */
+  /** The lines that begin with "To do:" or "Action:", without that label. They are not in `concluded`. */
   readonly actions: readonly string[];
   /** Members' questions that have no minutes. */
   readonly open: readonly Stop[];
@@ -23,7 +23,7 @@ export const minuteLines = (minutes: string): readonly string[] =>
     .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,}) +/, "")))
     .filter(Boolean);
 
-const actionPrefix = /^(?:TODO\b:?|(?:to ?do|action):)\s*(?=\S)/i;
+const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
 
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(

@@ -196,7 +196,7 @@ export function runningOrder(material: Material): readonly Stop[] {
   for (const stop of questions.filter((each) => !prepared.includes(each))) {
     const origin = order.find(({ id }) => id === originOf(stop));
     const last = order.findLastIndex((each) => each === origin || originOf(each) === originOf(stop));
-    // Unless it names something else, a question from the floor is about the figure on the stage. A passage is too specific.
+    // A question from the floor keeps a figure on the stage unless it names another place. A passage is too specific.
     const keepsStage =
       origin?.spot?.figure && stop.question?.under === undefined && placeNamedIn(stop.text) === undefined;
     order.splice(last < 0 ? order.length : last + 1, 0, keepsStage ? { ...stop, spot: origin.spot } : stop);

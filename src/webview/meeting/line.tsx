@@ -102,10 +102,10 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolean): string {
   if (isOverview) return "Type a question to add it, or choose with the arrow keys";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
-  if (stop.kind === "recap") return "More minutes, or “TODO name: task”";
+  if (stop.kind === "recap") return "More minutes, or “To do: a task”";
   return source.paper
     ? "Minutes, “Name: a question?”, “fig 3” or “/search”"
-    : "Minutes, “Name: a question?” or “TODO name: task”";
+    : "Minutes, “Name: a question?” or “To do: a task”";
 }
 
 type EditorProps = Readonly<{ meeting: Meeting; stop: Meeting["stop"]; close: () => void }>;

@@ -12,7 +12,7 @@ import { newSeasonChanges } from "../../../src/reading/planner/write-plan";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
 import { parsePastedQuestions } from "../../../src/wire/pasted-questions";
-import { meetingFragment, pathFragment } from "../../../src/wire/site-links";
+import { meetingFragment } from "../../../src/wire/site-links";
 import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";

@@ -238,7 +238,7 @@ Why?
 ### Figure 1: A 2\\*f
 
 - Unfair
-- TODO Noor: measure it
+- To do: Noor: measure it
 - A doubt #private
 `;
   const files = [source, front(2, "presenter: Noor\n")].map((text, at) => ({

@@ -1,12 +1,15 @@
 // A short, deterministic, non-cryptographic hash of a string.
 
+/** Hashes are stored, so the result must never change. Signed arithmetic keeps the loop free of allocations. */
 export function hashText(text: string): string {
-  let [high, low] = [0x811c9dc5, 0x1000193];
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0;
-    high = Math.imul(high ^ code, 0x01000193) >>> 0;
-    low = Math.imul(low + code, 0x85ebca6b) >>> 0;
-    low = (low ^ (low >>> 13)) >>> 0;
+  let high = 0x811c9dc5 | 0;
+  let low = 0x1000193;
+  for (let index = 0; index < text.length; index++) {
+    const code = text.codePointAt(index) ?? 0;
+    if (code > 0xffff) index++;
+    high = Math.imul(high ^ code, 0x01000193);
+    low = Math.imul(low + code, 0x85ebca6b);
+    low ^= low >>> 13;
   }
-  return `${high.toString(36)}${low.toString(36)}`;
+  return `${(high >>> 0).toString(36)}${(low >>> 0).toString(36)}`;
 }

@@ -22,6 +22,10 @@ const released = (bytes: Uint8Array): string =>
 const oldForms = { imported: released(new Uint8Array(binary)), viewed: released(binary) };
 const [before, after] = ["/club/inbox/tides.pdf", "/club/read/renamed.pdf"];
 
+it("hashes text as released, including astral characters and lone surrogates", () => {
+  expect(hashText("a𝑥\uD800é")).toBe("9mms3sgpl439");
+});
+
 it("depends only on the bytes, and the file also answers to both released forms", async () => {
   expect(oldForms.viewed).not.toBe(oldForms.imported);
   expect([binary, new Uint8Array(binary)].map((bytes) => fingerprintOfBytes(bytes))).toEqual([

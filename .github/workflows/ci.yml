@@ -47,16 +47,43 @@ jobs:
       - if: runner.os != 'Linux'
         run: npm run test:host
       - if: runner.os == 'Linux'
-        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm run test:host
+        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm run test:host -- --skip-web
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
           name: logs-${{ matrix.os }}-${{ matrix.editor }}
           path: out/results
 
+  first-steps:
+    name: The README's first steps in desktop VS Code on ${{ matrix.os }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest, ubuntu-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: lts/*
+          cache: npm
+      - if: runner.os != 'Linux'
+        run: npm run test:desktop
+      - if: runner.os == 'Linux'
+        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm run test:desktop
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: first-steps-${{ matrix.os }}
+          path: |
+            out/shots
+            out/results
+
   full:
     name: Both tiers on Linux, with the oldest supported Node
-    runs-on: ubuntu-latest
+    # Later releases may give WebKit's driver another package name.
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
@@ -64,6 +91,8 @@ jobs:
         with:
           node-version: 20.19.0
           cache: npm
+      - name: Install WebKit, whose tests are otherwise skipped
+        run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - run: bash .ci/run
       - run: npm pack
       - uses: actions/upload-artifact@v6

@@ -8,7 +8,17 @@ permissions:
   contents: read
 
 jobs:
+  manifest:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - name: Check that the tag matches the version
+        run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
+      - name: Check that package.json has `repository` and `bugs`, for the Marketplace page
+        run: jq --exit-status '.repository and .bugs' package.json
+
   test:
+    needs: manifest
     uses: ./.github/workflows/ci.yml
 
   release:
@@ -18,8 +28,6 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@v6
-      - name: Check that the tag matches the version
-        run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
       - uses: actions/download-artifact@v7
         with:
           name: packages

@@ -1,16 +1,18 @@
-// One pass through the README's first steps, from an empty window.
+// One pass through the README's first steps, from an empty window with default settings on a small laptop. The same
+// steps run in the desktop editor (desktop.config.ts).
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import type { Frame, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { sharedBrowser } from "../editor/browser";
 import { pick, reachFileDialog, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
+import { UNATTENDED } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
-import { limitPageLoads } from "../editor/visits";
+import { limitPageLoads, step } from "../editor/visits";
 import { stageOf } from "../pages/guide/article-parts";
 import { ledger } from "../papers/ledger";
 import { useSession } from "./fixture";
-import { reload } from "./memory";
 import { clearWorkbench, eventually, openSidebar, row, unfold } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
@@ -19,7 +21,7 @@ import { openOverview, openStep } from "./path-bar";
 // The empty window, the new group's folder, the preview of its website, and one reload.
 limitPageLoads(5);
 
-const session = useSession({ isEmptyWindow: true, context: { viewport: { width: 1440, height: 900 } } });
+const session = useSession({ settings: UNATTENDED, viewport: { width: 1280, height: 720 } });
 
 /** Puts a PDF in the home directory, and chooses it in the editor's file dialog. */
 async function choosePdf(name: string, pdf: Uint8Array): Promise<void> {
@@ -30,14 +32,18 @@ async function choosePdf(name: string, pdf: Uint8Array): Promise<void> {
 }
 
 test("a first visit reads Raft's guide, crosses out a sentence and judges a change in one tab, and can be resumed", async () => {
-  const { page, browser, shot, home } = session();
+  const { page, shot, home } = session();
+  const tabs = page.locator(".tabs-container .tab");
+  const isWelcome = /Welcome|Walkthrough/;
+  await tabs.filter({ hasText: isWelcome }).waitFor();
   await openSidebar(page);
   expect(await row(page, "Summer 2021").getAttribute("aria-expanded")).toBe("true");
+  await row(page, "Start here").click();
   const start = await webviewFrame(page, ".start-season");
   await shot("path-start-here");
   await start.getByRole("link", { name: /Raft/ }).first().click();
   const reader = await webviewFrame(page, ".story-stage svg");
-  expect(await page.locator(".tabs-container .tab").count()).toBe(1);
+  await eventually(() => tabs.filter({ hasNotText: isWelcome }).count()).toBe(1);
 
   const press = (label: string): Promise<void> => reader.locator(".path-forward", { hasText: label }).press("Enter");
   await press("Read on");
@@ -49,17 +55,20 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await rule.click();
   await stageOf(reader).getByRole("button", { name: "In code" }).click();
   await stageOf(reader).locator("del").first().waitFor();
+  await shot("crossed-out");
+  await expectSideBySide(reader);
   await rule.click();
 
-  const raft = await standInRaft(browser);
+  const raft = await standInRaft(await sharedBrowser());
   await openStep(reader, /^The paper/);
   await page.locator(".part.sidebar").waitFor({ state: "hidden" });
   await reader.getByRole("button", { name: "Choose a PDF…" }).first().click();
   await choosePdf("raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
-  await reader.locator(".read-row", { hasText: "Leader election" }).click();
+  await openStep(reader, /^The paper: §5\.2/);
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
   await reader.locator(".beside-player").getByText("One election, two leaders").first().waitFor();
+  await shot("paper-rule");
 
   await openStep(reader, "Think it over: question 1");
   await reader.getByRole("textbox", { name: "My answer" }).fill("A majority is not enough.");
@@ -70,6 +79,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await openStep(reader, /^Think it over: question 2/);
   await reader.getByRole("button", { name: "It works" }).click();
   await reader.getByRole("heading", { name: "Not quite: it breaks." }).waitFor();
+  await shot("verdict");
 
   await openOverview(reader);
   await openSidebar(page);
@@ -79,6 +89,15 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await resumePath(page);
 });
 
+async function expectSideBySide(reader: Frame): Promise<void> {
+  expect(await reader.page().locator(".part.auxiliarybar").isVisible(), "Chat is open").toBe(true);
+  const [text, picture] = [
+    await reader.locator(".body").getByRole("switch").first().boundingBox(),
+    await stageOf(reader).boundingBox(),
+  ];
+  expect(picture?.x, "the simulation's left edge").toBeGreaterThanOrEqual(text ? text.x + text.width : Infinity);
+}
+
 /** Resumes the path from "Start here" with Ctrl+Enter, and then opens the guide from the sidebar. */
 async function resumePath(page: Page): Promise<void> {
   await row(page, "Start here").click();
@@ -86,25 +105,64 @@ async function resumePath(page: Page): Promise<void> {
   await page.keyboard.press("ControlOrMeta+Enter");
   // The tab comes forward with the guide still on screen. Its bar changes with the step, and moves with the sidebar.
   await page.locator(".part.sidebar").waitFor({ state: "hidden" });
-  const reader = await webviewFrame(page, ".path.open");
+  // "Start here" has an open bar too, and may not have closed yet.
+  const reader = await webviewFrame(page, ".path.open .path-track");
   await openStep(reader, "My brief");
   await openSidebar(page);
   const raft = row(page, /Raft.*in progress/);
   await raft.hover();
   await raft.getByRole("button", { name: "Read the Guide" }).click();
   await reader.locator("body:not(.on-path) .story-stage").waitFor();
+  // The tree renders only the rows that fit, and the next steps need its last ones.
+  await openSidebar(page);
+  await row(page, /^Consensus/).click();
+  await raft.waitFor({ state: "detached" });
 }
 
-test("a PDF of the reader's own is opened from the sidebar, highlighted and listed", async () => {
-  const { page, home } = session();
+test("a PDF of the reader's own is opened from the sidebar, zoomed, annotated and listed", async () => {
+  const { page, home, shot } = session();
   await clearWorkbench(page);
   await openSidebar(page);
   await row(page, "Open a PDF").click();
   await choosePdf("ledger.pdf", ledger());
   const paper = await webviewFrame(page, ".read-paper[aria-busy=false]");
-  await paper.locator(".textLayer").getByText("Figure 8 shows the tower").dblclick();
-  await paper.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Highlight" }).click();
-  await eventually(() => existsSync(join(home, "pdfs/ledger.md"))).toBe(true);
+  const line = paper
+    .locator(".textLayer")
+    .getByText(/^Nothing that was written/)
+    .first();
+  await step("the zoom keys zoom the paper, and not the window", async () => {
+    const width = async () => (await paper.locator(".pdfViewer .page").first().boundingBox())?.width ?? NaN;
+    await line.click();
+    const fitted = await width();
+    await page.keyboard.press("ControlOrMeta+Equal");
+    await eventually(width).toBeGreaterThan(fitted * 1.05);
+    await shot("zoomed");
+    expect(await page.evaluate(() => innerWidth)).toBe(1280);
+    await page.keyboard.press("ControlOrMeta+Digit0");
+    await eventually(width).toBeCloseTo(fitted, -1);
+    await page.keyboard.press("ControlOrMeta+Minus");
+    await eventually(width).toBeLessThan(fitted * 0.95);
+  });
+  await step("a word is copied, pasted into a note, and the second paste is undone", async () => {
+    await line.dblclick({ position: { x: 5, y: 5 } });
+    await page.keyboard.press("ControlOrMeta+c");
+    await paper.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
+    const note = paper.getByRole("textbox", { name: "Note on this passage" });
+    // A double click on Windows also selects the next space.
+    const typed = async () => (await note.inputValue()).replaceAll(/\s/g, "");
+    for (const [key, text] of [
+      ["v", "Nothing"],
+      ["v", "NothingNothing"],
+      ["z", "Nothing"],
+    ]) {
+      await note.press(`ControlOrMeta+${key}`);
+      await eventually(typed).toBe(text);
+    }
+    await note.press("ControlOrMeta+Enter");
+    const file = join(home, "pdfs/ledger.md");
+    await eventually(() => existsSync(file) && readFileSync(file, "utf8")).toMatch(/^Nothing ?$/m);
+    await shot("note");
+  });
   await openSidebar(page);
   await row(page, "The Ledger of the Lighthouse").waitFor();
 });
@@ -114,8 +172,10 @@ const read = (path: string): string => readFileSync(inGroup(path), "utf8");
 /** Waits as long as for a new workbench, because it follows the opening of a folder or a reload. */
 const savedPlanner = () => webviewFrame(session().page, 'h1:text-is("Schedule: Winter 2037")', { timeout: START_MS });
 
+const publish = async () => (await savedPlanner()).getByRole("button", { name: "Publish the website" }).click();
+
 test("six papers, weekly dates, a week off and a preview of the website take at most 20 actions", async () => {
-  const { page, workbench, shot } = session();
+  const { page, shot, urlOpenedBy } = session();
   let actions = 0;
   const act = async (action: Promise<unknown>): Promise<void> => {
     await action;
@@ -140,16 +200,25 @@ test("six papers, weekly dates, a week off and a preview of the website take at 
   await act(planner.getByLabel("Members send questions to").fill("papers@example.org"));
   await shot("planned");
   await act(planner.getByRole("button", { name: "Save 6 meetings" }).click());
-  await act((await savedPlanner()).getByRole("button", { name: "Publish the website" }).click());
+  await step("the new folder opens in Restricted Mode, and the editor's own steps lift that", async () => {
+    await publish();
+    await page.getByRole("button", { name: "Manage Workspace Trust", exact: true }).click();
+    await shot("trust");
+    await page.getByRole("button", { name: "Trust", exact: true }).click();
+    await page.getByText("You trust this folder").waitFor();
+    await page
+      .locator(".monaco-modal-editor-block")
+      .getByRole("button", { name: /^Close/ })
+      .click();
+  });
+  await act(publish());
   await page.getByText("Nothing is uploaded.").first().waitFor();
   await act(page.keyboard.press("Enter"));
   await act(page.getByRole("button", { name: "Write the Website" }).click());
-  const opened = workbench.context.waitForEvent("page");
-  await act(page.getByRole("button", { name: "Preview", exact: true }).click());
-  const site = await opened;
+  const preview = page.getByRole("button", { name: "Preview", exact: true });
+  expect(await urlOpenedBy(() => act(preview.click()))).toMatch(/\/preview\/$/);
+  await shot("published");
   // The test editor forwards no ports, so the pages are read from disk.
-  await site.waitForURL(/\/preview\/$/);
-  await site.close();
   expect(read("site/index.html")).toMatch(/Tuesday Papers[^]*No meeting[^]*Spanner[^]*The Tail at Scale/);
 
   expect(actions).toBeLessThanOrEqual(20);
@@ -167,7 +236,7 @@ test("six papers, weekly dates, a week off and a preview of the website take at 
 });
 
 test("unsaved edits survive a reload, and saving keeps what was written in a file meanwhile", async () => {
-  const { page, shot } = session();
+  const { reload, shot } = session();
   const before = await savedPlanner();
   await chooseForRow(before, "Raft", "Swap with the next meeting");
   await before.getByRole("button", { name: "Time, place and website…" }).click();
@@ -175,7 +244,7 @@ test("unsaved edits survive a reload, and saving keeps what was written in a fil
   const raft = "sessions/winter-2037/1-raft.md";
   const byHand = `${read(raft).replace("readings:", "presenter: Ada # confirmed\nreadings:")}\nBring Figure 2.\n`;
   writeFileSync(inGroup(raft), byHand);
-  await reload(page, "winter-2037");
+  await reload("winter-2037");
   const after = await savedPlanner();
   await shot("replanned");
   await after.getByRole("button", { name: "Save changes" }).click();

@@ -1,37 +1,37 @@
-// The fixture for end-to-end tests: the packaged extension in a real editor. All files share the editor and the
-// browser, but each gets its own window, workspace, settings and storage. Call `const session = useSession({ files })`
-// at the top of a file, and `session()` inside its tests.
+// The fixture for end-to-end tests: the packaged extension in a real editor, which is VS Code's server or, with
+// desktop.config.ts, the desktop application. Each file gets its own window, workspace, settings and storage. Call
+// `const session = useSession({ … })` at the top of a file, and `session()` inside its tests.
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { ViewportSize } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, inject } from "vitest";
 import { sharedBrowser } from "../editor/browser";
+import { type EditorWindow, openDesktop } from "../editor/desktop";
+import { temporaryFolder } from "../editor/paths";
 import { keepFailure, takePicture } from "../editor/picture";
 import { renewUser, userHomeOf } from "../editor/server";
 import { dataOf, writeFiles } from "../editor/session";
 import type { Settings } from "../editor/settings";
-import { openWorkbench, type Workbench } from "../editor/workbench";
+import { findVsix } from "../editor/vsix";
+import { openWorkbench } from "../editor/workbench";
+import { reload } from "./memory";
 import { known } from "./panels";
 
 export interface SessionOptions {
-  /** The workspace's files, keyed by relative path. */
+  /** The workspace's files, keyed by relative path. Without any, the window opens no folder. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
-  /** Opens no folder. */
-  readonly isEmptyWindow?: boolean;
-  readonly settings?: Settings;
-  readonly context?: BrowserContextOptions;
+  /** All of the user's settings. */
+  readonly settings: Settings;
+  readonly viewport: ViewportSize;
+  /** The browser's permissions. */
+  readonly permissions?: string[];
 }
 
-export interface Session {
-  readonly page: Page;
-  readonly browser: Browser;
-  readonly workbench: Workbench;
+export interface Session extends EditorWindow {
   /** The workspace's folder. */
   readonly workspace: string;
   /** The personal notes folder. */
   readonly home: string;
-  /** The non-local network requests made so far. */
-  readonly outside: readonly string[];
   /** Takes a screenshot of the window, if screenshots are enabled. */
   shot(name: string): Promise<void>;
 }
@@ -39,7 +39,7 @@ export interface Session {
 /**
  * Opens a window before the tests of this file or group and closes it afterwards. Saves a screenshot when a test fails.
  */
-export function useSession(options: SessionOptions = {}): () => Session {
+export function useSession(options: SessionOptions): () => Session {
   let session: Session | undefined;
   const current = (): Session => {
     if (session === undefined) throw new Error("The session is open only while tests run.");
@@ -53,24 +53,40 @@ export function useSession(options: SessionOptions = {}): () => Session {
       if (session) await keepFailure(session.page, task.name);
     });
   });
-  afterAll(async () => {
-    await session?.workbench.context.close().catch(() => {}); // it may have crashed
-    expect(session?.outside ?? [], "requests that left the machine").toEqual([]);
-  });
+  afterAll(() => session?.close());
   return current;
 }
 
 async function openSession(options: SessionOptions): Promise<Session> {
-  const editor = inject("editor");
-  const browser = await sharedBrowser();
-  renewUser(dataOf(editor.folder), options.settings);
-  const workspace = writeFiles(join(mkdtempSync(join(editor.folder, "window-")), "workspace"), options.files ?? {});
-  const workbench = await openWorkbench(browser, editor, {
-    ...(!options.isEmptyWindow && { folder: workspace }),
-    ...(options.context === undefined ? {} : { context: options.context }),
+  const { files, settings, viewport } = options;
+  const isDesktop = inject("isDesktop");
+  const root = isDesktop ? temporaryFolder() : inject("editor").folder;
+  renewUser(dataOf(root), settings);
+  const workspace = writeFiles(join(mkdtempSync(join(root, "window-")), "workspace"), files ?? {});
+  const folder = files && workspace;
+  const window = await (isDesktop ? openDesktop(findVsix(), root, viewport, folder) : openInBrowser(options, folder));
+  await known(window.page);
+  const home = join(userHomeOf(dataOf(root)), "IDSRG Notes");
+  return { ...window, workspace, home, shot: (name) => takePicture(window.page, name) };
+}
+
+async function openInBrowser({ viewport, permissions = [] }: SessionOptions, folder?: string): Promise<EditorWindow> {
+  const { page, context, outside } = await openWorkbench(await sharedBrowser(), inject("editor"), {
+    ...(folder !== undefined && { folder }),
+    context: { viewport, permissions, reducedMotion: "reduce" },
   });
-  const { page, outside } = workbench;
-  await known(page);
-  const home = join(userHomeOf(dataOf(editor.folder)), "IDSRG Notes");
-  return { page, browser, workbench, workspace, home, outside, shot: (name) => takePicture(page, name) };
+  return {
+    page,
+    reload: (kept) => reload(page, kept),
+    urlOpenedBy: async (action) => {
+      const [tab] = await Promise.all([context.waitForEvent("page"), action()]);
+      await tab.waitForURL(/^http/);
+      await tab.close();
+      return tab.url();
+    },
+    close: async () => {
+      await context.close().catch(() => {}); // it may have crashed
+      expect(outside, "requests that left the machine").toEqual([]);
+    },
+  };
 }

@@ -7,6 +7,8 @@ import { findVsix } from "../editor/vsix";
 declare module "vitest" {
   interface ProvidedContext {
     readonly editor: { readonly url: string; readonly authority: string; readonly folder: string };
+    /** Set by desktop.config.ts, which provides no `editor`. */
+    readonly isDesktop?: boolean;
   }
 }
 

@@ -12,6 +12,7 @@ import { pick, runById, setTheme, type Theme, THEMES, webviewFrame } from "../ed
 import { installEditor } from "../editor/installation";
 import { installVsix } from "../editor/server";
 import { dataOf } from "../editor/session";
+import { QUIET } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
 import { limitPageLoads, step } from "../editor/visits";
 import { DISPLAY_NAME, packageAs } from "../editor/vsix";
@@ -24,7 +25,7 @@ import { coloursFile } from "../player/colours";
 import { useSession } from "./fixture";
 import * as tour from "./keyboard-tour";
 import { countPointers } from "./keys";
-import { memoryOf, reload } from "./memory";
+import { memoryOf } from "./memory";
 import { notesFile, notesText, sessionFile, sessionText, title } from "./own-session";
 import {
   chooseFromMenu,
@@ -71,12 +72,14 @@ const session = useSession({
     "plain.txt": "Only text.",
   },
   settings: {
+    ...QUIET,
     "idsrg.notes.folder": "notes",
     "chat.disableAIFeatures": false,
     "security.workspace.trust.enabled": true,
     "security.workspace.trust.startupPrompt": "never",
   },
-  context: { viewport: { width: 1400, height: 900 }, permissions: ["clipboard-read", "clipboard-write"] },
+  viewport: { width: 1400, height: 900 },
+  permissions: ["clipboard-read", "clipboard-write"],
 });
 
 const path = (name: string): string => join(session().workspace, name);
@@ -116,8 +119,8 @@ test("the MCP server is listed, and starts only on request", async () => {
 });
 
 test("keys and commands open a session, step through a run, navigate the text and annotate it", async () => {
-  const { page, workbench, shot } = session();
-  const pointers = await countPointers(workbench.context);
+  const { page, shot } = session();
+  const pointers = await countPointers(page.context());
   const reader = await step("the tree opens a session", () => tour.openByTree(page));
   await step("a link opens a run", () => tour.stepThroughRun(page));
   await step("a note is written", () => tour.writeNote(page, reader, path(notesFile)));
@@ -310,7 +313,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
   const later = join(folder, "later.vsix");
   packageAs("99.0.0", later);
   await installVsix(installEditor(), later, join(folder, "extensions"), dataOf(folder));
-  await reload(page, "idsrg.lab");
+  await session().reload("idsrg.lab");
 
   await webviewFrame(page, ".session-notes", { timeout: START_MS });
   const again = await readerFrame(page, title);

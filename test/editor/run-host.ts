@@ -1,5 +1,5 @@
 // Runs the suites that need an extension host (Node and web), and writes their results to out/results/.
-// `--grep PATTERN` runs only the matching tests, in Node's host.
+// `--grep PATTERN` runs only the matching tests, in Node's host. `--skip-web` omits the web suite.
 // READER_EDITOR=download|server chooses the editor.
 import { appendFileSync, chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -10,17 +10,15 @@ import { hasDisplay } from "./display";
 import { outPath, projectRoot, temporaryFolder } from "./paths";
 import { lineOf, readResults } from "../stages/results";
 import { GREP_VARIABLE, RESULTS_VARIABLE } from "./results";
-import { QUIET } from "./settings";
+import { QUIET, UNATTENDED_FLAGS } from "./settings";
 
 const DOWNLOADS = "https://update.code.visualstudio.com/api/releases/stable";
 const PROBE_MS = 3000;
 
-const { grep } = parseArgs({ options: { grep: { type: "string" } } }).values;
+const options = { grep: { type: "string" }, "skip-web": { type: "boolean" } } as const;
+const { grep, "skip-web": skipsWeb } = parseArgs({ options }).values;
 
 type EditorSource = "download" | "server";
-
-/** Keeps the desktop away from the network and from the keychain, whose prompt nobody would answer. */
-const UNATTENDED = ["--disable-telemetry", "--disable-experiments", "--use-inmemory-secretstorage"];
 
 /** Uses the official VS Code if it can be downloaded and displayed, and otherwise the one from npm. */
 async function chooseEditor(): Promise<EditorSource> {
@@ -71,7 +69,7 @@ async function runSuite(suite: "host" | "web", editor: EditorSource): Promise<bo
         `--user-data-dir=${join(scratch, "user")}`,
         `--extensions-dir=${join(scratch, "extensions")}`,
         `--logsPath=${outPath("results", "logs")}`,
-        ...UNATTENDED,
+        ...UNATTENDED_FLAGS,
         ...(suite === "web" ? ["--extensionDevelopmentKind=web"] : []),
       ],
       extensionTestsEnv: { [RESULTS_VARIABLE]: file, [GREP_VARIABLE]: grep ?? "" },
@@ -97,5 +95,5 @@ async function runSuite(suite: "host" | "web", editor: EditorSource): Promise<bo
 const editor = await chooseEditor();
 const all = [await runSuite("host", editor)];
 // The web host is reached through the server's page, which is available only on Linux.
-if (process.platform === "linux" && grep === undefined) all.push(await runSuite("web", "server"));
+if (process.platform === "linux" && grep === undefined && !skipsWeb) all.push(await runSuite("web", "server"));
 process.exitCode = all.every((passed) => passed) ? 0 : 1;

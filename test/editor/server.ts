@@ -69,7 +69,7 @@ export async function installVsix(
 export async function startServer(options: ServerOptions): Promise<Server> {
   const { editor, dataFolder, extensionsFolder = join(dataFolder, "extensions") } = options;
   const port = await freePort();
-  renewUser(dataFolder, options.settings);
+  renewUser(dataFolder, { ...QUIET, ...options.settings });
   const command = [
     editor.node,
     "out/server-main.js",
@@ -163,12 +163,12 @@ function environment(dataFolder: string): NodeJS.ProcessEnv {
   };
 }
 
-/** Resets the server's user settings and storage. New windows use `settings` on top of QUIET. */
-export function renewUser(dataFolder: string, settings: Settings = {}): void {
+/** Resets the user's settings, storage and home directory. The profile is the subfolder `data`. */
+export function renewUser(dataFolder: string, settings: Settings): void {
   const user = join(dataFolder, "data/User");
   rmSync(user, { recursive: true, force: true, maxRetries: 3 });
   mkdirSync(userHomeOf(dataFolder), { recursive: true });
-  writeFileSync(join(user, "settings.json"), JSON.stringify({ ...QUIET, ...settings }, null, 2));
+  writeFileSync(join(user, "settings.json"), JSON.stringify(settings, null, 2));
   writeFileSync(join(user, "keybindings.json"), JSON.stringify(KEYBINDINGS));
 }
 

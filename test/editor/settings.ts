@@ -1,8 +1,30 @@
-// User settings that silence everything but the extension under test. Every key exists in VS Code 1.139.
+// The user settings of the editors under test. Every key exists in VS Code 1.139.
 
 export type Settings = Readonly<Record<string, unknown>>;
 
+/** The only departures from the defaults that a test cannot do without. None changes the layout or a key. */
+export const UNATTENDED: Settings = {
+  // No network, and no invitation to sign in.
+  "telemetry.telemetryLevel": "off",
+  "workbench.enableExperiments": false,
+  "workbench.settings.enableNaturalLanguageSearch": false,
+  "workbench.welcomePage.experimentalOnboarding": false,
+  "extensions.autoCheckUpdates": false,
+  "extensions.autoUpdate": "off",
+  "update.mode": "none",
+  "json.schemaDownload.enable": false,
+  "typescript.disableAutomaticTypeAcquisition": true,
+  // A test cannot drive the system's dialogs.
+  "files.simpleDialog.enable": true,
+  "window.dialogStyle": "custom",
+};
+
+/** Keeps the desktop away from the network and from the keychain, whose prompt nobody would answer. */
+export const UNATTENDED_FLAGS = ["--disable-telemetry", "--disable-experiments", "--use-inmemory-secretstorage"];
+
+/** Silences everything but the extension under test. */
 export const QUIET: Settings = {
+  ...UNATTENDED,
   "workbench.startupEditor": "none",
   "workbench.tips.enabled": false,
   "workbench.welcomePage.walkthroughs.openOnInstall": false,
@@ -10,26 +32,17 @@ export const QUIET: Settings = {
   "chat.disableAIFeatures": true, // chat, its buttons and its sign-in prompts
   "workbench.colorTheme": "Dark Modern", // the default in 1.139 is Light 2026
   "workbench.reduceMotion": "on",
-  "workbench.enableExperiments": false,
-  "workbench.settings.enableNaturalLanguageSearch": false,
   "workbench.editor.useModal": "off", // settings and running extensions open as tabs, not as dialogs
   "workbench.quickOpen.closeOnFocusLost": false, // a rendering panel can take the focus from a new quick pick
   "window.commandCenter": false,
   "window.menuBarVisibility": "classic",
-  "telemetry.telemetryLevel": "off",
-  "extensions.autoCheckUpdates": false,
-  "extensions.autoUpdate": "off",
   "extensions.ignoreRecommendations": true,
-  "update.mode": "none",
   "update.showReleaseNotes": false,
   "git.enabled": false,
-  "json.schemaDownload.enable": false,
-  "typescript.disableAutomaticTypeAcquisition": true,
   "npm.autoDetect": "off",
   "task.autoDetect": "off",
   "remote.autoForwardPorts": false,
   "security.workspace.trust.enabled": false,
-  "files.simpleDialog.enable": true, // file dialogs as quick picks, which a test can drive
   "editor.cursorBlinking": "solid",
   "editor.minimap.enabled": false,
   "editor.accessibilitySupport": "off",

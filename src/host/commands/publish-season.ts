@@ -37,10 +37,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
     throw new Error(
       vscode.l10n.t("To publish a website, first open a folder on your computer or on a remote machine."),
     );
-  if (!vscode.workspace.isTrusted)
-    throw new Error(
-      vscode.l10n.t("The website includes code from this workspace, so you must trust the workspace first."),
-    );
+  if (!vscode.workspace.isTrusted) return offerToTrust();
   const [requestedFolder, to] = [seasonNameOf(subject), outputUriOf(subject)];
   await services.library.refresh();
   const catalogue = workspaceFirst(await services.library.catalogue());
@@ -74,6 +71,13 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const published = { publisher, publication, seasons, out, project };
   void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
+}
+
+/** A group's new folder opens in Restricted Mode, and the editor does not ask for trust by itself. */
+async function offerToTrust(): Promise<void> {
+  const message = vscode.l10n.t("The website includes code from this folder. Trust the folder, then publish again.");
+  if (await vscode.window.showWarningMessage(message, vscode.l10n.t("Manage Workspace Trust")))
+    await vscode.commands.executeCommand("workbench.trust.manage");
 }
 
 const showError = (error: unknown): void => void vscode.window.showErrorMessage(errorMessage(error));

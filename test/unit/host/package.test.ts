@@ -106,6 +106,7 @@ describe("the .vsix package", () => {
     const readme = readFileSync(join(projectRoot, "README.md"), "utf8");
     const local = detailsPageFrom(readme, {}, {});
     expect(local).toMatch(/^# IDSRG Reader\n[^]*\n## First steps\n/);
+    expect(local).toMatch(/\n## Limits\n[^#]*only on Linux/);
     expect(local).not.toMatch(/\]\(|npm |dist\/|stand-in/);
     const hosted = { GITHUB_SERVER_URL: "https://git.example", GITHUB_REPOSITORY: "a/b", GITHUB_SHA: "c0ffee" };
     const built = detailsPageFrom(readme, {}, hosted);

@@ -113,6 +113,16 @@ describe("a simulation's panel", () => {
   });
 });
 
+it("a restored planner is closed if it stored no state, instead of showing a new season", async () => {
+  const { services } = await openClub();
+  for (const state of [undefined, {}]) {
+    const [panel, closed] = [emptyPanel("idsrg.planner"), vi.fn()];
+    panel.onDidDispose(closed);
+    await services.serializers.get("idsrg.planner")!.deserializeWebviewPanel(panel, state);
+    expect(closed).toHaveBeenCalledTimes(state ? 0 : 1);
+  }
+});
+
 it("a saved run's panel follows its file, and says why one is invalid", async () => {
   const path = "/club/mine.labrun.json";
   const valid = writeRunFile({ lab: "paxos", scenario: "b3-bites" }, "1.0.0");

@@ -36,7 +36,9 @@ export async function planSeason(services: FeatureServices, subject: unknown): P
 }
 
 export function restorePlanner(services: FeatureServices, panel: vscode.WebviewPanel, state: unknown): void {
-  const { season } = isObject(state) ? state : {};
+  // A tab that was hidden before it had loaded stored no state. It would show a new season under the old one's title.
+  if (!isObject(state)) return void panel.dispose();
+  const { season } = state;
   openPlanner(services, typeof season === "string" ? season : undefined, panel);
 }
 

@@ -26,7 +26,7 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
   const { detour } = progress;
   const place = detour
     ? [detour.label, detour.spot?.where]
-    : [stop.question && stop.spot?.figure?.name, stop.spot?.where];
+    : [stop.question && stop.spot?.figure?.name, stop.spot?.where.replace(`${stop.label}, `, "")];
   const progressNote = !["missing", "locked"].includes(source.file.kind) && !source.paper && "opening the paper…";
   const [label, ...details] = isOverview
     ? [agenda.group || "Meeting", agenda.day]

@@ -96,7 +96,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
   if (run) return <RunStage key={JSON.stringify(run)} target={run} {...{ casts, isRevealed, warning }} />;
   if (spot && source.pdf)
-    return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.focus])} pdf={source.pdf} spot={spot} />;
+    return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;
   const { passage = stop.spot?.text, contextHtml } = stop.question ?? {};
   if (passage === undefined && contextHtml === undefined) return null;
   return (

@@ -21,15 +21,14 @@ const scaled = ({ x, y, width, height }: DOMRect, by: number) => new DOMRect(x *
 const styleOf = ({ x, y, width, height }: DOMRect) => `left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
 
 /** Returns the spot's rectangles at the printed size. A figure's area is an estimate, so it is trimmed to its ink. */
-async function measure(pdf: PDFDocumentProxy, { page: number, box, focus, marks = [], figure }: Spot) {
+async function measure(pdf: PDFDocumentProxy, { page: number, box, marks = [], figure }: Spot) {
   const page = await pdf.getPage(number);
   const { width, height } = page.getViewport({ scale: 1 });
   const sheet = new DOMRect(0, 0, width, height);
   const area = box ? rectangleOf(page, box, 1) : sheet;
   const ink = figure && inkOf(await drawRectangle(page, area, 1), 4);
   const lit = ink ? new DOMRect(area.x + ink.x, area.y + ink.y, ink.width, ink.height) : area;
-  const needed = focus ? rectangleOf(page, focus, 1) : box ? lit : new DOMRect(0, 0, width, 1);
-  return { sheet, lit, needed, marks: marks.map((mark) => rectangleOf(page, mark, 1)) };
+  return { page, sheet, lit, marks: marks.map((mark) => rectangleOf(page, mark, 1)) };
 }
 
 export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; readonly spot: Spot }): JSX.Element {
@@ -37,16 +36,16 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   const { value: measured, error } = useLoaded(() => measure(pdf, spot));
   const [zoom, setZoom] = useState(0);
   const [hasScrolled, setScrolled] = useState(false);
-  const { sheet, lit = new DOMRect(), needed = lit, marks = [] } = measured ?? {};
+  const { page, sheet, lit = new DOMRect(), marks = [] } = measured ?? {};
+  const needed =
+    page && spot.focus ? rectangleOf(page, spot.focus, 1) : spot.box ? lit : new DOMRect(0, 0, lit.width, 1);
   const width = Math.max(needed.width / 0.93, widthMin[spot.figure ? "figure" : "text"]);
   const scale = Math.min(room.width / width, (0.95 * room.height) / needed.height) * zoomStep ** zoom;
   const [shown, isTall] = [scaled(lit, scale), lit.height * scale > room.height];
   const centred = isTall ? scaled(needed, scale) : shown;
-  const [x, top] = [
-    centred.x - (room.width - centred.width) / 2,
-    centred.y - Math.max(room.height - centred.height, 0) / 2,
-  ];
-  const y = isTall ? clamp(top, shown.top, shown.bottom - room.height) : top;
+  const x = centred.x - (room.width - centred.width) / 2;
+  const middle = centred.y - Math.max(room.height - centred.height, 0) / 2;
+  const y = isTall ? clamp(middle, shown.top, shown.bottom - room.height) : middle;
   const inView = new DOMRect(Math.round(x), spot.box ? Math.round(y) : 0, room.width, room.height);
   const aimed = useRef("");
   const positionOf = ({ scrollLeft, scrollTop }: Element): string => `${scrollLeft} ${scrollTop}`;
@@ -55,7 +54,7 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
     view?.scrollTo((own?.offsetLeft ?? 0) + inView.x, (own?.offsetTop ?? 0) + inView.y);
     aimed.current = view ? positionOf(view) : "";
     setScrolled(false);
-  }, [measured, scale, room]);
+  }, [measured, scale, room, y]);
   useKeys(({ key }, isLineEmpty) => {
     const share = { ArrowDown: 0.4, ArrowUp: hasScrolled ? -0.4 : 0 }[key];
     const step = { "+": zoom < 3 ? 1 : 0, "-": zoom > 0 ? -1 : 0 }[key];
@@ -64,18 +63,15 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
       step ? setZoom(zoom + step) : scroller.current?.scrollBy({ top: Math.round((share ?? 0) * room.height) });
   }, true);
   const renderSheet = (whole: DOMRect, number: number): JSX.Element => {
-    // The first drawing covers only the part of the page that is in view.
+    // The first drawing covers the part of the page that is in view, or a whole figure for all of its close-ups.
     const [left, top] = [Math.max(inView.x, 0), Math.max(inView.y, 0)];
-    const area = new DOMRect(
-      left,
-      top,
-      Math.min(inView.right, whole.width) - left,
-      Math.min(inView.bottom, whole.height) - top,
-    );
+    const [right, bottom] = [Math.min(inView.right, whole.width), Math.min(inView.bottom, whole.height)];
+    const area = spot.figure ? shown : new DOMRect(left, top, right - left, bottom - top);
+    const key = [area.width, area.height, scale].map((size) => size.toFixed(2)).join();
     const isOwn = number === spot.page;
     return (
       <div class="meeting-sheet" style={styleOf(whole)} {...(isOwn && { role: "img", "aria-label": spot.text })}>
-        {isOwn && <Print key={[scale, room.width, room.height].join()} {...{ pdf, number, scale }} area={area} />}
+        {isOwn && <Print key={key} {...{ pdf, number, scale, area }} />}
         {(hasScrolled || !isOwn) && <Print key={scale} {...{ pdf, number, scale }} area={whole} />}
         {isOwn && marks.map((mark) => <mark style={styleOf(scaled(mark, scale))} />)}
         {isOwn && spot.box && !hasScrolled && <i class={spot.figure && "figure"} style={styleOf(shown)} />}

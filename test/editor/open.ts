@@ -9,7 +9,9 @@ import { findEditor, launchCommand } from "./desktop-editors";
 import { hasDisplay } from "./display";
 import { webviewFrame } from "./drive";
 import { outPath } from "./paths";
+import { renewUser } from "./server";
 import { dataOf, startDrivenEditor, startEditor, writeFiles } from "./session";
+import { UNATTENDED } from "./settings";
 import { DISPLAY_NAME, findVsix } from "./vsix";
 import { closeWorkbench, openWorkbench, workbenchUrl } from "./workbench";
 
@@ -33,6 +35,8 @@ function openDesktopEditor(launcher: string, vsix: string, folder: string): void
 
 async function serve(vsix: string, folder: string): Promise<void> {
   const editor = await startEditor({ vsix });
+  // The tests' settings would turn off motion, and with it every simulation's opening.
+  renewUser(dataOf(editor.folder), UNATTENDED);
   // This editor's home directory is temporary, so name the folder that an installed editor would use for notes. A
   // server ignores a setting with machine scope unless it is in this file.
   const settings = JSON.stringify({ "idsrg.notes.home": join(homedir(), "IDSRG Notes") });

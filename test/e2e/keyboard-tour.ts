@@ -149,9 +149,9 @@ export async function annotateByKeys(page: Page, reader: Frame, file: string): P
   renameSync(file, target);
   symlinkSync(target, file);
   for (const [night, key, heading] of [
-    [1, "h", "Highlight"],
-    [2, "q", "[ ] Question"],
-    [3, "t", "[ ] To-do"],
+    [1, "h", "**Highlight**"],
+    [2, "q", "- [ ] **Question**"],
+    [3, "t", "- [ ] **To-do**"],
   ] as const) {
     await reader.locator(".body p", { hasText: `On night ${night},` }).selectText();
     for (const each of ["ControlOrMeta+K", key]) await page.keyboard.press(each);
@@ -163,7 +163,7 @@ export async function annotateByKeys(page: Page, reader: Frame, file: string): P
       await page.keyboard.type("By key");
       await page.keyboard.press("ControlOrMeta+Enter");
     }
-    await eventually(() => readFileSync(target, "utf8")).toContain(`## ${heading} on a passage in [`);
+    await eventually(() => readFileSync(target, "utf8")).toContain(`${heading} on a passage in [`);
   }
   expect(readFileSync(target, "utf8")).toContain("Four ways to read the law.");
   expect(lstatSync(file).isSymbolicLink()).toBe(true);

@@ -156,24 +156,27 @@ const continuesUnspaced = (piece: TextPiece, next: TextPiece): boolean =>
   piece.y > next.y &&
   piece.y - next.y < 2.5 * piece.height;
 
+/** Words that are also the start or the end of many longer ones. */
+const affixPattern = /^(?:over|under|inter|trans|with|there|where|some|through)-|-(?:able|ability|fully|less|wise)$/;
+
 /**
- * Returns a test for hyphens that belong to the word rather than to the line break: the paper has the hyphenated form
- * elsewhere, and never the joined form.
+ * Returns a test for hyphens that belong to the word rather than to the line break. The paper must never have the
+ * joined form. It must have the hyphenated form elsewhere, or else use both halves as words.
  */
 function compoundsIn(lines: readonly PaperLine[]): CompoundTest {
+  const plain = (text: string): string => text.toLowerCase().replaceAll("\u2010", "-");
+  const unbroken = plain(lines.map(({ text }) => text).join("\n")).replaceAll(/(?<!\p{L})\p{L}+-\n\p{L}*/gu, " ");
   const vocabulary = new Set<string>();
-  for (const { text } of lines)
-    for (const word of text.toLowerCase().match(/\p{L}+(?:[-\u2010]\p{L}+)*/gu) ?? []) vocabulary.add(word);
+  for (const word of unbroken.match(/\p{L}+(?:-\p{L}+)*/gu) ?? [])
+    word.split("-").forEach((_, at, parts) => vocabulary.add(parts.slice(at, at + 2).join("-")));
+  const has = (word: string): boolean =>
+    [word, `${word}s`, word.replace(/s$/, "")].some((form) => vocabulary.has(form));
   return (words, next) => {
-    const first =
-      /[\p{L}-]+$/u.exec(
-        words
-          .slice(words.lastIndexOf(" ") + 1)
-          .toLowerCase()
-          .replaceAll("\u2010", "-"),
-      )?.[0] ?? "";
-    const last = /^\p{L}+/u.exec(next.toLowerCase())?.[0] ?? "";
-    return vocabulary.has(first + last) && !vocabulary.has(first.slice(0, -1) + last);
+    const first = /(\p{L}+)-$/u.exec(plain(words.slice(words.lastIndexOf(" ") + 1)))?.[1] ?? "";
+    const last = /^\p{L}+/u.exec(plain(next))?.[0] ?? "";
+    const compound = `${first}-${last}`;
+    const areWords = [first, last].every((half) => half.length > 3 && vocabulary.has(half));
+    return !has(first + last) && (has(compound) || (areWords && !affixPattern.test(compound)));
   };
 }
 

@@ -74,6 +74,20 @@ describe("buildPaperText", () => {
     );
   });
 
+  it.each([
+    ["globally\u2010distributed", "globally\u2010", "distributed", true],
+    ["a read-only-mode flag", "read-", "only", true],
+    ["two log-writers", "log-", "writer", true],
+    ["an object and its placement", "object-", "placement", true],
+    ["object placement, or objectplacement", "object-", "placement", false],
+    ["an approach that is able", "approach-", "able", false],
+    ["over the head", "over-", "head", false],
+    ["nothing else", "frame-", "work", false],
+  ])("after “%s”, keeps the hyphen of %s%s: %s", (elsewhere, first, last, isKept) => {
+    const { text } = buildPaperText([page(`several ${first}`, `${last} strategies`, elsewhere)]);
+    expect(text).toContain(`several ${isKept ? first : first.slice(0, -1)}${last} strategies`);
+  });
+
   it("turns control characters into spaces", () => {
     expect(buildPaperText([page("Figure\u001d1\0two")]).text).toBe("Figure 1 two\n");
   });

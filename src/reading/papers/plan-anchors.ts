@@ -94,6 +94,23 @@ export function stepInView(
   return most === 0 || !ranges[current] || counts[current] !== 0 ? current : counts.indexOf(most);
 }
 
+/** A shorter line in small type is taken for a figure's label, and not for a footnote or a reference. */
+const smallProseLengthMin = 40;
+
+/**
+ * Drops the labels of figures from some indexes into `lines`. A PDF may draw its figures after the rest of their page,
+ * which puts their labels in a later section.
+ */
+export function withoutLabels(lines: readonly PaperLine[], indexes: readonly number[]): readonly number[] {
+  const { height } = dominantTextStyle(lines);
+  return indexes.filter((at) => {
+    const [line, next] = [lines[at], lines[at + 1]];
+    if (!line) return false;
+    const isInParagraph = isNextLine(lines[at - 1], line) || (next !== undefined && isNextLine(line, next));
+    return line.height > 0.92 * height || (line.text.length >= smallProseLengthMin && isInParagraph);
+  });
+}
+
 /** The bounds of some lines within one column. */
 interface LineBlock extends PdfBox {
   readonly page: number;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import type { PaperLine } from "../../../../src/reading/papers/lines";
-import { anchorPlan, stepInView } from "../../../../src/reading/papers/plan-anchors";
+import { anchorPlan, stepInView, withoutLabels } from "../../../../src/reading/papers/plan-anchors";
 import { suggestPlan } from "../../../../src/reading/papers/suggested-plan";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { parseSession } from "../../../../src/reading/session/parse-session";
@@ -90,6 +90,15 @@ it("the current step stays while any of it is visible, or if it has no position"
   expect(stepInView(ranges, 0, [11, 12, 13, 14])).toBe(2);
   expect(stepInView(ranges, 3, [11, 12])).toBe(3);
   expect(stepInView(ranges, 1, [40])).toBe(1);
+});
+
+it("the labels of a figure do not count for the section after which the PDF draws them", () => {
+  const text = paper("#1 Lamps", "…", "#2 Logs", "…");
+  const labels = Array.from({ length: 9 }, (_, at) => ({ ...text[at]!, text: "Public Key", height: 7 }));
+  const all = [...text, ...labels];
+  const visible = withoutLabels(all, [0, 1, 2, ...labels.map((label) => all.indexOf(label))]);
+  const ranges = anchorPlan([{ title: "Lamps" }, { title: "Logs" }], all);
+  expect([0, 1].map((current) => stepInView(ranges, current, visible))).toEqual([0, 0]);
 });
 
 it("a suggested plan skims the evaluation and skips related work", () => {

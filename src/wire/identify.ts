@@ -1,7 +1,7 @@
 // The messages of the page that reads titles, authors and text from PDFs.
 import * as z from "zod/mini";
 import { paperContentSchema } from "./paper-content";
-import { bytesSchema, paperIdentitySchema, resourceHostContract, textPageContract } from "./paper-file";
+import { bytesSchema, resourceHostContract, textPageContract } from "./paper-file";
 import type { RpcContract } from "./rpc";
 
 export const identifyHostContract = {
@@ -11,8 +11,6 @@ export const identifyHostContract = {
 
 export const identifyPageContract = {
   ...textPageContract,
-  /** Rejects if the file is damaged or needs a password. */
-  identify: { params: z.object({ bytes: bytesSchema }), result: paperIdentitySchema },
-  /** Also rejects if the file has no text. */
+  /** Rejects if the file is damaged, needs a password or has no text. */
   extractContent: { params: z.object({ bytes: bytesSchema }), result: paperContentSchema },
 } as const satisfies RpcContract;

@@ -4,6 +4,7 @@ import { createServices } from "../../src/host/activation/create-services";
 import type { Services } from "../../src/host/commands/services";
 import type { SessionEntry } from "../../src/host/library/catalogue";
 import type { AddedNote } from "../../src/reading/notes/note-change";
+import type { PaperRequest } from "../../src/wire/paper";
 import type { PaperIdentityMessage } from "../../src/wire/paper-file";
 import { readerHostContract, readerPageContract } from "../../src/wire/reader";
 import { type RpcHandlers, RpcPeer } from "../../src/wire/rpc";
@@ -103,14 +104,24 @@ export class Machine {
 export interface Page {
   readonly call: RpcPeer<typeof readerPageContract, typeof readerHostContract>["call"];
   readonly panel: vscode.WebviewPanel;
+  /** The requests to show a paper that the page has received. */
+  readonly shown: readonly PaperRequest[];
 }
 
 function createPage(): Page {
+  const shown: PaperRequest[] = [];
+  const handlers: Partial<RpcHandlers<typeof readerPageContract>> = {
+    showPaper: (request) => void shown.push(request),
+    // The second line of a test's PDF is its title.
+    identify: ({ bytes }) => ({ title: new TextDecoder().decode(bytes).split("\n")[1] ?? "", authors: [] }),
+  };
   const received = new EventEmitter<unknown>();
   const disposed = new EventEmitter<void>();
   const peer = new RpcPeer({
     serves: readerPageContract,
-    handlers: new Proxy({}, { get: () => () => ({ pages: [] }) }) as RpcHandlers<typeof readerPageContract>,
+    handlers: new Proxy(handlers, {
+      get: (own, method) => Reflect.get(own, method) ?? (() => ({ pages: [] })),
+    }) as RpcHandlers<typeof readerPageContract>,
     calls: readerHostContract,
     post: (message) => received.fire(message),
     log: () => {},
@@ -128,9 +139,10 @@ function createPage(): Page {
     visible: true,
     onDidDispose: disposed.event,
     onDidChangeViewState: () => new Disposable(() => {}),
+    reveal: () => {},
     dispose: () => disposed.fire(),
   };
-  return { call: (method, params) => peer.call(method, params), panel: panel as unknown as vscode.WebviewPanel };
+  return { call: (method, params) => peer.call(method, params), panel: panel as unknown as vscode.WebviewPanel, shown };
 }
 
 export async function openSession({ sessions }: Services, entry: SessionEntry): Promise<Page> {

@@ -128,17 +128,21 @@ const unreadItem = (count: number, query: string, services: FeatureServices): Hi
   },
 });
 
-function openHit({ entry, place, words }: SessionSearchHit, { sessions, labs }: FeatureServices): void {
+export async function openHit(
+  { entry, place, words }: SessionSearchHit,
+  { sessions, labs, papers, paperFiles }: FeatureServices,
+): Promise<void> {
   const go = (navigation: PendingNavigation): void => sessions.open(entry, { navigation });
   switch (place.kind) {
     case "session":
-      return sessions.open(entry);
+      return papers.reveal(entry);
     case "reading":
+      if (entry.origin === "pdf" || (await paperFiles.existing(entry, place.id))) return papers.open(entry, place.id);
       return go({ method: "reveal", params: { anchor: `reading-${place.id}` } });
     case "step":
       return go({ method: "reveal", params: { anchor: place.anchor } });
     case "note":
-      return go({ method: "showNote", params: { id: place.note.id } });
+      return papers.reveal(entry, place.note);
     case "text":
     case "point":
       return go({ method: "showWords", params: { block: place.block, words: [...words] } });

@@ -55,8 +55,7 @@ async function openPicked(services: FeatureServices): Promise<void> {
 
 async function open(services: FeatureServices, subject: unknown, beside: boolean): Promise<void> {
   const node = treeNodeOf(subject);
-  if (node?.kind === "note" && node.note.citation && (node.note.citation.around ?? node.note.citation.area))
-    return services.papers.open(node.entry, node.note.citation.reading, { note: node.note.id });
+  if (node?.kind === "note" && (node.note.citation || !beside)) return services.papers.reveal(node.entry, node.note);
   if (node?.kind === "lab") return openSimulation(services, node.lab.id);
   const entry = await resolveSession(services, subject);
   if (entry === undefined) return openPicked(services);

@@ -1,4 +1,5 @@
 // Short names for sessions and papers. A paper is named by its first author and the title of its simulation.
+import { surnameOf } from "../../reading/page/citation";
 import type { Reading, Session } from "../../reading/session/session";
 import { builtInLabs } from "./simulations/known-labs";
 import { sourceReadingOf } from "../../site/paper-mentions";
@@ -13,9 +14,7 @@ export function readingShortName(reading: Reading, { id, readings }: Session): s
     .join(": ");
 }
 
-function firstSurname({ authors: [author = ""] }: Reading): string {
-  return /^[^\s,]+(?:,|$)/.test(author) ? author.replace(/,.*/, "") : author.replace(/^.*\s/, "");
-}
+const firstSurname = ({ authors: [author = ""] }: Reading): string => surnameOf(author);
 
 /** Names a standalone paper as in "Ongaro 2014", leaving out whatever is unknown. */
 export const authorAndYear = ({ readings: [reading] }: Session): string =>

@@ -1,7 +1,7 @@
 // What a wiki link in a note can name: a paper or session, one of its notes, a PDF in the open folder, or another
 // Markdown file in the reader's personal folder.
 import * as vscode from "vscode";
-import { memoize, uniqueBy } from "../../base/maps";
+import { getOrInsert, memoize, uniqueBy } from "../../base/maps";
 import { matchesWords } from "../../base/text";
 import { mainTitle } from "../../reading/notes/front-matter";
 import { isSummary } from "../../reading/notes/note";
@@ -13,7 +13,6 @@ import type { Session } from "../../reading/session/session";
 import type { NoteLink } from "../../wire/note";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
-import { stemOf } from "../library/note-locations";
 import { pdfsInWorkspace } from "../library/papers/fingerprint";
 import type { PaperFiles } from "../library/papers/paper-files";
 import { homeOf } from "../library/papers/same-paper";
@@ -28,7 +27,10 @@ const searched = { depthMax: 4, foldersMax: 200 };
 /** How long a search for PDFs is reused, so that it is not repeated for each letter. */
 const pdfsLastMs = 5000;
 
-/** A PDF that has never been opened. `id` is the name that its notes file will get. */
+/** How many unopened PDFs may be read for one query. */
+const recognisedMax = 3;
+
+/** A PDF that has never been opened. `id` is the one that it will get. */
 interface UnopenedPdf {
   readonly file: vscode.Uri;
   readonly id: string;
@@ -45,13 +47,25 @@ const namesOf = memoize((session: Session): ReadonlySet<string> => {
 
 const labelOf = ({ session }: SessionEntry): string => session.short ?? mainTitle(session.title);
 
+const stemOf = (markdown: vscode.Uri): string => baseName(markdown).replace(/\.md$/i, "");
+
 export class LinkTargets {
   readonly #library: SessionLibrary;
   readonly #notes: NoteIndex;
   readonly #paperFiles: PaperFiles;
   #pdfs: { readonly at: number; readonly found: Promise<readonly UnopenedPdf[]> } | undefined;
+  readonly #recognise: (pdf: vscode.Uri) => Promise<void>;
+  /** The attempts to recognise a PDF, by its URI. */
+  readonly #attempts = new Map<string, Promise<void>>();
 
-  constructor(library: SessionLibrary, notes: NoteIndex, paperFiles: PaperFiles) {
+  /** `recognise` reads an unopened PDF's title, and adds it to the library as if it had been viewed. */
+  constructor(
+    library: SessionLibrary,
+    notes: NoteIndex,
+    paperFiles: PaperFiles,
+    recognise: (pdf: vscode.Uri) => Promise<void>,
+  ) {
+    this.#recognise = recognise;
     this.#paperFiles = paperFiles;
     this.#library = library;
     this.#notes = notes;
@@ -59,9 +73,8 @@ export class LinkTargets {
 
   /** Returns the session with this name. A paper that the reader has on its own comes before its guide. */
   async session(name: string): Promise<SessionEntry | undefined> {
-    const key = nameKey(name);
     const papers = await recentPapers(this.#library, this.#notes);
-    const isNamed = ({ session }: SessionEntry): boolean => namesOf(session).has(key);
+    const isNamed = (entry: SessionEntry): boolean => this.#isNamed(entry, name);
     const own = papers.find(({ entry, home }) => isNamed(entry) || (home.origin === "built-in" && isNamed(home)));
     return own?.entry ?? (await this.#library.openable()).find(isNamed);
   }
@@ -80,6 +93,7 @@ export class LinkTargets {
 
   /** Offers the reader's papers, the open folder's other PDFs, the guides, their other files, and then single notes. */
   async complete(query: string, from: SessionEntry): Promise<NoteLink[]> {
+    if (query.trim() !== "") await this.#recogniseMatching(query);
     const own = await recentPapers(this.#library, this.#notes);
     const entries = allSessions(await this.#library.annotatable());
     const others = entries.filter(({ origin }) => origin !== "pdf").map((entry) => ({ entry, home: entry }));
@@ -89,22 +103,17 @@ export class LinkTargets {
     const matching = (all: typeof others): NoteLink[] =>
       all
         .filter(({ entry, home }) => entry.uri !== from.uri && home.uri !== from.uri)
-        .filter(({ entry: { session }, home }) =>
+        .filter(({ entry: { session, pdf }, home }) =>
           matchesWords(query, [
             labelOf(home),
             session.title,
+            pdf?.id,
             ...mainPapers(session).flatMap((p) => [p.title, ...p.authors]),
           ]),
         )
         .slice(0, choicesMax)
-        .map(({ home }) => paperChoice(home));
-    if (!this.#pdfs || Date.now() - this.#pdfs.at > pdfsLastMs)
-      this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
-    const pdfs = (await this.#pdfs.found)
-      .filter(({ name }) => matchesWords(query, [name]))
-      .slice(0, choicesMax)
-      .map(({ id, name }) => ({ link: formatWikiLink(id, name), label: name, detail: "PDF" }));
-    const papers = uniqueBy([...matching([...own, ...opened]), ...pdfs, ...matching(others)], ({ link }) => link).slice(
+        .map(({ home }) => this.#paperChoice(home));
+    const papers = uniqueBy([...matching([...own, ...opened]), ...matching(others)], ({ link }) => link).slice(
       0,
       choicesMax,
     );
@@ -118,12 +127,13 @@ export class LinkTargets {
       .filter(({ note }) => note.author === undefined && !isSummary(note))
       .filter(({ note }) => matchesWords(query, [note.body, note.citation?.quotation]))
       .slice(0, choicesMax)
-      .map(({ entry, note }) => {
+      .map(async ({ entry, note }) => {
         const label = notePreview(note, entry);
-        const link = formatWikiLink(`${stemOf(entry)}#^${note.id}`, label);
+        const file = (await this.#notes.locate(entry, note.id))?.uri;
+        const link = formatWikiLink(`${file ? stemOf(file) : this.#stemOf(entry)}#^${note.id}`, label);
         return { link, label, detail: vscode.l10n.t("Note on {0}", labelOf(entry)) };
       });
-    return [...papers, ...files, ...notes].slice(0, choicesMax);
+    return [...papers, ...files, ...(await Promise.all(notes))].slice(0, choicesMax);
   }
 
   /** Returns the other papers on which the reader has written a link to this one. */
@@ -131,10 +141,38 @@ export class LinkTargets {
     const entries = allSessions(await this.#library.annotatable());
     const home = homeOf({ entry: page, reading: page.session.id }, entries).entry;
     const isNamed = ({ name }: { readonly name: string }): boolean =>
-      [page, home].some(({ session }) => namesOf(session).has(nameKey(name)));
+      [page, home].some((entry) => this.#isNamed(entry, name));
     return (await this.#notes.annotated(entries.filter(({ uri }) => uri !== page.uri && uri !== home.uri)))
       .filter(({ notes }) => notes.some(({ author, body }) => author === undefined && wikiLinksIn(body).some(isNamed)))
-      .map(({ entry }) => paperChoice(entry));
+      .map(({ entry }) => this.#paperChoice(entry));
+  }
+
+  /** Returns the name of the file that takes the reader's notes, which may end in their own. */
+  #stemOf(entry: SessionEntry): string {
+    return stemOf(this.#notes.destinationOf(entry).markdown);
+  }
+
+  #isNamed(entry: SessionEntry, name: string): boolean {
+    return namesOf(entry.session).has(nameKey(name)) || nameKey(this.#stemOf(entry)) === nameKey(name);
+  }
+
+  #paperChoice(entry: SessionEntry): NoteLink {
+    const [paper] = mainPapers(entry.session);
+    const label = labelOf(entry);
+    return {
+      link: formatWikiLink(this.#stemOf(entry), label),
+      label,
+      detail: paper?.authors.length ? sourceName(paper) : "",
+    };
+  }
+
+  /** A link must name the notes file, and only a PDF's title tells which that will be. An unreadable PDF gets none. */
+  async #recogniseMatching(query: string): Promise<void> {
+    if (!this.#pdfs || Date.now() - this.#pdfs.at > pdfsLastMs)
+      this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
+    const matches = (await this.#pdfs.found).filter(({ name }) => matchesWords(query, [name]));
+    for (const { file } of matches.slice(0, recognisedMax))
+      await getOrInsert(this.#attempts, file.toString(), () => this.#recognise(file).catch(() => {}));
   }
 
   async #findUnopened(): Promise<readonly UnopenedPdf[]> {
@@ -171,10 +209,4 @@ export class LinkTargets {
     }
     return files;
   }
-}
-
-function paperChoice(entry: SessionEntry): NoteLink {
-  const [paper] = mainPapers(entry.session);
-  const label = labelOf(entry);
-  return { link: formatWikiLink(stemOf(entry), label), label, detail: paper?.authors.length ? sourceName(paper) : "" };
 }

@@ -2,6 +2,7 @@
 // and a broken link shows a warning.
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
+import type { Note } from "../../reading/notes/note";
 import { allSessions, type Catalogue, findSession, type SessionEntry } from "../library/catalogue";
 import type { LabPanels } from "./simulation/lab-panels";
 import type { SessionLibrary } from "../library/library";
@@ -56,7 +57,7 @@ export class LinkHandler implements vscode.UriHandler {
   }
 
   async #follow(link: DeepLink): Promise<void> {
-    const { library, labs, sessions } = this.#dependencies;
+    const { library, labs, papers, sessions } = this.#dependencies;
     if (link.kind === "run") return labs.open(link.run);
     if (link.kind === "paper") return this.#openPaper(link);
     const catalogue = seasonOf(await library.annotatable(), link.season);
@@ -75,14 +76,14 @@ export class LinkHandler implements vscode.UriHandler {
         return sessions.open(entry, { navigation: { method: "reveal", params: { anchor: link.id } } });
       }
       case "note": {
-        const entry = await this.#sessionOfNote(catalogue, link.id, link.session);
-        if (entry === undefined)
+        const found = await this.#findNote(catalogue, link.id, link.session);
+        if (found === undefined)
           return showWarning(
             vscode.l10n.t(
               "You do not have this note. A link to a note only works for people who share its notes folder.",
             ),
           );
-        return sessions.open(entry, { navigation: { method: "showNote", params: { id: link.id } } });
+        return papers.reveal(found.entry, found.note);
       }
     }
   }
@@ -92,7 +93,7 @@ export class LinkHandler implements vscode.UriHandler {
     const { library, papers } = this.#dependencies;
     const catalogue = await library.annotatable();
     const hasPaper = (entry: SessionEntry): boolean => entry.session.readings.some((reading) => reading.id === id);
-    const owner = note === undefined ? undefined : await this.#sessionOfNote(catalogue, note, id);
+    const owner = note === undefined ? undefined : (await this.#findNote(catalogue, note, id))?.entry;
     const listing = (await library.openable()).filter(hasPaper);
     const entry =
       owner && hasPaper(owner) ? owner : (listing.find((each) => each.session.id === (session ?? id)) ?? listing[0]);
@@ -101,15 +102,16 @@ export class LinkHandler implements vscode.UriHandler {
     await papers.open(entry, id, entry === owner ? { note } : { place, query: text });
   }
 
-  async #sessionOfNote(
+  async #findNote(
     catalogue: Catalogue,
     id: string,
     session: string | undefined,
-  ): Promise<SessionEntry | undefined> {
+  ): Promise<{ readonly entry: SessionEntry; readonly note: Note } | undefined> {
     const all = allSessions(catalogue);
     const likely = all.filter((entry) => entry.session.id === session);
     for (const entry of [...likely, ...all.filter((other) => !likely.includes(other))]) {
-      if ((await this.#dependencies.notes.notesOf(entry)).some((note) => note.id === id)) return entry;
+      const note = (await this.#dependencies.notes.notesOf(entry)).find((each) => each.id === id);
+      if (note) return { entry, note };
     }
     return undefined;
   }

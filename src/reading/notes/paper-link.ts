@@ -1,6 +1,6 @@
 // The link that ends a quotation from a paper, in a notes file and on the clipboard: "[Lamport 1998, p. 7](…)".
 import { collapseWhitespace, ellipsise } from "../../base/text";
-import { shortAuthors } from "../page/citation";
+import { shortAuthors, surnameOf } from "../page/citation";
 import type { Reading } from "../session/session";
 import { toBlockQuote } from "./citation-block";
 import { mainTitle } from "./front-matter";
@@ -11,8 +11,8 @@ const linkedWordsMax = 5;
 
 /** Returns "Ongaro and Ousterhout 2014", or the start of the title if the authors are unknown. */
 export function sourceName({ authors, year, title }: Reading): string {
-  const surname = (name: string): string => (name === "et al." ? name : (name.split(",")[0]?.split(/\s/).at(-1) ?? ""));
-  const name = authors.length === 0 ? ellipsise(mainTitle(title), titleLengthMax) : shortAuthors(authors.map(surname));
+  const name =
+    authors.length === 0 ? ellipsise(mainTitle(title), titleLengthMax) : shortAuthors(authors.map(surnameOf));
   return collapseWhitespace(`${name} ${year ?? ""}`);
 }
 

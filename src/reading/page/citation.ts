@@ -6,6 +6,14 @@ import type { Reading } from "../session/session";
 export const shortAuthors = (authors: readonly string[]): string =>
   authors.length > 2 || authors.includes("et al.") ? `${authors[0]} et al.` : joinList(authors);
 
+const particle = "(?:v[ao]n|de[lnr]?|della|d[aiu]|dos|l[ae]|te[nr])";
+/** A capitalised particle at the start of a name, as in "Van Jacobson", is a given name. */
+const surnamePattern = new RegExp(`(?:(?:^|(?<= ))${particle} |(?<= )(?:V[ao]n|De|Le) )*\\S+$`);
+
+/** Returns "van Renesse" for "Robbert van Renesse" and for "van Renesse, Robbert". */
+export const surnameOf = (name: string): string =>
+  name === "et al." ? name : (surnamePattern.exec(collapseWhitespace(name.replace(/,.*/s, "")))?.[0] ?? "");
+
 /** "Corbett, et al. (2012). Spanner: Google's Globally-Distributed Database. OSDI 2012. https://…" */
 export function formatPlainCitation(reading: Reading): string {
   const { title, venue, link } = reading;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse as parseYaml } from "yaml";
+import { openHit } from "../../../src/host/commands/note-search";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { readingStatus } from "../../../src/host/library/reading-state";
 import type { NoteChange } from "../../../src/reading/notes/note-change";
@@ -11,8 +12,9 @@ import { readLink } from "../../../src/wire/link-text";
 import { projectRoot } from "../../editor/paths";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
-import { highlight, home, Machine, openPdf, openSession, pause, pdfSaying } from "../../stand-in/window";
+import { highlight, home, Machine, openPdf, openSession, pause, pdfSaying, uriOf } from "../../stand-in/window";
 import { sessionText } from "../reading/session/session-text";
+import { putPromptsTo } from "./scripted-user";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
@@ -212,16 +214,18 @@ describe("a link in the reader's note", () => {
   });
 
   it("names a PDF in the open folder before it is opened, and still leads to it afterwards", async () => {
-    const { services, paper, change, follow, commands } = await start({ "/in/old/2019 Buoys.pdf": pdfSaying("3") });
+    const { services, paper, change, follow, commands } = await start({
+      "/in/old/2019 Buoys.pdf": pdfSaying("Moorings"),
+    });
     const offered = async (query: string) =>
       (await paper.call("completeLink", { query })).choices.map(({ link }) => link);
-    const link = "[[paper-2019-buoys|2019 Buoys]]";
-    expect(await offered("")).toEqual(["[[lamps|Lamps at Dusk]]", link]);
-    await change({ kind: "add", note: { ...summary, body: link } });
+    const link = "[[paper-2019-buoys|Moorings]]";
     await follow(link);
     expect(commands).toMatchObject([
       ["vscode.openWith", expect.stringContaining("Buoys.pdf"), "idsrg.paper", expect.anything()],
     ]);
+    expect([await offered(""), await offered("buoy")]).toEqual([["[[lamps|Lamps at Dusk]]"], [link]]);
+    await change({ kind: "add", note: { ...summary, body: link } });
     const buoys = await openPdf(services, "/in/old/2019 Buoys.pdf", { title: "Moorings", authors: ["E. Diver"] });
     await pause(10_000);
     expect(await offered("moor")).toEqual(["[[paper-2019-buoys|Moorings]]"]);
@@ -242,6 +246,86 @@ describe("a link in the reader's note", () => {
     expect(await readLink("/paper", decodeURIComponent(query))).toMatchObject({ id: "tides", text: "f(x) = 1" });
     const { note } = await lamps.add({ ...summary, answers: undefined, body: world.clipboard });
     expect([note?.citation, note?.body]).toEqual([undefined, world.clipboard.trim()]);
+  });
+});
+
+describe("a PDF that has a guide", () => {
+  const title = "Chain Replication for Supporting High Throughput and Availability";
+  const [chain, stem] = ["/in/osdi04.pdf", "7-chain-replication"];
+
+  async function startOnTides(settings = {}) {
+    const machine = new Machine({ "/in/tides.pdf": pdfSaying("1"), [chain]: pdfSaying(title) }, settings);
+    machine.disk.guides = "all";
+    const services = await machine.open("/in");
+    const from = await openPdf(services, "/in/tides.pdf", tides);
+    const { tabs } = putPromptsTo(() => undefined);
+    world.runCommand = (_, href) => services.links.followText(String(href));
+    const annotate = async () => {
+      const page = await openPdf(services, chain, { title, authors: ["Robbert van Renesse", "Fred B. Schneider"] });
+      await page.add(highlight("n-head", page.reading, "at the head"));
+      return page;
+    };
+    const follow = (href: string) => from.call("followNoteLink", { href, from: "" });
+    const complete = async (query: string) => (await from.call("completeLink", { query })).choices[0]?.link ?? "";
+    return { machine, services, tabs, annotate, follow, complete };
+  }
+
+  it("stays open, and is where its links and search hits lead", async () => {
+    const { services, tabs, annotate, follow } = await startOnTides();
+    const page = await annotate();
+    const { note } = await page.add({ ...summary, body: "Zanzibar." });
+    for (const href of [`[[${stem}#^n-head]]`, `[[${stem}]]`]) await follow(href);
+    await services.links.handleUri({ path: "/paper", query: "id=chain-replication-paper&page=3&text=head" });
+    const hits = await services.finder.search({ isCancellationRequested: false } as never);
+    await openHit(hits("zanzibar")[0]!, services);
+    expect([tabs, page.shown]).toMatchObject([
+      [],
+      [{ note: "n-head" }, {}, { place: "p. 3", query: "head" }, { note: note?.id }].map((at) => ({
+        reading: "osdi04",
+        ...at,
+      })),
+    ]);
+    await openHit(
+      hits("linearizability tail").find(
+        ({ entry, place }) => entry.session.id === "chain-replication" && place.kind === "text",
+      )!,
+      services,
+    );
+    expect([tabs.length, services.sessions.entryShowing(uriOf(chain))?.session.id]).toEqual([1, "osdi04"]);
+  });
+
+  it("is opened at a linked note, which the guide shows only if the file is gone", async () => {
+    const { machine, services, annotate, follow } = await startOnTides();
+    (await annotate()).panel.dispose();
+    const open = vi.spyOn(services.sessions, "open").mockReturnValue();
+    await follow(`[[${stem}#^n-head]]`);
+    machine.disk.remove(chain);
+    await follow(`[[${stem}#^n-head]]`);
+    expect(open.mock.calls.map(([, options]) => options?.navigation)).toMatchObject([
+      { method: "showPaper", params: { note: "n-head" } },
+      { method: "showNote", params: { id: "n-head" } },
+    ]);
+  });
+
+  it.each([
+    [stem, {}],
+    [`${stem}.ada`, { "idsrg.notes.name": "ada", "idsrg.notes.folder": "notes" }],
+  ])("is completed as %s, the file that its notes will get, before it is opened", async (name, settings) => {
+    const { machine, services, annotate, follow, complete } = await startOnTides(settings);
+    const link = await complete("osdi");
+    expect(link).toBe(`[[${name}|Chain Replication]]`);
+    const open = vi.spyOn(services.sessions, "open").mockReturnValue();
+    await follow(link);
+    expect(open.mock.calls).toMatchObject([[{}, { navigation: { method: "showPaper" } }]]);
+    await annotate();
+    expect(machine.disk.paths).toContainEqual(expect.stringContaining(`/classics/${name}.md`));
+    expect(await complete("at the head")).toBe(`[[${name}#^n-head|at the head]]`);
+  });
+
+  it("is credited in a copied quotation with its authors' whole surnames and the guide's year", async () => {
+    const { call, reading } = await (await startOnTides()).annotate();
+    await call("copyQuotation", { reading, page: "3", quotation: "at the head" });
+    expect(world.clipboard).toMatch(/— \[van Renesse and Schneider 2004, p\. 3\]\(.*id=osdi04&/);
   });
 });
 

@@ -1,5 +1,8 @@
 // Opens papers. Each is shown in its session's page, and a PDF that belongs to no session gets a session of its own.
 import * as vscode from "vscode";
+import { isSummary, type Note } from "../../../reading/notes/note";
+import type { PaperIdentity } from "../../../reading/papers/identity";
+import { mainReadings } from "../../../reading/path/steps";
 import { type PaperRequest, topOfPage } from "../../../wire/paper";
 import type { PaperTarget } from "../../../wire/paper-target";
 import { errorMessage } from "../../../base/errors";
@@ -54,7 +57,32 @@ export class PaperPanels {
         throw new Error(vscode.l10n.t("The session has no link for “{0}”. Attach a PDF instead.", reading.title));
       return openExternal(reading.link);
     }
-    this.#sessions().open(entry, { navigation: { method: "showPaper", params: { ...at, reading: id } } });
+    const shown = this.#sessions().inOpenTab({ entry, reading: id });
+    this.#sessions().open(shown.entry, {
+      navigation: { method: "showPaper", params: { ...at, reading: shown.reading } },
+    });
+  }
+
+  /**
+   * Opens the PDF of a guide's paper, or of the paper that a note is on, if the reader has it. Otherwise opens the
+   * session's own text.
+   */
+  async reveal(entry: SessionEntry, note?: Note): Promise<void> {
+    for (const reading of papersBehind(entry, note)) {
+      const file = await this.#services.paperFiles.find(entry, reading);
+      if (entry.origin === "pdf" || (file && (await exists(file)) && !(await isOtherFile(file))))
+        return this.open(entry, reading, note && { note: note.id });
+    }
+    this.#sessions().open(entry, note && { navigation: { method: "showNote", params: { id: note.id } } });
+  }
+
+  /** Records a PDF as viewed, without opening it. Rejects if the file is no PDF. */
+  async recognise(file: vscode.Uri, identity: PaperIdentity): Promise<void> {
+    const { library } = this.#services;
+    const lookup = this.#lookupQueue.then(() => this.#readingOf(file));
+    this.#lookupQueue = lookup.catch(errorMessage);
+    const { pdf } = (await lookup).entry;
+    if (pdf && (await library.standalonePapers.identify(pdf, identity))) await library.refreshPapers();
   }
 
   /** Follows a link. A link that names no session refers to `origin`. */
@@ -152,6 +180,16 @@ export class PaperPanels {
     const paper = await this.#services.library.standalonePapers.view(file, fingerprints);
     return { entry: await currentEntry(this.#services.library, paper), reading: paper.id };
   }
+}
+
+/** Returns the ids of the readings whose PDF may stand in for the session, or for its note. */
+function papersBehind({ origin, session }: SessionEntry, note: Note | undefined): readonly string[] {
+  const main = mainReadings(session).map(({ id }) => id);
+  if (origin === "pdf") return [session.id];
+  if (!note) return origin === "built-in" ? main : [];
+  if (note.target.quote) return [];
+  if (note.citation) return [note.citation.reading];
+  return main.filter((id) => isSummary(note) || note.answers?.startsWith(`read:${id}/`));
 }
 
 /** Returns the file of which a read-only URI, such as Git's for a commit, is another edition. */

@@ -2,11 +2,13 @@
 import * as vscode from "vscode";
 import { linkedQuotation } from "../../../reading/notes/paper-link";
 import { parsePersonalLink } from "../../../reading/notes/personal-links";
+import type { PaperIdentity } from "../../../reading/papers/identity";
 import type { readerHostContract } from "../../../wire/reader";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { allSessions, type SessionEntry } from "../../library/catalogue";
 import type { CoreServices } from "../../library/core";
 import type { PaperFiles } from "../../library/papers/paper-files";
+import { readPaperFile } from "../../library/papers/read-files";
 import { findReading, homeOf } from "../../library/papers/same-paper";
 import type { GatheredNotes } from "../../notes/gathered-notes";
 import { LinkTargets } from "../../notes/link-targets";
@@ -16,10 +18,13 @@ import { statIfExists } from "../../platform/files";
 import { openInApplication } from "../../platform/open-external";
 import { viewTypes } from "../../platform/view-types";
 
-interface Dependencies extends Pick<CoreServices, "library" | "linkBase"> {
+export interface NoteLinkDependencies extends Pick<CoreServices, "library" | "linkBase"> {
   readonly notes: NoteStore;
   readonly paperFiles: PaperFiles;
-  openSession(session: string, origin: SessionEntry, anchor: string | undefined): Promise<void>;
+  readonly papers: {
+    reveal(entry: SessionEntry): Promise<void>;
+    recognise(file: vscode.Uri, identity: PaperIdentity): Promise<void>;
+  };
 }
 
 type Handlers = Pick<
@@ -28,20 +33,28 @@ type Handlers = Pick<
 >;
 
 export function noteLinkHandlers(
-  { library, notes, paperFiles, linkBase, openSession }: Dependencies,
+  { library, notes, paperFiles, linkBase, papers }: NoteLinkDependencies,
   shown: Pick<GatheredNotes, "locate">,
   entry: () => SessionEntry,
+  identify: (bytes: Uint8Array) => Promise<PaperIdentity> | undefined,
 ): Handlers {
-  const targets = new LinkTargets(library, notes, paperFiles);
+  const targets = new LinkTargets(library, notes, paperFiles, async (file) => {
+    const content = await readPaperFile(file);
+    const identity = content.kind === "bytes" ? await identify(content.bytes) : undefined;
+    if (identity) await papers.recognise(file, identity);
+  });
+  const homeOfPaper = async (reading: string) =>
+    homeOf({ entry: entry(), reading }, allSessions(await library.annotatable()));
   const followWikiLink = async (name: string, note: string | undefined): Promise<unknown> => {
     if (note !== undefined) return executeCommand("openLink", `${linkBase}/note?id=${note}`);
     const session = name === "" ? entry() : await targets.session(name);
-    if (session) return openSession(session.uri, entry(), undefined);
-    const file = await targets.file(name);
+    const file = session ? undefined : await targets.file(name);
     if (file) return openBeside(file);
-    const pdf = await targets.pdf(name);
-    if (!pdf) throw new Error(vscode.l10n.t("No paper, and no file in your notes folder, is called “{0}”.", name));
-    return vscode.commands.executeCommand("vscode.openWith", pdf, viewTypes.paper, { preview: false });
+    // The reader's own PDF comes before a guide of the same name.
+    const pdf = name !== "" && (!session || session.origin === "built-in") ? await targets.pdf(name) : undefined;
+    if (pdf) return vscode.commands.executeCommand("vscode.openWith", pdf, viewTypes.paper, { preview: false });
+    if (!session) throw new Error(vscode.l10n.t("No paper, and no file in your notes folder, is called “{0}”.", name));
+    return papers.reveal(session);
   };
   const followPath = async (path: string, from: string): Promise<unknown> => {
     const source = (await shown.locate(entry(), from))?.uri;
@@ -65,11 +78,7 @@ export function noteLinkHandlers(
     }
   };
   const describePlace = async (): Promise<{ folder: string; path: string }> => {
-    const { entry: home } = homeOf(
-      { entry: entry(), reading: entry().session.id },
-      allSessions(await library.annotatable()),
-    );
-    const { markdown } = notes.destinationOf(home);
+    const { markdown } = notes.destinationOf((await homeOfPaper(entry().session.id)).entry);
     return { folder: vscode.Uri.joinPath(markdown, "..", "..").fsPath, path: markdown.fsPath };
   };
   return {
@@ -80,7 +89,9 @@ export function noteLinkHandlers(
     copyQuotation: async ({ reading, page, quotation }) => {
       const paper = findReading({ entry: entry(), reading });
       if (!paper) throw new Error(vscode.l10n.t("Reading “{0}” not found in this session.", reading));
-      await vscode.env.clipboard.writeText(linkedQuotation(linkBase, entry().session.id, paper, page, quotation));
+      // The paper is credited as in its notes file, whose details may be a guide's.
+      const credited = { ...paper, ...findReading(await homeOfPaper(reading)), id: reading };
+      await vscode.env.clipboard.writeText(linkedQuotation(linkBase, entry().session.id, credited, page, quotation));
     },
   };
 }

@@ -24,7 +24,7 @@ import { LatestOnlyDelivery } from "../../platform/latest-only";
 import { type AskDependencies, askHandlers } from "./ask-handlers";
 import { meetingHandlers } from "./meeting-handlers";
 import { localFileHandlers } from "./local-files";
-import { noteLinkHandlers } from "./note-link-handlers";
+import { type NoteLinkDependencies, noteLinkHandlers } from "./note-link-handlers";
 import { makeRoomForPath, pathHandlers } from "./path-handlers";
 import { tabTitle } from "../../library/session-names";
 import { messagePageHtml } from "../../platform/webview-html";
@@ -41,7 +41,7 @@ const pdfModules = ["pdf-worker-source.js", "pdf-library.js"];
 export const opensOnPages = ({ origin, session }: SessionEntry): boolean =>
   origin === "pdf" && outlineOf(session).readings[0]?.hasWrittenPlan === false;
 
-export interface ReaderPanelDependencies extends AskDependencies, PaperDependencies {
+export interface ReaderPanelDependencies extends AskDependencies, PaperDependencies, NoteLinkDependencies {
   /** Returns the notes, from any session, that link to this one. */
   mentionsOf(entry: SessionEntry): Promise<NoteBacklink[]>;
   readonly covers: Covers;
@@ -338,7 +338,12 @@ export class ReaderPanel {
         () => this.#entry,
         this.panel,
       ),
-      ...noteLinkHandlers(this.#dependencies, this.#notes, () => this.#entry),
+      ...noteLinkHandlers(
+        this.#dependencies,
+        this.#notes,
+        () => this.#entry,
+        (bytes) => this.#link.request("identify", { bytes }),
+      ),
       ...this.papers.handlers(),
       paperShown: ({ reading }) => {
         this.#shownReading = reading;

@@ -5,7 +5,7 @@ import type { RenderedPicture } from "../../../reading/export/printable";
 import type { PathProgress } from "../../../reading/path/progress";
 import { readerStateSchema } from "../../../wire/reader";
 import type { SessionEntry } from "../../library/catalogue";
-import { isGuideTo } from "../../library/papers/same-paper";
+import { isGuideTo, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
 import { configuredTextSize } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
 import { viewTypes } from "../../platform/view-types";
@@ -141,6 +141,21 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     return [...this.#open].filter((other) => isGuideTo(entry, other.entry) || isGuideTo(other.entry, entry));
   }
 
+  /**
+   * Returns a paper as an open tab knows it, since a standalone PDF's tab and its guide's both show it. Prefers the tab
+   * in use, and then one that has the paper on screen.
+   */
+  inOpenTab(paper: SessionReading): SessionReading {
+    const twins = this.#twinsOf(paper.entry).map(({ entry }) => entry);
+    const open = [paper, ...otherReadingsOf(paper, twins)].filter(({ entry }) => this.#readerOf(entry.uri));
+    return (
+      open.find(({ entry }) => entry.uri === this.current?.uri) ??
+      open.find(({ entry, reading }) => this.#readerOf(entry.uri)?.shownReading === reading) ??
+      open[0] ??
+      paper
+    );
+  }
+
   #panelsOf(uri: string): readonly ReaderPanel[] {
     return [...this.#open].filter(({ entry }) => entry.uri === uri);
   }
@@ -171,8 +186,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       return;
     }
     const { resources } = this.#dependencies;
-    // A guide and its PDF share their notes and progress, so one takes the other's place.
-    const replaced = options.beside === true ? [] : this.#twinsOf(entry);
+    // A guide and its PDF share their notes and progress, so one takes the other's place. A link closes nothing.
+    const replaced = options.beside === true || options.navigation ? [] : this.#twinsOf(entry);
     // Open with the other sessions, even if a simulation in another column has the focus.
     const showOptions = {
       viewColumn: column ?? (replaced[0] ?? this.#last)?.panel.viewColumn ?? vscode.ViewColumn.Active,

@@ -128,16 +128,33 @@ export function* findWin(turn: Turn, other: Counterfactual): Generator<void, num
   return undefined;
 }
 
-/** Returns a turn that is about to play the user's moves again with other rules off, as far as the goal. */
+/** Returns the state in which the messages that step `index` caused, directly or not, have all arrived. */
+function endOfEffects({ steps, events }: Recording, index: number): number {
+  const caused = new Set<number>();
+  let end = index;
+  for (const [at, { action }] of steps.entries())
+    if (at === index || (action.type === "deliver" && caused.has(action.packet))) {
+      for (const { id } of events[at]?.sent ?? []) caused.add(id);
+      end = at + 1;
+    }
+  return end;
+}
+
+/**
+ * Returns a turn that is about to play the user's moves again with other rules off, as far as the goal or, if moves
+ * follow that, until the last of them has had its effect.
+ */
 export function replayWithout(turn: Turn, off: readonly string[]): Turn {
   const other = runToEnd(repeatSteps(turn, off));
   const { spans } = other;
-  const last = runToEnd(findWin(turn, other)) ?? spans.at(-1)?.[1] ?? other.from;
+  const wonAt = runToEnd(findWin(turn, other)) ?? spans.at(-1)?.[1] ?? other.from;
   const moves = movesOf(turn).map(({ move, before, cursor }) => ({
     move,
     from: spans[before]?.[0],
     to: spans[cursor - 1]?.[1] ?? 0,
   }));
+  const later = moves.findLast(({ from = 0, to }) => wonAt <= from && from < to);
+  const last = later ? endOfEffects(other.run, later.to - 1) : wonAt;
   const start = beginTurn(
     { ...other, scenario: turn.scenario, run: other.run.fork(last), cursor: other.from },
     turn.challenge,

@@ -52,19 +52,40 @@ function losingState(end: Turn, since: number): number | undefined {
 
 const sentIn = ({ events }: Recording, index: number) => events[index]?.sent.map(({ to, message }) => [to, message]);
 
-/** Returns the state after the last step before the win that cites the rule and sends something else without it. */
+function cites({ events }: Recording, index: number, rule: string): boolean {
+  const { cited = [], explanations = [] } = events[index] ?? {};
+  return cited.includes(rule) || explanations.some((one) => one.rule === rule);
+}
+
+/** Returns the state in which a timer that step `index` set has expired, or 0 if none does. */
+function endOfWait({ steps, worlds }: Recording, index: number): number {
+  const isSet = (id: number, at: number): boolean => worlds[at]?.timers.some((timer) => timer.id === id) === true;
+  return (
+    steps.findIndex(
+      ({ action }) => action.type === "fire" && isSet(action.timer, index + 1) && !isSet(action.timer, index),
+    ) + 1
+  );
+}
+
+/**
+ * Returns the state after the last step before the win that cites the rule and sends something else without it. A rule
+ * that only makes a node wait shows when the wait ends.
+ */
 function decisiveState(turn: Turn, other: Counterfactual, rule: string, wonAt: number): number {
   const { run, cursor } = turn;
   // The rule may also have acted during the opening.
   const from = movesOf(turn)[0]?.before ?? turn.from;
-  const index = other.spans.findLastIndex(([before, after], at) => {
-    const { cited = [], explanations = [] } = run.events[at] ?? {};
-    const cites = cited.includes(rule) || explanations.some((one) => one.rule === rule);
-    return (
-      at >= from && before < after && after <= wonAt && cites && !deepEqual(sentIn(run, at), sentIn(other.run, before))
-    );
-  });
-  return (index < 0 ? other.spans.findIndex(([, after]) => after >= wonAt) : index) + 1 || cursor;
+  const index = other.spans.findLastIndex(
+    ([before, after], at) =>
+      at >= from &&
+      before < after &&
+      after <= wonAt &&
+      cites(run, at, rule) &&
+      !deepEqual(sentIn(run, at), sentIn(other.run, before)),
+  );
+  if (index >= 0) return index + 1;
+  const winning = other.spans.findIndex(([, after]) => after >= wonAt);
+  return (cites(run, winning, rule) && endOfWait(run, winning)) || winning + 1 || cursor;
 }
 
 /**

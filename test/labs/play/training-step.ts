@@ -22,6 +22,16 @@ export const claims: readonly Claim<TrainingTypes>[] = [
     /took (\d+) ms, and the GPUs were idle for (\d+)%/,
     (run, took, idle) => isTimed(run, run.stateOf("G1").completed - 1, took, idle),
   ],
+  [
+    /^Only (.+) ha(?:s|ve) the new model/,
+    ({ nodes, stateOf }, list) => nodes.every((id) => list.includes(id.slice(1)) === stateOf(id).completed > 0),
+  ],
+  [/^All four GPUs are waiting/, ({ states }) => Object.values(states).every(({ isExchanging }) => isExchanging)],
+  [
+    /^(G\d) waits: waits for GPU (\d)/,
+    ({ stateOf }, id, other) => stateOf(id).isExchanging && (+other % 4) + 1 === +id.slice(1),
+    { picture: true },
+  ],
   [/^score (\d): (\d+) ms, (\d+)% idle/, (run, nth, took, idle) => isTimed(run, +nth, took, idle), { picture: true }],
   [/^(G\d) computed: ■ (\d+)/, (run, node, count) => workAt(run, node) === +count, { picture: true }],
   [

@@ -1,6 +1,6 @@
 // What a reader of §4.1.2 sees after switching off Start or Commit Wait and writing as Ann and Ben.
 import { expect, it } from "vitest";
-import { startTurn } from "../../../src/lab-kit/play/start";
+import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
 import { act, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
@@ -66,4 +66,14 @@ it.each([1, 3])("with %i replicas, no label beside the paper is smaller than 12 
   const shapes = sceneShapes(sceneOfRun(afterAnn("wait", machines), size, { live: true }));
   const sizes = shapes.flatMap((shape) => (shape.kind === "text" ? shape.size * scale : []));
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
+});
+
+it.each([0, 117.5, 120.04])("at time %d, a write takes the end of the interval that was on show", (now) => {
+  const start = startChallenge(lab, "undercut");
+  const labels = labelsOf(act(act(start, writeAt("A1"), now), writeAt("B1"), now));
+  for (const group of ["A", "B"]) {
+    const [, end] = new RegExp(`interval ${group}: says \\d+ to (\\d+)`).exec(labels)!;
+    expect(labels).toContain(`flag ${group}: timestamp ${end}`);
+  }
+  expect(labels).toMatch(/Ann writes first[^]*Ben writes next/);
 });

@@ -240,7 +240,7 @@ export const play: FreePlay<ChainTypes> = {
   settings: ["servers"],
   challenges: {
     missed: {
-      title: "Give the reader an out-of-date answer",
+      title: "Make a read miss a confirmed update",
       hint: "Press Update, and then Query before the update has reached C.",
       lesson:
         "Reads are fresh only because one server, the tail, answers them all and has the last word on every update.",

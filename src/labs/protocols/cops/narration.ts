@@ -25,7 +25,7 @@ function describeConsequences(step: Step): string {
     return old.version > 0 ? ` This supersedes ${formatVersion(old)}.` : "";
   });
   const released = step.sent.flatMap(({ to, message }) => (message.type === "DepOk" ? `${to}'s` : []));
-  return conflicts.join("") + (released.length > 0 ? ` It can now answer ${joinList(released)} dep_check.` : "");
+  return conflicts.join("") + (released.length > 0 ? ` It can now answer ${joinList(released)} dependency check.` : "");
 }
 
 export const narration: Narration<CopsTypes> = {
@@ -67,17 +67,17 @@ export const narration: Narration<CopsTypes> = {
       if (committedEntries(step).length > 0)
         return `${step.self} commits ${formatVersion(entry)} from ${from}.${describeConsequences(step)}`;
       return step.after.pending.length > step.before.pending.length
-        ? `${step.self} holds back ${formatVersion(entry)}, and asks whether ${namesOf(entry.nearest)} has arrived (a dep_check).`
+        ? `${step.self} holds back ${formatVersion(entry)}, and asks whether ${namesOf(entry.nearest)} has arrived.`
         : `${step.self} has already received ${formatVersion(entry)}.`;
     },
     DepCheck: (need, from, { self, sent }) =>
       sent.length > 0
-        ? `${self} answers ${from}'s dep_check for ${formatVersion(need)} at once.`
+        ? `${self} answers ${from}'s dependency check for ${formatVersion(need)} at once.`
         : `${self} does not have ${formatVersion(need)} yet, so ${from} has to wait for its answer.`,
     DepOk: (need, _, step) =>
       committedEntries(step).length > 0
         ? `${step.self} commits ${namesOf(committedEntries(step))}, now that its check for ${formatVersion(need)} has returned.${describeConsequences(step)}`
-        : `${step.self} learns that the dep_check for ${formatVersion(need)} has returned, but has nothing to commit.`,
+        : `${step.self} learns that the dependency check for ${formatVersion(need)} has returned, but has nothing to commit.`,
     Ack: (write, from, { self }) =>
       `${self} learns that ${from} has committed ${formatVersion(write)}, and stops replicating it.`,
   },

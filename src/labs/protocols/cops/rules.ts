@@ -6,7 +6,7 @@ import { type CopsTypes, formatVersion, isInWestDatacentre, primaryFor, visibleE
 export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   depCheck: {
     title: "Commit dependencies first",
-    statement: "A node commits a remote write only after its nearest dependencies. Off: as soon as it arrives.",
+    statement: "A node commits a remote write only after the writes that it depends on. Off: as soon as it arrives.",
     section: "§4.4",
     protects: "causal",
     settings: { workload: "photo" },

@@ -12,7 +12,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     protects: "same",
     cause: causes.tags,
     statement:
-      "In an OR-Set, every addition has a unique tag, and a removal deletes only the tags that its author has seen. Off: a removal deletes every tag.",
+      "Every addition has a unique tag, and a removal deletes only the tags that its author has seen. Off: a removal deletes every tag.",
   },
   causal: {
     title: "Operations arrive in causal order",

@@ -19,7 +19,7 @@ export default protocol<FlpTypes>({
   paper:
     "Fischer, Lynch and Paterson, “Impossibility of Distributed Consensus with One Faulty Process”, Journal of the ACM, 1985",
   summary:
-    "Three processes must agree on tea or coffee, which takes two votes, and you run the network. As the adversary, you can keep them undecided for as long as you like.",
+    "Three processes must agree on tea or coffee, and you run the network. As the adversary, you can keep them undecided for as long as you like.",
   simplifications: [
     "The theorem applies to every protocol. This simulation runs one: Ben-Or's, for three processes, with a fixed choice in place of the coin toss.",
     "Both rules come from Ben-Or's protocol. The paper requires only that decisions agree (§2).",

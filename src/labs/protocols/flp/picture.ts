@@ -226,7 +226,7 @@ function valencyCells(possible: readonly Value[], risks: readonly Risk[]): reado
   return [side(0), cell("open", { ...open, ...PILL }), side(1)];
 }
 
-function ruleLabel({ rules: { equal, two }, settings }: Scene) {
+function ruleLabel({ rules: { equal, two }, settings, live }: Scene) {
   if (equal && !two)
     return label("rule", "Rule turned off: a decision needs two votes", { short: "One vote decides", tone: "bad" });
   if (equal && waitsForBothPeers(settings))
@@ -235,6 +235,7 @@ function ruleLabel({ rules: { equal, two }, settings }: Scene) {
       tone: "strong",
     });
   return label("rule", `${equal ? "Rule" : "Rule turned off"}: vote only if the first message agrees with you`, {
+    detail: live && settings.assumptions !== "coin" ? "Whoever sees no vote falls back on tea" : undefined,
     short: equal ? "Vote only on hearing a match" : "Voting needs no match",
     tone: equal ? "strong" : "bad",
   });

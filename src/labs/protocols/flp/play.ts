@@ -88,6 +88,14 @@ function nudgeToCoffee(view: FlpView): Nudge<never> {
       };
 }
 
+/** Returns whether different preferences are on their way to a process, so that their order decides its vote. */
+function hasChoice(id: NodeId, { inFlight, stateOf }: FlpView): boolean {
+  const values = inFlight.flatMap(({ to, message }) =>
+    to === id && message.type === "Preference" && message.round === stateOf(id).round ? [message.value] : [],
+  );
+  return new Set(values).size > 1;
+}
+
 function nudgeToStall(view: FlpView): Nudge<never> {
   const { nodes, stateOf } = view;
   const [waiting, voter] = [
@@ -104,9 +112,14 @@ function nudgeToStall(view: FlpView): Nudge<never> {
     return { text: "This can be done without any crash. What could the order of arrival alone achieve?" };
   if (waiting.length === 0)
     return { text: "Whoever sees a vote adopts its drink, and the rest fall back on tea. Who should see it?" };
-  return voter === undefined
-    ? { text: "Two votes could decide it, and with none they all fall back on tea. What lies between?" }
-    : { text: `${voter} has voted, and a second vote could settle it. What must ${joinList(waiting)} hear first?` };
+  if (voter === undefined)
+    return { text: "Two votes could decide it, and with none they all fall back on tea. What lies between?" };
+  const choosers = waiting.filter((id) => hasChoice(id, view));
+  return choosers.length > 0
+    ? { text: `${voter} has voted, and a second vote could settle it. What must ${joinList(choosers)} hear first?` }
+    : {
+        text: `It no longer matters which preference reaches ${joinList(waiting)} first. Who should see ${voter}'s vote?`,
+      };
 }
 
 /** Keeps both decisions possible until every process has reached `round`. */
@@ -116,8 +129,10 @@ const stallUntil = (round: number): Pick<Challenge<FlpTypes>, "hint" | "nudge" |
   reached: (view) => roundOf(view) >= round && possibleDecisions(view, view).length > 1,
   failed: (view) => {
     const [only, second] = possibleDecisions(view, view);
+    const reason =
+      only === 0 ? "because whoever sees no vote for coffee falls back on it" : "whatever you deliver next";
     return only !== undefined && second === undefined
-      ? `Only ${valueName(only)} can still win, whatever you deliver next. Undo, and try another order.`
+      ? `Only ${valueName(only)} can still win, ${reason}. Undo, and try another order.`
       : undefined;
   },
   showMe: stayBivalent,

@@ -69,7 +69,7 @@ export const label: NonNullable<Definition<GrpcTypes>["label"]> = (message) => {
     case "HEADERS":
       return {
         detail: message.says === "answer" ? "response" : message.says,
-        says: message.says === "request" || message.says === "answer" ? "headers" : `status ${message.says}`,
+        says: message.says === "request" ? "headers" : message.says === "answer" ? "reply" : `status ${message.says}`,
         tint,
       };
     case "DATA":

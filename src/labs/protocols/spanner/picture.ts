@@ -31,6 +31,7 @@ import {
   ignoresClock,
   isLocked,
   leaderOf,
+  maxTimestamp,
   membersOf,
   type Message,
   recentTransactions,
@@ -367,6 +368,8 @@ interface Period {
   readonly axis: Extent;
   /** The present, or the last reply if no client is waiting. */
   readonly until: number;
+  /** The transactions in the order in which they began, if the axis cannot show it, and otherwise empty. */
+  readonly tied: readonly string[];
 }
 
 const rows = { flag: 0, clock: 1, client: 2, replication: 3 } as const;
@@ -408,8 +411,12 @@ function periodOf(shown: readonly Transaction[], speakers: readonly NodeId[], vi
     return [own?.clock ?? reading, own?.clockAtReply ?? reading];
   });
   const [from, to] = [Math.min(start, Math.min(...readings) - unit), Math.max(end, Math.max(...readings) + unit)];
+  const isTie = shown.length > 1 && shown.every(({ invokedAt }) => rounded(invokedAt) === rounded(start));
+  const tied = isTie
+    ? recentTransactions(view).flatMap(({ id }) => (shown.some((one) => one.id === id) ? id : []))
+    : [];
   // The margins hold the labels at either end of a bar.
-  return { axis: [from - (to - from) * 0.32, to + (to - from) * 0.32], until };
+  return { axis: [from - (to - from) * 0.32, to + (to - from) * 0.32], until, tied };
 }
 
 /** Names the true time, and the round times that leave room for that label. */
@@ -426,10 +433,11 @@ function ticksOn({ axis: [from, to], until }: Period): readonly Tick[] {
 /** Draws the interval as it is now or was at the reply, and beside it the one that the timestamp came from. */
 function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: Period, view: SpannerView): Items {
   const [group, { epsilon }] = [groupOf(id), view.settings];
+  // An interval is rounded outwards, so that its end is the timestamp that a write takes from it.
   const band = (name: string, verb: string, middle: number, state: CellMark["state"]): Pin => {
-    const [earliest, latest] = [middle - epsilon, middle + epsilon];
+    const [earliest, latest] = [middle - epsilon, maxTimestamp(middle + epsilon)];
     // An interval that reaches back before the start of the run is given by its width.
-    const range = earliest < 0 ? `± ${epsilon} ms` : `${rounded(earliest)} to ${rounded(latest)}`;
+    const range = earliest < 0 ? `± ${epsilon} ms` : `${Math.floor(earliest)} to ${latest}`;
     const words = { text: earliest < 0 ? range : `${verb} ${range}`, short: range.replace(" to ", "–") };
     const look = { state, tint: clientOf(group), size: "small" } as const;
     return pin(
@@ -439,7 +447,7 @@ function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: P
     );
   };
   const middle = own?.clockAtReply ?? until + clockError(id, view);
-  const first = own && middle - own.clock >= 2 * epsilon ? own.clock : undefined;
+  const first = own && middle - epsilon >= maxTimestamp(own.clock + epsilon) ? own.clock : undefined;
   const verb = (own?.repliedAt ?? until) >= view.now ? "says" : first === undefined ? "said" : "then";
   return [
     first !== undefined && band("first interval", "said", first, "empty"),
@@ -465,7 +473,7 @@ function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, v
 }
 
 /** Draws a write's commit wait or, if there is none, the time until the reply. */
-function clientItems(own: Transaction, { axis, until }: Period, { live, rules, settings }: SpannerView): Items {
+function clientItems(own: Transaction, { axis, until, tied }: Period, { live, rules, settings }: SpannerView): Items {
   const { node, isRead, invokedAt, clock, timestamp, repliedAt, aborted } = own;
   const [group, name, gap] = [groupOf(node), clientOf(node), (axis[1] - axis[0]) / 80];
   const isCommitWait = timestamp !== undefined && !isRead && !aborted && rules.wait;
@@ -482,14 +490,11 @@ function clientItems(own: Transaction, { axis, until }: Period, { live, rules, s
       : { text: "in progress", short: "" };
   const state = repliedAt === undefined && until <= waitEnd ? "pending" : "final";
   const atOnce = shareOf(axis[1] - invokedAt, axis) > (live ? 0.45 : 0.35) ? "and is told at once" : "told";
+  const asks = `${name} ${isRead ? "reads" : "writes"}${[" first", " next"][tied.indexOf(own.id)] ?? ""}`;
   const reply = aborted ? "aborted" : repliedAt === invokedAt ? atOnce : `${name} is told`;
   return [
     upright(`arrival ${group}`, invokedAt, { top: rows.client - 0.5, bottom: rows.client + 0.4 }, { style: "strong" }),
-    pin(
-      invokedAt - gap,
-      rows.client,
-      label(`asks ${group}`, `${name} ${isRead ? "reads" : "writes"}`, { tone: "strong", align: "end" }),
-    ),
+    pin(invokedAt - gap, rows.client, label(`asks ${group}`, asks, { tone: "strong", align: "end" })),
     waitEnd > invokedAt &&
       pin(
         [invokedAt, waitEnd],

@@ -8,7 +8,7 @@ import { assumptions, hasDoneShare, historyVariables } from "./properties";
 import { handlers } from "./protocol";
 import { rules } from "./rules";
 import { scenarios } from "./scenarios";
-import { gpuName, gpus, isPipelined, type TrainingTypes, valuesOf, workersIn } from "./state";
+import { gpuName, gpus, hopMs, isPipelined, type TrainingTypes, valuesOf, workersIn } from "./state";
 import { invariants } from "./violations";
 
 export default protocol<TrainingTypes>({
@@ -41,7 +41,7 @@ export default protocol<TrainingTypes>({
   },
   rules,
   channels: "fifo",
-  latency: ({ settings }) => (isPipelined(settings.mode) ? [0, 0] : [10, 10]),
+  latency: ({ settings }) => (isPipelined(settings.mode) ? [0, 0] : [hopMs, hopMs]),
 
   historyVariables,
   assumptions,

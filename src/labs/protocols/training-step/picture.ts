@@ -20,6 +20,7 @@ import {
   gpuName,
   gpus,
   gradientSums,
+  hopMs,
   isPipelined,
   layerCount,
   layerGb,
@@ -67,7 +68,19 @@ const chunkLooks = ({ chunks }: State): readonly Look[] =>
     return { text: `${chunk.value}`, tint: tintOf(chunk), state };
   });
 
-function tableRow(node: NodeId, rank: number, { stateOf, settings }: Scene): Items {
+/** Returns whether a GPU has nothing to receive, because one has stopped or a number is overdue. */
+function isWaiting(node: NodeId, { stateOf, down, paused, inFlight, steps, now }: Scene): boolean {
+  const stopped = [...down, ...paused];
+  const overdue = inFlight.filter(({ id }) =>
+    steps.some(({ at, sent }) => at + hopMs < now && sent.some((one) => one.id === id)),
+  );
+  const next = inFlight.find(({ to }) => to === node);
+  const isBlocked = next ? overdue.includes(next) : stopped.length + overdue.length > 0;
+  return isBlocked && stateOf(node).isExchanging && !stopped.includes(node);
+}
+
+function tableRow(node: NodeId, rank: number, view: Scene): Items {
+  const { stateOf, settings, live } = view;
   const [state, y, isData] = [stateOf(node), 52 + rank * 66, settings.mode === "data"];
   const own = { tint: node, state: state.started > 0 ? "final" : "empty" } as const;
   const shared = state.vector.map((value): Look => ({
@@ -83,6 +96,7 @@ function tableRow(node: NodeId, rank: number, { stateOf, settings }: Scene): Ite
       ? strip(`${node} own`, [252, y + 12], [94, 34], [example])
       : strip(`${node} own`, [228, y + 12], [29, 34], weights)),
     ...strip(`${node} chunk`, [364, y + 12], [33, 34], chunkLooks(state)),
+    live && isWaiting(node, view) && note(`${node} waits`, [88, y + 1], `waits for ${gpuName(gpu(rank - 1))}`, node),
     !isData && heading(`${node} times`, [219, y + 29], "×"),
     heading(`${node} gives`, [353, y + 29], isData ? "→" : "="),
   ];
@@ -92,13 +106,14 @@ function tableRow(node: NodeId, rank: number, { stateOf, settings }: Scene): Ite
 function tablePicture(view: Scene): Items {
   const states = gpus.map((node) => view.stateOf(node));
   const isExchanged = states.every(({ received }) => received === roundsIn(view.settings.mode));
+  const isSumming = view.live && states.some(({ received }) => received > 0);
   const completed = Math.min(...states.map((state) => state.completed));
   const titles =
     view.settings.mode === "data"
       ? [
           heading("title 0", [166, 24], "Model", completed > 0 ? "updated" : "a copy each"),
           heading("title 1", [298, 24], "Batch", "split"),
-          heading("title 2", [428, 24], "Gradient", isExchanged ? "summed" : "one each"),
+          heading("title 2", [428, 24], "Gradient", isExchanged ? "summed" : isSumming ? "being summed" : "one each"),
         ]
       : [
           heading("title 0", [156, 24], "Input", "a copy each"),

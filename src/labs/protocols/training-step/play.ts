@@ -2,12 +2,14 @@
 import {
   describeObstacles,
   type FreePlay,
+  joinList,
   type Move,
   type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
   requestMove,
+  type Strategy,
   sum,
 } from "../lab-kit";
 import { isDone } from "./properties";
@@ -69,6 +71,14 @@ function progressOf({ steps, stateOf }: Scene): string {
     : `The ${direction} pass is over for ${done} of ${request.microbatches} microbatches.`;
 }
 
+/** Returns whether no message can arrive. Channels are FIFO, so a held message also stops those behind it. */
+const isStuck = ({ down, paused, held, inFlight }: Scene): boolean =>
+  inFlight.every(
+    ({ id, from, to }) =>
+      [...down, ...paused].includes(to) ||
+      inFlight.some((one) => held.includes(one.id) && one.id <= id && one.from === from && one.to === to),
+  );
+
 export function situation(view: Scene): Outlook<Request> {
   const [{ stateOf }, { mode }] = [view, view.settings];
   const [{ started }, workers] = [stateOf(gpu(0)), workersIn(mode)];
@@ -81,6 +91,17 @@ export function situation(view: Scene): Outlook<Request> {
     const offer = view.connected(gpu(0), gpu(0)) ? (isPipelined(mode) ? train(1) : start) : repair;
     return { headline: "The GPUs have not started.", detail: obstacles, offer };
   }
+  const updated = updatedIn(view);
+  if (mode === "data" && updated.length > 0 && isStuck(view))
+    return {
+      headline: `Only ${joinList(updated.map(gpuName))} ${updated.length > 1 ? "have" : "has"} the new model.`,
+      detail: `The step cannot finish without every GPU. ${obstacles}`.trim(),
+      tone: "warning",
+      offer: repair,
+      isUnfinished: true,
+    };
+  if (obstacles === "" && view.held.length > 0 && isStuck(view) && gpus.every((node) => stateOf(node).isExchanging))
+    return { headline: "All four GPUs are waiting, each for the one before it.", tone: "warning" };
   if (obstacles === "") return { headline: progressOf(view), offer: repair };
   const reason =
     mode === "cache"
@@ -95,29 +116,32 @@ export function situation(view: Scene): Outlook<Request> {
   };
 }
 
-/** Returns whether a single GPU has stopped, and the other three can get no further without it. */
-function isStalled({ down, paused, inFlight, stateOf }: Scene): boolean {
-  const [stopped, another] = [...down, ...paused];
-  const isWaiting = gpus.every((node) => node === stopped || stateOf(node).isExchanging);
-  return stopped !== undefined && another === undefined && isWaiting && inFlight.every(({ to }) => to === stopped);
-}
+const updatedIn = ({ stateOf }: Scene): readonly string[] => gpus.filter((node) => stateOf(node).completed > 0);
 
-function nudgeToStall({ stateOf, down, paused, held }: Scene): Nudge<Request> {
-  const stopped = [...down, ...paused];
-  if (stopped.length > 1) return { text: "That is more than one GPU. Would one have been enough?" };
+/** Asks about the two goals of a data-parallel step. The clock waits when the sums begin, and halfway through them. */
+function nudgeInStep(view: Scene, questions: { readonly halfway: string; readonly stuck: string }): Nudge<Request> {
+  const { stateOf, down, paused, held } = view;
+  const rounds = gpus.map((node) => stateOf(node).received);
   if (stateOf(gpu(0)).started === 0)
     return { text: "Each GPU will learn from its own example. What do they need from each other?", move: start };
-  if (gpus.some((node) => stateOf(node).completed > 0))
+  if (updatedIn(view).length === gpus.length)
     return { text: "That is one whole step. Start over: when did each GPU depend on the others?" };
-  if (stopped.length > 0) return { text: "The others are healthy. How far can they get on their own?" };
-  if (held.length > 0) return { text: "One late number holds up the sums. What would a missing GPU do?" };
-  if (gpus.some((node) => stateOf(node).received === 0))
+  if (down.length + paused.length + held.length > 0)
+    return { text: isStuck(view) ? questions.stuck : "How far can the others get?" };
+  if (rounds.includes(0))
     return { text: "Each GPU learns from its own example, and works out a gradient: a correction to the model." };
-  return {
-    text: "Now they add up their gradients, each passing a piece to the next. Could they spare a GPU?",
-    waits: gpus.every((node) => stateOf(node).received === 1),
-  };
+  return rounds.some((round) => round < 3)
+    ? {
+        text: "They pass numbers round to add up their gradients, or corrections. Who depends on whom, and for how long?",
+        waits: rounds.every((round) => round === 1),
+      }
+    : { text: questions.halfway, waits: rounds.every((round) => round === 3) };
 }
+
+const holdAtGpu2: Strategy<TrainingTypes> = ({ inFlight }) => {
+  const chunk = inFlight.find(({ to, message }) => to === gpu(1) && message.type === "Chunk");
+  return chunk && { kind: "hold", id: chunk.id };
+};
 
 const nudgeToFill = ({ stateOf }: Scene): Nudge<Request> => ({
   text:
@@ -131,21 +155,48 @@ export const play: FreePlay<TrainingTypes> = {
   settings: ["mode"],
   faults: ["crash", "pause"],
   challenges: {
-    straggler: {
-      title: "Leave three GPUs waiting by stopping one",
-      hint: "Crash any GPU before the sums are finished.",
-      lesson: "Every sum needs every GPU, so training runs at the speed of the slowest, and stops if one fails.",
+    torn: {
+      title: "Update the model on only some GPUs",
+      hint: "Let it play until each GPU has one finished sum. Then hold a number, or crash a GPU.",
+      lesson:
+        "Each GPU finishes on its own, so a late failure leaves different models. Real jobs go back to a checkpoint.",
       opening: [start],
-      nudge: nudgeToStall,
+      nudge: (view) =>
+        nudgeInStep(view, {
+          halfway:
+            "A highlighted number is a finished sum, and a GPU updates once it has four. Must they all get there?",
+          stuck: "Nobody has all four sums, so nobody updates. Start over: would the moment make a difference?",
+        }),
+      applies: ({ mode }) => mode === "data",
+      reached: (view) => isStuck(view) && updatedIn(view).length % gpus.length > 0,
+      failed: (view) =>
+        updatedIn(view).length === gpus.length
+          ? "All four GPUs have updated their models. Could the last sums have reached only some of them?"
+          : undefined,
+      showMe: [
+        (view) => (gpus.every((node) => view.stateOf(node).received >= 3) ? holdAtGpu2(view, false) : undefined),
+      ],
+    },
+    straggler: {
+      title: "Stall all four GPUs without a crash",
+      hint: "Click one number on its way to the next GPU, early on, to hold it.",
+      lesson: "Every sum needs every GPU and every link, so training runs at the speed of the slowest.",
+      opening: [start],
+      nudge: (view) =>
+        nudgeInStep(view, {
+          halfway: "The sums are half done. Is it too late to hold everybody up?",
+          stuck: "A crash stops them, of course. Start over: what is the least that would?",
+        }),
       applies: ({ mode }) => mode === "data" || mode === "ring",
-      reached: isStalled,
-      failed: ({ stateOf }) => {
-        const finished = gpus.find((node) => stateOf(node).completed > 0);
-        return (
-          finished && `${gpuName(finished)} has all its sums, so it waits for nobody. What if a GPU had stopped sooner?`
-        );
+      reached: (view) =>
+        isStuck(view) && view.down.length === 0 && gpus.every((node) => view.stateOf(node).isExchanging),
+      failed: (view) => {
+        const [finished] = updatedIn(view);
+        return finished && isStuck(view)
+          ? `${gpuName(finished)} has all its sums, so it waits for nobody. What could have held it up before then?`
+          : undefined;
       },
-      showMe: [{ kind: "crash", node: gpu(2) }],
+      showMe: [holdAtGpu2],
     },
     bubble: {
       title: "Get the GPUs' idle time below 30%",

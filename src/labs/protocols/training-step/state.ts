@@ -65,6 +65,8 @@ export interface TrainingTypes {
 }
 
 export const gpus: readonly NodeId[] = ["G1", "G2", "G3", "G4"];
+/** How long a number takes to reach the next GPU. */
+export const hopMs = 10;
 export const gpuCount = gpus.length;
 /** Of the two GPUs that generate text, only this one keeps a cache. */
 export const cachingGpu = "G2";

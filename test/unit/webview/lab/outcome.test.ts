@@ -6,8 +6,9 @@ import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
 import { restoreTurn, saveTurn } from "../../../../src/lab-kit/play/saved-turn";
+import { demonstrate, startDemonstration } from "../../../../src/lab-kit/play/show-me";
 import { startChallenge } from "../../../../src/lab-kit/play/start";
-import { isAtRest, latestMove, movesOf, rehearsalOf, settle } from "../../../../src/lab-kit/play/turn";
+import { act, isAtRest, latestMove, movesOf, outlookOf, rehearsalOf, settle } from "../../../../src/lab-kit/play/turn";
 import { replayRun } from "../../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../../src/lab-kit/runs/write-run";
 import { findLab } from "../../../../src/labs/index";
@@ -62,6 +63,60 @@ it("names a rule that only keeps a message waiting behind a held one", () => {
   const sent = make(run(start("snapshots", "lost")), "Send to Q from P");
   const foiled = play(sent, "Hold “token” to Q", "Start snapshot at P");
   expect(outcome(foiled).title).toBe("One rule stopped you: “Channels are FIFO”");
+});
+
+it("ticks another goal in the very step from which it would count as lost", () => {
+  const sent = make(run(start("snapshots", "lost")), "Send to Q from P");
+  expect(play(sent, "Start snapshot at Q").mode.turn.won).toEqual(["hidden"]);
+});
+
+it("replays the moves that follow the win, and stops when the last has had its effect", () => {
+  const foiled = play(
+    start("cops", "overtaken"),
+    "Hold “photo 1.1” to E1",
+    "Let Alice add it to the album",
+    "Let Bob read album",
+  );
+  const won = press(foiled, "Switch it off and replay");
+  const { turn } = won.mode;
+  expect([outcome(won).tone, won.playing, movesOf(turn).length]).toEqual(["won", false, 3]);
+  expect(worldAt(turn).nodes["Bob"]!.state).toMatchObject({ results: [{ value: "has photo" }] });
+  expect(outlookOf(turn).source).toBe("violation");
+});
+
+it("names a rule that makes a node wait once the wait has been seen", () => {
+  const written = make(make(start("spanner", "undercut"), "Let Ann write at A1"), "Let Ben write at B1");
+  const foiled = run(written);
+  expect([outcome(written).tone, outcome(foiled).tone, foiled.playing]).toEqual(["plain", "foiled", false]);
+  expect(foiled.mode.turn.run.steps[foiled.cursor - 1]?.action.type).toBe("fire");
+});
+
+it("erases Raft's committed entry with the next write, as the win says that it will", () => {
+  const won = demonstrate(startDemonstration(findLab("raft")!, "lost"));
+  const { detail, offer } = outlookOf(won);
+  const holders = (turn: typeof won): number =>
+    Object.values(worldAt(turn).nodes).filter(
+      ({ state }) => (state as { log: readonly { term: number }[] }).log[2]?.term === 1,
+    ).length;
+  expect(detail).toContain("will erase x=3");
+  expect([holders(won), holders(settle(act(won, offer!)))]).toEqual([2, 0]);
+});
+
+it("asks what a process must hear first only if it has a choice", () => {
+  const deliver = (state: TurnState, from: string, to: string): TurnState => {
+    const { id } = worldAt(state.mode.turn).packets.find((one) => one.from === from && one.to === to)!;
+    return update(state, { kind: "move", move: { kind: "deliver", id } });
+  };
+  const voted = deliver(start("flp", "one-round"), "P2", "P1");
+  expect(outcome(voted).text).toContain("What must P2 hear first?");
+  expect(outcome(deliver(voted, "P3", "P2")).text).toContain("Who should see P1's vote?");
+});
+
+it("lets a training step finish before it calls an attempt without a move lost", () => {
+  let state = start("training-step", "torn");
+  for (let count = 0; count < 3 && outcome(state).tone === "plain"; count++)
+    state = run(update({ ...state, playing: false }, { kind: "toggle" }));
+  expect([outcome(state).tone, isAtRest(state.mode.turn)]).toEqual(["lost", true]);
 });
 
 it("stops at the refusal, names the rule, and wins the replay without it", () => {

@@ -1,4 +1,5 @@
 // Converts the nodes, settings and faults in a simulation's definition to the parameters of a `Lab`.
+import { memoize } from "../../base/maps";
 import type { FaultRates } from "../../kernel/timing";
 import { zeroFaultRates } from "../../kernel/timing";
 import type { FaultKind } from "../../kernel/world";
@@ -49,10 +50,11 @@ export const budgetOf = (definition: AnyDefinition, settings: Settings): Partial
 
 export function configFactory(definition: AnyDefinition, calls: CallGuard): ConfigOf {
   const { names, setting = "nodes", select } = nodeChoiceOf(definition);
+  const rulesWithout = memoize((off: readonly string[]) => ruleSwitches(Object.keys(definition.rules ?? {}), off));
   return ({ parameters: settings, off }) => {
     const count = Number(settings[setting] ?? names.length);
     const nodes = select ? calls.run(() => select.nodes(count, settings)) : names.slice(0, count);
-    return { nodes, settings, rules: ruleSwitches(Object.keys(definition.rules ?? {}), off) };
+    return { nodes, settings, rules: rulesWithout(off) };
   };
 }
 

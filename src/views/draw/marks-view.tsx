@@ -2,17 +2,11 @@
 import { type ComponentChild, h, type JSX } from "preact";
 import type { Size } from "./geometry";
 import { themeColour } from "./colours";
-import type { Mark, Marks } from "./marks";
-import { marksToSvg, markToSvg, type SvgNode } from "./marks-svg";
+import type { Marks } from "./marks";
+import { marksToSvg, type SvgNode } from "./marks-svg";
 
-const toElement = (node: SvgNode | string): ComponentChild =>
+export const toElement = (node: SvgNode | string): ComponentChild =>
   typeof node === "string" ? node : h(node.tag, { ...node.attributes }, node.children?.map(toElement));
-
-/** Renders one mark, for a caller that updates marks one by one. Its parent must have `inheritedAttributes`. */
-export function markElement(mark: Mark): ComponentChild {
-  const node = markToSvg(mark, themeColour);
-  return node && toElement(node);
-}
 
 interface MarksProps {
   readonly marks: Marks;

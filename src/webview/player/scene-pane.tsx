@@ -10,10 +10,10 @@ import { lerp } from "../../views/draw/geometry";
 import { HitTargetsView } from "../../views/scene/hit-targets-view";
 import { sceneShapes } from "../../views/scene/scene";
 import type { Shape } from "../../views/scene/shapes";
-import { ShapesView } from "../../views/scene/shapes-view";
 import type { Shot } from "../../views/scene/shot";
 import type { InteractionHandlers, SelectionTarget } from "../../views/selection";
 import { useSize } from "../ui/use-size";
+import { AnimatedShapes } from "./animated-shapes";
 import { submitAnswer } from "./asking/asking";
 import { clickActionsOf } from "./clicks";
 import { FirstLayoutContext, fitSceneToPane, stageStyle } from "./first-layout";
@@ -139,7 +139,7 @@ export function Drawing(props: AnimationProps & { readonly scene: Shot; readonly
       role="img"
       aria-label={scene.description || "Nodes"}
     >
-      <ShapesView shapes={shapes} tints={tints} />
+      <AnimatedShapes shapes={shapes} tints={tints} />
     </svg>
   );
 }

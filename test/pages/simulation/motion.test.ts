@@ -52,6 +52,18 @@ test("Next plays to the next key step under a caption, with the scrubber followi
   expect([await cursor(lab), await thumb(lab)]).toEqual([7, 7]);
 });
 
+test("an animation leaves nothing behind in the picture", async () => {
+  const lab = await openLab(`${paxos}&step=0`, sizes.laptop);
+  const scene = lab.locator("svg.scene");
+  const first = await scene.evaluateHandle((svg) => svg.cloneNode(true));
+  await lab.page().emulateMedia({ reducedMotion: "no-preference" });
+  await playSecondStretch(lab);
+  await changesOf(() => drawing(lab));
+  await transport(lab, "Skip").click();
+  await lab.getByRole("slider", { name: "Position in the run" }).fill("0");
+  await eventually(() => scene.evaluate((svg, other) => svg.isEqualNode(other), first)).toBe(true);
+});
+
 test("election timers run down before the first timeout", async () => {
   const lab = await openMoving("lab=raft&scenario=first-election");
   const timer = lab.locator("svg.scene rect[stroke-dasharray]").first();

@@ -27,9 +27,13 @@ export function notePreview(note: Note, { renderNote }: Pick<SessionEntry, "rend
   return truncatePreview(target.quote?.exact || citation?.quotation || "…");
 }
 
+/** Matches the parts of a formula that would change their meaning on one line, as 2ⁿ does in "2n". */
+const stackedPattern = /<m(?:sup|subsup|frac|under|over|sqrt|root|table)/;
+
 /** Returns the visible text of HTML that we rendered. */
 function visibleTextOf(html: string): string {
   const visibleText = html
+    .replaceAll(/<math\b.*?<\/math>/gs, (formula) => (stackedPattern.test(formula) ? "…" : formula))
     .replaceAll(/<span class="visually-hidden">[^<]*<\/span>/g, "")
     .replaceAll(/<(?:"[^"]*"|[^">])*>/g, "");
   return visibleText

@@ -108,6 +108,17 @@ test("the note follows the section, a figure plays beside one column, and highli
   await page.keyboard.type("Whose clock?");
   await page.keyboard.press("Control+Enter");
   await margin.locator("[data-placement=below]").getByText("Whose clock?").waitFor(); // below the guide's note
+  await step(
+    "a guide's note that would fill the margin leaves room for the reader's, and the area tool is near",
+    async () => {
+      await page.keyboard.press("Escape");
+      await page.locator(".read-aids").evaluate(({ style }) => void (style.minBlockSize = "2000px"));
+      await page.getByRole("button", { name: "More tools" }).click();
+      expect((await page.getByRole("menuitem").allTextContents()).slice(0, 4)).toContain("Write a note on an area");
+      await page.keyboard.press("Escape");
+      expect(await margin.locator("[data-placement=below]").getByText("Whose clock?").count()).toBe(1);
+    },
+  );
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await openStep(page, "Think it over: question 1");
   await openStep(page, "The paper: §2.1");

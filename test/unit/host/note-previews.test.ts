@@ -30,6 +30,7 @@ it.each([
   ["- [ ] Ask *Ann*", "☐ Ask Ann"],
   ["## Mine", "Mine"],
   ["Needs $n>2f$ replicas & `ink`", "Needs n>2f replicas & ink"],
+  ["Latency is $\\sum_{i=1}^t d_i$, or $2^n$ at $p_1$", "Latency is …, or … at p1"],
   ["```\ncode first\n```", "code first"],
   ["Plain words, as they are.", "Plain words, as they are."],
 ])("notePreview returns a plain-text preview of %j", (body, words) =>

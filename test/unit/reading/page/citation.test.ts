@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatBibtex, formatOwnBibtex, formatPlainCitation } from "../../../../src/reading/page/citation";
+import { formatBibtex, formatOwnBibtex, formatPlainCitation, surnameOf } from "../../../../src/reading/page/citation";
 import type { Reading } from "../../../../src/reading/session/session";
 import { summer } from "../session/shipped-sessions";
 
@@ -199,5 +199,24 @@ it("keys the reader's own papers by author, year and first word, and tells twins
     "oneill2022jiffy",
     "oneill2022jiffy-2",
     "corbett-spanner",
+  ]);
+});
+
+it("a surname keeps its particles, but not a given name that looks like one", () => {
+  const names = [
+    "Robbert van Renesse",
+    "van der Meer, A.",
+    "Peter Van Roy",
+    "Van Jacobson",
+    "Ivan Beschastnikh",
+    "et al.",
+  ];
+  expect(names.map(surnameOf)).toEqual([
+    "van Renesse",
+    "van der Meer",
+    "Van Roy",
+    "Jacobson",
+    "Beschastnikh",
+    "et al.",
   ]);
 });

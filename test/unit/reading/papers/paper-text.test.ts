@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { findQuote, quoteOf } from "../../../../src/reading/notes/anchors";
 import { searchableText, expandToWords } from "../../../../src/reading/notes/searchable-text";
+import { followPassage } from "../../../../src/reading/papers/follow-passage";
+import { PassageFinder } from "../../../../src/reading/papers/passages";
 import { buildPaperText, type PaperText } from "../../../../src/reading/papers/paper-text";
 import type { TextPiece } from "../../../../src/reading/papers/text-piece";
 import { textOf } from "../../../papers/read-pdf";
@@ -86,6 +88,14 @@ describe("buildPaperText", () => {
   ])("after “%s”, keeps the hyphen of %s%s: %s", (elsewhere, first, last, isKept) => {
     const { text } = buildPaperText([page(`several ${first}`, `${last} strategies`, elsewhere)]);
     expect(text).toContain(`several ${isKept ? first : first.slice(0, -1)}${last} strategies`);
+  });
+
+  it("still finds a passage that an earlier release quoted without its hyphen", () => {
+    const passages = new PassageFinder(
+      buildPaperText([page("and several object-", "placement strategies", "an object, a placement")]),
+    );
+    const quote = { prefix: "and several ", exact: "objectplacement", suffix: " strategies", start: 12 };
+    expect(followPassage(passages, quote, 1, true)).toEqual({ kind: "kept", span: { start: 12, end: 28 } });
   });
 
   it("turns control characters into spaces", () => {

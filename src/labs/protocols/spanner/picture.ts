@@ -226,16 +226,16 @@ const contactIn = (group: string, view: SpannerView): NodeId =>
   `${group}1`;
 
 function clientMark(group: string, view: SpannerView): Mark {
-  const requests = [
+  const writes = [
     { type: "write", groups: group },
     { type: "write", groups: "A and B" },
-    { type: "update" },
-    { type: "read" },
   ];
   const name = clientOf(group);
   const node = contactIn(group, view);
-  // A locked row takes no writes, so a click then starts a read.
-  const click = { label: name, prompt: isLocked(view.stateOf(node)) ? "Read" : "Write", node, requests };
+  const isWriting = view.stateOf(node).task?.kind === "coordinate";
+  const requests = isWriting ? writes : [...writes, { type: "update" }, { type: "read" }];
+  // A row that another client has locked takes no writes, so a click then starts a read.
+  const click = { label: name, prompt: isLocked(view.stateOf(node)) && !isWriting ? "Read" : "Write", node, requests };
   return person(name, { nameAt: "below", tint: name, click });
 }
 

@@ -1,6 +1,7 @@
 // What a turn says about an attempt, played with the moves that a click makes.
 import { expect, it } from "vitest";
 import { runToEnd } from "../../../../src/base/generators";
+import { firstChallenge } from "../../../../src/lab-kit/play/challenges";
 import { findDefence, forecastOf } from "../../../../src/lab-kit/play/defence";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
@@ -89,6 +90,7 @@ it("names a rule that makes a node wait once the wait has been seen", () => {
   const foiled = run(written);
   expect([outcome(written).tone, outcome(foiled).tone, foiled.playing]).toEqual(["plain", "foiled", false]);
   expect(foiled.mode.turn.run.steps[foiled.cursor - 1]?.action.type).toBe("fire");
+  expect(outlookOf(foiled.mode.turn).headline).toContain("began before Ann was told");
 });
 
 it("erases Raft's committed entry with the next write, as the win says that it will", () => {
@@ -117,6 +119,11 @@ it("lets a training step finish before it calls an attempt without a move lost",
   for (let count = 0; count < 3 && outcome(state).tone === "plain"; count++)
     state = run(update({ ...state, playing: false }, { kind: "toggle" }));
   expect([outcome(state).tone, isAtRest(state.mode.turn)]).toEqual(["lost", true]);
+});
+
+it("keeps waiting while the news from a crashed leader is still on its way", () => {
+  const crashed = make(start("paxos", firstChallenge(findLab("paxos")!)!.id), "Crash Oslo");
+  expect([crashed.playing, outcome(crashed).title]).toEqual([false, "The clock is waiting for you"]);
 });
 
 it("stops at the refusal, names the rule, and wins the replay without it", () => {

@@ -6,7 +6,7 @@ import { pick, reachFileDialog, runCommand, setTheme, webviewFrame } from "../ed
 import { writeFiles } from "../editor/session";
 import { readAt, stageOf } from "../pages/guide/article-parts";
 import { Film } from "./film";
-import { act, labFrame, node, openSidebar, row, situation, yourTurn } from "./panels";
+import { act, labFrame, node, openSidebar, row, situation, transport, yourTurn } from "./panels";
 import { chooseForRow, pasteIntoFocus } from "./planner";
 import { standInPaper, standInRaft } from "./picture-paper";
 import { openOverview, openStep } from "./path-bar";
@@ -67,8 +67,8 @@ async function* reading(setup: Setup): Stops {
   await press(reader, "Choose a PDF…");
   await chooseFile(setup, "raft.pdf");
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
-  await reader.locator(".read-row", { hasText: "Leader election" }).click();
-  await reader.locator(".read-thumbnail svg").first().waitFor();
+  await openStep(reader, /^The paper: §5\.2/);
+  await reader.getByRole("switch", { name: "Rule: One vote per term" }).waitFor();
   yield ["reader", page];
 }
 
@@ -115,7 +115,7 @@ async function* simulations({ page }: Setup): Stops {
   await yourTurn(raft);
   await act(raft, node(raft, "S1"), "Crash S1");
   await situation(raft).getByText("took over").first().waitFor();
-  await raft.getByText("at rest until you act").waitFor();
+  await transport(raft, "Pause").click();
   yield ["simulator", page];
 }
 
@@ -166,12 +166,13 @@ async function* group({ page, folder }: Setup): Stops {
   await runCommand(page, "Lead the Meeting");
   await reader
     .getByRole("button", { name: /^From the guide/ })
-    .nth(3)
+    .first()
     .click();
   await reader.getByRole("button", { name: "Reveal" }).click();
-  await reader.getByRole("button", { name: "Replay" }).waitFor();
-  await reader.getByRole("textbox", { name: "Minutes" }).fill("Add it back as a new member");
+  await reader.getByRole("textbox", { name: "Minutes" }).pressSequentially("To do: try this with five servers\n");
   yield ["meeting", page];
+  await press(reader, "Overview");
+  await press(reader, "Stop leading");
 }
 
 async function* importing({ page }: Setup): Stops {

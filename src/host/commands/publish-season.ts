@@ -75,7 +75,9 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
 
 /** A group's new folder opens in Restricted Mode, and the editor does not ask for trust by itself. */
 async function offerToTrust(): Promise<void> {
-  const message = vscode.l10n.t("Publishing runs any simulations in this folder. Trust it, then publish again.");
+  const message = vscode.l10n.t(
+    "Publishing puts any simulation code in this folder on the website. Trust the folder, then publish again.",
+  );
   if (await vscode.window.showWarningMessage(message, vscode.l10n.t("Manage Workspace Trust")))
     await vscode.commands.executeCommand("workbench.trust.manage");
 }

@@ -1,6 +1,7 @@
 // The run so far, as `situation` and the functions in `play` see it.
+import { isCut } from "../../kernel/world";
 import { heldIds } from "../play/flights";
-import type { PlayPosition } from "../play/lab-play";
+import { type PlayPosition, worldAt } from "../play/lab-play";
 import type { AnyTypes, ConfigOf } from "./any-types";
 import type { PlayView } from "./contract";
 import { type RecordedRun, timedTrace } from "./traces";
@@ -13,7 +14,11 @@ export function playViewAt(at: PlayPosition, configOf: ConfigOf, isAtRest = fals
   const { steps } = trace;
   const latest = steps.findLastIndex(({ kind }) => !trafficKinds.has(kind));
   const [played, recent] = [steps.slice(from), steps.slice(Math.max(latest, 0))];
-  const view = Object.assign(trace, { played, recent, held: heldIds(run, cursor), isAtRest });
+  const held = heldIds(run, cursor);
+  const arriving = trace.inFlight.filter(
+    (one) => !held.includes(one.id) && !trace.down.includes(one.to) && !isCut(worldAt(at), one.from, one.to),
+  );
+  const view = Object.assign(trace, { played, recent, held, arriving, isAtRest });
   // A getter, because checking a long client history is slow.
   const get = (): readonly string[] =>
     run.violations().flatMap(({ property, step }) => (from < step && step <= cursor ? property : []));

@@ -157,12 +157,10 @@ const cutOffR3: Move<Request> = { kind: "isolate", node: "R3" };
 
 /** Leads up to a replica that is behind, and to Ben knowing of a newer version. `finish` asks for the last step. */
 function nudgeBen(view: Scene, finish: (stale: NodeId) => string): Nudge<Request> {
-  const { inFlight, held, reaches, played, stateOf } = view;
+  const { arriving, played, stateOf } = view;
   const all = replicasIn(view);
   const newest = Math.max(...all.map(({ copy }) => copy.number));
-  const copies = inFlight.filter(
-    ({ id, from, to, message }) => message.type === "Copy" && !held.includes(id) && reaches(from, to),
-  );
+  const copies = arriving.filter(({ message }) => message.type === "Copy");
   if (copies.length === replicas.length - 1 && played.filter(({ request }) => request?.type === "write").length > 1)
     return { text: `Version ${newest} is on its way to R2 and R3. Does the write need both?`, waits: true };
   if (view.operations.length === 1 && view.operations[0]?.returned === undefined)

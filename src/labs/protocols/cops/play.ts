@@ -188,7 +188,7 @@ const photoIn = ({ inFlight }: Scene) =>
   inFlight.find(({ message }) => message.type === "PutAfter" && message.entry.key === "photo");
 
 function nudgeToOvertake(view: Scene): Nudge<Operation> {
-  const { steps, held, stateOf } = view;
+  const { steps, stateOf } = view;
   const photo = photoIn(view);
   if (servers.some((id) => stateOf(id).pending.some(({ entry }) => entry.key === "album")))
     return { text: "The album has reached the other datacentre. Will that show it straight away?" };
@@ -196,7 +196,7 @@ function nudgeToOvertake(view: Scene): Nudge<Operation> {
     return {
       text: `The photo cannot reach ${photo.to}, but albums go to another server. What could its owner do next?`,
     };
-  if (photo && (held.includes(photo.id) || !view.reaches(photo.from, photo.to)))
+  if (photo && !view.arriving.some(({ id }) => id === photo.id))
     return { text: "The photo is held up, but the album travels by another route. What could its owner do next?" };
   if (photo)
     return {

@@ -219,15 +219,12 @@ function nudgeAtFirstWrite(view: EPaxosView, question: string): Nudge<Request> |
 
 /** The clock waits while the first write's commit is on its way to a replica that has never heard of that write. */
 function nudgeToTwoOrders(view: EPaxosView): Nudge<Request> | undefined {
-  const { nodes, stateOf, inFlight, held, reaches } = view;
+  const { nodes, stateOf, arriving } = view;
   const [[first, second], [commit]] = [knownCommands(view), commitsIn(view)];
   if (!first || (!second && !commit))
     return { text: "A leads its own client's write. It asks only its nearest neighbour about conflicting writes." };
   const isArriving = (node: NodeId): boolean =>
-    inFlight.some(
-      ({ id, from, to, message }) =>
-        message.name === first.name && to === node && !held.includes(id) && reaches(from, to),
-    );
+    arriving.some(({ to, message }) => message.name === first.name && to === node);
   const outsider = nodes.findLast((id) => stateOf(id).log.every(({ name }) => name !== first.name));
   if (second && first.on !== second.on) return { text: "These writes are to different keys. Does their order matter?" };
   if (outsider === undefined)

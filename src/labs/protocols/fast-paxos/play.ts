@@ -159,10 +159,7 @@ function wasAnsweredFast(view: PlayView<FastPaxos>): boolean | undefined {
 }
 
 /** Returns Ann's proposals that will reach a voter unless the user steps in. */
-const teaOnItsWay = ({ inFlight, held, reaches }: FastView) =>
-  inFlight.filter(
-    ({ id, from, to }) => from === "Ann" && to !== coordinator && !held.includes(id) && reaches(from, to),
-  );
+const teaOnItsWay = ({ arriving }: FastView) => arriving.filter(({ from, to }) => from === "Ann" && to !== coordinator);
 
 /** Counts the votes that tea has, or is about to get. */
 const expectedTeaVotes = (view: FastView): number =>

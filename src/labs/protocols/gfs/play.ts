@@ -35,9 +35,8 @@ const staleReplicas = (view: Scene): readonly string[] =>
 
 /** Says how far a client's mutation has got, going by the messages that will arrive. */
 function describePhase(client: string, record: string, view: Scene): string | undefined {
-  const { inFlight, held, reaches, stateOf } = view;
+  const { arriving, stateOf } = view;
   if (clientsOf(view).some((id) => id !== client && isMutating(stateOf(id)))) return undefined;
-  const arriving = inFlight.filter(({ id, from, to }) => !held.includes(id) && reaches(from, to));
   const isSent = (...types: readonly GfsTypes["message"]["type"][]): boolean =>
     arriving.some(({ message }) => types.includes(message.type));
   if (isSent("Success")) return `The primary is telling ${client} that ${record} is written.`;

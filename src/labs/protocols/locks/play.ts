@@ -140,7 +140,7 @@ export function situation(view: Scene): Outlook<Request> {
 const writeIn = ({ inFlight }: Scene) => inFlight.find(({ message }) => message.type === "Write");
 
 function nudgeToLateWrite(view: Scene): Nudge<Request> {
-  const { stateOf, steps, held } = view;
+  const { stateOf, steps } = view;
   const [write, { holder, generation }] = [writeIn(view), stateOf("Master")];
   if (write?.message.type !== "Write")
     return stateOf("Files").generation > 0
@@ -158,7 +158,7 @@ function nudgeToLateWrite(view: Scene): Nudge<Request> {
     return {
       text: "The master frees a silent holder's lock only when its lease runs out. Is there a quicker way to pass it on?",
     };
-  return held.includes(write.id) || !view.reaches(write.from, write.to)
+  return !view.arriving.some(({ id }) => id === write.id)
     ? {
         text: `${write.from}'s write is held up. Can the lock change hands in the meantime?`,
         waits: steps.at(-1)?.kind === "delay",

@@ -173,8 +173,8 @@ const hasAdded = ({ played }: ParliamentView): boolean =>
   played.filter(({ request }) => request?.type === "pass").length > 1;
 
 /** Returns the messages of a type that will arrive unless the user steps in. */
-const arriving = ({ inFlight, held, reaches }: ParliamentView, type: Parliament["message"]["type"]) =>
-  inFlight.filter(({ id, from, to, message }) => message.type === type && !held.includes(id) && reaches(from, to));
+const arriving = (view: ParliamentView, type: Parliament["message"]["type"]) =>
+  view.arriving.filter(({ message }) => message.type === type);
 
 function nudgeToLoss(view: ParliamentView): Nudge<Request> {
   const [leader] = presidentsIn(view);

@@ -112,7 +112,7 @@ function hold(
 
 /** The clock waits at the start of each read, so that the user can choose which replica answers it. */
 function nudgeBackInTime(view: Scene): Nudge<Request> | undefined {
-  const { nodes, stateOf, inFlight, held, reaches, operations, rules } = view;
+  const { nodes, stateOf, arriving, operations, rules } = view;
   const writer = nodes.find((id) => stateOf(id).operation?.kind === "write" && stateOf(id).operation?.phase === 2);
   if (writer === undefined)
     return nodes.some((id) => stateOf(id).operation?.kind === "write") || view.played.length === 0
@@ -122,10 +122,7 @@ function nudgeBackInTime(view: Scene): Nudge<Request> | undefined {
   const seen = operations.some(({ kind, output }) => kind === "read" && output === value);
   const reader = nodes.find((id) => stateOf(id).operation?.kind === "read");
   if (reader !== undefined) {
-    const asks = inFlight.filter(
-      ({ id, from, to, message }) =>
-        message.type === "Ask" && from === reader && !held.includes(id) && reaches(from, to),
-    );
+    const asks = arriving.filter(({ from, message }) => message.type === "Ask" && from === reader);
     const question = `Whose must that be, if it is to ${seen ? "miss" : "find"} ${quoted(value)}?`;
     return {
       text: `${reader} uses its own copy and the first reply. ${question}`,

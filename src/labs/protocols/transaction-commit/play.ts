@@ -145,11 +145,9 @@ function nudgeToFreeze(view: CommitView): Nudge<Request> | undefined {
       )(view);
 }
 
-const decisionsInFlight = ({ inFlight }: CommitView) => inFlight.filter(({ message }) => message.type === "Decision");
-
 function nudgeToSplit(view: CommitView): Nudge<Request> | undefined {
-  const { held, reaches, nodes } = view;
-  const arriving = decisionsInFlight(view).filter(({ id, from, to }) => !held.includes(id) && reaches(from, to));
+  const { nodes } = view;
+  const arriving = view.arriving.filter(({ message }) => message.type === "Decision");
   if (arriving.length === nodes.length - 1)
     return { text: "A has decided, and is telling the others. What if one of them never heard?", waits: true };
   const [waiting] = inState(view, "prepared");

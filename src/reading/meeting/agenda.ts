@@ -3,7 +3,8 @@ import { uniqueBy } from "../../base/maps";
 import { outlineOf } from "../path/outline";
 import { proposalsTitle } from "../session/parse-check";
 import { guideAuthor } from "../session/point-header";
-import type { Credit, LabReference, Session } from "../session/session";
+import type { TextRange } from "../session/problem";
+import type { Credit, DiscussionPoint, LabReference, Session } from "../session/session";
 import type { Minutes, MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
 
@@ -29,7 +30,7 @@ export interface AgendaQuestion extends QuestionParts {
   readonly under?: string | undefined;
   /** The id of the reading that it is about; absent if it serves them all. */
   readonly reading?: string | undefined;
-  /** The first simulation that the question embeds or links to. */
+  /** The run that shows the question. */
   readonly lab?: LabReference | undefined;
   /** For a question of a paper's guide: the guide's name, and the id of the point there. */
   readonly guide?: { readonly name: string; readonly point: string };
@@ -62,11 +63,26 @@ export interface Agenda {
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }
 
-function ownQuestions({ groups, points, embeds, labLinks }: Session): readonly AgendaQuestion[] {
-  const runs = [...embeds, ...labLinks].toSorted((one, other) => one.line - other.line);
-  return points.map(({ id, group, text, by, under, line, end }) => {
-    const lab = runs.find((run) => run.line >= line && run.line < end)?.reference;
-    const { credit, reading } = groups.find((each) => each.id === group) ?? {};
+/**
+ * Returns the run that shows a question: the one that it embeds, invites to or else links to first. An invitation to
+ * "a related case" shows some other situation, which would mislead under the question's heading.
+ */
+export function runOfPoint(session: Session, point: DiscussionPoint): LabReference | undefined {
+  const { embeds, labLinks, body, bodyLine } = session;
+  const isInPoint = ({ line }: TextRange): boolean => line >= point.line && line < point.end;
+  const links = labLinks.filter(isInPoint);
+  const lines = links.length > 0 ? body.split("\n") : [];
+  const has = ({ line }: TextRange, words: string): boolean => lines[line - bodyLine]?.includes(words) ?? false;
+  const invitations = links.filter((link) => has(link, "[Try it"));
+  const link = (invitations.length > 0 ? invitations : links).find((each) => !has(each, "[Try it on a related case"));
+  return (embeds.find(isInPoint) ?? link)?.reference;
+}
+
+function ownQuestions(session: Session): readonly AgendaQuestion[] {
+  return session.points.map((point) => {
+    const { id, group, text, by, under } = point;
+    const lab = runOfPoint(session, point);
+    const { credit, reading } = session.groups.find((each) => each.id === group) ?? {};
     return { id, text, by, under, lab, reading, ...(by === undefined && credit && { credit }) };
   });
 }

@@ -1,10 +1,17 @@
 // A *detour* replaces a stop's stage, but not its heading: a place that the leader typed, or a match of a search.
 import { findText } from "../papers/find-text";
+import { canonicalFloatName } from "../papers/reference";
 import { type Material, runOfPlace, type Stop } from "./running-order";
 import { placeSpot, spanSpot } from "./spots";
-import type { TypedLine } from "./typed-line";
+import { placeNamedIn, type TypedLine } from "./typed-line";
 
 export type Detour = Pick<Stop, "label" | "spot" | "run"> & { readonly query?: string; readonly match?: number };
+
+/** Names the figure that a detour shows, because the minute is filed under a heading that does not. */
+export function citingDetour(minute: string, detour: Detour | undefined): string {
+  const name = detour && canonicalFloatName(detour.label);
+  return name === undefined || placeNamedIn(minute) === name ? minute : `${minute.trimEnd()} (${name})`;
+}
 
 /** If the line leads nowhere, the hint says why. A repeated search finds the next match. */
 export function detourTo(

@@ -11,8 +11,8 @@ export interface Recap {
   readonly concluded: readonly (MinutedQuestion & { readonly lines: readonly string[] })[];
   /** The lines that begin with "To do:" or "Action:", without that label. They are not in `concluded`. */
   readonly actions: readonly string[];
-  /** Members' questions that have no minutes. */
-  readonly open: readonly Stop[];
+  /** Members' questions that have no minutes, and any stop whose minutes leave it open. */
+  readonly open: readonly MinutedQuestion[];
 }
 
 /** Returns minutes as lines of plain text, without pictures and without anything tagged #private. */
@@ -22,6 +22,9 @@ export const minuteLines = (minutes: string): readonly string[] =>
     .split("\n")
     .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,}) +/, "")))
     .filter(Boolean);
+
+export const isLeftOpen = (minutes: string): boolean =>
+  minuteLines(minutes).some((line) => /^(?:still )?open:/i.test(line));
 
 const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
 
@@ -40,12 +43,15 @@ export function recapOf(
     .map((each) => ({ ...each, lines: each.lines.filter((line) => !actionPrefix.test(line)) }))
     .filter(({ lines }) => lines.length > 0);
   const actions = minuted.flatMap(({ lines }) => lines.filter((line) => actionPrefix.test(line)));
-  const isOpen = (stop: Stop): boolean =>
-    shared.includes(stop) && !entryOf(stop.id).answered && !concluded.some(({ id }) => id === stop.id);
+  const isOpen = ({ id }: MinutedQuestion): boolean => {
+    const [{ text, answered }, kind] = [entryOf(id), stops.find((stop) => stop.id === id)?.kind];
+    if (isLeftOpen(text)) return kind !== "recap";
+    return kind === "member" && !answered && !concluded.some((each) => each.id === id);
+  };
   return {
     concluded,
     actions: actions.map((line) => line.replace(actionPrefix, "")),
-    open: stops.filter((stop) => stop.kind === "member" && isOpen(stop)),
+    open: minuted.filter(isOpen),
   };
 }
 
@@ -61,7 +67,7 @@ export function recapText({ title, group, day, next }: Agenda, { concluded, acti
     open.length > 0 &&
       list(
         "Still open",
-        open.map(({ text, question }) => (question?.by ? `${text} (${question.by})` : text)),
+        open.map(({ text }) => text),
       ),
     next && `Next, on ${next.day}: ${next.title}${next.presenter ? `, led by ${next.presenter}` : ""}`,
   ]

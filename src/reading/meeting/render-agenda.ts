@@ -9,7 +9,7 @@ import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import { guideAuthor, pointIdPrefix } from "../session/point-header";
 import type { DiscussionPoint, LabRegistry, Season, Session } from "../session/session";
-import { type Agenda, type AgendaQuestion, agendaQuestions, type QuestionParts } from "./agenda";
+import { type Agenda, type AgendaQuestion, agendaQuestions, type QuestionParts, runOfPoint } from "./agenda";
 import { minutedQuestions, readMinutes } from "./minutes";
 import { questionKey } from "./question-key";
 
@@ -70,8 +70,7 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
       source === session ? id === question.id : questionKey(text) === questionKey(question.text),
     );
     if (!point) continue;
-    const lab = question.lab ?? source.labLinks.find(({ line }) => line >= point.line && line < point.end)?.reference;
-    return { ...question, lab, ...partsOf(point, source, registry) };
+    return { ...question, lab: question.lab ?? runOfPoint(source, point), ...partsOf(point, source, registry) };
   }
   return question;
 }

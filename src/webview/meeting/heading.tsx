@@ -22,7 +22,8 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
     return () => clearInterval(timer);
   }, []);
   const left = agenda.lengthMinutes - Math.floor((Date.now() - startedAt) / 60_000);
-  const waiting = isOverview ? 0 : meeting.recap().open.filter((each) => stops.indexOf(each) > at).length;
+  const ahead = stops.slice(at + 1).map(({ id }) => id);
+  const waiting = isOverview ? 0 : meeting.recap().open.filter(({ id }) => ahead.includes(id)).length;
   const { detour } = progress;
   const place = detour
     ? [detour.label, detour.spot?.where]

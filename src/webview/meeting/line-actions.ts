@@ -1,5 +1,5 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
-import { detourTo } from "../../reading/meeting/detour";
+import { citingDetour, detourTo } from "../../reading/meeting/detour";
 import { recapStop } from "../../reading/meeting/running-order";
 import { parseLine, withMinute } from "../../reading/meeting/typed-line";
 import type { Meeting } from "./use-meeting";
@@ -14,8 +14,8 @@ export function lineOf(meeting: Meeting) {
   const typed = parseLine(draft.text, isCounting);
   const filedUnder = isOverview ? recapStop : stop;
   const type = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
-  const file = (): void =>
-    meeting.edit(filedUnder, { text: withMinute(minutes.entry(filedUnder.id).text, draft.text) });
+  const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
+  const file = (): void => meeting.edit(filedUnder, { text: withMinute(minutes.entry(filedUnder.id).text, minute) });
   const ask = (text: string, by: string): void => {
     const id = meeting.add({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
     if (isOverview) meeting.select({ id });

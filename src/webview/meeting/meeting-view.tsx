@@ -18,20 +18,15 @@ import { type Meeting, useMeeting } from "./use-meeting";
 export function MeetingScreen(props: ScreenProps): JSX.Element {
   const meeting = useMeeting(props);
   const { stop, isOverview, progress } = meeting;
-  const hands = stop.question?.hands;
+  const [hands, detour] = [stop.question?.hands, progress.detour && <Exhibit meeting={meeting} />];
   return (
     <section class="meeting" aria-label="Meeting" onClick={keepLinks}>
       {isOverview ? (
         <Overview meeting={meeting} />
-      ) : stop.kind === "recap" && !progress.detour ? (
+      ) : stop.kind === "recap" && !detour ? (
         <RecapView meeting={meeting} />
       ) : hands ? (
-        <ShowOfHands
-          key={stop.id}
-          meeting={meeting}
-          {...hands}
-          detour={progress.detour && <Exhibit meeting={meeting} />}
-        />
+        <ShowOfHands key={stop.id} meeting={meeting} {...hands} detour={detour} />
       ) : (
         <StopView meeting={meeting} />
       )}

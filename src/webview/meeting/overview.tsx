@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
+import { isLeftOpen } from "../../reading/meeting/recap";
 import { otherFigures } from "../../reading/meeting/running-order";
 import { Icon } from "../../views/icon";
 import { FileStatus } from "../pdf/file-status";
@@ -33,7 +34,7 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
               >
                 <b>
                   {at < stops.length ? label : `If needed: ${label}`}{" "}
-                  {minutes.entry(id).text.trim() !== "" && (
+                  {minutes.entry(id).text.trim() !== "" && !isLeftOpen(minutes.entry(id).text) && (
                     <span role="img" aria-label="has minutes">
                       <Icon name="tick" />
                     </span>

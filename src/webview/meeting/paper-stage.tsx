@@ -35,7 +35,10 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   const [scroller, room] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const { value: measured, error } = useLoaded(() => measure(pdf, spot));
   const [zoom, setZoom] = useState(0);
-  const [hasScrolled, setScrolled] = useState(false);
+  // The point of the spot's page that the leader has scrolled to the middle of the stage, and in which close-up.
+  const [place, setPlace] = useState<Readonly<{ x: number; y: number; of: number }>>();
+  const focusTop = spot.focus?.top ?? 0;
+  const hasScrolled = place?.of === focusTop;
   const { page, sheet, lit = new DOMRect(), marks = [] } = measured ?? {};
   const needed =
     page && spot.focus ? rectangleOf(page, spot.focus, 1) : spot.box ? lit : new DOMRect(0, 0, lit.width, 1);
@@ -49,12 +52,19 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   const inView = new DOMRect(Math.round(x), spot.box ? Math.round(y) : 0, room.width, room.height);
   const aimed = useRef("");
   const positionOf = ({ scrollLeft, scrollTop }: Element): string => `${scrollLeft} ${scrollTop}`;
+  const ownSheet = () => scroller.current?.querySelector<HTMLElement>("[role=img]") ?? { offsetLeft: 0, offsetTop: 0 };
   useLayoutEffect(() => {
-    const [view, own] = [scroller.current, scroller.current?.querySelector<HTMLElement>("[role=img]")];
-    view?.scrollTo((own?.offsetLeft ?? 0) + inView.x, (own?.offsetTop ?? 0) + inView.y);
+    const [view, { offsetLeft, offsetTop }] = [scroller.current, ownSheet()];
+    view?.scrollTo(offsetLeft + inView.x, offsetTop + inView.y);
     aimed.current = view ? positionOf(view) : "";
-    setScrolled(false);
+    if (!hasScrolled) return setPlace(undefined);
+    view?.scrollTo(offsetLeft + place.x * scale - room.width / 2, offsetTop + place.y * scale - room.height / 2);
   }, [measured, scale, room, y]);
+  const keepPlace = ({ currentTarget: view }: { readonly currentTarget: Element }): void => {
+    const [{ offsetLeft, offsetTop }, { scrollLeft, scrollTop }] = [ownSheet(), view];
+    const [left, top] = [scrollLeft - offsetLeft + room.width / 2, scrollTop - offsetTop + room.height / 2];
+    setPlace(positionOf(view) === aimed.current ? undefined : { x: left / scale, y: top / scale, of: focusTop });
+  };
   useKeys(({ key }, isLineEmpty) => {
     const share = { ArrowDown: 0.4, ArrowUp: hasScrolled ? -0.4 : 0 }[key];
     const step = { "+": zoom < 3 ? 1 : 0, "-": zoom > 0 ? -1 : 0 }[key];
@@ -80,13 +90,7 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   };
   return (
     <div class="meeting-paper">
-      <div
-        ref={scroller}
-        tabIndex={0}
-        role="group"
-        aria-label="The paper"
-        onScroll={({ currentTarget }) => setScrolled(positionOf(currentTarget) !== aimed.current)}
-      >
+      <div ref={scroller} tabIndex={0} role="group" aria-label="The paper" onScroll={keepPlace}>
         {!sheet && (error ?? "Drawing the page…")}
         {sheet &&
           scale > 0 &&

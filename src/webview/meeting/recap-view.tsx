@@ -13,6 +13,8 @@ import { Heading } from "./heading";
 import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
 
+const renderLine = (line: string): JSX.Element => <li>{line}</li>;
+
 export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { agenda, stops, minuted, minutes } = meeting;
   const [{ concluded, actions, open }, { next }] = [meeting.recap(), agenda];
@@ -24,14 +26,8 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
   useLayoutEffect(measure);
   const scroll = (): void => (hasMore ? list.current?.scrollBy(0, 0.8 * height) : list.current?.scrollTo(0, 0));
   useKeys(({ key }, isLineEmpty) => (isLineEmpty && key === "ArrowDown" ? scroll : undefined));
-  const sections = [
-    ...(actions.length > 0 ? [{ label: "To do", lines: actions }] : []),
-    ...concluded,
-    ...open.map(({ text, question }) => ({
-      label: `Still open${question?.by ? `, from ${question.by}` : ""}`,
-      lines: [text],
-    })),
-  ];
+  const stillOpen = { label: "Still open", lines: open.map(({ text }) => text) };
+  const sections = [{ label: "To do", lines: actions }, ...concluded, stillOpen].filter(({ lines }) => lines.length);
   const hasMinutes = concluded.length + actions.length > 0;
   return (
     <>
@@ -42,9 +38,7 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
           {sections.map((section) => (
             <section>
               <h2 data-kind="guide">{"label" in section ? <b>{section.label}</b> : section.text}</h2>
-              {section.lines.map((line) => (
-                <p>{line}</p>
-              ))}
+              <ul>{section.lines.map(renderLine)}</ul>
             </section>
           ))}
         </div>

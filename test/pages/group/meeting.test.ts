@@ -87,7 +87,7 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     expect(await findings(page, "the meeting's overview")).toEqual([]);
   });
 
-  await step("a question brings its passage, and Page Down keeps what was typed", async () => {
+  await step("a question brings its passage", async () => {
     await press("PageDown", "PageDown");
     await heading("What if the seal is lost?");
     await meeting()
@@ -96,6 +96,28 @@ test("a leader goes through a paper without showing a note, and keeps the minute
       .waitFor();
     expect(await pixels()).toEqual({ dark: expect.toSatisfy((count: number) => count > 1000), red: 0 });
     expect(await findings(page, "a passage in the meeting")).toEqual([]);
+  });
+
+  await step("the first minute narrows the stage, but keeps the leader's place in the paper", async () => {
+    /** Returns the width of the page, and the share of its height that lies above the middle of the stage. */
+    const place = () =>
+      meeting()
+        .getByRole("group", { name: "The paper" })
+        .evaluate(async (stage) => {
+          for (const _ of [1, 2, 3]) await new Promise(requestAnimationFrame);
+          const [view, sheet] = [stage, stage.querySelector("[role=img]")!].map((each) => each.getBoundingClientRect());
+          return { width: sheet!.width, share: (view!.y + view!.height / 2 - sheet!.y) / sheet!.height };
+        });
+    const start = await place();
+    await press("ArrowDown", "ArrowDown", "ArrowDown");
+    const scrolled = await place();
+    expect(scrolled.share).toBeGreaterThan(start.share + 0.1);
+    await enter("Open: nobody knew");
+    await eventually(async () => (await place()).width).toBeLessThan(scrolled.width);
+    expect((await place()).share).toBeCloseTo(scrolled.share, 2);
+  });
+
+  await step("a minute names the figure that was jumped to, and Page Down keeps what was typed", async () => {
     await enter("/seal");
     await press("Escape");
     await heading("What if the seal is lost?");
@@ -106,7 +128,9 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     await page.keyboard.type("It is retried");
     await press("PageDown");
     await heading("Writes are relayed during the copy");
-    await eventually(file).toContain("### What if the seal is lost?\n\n- It is retried");
+    await eventually(file).toContain(
+      "### What if the seal is lost?\n\n- Open: nobody knew\n- It is retried (Figure 2)",
+    );
   });
 
   await step("a question from the floor becomes current, and a half-typed line survives a reload", async () => {
@@ -152,8 +176,10 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     });
     await press("PageDown", "PageDown");
     await eventually(() => page.title()).toMatch(
-      /• It is retried And with a hot key\? \(Ife\) • Not measured • Half a li$/,
+      /\(Figure 2\) And with a hot key\? \(Ife\) • Not measured • Half a li Still open • What if the seal is lost\? \(Mei\)$/,
     );
+    const lists = meeting().getByRole("group", { name: "Recap" }).getByRole("list");
+    expect(await lists.last().getByRole("listitem").allTextContents()).toEqual(["What if the seal is lost? (Mei)"]);
     expect((await meeting().innerText()) + file()).not.toContain("A doubt");
     expect(await findings(page, "the meeting's recap")).toEqual([]);
     expect(sent("fillWindow")).toEqual([{ isOn: true }]);

@@ -163,7 +163,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     expect(stops.slice(1, -1)).toEqual(listed);
     expect(await meeting.locator("header img").evaluate((logo: HTMLImageElement) => logo.naturalWidth)).not.toBe(0);
     const fromGuide = meeting.getByRole("button", { name: /^From the guide/ });
-    await fromGuide.first().click();
+    await fromGuide.nth(1).click();
     await meeting.locator("svg.scene").waitFor();
     await meeting.getByRole("textbox", { name: "Minutes" }).fill("Agreed");
     expect(await accessibilityOf(page)).toEqual([]);

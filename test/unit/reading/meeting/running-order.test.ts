@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import type { AgendaQuestion } from "../../../../src/reading/meeting/agenda";
-import { detourTo } from "../../../../src/reading/meeting/detour";
+import { citingDetour, detourTo } from "../../../../src/reading/meeting/detour";
 import { noMinutes } from "../../../../src/reading/meeting/minutes";
 import { type Position, stageAt, stepBack, stepForward } from "../../../../src/reading/meeting/moves";
 import { recapOf, recapText } from "../../../../src/reading/meeting/recap";
@@ -204,6 +204,12 @@ describe("the bottom line", () => {
     ["Is it like Figure 3 of [12]?", undefined],
   ])("finds the place in %j", (text, place) => expect(placeNamedIn(text)).toBe(place));
 
+  it.each([
+    ["To do: redraw it\n", "Figure 7", "To do: redraw it (Figure 7)"],
+    ["fig 7 is unfair", "Figure 7", "fig 7 is unfair"],
+    ["Unfair", "“Figure 7”, 1 of 2", "Unfair"],
+  ])("files %j during a detour to %s as %j", (text, label, filed) => expect(citingDetour(text, { label })).toBe(filed));
+
   it("adds to earlier minutes without changing them", () =>
     expect(withMinute("Earlier\n", "one\n\n- two")).toBe("Earlier\n- one\n- two"));
 });
@@ -253,6 +259,28 @@ Why?
       { answerHtml: "<p>It votes <em>twice</em> (more).</p>", followUpHtml: "And in your system?" },
       { passage: "At most 2*f fail." },
     ]);
+  });
+
+  it.each([
+    ["[Try it](lab:raft/retry)", "retry"],
+    ["See [this](lab:raft/retry).", "retry"],
+    ["See [this](lab:raft/split-vote).\n\n[Try it: a retry](lab:raft/retry)", "retry"],
+    ["See [this](lab:raft/retry).\n\n[Try it on a related case: a tie](lab:raft/split-vote)", undefined],
+  ])("gives a question with %j the run %s", (links, scenario) => {
+    const file = { fileName: "1-s.md", source: source.replace(/^\[Try it.*/m, links) };
+    const { season: club } = readSeason(undefined, "club", [file], knownLabs);
+    expect(agendaOf(club, club.sessions[0]!, knownLabs, true).questions[0]?.lab?.scenario).toBe(scenario);
+  });
+
+  it.each([
+    ["- Open: nobody knew", ["Why? (Mei)", "What can go wrong?"]],
+    ["- Opened a ticket", []],
+    ["- Agreed\n- Open: I doubt it #private", []],
+  ])("after the minutes %j, leaves %j open", (text, open) => {
+    const stops = orderOf([asked("Mei", "Why?"), fromGuide]).filter(
+      ({ question, kind }) => question ?? kind === "recap",
+    );
+    expect(recapOf(stops, [], () => ({ text, answered: false })).open.map((each) => each.text)).toEqual(open);
   });
 
   it("ends in a recap without private lines, even if the PDF is not open", () => {

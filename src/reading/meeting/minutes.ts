@@ -1,7 +1,7 @@
-// Reads and writes the minutes of each question: a subsection of "## Minutes", linked to its discussion point by a
-// comment or by its heading. Everything else in the file is left as it is.
+// Reads and merges the minutes of each question: a subsection of "## Minutes", linked to its discussion point by a
+// comment or by its heading.
 import { lettersAndDigits } from "../../base/text";
-import { escapeMarkdown, unescapeMarkdown } from "../export/text-as-markdown";
+import { unescapeMarkdown } from "../export/text-as-markdown";
 import { mergeNoteBodies } from "../notes/merge-bodies";
 import { withoutNewPrivateLines } from "../publishing/private-lines";
 
@@ -57,7 +57,7 @@ interface MinutesSection {
   readonly subsections: readonly Subsection[];
 }
 
-function findMinutes(source: readonly string[]): MinutesSection | undefined {
+export function findMinutes(source: readonly string[]): MinutesSection | undefined {
   const { lines } = outsideCode(source);
   const bodyStart = /^\uFEFF?---\s*$/.test(source[0] ?? "")
     ? source.findIndex((line, at) => at > 0 && /^---\s*$/.test(line))
@@ -90,7 +90,10 @@ export const typedLineRanges = (source: string): readonly Pick<Subsection, "star
 
 const trimBlankLines = (text: string): string => text.replace(/^\s*\n/, "").trimEnd();
 
-function subsectionOf(section: MinutesSection | undefined, { id, text }: MinutedQuestion): Subsection | undefined {
+export function subsectionOf(
+  section: MinutesSection | undefined,
+  { id, text }: MinutedQuestion,
+): Subsection | undefined {
   const all = section?.subsections ?? [];
   return (
     all.find(({ point }) => point === id) ??
@@ -151,38 +154,4 @@ export function mergeMinutes(base: MinutesEntry, ours: MinutesEntry, theirs: Min
     text: mergeNoteBodies(base.text, ours.text, theirs.text, "\n"),
     answered: ours.answered === base.answered ? theirs.answered : ours.answered,
   };
-}
-
-/** Merges a change into a session's source, adding the section if need be. Applying it again changes nothing. */
-export function writeMinutes(source: string, change: MinutesChange): string {
-  const { question, base } = change;
-  const lines = source.split(/\r?\n/);
-  const section = findMinutes(lines);
-  const old = subsectionOf(section, question);
-  const merged = mergeMinutes(base, sharedMinutes(change), old ?? noMinutes);
-  if (merged.text === (old?.text ?? "") && merged.answered === (old?.answered ?? false)) return source;
-  const block =
-    merged.text === "" && !merged.answered
-      ? ""
-      : [
-          `<!-- point: ${question.id}${merged.answered ? " answered" : ""} -->`,
-          `### ${old?.heading ?? escapeMarkdown(question.text)}`,
-          "",
-          escapeMinutes(merged.text),
-        ].join("\n");
-  const end = old?.end ?? section?.end ?? lines.length;
-  const start = old?.start ?? end;
-  const isOnlyContent =
-    section?.end === end && lines.slice(section.start + 1, start).every((line) => line.trim() === "");
-  const parts = [
-    lines.slice(0, block === "" && isOnlyContent ? section.start : start).join("\n"),
-    section ? "" : "## Minutes",
-    block,
-    lines.slice(end).join("\n"),
-  ];
-  const result = `${parts
-    .map((part) => part.trimEnd())
-    .filter(Boolean)
-    .join("\n\n")}\n`;
-  return source.includes("\r\n") ? result.replaceAll("\n", "\r\n") : result;
 }

@@ -1,12 +1,11 @@
 // A question from the floor is a draft until its file has been written. On a page without files, it remains one.
 import { hashText } from "../../reading/hash";
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
-import { type MinutedQuestion, type MinutesEntry, noMinutes, writeMinutes } from "../../reading/meeting/minutes";
 import type { NewQuestion } from "../../reading/meeting/question-files";
 import { parseLabReference } from "../../reading/page/destination";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 
-const draftIdPrefix = "draft-";
+export const draftIdPrefix = "draft-";
 
 export const draftIdOf = ({ text }: NewQuestion): string => draftIdPrefix + hashText(text);
 
@@ -20,9 +19,3 @@ export function allQuestions({ questions }: Agenda, drafts: DraftStore): readonl
   }));
   return [...questions, ...drafted.filter(({ id }) => !questions.some((each) => each.id === id))];
 }
-
-/** Returns the minutes as the section that the session's file would have, where a draft's id would mean nothing. */
-export const minutesSection = (questions: readonly MinutedQuestion[], entryOf: (id: string) => MinutesEntry): string =>
-  questions
-    .reduce((text, question) => writeMinutes(text, { ...entryOf(question.id), question, base: noMinutes }), "")
-    .replace(new RegExp(`^<!-- point: ${draftIdPrefix}.*\n`, "gm"), "");

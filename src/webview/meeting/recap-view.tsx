@@ -3,15 +3,23 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { errorMessage } from "../../base/errors";
 import { uniqueBy } from "../../base/maps";
+import { type MinutedQuestion, type MinutesEntry, noMinutes } from "../../reading/meeting/minutes";
+import { writeMinutes } from "../../reading/meeting/write-minutes";
 import { useStore } from "../platform/store";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { copyText } from "../ui/status";
 import { useSize } from "../ui/use-size";
-import { minutesSection } from "./draft-questions";
+import { draftIdPrefix } from "./draft-questions";
 import { Heading } from "./heading";
 import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
+
+/** Returns the minutes as the section that the session's file would have, where a draft's id would mean nothing. */
+export const minutesSection = (questions: readonly MinutedQuestion[], entryOf: (id: string) => MinutesEntry): string =>
+  questions
+    .reduce((text, question) => writeMinutes(text, { ...entryOf(question.id), question, base: noMinutes }), "")
+    .replace(new RegExp(`^<!-- point: ${draftIdPrefix}.*\n`, "gm"), "");
 
 const renderLine = (line: string): JSX.Element => <li>{line}</li>;
 

@@ -5,7 +5,8 @@ import { splitIntoParts } from "../../../src/importer/merge/file-parts";
 import { mergeThreeWay, type MergeResult } from "../../../src/importer/merge/merge";
 import { readGroupPage } from "../../../src/importer/read-page";
 import { seasonFiles } from "../../../src/importer/session-files";
-import { noMinutes, writeMinutes } from "../../../src/reading/meeting/minutes";
+import { noMinutes } from "../../../src/reading/meeting/minutes";
+import { writeMinutes } from "../../../src/reading/meeting/write-minutes";
 import type { Session } from "../../../src/reading/session/session";
 import { parse } from "./imported";
 

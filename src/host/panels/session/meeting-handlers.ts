@@ -1,7 +1,8 @@
 // Handles the requests of a page's meeting view.
 import * as vscode from "vscode";
 import { agendaQuestions } from "../../../reading/meeting/agenda";
-import { minutedQuestions, readMinutes, writeMinutes } from "../../../reading/meeting/minutes";
+import { minutedQuestions, readMinutes } from "../../../reading/meeting/minutes";
+import { writeMinutes } from "../../../reading/meeting/write-minutes";
 import type { meetingEditorContract } from "../../../wire/meeting";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { executeCommand } from "../../platform/commands";

@@ -2,13 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
-import {
-  escapeMinutes,
-  mergeMinutes,
-  noMinutes,
-  readMinutes,
-  writeMinutes,
-} from "../../../../src/reading/meeting/minutes";
+import { escapeMinutes, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
+import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
 import { quoted, setField } from "../../../../src/reading/session/edit-front-matter";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";

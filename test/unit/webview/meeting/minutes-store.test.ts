@@ -1,7 +1,8 @@
 // Typed minutes are never lost, whether to a save in flight, an outside edit, a failure or a reload.
 import { expect, it } from "vitest";
-import { readMinutes, writeMinutes } from "../../../../src/reading/meeting/minutes";
-import { minutesSection } from "../../../../src/webview/meeting/draft-questions";
+import { readMinutes } from "../../../../src/reading/meeting/minutes";
+import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
+import { minutesSection } from "../../../../src/webview/meeting/recap-view";
 import { MinutesStore } from "../../../../src/webview/meeting/minutes-store";
 import { MemoryStorage, openTab, settled } from "../../drafts/memory-storage";
 

@@ -166,7 +166,7 @@ async function* group({ page, folder }: Setup): Stops {
   await runCommand(page, "Lead the Meeting");
   await reader
     .getByRole("button", { name: /^From the guide/ })
-    .first()
+    .nth(1)
     .click();
   await reader.getByRole("button", { name: "Reveal" }).click();
   await reader.getByRole("textbox", { name: "Minutes" }).pressSequentially("To do: try this with five servers\n");

@@ -42,6 +42,7 @@ async function serve(vsix: string, folder: string): Promise<void> {
   const settings = JSON.stringify({ "idsrg.notes.home": join(homedir(), "IDSRG Notes") });
   writeFiles(dataOf(editor.folder), { "data/Machine/settings.json": settings });
   console.log(`\n${DISPLAY_NAME} is at ${workbenchUrl(editor.server, { folder })}\nCtrl+C ends it.`);
+  console.log("This editor forwards no ports, so it cannot preview a website or open an export.");
   await new Promise<void>((done) => {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(signal, () => done());
   });

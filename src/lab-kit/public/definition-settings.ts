@@ -50,12 +50,12 @@ export const budgetOf = (definition: AnyDefinition, settings: Settings): Partial
 
 export function configFactory(definition: AnyDefinition, calls: CallGuard): ConfigOf {
   const { names, setting = "nodes", select } = nodeChoiceOf(definition);
-  const rulesWithout = memoize((off: readonly string[]) => ruleSwitches(Object.keys(definition.rules ?? {}), off));
-  return ({ parameters: settings, off }) => {
+  // Two setups must not share `rules`, by which `oncePerRun` tells runs apart.
+  return memoize(({ parameters: settings, off }: Parameters<ConfigOf>[0]) => {
     const count = Number(settings[setting] ?? names.length);
     const nodes = select ? calls.run(() => select.nodes(count, settings)) : names.slice(0, count);
-    return { nodes, settings, rules: rulesWithout(off) };
-  };
+    return { nodes, settings, rules: ruleSwitches(Object.keys(definition.rules ?? {}), off) };
+  });
 }
 
 /**

@@ -60,12 +60,11 @@ describe.each([true, false])("in a workspace that is trusted: %s", (isTrusted) =
 
   it.each(["publishSeason", "updateSite", "draftGuide"])("%s starts only with trust", async (name) => {
     const { prompts, user } = recordingUser({ pick: undefined, input: undefined });
-    const { services, screen } = await openClub({ user, isTrusted });
+    const seen = vi.fn(user);
+    const { services, screen } = await openClub({ user: seen, isTrusted });
     await services.run(`idsrg.${name}`, undefined);
-    expect([prompts.length > 0, screen.errors.some((error) => error.includes("trust"))]).toEqual([
-      isTrusted,
-      !isTrusted,
-    ]);
+    const said = [...screen.errors, ...seen.mock.calls.flatMap(([prompt]) => prompt.choices)];
+    expect([prompts.length > 0, said.some((text) => /trust/i.test(text))]).toEqual([isTrusted, !isTrusted]);
   });
 
   it("a page gets the workspace's code only with trust", async () => {

@@ -29,6 +29,21 @@ function sentences(more = ""): readonly string[] {
   return events.map((event) => phraseToText(joinNarration(narrate(event, worlds, lab.presenter))));
 }
 
+it("computes oncePerRun again for a run that differs only in its settings", () => {
+  const lab = labFrom({
+    "a.lab.ts": `import { oncePerRun, protocol } from "./lab-kit";
+const sizeOf = oncePerRun(({ settings }) => settings.size);
+export default protocol({ title: "T", nodes: ["A"], settings: { size: { title: "Size", initial: 1, min: 1, max: 2 } },
+  init: (_, run) => ({ size: sizeOf(run) }), onMessage: {}, invariants: { any: { title: "Any", holds: () => true } } });`,
+  });
+  const setup = modelCheckingSetup(lab);
+  const sizes = [1, 2].map((size) => {
+    const model = lab.build({ ...setup, parameters: { ...setup.parameters, size } });
+    return model.init.nodes[0]?.state;
+  });
+  expect(sizes).toEqual([{ size: 1 }, { size: 2 }]);
+});
+
 it.each([
   ["invariant: {}", "there is no key “invariant”. Did you mean “invariants”?"],
   ["faults: { partitions: 1 }", "faults: there is no key “partitions”. Use one of: crashes, drops,"],

@@ -39,7 +39,7 @@ export default protocol({ title: "T", nodes: ["A"], settings: { size: { title: "
   const setup = modelCheckingSetup(lab);
   const sizes = [1, 2].map((size) => {
     const model = lab.build({ ...setup, parameters: { ...setup.parameters, size } });
-    return model.init.nodes[0]?.state;
+    return model.init.nodes["A"]?.state;
   });
   expect(sizes).toEqual([{ size: 1 }, { size: 2 }]);
 });

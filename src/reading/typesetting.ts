@@ -1,12 +1,15 @@
-// The entry point for code that needs the large YAML and Markdown parsers, so that it can be loaded lazily.
+// The entry point for code that needs the large YAML and Markdown parsers, so that it can be loaded lazily. The publisher
+// also takes outlines from here, so that it shares their cache with the pages that it renders.
 export { readEmbed } from "./markdown/lab-embed";
 export { renderHtmlExport } from "./export/export-html";
 export { renderMarkdownExport } from "./export/export-markdown";
 export { readIdeas } from "./ideas/read-ideas";
 export { parseMarkdown, renderMarkdown } from "./markdown/markdown";
+export { agendaQuestions } from "./meeting/agenda";
 export { createNoteRenderer } from "./notes/note-html";
 export { renderPage, renderPageParts } from "./page/page";
 export { borrowGuides } from "./path/borrow-guides";
+export { outlineOf } from "./path/outline";
 export { quoted, setField } from "./session/edit-front-matter";
 export { parseSession } from "./session/parse-session";
 export { Problems } from "./session/problem";

@@ -42,18 +42,25 @@ export const callUrlsOf = (season: Season): readonly string[] => [
 export const parseMovedCalls = (text = ""): readonly string[] =>
   text.split("\n").flatMap((line) => (line.startsWith(movedCallLabel) ? (line.match(anyUrl) ?? []) : []));
 
+/** Matches the part of a URL that identifies it as a call. This is much faster than matching the whole link. */
+function callMarkerPattern(season: Season, moved: readonly string[]): RegExp {
+  const callUrls = [...callUrlsOf(season), ...moved].map(withoutSchemeOrQuery).filter(Boolean).map(escapeRegExp);
+  return new RegExp([...callServices, ...callUrls].join("|"), "i");
+}
+
 /** Matches a season's call links and the `moved` ones, and captures the label of one that is a Markdown link. */
 export function callLinkPattern(season: Season, moved: readonly string[]): RegExp {
-  const callUrls = [...callUrlsOf(season), ...moved].map(withoutSchemeOrQuery).filter(Boolean).map(escapeRegExp);
-  const url = String.raw`(?:\b[a-z][\w+.-]*://)?(?:\b[\w-]+\.)*(?:${[...callServices, ...callUrls].join("|")})${urlTail}`;
+  const url = String.raw`(?:\b[a-z][\w+.-]*://)?(?:\b[\w-]+\.)*(?:${callMarkerPattern(season, moved).source})${urlTail}`;
   return new RegExp(String.raw`\[([^\]\n]*)\]\(<?${url}[^)\n]*\)|<?${url}>?`, "gi");
 }
 
+const redactCredentials = (text: string): string => text.replace(credentialValue, "$1(not published)");
+
 /** Replaces the call links and passcodes in a text, keeping its lines. */
 const redactCalls = (text: string, calls: RegExp): string =>
-  text
-    .replace(calls, (_, label = "") => `${String(label).replace(calls, "")} ${withheldText}`.trim())
-    .replace(credentialValue, "$1(not published)");
+  redactCredentials(
+    text.replace(calls, (_, label = "") => `${String(label).replace(calls, "")} ${withheldText}`.trim()),
+  );
 
 /** Redacts only the paragraphs about a call, since a session's own text may well discuss passwords. */
 export function redactCallParagraphs(text: string, calls: RegExp): string {
@@ -68,7 +75,7 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
 
 /** Returns the season without call links. A season that has none is returned as it is. */
 export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
-  const calls = callLinkPattern(season, moved);
+  const [marker, calls] = [callMarkerPattern(season, moved), callLinkPattern(season, moved)];
   const json = JSON.stringify(season);
   const hasCall =
     locationsOf(season).some((location) => privateLocationPattern.test(location) || location.includes(withheldText)) ||
@@ -79,7 +86,8 @@ export function withoutCallLinks<T extends Season>(season: T, moved: readonly st
     if (key === "where") return publicPart(value);
     // A reading whose link is a call has no link.
     if (["link", "pdf", "slides", "recording"].includes(key) && value.search(calls) >= 0) return undefined;
-    return key === "site" || key === "ask" ? value : redactCalls(value, calls);
+    if (key === "site" || key === "ask") return value;
+    return marker.test(value) ? redactCalls(value, calls) : redactCredentials(value);
   }) as T;
 }
 

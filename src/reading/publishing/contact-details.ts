@@ -10,5 +10,6 @@ const telephone = /(?<![\w.-])(?:(?:\+|\(?00?)[1-9](?:[ ()/-]{0,2}\d){7,13}|\(?\
 export function findContactDetails(text: string): readonly string[] {
   const links = [...text.matchAll(url)].flatMap(([link, host = ""]) => (internalHost.test(host) ? link : []));
   const rest = text.replace(url, " ").replace(/\b\d\d?[/-]\d\d?[/-]\d{4}\b/g, "…");
-  return [...new Set([...(rest.match(email) ?? []), ...(rest.match(telephone) ?? []), ...links])];
+  const addresses = rest.includes("@") ? (rest.match(email) ?? []) : [];
+  return [...new Set([...addresses, ...(rest.match(telephone) ?? []), ...links])];
 }

@@ -1,7 +1,8 @@
 // A session's agenda, and the form with which a member adds to it.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import { type AgendaQuestion, agendaQuestions } from "../../reading/meeting/agenda";
+import type { AgendaQuestion } from "../../reading/meeting/agenda";
+import { agendaQuestions } from "../../reading/typesetting";
 import { guideAuthor } from "../../reading/session/point-header";
 import type { DiscussionPoint, Session } from "../../reading/session/session";
 import { sendingWords } from "../../wire/question-url";

@@ -1,6 +1,6 @@
 // Locates sessions, guides and papers on a website.
 import { resolvePaper } from "../../reading/papers/resolve-paper";
-import { outlineOf } from "../../reading/path/outline";
+import { outlineOf } from "../../reading/typesetting";
 import { referencedLabIds } from "../../reading/session/referenced-labs";
 import type { Reading, Session } from "../../reading/session/session";
 import { sessionPath } from "../../wire/site-links";

@@ -1,7 +1,7 @@
 // What a session's page shows around its text: the readings, the guide, and the meeting's slides and recording.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import { outlineOf } from "../../reading/path/outline";
+import { outlineOf } from "../../reading/typesetting";
 import type { Reading } from "../../reading/session/session";
 import { paperFragmentPrefix, pathFragment, simulationPath } from "../../wire/site-links";
 import { Icon, type IconName } from "../../views/icon";

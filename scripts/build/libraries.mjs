@@ -23,6 +23,17 @@ export const librariesPlugin = {
   },
 };
 
+/** Makes a bundle import the editor's API once. Otherwise esbuild copies its hundreds of members for every module. */
+export const singleEditorImportPlugin = {
+  name: "single import of vscode",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^vscode$/ }, ({ path, namespace }) =>
+      namespace === "editor" ? { path, external: true } : { path, namespace: "editor" },
+    );
+    onLoad({ filter: /.*/, namespace: "editor" }, () => ({ contents: 'export * from "vscode";' }));
+  },
+};
+
 /** pdf-lib includes the metrics of fourteen fonts, for setting text. An exported PDF gains only annotations. */
 export const withoutFontMetricsPlugin = {
   name: "without font metrics",

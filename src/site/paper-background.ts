@@ -2,7 +2,7 @@
 import { lettersAndDigits } from "../base/text";
 import type { LabDescription } from "../labs/descriptions";
 import type { Idea } from "../reading/ideas/idea";
-import { outlineOf } from "../reading/typesetting";
+import { outlineOf } from "../reading/path/outline";
 import { mainReadings } from "../reading/path/steps";
 import type { Session } from "../reading/session/session";
 import type { Background } from "../wire/background";

@@ -33,6 +33,11 @@ describe("the gzipped size of what the editor loads", () => {
   });
 });
 
+it("the host's services leave the Markdown parser to the bundle that is loaded on demand", () => {
+  const parsesMarkdown = (file: string) => readFileSync(join(projectRoot, file), "utf8").includes("/markdown-it.js");
+  expect(["dist/create-services.js", "dist/typesetting.js"].filter(parsesMarkdown)).toEqual(["dist/typesetting.js"]);
+});
+
 it("a session's script is at most 5 files, and a paper adds at most 6, because the editor relays each request", () => {
   const [session, paper] = [["reader.js"], ["reader.js", "read-it.js", "paper.js"]].map(
     (names) => new Set(names.flatMap((name) => withImports(`dist/webview/${name}`))).size,

@@ -10,23 +10,12 @@ import {
 import { backgroundCoreContract, backgroundEditorContract } from "./background";
 import { paperAidsEditorContract, paperDetailsSchema } from "./paper-aids";
 import { paperLocationSchema, paperTargetSchema } from "./paper-target";
+import { firstPageContract, paperViewportSchema } from "./paper-viewport";
 import { draftRecordSchema } from "./drafts/draft";
 import type { RpcContract } from "./rpc";
 import { labTarget } from "./run";
 
 const readingSchema = z.object({ reading: z.string() });
-
-/** A reading position: a 1-based page and a point on it, in PDF units from the lower left corner. */
-export const paperViewportSchema = z.object({
-  page: z.int().check(z.gte(1)),
-  left: z.number(),
-  top: z.number(),
-  /** "page-width", or a zoom factor, where 1 is the printed size. The limits are those of pdf.js. */
-  scale: z.union([z.literal("page-width"), z.number().check(z.gte(0.1), z.lte(25))]),
-});
-export type PaperViewport = z.infer<typeof paperViewportSchema>;
-
-export const topOfPage = (page: number): PaperViewport => ({ page, left: 0, top: 10_000, scale: "page-width" });
 
 const statusSchema = z.object({ said: z.string() });
 
@@ -114,19 +103,6 @@ export const paperCoreContract = {
   paperView: { params: z.extend(readingSchema, { view: paperViewportSchema }) },
   /** Saves an annotated copy. Returns a status message, which is empty if the user cancelled. */
   saveExport: { params: z.extend(readingSchema, { bytes: bytesSchema }), result: statusSchema },
-} as const satisfies RpcContract;
-
-/** All that a standalone paper's tab asks before it draws. */
-export const firstPageContract = {
-  ...resourceHostContract,
-  firstPage: {
-    params: z.object({}),
-    result: z.extend(readingSchema, {
-      version: z.string(),
-      file: paperFileSchema,
-      view: z.optional(paperViewportSchema),
-    }),
-  },
 } as const satisfies RpcContract;
 
 const detailsSchema = z.extend(readingSchema, { details: paperIdentitySchema });

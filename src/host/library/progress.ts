@@ -3,7 +3,7 @@
 // Entries are validated one by one, and a write preserves those that it does not replace.
 import * as z from "zod/mini";
 import { isObject, type JsonObject } from "../../base/json";
-import { paperViewportSchema, type PaperViewport } from "../../wire/paper";
+import { paperViewportSchema, type PaperViewport } from "../../wire/paper-viewport";
 import { readingPositionSchema, type ReadingPosition } from "../../wire/reader";
 import { savedLabSchema, type SavedLab } from "../../wire/run";
 

@@ -1,7 +1,7 @@
 // What the viewer needs from the page that shows it.
 import * as z from "zod/mini";
 import type { Note } from "../../wire/note";
-import { paperViewportSchema } from "../../wire/paper";
+import { paperViewportSchema } from "../../wire/paper-viewport";
 import { labTarget } from "../../wire/run";
 import type { ReaderHost } from "../platform/connection";
 import { historySchema } from "../platform/page-history";

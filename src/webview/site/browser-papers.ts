@@ -1,6 +1,7 @@
 // Serves the viewer on a website, from a member's own copy of a paper or from one that the group has published.
 import * as z from "zod/mini";
-import { type paperCoreContract, paperDescriptionSchema, paperViewportSchema } from "../../wire/paper";
+import { type paperCoreContract, paperDescriptionSchema } from "../../wire/paper";
+import { paperViewportSchema } from "../../wire/paper-viewport";
 import { isPdf, maxPaperBytes, pdfResourcePath } from "../../wire/paper-file";
 import type { readerCoreContract, readerPageContract } from "../../wire/reader";
 import { backgroundSchema } from "../../wire/background";

@@ -1,10 +1,9 @@
 // The entry point of a tab that opens on a PDF without a guide. It draws the reader's page where the session's page
 // will show it, and only then loads that page, which takes over the viewer. Keep this bundle small.
 import * as z from "zod/mini";
-import { firstPageContract } from "../../../wire/paper";
+import { firstPageContract, paperViewportSchema } from "../../../wire/paper-viewport";
 import { layoutAttributes, readLayout, storedChoices } from "../../path/read/read-layout";
 import { createPaperElements } from "../../pdf/paper-elements";
-import { savedPaperSchema } from "../../pdf/paper-host";
 import { openPdf } from "../../pdf/pdf";
 import { prestartPdfWorker } from "../../pdf/start-pdf-worker";
 import { PaperViewer, untilPainted } from "../../pdf/viewer";
@@ -13,7 +12,9 @@ import { htmlElement } from "../../platform/html-element";
 import { importWithRetry } from "../../platform/import-with-retry";
 import { announceFailure } from "../../ui/status";
 
-const savedSchema = z.object({ reading: z.optional(z.string()), papers: z.record(z.string(), savedPaperSchema) });
+/** The part of a `SavedPaper` that decides what to draw. */
+const savedPaper = z.object({ view: z.optional(paperViewportSchema), playing: z.optional(z.unknown()) });
+const savedSchema = z.object({ reading: z.optional(z.string()), papers: z.record(z.string(), savedPaper) });
 const { call, savedState } = connectToHost({}, {}, firstPageContract);
 const closing = new AbortController();
 

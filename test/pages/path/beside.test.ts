@@ -64,6 +64,7 @@ const isUncovered = (element: Locator): Promise<boolean> =>
 async function chooseRule(page: Page): Promise<void> {
   await useTool(page, "Rules…");
   await page.getByRole("menuitem", { name: "Election restriction" }).click();
+  await page.locator(".rule-switch:focus").waitFor();
 }
 
 test("a rule is found, crossed out and replaced by another", async () => {
@@ -73,7 +74,6 @@ test("a rule is found, crossed out and replaced by another", async () => {
     async () => {
       const [toggle, label] = [page.getByRole("switch"), page.locator(".rule-label")];
       await chooseRule(page);
-      await page.locator(".rule-switch:focus").waitFor();
       await eventually(async () => (await painted(page, "rule-pointed")).length).toBe(2);
       expect(await label.textContent()).toBe("Rule: Election restriction Switch it off to see what goes wrong.");
       const [own, text] = [await boxOf(toggle), await boxOf(line(page, lastLine))];

@@ -1,27 +1,39 @@
 // The line that starts a note in a notes file, and ends in its id. It is a paragraph, "**Highlight** on p. 7 ^n-a", or
 // a task, "- [ ] **Question** on p. 7 ^n-b", so that the file's outline is the reader's own. It may also be a heading,
-// which is what earlier releases wrote.
+// which is what earlier releases wrote, or any line that the user has made of these.
 import { collapseWhitespace } from "../../base/text";
 
-const kindWords = "Note|Highlight|Question|To-do";
+const kindWords = "Note|Highlight|Question|To-?do";
 const headingPattern = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/;
 const labelPattern = /^(?:[-*+][ \t]+(?=\[.\][ \t]|\*\*|__)|(?=\*\*|__))([^]*\S)\s+\^(n-[\w-]+)[ \t]*$/;
-const boldKind = new RegExp(String.raw`^(\[.\] )?(\*\*|__)(${kindWords})\2`);
-const plainKind = new RegExp(`^(?:${kindWords})(?= on | \\(|$)`);
+/** Requires an id as long as a generated one, so that "2 ^n-1" remains text. */
+const plainPattern = /^(?!\\|\s*>)\s*(?:(?:[-*+]|\d+[.)])\s+)?(\S.*?)\s+\^(n-\w{8,})[ \t]*$/;
+const boldKind = new RegExp(String.raw`^(\[.\] )?(\*\*|__)(${kindWords})\2`, "i");
+const plainKind = new RegExp(`^(?:${kindWords})(?= on | \\(|$)`, "i");
 
-/** A formatter may wrap a long label. */
-const wrappedLabel = String.raw`(?:- \[.\] )?\*\*(?:${kindWords})\*\* on(?:[^\n^]*\n(?= *[^\s>#*~\x60-])){1,3}[^\n^]*(?<=\s)\^n-[\w-]+[ \t]*(?:\r?\n|$)`;
+/** A formatter may wrap a long label. Text that merely starts like one may end in a power, "2 ^n-1". */
+const wrappedLabel = String.raw`(?:- \[.\] )?\*\*(?:${kindWords})\*\* on(?:[^\n^]*\n(?= *[^\s>#*~\x60\\-])){1,3}[^\n^]*(?<=\s)\^n-(?!\d+\b)[\w-]+[ \t]*(?:\r?\n|$)`;
 const linePattern = new RegExp(String.raw`${wrappedLabel}|[^\n]*\n|[^\n]+$`, "g");
 
 /** Splits a file into lines, which keep their endings. A wrapped label counts as one. */
 export const splitLines = (text: string): readonly string[] => text.match(linePattern) ?? [];
 
-/** `heading` is the line's text and checkbox, without its markup. Undefined if the line starts no note. */
-export function parseNoteLine(line: string): { readonly heading: string; readonly id: string } | undefined {
+export interface NoteLine {
+  /** The line's text and checkbox, without its markup. */
+  readonly heading: string;
+  readonly id: string;
+  /** Whether the line lacks the markup that we write, and so may only mention a note. */
+  readonly isPlain: boolean;
+}
+
+/** Returns undefined if the line cannot start a note. */
+export function parseNoteLine(line: string): NoteLine | undefined {
   if (!line.includes("^n-")) return undefined;
-  const [, heading, id] = headingPattern.exec(line) ?? labelPattern.exec(line) ?? [];
-  if (heading === undefined || id === undefined) return undefined;
-  return { heading: line.startsWith("#") ? heading : collapseWhitespace(heading).replace(boldKind, "$1$3"), id };
+  const marked = headingPattern.exec(line) ?? labelPattern.exec(line);
+  const [, words, id] = marked ?? plainPattern.exec(line) ?? [];
+  if (words === undefined || id === undefined) return undefined;
+  const heading = line.startsWith("#") ? words : collapseWhitespace(words).replace(boldKind, "$1$3");
+  return { heading, id, isPlain: !marked };
 }
 
 /** Returns the line without its ending. */

@@ -3,7 +3,7 @@
 import { collapseWhitespace } from "../../base/text";
 import { formatCitationBlock, toBlockQuote as quoted, parseCitationBlock, blockQuoteLines } from "./citation-block";
 import type { Citation, NoteContent, Note } from "./note";
-import { formatNoteLine, parseNoteLine, splitLines } from "./note-line";
+import { formatNoteLine, type NoteLine, parseNoteLine, splitLines } from "./note-line";
 import { type NamedTarget, parseNoteHeading, updateNoteHeading, formatNoteHeading, withoutPage } from "./notes-heading";
 
 export interface NoteBlock {
@@ -44,19 +44,26 @@ export function parseNotesFile(text: string, readings: ReadonlySet<string> = noR
   const lines = splitLines(text);
   const parts: Part[] = [];
   const fence = new Fence();
+  const candidates = lines.map((raw) => parseNoteLine(withoutLineEnding(raw)));
+  const markedIds = new Set(candidates.flatMap((each) => (each && !each.isPlain ? each.id : [])));
   let [start, startLine] = [0, 0];
+  let firstLine: NoteLine | undefined;
   const flush = (end: number): void => {
     const raw = lines.slice(start, end);
-    if (end > start) parts.push(parsePart(raw, startLine, readings));
+    if (end > start) parts.push(parsePart(raw, firstLine, startLine, readings));
     startLine += raw.length + (raw[0]?.trimEnd().match(/\n/g)?.length ?? 0);
     start = end;
   };
   lines.forEach((raw, index) => {
     const line = withoutLineEnding(raw);
-    const isNote = parseNoteLine(line) !== undefined;
+    const candidate = candidates[index];
+    const isNote = candidate !== undefined && !(candidate.isPlain && (fence.open || markedIds.has(candidate.id)));
     // A note's first line closes an open code fence, so that one missing fence cannot swallow later notes.
     if (isNote) fence.close();
-    if (isNote || (!fence.open && topHeading.test(line))) flush(index);
+    if (isNote || (!fence.open && topHeading.test(line))) {
+      flush(index);
+      firstLine = isNote ? candidate : undefined;
+    }
     fence.pass(line);
   });
   flush(lines.length);
@@ -195,10 +202,14 @@ function withTrailingGap(part: Part | undefined, gap: string): readonly Part[] {
   return [part.kind === "note" ? { ...part, rest: part.rest + gap } : { kind: "text", raw: part.raw + gap }];
 }
 
-function parsePart(raw: readonly string[], line: number, readings: ReadonlySet<string>): Part {
-  const match = parseNoteLine(withoutLineEnding(raw[0] ?? ""));
-  if (!match) return { kind: "text", raw: raw.join("") };
-  const { heading, id } = match;
+function parsePart(
+  raw: readonly string[],
+  first: NoteLine | undefined,
+  line: number,
+  readings: ReadonlySet<string>,
+): Part {
+  if (!first) return { kind: "text", raw: raw.join("") };
+  const { heading, id } = first;
   const afterPassage = parseNoteHeading(heading).passage ? endOfQuote(raw, 1) : 1;
   const afterCited = endOfQuote(raw, afterPassage);
   const isSeparated = withoutLineEnding(raw[afterCited] ?? "").trim() === "";

@@ -33,6 +33,7 @@ import {
 } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
+import { hasPrivateTag } from "./notes-tags";
 import { readSummary, withSummary } from "./summary";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
@@ -116,6 +117,9 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     const { citation, body } = recoverCitation(block, anchor.cited);
     if (citation === undefined && anchor.cited !== undefined && body.startsWith(">"))
       problems.push({ line: block.line, message: missingCitationMessage, severity: "warning" });
+    // Exports and the website look for the tag in the body. A link to a section, "(#private-keys)", is no tag.
+    const isOnlyHeadingPrivate =
+      hasPrivateTag(block.heading.replaceAll(/\]\([^)]*\)/g, "")) && !hasPrivateTag(typed) && !hasPrivateTag(body);
     const colour = heading.colour ?? anchor.colour;
     notes.set(block.id, {
       id: block.id,
@@ -126,7 +130,7 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ...(anchor.answers ? { answers: anchor.answers } : {}),
       target: retargetIfRemoved(anchor.target, session),
       ...(citation ? { citation } : {}),
-      body: [typed, body].filter((part) => part !== "").join("\n\n"),
+      body: [typed, body, isOnlyHeadingPrivate ? "#private" : ""].filter((part) => part !== "").join("\n\n"),
       created: anchor.created,
       modified: anchor.modified,
     });

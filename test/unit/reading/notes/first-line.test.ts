@@ -9,6 +9,7 @@ import {
   readNotes,
 } from "../../../../src/reading/notes/notes";
 import { withPaperDetails } from "../../../../src/reading/notes/paper-details";
+import { publishedNotes } from "../../../../src/reading/publishing/published-notes";
 import { parse, sessionText } from "../session/session-text";
 
 const { session } = parse(sessionText());
@@ -72,6 +73,23 @@ describe("a first line that keeps its id", () => {
       expect(read(edited)).toMatchObject([{ body }, { body: "Why?" }]);
     },
   );
+});
+
+describe("#private", () => {
+  const published = (file: NoteFileContents) => publishedNotes(read(file), () => false).map(({ id }) => id);
+
+  it.each(["- [ ] **Question** #private", "## [ ] Question #private"])(
+    "in %j keeps the note off the website",
+    (words) => expect(published(retitled(words))).toEqual([first]),
+  );
+
+  it("in a first line is given to the note once, however often that is saved", () => {
+    const ticked = texts(editNote(retitled("- [ ] **Question** #private"), session, { id: second, done: true, at }));
+    expect(read(ticked)[1]?.body).toBe("Why?\n\n#private");
+  });
+
+  it("is not a link to a section of that name", () =>
+    expect(published(retitled("- [ ] **Question** on [Private keys](#private-keys)"))).toEqual([first, second]));
 });
 
 it.each(["Note on a passage", "note on a passage", "Todo on a passage", "[ ] question on a passage"])(

@@ -1,6 +1,7 @@
 // CodeLenses for Markdown files: “Open Run” above each `lab` fence, and “Show on Page” above each note in a notes file.
 import * as vscode from "vscode";
 import { findLabFences } from "../../reading/lab-fences";
+import { parseNoteLine, splitLines } from "../../reading/notes/note-line";
 import type { CommandId } from "../platform/commands";
 
 /** `linkBase` is the prefix of links to this extension. */
@@ -8,8 +9,10 @@ export function markdownLenses(linkBase: string): vscode.CodeLensProvider {
   return {
     provideCodeLenses: (document) => {
       const text = document.getText();
-      const notes = text.split("\n").flatMap((line, index) => {
-        const id = /^#{1,6}[ \t].*\^(n-[\w-]+)[ \t]*\r?$/.exec(line)?.[1];
+      let nextIndex = 0;
+      const notes = splitLines(text).flatMap((line) => {
+        const [index, id] = [nextIndex, parseNoteLine(line.trimEnd())?.id];
+        nextIndex += line.split("\n").length - 1;
         return id === undefined
           ? []
           : [lens(index, "idsrg.openLink", vscode.l10n.t("Show on Page"), `${linkBase}/note?id=${id}`)];

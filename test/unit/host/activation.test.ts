@@ -27,6 +27,8 @@ describe("activation", () => {
     });
     expect(Object.keys(metafile.inputs).toSorted()).toEqual([
       "src/base/errors.ts",
+      "src/base/format-number.ts",
+      "src/base/text.ts",
       "src/host/activation/assistants.ts",
       "src/host/activation/markdown-lenses.ts",
       "src/host/activation/welcome.ts",
@@ -40,6 +42,7 @@ describe("activation", () => {
       "src/host/platform/view-types.ts",
       "src/host/trees/lazy-tree.ts",
       "src/reading/lab-fences.ts",
+      "src/reading/notes/note-line.ts",
     ]);
   });
 });

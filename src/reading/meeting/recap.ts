@@ -6,6 +6,7 @@ import { withoutPrivateLines } from "../publishing/private-lines";
 import type { Agenda } from "./agenda";
 import type { MinutedQuestion, MinutesEntry } from "./minutes";
 import type { Stop } from "./running-order";
+import { actionPrefix, openPrefix } from "./typed-line";
 
 export interface Recap {
   readonly concluded: readonly (MinutedQuestion & { readonly lines: readonly string[] })[];
@@ -23,10 +24,7 @@ export const minuteLines = (minutes: string): readonly string[] =>
     .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,}) +/, "")))
     .filter(Boolean);
 
-export const isLeftOpen = (minutes: string): boolean =>
-  minuteLines(minutes).some((line) => /^(?:still )?open:/i.test(line));
-
-const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
+export const isLeftOpen = (minutes: string): boolean => minuteLines(minutes).some((line) => openPrefix.test(line));
 
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(

@@ -41,9 +41,13 @@ function placeOf(match: RegExpExecArray | null): string | undefined {
 
 export const placeNamedIn = (question: string): string | undefined => placeOf(placeInText.exec(question));
 
+/** The labels of a minute that leaves its question open, and of one that is a task. */
+export const openPrefix = /^(?:still )?open:/i;
+export const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
+
 /** "@mei Why?" and "Mei: Why?" name the asker. "Question: Why?" does not. */
 const askedLine =
-  /^(?:@(\S{1,80}?)[:,]?\s+|(?!(?:Question|Note|Todo|Action|Aside|Also|Open|Idea):)(\p{Lu}\p{Ll}{1,30}):\s+)?(.*[\p{L}\p{N}].*[?？])$/u;
+  /^(?:@(\S{1,80}?)[:,]?\s+|(?!(?:Question|Note|Aside|Also|Idea):)(\p{Lu}\p{Ll}{1,30}):\s+)?(.*[\p{L}\p{N}].*[?？])$/u;
 
 /** Longer text would not fit in a heading. */
 const questionLengthMax = 600;
@@ -58,7 +62,8 @@ export function parseLine(typed: string, isCounting = false): TypedLine {
   if (isCounting && /^\d{1,3}([\s,]+\d{1,3}){2}$/.test(text))
     return { kind: "count", hands: text.split(/[\s,]+/).map(Number) };
   const [, handle, name, question] = askedLine.exec(text) ?? [];
-  return question === undefined || question.length > questionLengthMax || hasPrivateTag(text)
+  const isMinute = openPrefix.test(text) || actionPrefix.test(text) || hasPrivateTag(text);
+  return isMinute || question === undefined || question.length > questionLengthMax
     ? { kind: "minutes", text }
     : { kind: "question", text: question, by: handle ?? name ?? "" };
 }

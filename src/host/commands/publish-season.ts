@@ -222,15 +222,18 @@ async function offerNextSteps(services: FeatureServices, published: Published): 
   const { length: warnings } = publication.warnings;
   const written =
     unsavedFiles().length > 0
-      ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", vscode.workspace.asRelativePath(out))
-      : vscode.l10n.t("Wrote the website to “{0}”.", vscode.workspace.asRelativePath(out));
+      ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", out.fsPath)
+      : vscode.l10n.t("Wrote the website to “{0}”.", out.fsPath);
   const message = warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}. See List Contents.", written, warnings);
+  // The editor hides an unanswered notification after ten seconds.
+  const status = vscode.window.setStatusBarMessage(`$(check) ${written}`);
   while (steps.size > 0) {
     const answer = await vscode.window.showInformationMessage(message, ...steps.keys());
-    if (answer === undefined) return;
+    if (answer === undefined) break;
     await steps.get(answer)?.().catch(showError);
     steps.delete(answer);
   }
+  status.dispose();
 }
 
 async function preview({ context }: FeatureServices, { publisher, out }: Published): Promise<void> {

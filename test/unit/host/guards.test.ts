@@ -1,5 +1,5 @@
 // What the host refuses: code and programs without trust, files outside a season, overwriting, and sharing unasked.
-import { beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { registerMcpServer } from "../../../src/host/activation/assistants";
 import { RealProgramRunner } from "../../../src/host/panels/simulation/real-programs";
 import type { PublishRequest } from "../../../src/site/publishing";
@@ -313,6 +313,23 @@ describe("publishing", () => {
     const { services } = await openClub(recordingUser({ input }));
     await services.run("idsrg.publishSeason", undefined);
     expect(site.out).toBe(out);
+  });
+
+  it("says where the site is for as long as its notification is unanswered, which the editor soon hides", async () => {
+    const { user } = recordingUser({ input: "site" });
+    let dismiss = (): void => {};
+    const unanswered = new Promise<undefined>((resolve) => (dismiss = () => resolve(undefined)));
+    const { services } = await openClub({
+      user: (prompt) => (prompt.kind === "notification" ? unanswered : user(prompt)),
+    });
+    const shown = new Set<string>();
+    const show = (text: string) => shown.add(text) && { dispose: () => shown.delete(text) };
+    const status = vi.spyOn(window, "setStatusBarMessage").mockImplementation(show as never);
+    onTestFinished(() => status.mockRestore());
+    await services.run("idsrg.publishSeason", undefined);
+    await vi.waitFor(() => expect([...shown]).toEqual([expect.stringContaining("“/club/site”")]));
+    dismiss();
+    await vi.waitFor(() => expect([...shown]).toEqual([]));
   });
 
   it("from a task asks nothing, and is not remembered as the usual site", async () => {

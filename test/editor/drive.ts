@@ -27,8 +27,8 @@ export async function pick(page: Page, text: string, row = text): Promise<void> 
 export async function reachFileDialog(page: Page): Promise<void> {
   const rows = page.locator(`${QUICK_INPUT} .monaco-list-row`);
   await rows.first().waitFor();
-  if (await rowOf(page, "On the remote host").isVisible()) await pick(page, "On the remote host");
-  await rows.filter({ hasNotText: "On the remote host" }).first().waitFor();
+  if (await rowOf(page, "On the server").isVisible()) await pick(page, "On the server");
+  await rows.filter({ hasNotText: "On the server" }).first().waitFor();
 }
 
 /** The initial timeout for the palette to list a command. It doubles each time the palette is reopened. */

@@ -17,10 +17,20 @@ export async function browseFiles(options: vscode.OpenDialogOptions): Promise<re
 
 function pickMachine(options: vscode.OpenDialogOptions) {
   const defaultUri = vscode.Uri.from({ scheme: ownComputerScheme, path: "/" });
-  const remote = vscode.env.remoteName === "wsl" ? vscode.l10n.t("In WSL") : vscode.l10n.t("On the remote host");
+  const remote =
+    vscode.env.remoteName === "wsl"
+      ? { label: vscode.l10n.t("In WSL"), detail: vscode.l10n.t("Among your Linux files") }
+      : {
+          label: vscode.l10n.t("On the server"),
+          detail: vscode.l10n.t("The machine that this window is connected to"),
+        };
   const places = [
-    { label: vscode.l10n.t("On this computer"), options: { ...options, defaultUri } },
-    { label: remote, options },
+    {
+      label: vscode.l10n.t("On my computer"),
+      detail: vscode.l10n.t("For example, in your Downloads folder"),
+      options: { ...options, defaultUri },
+    },
+    { ...remote, options },
   ];
   return vscode.window.showQuickPick(places, {
     ...(options.title && { title: options.title }),

@@ -31,7 +31,7 @@ describe("choosing a PDF", () => {
   }
 
   it("from the reader's computer makes a copy, which the group's folder does not mention", async () => {
-    const { choose, shownText, disk, filesWith } = await openRemote("On this computer");
+    const { choose, shownText, disk, filesWith } = await openRemote("On my computer");
     await choose();
     disk.remove(ownPdf);
     expect(await shownText()).toBe(pdfSaying("mine"));
@@ -39,13 +39,13 @@ describe("choosing a PDF", () => {
   });
 
   it("from the host leaves it where it is", async () => {
-    const { choose, shownText, filesWith } = await openRemote("On the remote host");
+    const { choose, shownText, filesWith } = await openRemote("On the server");
     await choose();
     expect([await shownText(), filesWith("%PDF", storage)]).toEqual([pdfSaying("offer"), []]);
   });
 
   it("twice with Open a PDF opens one copy, under the file's name", async () => {
-    const { services, screen, filesWith } = await openRemote("On this computer");
+    const { services, screen, filesWith } = await openRemote("On my computer");
     for (const _ of [1, 2]) await services.run("idsrg.readPdf", undefined);
     const copies = filesWith("%PDF", storage);
     expect(copies).toEqual([expect.stringMatching(/\/offer\.pdf$/)]);
@@ -56,7 +56,7 @@ describe("choosing a PDF", () => {
     ["not a PDF", () => "<html>"],
     ["too large", () => new Uint8Array(maxPaperBytes + 1)],
   ])("copies nothing that is %s", async (reason, content) => {
-    const { choose, disk } = await openRemote("On this computer", content());
+    const { choose, disk } = await openRemote("On my computer", content());
     await expect(choose()).rejects.toThrow(reason);
     expect(disk.paths.filter((path) => path.endsWith("/offer.pdf"))).toEqual([offer, ownPdf]);
   });

@@ -1,5 +1,5 @@
-// The entry point for code that needs the large YAML and Markdown parsers, so that it can be loaded lazily. The publisher
-// also takes outlines from here, so that it shares their cache with the pages that it renders.
+// The entry point for code that needs the large YAML and Markdown parsers, so that it can be loaded lazily. The
+// publisher also takes outlines from here, so that it shares their cache with the pages that it renders.
 export { readEmbed } from "./markdown/lab-embed";
 export { renderHtmlExport } from "./export/export-html";
 export { renderMarkdownExport } from "./export/export-markdown";

@@ -8,6 +8,10 @@ const headingPattern = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/;
 const labelPattern = /^(?:[-*+][ \t]+(?=\[.\][ \t]|\*\*|__)|(?=\*\*|__))([^]*\S)\s+\^(n-[\w-]+)[ \t]*$/;
 /** Requires an id as long as a generated one, so that "2 ^n-1" remains text. */
 const plainPattern = /^(?!\\|\s*>)\s*(?:(?:[-*+]|\d+[.)])\s+)?(\S.*?)\s+\^(n-\w{8,})[ \t]*$/;
+/** One of our labels, with words that the user has typed after its id. */
+const overrunPattern = new RegExp(
+  String.raw`^((?:- \[.\] )?\*\*(?:${kindWords})\*\*[^^]*) (\^n-\w{8,}) ([^^]*[^\s^])\s*$`,
+);
 const boldKind = new RegExp(String.raw`^(\[.\] )?(\*\*|__)(${kindWords})\2`, "i");
 const plainKind = new RegExp(`^(?:${kindWords})(?= on | \\(|$)`, "i");
 
@@ -22,7 +26,7 @@ export interface NoteLine {
   /** The line's text and checkbox, without its markup. */
   readonly heading: string;
   readonly id: string;
-  /** Whether the line lacks the markup that we write, and so may only mention a note. */
+  /** Whether the line differs from what we write, and so may only mention a note. */
   readonly isPlain: boolean;
 }
 
@@ -30,7 +34,7 @@ export interface NoteLine {
 export function parseNoteLine(line: string): NoteLine | undefined {
   if (!line.includes("^n-")) return undefined;
   const marked = headingPattern.exec(line) ?? labelPattern.exec(line);
-  const [, words, id] = marked ?? plainPattern.exec(line) ?? [];
+  const [, words, id] = marked ?? plainPattern.exec(line.replace(overrunPattern, "$1 $3 $2")) ?? [];
   if (words === undefined || id === undefined) return undefined;
   const heading = line.startsWith("#") ? words : collapseWhitespace(words).replace(boldKind, "$1$3");
   return { heading, id, isPlain: !marked };

@@ -55,8 +55,19 @@ describe("a first line that keeps its id", () => {
     expect(ticked.markdown).toMatch(/^- \[x\] [^[\d-]+ \^n-q2w3e4r5t6$/m);
   });
 
+  it("still starts its note when words are typed after the id, and keeps them", () => {
+    const file = { ...withTwo, markdown: withTwo.markdown.replace(`^${second}`, "$& ask Mei") };
+    const question = { id: second, kind: "question", body: "Why?" };
+    expect(read(file)).toMatchObject([{ body: "A" }, question]);
+    const ticked = texts(editNote(texts(deleteNote(file, session, first)), session, { id: second, done: true, at }));
+    expect(read(ticked)).toMatchObject([{ ...question, done: true }]);
+    expect(ticked.markdown).toContain(`- [x] Question ask Mei ^${second}\n`);
+  });
+
   it.each([
     `Compare ^${second}`,
+    `**Note** that ^${second} disagrees`,
+    "**Compare** ^n-zzzzzzzzzz in the other file",
     "It takes 2 ^n-1",
     "**Note** on its cost:\nit takes 2 ^n-1",
     "```\nsee ^n-zzzzzzzzzz\n```",

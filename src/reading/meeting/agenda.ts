@@ -1,5 +1,5 @@
 // A meeting's agenda, as the overview, the meeting view and the website all show it.
-import { uniqueBy } from "../../base/maps";
+import { memoize, uniqueBy } from "../../base/maps";
 import { outlineOf } from "../path/outline";
 import { proposalsTitle } from "../session/parse-check";
 import { guideAuthor } from "../session/point-header";
@@ -63,15 +63,17 @@ export interface Agenda {
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }
 
+export const bodyLines = memoize(({ body }: Session): readonly string[] => body.split(/\r\n?|\n/));
+
 /**
  * Returns the run that shows a question: the one that it embeds, invites to or else links to first. An invitation to
  * "a related case" shows some other situation, which would mislead under the question's heading.
  */
 export function runOfPoint(session: Session, point: DiscussionPoint): LabReference | undefined {
-  const { embeds, labLinks, body, bodyLine } = session;
+  const { embeds, labLinks, bodyLine } = session;
   const isInPoint = ({ line }: TextRange): boolean => line >= point.line && line < point.end;
   const links = labLinks.filter(isInPoint);
-  const lines = links.length > 0 ? body.split("\n") : [];
+  const lines = bodyLines(session);
   const has = ({ line }: TextRange, words: string): boolean => lines[line - bodyLine]?.includes(words) ?? false;
   const invitations = links.filter((link) => has(link, "[Try it"));
   const link = (invitations.length > 0 ? invitations : links).find((each) => !has(each, "[Try it on a related case"));

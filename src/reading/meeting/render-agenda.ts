@@ -9,7 +9,7 @@ import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import { guideAuthor, pointIdPrefix } from "../session/point-header";
 import type { DiscussionPoint, LabRegistry, Season, Session } from "../session/session";
-import { type Agenda, type AgendaQuestion, agendaQuestions, type QuestionParts, runOfPoint } from "./agenda";
+import { type Agenda, type AgendaQuestion, agendaQuestions, bodyLines, type QuestionParts, runOfPoint } from "./agenda";
 import { minutedQuestions, readMinutes } from "./minutes";
 import { questionKey } from "./question-key";
 
@@ -79,9 +79,9 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
 const omittedBlock = /^(?:\[\^[^\]]+\]:|!\[|\[Try it)/;
 const wholeItalic = /^([*_])(?!\1)([^]+)\1$/;
 
-function partsOf(point: DiscussionPoint, { body, bodyLine }: Session, registry: LabRegistry): QuestionParts {
-  const [claim = "", ...blocks] = body
-    .split(/\r\n?|\n/)
+function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry): QuestionParts {
+  const { bodyLine } = session;
+  const [claim = "", ...blocks] = bodyLines(session)
     .slice(point.line - bodyLine + 1, point.end - bodyLine)
     .filter((line) => !/^\s*:{3}/.test(line) && !hasPrivateTag(line))
     .join("\n")

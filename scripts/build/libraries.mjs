@@ -55,8 +55,11 @@ const fieldDefinition = /_defineProperty\(\s*this,\s*(?:\/\*[^]*?\*\/\s*)?"(\w+)
 export const plainFieldsPlugin = {
   name: "markdown-it's fields",
   setup({ onLoad }) {
-    onLoad({ filter: /markdown-it\.mjs$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replaceAll(fieldDefinition, "(this.$1 ="),
-    }));
+    onLoad({ filter: /markdown-it\.mjs$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      const contents = source.replaceAll(fieldDefinition, "(this.$1 =");
+      if (contents === source) throw new Error("markdown-it has changed. Update or remove plainFieldsPlugin.");
+      return { contents };
+    });
   },
 };

@@ -1,5 +1,6 @@
-// Plugins for the bundles that use pdf.js.
-import { readFileSync } from "node:fs";
+// The parts of pdf.js that ship: its library, some of its styles, and the resources that it loads.
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 
 export const pdfLibrary = "pdfjs-dist/legacy/build/pdf.mjs";
 
@@ -42,4 +43,27 @@ function pageRules(css) {
     start = index + 1;
   }
   return kept.join("\n");
+}
+
+/** The character maps for legacy encodings that ISO 32000-1 does not list. */
+const unlistedCharacterMap =
+  /^(78|90pv-RKSJ-V|(Add|B5|CNS[12]|Ext|GB|KSC|NWP|RKSJ)-[HV]\.|ETHK|GBT|HK(dl|gccs|m)|KSC-Johab)/;
+
+/**
+ * Copies the resources that pdf.js loads while rendering. Omits the decoders' JavaScript fallbacks, the engine for a
+ * PDF's scripts, the ICC decoder (unused without `useWorkerFetch`), the text fonts (it uses the system's), and the
+ * character maps that no PDF may name (ISO 32000-1, Table 118).
+ */
+export function copyPdfResources() {
+  // Node must load the pages' copy of pdf.js as ES modules.
+  mkdirSync("dist/webview", { recursive: true });
+  writeFileSync("dist/webview/package.json", JSON.stringify({ type: "module" }));
+  for (const folder of ["cmaps", "standard_fonts", "wasm"]) {
+    cpSync(`node_modules/pdfjs-dist/${folder}`, `dist/pdf/${folder}`, {
+      recursive: true,
+      filter: (path) =>
+        !/\.js$|qcms|quickjs|liberation|Foxit(Fixed|Serif)|UTF(8|32)/i.test(path) &&
+        !unlistedCharacterMap.test(basename(path)),
+    });
+  }
 }

@@ -1,5 +1,5 @@
 // The run so far, as `situation` and the functions in `play` see it.
-import { isCut } from "../../kernel/world";
+import { isDeliverable } from "../../kernel/world";
 import { heldIds } from "../play/flights";
 import { type PlayPosition, worldAt } from "../play/lab-play";
 import type { AnyTypes, ConfigOf } from "./any-types";
@@ -15,8 +15,10 @@ export function playViewAt(at: PlayPosition, configOf: ConfigOf, isAtRest = fals
   const latest = steps.findLastIndex(({ kind }) => !trafficKinds.has(kind));
   const [played, recent] = [steps.slice(from), steps.slice(Math.max(latest, 0))];
   const held = heldIds(run, cursor);
+  // On an ordered channel, a held message also stops those behind it. Any other earlier message arrives by itself.
+  const obstacles = { ...worldAt(at), packets: trace.inFlight.filter(({ id }) => held.includes(id)) };
   const arriving = trace.inFlight.filter(
-    (one) => !held.includes(one.id) && !trace.down.includes(one.to) && !isCut(worldAt(at), one.from, one.to),
+    (one) => !held.includes(one.id) && isDeliverable(obstacles, one, run.model.channels),
   );
   const view = Object.assign(trace, { played, recent, held, arriving, isAtRest });
   // A getter, because checking a long client history is slow.

@@ -71,13 +71,7 @@ function progressOf({ steps, stateOf }: Scene): string {
     : `The ${direction} pass is over for ${done} of ${request.microbatches} microbatches.`;
 }
 
-/** Returns whether no message can arrive. Channels are FIFO, so a held message also stops those behind it. */
-const isStuck = ({ down, paused, held, inFlight }: Scene): boolean =>
-  inFlight.every(
-    ({ id, from, to }) =>
-      [...down, ...paused].includes(to) ||
-      inFlight.some((one) => held.includes(one.id) && one.id <= id && one.from === from && one.to === to),
-  );
+const isStuck = ({ arriving }: Scene): boolean => arriving.length === 0;
 
 export function situation(view: Scene): Outlook<Request> {
   const [{ stateOf }, { mode }] = [view, view.settings];

@@ -20,6 +20,7 @@ import {
   gpus,
   isPipelined,
   type Request,
+  roundsIn,
   timingOf,
   type TrainingTypes,
   valuesOf,
@@ -112,13 +113,17 @@ export function situation(view: Scene): Outlook<Request> {
 
 const updatedIn = ({ stateOf }: Scene): readonly string[] => gpus.filter((node) => stateOf(node).completed > 0);
 
+/** A ring on its own has no model to update, so its step ends with the sums. */
+const summedIn = ({ stateOf, settings }: Scene): readonly string[] =>
+  gpus.filter((node) => stateOf(node).received === roundsIn(settings.mode));
+
 /** Asks about the two goals of a data-parallel step. The clock waits when the sums begin, and halfway through them. */
 function nudgeInStep(view: Scene, questions: { readonly halfway: string; readonly stuck: string }): Nudge<Request> {
   const { stateOf, down, paused, held } = view;
   const rounds = gpus.map((node) => stateOf(node).received);
   if (stateOf(gpu(0)).started === 0)
     return { text: "Each GPU will learn from its own example. What do they need from each other?", move: start };
-  if (updatedIn(view).length === gpus.length)
+  if ([updatedIn(view), summedIn(view)].some(({ length }) => length === gpus.length))
     return { text: "That is one whole step. Start over: when did each GPU depend on the others?" };
   if (down.length + paused.length + held.length > 0)
     return { text: isStuck(view) ? questions.stuck : "How far can the others get?" };
@@ -179,13 +184,16 @@ export const play: FreePlay<TrainingTypes> = {
       nudge: (view) =>
         nudgeInStep(view, {
           halfway: "The sums are half done. Is it too late to hold everybody up?",
-          stuck: "A crash stops them, of course. Start over: what is the least that would?",
+          stuck:
+            view.down.length > 0
+              ? "A crash stops them, of course. Start over: what is the least that would?"
+              : "Not every GPU has begun its sums. Start over: what would stall all four once they have?",
         }),
       applies: ({ mode }) => mode === "data" || mode === "ring",
       reached: (view) =>
         isStuck(view) && view.down.length === 0 && gpus.every((node) => view.stateOf(node).isExchanging),
       failed: (view) => {
-        const [finished] = updatedIn(view);
+        const [finished] = summedIn(view);
         return finished && isStuck(view)
           ? `${gpuName(finished)} has all its sums, so it waits for nobody. What could have held it up before then?`
           : undefined;

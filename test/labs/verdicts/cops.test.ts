@@ -1,6 +1,9 @@
 // COPS's properties judge what the datacentres show, and tell writes apart even if their values are equal.
 import { expect, it } from "vitest";
+import { takeOver } from "../../../src/lab-kit/play/start";
+import { act, outlookOf, settle } from "../../../src/lab-kit/play/turn";
 import { cue } from "../../../src/lab-kit/public/kit-cues";
+import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { findLab } from "../../../src/labs/index";
 import { play, verdictOn, winsChallenge } from "../played-verdict";
 import { scriptedRun } from "../scripted-run";
@@ -57,4 +60,19 @@ it("does not say that the album overtook a photo that is already waiting in the 
     "9:Let Alice add it to the album",
   ];
   expect(winsChallenge("cops/photo", "overtaken", after)).toBe(false);
+});
+
+it("does not say that a version is missing if only the request for it is held", () => {
+  const lab = findLab("cops")!;
+  const { scenario, setup, recording: run } = replayRun(lab, { lab: "cops", scenario: "transaction" });
+  const isRefetch = ({ message }: { readonly message: unknown }): boolean => {
+    const { type, version } = message as { type: string; version: number };
+    return type === "GetByVersion" && version > 0;
+  };
+  const cursor = run.worlds.findIndex(({ packets }) => packets.some(isRefetch));
+  const { id } = run.worlds[cursor]!.packets.find(isRefetch)!;
+  const end = settle(act(takeOver({ lab, scenario, setup, run, cursor }), { kind: "hold", id }));
+  const { headline, detail } = outlookOf(end);
+  expect(headline).toContain("read is waiting");
+  expect(detail).not.toContain("has not reached");
 });

@@ -120,14 +120,16 @@ export function situation(view: Scene): Outlook<Operation> {
       };
   }
   for (const client of clients)
-    for (const { key } of stateOf(client).reads.filter(({ version }) => version > 0))
-      if (view.isAtRest)
+    for (const { key, version } of stateOf(client).reads)
+      if (version > 0 && view.isAtRest) {
+        const isStored = includesVersion(stateOf(primaryFor(key, isInWestDatacentre(client))).entries, version);
         return {
           headline: `${client}'s read is waiting for the ${key}.`,
-          detail: `One of its results depends on a ${key} that has not reached the ${sideOf(client)}.`,
+          detail: `One of its results depends on a newer ${key}${isStored ? "" : `, which has not reached the ${sideOf(client)}`}.`,
           tone: "warning",
           ...findWait(view),
         };
+      }
   const reader = recent.findLast(({ message }) => message?.type === "Value")?.node;
   const results = reader && !stateOf(reader).operation ? stateOf(reader).results : [];
   const read =

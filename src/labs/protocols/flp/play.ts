@@ -55,7 +55,9 @@ function valency(view: FlpView): Outlook<never> {
   return {
     headline: `In round ${roundOf(view)}, either value can still win.`,
     detail:
-      roundOf(view) > 1 ? "Whole rounds have passed, and nothing is settled." : "Click a message to deliver it next.",
+      roundOf(view) > 1
+        ? `${roundOf(view) > 2 ? "Whole rounds have" : "A whole round has"} passed, and nothing is settled.`
+        : "Click a message to deliver it next.",
   };
 }
 
@@ -71,6 +73,9 @@ const stayBivalent: Strategy<FlpTypes> = (view) => {
   return message && { kind: "deliver", id: message.id };
 };
 
+/** Names what decides the next preference of a process that sees no vote. */
+const fallbackOf = ({ settings }: FlpView): string => (settings.assumptions === "coin" ? "a coin toss" : "tea");
+
 function nudgeToCoffee(view: FlpView): Nudge<never> {
   const voters = view.nodes.filter((id) => view.stateOf(id).vote === 1);
   if (voters.length > 1)
@@ -84,7 +89,7 @@ function nudgeToCoffee(view: FlpView): Nudge<never> {
         move: { kind: "deliver", id: first.id },
       }
     : {
-        text: "A process that hears no vote falls back on tea. Can two that prefer coffee still hear each other first?",
+        text: `A process that hears no vote falls back on ${fallbackOf(view)}. Can two that prefer coffee still hear each other first?`,
       };
 }
 
@@ -111,9 +116,13 @@ function nudgeToStall(view: FlpView): Nudge<never> {
   if (view.down.length > 0)
     return { text: "This can be done without any crash. What could the order of arrival alone achieve?" };
   if (waiting.length === 0)
-    return { text: "Whoever sees a vote adopts its drink, and the rest fall back on tea. Who should see it?" };
+    return {
+      text: `Whoever sees a vote adopts its drink, and the rest fall back on ${fallbackOf(view)}. Who should see it?`,
+    };
   if (voter === undefined)
-    return { text: "Two votes could decide it, and with none they all fall back on tea. What lies between?" };
+    return {
+      text: `Two votes could decide it, and with none they all fall back on ${fallbackOf(view)}. What lies between?`,
+    };
   const choosers = waiting.filter((id) => hasChoice(id, view));
   return choosers.length > 0
     ? { text: `${voter} has voted, and a second vote could settle it. What must ${joinList(choosers)} hear first?` }
@@ -130,7 +139,9 @@ const stallUntil = (round: number): Pick<Challenge<FlpTypes>, "hint" | "nudge" |
   failed: (view) => {
     const [only, second] = possibleDecisions(view, view);
     const reason =
-      only === 0 ? "because whoever sees no vote for coffee falls back on it" : "whatever you deliver next";
+      only !== undefined && valueName(only) === fallbackOf(view)
+        ? "because whoever sees no vote for coffee falls back on it"
+        : "whatever you deliver next";
     return only !== undefined && second === undefined
       ? `Only ${valueName(only)} can still win, ${reason}. Undo, and try another order.`
       : undefined;

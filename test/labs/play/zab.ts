@@ -32,6 +32,7 @@ export const claims: readonly Claim<ZabTypes>[] = [
     ({ stateOf }, id, epoch) => stateOf(id).accepted === Number(epoch),
     { picture: true },
   ],
+  [/^(S\d): .*leads epoch (\d+)/, ({ stateOf }, id, epoch) => stateOf(id).leads?.epoch === +epoch, { picture: true }],
   [
     /^(S\d) log \d: epoch (\d+): €(\d+)/,
     ({ stateOf }, id, ...numbers) =>

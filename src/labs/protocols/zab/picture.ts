@@ -233,8 +233,9 @@ export function picture(states: States, view: Scene): Board<Message> {
           : "leader";
     const { accepted } = view.stateOf(node);
     // The crown marks the leader, and a column is too narrow for both a role and an epoch.
+    // In phase 1, a prospective leader has yet to accept the epoch that it will lead.
     const note =
-      view.live && accepted > 0 && role !== "crashed" ? `${phase > 0 ? "leads" : "in"} epoch ${accepted}` : role;
+      view.live && accepted > 0 && role !== "crashed" ? `${phase > 1 ? "leads" : "in"} epoch ${accepted}` : role;
     return server(node, { role: note, leads: phase > 0, icon: phase > 0 ? "crown" : undefined });
   });
   const table = grid(view.live ? logRows(view) : recoveryRows(view), { heads });

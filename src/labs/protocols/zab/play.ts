@@ -62,7 +62,7 @@ function withoutLeader(view: ZabView, stranded: NodeId | undefined): Outlook<Req
   if (after.some((one) => lacks(before, one)))
     return {
       headline: `${candidate} had missed a payment, and has copied it before leading.`,
-      detail: "It asked a majority for their histories, and adopted the newest.",
+      detail: `It asked a majority for their histories${view.rules.epoch && view.rules.whole ? ", and adopted the newest" : ""}.`,
       offer,
     };
   if (candidate !== undefined)

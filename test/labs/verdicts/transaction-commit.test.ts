@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { play, winsChallenge } from "../played-verdict";
+import { latestMove, outlookOf, rewind } from "../../../src/lab-kit/play/turn";
+import { play, turnAfter, winsChallenge } from "../played-verdict";
 
 it("does not call servers frozen whose decision is on its way", () => {
   const wins = (...after: string[]) => winsChallenge("transaction-commit/normal", "freeze", after);
@@ -24,4 +25,11 @@ it("does not make a majority out of a duplicated report, except in a run that wa
       .some(({ message }) => expect.objectContaining({ type: "StoreVotes", ballot: 1 }).asymmetricMatch(message));
   };
   expect([true, false].map(proposes)).toEqual([false, true]);
+});
+
+it("does not say that a lost vote is on its way", () => {
+  const asked = turnAfter("transaction-commit/normal", ["0:Ask A to commit", "3:Drop “yes” to A"]);
+  const { detail } = outlookOf(rewind(asked, latestMove(asked)!.cursor));
+  expect(detail).toContain("stand at 3 of 3");
+  expect(detail).not.toContain("on their way");
 });

@@ -98,7 +98,7 @@ function progress(view: CommitView): Outlook<Request> {
   const { length } = inState(view, "prepared");
   return {
     headline: length === nodes.length ? "Everyone has voted yes, but nothing is decided yet." : "The vote has begun.",
-    detail: `Counting those still on their way, the yes votes stand at ${length} of ${nodes.length}.${length < nodes.length && view.rules.all ? " A single no would still abort the transaction." : ""}`,
+    detail: `Counting any that have not arrived, the yes votes stand at ${length} of ${nodes.length}.${length < nodes.length && view.rules.all ? " A single no would still abort the transaction." : ""}`,
     offer,
   };
 }

@@ -1,0 +1,117 @@
+import type { NodeId, RuleOf } from "./contract-node";
+import type { NodeSettingOf, SettingsOf, Types, Values } from "./contract-node";
+import type { Counterexample, Cue, Scenario } from "./contract-scenario";
+import type { Sentence } from "./contract-text";
+
+/** The values that one change of the defaults replaced. */
+export interface FormerDefaults<T extends Types> {
+  /** The former initial values. For a new setting, give the value that keeps the former behaviour. */
+  readonly settings?: Values<T>;
+  /** The former fields of each scenario that changed. A field replaces today's as a whole. */
+  readonly scenarios?: Readonly<
+    Record<string, Pick<Scenario<T>, "settings" | "without" | "seed" | "schedule" | "script" | "steps">>
+  >;
+}
+
+/** A rule of the protocol that the user can switch off. Handlers test `here.rules.NAME`. */
+export interface Rule<T extends Types> {
+  readonly title: string;
+  readonly statement: string;
+  readonly section?: string;
+  /** The invariant, or the `eventually` goal, that fails without the rule. */
+  readonly protects: string;
+  /** Values under which it fails, if `smallest` is too small. */
+  readonly settings?: Values<T>;
+  /** Returns false if the settings select a design that does not have the rule, which hides it. */
+  applies?(settings: SettingsOf<T>): boolean;
+  /** Explains a counterexample in two or three sentences of cause and effect, or returns "" if it cannot. */
+  cause?(run: Counterexample<T>): Sentence;
+  /** Lists the rule under “Would this work?” instead of “Rules”. Switching the rule off adopts the proposal. */
+  readonly proposal?: Proposal<T>;
+}
+
+/**
+ * A plausible alternative to a rule. `idsrg check --proposals` fails unless the checker confirms the verdict. While it
+ * is adopted, pictures omit their own callouts, and a violation's callout shows only its title.
+ */
+export interface Proposal<T extends Types> {
+  /** The change as a colleague would suggest it, with no hint of the verdict. */
+  readonly text: string;
+  /** The changed rule, stated exactly and neutrally. Readers see it below the paper's `statement`. */
+  readonly instead?: string;
+  /** "breaks" violates the invariant in `protects`. "stuck" is safe, but misses the goal or the `stall` named there. */
+  readonly verdict: "works" | "breaks" | "stuck";
+  /** Why, in two or three sentences. For "works", give an argument that holds at any size, and its source. */
+  readonly reason: string;
+  /** The ordinary rule whose sentence in the paper the proposal would change. */
+  readonly changes?: RuleOf<T>;
+  /**
+   * Required for "works": similar rules that cannot be switched off safely. The proposal is searched in the
+   * configuration of each, with its own `settings` on top, and the same search must catch that rule's failure.
+   */
+  readonly unlike?: readonly RuleOf<T>[];
+  /** Values that free play needs for the change to have any effect. Readers see them before they answer. */
+  readonly play?: Values<T>;
+  /** For "breaks": a counterexample that is too deep to search for. It is replayed, and must violate `protects`. */
+  readonly script?: readonly Cue[];
+}
+
+export interface SettingText<T extends Types> {
+  readonly title: string;
+  readonly help?: string;
+  /** Returns false if the other settings leave this one without effect, which hides it. */
+  applies?(settings: SettingsOf<T>): boolean;
+}
+export interface NumberSetting<T extends Types> extends SettingText<T> {
+  readonly min: number;
+  readonly max: number;
+  readonly initial: number;
+  /** Allows fractions. By default the setting is a whole number. */
+  readonly step?: number;
+  readonly unit?: string;
+  /** Returns a maximum below `max` that depends on earlier settings, or on the number of nodes. */
+  most?(settings: SettingsOf<T> & Readonly<Record<string, unknown>>): number;
+}
+/** Lets the user type a value for a choice, instead of picking one of its options. */
+export interface TypedChoice {
+  /** The entry after the options, such as "Your own logs". */
+  readonly title: string;
+  /** Describes the format. */
+  readonly says: string;
+  /** The text that the field starts with. */
+  readonly example: string;
+  /** Returns a sentence that says what is wrong with the text, or undefined if it is valid. */
+  problem(text: string): string | undefined;
+  /** Returns the other settings that change when the user types this text in free play. */
+  implies?(text: string): Readonly<Record<string, number | string | boolean>>;
+}
+export interface ChoiceSetting<V extends string, T extends Types> extends SettingText<T> {
+  /** The title of each option, keyed by its value, optionally with a short description. */
+  readonly options: Readonly<Record<V, string | { readonly title: string; readonly says: string }>>;
+  readonly initial: V;
+  /** Marks a choice that only renames things. “Watch it fail” keeps the value that the reader's run has. */
+  readonly cosmetic?: boolean;
+  readonly typed?: TypedChoice;
+}
+/** A number, a switch or a choice, depending on the type of the setting. */
+export type Setting<V, T extends Types = Types> =
+  | ([V] extends [number] ? NumberSetting<T> : never)
+  | ([V] extends [boolean] ? SettingText<T> & { readonly initial: boolean } : never)
+  | ([V] extends [string] ? ChoiceSetting<V, T> : never)
+  /** An older way to write a whole number. */
+  | readonly [title: string, least: number, initial: number, greatest: number, help?: string];
+
+/** Nodes whose number the user chooses. */
+export interface NodeChoice<T extends Types> {
+  readonly title: string;
+  /** A run uses a prefix of this list, from `min` (by default 2) to all. */
+  readonly names: readonly NodeId[];
+  readonly initial: number;
+  readonly min?: number;
+  /** The name of the setting in links and on the command line. Defaults to "nodes". */
+  readonly setting?: NodeSettingOf<T>;
+  /** Returns nodes, such as a client, that take part but are neither counted nor listed in `run.nodes`. */
+  extra?(settings: SettingsOf<T>): readonly NodeId[];
+  /** Selects the nodes for a number up to `max`, if they are not simply the first names. */
+  readonly select?: { readonly max: number; nodes(count: number, settings: SettingsOf<T>): readonly NodeId[] };
+}

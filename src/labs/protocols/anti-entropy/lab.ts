@@ -1,8 +1,8 @@
 // Bilateral anti-entropy, message by message. The “bandits” chart measures the effect of learning on 45 replicas.
 import { protocol, regionalLatency } from "../lab-kit";
 import { strategies, strategyDescriptions } from "./bandit";
-import { inspect, label, narration, status } from "./narration";
-import { antiEntropyExhibits, picture } from "./picture";
+import { antiEntropyExhibits, inspect, label, narration, status } from "./narration";
+import { picture } from "./picture";
 import { play, situation } from "./play";
 import { findUnsharedEntry, hasAllValuesOf, historyVariables, unguardedPeer } from "./properties";
 import { handlers } from "./protocol";

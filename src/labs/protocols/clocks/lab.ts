@@ -2,8 +2,8 @@
 // exclusion and telephone calls; a setting limits each, possibly to zero.
 import { protocol } from "../lab-kit";
 import { measures } from "./measures";
-import { presenter, vocabularies } from "./narration";
-import { picture, relationLayers } from "./picture";
+import { presenter, relationLayers, vocabularies } from "./narration";
+import { picture } from "./picture";
 import { play, situation } from "./play";
 import { assumptions, projectNode, updateHistory } from "./properties";
 import { handlers } from "./protocol";

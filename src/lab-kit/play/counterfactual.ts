@@ -93,8 +93,8 @@ export function* repeatSteps(turn: Turn, off: readonly string[]): Generator<void
     const action = counterpart(old, worldAt({ run: original, cursor: index }), run.last, excluded);
     const wasEarly =
       old.type === "fire" && (original.schedules[index]?.due.get(timerKey(old.timer))?.due ?? 0) > step.at;
-    const isScripted = index < turn.from;
-    if (action && (isScripted || !isUnnatural(end(), { ...step, action }, wasEarly || moved.has(index)))) {
+    const wasForced = wasEarly || index < turn.from || moved.has(index);
+    if (action && !isUnnatural(end(), { ...step, action }, wasForced)) {
       // The recorded random choices may not fit the other run.
       const sent = appendFirst(run, [
         { ...step, action },

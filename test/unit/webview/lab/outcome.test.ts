@@ -8,7 +8,7 @@ import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
 import { restoreTurn, saveTurn } from "../../../../src/lab-kit/play/saved-turn";
 import { demonstrate, startDemonstration } from "../../../../src/lab-kit/play/show-me";
-import { startChallenge } from "../../../../src/lab-kit/play/start";
+import { startChallenge, startTurn } from "../../../../src/lab-kit/play/start";
 import { act, isAtRest, latestMove, movesOf, outlookOf, rehearsalOf, settle } from "../../../../src/lab-kit/play/turn";
 import { replayRun } from "../../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../../src/lab-kit/runs/write-run";
@@ -222,4 +222,10 @@ it("replays an earlier release's run without the promise as it was recorded", ()
   const lateVoteIn = (defaults: number) =>
     replayRun(turn.lab, { ...shared, defaults }).recording.events.at(-1)?.sent.length;
   expect([lateVoteIn(1), lateVoteIn(2)]).toEqual([0, 1]);
+});
+
+it("shares a replay whose scenario began with a request that the other rules do not allow", () => {
+  const { turn } = flip(make(openTurn(startTurn(findLab("chord")!)), "Crash N8"), "first").mode;
+  const shared = shortRun({ ...turn, recording: turn.run, step: turn.cursor, turn: saveTurn(turn) });
+  expect([movesOf(turn).length, replayRun(turn.lab, JSON.parse(JSON.stringify(shared))).changes]).toEqual([1, []]);
 });

@@ -25,10 +25,13 @@ export function registerSavedNotice(notes: NoteStore, folders: NoteFolders): vsc
 }
 
 function describePlace(saved: vscode.Uri, home: vscode.Uri): string | undefined {
-  if (home.scheme === "file" && contains(home, saved))
-    return vscode.env.remoteName === undefined
-      ? vscode.l10n.t("Saved in {0}", baseName(home))
-      : vscode.l10n.t("Saved in {0} on the remote host", baseName(home));
+  if (home.scheme === "file" && contains(home, saved)) {
+    const [{ remoteName }, name] = [vscode.env, baseName(home)];
+    if (remoteName === undefined) return vscode.l10n.t("Saved in {0}", name);
+    return remoteName === "wsl"
+      ? vscode.l10n.t("Saved in {0} in WSL", name)
+      : vscode.l10n.t("Saved in {0} on the server", name);
+  }
   const folder = vscode.workspace.getWorkspaceFolder(saved);
   return folder && `$(organization) ${vscode.l10n.t("Saved in the folder {0}", folder.name)}`;
 }

@@ -23,7 +23,7 @@ export const librariesPlugin = {
   },
 };
 
-/** Makes a bundle import the editor's API once. Otherwise esbuild copies its hundreds of members for every module. */
+/** Makes a bundle import the editor's API once. Otherwise esbuild copies all its members for every module. */
 export const singleEditorImportPlugin = {
   name: "single import of vscode",
   setup({ onResolve, onLoad }) {

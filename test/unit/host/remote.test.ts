@@ -96,14 +96,15 @@ describe("the MCP launcher", () => {
     const machine = new Machine();
     machine.boot();
     const { command, args } = await writeMcpLauncher(install("old"));
-    const launch = (): string => {
+    const launch = (input = ""): string => {
       writeFileSync(args.at(-1)!, Object.values(machine.disk.textsUnder("")).join(""));
-      return execFileSync(command, args, { input: "request", encoding: "utf8", stdio: "pipe" }).trim();
+      return execFileSync(command, args, { input, encoding: "utf8", stdio: "pipe" }).trim();
     };
-    expect(launch()).toBe("old mcp vscode request");
+    expect(launch("request")).toBe("old mcp vscode request");
     rmSync(join(root, "old"), { recursive: true });
+    // Input would race with the launcher's exit, and fail with EPIPE.
     expect(launch).toThrow("Open IDSRG Reader once");
     await updateMcpLauncher(install("new"));
-    expect(launch()).toBe("new mcp vscode request");
+    expect(launch("request")).toBe("new mcp vscode request");
   });
 });

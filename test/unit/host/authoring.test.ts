@@ -159,4 +159,19 @@ describe("a workspace simulation", () => {
     await copy();
     expect(disk.textsUnder("/club/labs")["my-paxos.lab.ts"]).toBe(edited);
   });
+
+  it("is not reported as changed once it has opened, although the watcher reports its file meanwhile", async () => {
+    const { services, disk, settle } = await openClub();
+    await services.run("idsrg.openSimulationSource", { lab: "paxos" });
+    const source = disk.textsUnder("/club/labs")["my-paxos.lab.ts"]!;
+    disk.put("/club/labs/ring.lab.ts", source, "unnoticed");
+    await services.library.refresh();
+    const opening = services.userLabs.codeOf("ring");
+    disk.put("/club/labs/ring.lab.ts", source);
+    await opening;
+    const changed = vi.fn();
+    services.userLabs.onDidChange(changed);
+    await settle();
+    expect(changed).not.toHaveBeenCalled();
+  });
 });

@@ -52,8 +52,8 @@ export class UserLabs implements vscode.Disposable {
   readonly #broken = new Map<string, UserLabProblem>();
   readonly #subscriptions: vscode.Disposable[] = [this.#problems, this.#changed, this.#failed];
   #isWatching = false;
-  /** Serialises the handling of saves, because one save is often reported twice. */
-  #saveQueue = Promise.resolve();
+  /** Serialises compilations, because a save is often reported twice, and a new file while it is being opened. */
+  #queue: Promise<unknown> = Promise.resolve();
   #index = knownLabs;
 
   /** Every simulation that can be opened, as of the last scan. */
@@ -75,7 +75,7 @@ export class UserLabs implements vscode.Disposable {
     }
     // A simulation that reappears, for example after a checkout, may have changed while it was missing.
     for (const file of this.#files.values())
-      if (!earlier.has(file.id) && this.#compilations.has(file.id)) this.#enqueue(() => this.#recompile(file));
+      if (!earlier.has(file.id) && this.#compilations.has(file.id)) void this.#enqueue(() => this.#recompile(file));
     this.#index = indexLabs([...this.#files.values()].map(({ description }) => description));
     return this.#index;
   }
@@ -89,7 +89,7 @@ export class UserLabs implements vscode.Disposable {
     const file = this.#files.get(id);
     if (!file) throw new Error(vscode.l10n.t("This workspace has no simulation “{0}”.", id));
     if (!vscode.workspace.isTrusted) throw new Error(untrustedWorkspaceMessage());
-    const { code } = this.#compilations.get(id) ?? (await this.#compile(file));
+    const { code } = this.#compilations.get(id) ?? (await this.#enqueue(() => this.#compile(file)));
     const problem = this.#broken.get(id);
     if (problem) this.#failed.fire({ lab: id, problem });
     return code;
@@ -126,15 +126,17 @@ export class UserLabs implements vscode.Disposable {
       vscode.workspace.onWillSaveTextDocument(({ document }) => {
         const [name, text] = [document.uri.toString(), document.getText()];
         const readSource: typeof textOf = (at) => (at.toString() === name ? Promise.resolve(text) : textOf(at));
-        this.#enqueue(async () => {
+        void this.#enqueue(async () => {
           for (const file of this.#affectedBy(document.uri)) await this.#recompile(file, readSource);
         });
       }),
     );
   }
 
-  #enqueue(work: () => Promise<void>): void {
-    this.#saveQueue = this.#saveQueue.catch(() => {}).then(work);
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => {});
+    return result;
   }
 
   /** Returns the simulations that depend on a file, or on any file in a folder. */

@@ -238,11 +238,12 @@ describe("an earlier version", () => {
   it("is restored with the anchors of its own time, however many changes have followed", async () => {
     const { save, folder, services, versions, notes } = await start();
     await save({ kind: "edit", id: note.id, fields: { colour: "pink" } });
-    const uri = versionUri(services.versions, folder, (await versions()).at(-1)!);
+    const [before, uri] = [await notes(), versionUri(services.versions, folder, (await versions()).at(-1)!)];
     await save({ kind: "delete", id: note.id });
     await save(add({ id: "n-2", body: "Later" }));
     await services.run("idsrg.bringBackVersion", uri);
-    expect(await notes()).toMatchObject([{ body: "First", colour: "pink" }]);
+    // Only the anchors hold a note's times.
+    expect(await notes()).toEqual(before);
   });
 
   it("is restored without losing the anchors of later notes, so that restoring can be undone", async () => {

@@ -9,7 +9,7 @@ import { pick, reachFileDialog, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { UNATTENDED } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
-import { limitPageLoads, step } from "../editor/visits";
+import { step } from "../editor/step";
 import { stageOf } from "../pages/guide/article-parts";
 import { ledger } from "../papers/ledger";
 import { useSession } from "./fixture";
@@ -17,9 +17,6 @@ import { clearWorkbench, eventually, openSidebar, row, unfold } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
 import { openOverview, openStep } from "./path-bar";
-
-// The empty window, the new group's folder, the preview of its website, and one reload.
-limitPageLoads(5);
 
 const session = useSession({ settings: UNATTENDED, viewport: { width: 1280, height: 720 } });
 

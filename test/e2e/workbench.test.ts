@@ -14,7 +14,7 @@ import { installVsix } from "../editor/server";
 import { dataOf } from "../editor/session";
 import { QUIET } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
-import { limitPageLoads, step } from "../editor/visits";
+import { step } from "../editor/step";
 import { DISPLAY_NAME, packageAs } from "../editor/vsix";
 import { template } from "../own-lab";
 import { broken } from "../pages/journeys/broken-sessions";
@@ -40,8 +40,6 @@ import {
   unfoldDiscussion,
 } from "./panels";
 import { coloursIn } from "./theme-colours";
-
-limitPageLoads(2);
 
 /** A server that the simulation tries to reach. */
 const requests: string[] = [];

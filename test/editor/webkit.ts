@@ -5,7 +5,6 @@ import { existsSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { canInstallPackages, installPackages } from "./debian";
-import { pageLoads } from "./page-load-count";
 import { WAIT_MS } from "./timeouts";
 
 const DRIVER = "/usr/bin/WebKitWebDriver";
@@ -101,10 +100,7 @@ export async function openWebKit(): Promise<WebKitPage> {
       throw new Error(`Nothing visible matches ${xpath}`);
     });
   return {
-    goto: (url) => {
-      pageLoads.count++;
-      return post("/url", { url }).then(loaded);
-    },
+    goto: (url) => post("/url", { url }).then(loaded),
     evaluate,
     waitFor: (xpath) => withElement(xpath, (path) => get(`${path}/text`)),
     click: (xpath) => withElement(xpath, (path) => post(`${path}/click`)),

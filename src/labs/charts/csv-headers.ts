@@ -1,6 +1,5 @@
 // The CSV column headers of the first release, by measure or parameter id. Scripts depend on them, so they must not
 // change when titles are reworded.
-// oxlint-disable max-lines -- This is frozen data.
 
 export const banditsCsvHeaders = `
 visibility: From a write until all have it (s)

@@ -12,14 +12,12 @@ import {
   unfoldDiscussion,
 } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { findings, themes } from "../findings";
 import { openLab, sizes } from "../lab-page";
 import { lighthouse, noteOf, onPassage, otherPoint } from "../lighthouse";
 import { openSession } from "../session-page";
-
-limitPageLoads(2);
 
 test("a session is accessible, and its pop-ups stay in place", async () => {
   const notes = [

@@ -1,10 +1,7 @@
 // The content security policy blocks all network access from code that a page imports.
 import { expect, onTestFinished, test } from "vitest";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads } from "../../editor/visits";
 import { openBareLab } from "../bare-lab";
-
-limitPageLoads(1);
 
 /** Attempts every kind of request that a script can make, and sets the title when all have settled. */
 const curious = `

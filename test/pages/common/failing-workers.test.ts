@@ -3,11 +3,9 @@ import type { Page } from "playwright-core";
 import { onTestFinished, test } from "vitest";
 import { breakRule } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { openBareLab } from "../bare-lab";
 import { openPaper } from "../session-page";
-
-limitPageLoads(2);
 
 /** The script that replaces every worker's own. With `null`, the browser refuses to create workers. */
 const failures = {

@@ -9,12 +9,9 @@ import { readyStep } from "../../../src/reading/path/steps";
 import { storyOf } from "../../../src/reading/scenes/story";
 import { launchBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
-import { limitPageLoads } from "../../editor/visits";
 import { openBareLab } from "../bare-lab";
 import { openSession, shippedSessions } from "../session-page";
 import { currentPart } from "../../e2e/path-bar";
-
-limitPageLoads(6);
 
 const built = (name: string) => readFileSync(join(projectRoot, "dist/first-paint", name), "utf8");
 const covers = JSON.parse(built("covers.json"));

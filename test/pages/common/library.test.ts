@@ -8,12 +8,10 @@ import { pathNotStarted } from "../../../src/reading/path/progress";
 import { libraryHostContract, libraryPageContract, type OwnPaper } from "../../../src/wire/library";
 import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { shippedCatalogue } from "../../unit/host/shipped-catalogue";
 import { findings } from "../findings";
 import { openAlone } from "../page-alone";
-
-limitPageLoads(1);
 
 const catalogue = shippedCatalogue();
 

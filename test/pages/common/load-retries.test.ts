@@ -1,12 +1,9 @@
 // On a busy computer the editor can time out while serving a page's files, so the page retries them.
 import { expect, onTestFinished, test } from "vitest";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads } from "../../editor/visits";
 import { openBareLab } from "../bare-lab";
 import { lighthouse } from "../lighthouse";
 import { openSession } from "../session-page";
-
-limitPageLoads(3);
 
 test("a page retries a style sheet, a script and a shared module that failed to load", async () => {
   const failed: string[] = [];

@@ -2,12 +2,10 @@
 import { expect, test } from "vitest";
 import type { Note } from "../../../src/wire/reader";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { slipway } from "../../papers/slipway";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
-
-limitPageLoads(2);
 
 const session = sessionFrom(`---
 id: own

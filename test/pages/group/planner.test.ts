@@ -11,7 +11,7 @@ import { complaints, runAxe } from "../../editor/axe";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { shippedCatalogue } from "../../unit/host/shipped-catalogue";
 import {
   applied,
@@ -23,8 +23,6 @@ import {
   winter,
 } from "../../unit/reading/planner/season-folder";
 import { openAlone } from "../page-alone";
-
-limitPageLoads(3);
 
 const themes = JSON.parse(readFileSync(join(projectRoot, "media/themes.json"), "utf8"));
 const library = libraryPapers(topicsOf(shippedCatalogue()));

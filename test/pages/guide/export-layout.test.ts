@@ -4,9 +4,6 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(1);
 
 const phone = { viewport: { width: 390, height: 760 }, isMobile: true } as const;
 

@@ -1,10 +1,7 @@
 // Lays out every built-in guide, beside its stage and on a phone. One page shows them all in turn.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { limitPageLoads } from "../../editor/visits";
 import { openSession, shipped, shippedSessions } from "../session-page";
-
-limitPageLoads(1);
 
 /** Returns what is wider than its place, or is a dead link. A table in a fold may scroll sideways. */
 const faults = (page: Page): Promise<readonly string[]> =>

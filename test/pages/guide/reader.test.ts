@@ -8,14 +8,12 @@ import { noteKinds } from "../../../src/reading/notes/note";
 import type { Note } from "../../../src/wire/reader";
 import { openBareLab } from "../bare-lab";
 import { eventually, unfoldDiscussion } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { groupSessions } from "../../unit/host/group-sessions";
 import { storySource } from "../../unit/reading/scenes/story-sources";
 import { painted } from "../paper-parts";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt } from "./article-parts";
-
-limitPageLoads(3);
 
 const entry = sessionFrom(storySource);
 const passage = "The group asked";

@@ -4,13 +4,11 @@ import { expect, test } from "vitest";
 import { expectVisibleFocus, keysTo } from "../../e2e/keys";
 import { eventually, unfoldDiscussion } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { storySource } from "../../unit/reading/scenes/story-sources";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt } from "./article-parts";
-
-limitPageLoads(1);
 
 type Visit = Awaited<ReturnType<typeof openSession>>;
 

@@ -4,13 +4,11 @@ import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { wear } from "../../player/colours";
 import { openSession, sessionFrom, stating } from "../session-page";
-
-limitPageLoads(1);
 
 const filler = `${"The keepers talk it over until the lamp is lit. ".repeat(9)}\n`;
 

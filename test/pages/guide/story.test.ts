@@ -6,13 +6,11 @@ import { searchablePage } from "../../../src/reading/finding";
 import { pathAnchor } from "../../../src/reading/page/anchor";
 import { eventually } from "../../e2e/panels";
 import { currentPart, openStep } from "../../e2e/path-bar";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { routeSource, storySource, twoArticlesSource } from "../../unit/reading/scenes/story-sources";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 import { isOnScreen, readAt, stageOf, untilStaged } from "./article-parts";
-
-limitPageLoads(6);
 
 const story = sessionFrom(storySource);
 const small = { width: 900, height: 600 };

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { expectReleasedWork, releasedFolder, releasedText } from "../../released/samples";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
@@ -12,8 +12,6 @@ import { home } from "../../stand-in/window";
 import { startEditor } from "../joined";
 import { folder, openWorkspace } from "./workspace";
 import { countDoneSteps, openStep } from "../../e2e/path-bar";
-
-limitPageLoads(5);
 
 async function answer(reader: Frame, question: number, text: string): Promise<void> {
   await openStep(reader, `Think it over: question ${question}`);

@@ -21,12 +21,9 @@ import {
   toSecondBallot,
   transport,
 } from "../../e2e/panels";
-import { limitPageLoads } from "../../editor/visits";
 import { home } from "../../stand-in/window";
 import { lighthouseText } from "../lighthouse";
 import { labIn, openWorkspace, type Workspace } from "./workspace";
-
-limitPageLoads(6);
 
 const notesFile = `${home}/coast (club)/1-lamp.md`;
 const NOTE = "Chubby's authors found the *master lease* the harder part.";

@@ -8,7 +8,6 @@ import ICAL from "ical.js";
 import { addDays } from "../../../src/reading/schedule/instant";
 import { eventually } from "../../e2e/panels";
 import { writeFiles } from "../../editor/session";
-import { limitPageLoads } from "../../editor/visits";
 import { printed } from "../paper-parts";
 import { chooseForRow, pasteIntoFocus } from "../../e2e/planner";
 import { choosing } from "../../stand-in/prompts";
@@ -19,8 +18,6 @@ import { pathNotStarted } from "../../../src/reading/path/progress";
 import { progressEntries } from "../../../src/reading/path/progress-changes";
 import { withBrokenRule } from "../../../src/webview/path/brief/broken-rules";
 import { openOverview, openStep } from "../../e2e/path-bar";
-
-limitPageLoads(20);
 
 const groupPage = readFileSync(join(import.meta.dirname, "../../unit/importer/group-page.md"), "utf8");
 const sessionFile = "sessions/spring/1-consensus.md";

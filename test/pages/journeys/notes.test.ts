@@ -1,12 +1,10 @@
 // A reader's notes travel through an export and an import, and links lead to them.
 import { expect, test } from "vitest";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import { lighthouseText } from "../lighthouse";
 import { folder, openWorkspace } from "./workspace";
-
-limitPageLoads(1);
 
 const stem = "notes/coast/1-lamp";
 const index = "notes/coast/papers.json";

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import type { CancellationToken } from "vscode";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { ferryGuide, ferryPdf } from "../../papers/ferry";
 import { island } from "../../papers/island";
 import { ledger } from "../../papers/ledger";
@@ -15,8 +15,6 @@ import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
 import { folder, openWorkspace, type Workspace } from "./workspace";
-
-limitPageLoads(18);
 
 /** Opens a folder with a guide that cites §2.3, and its paper. */
 const openAttached = (): Promise<Workspace> =>

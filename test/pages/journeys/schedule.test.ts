@@ -4,11 +4,9 @@ import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { chooseForRow, pasteIntoFocus, tableOf } from "../../e2e/planner";
 import { complaints, runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { uriOf } from "../../stand-in/window";
 import { folder, openWorkspace } from "./workspace";
-
-limitPageLoads(3);
 
 const rows = ["04/02/2037 | [Old Logs](https://example.org/a.pdf) | Ada | Caches", "04/03/2037 | Dynamo | Bo | Leases"];
 const page = [

@@ -5,15 +5,13 @@ import { expect, test } from "vitest";
 import { eventually, expectCursor, scrubber, unfoldDiscussion } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import { uriOf } from "../../stand-in/window";
 import { lighthouseText } from "../lighthouse";
 import { broken } from "./broken-sessions";
 import { folder, labIn, openWorkspace, type Workspace } from "./workspace";
-
-limitPageLoads(7);
 
 const pictures = `## Pictures
 

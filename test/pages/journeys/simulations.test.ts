@@ -18,15 +18,13 @@ import {
   transport,
 } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { template } from "../../own-lab";
 import { wear } from "../../player/colours";
 import { choosing } from "../../stand-in/prompts";
 import { Uri, world } from "../../stand-in/vscode";
 import { type EditorWindow } from "../joined";
 import { folder, labIn, notesFile, openBoth, openWorkspace } from "./workspace";
-
-limitPageLoads(14);
 
 async function closeTabs(window: EditorWindow): Promise<void> {
   await window.act(() => window.tabs.forEach(({ panel }) => panel.dispose()));

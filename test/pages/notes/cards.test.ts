@@ -1,12 +1,10 @@
 // What a note's card and handles change, and what they leave alone, on a paper and on a guide.
 import { expect, test } from "vitest";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { home } from "../../stand-in/window";
 import { clearNotes } from "../lighthouse";
 import { highlighted } from "../paper-parts";
 import { clickWord, mark, notesInFiles, openCard, openWords, select, startWithWords } from "./marked-words";
-
-limitPageLoads(2);
 
 test.each(["paper", "guide"] as const)(
   "the cards of notes on a %s change only what they are asked to",

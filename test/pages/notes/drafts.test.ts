@@ -4,12 +4,10 @@ import { expect, test } from "vitest";
 import { releasedNotes } from "../../../src/migrations/draft-formats";
 import type { NoteDraft } from "../../../src/wire/note";
 import { eventually, unfoldDiscussion } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { home } from "../../stand-in/window";
 import { addNotes, clearNotes, lighthouse, noteOf, otherPoint, point } from "../lighthouse";
 import { openSession } from "../session-page";
-
-limitPageLoads(5);
 
 const never = new Promise<never>(() => {});
 

@@ -2,14 +2,12 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { home, uriOf } from "../../stand-in/window";
 import type { EditorWindow } from "../joined";
 import { lighthouse, lighthouseText, noteOf, onPassage } from "../lighthouse";
 import { painted } from "../paper-parts";
 import { openSession } from "../session-page";
-
-limitPageLoads(2);
 
 /** Sentences are moved, changed and added, and one is deleted. */
 const edited = lighthouseText

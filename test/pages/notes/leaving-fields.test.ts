@@ -3,14 +3,12 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { home } from "../../stand-in/window";
 import { themes } from "../findings";
 import { useTool } from "../paper-parts";
 import { clickWord, dragOver, mark, notesInFiles, openWords, startWithWords } from "./marked-words";
-
-limitPageLoads(5);
 
 const height = 900;
 

@@ -5,7 +5,6 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { upperFirst } from "../../../src/base/text";
 import { type HighlightColour, highlightColours } from "../../../src/reading/notes/note";
-import { limitPageLoads } from "../../editor/visits";
 import type { Editor, EditorWindow } from "../joined";
 import { highlighted } from "../paper-parts";
 import {
@@ -19,8 +18,6 @@ import {
   words,
   type WordSpan,
 } from "./marked-words";
-
-limitPageLoads(8);
 
 interface Mark extends WordSpan {
   /** Undefined for a note, as opposed to a highlight. */

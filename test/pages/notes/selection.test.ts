@@ -4,12 +4,10 @@ import { expect, test } from "vitest";
 import { searchablePage } from "../../../src/reading/finding";
 import { eventually } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { addNotes, clearNotes, lighthouse, noteOf, onPassage } from "../lighthouse";
 import { highlighted } from "../paper-parts";
 import { openSession, read } from "../session-page";
-
-limitPageLoads(1);
 
 /** Selects the text from `from` to `to` and highlights it. */
 async function highlight(page: Page, from: string, to: string): Promise<void> {

@@ -4,14 +4,12 @@ import { expect, test } from "vitest";
 import { raft } from "../../../src/labs/index";
 import { eventually, options, setSpeed } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { findings } from "../findings";
 import { isInView, line, painted, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
-
-limitPageLoads(6);
 
 const session = (section: string) =>
   sessionFrom(`---

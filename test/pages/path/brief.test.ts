@@ -10,7 +10,6 @@ import { readLink } from "../../../src/wire/link-text";
 import { eventually } from "../../e2e/panels";
 import { complaints, runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads } from "../../editor/visits";
 import { ledger } from "../../papers/ledger";
 import { wear } from "../../player/colours";
 import { storySource } from "../../unit/reading/scenes/story-sources";
@@ -24,8 +23,6 @@ import {
   type TestSession,
 } from "../session-page";
 import { followHints } from "./hints";
-
-limitPageLoads(4);
 
 const atBrief: PathProgress = { isOpen: true, at: "ready", done: [] };
 

@@ -5,13 +5,10 @@ import { expect, test } from "vitest";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { labs } from "../../../src/labs/index";
 import { ruleLocators } from "../../../src/labs/rule-locators";
-import { limitPageLoads } from "../../editor/visits";
 import { wear } from "../../player/colours";
 import { selectedIds } from "../../stages/selected-labs";
 import { printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
-
-limitPageLoads(1);
 
 /** The pages that the editor gives in windows of 1440×900 and 1000×700. */
 const sizes = [

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { slipway, slipwayAbstract } from "../../papers/slipway";
@@ -11,8 +11,6 @@ import { draftSessionSource } from "../../../src/reading/papers/paper-session";
 import { uriOf } from "../../stand-in/window";
 import { goToPage, line, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
 import { openPdf, openReadIt, pdfPath, sessionFrom } from "../session-page";
-
-limitPageLoads(4);
 
 const session = sessionFrom(
   draftSessionSource({ id: "own", number: 1, reading: "slipway", title: "Slipway", labs: [] }),

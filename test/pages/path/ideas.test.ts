@@ -7,12 +7,10 @@ import { pathNotStarted } from "../../../src/reading/path/progress";
 import { progressChanges } from "../../../src/reading/path/progress-changes";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { relayPdf } from "../../papers/relay";
 import { select } from "../paper-parts";
 import { openReadIt, sessionFrom, type SessionOptions, shippedSessions } from "../session-page";
-
-limitPageLoads(3);
 
 const unguided = sessionFrom(draftSessionSource({ id: "own", number: 1, reading: "relay", title: "Relay", labs: [] }));
 const guided = sessionFrom(`---

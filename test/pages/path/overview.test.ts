@@ -3,14 +3,12 @@ import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { currentPart, openOverview, stepList } from "../../e2e/path-bar";
 import { complaints, runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { groupFile, memberQuestion } from "../../unit/host/group-sessions";
 import { findings } from "../findings";
 import { stageOf } from "../guide/article-parts";
 import { highlighted } from "../paper-parts";
 import { openSession, sessionFrom } from "../session-page";
-
-limitPageLoads(2);
 
 const options = { viewport: { width: 932, height: 620 }, guides: "all" } as const;
 

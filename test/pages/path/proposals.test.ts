@@ -6,11 +6,8 @@ import { outlineSteps } from "../../../src/reading/path/outline";
 import { eventually } from "../../e2e/panels";
 import { complaints, runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads } from "../../editor/visits";
 import { wear } from "../../player/colours";
 import { openSession, type SessionOptions, shippedSessions } from "../session-page";
-
-limitPageLoads(2);
 
 const raft = shippedSessions.find(({ session }) => session.id === "raft")!;
 const proposal = (id: string) => findLab("raft")!.proposals.find((each) => each.id === id)!;

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
@@ -13,8 +13,6 @@ import { openReadIt, pdfPath, sessionFrom, stating } from "../session-page";
 import { world } from "../../stand-in/vscode";
 import { uriOf } from "../../stand-in/window";
 import { openStep, stepList } from "../../e2e/path-bar";
-
-limitPageLoads(7);
 
 const session = (plan: string) =>
   sessionFrom(`---

@@ -5,7 +5,7 @@ import type { ExportedBrief } from "../../../src/reading/export/export-brief";
 import { outlineSteps } from "../../../src/reading/path/outline";
 import type { Note } from "../../../src/wire/note";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { groupFile, groupSessions } from "../../unit/host/group-sessions";
 import { storySource } from "../../unit/reading/scenes/story-sources";
@@ -20,8 +20,6 @@ import {
   type TestSession,
 } from "../session-page";
 import { openStep, stepList } from "../../e2e/path-bar";
-
-limitPageLoads(4);
 
 /** Opens a session at the first step of a kind, with every earlier step done. */
 async function openAt(entry: TestSession, part: string, options: SessionOptions = {}) {

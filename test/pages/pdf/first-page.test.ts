@@ -2,13 +2,11 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { viewTypes } from "../../../src/host/platform/view-types";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { uriOf } from "../../stand-in/window";
 import { startEditor } from "../joined";
 import { goToPage, highlighted, printed, select, sheet, shownPage } from "../paper-parts";
 import { pdfPath } from "../session-page";
-
-limitPageLoads(3);
 
 /** Holds back whatever waits for it while it is closed. */
 function gate() {

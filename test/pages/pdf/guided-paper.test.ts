@@ -4,11 +4,9 @@ import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { openOverview, openStep } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { highlighted, isInView, isStream, line, printed, select, sheet, shownPage, textIsRead } from "../paper-parts";
 import { openPaper, sessionFrom, type SessionOptions } from "../session-page";
-
-limitPageLoads(4);
 
 const session = sessionFrom(`---
 id: own

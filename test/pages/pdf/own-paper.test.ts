@@ -1,12 +1,10 @@
 // A PDF that belongs to no session.
 import { expect, test } from "vitest";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { ledger } from "../../papers/ledger";
 import { select, useTool } from "../paper-parts";
 import { openPdf } from "../session-page";
-
-limitPageLoads(1);
 
 test("a paper of the reader's own opens plainly in a narrow tab, and its details can be corrected", async () => {
   const { page, call, window } = await openPdf(ledger(), { viewport: { width: 760, height: 700 } });

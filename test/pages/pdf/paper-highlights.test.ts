@@ -3,13 +3,11 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { ledger } from "../../papers/ledger";
 import { clearNotes } from "../lighthouse";
 import { highlighted, isInView, line, painted, select, useTool } from "../paper-parts";
 import { openPaper } from "../session-page";
-
-limitPageLoads(1);
 
 const first = "The keeper lights the lamp at dusk and writes down the hour.";
 const second = "Two entries for one hour contradict each other immediately.";

@@ -5,15 +5,13 @@ import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { openStep } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { column, ledger } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { clearNotes } from "../lighthouse";
 import { highlighted, line, select, sheet, shownPage, useTool } from "../paper-parts";
 import { openPaper, pdfPath } from "../session-page";
 import { replacePdf } from "./replace-pdf";
-
-limitPageLoads(2);
 
 test("passages and areas are annotated, and exported in the PDF and the brief", async () => {
   const exported: Uint8Array[] = [];

@@ -3,15 +3,13 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { preprint, setPaper } from "../../papers/set-paper";
 import { clearNotes } from "../lighthouse";
 import { goToPage, highlighted, line, pageCount, printed, sheet, shownPage, useTool } from "../paper-parts";
 import { openPaper, pdfPath } from "../session-page";
-
-limitPageLoads(1);
 
 /** Selects from one piece of the paper's text to another with the pointer. */
 async function drag(page: Page, from: string, to: string): Promise<void> {

@@ -3,15 +3,13 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import type { Note } from "../../../src/wire/reader";
 import { eventually } from "../../e2e/panels";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { longIsland } from "../../papers/island";
 import { ledger } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import { highlighted, line, sheet } from "../paper-parts";
 import { openPaper } from "../session-page";
-
-limitPageLoads(3);
 
 const release = (page: Page): Promise<unknown> => page.evaluate(() => dispatchEvent(new Event("release")));
 

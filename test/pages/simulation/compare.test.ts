@@ -16,10 +16,7 @@ import {
   rule,
   tool,
 } from "../../e2e/panels";
-import { limitPageLoads } from "../../editor/visits";
 import { openLab, shot } from "../lab-page";
-
-limitPageLoads(1);
 
 const compared = (lab: Frame): Locator => lab.getByRole("group", { name: "Two runs compared" });
 const differences = (lab: Frame): Locator => lab.getByRole("region", { name: "Differences" });

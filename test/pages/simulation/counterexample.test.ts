@@ -4,10 +4,7 @@ import type { Frame, Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { keysTo } from "../../e2e/keys";
 import { caption, eventually, expectCursor, transport, breakRule, toolSheet } from "../../e2e/panels";
-import { limitPageLoads } from "../../editor/visits";
 import { openLab, shot, sizes } from "../lab-page";
-
-limitPageLoads(1);
 
 /** An input method: mouse or keyboard. */
 interface Hand {

@@ -4,10 +4,7 @@ import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
-import { limitPageLoads } from "../../editor/visits";
 import { hostileThousand, type Thousand } from "./thousand-steps";
-
-limitPageLoads(1);
 
 declare const run: { readonly hostileThousand: () => Thousand };
 

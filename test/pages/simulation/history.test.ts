@@ -9,11 +9,9 @@ import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { openAlone } from "../page-alone";
-
-limitPageLoads(1);
 
 const verdict = (page: Page) => page.getByRole("region", { name: "Verdict" }).getByRole("status");
 const bar = (page: Page, operation: number) =>

@@ -4,9 +4,6 @@ import { expect, test } from "vitest";
 import { expectVisibleFocus, keysTo } from "../../e2e/keys";
 import { cursor, eventually, expectCursor, moment, node, options, stage, toolSheet, transport } from "../../e2e/panels";
 import { openLab, shot } from "../lab-page";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(1);
 
 test("node, message and link actions work by keyboard, and focus stays on their target", async () => {
   const lab = await openLab("lab=paxos&scenario=one-president&step=1");

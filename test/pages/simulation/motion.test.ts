@@ -3,9 +3,6 @@ import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import { caption, cursor, eventually, expectCursor, transport, breakRule, situation, setSpeed } from "../../e2e/panels";
 import { openLab, sizes } from "../lab-page";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(1);
 
 /** Opens a scenario with motion on. At half speed, even a busy machine draws many frames. */
 async function openMoving(asked: string): Promise<Frame> {

@@ -4,9 +4,6 @@ import { expect, test } from "vitest";
 import { eventually, everyTool, unfoldDiscussion } from "../../e2e/panels";
 import { openLab, shot } from "../lab-page";
 import { openSession, shipped } from "../session-page";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(2);
 
 const size = { width: 420, height: 900 };
 

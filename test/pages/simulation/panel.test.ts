@@ -2,9 +2,6 @@
 import { expect, test } from "vitest";
 import { caption, eventually, node, stage, sidePanel, transport, showDiagram } from "../../e2e/panels";
 import { openLab, sizes } from "../lab-page";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(1);
 
 test("a wider panel has a larger picture and the same controls, with the rules in place of their button", async () => {
   const lab = await openLab("lab=paxos&scenario=one-president&moment=chosen", sizes.laptop);

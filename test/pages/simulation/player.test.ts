@@ -6,9 +6,7 @@ import { sharedBrowser } from "../../editor/browser";
 import { openPlayer } from "../../player/open";
 import { go, openLab } from "../lab-page";
 import { findLab } from "../../../src/labs/index";
-import { limitPageLoads, step } from "../../editor/visits";
-
-limitPageLoads(2);
+import { step } from "../../editor/step";
 
 /** The narrowest wide layout, and a single column above and below the last breakpoint. */
 const widths = [880, 600, 376] as const;

@@ -4,11 +4,9 @@ import { type Hue, mix, pale, themeColour } from "../../../src/views/draw/colour
 import { printColour, printHues } from "../../../src/views/draw/print-colours";
 import { measureText } from "../../../src/views/draw/text-metrics";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { openBareLab } from "../bare-lab";
-
-limitPageLoads(1);
 
 const themes = [
   ["light", "Light Modern"],

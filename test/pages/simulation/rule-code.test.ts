@@ -2,10 +2,7 @@
 import { expect, test } from "vitest";
 import { eventually, sidePanel } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
-import { limitPageLoads } from "../../editor/visits";
 import { startEditor } from "../joined";
-
-limitPageLoads(1);
 
 test("a rule shows its lines, strikes them through when it is off, and opens a copy", async () => {
   const editor = await startEditor({

@@ -8,9 +8,6 @@ import { findLab } from "../../../src/labs/index";
 import { cursor, eventually, stage, everyTool, showDiagram, situation, sideNames, sidePanel } from "../../e2e/panels";
 import { findings } from "../findings";
 import { go, openLab, shot, sizes } from "../lab-page";
-import { limitPageLoads } from "../../editor/visits";
-
-limitPageLoads(1);
 
 interface Layout {
   readonly sentence: string;

@@ -4,10 +4,7 @@ import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually, expectCursor, transport, breakRule, chooseScenario, tool } from "../../e2e/panels";
 import { WAIT_MS } from "../../editor/timeouts";
-import { limitPageLoads } from "../../editor/visits";
 import { openLab, shot } from "../lab-page";
-
-limitPageLoads(1);
 
 interface Counted {
   started: number;

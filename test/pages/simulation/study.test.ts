@@ -8,12 +8,10 @@ import type { LabTarget } from "../../../src/wire/run";
 import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { sharedBrowser } from "../../editor/browser";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { type BareLab, openBareLab } from "../bare-lab";
 import { sizes } from "../lab-page";
-
-limitPageLoads(4);
 
 type Options = Parameters<typeof openBareLab>[1];
 

@@ -1,10 +1,7 @@
 // “Sweep a setting”: running a sweep, viewing its curve and table, opening one of its runs and stopping early.
 import { expect, test } from "vitest";
 import { eventually, toolSheet } from "../../e2e/panels";
-import { limitPageLoads } from "../../editor/visits";
 import { openLab, shot } from "../lab-page";
-
-limitPageLoads(1);
 
 test("a sweep shows a curve and a table, and can open one of its runs", async () => {
   const lab = await openLab("lab=paxos&tab=sweep");

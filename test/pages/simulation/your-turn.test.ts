@@ -21,9 +21,7 @@ import {
 import { panes } from "../../labs/play/live-problems";
 import { findings } from "../findings";
 import { go, openLab } from "../lab-page";
-import { limitPageLoads, step } from "../../editor/visits";
-
-limitPageLoads(1);
+import { step } from "../../editor/step";
 
 const raft = "lab=raft&scenario=one-command";
 const beside = { width: 560, height: 800 };

@@ -18,14 +18,12 @@ import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { takePicture } from "../../editor/picture";
 import { WAIT_MS } from "../../editor/timeouts";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { relayPdf } from "../../papers/relay";
 import { siteProject } from "../../site-project";
 import { highlighted, line, printed, select } from "../paper-parts";
 import { accessibilityOf, phone } from "./site-parts";
 import { openStep } from "../../e2e/path-bar";
-
-limitPageLoads(12);
 
 const project = siteProject();
 let preview: PreviewServer;

@@ -8,13 +8,10 @@ import { prepareSite } from "../../../src/site/publishing";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { WAIT_MS } from "../../editor/timeouts";
-import { limitPageLoads } from "../../editor/visits";
 import { expectReleasedWork, releasedFolder, releasedText } from "../../released/samples";
 import { siteProject } from "../../site-project";
 import { eventually } from "../../e2e/panels";
 import { openOverview, openStep, stepList } from "../../e2e/path-bar";
-
-limitPageLoads(3);
 
 const { root, season, out } = siteProject();
 let preview: PreviewServer;

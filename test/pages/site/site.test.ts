@@ -14,12 +14,10 @@ import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { WAIT_MS } from "../../editor/timeouts";
 import { keepFailure, takePicture } from "../../editor/picture";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { seasonText, siteProject } from "../../site-project";
 import { accessibilityOf, lampSession, phone, servePage, simulationIn, smallControls } from "./site-parts";
 import { openOverview, openStep } from "../../e2e/path-bar";
-
-limitPageLoads(23);
 
 const project = siteProject();
 let preview: PreviewServer;

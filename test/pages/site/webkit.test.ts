@@ -6,13 +6,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
 import { projectRoot } from "../../editor/paths";
 import { WAIT_MS } from "../../editor/timeouts";
-import { limitPageLoads, step } from "../../editor/visits";
+import { step } from "../../editor/step";
 import { isWebKitAvailable, openWebKit, type WebKitPage } from "../../editor/webkit";
 import { siteProject } from "../../site-project";
 import { printed } from "../paper-parts";
 import { lampSession } from "./site-parts";
-
-limitPageLoads(8);
 
 /** Runs in the page. */
 const clippedLabels = (): string[] =>

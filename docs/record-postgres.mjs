@@ -12,7 +12,9 @@ const randomStep = (key = Math.floor(Math.random() * 5)) =>
 async function client(process) {
   const db = await pool.connect();
   for (let count = 0; count < 25; count++) {
-    const [input, output, invoked] = [[randomStep(), randomStep(), randomStep()], [], performance.now()];
+    const input = [randomStep(), randomStep(), randomStep()];
+const output = [];
+const invoked = performance.now();
     let status = "ok";
     try {
       await db.query("begin isolation level repeatable read");

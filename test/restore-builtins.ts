@@ -2,7 +2,8 @@
 // which would slow down every later file in the same process.
 import { afterAll } from "vitest";
 
-const [{ push }, { parse, stringify }] = [Array.prototype, JSON];
+const { push } = Array.prototype;
+const { parse, stringify } = JSON;
 
 afterAll(() => {
   Object.assign(Array.prototype, { push });

@@ -32,11 +32,14 @@ export const pageStylesOnlyPlugin = {
 
 function pageRules(css) {
   const kept = [];
-  let [depth, start, open] = [0, 0, 0];
+  let depth = 0;
+  let start = 0;
+  let open = 0;
   for (const { 0: brace, index } of css.matchAll(/[{}]/g)) {
     if (brace === "{" && depth++ === 0) open = index;
     if (brace === "{" || --depth > 0) continue;
-    const [head, body] = [css.slice(start, open).trim(), css.slice(open + 1, index)];
+    const head = css.slice(start, open).trim();
+    const body = css.slice(open + 1, index);
     const isUsed = head === ":root" ? body.includes("--page-margin") : pageParts.test(head) && !editorParts.test(head);
     const inner = head.startsWith("@") ? pageRules(body) : isUsed && body;
     if (inner) kept.push(`${head}{${inner}}`);

@@ -12,7 +12,9 @@ const read = (path) => readFileSync(join(root, path));
 const require = createRequire(import.meta.url);
 
 /** The smallest size that Open Graph's consumers show as a large picture, and few colours to keep the package small. */
-const [previewWidth, previewHeight, previewColours] = [600, 315, 16];
+const previewWidth = 600;
+const previewHeight = 315;
+const previewColours = 16;
 
 let rasteriser;
 async function loadRasteriser() {

@@ -79,10 +79,13 @@ const tokensOf = (lines) => [...lines.join("\n").matchAll(/[\w$]+|&&|\|\||,(?!\s
  */
 function changedLines({ removed, added: alternative }) {
   const isCode = (text) => text !== "" && !isComment(text);
-  const [code, added] = [removed.filter(isCode), alternative.filter(isCode)];
-  const [before, after] = [tokensOf(code), tokensOf(added)];
+  const code = removed.filter(isCode);
+  const added = alternative.filter(isCode);
+  const before = tokensOf(code);
+  const after = tokensOf(added);
   const mismatch = after.findIndex(([token], at) => token !== before[at]?.[0]);
-  const [head, gap] = [mismatch < 0 ? after.length : mismatch, before.length - after.length];
+  const head = mismatch < 0 ? after.length : mismatch;
+  const gap = before.length - after.length;
   const isCut =
     code.length === 1 && gap > 0 && after.slice(head).every(([token], at) => token === before[head + gap + at][0]);
   const last = before[head + gap - 1];

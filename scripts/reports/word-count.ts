@@ -19,7 +19,8 @@ export function wordCount(session: Session): WordCount {
     home: () => undefined,
   });
   const count = { open: 0, folded: 0, discussion: 0 };
-  let [inDiscussion, depth] = [false, 0];
+  let inDiscussion = false;
+  let depth = 0;
   tokens.forEach((token, at) => {
     if (token.type === "heading_open" && token.tag === "h2")
       inDiscussion = plainText(tokens[at + 1]?.children ?? []) === "Discussion";

@@ -25,7 +25,10 @@ export function forEachStrongComponent(
   const nextStep = new Int32Array(count);
   const calls = new Int32Array(count);
   const stack = new Int32Array(count);
-  let [depth, height, found, component] = [0, 0, 0, 2 ** 31 - 1];
+  let depth = 0;
+  let height = 0;
+  let found = 0;
+  let component = 2 ** 31 - 1;
   const enter = (node: number): void => {
     calls[depth++] = node;
     rank[node] = ++found;

@@ -17,14 +17,22 @@ export function encodeDelta(text: string, base: string): TextDelta {
   const starts = new Map<string, number[]>();
   for (let at = 0; at + matchMin <= base.length; at++)
     getOrInsert(starts, base.slice(at, at + matchMin), () => []).push(at);
-  const [literals, jumps, lengths] = [new Array<string>(), new Array<number>(), new Array<number>()];
-  let [at, literalStart, copyEnd] = [0, 0, 0];
+  const literals = new Array<string>();
+  const jumps = new Array<number>();
+  const lengths = new Array<number>();
+  let at = 0;
+  let literalStart = 0;
+  let copyEnd = 0;
   while (at < text.length) {
-    let [start, length] = [0, 0];
+    let start = 0;
+    let length = 0;
     for (const candidate of starts.get(text.slice(at, at + matchMin)) ?? []) {
       let matched = matchMin;
       while (at + matched < text.length && text[at + matched] === base[candidate + matched]) matched++;
-      if (matched > length) [start, length] = [candidate, matched];
+      if (matched > length) {
+        start = candidate;
+        length = matched;
+      }
     }
     if (length === 0) at++;
     else {

@@ -62,7 +62,8 @@ const firstStepOf = ({ injections }: Steering): number => Math.min(...injections
 export function playScenario(lab: Lab, scenario: Scenario, overrides: SetupOverrides, steering: Steering): PlayedRun {
   const setup = setupFor(lab, scenario, overrides);
   const run = openScenario(lab, scenario, withParameters(lab, setup, overrides.parameters));
-  const [script, isSteered] = [new ScriptRunner(scenario), steering.injections.length > 0];
+  const script = new ScriptRunner(scenario);
+  const isSteered = steering.injections.length > 0;
   simulate(run, () => script.next(run), isSteered ? firstStepOf(steering) : (steering.steps ?? scenario.steps));
   const position = { lab, scenario, setup, run, cursor: run.length };
   if (isSteered) return playTurn(takeOver(position, Object.keys(overrides.parameters ?? {})), steering, script.misfit);

@@ -14,7 +14,8 @@ import { withUserPath, findUserLab } from "./user-lab";
 import { writeOutput } from "./shards";
 
 const DEFAULT_SIZE = { width: 832, height: 552 };
-const [SIDE_MIN, SIDE_MAX] = [120, 8000];
+const SIDE_MIN = 120;
+const SIDE_MAX = 8000;
 /** How many steps are laid out in advance to fix the order of colours. */
 const TINT_STEPS = 200;
 

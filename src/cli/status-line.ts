@@ -1,7 +1,8 @@
 // Shows progress on the last line of a terminal. Nothing is shown for the first half second, or if standard error is
 // not a terminal, so that logs stay clean.
 
-const [initialDelayMs, intervalMs] = [500, 100];
+const initialDelayMs = 500;
+const intervalMs = 100;
 
 type Terminal = Pick<NodeJS.WriteStream, "isTTY" | "write">;
 

@@ -54,7 +54,8 @@ function mergeStage(parts: readonly Sweep[], out: string | undefined): number {
 }
 
 async function computeSweep(values: OptionValues, args: CommandArguments): Promise<Sweep> {
-  const [plan, shard] = [buildPlan(values, args), parseShard(values.shard)];
+  const plan = buildPlan(values, args);
+  const shard = parseShard(values.shard);
   const totalRuns = Math.ceil((plan.axis.values.length * plan.seeds.count) / shard.of);
   const progress = new StatusLine();
   const reportRuns = (runsDone: number): void => progress.updatePercentage(runsDone, totalRuns);

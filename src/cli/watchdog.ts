@@ -12,7 +12,8 @@ interface WatchdogOptions {
  * anything else in this file.
  */
 export function runWatchdog({ path, beats }: WatchdogOptions): void {
-  const [timeoutMs, pollMs] = [5000, 500];
+  const timeoutMs = 5000;
+  const pollMs = 500;
   const last = Array.from(beats, () => ({ beat: 0, at: 0 }));
   setInterval(() => {
     const now = performance.now();

@@ -9,7 +9,8 @@ export const expandTilde = (argument: string): string =>
 
 /** Expands `*` and `?` in a path's last segment. A path that exists or matches nothing is returned unchanged. */
 export function expandWildcards(path: string): readonly string[] {
-  const [folder, pattern] = [dirname(path), basename(path)];
+  const folder = dirname(path);
+  const pattern = basename(path);
   if (!/[*?]/.test(pattern) || existsSync(path) || !existsSync(join(folder, "/"))) return [path];
   const source = pattern
     .replaceAll(/[\\^$.+()[\]{}|]/g, "\\$&")

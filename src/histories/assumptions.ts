@@ -10,7 +10,8 @@ import type { HistoryModel } from "./verdict";
 export function summarizeHistory(history: History): string {
   const count = (status: string): number => history.filter((operation) => operation.status === status).length;
   const clients = new Set(history.map(({ process }) => process)).size;
-  const [failed, unknown] = [count("fail"), count("info")];
+  const failed = count("fail");
+  const unknown = count("info");
   const parts = [
     `${count("ok").toLocaleString("en")} succeeded`,
     ...(failed > 0 ? [`${failed} failed`] : []),

@@ -54,7 +54,8 @@ export const fencedMutex: ObjectType = {
   begin: () => [null, 0, 0],
   apply: (state, operation) => {
     const [holder, count, highest] = state as readonly [string | null, number, number];
-    const [owner, token] = [ownerOf(operation), tokenOf(operation)];
+    const owner = ownerOf(operation);
+    const token = tokenOf(operation);
     const isHolder = holder !== null && ownersMatch(holder, owner);
     if (operation.kind === "release") {
       return isHolder ? [count === 1 ? null : holder, count - 1, highest] : undefined;
@@ -106,7 +107,8 @@ export function peakHolders(operations: readonly Operation[]): number {
     if (kind === "release" && status !== "fail") return [[invoked, -1]];
     return kind === "acquire" && status === "ok" ? [[returned, 1]] : [];
   });
-  let [held, peak] = [0, 0];
+  let held = 0;
+  let peak = 0;
   for (const [, change] of changes.sort(([a, deltaA], [b, deltaB]) => a - b || deltaA - deltaB)) {
     held += change;
     peak = Math.max(peak, held);

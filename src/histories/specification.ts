@@ -176,7 +176,8 @@ export class StateInterner {
   /** Whether appends alone certainly cannot turn `from` into `to`. */
   cannotReachByAppends(from: number, to: number): boolean {
     if (from === to) return false;
-    const [before, after] = [this.value(from), this.value(to)];
+    const before = this.value(from);
+    const after = this.value(to);
     if (typeof before === "string" && typeof after === "string") return !after.startsWith(before);
     if (Array.isArray(before) && Array.isArray(after)) return before.length >= after.length;
     return before !== "" && before !== unmentioned;

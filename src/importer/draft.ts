@@ -90,7 +90,8 @@ export class PageDraft {
     const at = this.sessions.indexOf(session);
     const isSharing = (index: number): boolean =>
       index in this.sessions && this.sessions[index]?.lines[0] === session.lines[0];
-    let [from, to] = [at, at + 1];
+    let from = at;
+    let to = at + 1;
     while (isSharing(from - 1)) from--;
     while (isSharing(to)) to++;
     return this.sessions.slice(from, to).filter((other) => other !== session);

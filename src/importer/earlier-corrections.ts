@@ -30,7 +30,8 @@ export function covers(
   fingerprint: string,
   links: SessionSource["otherLinks"],
 ): boolean {
-  const [before, now] = [read.match(/.+/g) ?? [], fingerprint.match(/.+/g) ?? []];
+  const before = read.match(/.+/g) ?? [];
+  const now = fingerprint.match(/.+/g) ?? [];
   const seen = [...before, ...list.map(({ title, link }) => link ?? title)];
   const isSame = (old: string, next: string): boolean =>
     old === next || gainedSubtitle(old, next) || (/\d{4}/.test(old) && old.includes(`${next}.`));

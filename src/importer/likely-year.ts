@@ -43,7 +43,8 @@ export function guessYear({ name, cited, texts, lines, dayFirst }: YearClues, to
   };
   const dates = texts.flatMap(parse);
   if (dates.length === 0 || dates.some(({ year }) => year !== undefined)) return undefined;
-  const [now, prose] = [Number(today.slice(0, 4)), withoutUrls(lines.join("\n"))];
+  const now = Number(today.slice(0, 4));
+  const prose = withoutUrls(lines.join("\n"));
   // Other dates, such as deadlines, may name the weekdays that the meetings omit.
   const others = findDates(prose).flatMap(parse);
   dates.push(...others.filter(({ year, weekday }) => year === undefined && weekday !== undefined));

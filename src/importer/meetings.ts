@@ -41,7 +41,8 @@ function inferYearFirst(texts: readonly string[]): boolean | undefined {
     // A date that does not exist, or misses its weekday, weighs as much as a year's distance.
     return span + (short.length - count) * 365 * 86_400_000;
   };
-  const [first, last] = [cost(true, true), Math.min(cost(false, true), cost(false, false))];
+  const first = cost(true, true);
+  const last = Math.min(cost(false, true), cost(false, false));
   return first > last * 2 ? false : (short.length > 1 && last > first * 2) || undefined;
 }
 
@@ -52,7 +53,8 @@ export function resolveMeetings(page: PageDraft, options: DateOptions): Resolved
   const numeric = texts.map(findNumericDates);
   const columnOrders = columnOrdersOf(page.sessions, texts);
   const count = (dayFirst: boolean): number => numeric.flat().filter((date) => date.dayFirst === dayFirst).length;
-  const [days, months] = [count(true), count(false)];
+  const days = count(true);
+  const months = count(false);
   const unsettled = numeric.filter((_, at) => columnOrders[at] === undefined).flat();
   const example = unsettled.find(({ dayFirst }) => dayFirst === undefined)?.text;
   const read = (dayFirst: boolean): ResolvedMeetings => {
@@ -70,7 +72,8 @@ export function resolveMeetings(page: PageDraft, options: DateOptions): Resolved
   if (chosen !== undefined) return { ...read(chosen), dateOrder: { example, dayFirst: chosen, isGuess: false } };
   // Dots usually put the day first. The other order wins if more weekdays fit it, or if it spans far less time.
   const usual = days === months ? example.includes(".") : days > months;
-  const [first, second] = [read(usual), read(!usual)];
+  const first = read(usual);
+  const second = read(!usual);
   const [firstCount, firstSpan] = extentOf([...first.bySession.values()]);
   const [secondCount, secondSpan] = extentOf([...second.bySession.values()]);
   const isUsual = secondCount < firstCount || (secondCount === firstCount && secondSpan * 2 >= firstSpan);

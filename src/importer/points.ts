@@ -25,7 +25,8 @@ export class DiscussionPointReader {
     const item = bulletPattern.exec(line);
     if (item) return this.add((item[2] ?? "").trim(), indentOf(line));
     const text = line.trim();
-    const [group, last] = [this.#groups.at(-1), this.#groups.at(-1)?.points.at(-1)];
+    const group = this.#groups.at(-1);
+    const last = this.#groups.at(-1)?.points.at(-1);
     if (!isAfterBlank && this.#pending !== undefined) {
       this.flush();
       return this.#keep(at);

@@ -44,7 +44,8 @@ export function readGroupPage(source: string, name: string, options: ReadPageOpt
       each.draft.key === undefined ||
       !remaining.some((other) => other.draft.key === undefined && supersedes(other, each)),
   );
-  const [on, off] = [present.filter(({ draft }) => !draft.isOff), present.filter(({ draft }) => draft.isOff)];
+  const on = present.filter(({ draft }) => !draft.isOff);
+  const off = present.filter(({ draft }) => draft.isOff);
   const held = numberSessions(page, on);
   const cancelled = off.map((day) => preserveDayOff(page, day));
   preserveSeasonLinks(page);

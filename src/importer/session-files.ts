@@ -81,10 +81,8 @@ function sessionText(
   locate: LinkResolver,
 ): string {
   const isMinutes = session.arePointsMinutes === true && !hasImportedPoints(session, id, before);
-  const [asked, minutes] = [
-    isMinutes ? [] : session.groups,
-    formatMinutes(isMinutes ? session.groups : [], session.record),
-  ];
+  const asked = isMinutes ? [] : session.groups;
+  const minutes = formatMinutes(isMinutes ? session.groups : [], session.record);
   const { groups: groupIds, points: pointIds, retired } = assignPointIds(id, asked, before);
   const groups = asked.map((group, at) => ({ ...group, id: groupIds[at] ?? "", ids: pointIds[at] ?? [] }));
   const known = new Set(before?.readings);

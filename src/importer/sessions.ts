@@ -41,7 +41,8 @@ export function finishSessions(
       where: draft.where,
       readings: fingerprint,
     };
-    const [cells, links] = [draft.lines.flatMap((at) => page.cellsAt(at)), ownLinks(page, draft)];
+    const cells = draft.lines.flatMap((at) => page.cellsAt(at));
+    const links = ownLinks(page, draft);
     const typed = findFieldEdits(page.corrections, keys, { read, cells });
     const textOf = (field: EditableField): string | undefined => typed.find((each) => each.field === field)?.text;
     // A time without a date applies to the page's date, which can therefore still change.

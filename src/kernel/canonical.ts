@@ -25,7 +25,9 @@ export function canonicalJson(value: unknown): string {
 }
 
 /** Cache of quoted strings: keys, node names and message types recur in every state. */
-const [quoteCache, quoteCacheMax, cachedLengthMax] = [new Map<string, string>(), 4096, 32];
+const quoteCache = new Map<string, string>();
+const quoteCacheMax = 4096;
+const cachedLengthMax = 32;
 
 function quote(text: string): string {
   const cached = quoteCache.get(text);
@@ -59,7 +61,8 @@ export function deepEqual(a: unknown, b: unknown): boolean {
     Array.isArray(a) !== Array.isArray(b)
   )
     return canonicalJson(a) === canonicalJson(b);
-  const [one, other] = [a as Readonly<Record<string, unknown>>, b as Readonly<Record<string, unknown>>];
+  const one = a as Readonly<Record<string, unknown>>;
+  const other = b as Readonly<Record<string, unknown>>;
   for (const key in one) if (!deepEqual(one[key], other[key])) return false;
   for (const key in other) if (one[key] === undefined && other[key] !== undefined) return false;
   return true;

@@ -232,7 +232,9 @@ export class WorldDraft<S, M> {
     const nodes: Record<NodeId, WorldNode<S>> = {};
     let isUnchanged = last !== undefined;
     for (const [index, id] of this.nodes.entries()) {
-      const [before, state, up] = [last?.nodes[id], this.states[index] as S, this.up[index] as boolean];
+      const before = last?.nodes[id];
+      const state = this.states[index] as S;
+      const up = this.up[index] as boolean;
       const paused = this.paused[index] || undefined;
       const unchanged = before !== undefined && before.state === state && before.up === up && before.paused === paused;
       nodes[id] = unchanged ? before : paused ? { up, state, paused } : { up, state };

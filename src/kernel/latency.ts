@@ -18,7 +18,8 @@ export interface RegionalLatency {
 
 export function sampleLatency(latency: Latency, from: NodeId, to: NodeId, draw: number): number {
   if (latency.kind !== "regions") return sampleDuration(latency, draw);
-  const [fromRegion, toRegion] = [latency.home[from], latency.home[to]];
+  const fromRegion = latency.home[from];
+  const toRegion = latency.home[to];
   const median =
     fromRegion === undefined || toRegion === undefined ? undefined : latency.between[fromRegion]?.[toRegion];
   if (median === undefined) throw new Error(`There is no latency from ${from} to ${to}.`);

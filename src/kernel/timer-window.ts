@@ -25,9 +25,11 @@ export function timerWindow(
   after: TimerDuration,
 ): TimerWindow | undefined {
   if (times === undefined || timerDrift === undefined) return undefined;
-  const [start, end] = [times[armedAt] ?? 0, times.at(-1) ?? 0];
+  const start = times[armedAt] ?? 0;
+  const end = times.at(-1) ?? 0;
   const [shortest, longest] = driftedDuration(after, timerDrift);
-  const [earliest, latest] = [start + shortest, start + longest];
+  const earliest = start + shortest;
+  const latest = start + longest;
   return [
     earliest > end ? times.length : times.findLastIndex((time) => time <= earliest),
     latest > end ? times.length : times.findIndex((time) => time >= latest),

@@ -299,7 +299,8 @@ export function canDeliver<S, M>(channels: ChannelSemantics, draft: WorldDraft<S
 }
 
 function isBlocked<S, M>(channels: ChannelSemantics, draft: WorldDraft<S, M>, packet: PendingEvent): boolean {
-  const [from, to] = [draft.nodes[packet.from] as NodeId, draft.nodes[packet.to] as NodeId];
+  const from = draft.nodes[packet.from] as NodeId;
+  const to = draft.nodes[packet.to] as NodeId;
   return isCut(draft, from, to) || (channels !== "any" && hasEarlierPacket(draft, packet));
 }
 

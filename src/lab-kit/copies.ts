@@ -55,7 +55,8 @@ function departureFinder(model: AnyModel, original: Lab, { parameters, off }: Ru
   const reference = validateSetup(original, setup).length === 0 ? original.build(setup) : undefined;
   return (event, worlds, picks) => {
     const { node, index, action, clock } = event;
-    const [before, after] = [worlds[index], worlds[index + 1]];
+    const before = worlds[index];
+    const after = worlds[index + 1];
     if (!reference || node === undefined || !before || !after) return undefined;
     const visible = comparableState(model, reference, node);
     const expected = visible && attempt(() => reference.apply(before, action, replayPicks(picks), clock ?? event.at));
@@ -65,7 +66,8 @@ function departureFinder(model: AnyModel, original: Lab, { parameters, off }: Ru
       sent,
       timers: world.timers.flatMap((timer) => (timer.node === node ? timer.timer : [])).toSorted(),
     });
-    const [own, theirs] = [effects(after, event.sent), effects(expected.world, expected.sent)];
+    const own = effects(after, event.sent);
+    const theirs = effects(expected.world, expected.sent);
     return describeDeparture(event, before, { before: visible(before), own, original: theirs });
   };
 }

@@ -41,10 +41,12 @@ export const defaultPresenter = <S extends object, M extends { readonly type: st
   word: (name) => name,
 });
 
-const [CHANGES_MAX, VALUE_LENGTH_MAX] = [4, 40];
+const CHANGES_MAX = 4;
+const VALUE_LENGTH_MAX = 40;
 
 function changedFields(before: object, after: object, hidden: readonly string[]): readonly string[] {
-  const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
+  const old = new Map(Object.entries(before));
+  const now = new Map(Object.entries(after));
   return Object.keys({ ...before, ...after }).filter(
     (key) => !hidden.includes(key) && !deepEqual(old.get(key), now.get(key)),
   );

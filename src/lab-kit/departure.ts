@@ -20,7 +20,8 @@ interface Versions {
   readonly original: StepEffects;
 }
 
-const [factsMax, valueLengthMax] = [5, 100];
+const factsMax = 5;
+const valueLengthMax = 100;
 
 /** Returns undefined if the versions have the same effects. */
 export function describeDeparture(event: TraceEvent, world: World, versions: Versions): Phrase | undefined {

@@ -40,7 +40,8 @@ export function proposalScenario(proposal: LabProposal, result: ProposalResult):
   const { verdict, run, nearMiss } = result;
   const stored = run ?? nearMiss;
   if (!stored) return undefined;
-  const [{ settings, seed, steps }, { property, repeatsFrom } = {}] = [stored, run];
+  const { settings, seed, steps } = stored;
+  const { property, repeatsFrom } = run ?? {};
   return {
     id: `proposal-${proposal.id}`,
     title: `Without “${proposal.title}”`,

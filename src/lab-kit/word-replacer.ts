@@ -28,7 +28,8 @@ export function wordReplacer(replacements: Readonly<Record<string, string>>): (t
     Object.hasOwn(replacements, word) ? replacements[word] : undefined;
   return (text) =>
     text.replaceAll(pattern, (found: string, word: string, plural: string, offset: number) => {
-      const [name, term] = [lookUp(word), lookUp(word.toLowerCase())];
+      const name = lookUp(word);
+      const term = lookUp(word.toLowerCase());
       if (term === undefined || (name !== undefined && word !== word.toLowerCase()))
         return name === undefined || plural !== "" || isArticle(text, offset) ? found : name;
       const isCapital = found.charAt(0) !== found.charAt(0).toLowerCase();

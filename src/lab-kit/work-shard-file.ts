@@ -39,10 +39,8 @@ export function requireSamePlan<P extends object>(kind: string, plans: readonly 
 }
 
 export function parseShard(shard: JsonObject): Shard {
-  const [part, of] = [
-    expectInteger(shard["part"], "the number of the part"),
-    expectInteger(shard["of"], "the number of parts"),
-  ];
+  const part = expectInteger(shard["part"], "the number of the part");
+  const of = expectInteger(shard["of"], "the number of parts");
   if (of < 1 || part < 0 || part > of) throw new Error(`There is no part ${part} of ${of}.`);
   return { part, of };
 }

@@ -26,10 +26,8 @@ export const splitShard = (shard: Shard, into: number): readonly Shard[] =>
 export function describeMissingShards(present: readonly Shard[], missing: readonly number[]): string {
   const of = Math.max(...present.map((shard) => shard.of));
   if (of === 1) return `${missing.length} of its pieces are missing`;
-  const [fromZero, fromOne] = [
-    present.some(({ part }) => part === 0),
-    present.some((shard) => shard.part === shard.of),
-  ];
+  const fromZero = present.some(({ part }) => part === 0);
+  const fromOne = present.some((shard) => shard.part === shard.of);
   const name = (part: number): string =>
     part > 0 || fromZero ? `${part}/${of}` : fromOne ? `${of}/${of}` : `${of}/${of} (or 0/${of})`;
   const partNumber = (part: number): number => (part === 0 && !fromZero ? of : part);

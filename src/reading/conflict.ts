@@ -9,7 +9,10 @@ interface Conflict {
 }
 
 const fencePattern = /^ {0,3}(`{3,}|~{3,})/;
-const [oursMarker, baseMarker, separatorMarker, theirsMarker] = [/^<{7}( |$)/, /^\|{7}( |$)/, /^={7}$/, /^>{7}( |$)/];
+const oursMarker = /^<{7}( |$)/;
+const baseMarker = /^\|{7}( |$)/;
+const separatorMarker = /^={7}$/;
+const theirsMarker = /^>{7}( |$)/;
 
 /** Returns the complete conflicts. Markers inside a code block are treated as examples and ignored. */
 export function findMergeConflicts(text: string): readonly Conflict[] {

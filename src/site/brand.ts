@@ -2,7 +2,8 @@
 import { clamp } from "../base/numbers";
 import { escapeHtml } from "../reading/markdown/escape";
 
-export const [libraryAccent, groupAccent] = ["#c8470f", "#0b7a6b"];
+export const libraryAccent = "#c8470f";
+export const groupAccent = "#0b7a6b";
 
 const channelsOf = (colour: string): readonly number[] =>
   [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
@@ -16,7 +17,8 @@ function luminance(colour: string): number {
 
 /** The WCAG contrast ratio of two "#rrggbb" colours. */
 export function contrast(one: string, other: string): number {
-  const [first, second] = [luminance(one) + 0.05, luminance(other) + 0.05];
+  const first = luminance(one) + 0.05;
+  const second = luminance(other) + 0.05;
   return Math.max(first / second, second / first);
 }
 

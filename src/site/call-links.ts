@@ -75,7 +75,8 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
 
 /** Returns the season without call links. A season that has none is returned as it is. */
 export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
-  const [marker, calls] = [callMarkerPattern(season, moved), callLinkPattern(season, moved)];
+  const marker = callMarkerPattern(season, moved);
+  const calls = callLinkPattern(season, moved);
   const json = JSON.stringify(season);
   const hasCall =
     locationsOf(season).some((location) => privateLocationPattern.test(location) || location.includes(withheldText)) ||

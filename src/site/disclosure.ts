@@ -34,7 +34,8 @@ export function describeSessions({ title, sessions, ask }: Season): readonly str
     ...new Set(all.flatMap((name) => (name === undefined || name === guideAuthor ? [] : [name]))),
   ];
   const points = sessions.flatMap((session) => session.points);
-  const [askers, presenters] = [names(points.map(({ by }) => by)), names(sessions.map(({ presenter }) => presenter))];
+  const askers = names(points.map(({ by }) => by));
+  const presenters = names(sessions.map(({ presenter }) => presenter));
   const askedBy = askers.length === 0 ? "" : `, with the name${askers.length > 1 ? "s" : ""} ${joinList(askers)}`;
   return [
     `“${title}”: the schedule and the text of ${formatCount(sessions.length, "session")}`,

@@ -19,9 +19,14 @@ export function withoutMetadata(bytes: Buffer): Buffer | undefined {
   return startsWith(bytes, "II*\0") || startsWith(bytes, "MM\0*") || startsWith(bytes, "ftyp", 4) ? undefined : bytes;
 }
 
-const [APP0, APP1, APP2, APP14, APP15, COMMENT, START_OF_SCAN, END_OF_IMAGE] = [
-  0xe0, 0xe1, 0xe2, 0xee, 0xef, 0xfe, 0xda, 0xd9,
-];
+const APP0 = 0xe0;
+const APP1 = 0xe1;
+const APP2 = 0xe2;
+const APP14 = 0xee;
+const APP15 = 0xef;
+const COMMENT = 0xfe;
+const START_OF_SCAN = 0xda;
+const END_OF_IMAGE = 0xd9;
 
 /** Keeps the colour profile and the orientation. Drops whatever follows the image, where phones append more photos. */
 function cleanJpeg(bytes: Buffer): Buffer {
@@ -72,7 +77,8 @@ const pngImageChunk = /^(?:IHDR|PLTE|IDAT|IEND|tRNS|gAMA|cHRM|sRGB|iCCP|cICP|sBI
 function cleanPng(bytes: Buffer): Buffer {
   const kept = [bytes.subarray(0, 8)];
   for (let at = 8; ;) {
-    const [end, type] = [at + 12 + bytes.readUInt32BE(at), bytes.toString("latin1", at + 4, at + 8)];
+    const end = at + 12 + bytes.readUInt32BE(at);
+    const type = bytes.toString("latin1", at + 4, at + 8);
     if (pngImageChunk.test(type)) kept.push(bytes.subarray(at, end));
     if (type === "IEND") return Buffer.concat(kept);
     at = end;

@@ -145,7 +145,8 @@ function withBlankMinutes(session: Session): Session {
 
 /** `isWanted` receives each guide's name, "SEASON/SESSION", and the path of its page. */
 export function asGuides(source: SeasonFolder, isWanted: (name: string, page: string) => boolean): SiteSeason {
-  const [season, path] = [withoutMeetings(source.season), seasonPath(folderName(source.folder), "guides")];
+  const season = withoutMeetings(source.season);
+  const path = seasonPath(folderName(source.folder), "guides");
   const files = new SeasonFiles({ folder: source.folder, path, season, pages: {} });
   const sessions = season.sessions.filter(({ id }) => isWanted(`${season.id}/${id}`, sessionPath(path, id)));
   return {
@@ -166,8 +167,10 @@ interface Papers extends Disclosure, Pick<SiteSeason, "pdfs"> {
 }
 
 async function readPdfs(folder: string, season: Season): Promise<Papers> {
-  const [pdfs, copies] = [new Map<Reading, string>(), new Map<string, Uint8Array>()];
-  const [published, withheld] = [new Array<string>(), new Array<string>()];
+  const pdfs = new Map<Reading, string>();
+  const copies = new Map<string, Uint8Array>();
+  const published = new Array<string>();
+  const withheld = new Array<string>();
   const attached = season.sessions.flatMap(({ readings }) => readings).filter(({ file }) => file !== undefined);
   if (attached.length > 0 && !mayPublish(season, "pdfs"))
     withheld.push(`${formatCount(attached.length, "attached PDF")}. ${publishingHint("pdfs")}`);
@@ -203,7 +206,8 @@ async function readSeasonNotes(
 ): Promise<Disclosure & { readonly bySession: SiteSeason["notes"] }> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const names = await listFolder(notesFolder);
-  const [bySession, published] = [new Map<string, readonly Note[]>(), new Array<string>()];
+  const bySession = new Map<string, readonly Note[]>();
+  const published = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
     const all = await notesOn(notesFolder, names, session);

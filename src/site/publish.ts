@@ -176,8 +176,10 @@ async function publishUserLabs(
 ): Promise<PublishedLabs> {
   const sessions = sources.flatMap(({ season }) => season.sessions);
   const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
-  const [labs, modules] = [new Array<SiteLab>(), new Map<string, string>()];
-  const [published, withheld] = [new Array<string>(), new Array<string>()];
+  const labs = new Array<SiteLab>();
+  const modules = new Map<string, string>();
+  const published = new Array<string>();
+  const withheld = new Array<string>();
   for (const lab of found) {
     const { id, session: homeSession } = lab.description;
     if (isExercise(id) && !withAnswers) continue;

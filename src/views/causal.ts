@@ -99,7 +99,9 @@ export function causalCone(
   if (!chosen || chosen.node === undefined) return undefined;
   const nodeIndex = nodes.indexOf(chosen.node);
   const mark = chosen.vector[nodeIndex] ?? 0;
-  let [before, after, all] = [-1, 0, -1];
+  let before = -1;
+  let after = 0;
+  let all = -1;
   const lines = nodes.map((node, at) => {
     const nodeEvents = index.eventsAt(node);
     // The index may extend beyond `events`.

@@ -22,7 +22,8 @@ interface StillProps {
 }
 
 /** The minimum and maximum width of a step. A short run is stretched to fill the width, making room for labels. */
-const [STEP_WIDTH_MIN, STEP_WIDTH_MAX] = [46, 80];
+const STEP_WIDTH_MIN = 46;
+const STEP_WIDTH_MAX = 80;
 /** How far in-flight messages extend beyond the last event, in steps. */
 const TAIL_STEPS = 0.8;
 const ROW_HEIGHT = 52;

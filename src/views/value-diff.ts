@@ -9,7 +9,8 @@ interface DiffSegment {
 const TOKENS_MAX = 400;
 
 export function diffValues(old: string, now: string): readonly DiffSegment[] {
-  const [a, b] = [tokenize(old), tokenize(now)];
+  const a = tokenize(old);
+  const b = tokenize(now);
   const replaced = mergeAdjacent([
     { kind: "gone", text: old },
     { kind: "new", text: now },
@@ -17,11 +18,13 @@ export function diffValues(old: string, now: string): readonly DiffSegment[] {
   if (a.length > TOKENS_MAX || b.length > TOKENS_MAX) return replaced;
   const common = lcsTable(a, b);
   const segments: DiffSegment[] = [];
-  let [i, j] = [0, 0];
+  let i = 0;
+  let j = 0;
   while (i < a.length || j < b.length) {
     if (i < a.length && j < b.length && a[i] === b[j]) {
       segments.push({ kind: "same", text: a[i] ?? "" });
-      [i, j] = [i + 1, j + 1];
+      i = i + 1;
+      j = j + 1;
     } else if (i < a.length && (j === b.length || at(common, i + 1, j) >= at(common, i, j + 1)))
       segments.push({ kind: "gone", text: a[i++] ?? "" });
     else segments.push({ kind: "new", text: b[j++] ?? "" });

@@ -37,7 +37,8 @@ export const matchFragmentPrefix = "/match?";
 export const paperFragmentPrefix = "/read/";
 
 /** The URL fragments that open a session's guided reading path and its meeting view. */
-export const [pathFragment, meetingFragment] = ["/path", "/meeting"];
+export const pathFragment = "/path";
+export const meetingFragment = "/meeting";
 
 /** Returns the path and fragment that open a scenario or one of its steps. */
 export function scenarioStepPath({ lab, scenario, moment, step }: LabPlace): string {

@@ -16,8 +16,11 @@ interface Clocked {
 }
 
 const rows = await benchWindows(clock, async (inWindow): Promise<readonly Row[]> => {
-  const [commanded, clicked, restored]: [Activation[], Activation[], Activation[]] = [[], [], []];
-  const [listed, drawnAgain]: [number[], number[]] = [[], []];
+  const commanded: Activation[] = [];
+  const clicked: Activation[] = [];
+  const restored: Activation[] = [];
+  const listed: number[] = [];
+  const drawnAgain: number[] = [];
   for (let run = 0; run < RUNS; run++) {
     await inWindow(async (page) => {
       await runCommand(page, "IDSRG: Open Session…", "Archeology");

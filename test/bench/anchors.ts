@@ -9,7 +9,9 @@ import { shippedCatalogue } from "../unit/host/shipped-catalogue";
 
 const folder = process.env["PAPERS"];
 const readings = allSessions(shippedCatalogue()).flatMap(({ session }) => session.readings);
-let [files, anchored, all] = [0, 0, 0];
+let files = 0;
+let anchored = 0;
+let all = 0;
 for (const name of folder === undefined ? [] : readdirSync(folder)) {
   const plan = readings.find(({ id }) => name.startsWith(`${id}.`))?.plan;
   if (!plan) continue;
@@ -19,7 +21,8 @@ for (const name of folder === undefined ? [] : readdirSync(folder)) {
     const line = range && lines[range.start];
     const { number = "", title = "" } = plan[index] ?? {};
     console.log(`${name}  §${number} ${title}  →  ${line ? `p. ${line.page}: ${line.text}` : "no position"}`);
-    [anchored, all] = [anchored + Number(line !== undefined), all + 1];
+    anchored = anchored + Number(line !== undefined);
+    all = all + 1;
   }
 }
 console.log(

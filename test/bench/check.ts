@@ -86,7 +86,8 @@ for (const [name, pack, model] of hasSpin()
     ...spent(pack as () => PackedModel<unknown, unknown>),
     spin: runSpin(model),
   }));
-  const [ours, spins] = [median(turns.map(({ seconds }) => seconds)), median(turns.map(({ spin }) => spin.seconds))];
+  const ours = median(turns.map(({ seconds }) => seconds));
+  const spins = median(turns.map(({ spin }) => spin.seconds));
   console.log(
     `${name}: ${count(turns[0]?.states ?? 0)} states in ${ours.toFixed(2)} CPU seconds; SPIN, breadth first, ` +
       `${count(turns[0]?.spin.states ?? 0)} in ${spins.toFixed(2)}: ${(spins / ours).toFixed(1)} times its speed (target 4)`,

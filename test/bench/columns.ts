@@ -69,7 +69,9 @@ const filePositions = (slices: readonly Slice[], { prose }: PageContent): readon
 
 async function check(name: string, file: Buffer, pdf: PDFDocumentProxy): Promise<Tally> {
   const text = await extractPaperText(pdf);
-  const [geometry, labels, tally] = [measurePaper(text), inferPageLabels(text, undefined), emptyTally()];
+  const geometry = measurePaper(text);
+  const labels = inferPageLabels(text, undefined);
+  const tally = emptyTally();
   const { canvasFactory } = pdf as unknown as {
     readonly canvasFactory: { create(width: number, height: number): { readonly canvas: HTMLCanvasElement } };
   };

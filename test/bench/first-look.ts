@@ -8,7 +8,8 @@ import { suggestPlan } from "../../src/reading/papers/suggested-plan";
 import { textOf } from "../papers/read-pdf";
 import { slipway } from "../papers/slipway";
 
-const [runs, aim] = [5, 2];
+const runs = 5;
+const aim = 2;
 
 async function extractOnly(file: Buffer): Promise<number> {
   const task = getDocument({ data: new Uint8Array(file), verbosity: VerbosityLevel.ERRORS });
@@ -44,12 +45,14 @@ const files: readonly (readonly [string, Buffer])[] = folder
     ];
 for (const [name, file] of files) {
   const pages = await extractOnly(file);
-  const [theirs, ours]: [number[], number[]] = [[], []];
+  const theirs: number[] = [];
+  const ours: number[] = [];
   for (let run = 0; run < (pages > 100 ? 1 : runs); run++) {
     theirs.push(await cpuMs(() => extractOnly(file)));
     ours.push(await cpuMs(() => analyse(file)));
   }
-  const [base, total] = [median(theirs), median(ours)];
+  const base = median(theirs);
+  const total = median(ours);
   console.log(
     `${name}, ${pages} pages: ${total.toFixed(0)} ms, pdf.js ${base.toFixed(0)} ms, ratio ${(total / base).toFixed(2)} (aim: ${aim})`,
   );

@@ -34,7 +34,8 @@ function alone(history: History, order: "breadth" | "depth"): string {
 
 /** Returns the best and the first (cold) time of several runs, in milliseconds. */
 function time<T>(run: () => T, times = 5): { ms: number; cold: number; result: T } {
-  let [best, cold] = [Infinity, 0];
+  let best = Infinity;
+  let cold = 0;
   let result = undefined as T;
   for (let turn = 0; turn < times; turn++) {
     const start = performance.now();
@@ -141,7 +142,8 @@ for (const operations of [10, 100, 1_000, 10_000]) {
         operations + clients,
       );
       const bad = plant(history, 1);
-      const [good, fault] = [time(() => judge(history), 3), time(() => judge(bad), 3)];
+      const good = time(() => judge(history), 3);
+      const fault = time(() => judge(bad), 3);
       const speed = (ms: number): string => Math.round((operations / ms) * 1000).toLocaleString("en");
       say(`${operations}, ${clients}, ${objects}`, [
         `${speed(good.ms)} ${good.result}`,
@@ -182,10 +184,8 @@ for (const count of [25_000, 50_000, 100_000]) {
   ]);
 }
 
-const [plain, swaps] = [
-  ["read", "write"],
-  ["read", "write", "cas"],
-] as const;
+const plain = ["read", "write"] as const;
+const swaps = ["read", "write", "cas"] as const;
 for (const [kinds, values, lost] of [
   [plain, 5, 0],
   [plain, 20, 0.01],

@@ -32,7 +32,8 @@ const files: readonly (readonly [string, Buffer])[] = folder
       ["generated book", slipway(500)],
     ];
 const share = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(1)}%`;
-const [extractions, detections]: [number[], number[]] = [[], []];
+const extractions: number[] = [];
+const detections: number[] = [];
 for (const [name, file] of files) {
   const [paper, extraction] = await timed(async () => {
     const text = await textOf(file);

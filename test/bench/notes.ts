@@ -148,7 +148,8 @@ const entered = (page: Page): Promise<number> =>
 /** Measures the time from the Enter that opens Session 2 to its first paint and its first note. */
 async function inEditor(runs: number): Promise<void> {
   const editor = await startDrivenEditor({ vsix: findVsix() });
-  const [painted, noted]: [number[], number[]] = [[], []];
+  const painted: number[] = [];
+  const noted: number[] = [];
   try {
     const own = Object.fromEntries(
       sessions.flatMap(({ session }, at) => {

@@ -2,7 +2,10 @@
 // Zipf's law over a vocabulary of 40,000, so the commonest are on every page, which is the worst case for a query.
 import { PaperTextIndex } from "../../src/reading/search/paper-text-index";
 
-const [papers, pages, words, vocabulary] = [100, 14, 900, 40_000];
+const papers = 100;
+const pages = 14;
+const words = 900;
+const vocabulary = 40_000;
 const aimMs = 200;
 let seed = 1;
 const random = (): number => (seed = (seed * 48_271) % 2_147_483_647) / 2_147_483_647;

@@ -98,7 +98,9 @@ const viewers = [openOurs, openTheirs];
 console.log(`${"".padEnd(38)} ${"ours".padStart(6)} ${"pdf.js’".padStart(8)} ${"ratio".padStart(7)}   aim`);
 
 const long = paperOf(1700);
-const [frames, ten, all]: number[][] = [[], [], []];
+const frames: number[] = [];
+const ten: number[] = [];
+const all: number[] = [];
 for (const open of viewers) {
   const page = await open(browser, long);
   await page.locator(".page[data-loaded] canvas").first().waitFor();

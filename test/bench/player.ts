@@ -35,7 +35,9 @@ function drive({ stride, count }: Drive): Promise<Frames> {
     const long: number[] = [];
     const observer = new PerformanceObserver((list) => long.push(...list.getEntries().map(({ duration }) => duration)));
     observer.observe({ type: "longtask" });
-    let [at, way, before] = [Number(slider?.max) / 2, stride, 0];
+    let at = Number(slider?.max) / 2;
+    let way = stride;
+    let before = 0;
     const frame = (now: number): void => {
       if (before > 0) frames.push(now - before);
       before = now;

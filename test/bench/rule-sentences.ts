@@ -15,7 +15,8 @@ const locators = Object.entries(ruleLocators).flatMap(([paper, byLab]) =>
 );
 
 async function printSentences(folder: string): Promise<void> {
-  let [found, all] = [0, 0];
+  let found = 0;
+  let all = 0;
   for (const name of readdirSync(folder).filter((each) => each.endsWith(".pdf"))) {
     const text = await textOf(readFileSync(join(folder, name)));
     const finder = new SentenceFinder(new PassageFinder(text));

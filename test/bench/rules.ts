@@ -14,7 +14,8 @@ import { labs } from "../../src/labs/index";
 import type { Lab, ProtocolRule } from "../../src/lab-kit/lab";
 
 /** The target and the timeout, in CPU seconds. */
-const [target, patience] = [3, 8];
+const target = 3;
+const patience = 8;
 const bounds = { statesMax: 10_000_000, bytesMax: 300 * 2 ** 20 };
 
 interface Found {

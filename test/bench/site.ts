@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { projectRoot } from "../editor/paths";
 import { siteProject } from "../site-project";
 
-const [sessions, targetSeconds] = [100, 10];
+const sessions = 100;
+const targetSeconds = 10;
 
 const guide = readFileSync(join(projectRoot, "sessions/classics/1-raft.md"), "utf8")
   // The copies cannot link to the other sessions of the guide's own season.

@@ -13,7 +13,8 @@ const plan = Array.from(
   (_, nth) =>
     ({ at: 100 + 400 * nth, action: { type: "input", node: "A1", input: { type: "write", groups: "A" } } }) as const,
 );
-const [model, timing] = [spanner.build(setup), { ...spanner.timing(setup), plan }];
+const model = spanner.build(setup);
+const timing = { ...spanner.timing(setup), plan };
 
 function once(): string {
   const before = process.cpuUsage();

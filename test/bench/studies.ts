@@ -24,7 +24,8 @@ async function time(finding: string | undefined): Promise<Timing | undefined> {
     while (!isMet() && performance.now() - start < 60_000);
     return performance.now() - start;
   };
-  const [before, start] = [result(), performance.now()];
+  const before = result();
+  const start = performance.now();
   if (finding === undefined) {
     const control = find(".study-controls :is(select, [type=range])") ?? find("[type=range]");
     if (control instanceof HTMLSelectElement) control.selectedIndex = control.selectedIndex === 0 ? 1 : 0;

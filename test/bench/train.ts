@@ -7,7 +7,10 @@ import { NgramCounts } from "../../src/labs/charts/language-model/ngram-counts";
 import { Vocabulary } from "../../src/labs/charts/language-model/vocabulary";
 import { keyedRandom, randomPurpose } from "../../src/kernel/random";
 
-const [order, bytes, vocabulary, runs] = [5, 5_000_000, 40_000, 3];
+const order = 5;
+const bytes = 5_000_000;
+const vocabulary = 40_000;
+const runs = 3;
 
 /**
  * Generates invented words with a Zipf distribution. Every second word depends on its predecessor, as in natural
@@ -20,7 +23,7 @@ function textOf(): string {
     (syllables[number % syllables.length] ?? "");
   const words = Array.from({ length: vocabulary }, (_, number) => word(number));
   const parts: string[] = [];
-  for (let [at, length, last] = [0, 0, 0]; length < bytes; at++) {
+  for (let at = 0, length = 0, last = 0; length < bytes; at++) {
     const drawn = keyedRandom(1, randomPurpose.pick, at);
     last = at % 2 === 0 ? Math.floor(vocabulary ** drawn) - 1 : (last * 31 + Math.floor(12 ** drawn)) % vocabulary;
     const next = words[last] ?? "";
@@ -84,7 +87,8 @@ else {
   const all = Array.from({ length: runs }, () => ({ table: run("table"), map: run("map") }));
   const best = (which: "table" | "map"): Measured =>
     all.map((one) => one[which]).reduce((one, other) => (other.ms < one.ms ? other : one));
-  const [table, map] = [best("table"), best("map")];
+  const table = best("table");
+  const map = best("map");
   for (const [name, { ms, megabytes, size }] of [
     ["typed table", table],
     ["map of strings", map],

@@ -18,7 +18,10 @@ interface Clocked {
 /** Each cold run has its own window and storage, so that no panel is restored. */
 async function measureAll(inWindow: InWindow): Promise<readonly Row[]> {
   const woken: Activation[] = [];
-  const [fresh, sessions, labs, previews]: [number[], number[], number[], number[]] = [[], [], [], []];
+  const fresh: number[] = [];
+  const sessions: number[] = [];
+  const labs: number[] = [];
+  const previews: number[] = [];
   for (let run = 0; run < RUNS; run++) {
     await inWindow(async (page) => {
       fresh.push(await session(page));

@@ -56,7 +56,8 @@ export class Film {
   async click(target: Locator): Promise<void> {
     const box = await target.boundingBox();
     if (!box) throw new Error("The target is not on screen.");
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+    const x = box.x + box.width / 2;
+    const y = box.y + box.height / 2;
     for (let frame = 1; frame <= GLIDE_FRAMES; frame++) {
       const left = (1 - frame / GLIDE_FRAMES) ** 2;
       await drawPointer(this.page, { x: x + 90 * left, y: y + 120 * left });

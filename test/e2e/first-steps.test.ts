@@ -88,10 +88,8 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
 
 async function expectSideBySide(reader: Frame): Promise<void> {
   expect(await reader.page().locator(".part.auxiliarybar").isVisible(), "Chat is open").toBe(true);
-  const [text, picture] = [
-    await reader.locator(".body").getByRole("switch").first().boundingBox(),
-    await stageOf(reader).boundingBox(),
-  ];
+  const text = await reader.locator(".body").getByRole("switch").first().boundingBox();
+  const picture = await stageOf(reader).boundingBox();
   expect(picture?.x, "the simulation's left edge").toBeGreaterThanOrEqual(text ? text.x + text.width : Infinity);
 }
 

@@ -43,7 +43,8 @@ export function installEditor(home = editorHome()): Editor {
   const version = editorVersion();
   const source = EDITORS[version];
   if (!source) throw new Error(`READER_EDITOR_VERSION is ${version}; it may be ${Object.keys(EDITORS).join(" or ")}.`);
-  const [codeServer, node] = [`code-server@${source.codeServer}`, `${NODE_PACKAGE}@${source.node}`];
+  const codeServer = `code-server@${source.codeServer}`;
+  const node = `${NODE_PACKAGE}@${source.node}`;
   const wanted = `${codeServer} ${node} layout 1`;
   const stamp = join(home, ".installed");
   const editor = locateEditor(home);

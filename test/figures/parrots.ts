@@ -16,7 +16,8 @@ function straightness(): number {
   );
   const mean = (of: (point: readonly [number, number]) => number): number =>
     points.reduce((sum, point) => sum + of(point), 0) / points.length;
-  const [x, y] = [mean(([text]) => text), mean(([, lost]) => lost)];
+  const x = mean(([text]) => text);
+  const y = mean(([, lost]) => lost);
   const moment = (of: (dx: number, dy: number) => number): number => mean((point) => of(point[0] - x, point[1] - y));
   return moment((dx, dy) => dx * dy) / Math.sqrt(moment((dx) => dx * dx) * moment((_, dy) => dy * dy));
 }

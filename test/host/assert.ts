@@ -6,6 +6,7 @@ export function assert(condition: boolean, message: string): asserts condition {
 
 /** Asserts equality as JSON, which is sufficient for these suites. */
 export function assertEqual(actual: unknown, expected: unknown, what: string): void {
-  const [seen, wanted] = [JSON.stringify(actual), JSON.stringify(expected)];
+  const seen = JSON.stringify(actual);
+  const wanted = JSON.stringify(expected);
   assert(seen === wanted, `${what}: expected ${wanted}, got ${seen}`);
 }

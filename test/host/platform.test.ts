@@ -22,10 +22,8 @@ async function probe(fs: vscode.FileSystem, uris: typeof vscode.Uri, folder: str
   for (const name of ["README", "v1.2/a.pdf"]) await fs.writeFile(at(name), Uint8Array.of(104, 105));
   const { mtime } = await fs.stat(at("README"));
   await fs.rename(at("README"), at("LICENCE"));
-  const [file, link] = [
-    uris.file("/spring (club)/a&b, c#1?é%.pdf"),
-    uris.parse("https://example.org/a%20b?x=1&y=2#page=3"),
-  ];
+  const file = uris.file("/spring (club)/a&b, c#1?é%.pdf");
+  const link = uris.parse("https://example.org/a%20b?x=1&y=2#page=3");
   return JSON.stringify([
     String(await fs.readFile(at("LICENCE"))),
     (await fs.stat(at("LICENCE"))).mtime === mtime,
@@ -72,7 +70,8 @@ describe("on this platform", () => {
   it("an imported PDF that is moved and renamed outside the editor opens with its notes", async () => {
     const { library, paperFiles, notes, sessions } = await theReader();
     const title = "Moving a Ledger Between Folders";
-    const [before, after] = [inWorkspace("imports/ledger.pdf"), inWorkspace("shelf/renamed.pdf")];
+    const before = inWorkspace("imports/ledger.pdf");
+    const after = inWorkspace("shelf/renamed.pdf");
     await vscode.workspace.fs.writeFile(before, ledger(title));
     await vscode.commands.executeCommand("idsrg.importPapers", inWorkspace("imports"));
     const paper = (await library.standalone()).find((entry) => entry.session.title === title);

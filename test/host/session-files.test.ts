@@ -32,7 +32,8 @@ scenario: two-presidents
 caption: Two presidents.
 \`\`\`
 `;
-const [readingLine, fenceLine] = [6, 13];
+const readingLine = 6;
+const fenceLine = 13;
 
 const fileOf = (number: number): vscode.Uri => inWorkspace(`sessions/trial/${number}-trial.md`);
 const problemOn = (line: number) => problemsOf(fileOf(1), (all) => all.find(({ range }) => range.start.line === line));

@@ -127,7 +127,8 @@ function apply(state: Logs, action: Action): Logs {
       return { ...state, logs: logs.with(action.who, [...log, own]) };
     case "copy": {
       const { to, index } = action;
-      const [theirs, entry] = [logs[to] ?? [], log[index - 1] ?? 0];
+      const theirs = logs[to] ?? [];
+      const entry = log[index - 1] ?? 0;
       return {
         ...state,
         term: term.with(to, own),

@@ -76,7 +76,8 @@ Whoever [starts the second ballot](lab:paxos/two-presidents#second-ballot).
 `;
 
 export const lighthouse = sessionFrom(lighthouseText);
-export const [point, otherPoint] = ["own.lamp.1", "own.lamp.2"];
+export const point = "own.lamp.1";
+export const otherPoint = "own.lamp.2";
 
 /** Returns a note on the first point, unless `fields` has another target. */
 export const noteOf = (id: string, body: string, fields: Partial<Note> = {}): Note => ({

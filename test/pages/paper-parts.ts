@@ -32,7 +32,8 @@ export const textIsRead = (page: Page) => page.locator(".read-paper[aria-busy=fa
 /** Whether something on the pages lies wholly within their viewport. */
 export const isInView = (element: Locator): Promise<boolean> =>
   element.evaluate((own) => {
-    const [box, view] = [own.getBoundingClientRect(), own.closest(".sheets")!.getBoundingClientRect()];
+    const box = own.getBoundingClientRect();
+    const view = own.closest(".sheets")!.getBoundingClientRect();
     return box.top >= view.top && box.bottom <= view.bottom && box.left >= view.left && box.right <= view.right;
   });
 
@@ -50,7 +51,8 @@ export async function goToPage(page: Page, number: string): Promise<void> {
 
 /** Selects from the start of one line to the end of another. */
 export async function select(page: Page, from: string, to = from): Promise<void> {
-  const [first, last] = [await line(page, from).elementHandle(), await line(page, to).elementHandle()];
+  const first = await line(page, from).elementHandle();
+  const last = await line(page, to).elementHandle();
   await page.evaluate(
     ([one, other]) => one && other && getSelection()?.setBaseAndExtent(one, 0, other, 1),
     [first, last],

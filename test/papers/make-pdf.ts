@@ -49,13 +49,11 @@ export function makePdf(pages: readonly (readonly Mark[])[], options: PdfOptions
     objects[number - 1] = text;
   };
   const key = password === undefined ? undefined : new Lock(password);
-  const [catalog, tree, roman, bold, picture] = [
-    add(""),
-    add(""),
-    add(font("Times-Roman")),
-    add(font("Times-Bold")),
-    add(""),
-  ];
+  const catalog = add("");
+  const tree = add("");
+  const roman = add(font("Times-Roman"));
+  const bold = add(font("Times-Bold"));
+  const picture = add("");
   const [entries, content] = fax ? faxed : coloured;
   set(picture, stream(`/Type /XObject /Subtype /Image ${entries}`, content, picture, key));
   const sheets = pages.map(() => add(""));
@@ -194,7 +192,8 @@ function rc4(key: string, text: string): string {
     other = (other + (box[at] ?? 0) + key.charCodeAt(at % key.length)) & 255;
     swap(at, other);
   }
-  let [one, other] = [0, 0];
+  let one = 0;
+  let other = 0;
   return [...text]
     .map((letter) => {
       one = (one + 1) & 255;

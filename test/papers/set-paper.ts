@@ -59,7 +59,8 @@ export function setPaper(blocks: readonly Block[], measure: Measure): readonly (
   const { columns, size, width, height, firstPage } = measure;
   const column = (width - 2 * margin - (columns - 1) * gutter) / columns;
   const pages: Mark[][] = [[]];
-  let [at, y] = [0, height - margin];
+  let at = 0;
+  let y = height - margin;
   const room = (needed: number): void => {
     if (y - needed >= margin) return;
     y = height - margin;

@@ -25,7 +25,9 @@ export function filmOf(start: PlayerState, size: Size, framesMax = 200): readonl
   const options = { presenter, size, showsLegend: false };
   const frames: FilmFrame[] = [];
   const show = (state: PlayerState): PlayerState => {
-    const [beat, before, shot] = [animationOf(state), frames.at(-1)?.shot, shotAt(state, options)];
+    const beat = animationOf(state);
+    const before = frames.at(-1)?.shot;
+    const shot = shotAt(state, options);
     const motion = beat && before && beatMotion(storyOf(state), beat, [before, shot], framingOf(state, options));
     frames.push({ state, shot, motion, headline: headlineOf(state, presenter) });
     const rested = finishAnimation(state);

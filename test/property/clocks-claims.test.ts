@@ -29,7 +29,8 @@ function judged({ events, worlds, model }: Run): readonly Judged[] {
   const all: Judged[] = [];
   const sentAt = (packet: number): number => events.findIndex(({ sent }) => sent.some(({ id }) => id === packet));
   for (const { index, node, packet } of events) {
-    const [was, is] = [worlds[index]?.nodes[node!]?.state, worlds[index + 1]?.nodes[node!]?.state];
+    const was = worlds[index]?.nodes[node!]?.state;
+    const is = worlds[index + 1]?.nodes[node!]?.state;
     if (was?.kind !== "process" || is?.kind !== "process") continue;
     // Phone calls are external to the system, so they count as events only if they trigger a request.
     const asks = was.own === null && is.own !== null;
@@ -89,7 +90,8 @@ const definitions: Readonly<Record<Claim, (all: readonly Judged[], ordering: Tot
   "clock-condition": (all) => everyPair(all, (a, b) => !first(a, b) || a.stamp.clock < b.stamp.clock),
   "total-order": (all, ordering) =>
     everyPair(all, (a, b) => {
-      const [forth, back] = [precedes(ordering, a.stamp, b.stamp), precedes(ordering, b.stamp, a.stamp)];
+      const forth = precedes(ordering, a.stamp, b.stamp);
+      const back = precedes(ordering, b.stamp, a.stamp);
       return forth !== back && (forth || !first(a, b));
     }),
   vectors: (all) => everyPair(all, (a, b) => first(a, b) === less(a.vector, b.vector)),
@@ -97,7 +99,8 @@ const definitions: Readonly<Record<Claim, (all: readonly Judged[], ordering: Tot
     everyPair(
       all.filter(({ asks }) => asks),
       (a, b) => {
-        const [early, late] = [grantOf(all, a), grantOf(all, b)];
+        const early = grantOf(all, a);
+        const late = grantOf(all, b);
         return !first(a, b) || late === undefined || (early !== undefined && early.step < late.step);
       },
     ),

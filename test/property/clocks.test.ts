@@ -25,7 +25,8 @@ function planFor(seed: number, processes: number): readonly PlannedAction<Reques
   return Array.from({ length: 14 }, (_, nth) => {
     const drawn = (what: number, size: number): number =>
       uniformIndex(keyedRandom(seed, randomPurpose.which, nth, what), size);
-    const [node, other] = [drawn(0, processes), drawn(1, processes - 1)];
+    const node = drawn(0, processes);
+    const other = drawn(1, processes - 1);
     const to = `P${other < node ? other : other + 1}`;
     const inputs: readonly Request[] = [
       { type: "ask" },

@@ -50,7 +50,8 @@ describe("explanation of a register violation", () => {
         const { gap } = verdict.anomaly;
         if (gap === undefined) continue;
         counts.explained++;
-        const [blocked, last] = [of(history, verdict.prefix?.blocked ?? -1), of(history, gap.replacedBy)];
+        const blocked = of(history, verdict.prefix?.blocked ?? -1);
+        const last = of(history, gap.replacedBy);
         const found = (blocked.kind === "read" ? blocked.output : (blocked.input as readonly JsonValue[])[0]) ?? null;
         expect([seed, last.status, responseTime(last) < blocked.invoked, left(last) !== found]).toEqual([
           seed,

@@ -68,7 +68,8 @@ describe("explorer compared with a naive explorer", () => {
       const seed = index + 1;
       const model = symmetricModel(seed);
       const { symmetry: _symmetry, ...plain } = model;
-      const [reduced, whole] = [explored(model, seed), explored(plain, seed)];
+      const reduced = explored(model, seed);
+      const whole = explored(plain, seed);
       return { seed, reduced, whole };
     }).filter(({ whole }) => whole.complete);
     expect(

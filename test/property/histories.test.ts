@@ -158,7 +158,8 @@ function unproven(history: History, verdict: Verdict): string | undefined {
     (reason === "program-order" && history[from]?.process !== history[to]?.process);
   if (cycle.some(isWrong)) return "an edge is none";
   if (verdict.model !== "linearizable" || anomaly.type === "read-from-nowhere") return undefined;
-  const [blocked, truth] = [verdict.prefix?.blocked ?? -1, firstBlocked(history)];
+  const blocked = verdict.prefix?.blocked ?? -1;
+  const truth = firstBlocked(history);
   // Any one of several simultaneous responses may be reported as the blocked one.
   if (history[blocked]?.returned !== history[truth]?.returned) return `its prefix ends at ${blocked}, not at ${truth}`;
   return anomaly.operations.length > 1 && isExplicable(history, anomaly.operations)
@@ -302,7 +303,8 @@ describe("history checkers", () => {
         renames: seed % 4 > 1,
       };
       const history = plant(generate(work, seed), seed, 0.3);
-      const [order, states] = [invocationOrder(history), new StateInterner(inferSpecification(history), "")];
+      const order = invocationOrder(history);
+      const states = new StateInterner(inferSpecification(history), "");
       const search = linearize(indexSubhistory(history, order, states, [states.initial])!, {
         configurationsMax: 20_000,
         bytesMax: 2 ** 26,

@@ -46,7 +46,8 @@ function system(seed: number) {
     const number = [...`${name}${seen}`].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 1_000_003, seed);
     return Array.from({ length: number % 3 }, (_, at) => shapes[(number + at * 7) % shapes.length] ?? 0);
   };
-  const [one, other] = [nameOf(), nameOf()];
+  const one = nameOf();
+  const other = nameOf();
   const never = canonicalJson([shapes[below(shapes.length)], shapes[below(shapes.length)]]);
   return { names, init, changes, after, claim: [one, other] as const, never };
 }
@@ -127,7 +128,8 @@ function twins({ parts, rules, properties }: PartsModel<Held>): PartsModel<Held>
 function slowly(model: ReturnType<typeof plain>) {
   const seen = new Set([canonicalJson(model.init)]);
   const decided: Record<string, number> = {};
-  let [level, depth]: [readonly State[], number] = [[model.init], 0];
+  let level: readonly State[] = [model.init];
+  let depth: number = 0;
   for (; level.length > 0; depth++) {
     const next: State[] = [];
     for (const state of level) {
@@ -158,7 +160,8 @@ const told = ({ states, depth, violations, witnesses }: ExplorationResult<unknow
 
 describe("exploration of plain models and parts models", () => {
   it("finds the same state counts, depths, verdicts and shortest lengths as a naive search, with valid paths", () => {
-    let [violated, large] = [0, 0];
+    let violated = 0;
+    let large = 0;
     for (let seed = 1; seed <= runs; seed++) {
       const model = plain(seed);
       const truth = slowly(model);

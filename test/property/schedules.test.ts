@@ -188,7 +188,8 @@ function editSheet(
   rows: readonly Row[],
   { kind, row, value }: { kind: string; row: number; value: number },
 ): readonly Row[] {
-  const [at, other] = [row % rows.length, value % rows.length];
+  const at = row % rows.length;
+  const other = value % rows.length;
   const unused = titles.filter((title) => !rows.some((each) => each.title === title));
   const title = unused[value % unused.length] ?? `Part ${rows.length} of the Handbook`;
   let day = addDays(rows[at]!.day, 1 + value);
@@ -212,7 +213,8 @@ it("makes the season equal to its sheet each time that the edited sheet is paste
     dateFormats,
     fc.boolean(),
     async (first, edits, format, setsTime) => {
-      let [folder, rows]: [Folder, readonly Row[]] = [{}, first];
+      let folder: Folder = {};
+      let rows: readonly Row[] = first;
       for (const [week, changes] of [[], ...edits].entries()) {
         rows = changes.slice(0, Math.floor((rows.length - 1) / 2)).reduce(editSheet, rows);
         const cells = rows.map(({ day, title, link, presenter }) => [format(day), title, link, presenter]);
@@ -273,7 +275,8 @@ it("leaves each row that the sheet has not changed as the organiser made it, in 
     async (first, byHand, inPreview, change) => {
       const { keys, plan, save } = await paste({}, textOf(first));
       const edits = byHand.map(([kind, row], at): PlanEdit => {
-        const [key, paper] = [keys[row % keys.length]!, { title: `Choice ${at}`, link: "" }];
+        const key = keys[row % keys.length]!;
+        const paper = { title: `Choice ${at}`, link: "" };
         if (kind === "replace") return { kind, key, by: { name: "", paper } };
         if (kind === "retitle") return { kind: "describe", key, field: "title", text: paper.title };
         return kind === "swap" ? { kind, key, step: 1 } : { kind, key };

@@ -29,7 +29,8 @@ const textOf = (rows: readonly Row[]): string =>
 /** `name` occurs nowhere else. */
 function editSheet(rows: readonly Row[], kind: number, choice: number, name: string): readonly Row[] {
   const at = choice % rows.length;
-  const [row, next] = [rows[at]!, rows[(at + 1) % rows.length]!];
+  const row = rows[at]!;
+  const next = rows[(at + 1) % rows.length]!;
   const later = rows.slice(at).map((each) => ({ ...each, day: addDays(each.day, 7) }));
   const edited = [
     [...rows.slice(0, at), { day: row.day, paper: "", presenter: "" }, ...later],
@@ -62,7 +63,8 @@ async function pasteAndCheck(folder: Folder, rows: readonly Row[], follows: bool
   const shown = findDifferences(plan, sheet);
   const listed = rows.filter(({ paper }) => paper !== "");
   const expected = listed.map(({ day, paper, presenter }) => `${day} | ${paper} | ${presenter}`);
-  const [kept, followed] = [save(), save(followSheet(plan, sheet))];
+  const kept = save();
+  const followed = save(followSheet(plan, sheet));
   expect(rowsOf(savedPlan(kept)).toSorted(), "saving writes the table").toEqual(rowsOf(plan).toSorted());
   const isShown = (key: string, field: string): boolean =>
     shown.some((each) => each.key === key && [field, "meeting"].includes(each.field));
@@ -92,7 +94,8 @@ it("leaves the season equal to the sheet, apart from the differences that it sho
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(16), fc.nat(20))), { minLength: 3, maxLength: 10, size: "max" });
   const first = (await paste({}, textOf(start))).save();
   const property = fc.asyncProperty(steps, async (all) => {
-    let [folder, rows] = [first, start];
+    let folder = first;
+    let rows = start;
     for (const [at, [kind, choice]] of all.entries()) {
       const name = `Logs ${"KLMNPQRSTU"[at]}x`;
       if (kind < 6) rows = editSheet(rows, kind, choice, name);

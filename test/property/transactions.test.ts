@@ -91,7 +91,8 @@ describe("transaction checker", () => {
         const history = random(seed, "append");
         if (!history.some(({ status }) => status === "ok")) continue;
         for (const level of isolationLevels) {
-          const [found, allowed] = [judge(history, level).type, isAllowed(history, level) ? "holds" : "violated"];
+          const found = judge(history, level).type;
+          const allowed = isAllowed(history, level) ? "holds" : "violated";
           seen.set(`${level} ${found}`, (seen.get(`${level} ${found}`) ?? 0) + 1);
           // Read uncommitted places no constraint on reads, so it allows more than the oracle does.
           if (level === "read-uncommitted" && found === "holds") continue;
@@ -155,7 +156,8 @@ describe("the search for a version order", () => {
     const pairs = unordered.filter(({ length }) => length === 2);
     return Array.from({ length: 2 ** pairs.length }).some((_, mask) => {
       const chosen = pairs.flatMap((pair, at) => {
-        const [first, { writer: to }] = [pair[(mask >> at) & 1]!, pair[1 - ((mask >> at) & 1)]!];
+        const first = pair[(mask >> at) & 1]!;
+        const { writer: to } = pair[1 - ((mask >> at) & 1)]!;
         return [
           { from: first.writer, to, isAnti: false },
           ...first.readers.map((from) => ({ from, to, isAnti: true })),

@@ -45,7 +45,8 @@ function treeReader(root: number): () => number {
 export function measureCpu(root: number): () => number | undefined {
   if (process.platform !== "linux") return () => undefined;
   const treeSeconds = treeReader(root);
-  let [last, used] = [treeSeconds(), 0];
+  let last = treeSeconds();
+  let used = 0;
   const sample = (): number => {
     const now = treeSeconds();
     used += Math.max(0, now - last);

@@ -45,7 +45,8 @@ export function readResults(text: string): Results {
   const running = new Set<string>();
   const failures: Failure[] = [];
   const files: FileResults[] = [];
-  let [passed, ended] = [0, false];
+  let passed = 0;
+  let ended = false;
   for (const entry of entries) {
     if (entry.is === "ended") {
       ended = true;

@@ -69,7 +69,9 @@ export function createPrompts(world: { readonly answer: Answer; readonly message
 
 /** It is answered as soon as it is shown. */
 function createQuickPick(choose: (items: readonly Item[], prompt: Prompt) => Promise<Item | undefined>) {
-  const [accepted, hidden, never] = [new EventEmitter<void>(), new EventEmitter<void>(), new EventEmitter<void>()];
+  const accepted = new EventEmitter<void>();
+  const hidden = new EventEmitter<void>();
+  const never = new EventEmitter<void>();
   const input = {
     title: "",
     value: "",

@@ -82,7 +82,8 @@ export const workspace = withDefaults({
   getWorkspaceFolder: (uri: Uri) => workspace.workspaceFolders?.find((folder) => isInside(uri, folder.uri)),
   asRelativePath: ({ path }: Uri) => path.replace(`${world.folder?.path}/`, ""),
   findFiles: async (glob: string) => {
-    const [root, pattern] = [`${world.folder?.path}/`, regExpOf(glob)];
+    const root = `${world.folder?.path}/`;
+    const pattern = regExpOf(glob);
     return world.disk.paths
       .filter((path) => path.startsWith(root) && pattern.test(path.slice(root.length)))
       .map(Uri.file);

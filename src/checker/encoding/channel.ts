@@ -47,7 +47,8 @@ export class ChannelCodec {
 
   add(id: number, item: number): number {
     if (item === discardAllItem) return emptyChannelId;
-    const [message, limit] = [Math.floor(item / (limitMax + 1)) - 1, item % (limitMax + 1)];
+    const message = Math.floor(item / (limitMax + 1)) - 1;
+    const limit = item % (limitMax + 1);
     const contents = this.contents(id);
     const isFull = limit > 0 && contents.filter((other) => other === message).length >= limit;
     return isFull ? id : this.intern([...contents, message]);

@@ -180,7 +180,8 @@ function lostOnHeal<S, M, I>(encoding: NetworkEncoding<S, M, I>, cut: Cut): read
   if (!lastingCuts) return [];
   const oneWay = blockedDirection(cut);
   const [from, to] = oneWay ?? cut.link;
-  const [a, b] = [nodeIndex.of(from), nodeIndex.of(to)];
+  const a = nodeIndex.of(from);
+  const b = nodeIndex.of(to);
   return [encoding.channelField(a, b), ...(oneWay ? [] : [encoding.channelField(b, a)])];
 }
 

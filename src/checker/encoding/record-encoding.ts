@@ -5,7 +5,8 @@
 import { StructuralInterner, definedEntries } from "./structural-interner";
 
 /** Limits on splitting a state: the number of fields, and the levels of nesting. */
-const [fieldsMax, depthMax] = [64, 3];
+const fieldsMax = 64;
+const depthMax = 3;
 
 type ShapeNode = Leaf | Branch;
 interface Leaf {

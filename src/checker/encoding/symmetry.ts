@@ -117,7 +117,8 @@ class Renaming<S, M, I> {
     return faults.withCuts(
       rest,
       cuts.map(({ link: [a, b], oneWayFrom }) => {
-        const [one, other] = [this.#renameNode(a), this.#renameNode(b)];
+        const one = this.#renameNode(a);
+        const other = this.#renameNode(b);
         const link = nodes.indexOf(one) < nodes.indexOf(other) ? ([one, other] as const) : ([other, one] as const);
         return oneWayFrom === undefined ? { link } : { link, oneWayFrom: this.#renameNode(oneWayFrom) };
       }),

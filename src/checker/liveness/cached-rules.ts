@@ -61,7 +61,9 @@ export class CachedRules {
 
   #append(field: number, id: number, item: number): number {
     const key = this.#appendKey;
-    [key[0], key[1], key[2]] = [field, id, item];
+    key[0] = field;
+    key[1] = id;
+    key[2] = item;
     const cached = this.#appendMemo.get(key, appendKeyIndices);
     return cached === cacheMiss
       ? this.#appendMemo.set(key, appendKeyIndices, this.packed.append(field, id, item))

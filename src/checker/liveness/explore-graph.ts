@@ -50,7 +50,8 @@ export class GraphExplorer<A> {
   /** Begins the next stage by enqueuing every state found so far. */
   beginStage(): void {
     while (this.#enqueuedCount < this.graph.count) this.graph.enqueue(this.#enqueuedCount++);
-    [this.#level, this.#levelEnd] = [1, this.graph.queued];
+    this.#level = 1;
+    this.#levelEnd = this.graph.queued;
   }
 
   /**
@@ -67,8 +68,10 @@ export class GraphExplorer<A> {
       const end = this.isFinal(graph.labels(state)) ? "complete" : this.#expand(ids, representative, statesMax);
       if (end !== "complete") return end;
       graph.finishExpansion();
-      if (graph.expanded === this.#levelEnd && graph.queued > this.#levelEnd)
-        [this.#level, this.#levelEnd] = [this.#level + 1, graph.queued];
+      if (graph.expanded === this.#levelEnd && graph.queued > this.#levelEnd) {
+        this.#level = this.#level + 1;
+        this.#levelEnd = graph.queued;
+      }
       this.depth = Math.max(this.depth, this.#level);
       if (graph.expanded % statesPerReport > 0) continue;
       yield { states: graph.count, depth: this.depth };

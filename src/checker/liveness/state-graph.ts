@@ -11,7 +11,8 @@ import { avalanche } from "../search/hash";
 const slot = { labels: 0, firstStep: 1, endOfSteps: 2, queue: 3 } as const;
 const slotCount = 4;
 /** Values of `firstStep` and `endOfSteps` before a state is expanded. */
-const [discovered, enqueued] = [-1, -2];
+const discovered = -1;
+const enqueued = -2;
 /** Words per state that the analysis allocates (`strong-components.ts`, `shortest-paths.ts`). */
 const analysisWords = 10;
 

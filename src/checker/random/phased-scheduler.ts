@@ -23,7 +23,10 @@ const options = {
 } as const;
 /** Each use of a timer or a request makes the next one in the same phase this much less likely. */
 const decay = 0.15;
-const [dropShare, cutWeight, healWeight, waitWeight] = [0.2, 0.002, 0.05, 0.03];
+const dropShare = 0.2;
+const cutWeight = 0.002;
+const healWeight = 0.05;
+const waitWeight = 0.03;
 
 interface Candidate<I> {
   readonly action: RandomAction<I>;

@@ -52,7 +52,9 @@ export class RandomRun<S, M, I> {
   }
 
   start(seed: number): void {
-    [this.seed, this.steps, this.#requestCount] = [seed, 0, 0];
+    this.seed = seed;
+    this.steps = 0;
+    this.#requestCount = 0;
     this.#setTime(0);
     this.world = this.#draft.load(this.model.init).world();
     this.#recordTimerWindows(0);

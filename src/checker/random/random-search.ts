@@ -60,7 +60,9 @@ export function* randomSearch<S, M, I>(
   );
   if (properties.length === 0) throw new Error(`There is no property “${until}” to look for.`);
   const run = new RandomRun(model, patterns, isPhased);
-  let [runs, stepsTaken, lastRun] = [0, 0, Infinity];
+  let runs = 0;
+  let stepsTaken = 0;
+  let lastRun = Infinity;
   let best: RandomCounterexample<M, I> | undefined;
   for (const seed of seeds) {
     runs++;

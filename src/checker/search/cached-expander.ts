@@ -62,7 +62,7 @@ export class CachedExpander implements StateExpander {
 
   expand(index: number, end: number, offset: number, limit: number): number {
     const { loops } = this;
-    for (let [next, from] = [index, offset]; ; from = this.written) {
+    for (let next = index, from = offset; ; from = this.written) {
       next = loops.expand(next, end, from, limit);
       switch (loops.halt) {
         case HaltReason.outcomeMiss:

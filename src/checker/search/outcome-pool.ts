@@ -97,7 +97,9 @@ export class OutcomePool {
       layout: { words, word, shift, salt },
     } = this;
     const at = block.length;
-    let [checksumDelta, wakes, affectsVerdicts] = [0, 0, false];
+    let checksumDelta = 0;
+    let wakes = 0;
+    let affectsVerdicts = false;
     for (let next = 0; next < words; next++) block.push(0);
     for (const [field, id] of changes) {
       const before = ids[field] as number;

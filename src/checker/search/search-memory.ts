@@ -15,7 +15,8 @@ const batchSize = 32;
  * Limits, in words, on states and on cached outcomes. With the other regions they stay below the 4 GB that WebAssembly
  * can address.
  */
-const [tableWordsMax, poolWordsMax] = [3 * 2 ** 28, 2 ** 27];
+const tableWordsMax = 3 * 2 ** 28;
+const poolWordsMax = 2 ** 27;
 
 export function allocateSearchMemory(
   { statesMax, bytesMax }: SearchBounds,

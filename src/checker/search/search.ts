@@ -103,7 +103,8 @@ export class Search<S, A> {
   }
 
   #writeInitialState(ids: Int32Array): void {
-    const [{ successors }, layout] = [this.#loops.regions, this.#layout];
+    const { successors } = this.#loops.regions;
+    const layout = this.#layout;
     const end = SuccessorRecord.state + layout.words;
     if (end > successors.length) return this.#stop("bytes");
     layout.pack(ids, successors, SuccessorRecord.state);
@@ -127,12 +128,10 @@ export class Search<S, A> {
    * must change. Expanding a state twice is harmless.
    */
   #expand(end: number): number {
-    const [{ successors }, expander, next, start] = [
-      this.#loops.regions,
-      this.#expander,
-      this.#nextIndex,
-      this.#written,
-    ];
+    const { successors } = this.#loops.regions;
+    const expander = this.#expander;
+    const next = this.#nextIndex;
+    const start = this.#written;
     try {
       const reached = expander.expand(next, end, start, successors.length);
       if (this.packed.canonicalize && !expander.needsWiderLayout)
@@ -150,7 +149,9 @@ export class Search<S, A> {
 
   /** Symmetry reduction: replaces each successor in [`start`, `end`) with its canonical representative. */
   #canonicalize(canonicalize: Canonicalizer, successors: Int32Array, start: number, end: number): void {
-    const [{ interners }, layout, ids] = [this.packed, this.#layout, this.#scratch];
+    const { interners } = this.packed;
+    const layout = this.#layout;
+    const ids = this.#scratch;
     for (let at = start; at < end; at += SuccessorRecord.state + layout.words) {
       layout.unpack(successors, at + SuccessorRecord.state, ids);
       canonicalize(ids);
@@ -168,7 +169,8 @@ export class Search<S, A> {
   /** Stores the new states among the successors in the buffer, and empties it. */
   #storeSuccessors(): void {
     const { statesMax, bytesMax } = this.options.bounds;
-    const [table, loops] = [this.#table, this.#loops];
+    const table = this.#table;
+    const loops = this.#loops;
     const { evaluationQueue } = loops.regions;
     loops.set({ readOffset: 0 });
     for (let halt = HaltReason.newStates; this.#stopReason === undefined && halt === HaltReason.newStates;) {

@@ -15,7 +15,8 @@ interface PaperRequest {
 
 /** Ends a part at a line break, and leaves room in an answer for the line that points to the next. */
 const partPattern = /[^]{1,7700}(?:\n|$)|[^]{7700}/g;
-const [hitsMax, excerptLength] = [6, 240];
+const hitsMax = 6;
+const excerptLength = 240;
 
 /** Returns a section or a page, or else the outline. */
 export function readPaper(shared: SharedPaper, { section, page, part = 1 }: PaperRequest): string {

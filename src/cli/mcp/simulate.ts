@@ -26,7 +26,8 @@ export interface RunRequest {
   readonly firstStep?: number | undefined;
 }
 
-const [stepsMax, stepsShown] = [1000, 40];
+const stepsMax = 1000;
+const stepsShown = 40;
 
 export async function runScenario(request: RunRequest): Promise<string> {
   const lab = requireProtocolLab(request.simulation);

@@ -1,7 +1,8 @@
 // Runs long work for an assistant, with progress notifications, cancellation and a time limit.
 import type { ServerContext } from "@modelcontextprotocol/server";
 
-const [sliceMs, reportIntervalMs] = [50, 1000];
+const sliceMs = 50;
+const reportIntervalMs = 1000;
 /** The time limit of a tool. Assistants do not wait much longer than this. */
 export const toolTimeoutSeconds = 60;
 

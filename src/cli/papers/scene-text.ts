@@ -65,7 +65,8 @@ export function chartLines(host: Study, { scenario }: LabReference): readonly st
   const study = studyOfFinding(host, scenario);
   const finding = study.findings.find(({ id }) => id === scenario) ?? study.findings[0];
   if (!finding) return [];
-  const [{ picture }, settings] = [finding, resolveStudySettings(study, finding.at)];
+  const { picture } = finding;
+  const settings = resolveStudySettings(study, finding.at);
   const earlier = picture?.next ? framesOf(picture, settings).slice(0, -1) : [];
   const task = openingTask(study, finding, settings, { seeds: chartSeedCount(study) });
   const last = drawResult(study, finding, settings, runToEnd(runStudyTask(study, task)));

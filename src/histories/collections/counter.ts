@@ -58,12 +58,10 @@ export function checkCounter(
     return (until) => totals[bisect(0, sorted.length, (at) => isLater(time(sorted[at] as Operation), until)) - 1] ?? 0;
   };
   const call = (operation: Operation): number => operation.invoked;
-  const [incrementsInvoked, incrementsAcked, decrementsInvoked, decrementsAcked] = [
-    prefixSums(call, 1),
-    prefixSums(responseTime, 1),
-    prefixSums(call, -1),
-    prefixSums(responseTime, -1),
-  ];
+  const incrementsInvoked = prefixSums(call, 1);
+  const incrementsAcked = prefixSums(responseTime, 1);
+  const decrementsInvoked = prefixSums(call, -1);
+  const decrementsAcked = prefixSums(responseTime, -1);
   for (const index of relevant) {
     const operation = history[index] as Operation;
     const { kind, status, invoked, returned = Infinity, final } = operation;
@@ -72,10 +70,8 @@ export function checkCounter(
     if (status !== "ok" || (finalOnly && !final) || (kind === "add" && typeof output !== "number")) continue;
     // An increment's total includes the increment itself.
     const own = kind === "add" ? amount(operation) : 0;
-    const [min, max] = [
-      initial + own + incrementsAcked(invoked) + decrementsInvoked(returned) - Math.min(own, 0),
-      initial + own + incrementsInvoked(returned) + decrementsAcked(invoked) - Math.max(own, 0),
-    ];
+    const min = initial + own + incrementsAcked(invoked) + decrementsInvoked(returned) - Math.min(own, 0);
+    const max = initial + own + incrementsInvoked(returned) + decrementsAcked(invoked) - Math.max(own, 0);
     const value = output === null ? initial : (counterValue(output) ?? Number.NaN);
     if (value >= min && value <= max) continue;
     const result = `${kind === "add" ? "returned" : "read"} ${JSON.stringify(output)}${counters ? ` at ${object}` : ""}`;

@@ -39,7 +39,8 @@ const ELEMENTS_MAX = 20_000_000;
 
 /** Returns the most states that a search may store. Each holds a whole queue, so this depends on the longest queue. */
 export function queueStatesMax(history: History): number {
-  let [length, longest] = [0, 1];
+  let length = 0;
+  let longest = 1;
   for (const index of invocationOrder(history)) {
     const { kind, status, output = null } = history[index] as Operation;
     if (kind === "enqueue" && status !== "fail") longest = Math.max(longest, ++length);

@@ -121,7 +121,8 @@ function recordEntry(
 ): Anomaly | undefined {
   const existing = entries.get(offset);
   if (existing && valueKey(existing.message) !== valueKey(message)) {
-    const [existingText, other] = [JSON.stringify(existing.message), JSON.stringify(message)];
+    const existingText = JSON.stringify(existing.message);
+    const other = JSON.stringify(message);
     const explanation = `Offset ${offset} of ${key} holds ${existingText} by operation ${existing.index + 1} and ${other} by operation ${index + 1}.`;
     return wrongContentAnomaly([existing.index, index], explanation);
   }

@@ -18,11 +18,14 @@ export function checkQueue(
   exactlyOnce: boolean,
   initial: JsonValue,
 ): Anomaly | undefined {
-  const [enqueued, dequeued] = [new Map<string, number[]>(), new Map<string, number[]>()];
+  const enqueued = new Map<string, number[]>();
+  const dequeued = new Map<string, number[]>();
   const record = (byValue: Map<string, number[]>, value: JsonValue, index: number): void =>
     addToGroup(byValue, valueKey(value), index);
   for (const element of Array.isArray(initial) ? initial : []) record(enqueued, element, preloaded);
-  let [lastEmptyTime, lastEnqueueTime, hasIndeterminateDequeue] = [-Infinity, -Infinity, false];
+  let lastEmptyTime = -Infinity;
+  let lastEnqueueTime = -Infinity;
+  let hasIndeterminateDequeue = false;
   for (const index of indices) {
     const { kind, input, output = null, status, invoked, returned = Infinity } = history[index] as Operation;
     if (kind === "enqueue" && status !== "fail") {

@@ -40,10 +40,21 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 const colon = 58;
-const [newline, quote, hash, apostrophe, openParen, closeParen, comma, minus, semicolon] = [
-  10, 34, 35, 39, 40, 41, 44, 45, 59,
-];
-const [openBracket, backslash, closeBracket, underscore, openBrace, closeBrace] = [91, 92, 93, 95, 123, 125];
+const newline = 10;
+const quote = 34;
+const hash = 35;
+const apostrophe = 39;
+const openParen = 40;
+const closeParen = 41;
+const comma = 44;
+const minus = 45;
+const semicolon = 59;
+const openBracket = 91;
+const backslash = 92;
+const closeBracket = 93;
+const underscore = 95;
+const openBrace = 123;
+const closeBrace = 125;
 const isBlank = (code: number): boolean => code <= 32 || code === comma || code === 0xa0 || code === 0xfeff;
 const isCloser = (code: number): boolean => code === closeParen || code === closeBracket || code === closeBrace;
 /** Whether a character ends a token. NaN, which marks the end of the text, also does. */
@@ -185,8 +196,10 @@ class Parser {
   }
 
   #parseMap(): Edn {
-    const [keys, values]: [Edn[], Edn[]] = [[], []];
-    const [line, countBefore] = [this.#line, this.#mapAndTagCount];
+    const keys: Edn[] = [];
+    const values: Edn[] = [];
+    const line = this.#line;
+    const countBefore = this.#mapAndTagCount;
     this.#offset++;
     const previousKeys = this.#previousKeys;
     this.#nested(() => {
@@ -283,7 +296,8 @@ class Parser {
 
   #parseString(): Edn {
     const line = this.#line;
-    let [value, start] = ["", this.#offset + 1];
+    let value = "";
+    let start = this.#offset + 1;
     for (let at = start; at < this.#text.length; at++) {
       const code = this.#text.charCodeAt(at);
       if (code === quote) {
@@ -308,7 +322,9 @@ class Parser {
   /** Reads an integer of up to 15 digits on a fast path, and any other token as an atom. */
   #parseNumber(firstCode: number): Edn {
     const start = firstCode === minus ? this.#offset + 1 : this.#offset;
-    let [at, value, code] = [start, 0, this.#text.charCodeAt(start)];
+    let at = start;
+    let value = 0;
+    let code = this.#text.charCodeAt(start);
     for (; code >= 48 && code <= 57; code = this.#text.charCodeAt(++at)) value = value * 10 + code - 48;
     if (at === start || at > start + 15 || !isDelimiter(code)) return this.#parseAtom(this.#parseToken(0));
     this.#offset = at;

@@ -14,7 +14,8 @@ export function interpretEvent(
   { keyed, versioned }: { readonly keyed: boolean; readonly versioned: boolean },
 ): InterpretedEvent {
   const { f, isFinal } = event;
-  const [key, payload] = [eventKey(event, keyed), eventValue(event, keyed)];
+  const key = eventKey(event, keyed);
+  const payload = eventValue(event, keyed);
   const object = key === undefined ? "" : keyName(key);
   // Fast path for plain reads and writes, of which there may be millions.
   if (!versioned && !isFinal && (kind === "read" || (kind === "write" && !isDelete(f))))

@@ -9,7 +9,9 @@ const atom = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false
 export function scanJsonLines(text: string): JsonLines {
   const stack: { readonly kind: "{" | "["; readonly line: number; readonly name: string }[] = [];
   const lines: number[] = [];
-  let [at, line, name] = [0, 1, ""];
+  let at = 0;
+  let line = 1;
+  let name = "";
   let expected: Expected = "a value";
   const syntaxError = (): JsonLines => {
     const found = at < text.length ? JSON.stringify(text.slice(at, at + 20).split("\n")[0] ?? "") : "nothing more";

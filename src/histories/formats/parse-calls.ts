@@ -75,7 +75,8 @@ const kinds: Readonly<Record<string, OperationKind>> = {
 const successValues: readonly unknown[] = [undefined, null, false, "", "OK", "ErrNoKey"];
 
 function parseRecord(data: unknown): readonly Operation[] | string {
-  const [call, end] = [findField(data, ...startFields), findField(data, "return", "end", "endtime", "finish")];
+  const call = findField(data, ...startFields);
+  const end = findField(data, "return", "end", "endtime", "finish");
   const isFlat = !isObject(findField(data, "input"));
   const [request, response] = isFlat
     ? [data, findField(data, "output") ?? data]

@@ -9,7 +9,8 @@ import { isTransaction } from "./keys";
 export function parseEdnHistory(text: string): ParseResult {
   const events: RecordedEvent[] = [];
   // Intern the names, because millions of events share a few processes and operations.
-  const [nameProcess, nameOperation] = [memoize(processName), memoize((form) => nameOf(form) ?? "")];
+  const nameProcess = memoize(processName);
+  const nameOperation = memoize((form) => nameOf(form) ?? "");
   const problem = forEachEdnValue(text, (form, line) => {
     const event = parseEvent(form, line, nameProcess, nameOperation);
     if (typeof event === "string") return event;
@@ -46,7 +47,13 @@ function parseEvent(
 ): RecordedEvent | string {
   const map = asMap(form);
   if (map === undefined) return "Every operation must be a map.";
-  let [process, type, f, key, value, time, final]: Edn[] = [];
+  let process: Edn | undefined;
+  let type: Edn | undefined;
+  let f: Edn | undefined;
+  let key: Edn | undefined;
+  let value: Edn | undefined;
+  let time: Edn | undefined;
+  let final: Edn | undefined;
   for (let at = 0; at < map.keys.length; at++) {
     const field = map.values[at] as Edn;
     switch (map.keys[at]) {

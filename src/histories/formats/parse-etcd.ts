@@ -13,12 +13,10 @@ export const isEtcdRequest = (input: unknown): boolean =>
  * delete.
  */
 export function etcdOperations(data: unknown, earlier: readonly Operation[]): readonly Operation[] | string {
-  const [input, output, invoked, returned] = [
-    findField(data, "input"),
-    findField(data, "output"),
-    findField(data, "call"),
-    findField(data, "return"),
-  ];
+  const input = findField(data, "input");
+  const output = findField(data, "output");
+  const invoked = findField(data, "call");
+  const returned = findField(data, "return");
   if (typeof invoked !== "number") return "An operation has no time of its call.";
   const hasResult =
     typeof returned === "number" &&

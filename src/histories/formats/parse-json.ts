@@ -59,7 +59,8 @@ function parseItems(items: JsonItems): ParseResult {
 
 /** Parses a sequence of objects, each starting on a new line. */
 function parseSequence(text: string): JsonItems | { readonly problem: string; readonly line?: number } {
-  const [list, lines]: [unknown[], number[]] = [[], []];
+  const list: unknown[] = [];
+  const lines: number[] = [];
   let line = 1;
   for (const part of text.split(/\n(?=\{)/)) {
     const data = parseExactJson(part);
@@ -153,7 +154,8 @@ function parseOperation(data: unknown): Operation | string {
   if (object !== undefined && !isName(object)) return "its object is neither a text nor a number.";
   const parsedKind = parseKind(kind);
   if (parsedKind === undefined) return `its kind is none of ${operationKinds.join(", ")}, delete, incr.`;
-  const [deletes, increments] = [isDelete(String(kind)), isIncrement(String(kind))];
+  const deletes = isDelete(String(kind));
+  const increments = isIncrement(String(kind));
   // Only an increment's result has a known meaning.
   const hasOutput = output !== undefined && !deletes && kind !== "add";
   if (typeof invoked !== "number") return "it has no time of call (invoked).";

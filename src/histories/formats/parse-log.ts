@@ -52,7 +52,10 @@ function parseTimestamp(prefix: string): number | undefined {
 }
 
 function parseEvent(match: RegExpExecArray, line: number, time: number | undefined): RecordedEvent | string {
-  const [process, type, f, rest] = [match[1] ?? "", match[2] ?? "", match[3] ?? "", match[4] ?? ""];
+  const process = match[1] ?? "";
+  const type = match[2] ?? "";
+  const f = match[3] ?? "";
+  const rest = match[4] ?? "";
   const eventType = parseEventType(type);
   const hasName = !/^\d+$/.test(process);
   if (eventType === undefined) return `:${type} is none of :invoke, :ok, :fail and :info.`;

@@ -7,7 +7,8 @@ import { valueRead, valueWritten } from "../models/sources";
 import { valueKey } from "../specification";
 
 /** Limits on the candidate overwriters to try, latest first, and on the total number of operations visited. */
-const [candidatesMax, workMax] = [200, 100_000];
+const candidatesMax = 200;
+const workMax = 100_000;
 
 /**
  * Explains why the read `blocked` is stale, or returns undefined if no simple explanation exists. `indices` holds the
@@ -170,10 +171,12 @@ function describeGap(
     mentioned.add(index);
     return `operation ${index + 1}`;
   };
-  const [stale, replacement] = [JSON.stringify(value), operationAt(overwriter)];
+  const stale = JSON.stringify(value);
+  const replacement = operationAt(overwriter);
   const isEarlier = (index: number): boolean =>
     responseTime(operationAt(index)) < replacement.invoked || earlierWrites.has(index);
-  const [earlier, concurrent] = [writes.findLast(isEarlier), writes.findLast((index) => !isEarlier(index))];
+  const earlier = writes.findLast(isEarlier);
+  const concurrent = writes.findLast((index) => !isEarlier(index));
   const written = valueWritten(replacement);
   const newer = JSON.stringify(written === undefined ? valueRead(replacement) : written);
   const source = written === undefined ? `as ${mention(overwriter)} found` : mention(overwriter);

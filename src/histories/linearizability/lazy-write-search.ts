@@ -43,7 +43,8 @@ export function* searchWithLazyWrites(
       includesAll ? configurationsMax : Math.min(configurationsMax, partialSearchMax),
       optional,
     );
-    let [step, visited] = [search.next(), 0];
+    let step = search.next();
+    let visited = 0;
     for (; !step.done; step = search.next()) yield visitedBefore + (visited = step.value);
     visitedBefore += visited;
     const result = step.value;

@@ -57,7 +57,8 @@ export function* searchRegister(
     lastWriteAt: -1,
     trail: undefined,
   }));
-  let [visited, reported] = [0, 0];
+  let visited = 0;
+  let reported = 0;
   for (let at = 0; at < returns.length; at++) {
     const response = new ResponseStep(subhistory, effects, at);
     const next = response.advance(level, configurationsMax - visited);
@@ -85,14 +86,13 @@ class ResponseStep {
   visited = 0;
 
   constructor(subhistory: Subhistory, effects: RegisterEffects, at: number) {
-    [this.#subhistory, this.#effects, this.#at, this.#returning] = [
-      subhistory,
-      effects,
-      at,
-      subhistory.returns[at] as number,
-    ];
+    this.#subhistory = subhistory;
+    this.#effects = effects;
+    this.#at = at;
+    this.#returning = subhistory.returns[at] as number;
     const { reads, updates } = pendingOperationsAt(subhistory, at);
-    [this.#reads, this.#updates] = [reads, updates];
+    this.#reads = reads;
+    this.#updates = updates;
   }
 
   /** Computed lazily, because most responses are satisfied without linearizing a write. */
@@ -177,7 +177,8 @@ class ResponseStep {
    * Returns the ways to hide the returning operation before the last visible write, or to omit it if it is optional.
    */
   #hide(configuration: Configuration): readonly Configuration[] {
-    const [returning, { requires, produces, optional }] = [this.#returning, this.#effects];
+    const returning = this.#returning;
+    const { requires, produces, optional } = this.#effects;
     const hideWrite = (position: number): Configuration => {
       const next = {
         ...configuration,

@@ -47,7 +47,8 @@ export function registerEffects(
     if (kind === "read") effects.requires[position] = states.id(output ?? null);
     else if (kind === "write") effects.produces[position] = states.id(input);
     else if (kind === "cas" && Array.isArray(input)) {
-      const [from, to] = [states.id(input[0] ?? null), states.id(input[1] ?? null)];
+      const from = states.id(input[0] ?? null);
+      const to = states.id(input[1] ?? null);
       if (output === false) effects.excludes[position] = from;
       else effects.requires[position] = from;
       if (isReadOnly[position] === 0) effects.produces[position] = to;
@@ -73,7 +74,8 @@ export function pendingOperationsAt(
   { pending, pendingFrom, isReadOnly }: Subhistory,
   at: number,
 ): { readonly reads: readonly number[]; readonly updates: readonly number[] } {
-  const [reads, updates]: [number[], number[]] = [[], []];
+  const reads: number[] = [];
+  const updates: number[] = [];
   for (let offset = pendingFrom[at] as number; offset < (pendingFrom[at + 1] as number); offset++) {
     const position = pending[offset] as number;
     (isReadOnly[position] === 1 ? reads : updates).push(position);
@@ -100,7 +102,8 @@ export function groupEquivalentOperations(
   }
   return [...membersByEffect.values()].map((members) => {
     const [first] = members as [number];
-    const [required, resulting] = [requires[first] as number, produces[first] as number];
+    const required = requires[first] as number;
+    const resulting = produces[first] as number;
     if (members.length > 1) members.sort((a, b) => (rank[a] as number) - (rank[b] as number));
     const dependents = compareAndSets.filter((position) => requires[position] === resulting);
     if (required !== -1) dependents.push(...reads.filter((position) => isValidInState(effects, position, resulting)));

@@ -151,9 +151,12 @@ class Searcher {
   /** Generates a configuration's successors. */
   #expand(id: number): void {
     const { pending, pendingFrom, isReadOnly, steps, slot, indeterminate } = this.#subhistory;
-    const [row, next] = [this.#row, this.#next];
+    const row = this.#row;
+    const next = this.#next;
     this.#visited.read(id, row);
-    const [at, state, trail] = [row[0] as number, row[1] as number, this.#visited.trail(id)];
+    const at = row[0] as number;
+    const state = row[1] as number;
+    const trail = this.#visited.trail(id);
     // Push the earliest invocation last, so that depth-first search pops it first.
     const first = pendingFrom[at] as number;
     for (let offset = (pendingFrom[at + 1] as number) - 1; offset >= first && this.#finalTrail === -1; offset--) {
@@ -170,7 +173,8 @@ class Searcher {
     }
     for (let group = 0; group < indeterminate.length && this.#finalTrail === -1; group++) {
       const { step, members, firstResponses, predecessor } = indeterminate[group] as IndeterminateGroup;
-      const [word, shift] = [this.#countsOffset + (group >>> 2), 8 * (group & 3)];
+      const word = this.#countsOffset + (group >>> 2);
+      const shift = 8 * (group & 3);
       const used = ((row[word] as number) >>> shift) & 127;
       if (used >= members.length || (firstResponses[used] as number) > at) continue;
       if (predecessor >= 0 && !this.#isLinearized(predecessor, row)) continue;
@@ -217,9 +221,11 @@ class Searcher {
   /** Linearizes valid read-only operations, advances past every satisfied response, and stores the result. */
   #advance(trail: number): void {
     const { pending, pendingFrom, isReadOnly, steps, slot, returns } = this.#subhistory;
-    const [row, until] = [this.#next, this.#until];
+    const row = this.#next;
+    const until = this.#until;
     const state = row[1] as number;
-    let [at, end] = [row[0] as number, trail];
+    let at = row[0] as number;
+    let end = trail;
     for (; at < until; at++) {
       for (let offset = pendingFrom[at] as number; offset < (pendingFrom[at + 1] as number); offset++) {
         const position = pending[offset] as number;
@@ -269,7 +275,10 @@ class Searcher {
   #enqueue(trail: number, at: number): void {
     const id = this.#visited.add(this.#next, trail);
     if (id < 0) return;
-    if (at > this.#furthest) [this.#furthest, this.#furthestTrail] = [at, trail];
+    if (at > this.#furthest) {
+      this.#furthest = at;
+      this.#furthestTrail = trail;
+    }
     if (this.#order === "depth") {
       this.#stack.push(id);
       return;

@@ -140,7 +140,8 @@ function indexPending(
   const pendingSince = new Int32Array(invocations.length).fill(returns.length + 1);
   const freeSlots: number[] = [];
   const flattened: number[] = [];
-  let [slotCount, next] = [0, 0];
+  let slotCount = 0;
+  let next = 0;
   let current: number[] = [];
   for (const [at, position] of returns.entries()) {
     for (; next < invocations.length && (invocations[next] as number) <= (deadlines[position] as number); next++) {

@@ -29,9 +29,11 @@ export function boundIndeterminateWrites(
   const relevant = indices.filter((index) => operationAt(index).status !== "fail");
   if (relevant.every((index) => operationAt(index).status === "ok"))
     return { indices: relevant, deadlines: new Map(), optional: new Set() };
-  const [writerCounts, readTimes] = [new Map<string, number>(), new Map<string, number[]>()];
+  const writerCounts = new Map<string, number>();
+  const readTimes = new Map<string, number[]>();
   for (const index of relevant) {
-    const [written, observed] = [valueWritten(operationAt(index)), valueRead(operationAt(index))];
+    const written = valueWritten(operationAt(index));
+    const observed = valueRead(operationAt(index));
     if (written !== undefined) writerCounts.set(valueKey(written), (writerCounts.get(valueKey(written)) ?? 0) + 1);
     if (observed === undefined) continue;
     addToGroup(readTimes, valueKey(observed), responseTime(operationAt(index)));
@@ -45,7 +47,8 @@ export function boundIndeterminateWrites(
     if (operation.status === "ok") return true;
     const value = valueWritten(operation);
     if (value === undefined || isNoOpCas(operation)) return false;
-    const [key, last] = [valueKey(value), lastObservation(value)];
+    const key = valueKey(value);
+    const last = lastObservation(value);
     if (last < operation.invoked) return false;
     const responseTimes = readTimes.get(key) ?? [];
     const isCertain =

@@ -55,7 +55,8 @@ export function* checkLinearizable(
       options,
       sources,
     );
-    let [step, searched] = [search.next(), 0];
+    let step = search.next();
+    let searched = 0;
     for (; !step.done; step = search.next()) {
       searched = step.value;
       yield { statesChecked: statesBefore + searched };
@@ -248,7 +249,8 @@ function explainViolation(
 
 /** Whether `write` wrote the value that `read` returned. */
 function isSource(history: History, write: number, read: number): boolean {
-  const [written, observed] = [valueWritten(history[write] as Operation), valueRead(history[read] as Operation)];
+  const written = valueWritten(history[write] as Operation);
+  const observed = valueRead(history[read] as Operation);
   return written !== undefined && observed !== undefined && valueKey(written) === valueKey(observed);
 }
 

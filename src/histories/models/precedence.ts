@@ -76,7 +76,8 @@ export function* saturatePrecedence(
   const edges: PositionEdge[] = [];
   const edgeKeys = new Set<number>();
   const add = (edge: OrderingEdge): void => {
-    const [source, target] = [positionOf.get(edge.from), positionOf.get(edge.to)];
+    const source = positionOf.get(edge.from);
+    const target = positionOf.get(edge.to);
     if (source === undefined || target === undefined || source === target) return;
     const key = source * indices.length + target;
     if (edgeKeys.has(key)) return;

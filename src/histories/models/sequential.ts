@@ -39,7 +39,7 @@ export function* checkSequential(
       checked: () => true,
       ordersAllReads: true,
     });
-    for (let [step, work] = [search.next(), 0]; ; step = search.next()) {
+    for (let step = search.next(), work = 0; ; step = search.next()) {
       if (step.done) {
         isAcyclic = step.value.order !== undefined;
         if (isAcyclic) break;
@@ -196,7 +196,8 @@ function successors(chains: readonly Chain[], { positions, states, trail }: Sear
     const before = states[next.object] as number;
     const state = next.compiled.step(before);
     if (state < 0 || (optional && state === before)) continue;
-    const [nextPositions, nextStates] = [Int32Array.from(positions), Int32Array.from(states)];
+    const nextPositions = Int32Array.from(positions);
+    const nextStates = Int32Array.from(states);
     nextPositions[chain] = (nextPositions[chain] as number) + 1;
     nextStates[next.object] = state;
     const node = { positions: nextPositions, states: nextStates, trail: { index: next.index, before: trail } };

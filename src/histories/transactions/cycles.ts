@@ -33,7 +33,9 @@ class PathFinder {
   work = 0;
 
   constructor(graph: DependencyGraph, component: Int32Array, forbidden: ForbiddenCycles) {
-    [this.#graph, this.#component, this.#forbidden] = [graph, component, forbidden];
+    this.#graph = graph;
+    this.#component = component;
+    this.#forbidden = forbidden;
     this.#incomingEdge = new Int32Array(2 * graph.nodeCount);
     this.#previousState = new Int32Array(2 * graph.nodeCount);
     this.#visited = new Int32Array(2 * graph.nodeCount);
@@ -58,7 +60,8 @@ class PathFinder {
         const node = state >> 1;
         for (let at = this.#graph.firstEdge(node); at < this.#graph.firstEdge(node + 1); at++) {
           const edge = this.#graph.edge(at);
-          const [to, kind] = [this.#graph.to(edge), this.#graph.kind(edge)];
+          const to = this.#graph.to(edge);
+          const kind = this.#graph.kind(edge);
           this.work++;
           if (this.#component[to] !== this.#component[start] || (kind !== junctionEdge && !allows(kind))) continue;
           const isAnti = kind === junctionEdge ? state & 1 : Number(kind === rwEdge && !allowsAdjacentAntiDependencies);
@@ -93,7 +96,8 @@ export function smallestCycle(
   level: ForbiddenCycles,
 ): readonly number[] | undefined {
   const finder = new PathFinder(graph, component, level);
-  let [best, lengthLimit]: [readonly number[] | undefined, number] = [undefined, Infinity];
+  let best: readonly number[] | undefined = undefined;
+  let lengthLimit: number = Infinity;
   for (let start = 0; start < graph.transactionCount && lengthLimit > 2; start++) {
     if (component[start] === -1) continue;
     if (finder.work > edgesMax && best !== undefined) return best;

@@ -243,7 +243,8 @@ export function addRealTimeEdges(history: History, graph: DependencyGraph, keys:
   const returns = calls
     .filter((index) => operationAt(index).status === "ok")
     .sort((a, b) => (operationAt(a).returned ?? 0) - (operationAt(b).returned ?? 0));
-  let [next, latestJunction] = [0, -1];
+  let next = 0;
+  let latestJunction = -1;
   for (const index of calls) {
     for (
       ;

@@ -18,7 +18,8 @@ export function invalidReadAnomaly(
     ].map((edge): OrderingEdge => ({ ...edge, reason: "read-before", key: name }));
     return cycleAnomaly(cycle);
   }
-  const [reader, writer] = [`operation ${read + 1}`, `operation ${(other ?? 0) + 1}`];
+  const reader = `operation ${read + 1}`;
+  const writer = `operation ${(other ?? 0) + 1}`;
   const [earlier, later] = asList(value).slice(0, 2).map(toJson);
   const says = {
     "lost-update": "",
@@ -72,7 +73,8 @@ export function classifyCycle(cycle: readonly OrderingEdge[]): string {
 }
 
 function describeEdge({ from, to, reason, key, write }: OrderingEdge): string {
-  const [one, other] = [`operation ${from + 1}`, `operation ${to + 1}`];
+  const one = `operation ${from + 1}`;
+  const other = `operation ${to + 1}`;
   switch (reason) {
     case "overwrites":
       return `${other} wrote ${key} after ${one}`;

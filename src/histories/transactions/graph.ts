@@ -4,7 +4,11 @@ import { forEachStrongComponent } from "../../base/strong-components";
 import type { OrderingEdge } from "../verdict";
 
 /** Edge kinds: ww, wr and rw dependencies (Adya, "Weak consistency", 1999, §4.4), real time, and junction edges. */
-export const [wwEdge, wrEdge, rwEdge, realTimeEdge, junctionEdge] = [0, 1, 2, 3, 4];
+export const wwEdge = 0;
+export const wrEdge = 1;
+export const rwEdge = 2;
+export const realTimeEdge = 3;
+export const junctionEdge = 4;
 type EdgeKind = number;
 const reasons = [
   "overwrites",

@@ -59,7 +59,8 @@ export const asList = (value: JsonValue): readonly JsonValue[] =>
   Array.isArray(value) ? (value as readonly JsonValue[]) : none;
 
 export function* indexKeys(history: History, specification: Specification): Generator<number, KeyIndex, void> {
-  const [keys, keysByName]: [KeyAccesses[], Map<JsonValue, KeyAccesses>] = [[], new Map()];
+  const keys: KeyAccesses[] = [];
+  const keysByName: Map<JsonValue, KeyAccesses> = new Map();
   const keyOf = (value: JsonValue): KeyAccesses => {
     const existing = keysByName.get(toMapKey(value));
     if (existing !== undefined) return existing;
@@ -159,7 +160,10 @@ function recordRead(key: KeyAccesses, index: number, value: JsonValue): boolean 
   const endsWithOwnAppends = list.length - length === local.appended.length;
   const firstRead = local.firstRead;
   const agrees = endsWithOwnAppends && (firstRead === undefined || readsAgree(firstRead, value, length));
-  if (list.length > key.order.length) [key.order, key.reader] = [list, index];
+  if (list.length > key.order.length) {
+    key.order = list;
+    key.reader = index;
+  }
   if (firstRead !== undefined && agrees && firstRead.value === value) return true;
   const read = { index, value, length, writesLater: false, seesFutureWrite: false };
   key.reads.push(read);
@@ -176,7 +180,8 @@ function readsAgree(
   if (earlierValue === value) return true;
   if (!Array.isArray(earlierValue ?? none) || !Array.isArray(value ?? none))
     return toMapKey(earlierValue) === toMapKey(value);
-  const [earlierList, list] = [asList(earlierValue), asList(value)];
+  const earlierList = asList(earlierValue);
+  const list = asList(value);
   if (earlierLength !== length) return false;
   for (let at = 0; at < length; at++)
     if (toMapKey(earlierList[at] ?? null) !== toMapKey(list[at] ?? null)) return false;

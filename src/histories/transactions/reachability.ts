@@ -26,7 +26,8 @@ export class Reachability {
   add(from: number, to: number): boolean {
     if (this.reaches(to, from)) return false;
     if (this.reaches(from, to)) return true;
-    const [bits, words] = [this.#bits, this.#words];
+    const bits = this.#bits;
+    const words = this.#words;
     for (let node = 0; node < this.#nodeCount; node++) {
       if (!this.reaches(node, from) || this.reaches(node, to)) continue;
       this.work += words;

@@ -17,7 +17,9 @@ interface SerialOrderOptions {
 export type SerialOrderResult = Schedule | "none" | "unknown";
 
 /** The number of candidates for the next transaction, and the step budget per transaction and at minimum. */
-const [windowMax, stepsPerTransaction, stepsMin] = [64, 40, 20_000];
+const windowMax = 64;
+const stepsPerTransaction = 40;
+const stepsMin = 20_000;
 
 interface Step {
   readonly key: number;
@@ -42,7 +44,10 @@ export function* searchSerialOrder(
   const done = new Uint8Array(transactions.length);
   /** The backtracking stack: each executed transaction and how to undo it. */
   const trail: { readonly at: number; readonly undo: readonly Change[] }[] = [];
-  let [first, from, isTruncated, steps] = [0, 0, false, stepsMin + stepsPerTransaction * transactions.length];
+  let first = 0;
+  let from = 0;
+  let isTruncated = false;
+  let steps = stepsMin + stepsPerTransaction * transactions.length;
   while (trail.length < transactions.length) {
     if (--steps < 0) return "unknown";
     if (steps % 10_000 === 0) yield trail.length;
@@ -68,7 +73,8 @@ export function* searchSerialOrder(
 function transactionsOf(history: History, { committed, keys: accesses }: SerialOrderOptions): readonly Transaction[] {
   const lists = new Set(accesses.filter(({ isList }) => isList).map(({ name }) => name));
   const initials = new Map(accesses.map(({ name, isList, initial }) => [name, valueKey(isList ? null : initial)]));
-  const [keys, valueIds] = [new Map<string, number>(), new Map<string, number>([["", 0]])];
+  const keys = new Map<string, number>();
+  const valueIds = new Map<string, number>([["", 0]]);
   const intern = (ids: Map<string, number>, text: string): number => getOrInsert(ids, text, () => ids.size);
   const stepsOf = (transaction: Operation): readonly Step[] =>
     microOperationsOf(transaction).flatMap((micro): readonly Step[] => {
@@ -186,7 +192,7 @@ function chooseNext(
   }: { readonly first: number; readonly from: number; readonly respectRealTime: boolean },
 ): { readonly at: number; readonly isTruncated: boolean } {
   let returned = Infinity;
-  for (let [at, inspected] = [first, 0]; at < transactions.length; at++) {
+  for (let at = first, inspected = 0; at < transactions.length; at++) {
     if (done[at] === 1) continue;
     const transaction = transactions[at] as Transaction;
     if (respectRealTime && transaction.invoked > returned) break;

@@ -122,7 +122,7 @@ export function* searchVersionOrder(
   }
   /** The guesses whose other option has not been tried. */
   const guesses: { readonly choice: Choice; readonly open: number; readonly checkpoint: number }[] = [];
-  for (let [round, isConsistent] = [0, true]; ; round++) {
+  for (let round = 0, isConsistent = true; ; round++) {
     if (round % 64 === 63) yield round;
     const { open } = search;
     isConsistent &&= search.propagate();

@@ -11,7 +11,8 @@ export function markdownLenses(linkBase: string): vscode.CodeLensProvider {
       const text = document.getText();
       let nextIndex = 0;
       const notes = splitLines(text).flatMap((line) => {
-        const [index, id] = [nextIndex, parseNoteLine(line.trimEnd())?.id];
+        const index = nextIndex;
+        const id = parseNoteLine(line.trimEnd())?.id;
         nextIndex += line.split("\n").length - 1;
         return id === undefined
           ? []

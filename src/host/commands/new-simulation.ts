@@ -129,7 +129,8 @@ function select(editor: vscode.TextEditor, pattern: RegExp): void {
   const { document } = editor;
   const match = pattern.exec(document.getText());
   if (!match) return;
-  const [start, end] = [document.positionAt(match.index), document.positionAt(match.index + match[0].length)];
+  const start = document.positionAt(match.index);
+  const end = document.positionAt(match.index + match[0].length);
   editor.selection = new vscode.Selection(end, start);
   const line = start.with({ character: 0 });
   editor.revealRange(new vscode.Range(line, line), vscode.TextEditorRevealType.InCenterIfOutsideViewport);

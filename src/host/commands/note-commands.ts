@@ -77,7 +77,8 @@ async function filterNotes(services: FeatureServices): Promise<void> {
   if (facets.length === 0) return void vscode.window.showInformationMessage(vscode.l10n.t("No notes yet."));
   let group = "";
   const items = facets.flatMap(({ facet, count }): FacetItem[] => {
-    const [start = "", rest = ""] = [facet.slice(0, facet.indexOf(":")), facet.slice(facet.indexOf(":") + 1)];
+    const start = facet.slice(0, facet.indexOf(":")) ?? "";
+    const rest = facet.slice(facet.indexOf(":") + 1) ?? "";
     const heading =
       start === "tag"
         ? vscode.l10n.t("Tags")
@@ -241,7 +242,8 @@ async function importFrom(services: FeatureServices, subject: unknown, uri: vsco
   );
   if (annotations === undefined)
     throw new Error(vscode.l10n.t("No annotations found in {0}.", vscode.workspace.asRelativePath(uri)));
-  let [added, duplicates] = [0, 0];
+  let added = 0;
+  let duplicates = 0;
   const groups = new Map<string, ImportedNote[]>();
   for (const note of annotations.notes) addToGroup(groups, `${note.season}/${note.session}`, note);
   // Every question comes before the first write, so that cancelling imports nothing.

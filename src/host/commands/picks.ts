@@ -85,7 +85,10 @@ function showPicker<T>(
     const found = rankRows(choices, query).map((row) => ({ ...row, alwaysShow: rowMatches(row, query) }));
     input.items = query.trim() === "" ? rows : found;
   });
-  if (step) [input.step, input.totalSteps] = [step, 2];
+  if (step) {
+    input.step = step;
+    input.totalSteps = 2;
+  }
   if (step === 2) input.buttons = [vscode.QuickInputButtons.Back];
   return new Promise((settle) => {
     input.onDidTriggerButton(() => {

@@ -15,7 +15,8 @@ import { type Catalogue, workspaceFirst, type SeasonEntry } from "../library/cat
 type Publisher = Awaited<ReturnType<NonNullable<typeof lazy.publishing>>>;
 
 /** The storage keys for the last chosen seasons and output folder, which become the defaults next time. */
-const [seasonsKey, folderKey] = ["site.seasons", "site.folder"];
+const seasonsKey = "site.seasons";
+const folderKey = "site.folder";
 
 /** The running preview servers, by the folder that each serves. They stop with the extension. */
 const previews = new Map<string, PreviewServer>();
@@ -38,7 +39,8 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
       vscode.l10n.t("To publish a website, first open a folder on your computer or on a remote machine."),
     );
   if (!vscode.workspace.isTrusted) return offerToTrust();
-  const [requestedFolder, to] = [seasonNameOf(subject), outputUriOf(subject)];
+  const requestedFolder = seasonNameOf(subject);
+  const to = outputUriOf(subject);
   await services.library.refresh();
   const catalogue = workspaceFirst(await services.library.catalogue());
   const isScripted = to !== undefined;
@@ -108,7 +110,8 @@ function resolveFolder(project: vscode.Uri, typed: string): vscode.Uri {
 
 /** Returns undefined if no site has been published yet, or if it lacks the requested season. */
 function lastSite(services: FeatureServices, catalogue: Catalogue, requested: unknown): Site | undefined {
-  const [seasons, path] = [lastSeasons(services, catalogue), services.memory.get(folderKey)];
+  const seasons = lastSeasons(services, catalogue);
+  const path = services.memory.get(folderKey);
   const isCovered = seasons.some(({ folder }) => requested === undefined || folder === requested);
   return isCovered && typeof path === "string" ? { seasons, path } : undefined;
 }

@@ -278,7 +278,8 @@ export class SessionLibrary implements vscode.Disposable {
 
 /** The build knew no workspace, so a guide that names an exercise is parsed again once that has been started. */
 function preparsedFor({ workspace }: LabIndex, text: string | undefined): PreparsedLookup {
-  const [lookup, started] = [preparsedLookup(text), workspace.filter(({ id }) => isExercise(id))];
+  const lookup = preparsedLookup(text);
+  const started = workspace.filter(({ id }) => isExercise(id));
   return (file) => (started.some(({ id }) => file.source.includes(id)) ? undefined : lookup(file));
 }
 

@@ -21,7 +21,8 @@ function withoutFurtherReading(session: Session, path: PathProgress): PathProgre
 /** With a `reading` that is one of several options, describes the path through that paper alone. */
 export function readingStatus(session: Session, path: PathProgress, reading?: string): ReadingStatus {
   const stepsWith = (chosen: readonly string[]) => outlineSteps(session, { ...path, chosen });
-  let [steps, hasBegun] = [outlineSteps(session, path), isStarted(withoutFurtherReading(session, path))];
+  let steps = outlineSteps(session, path);
+  let hasBegun = isStarted(withoutFurtherReading(session, path));
   if (isOption(session, reading)) {
     const shared = new Set(stepsWith(optionsOf(session).filter((id) => id !== reading)).map(({ id }) => id));
     steps = stepsWith([reading]);

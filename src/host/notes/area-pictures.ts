@@ -33,7 +33,8 @@ export async function readPicture(notesFile: vscode.Uri, path: string): Promise<
 
 /** Moves the images of a note's area along with the note. An image that the user linked by hand stays where it is. */
 export async function movePictures({ id, citation }: Note, from: NoteFiles, to: NoteFiles): Promise<void> {
-  const [source, target] = [folderOf(from.markdown), folderOf(to.markdown)];
+  const source = folderOf(from.markdown);
+  const target = folderOf(to.markdown);
   if (!citation?.picture?.startsWith(`${pictureFolder}/${id}.`) || String(source) === String(target)) return;
   for (const name of (await listFolder(source)).filter((each) => noteIdIn(each) === id)) {
     const picture = vscode.Uri.joinPath(source, name);

@@ -26,7 +26,8 @@ export function registerSavedNotice(notes: NoteStore, folders: NoteFolders): vsc
 
 function describePlace(saved: vscode.Uri, home: vscode.Uri): string | undefined {
   if (home.scheme === "file" && contains(home, saved)) {
-    const [{ remoteName }, name] = [vscode.env, baseName(home)];
+    const { remoteName } = vscode.env;
+    const name = baseName(home);
     if (remoteName === undefined) return vscode.l10n.t("Saved in {0}", name);
     return remoteName === "wsl"
       ? vscode.l10n.t("Saved in {0} in WSL", name)

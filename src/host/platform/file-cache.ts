@@ -91,7 +91,8 @@ export class FileCache implements vscode.Disposable {
 
   /** Catches up with a file or folder that may have changed. Does no work for anything outside the cached folders. */
   async update(uri: vscode.Uri): Promise<void> {
-    const [path, name] = [fold(uri.path).replace(/\/$/, ""), baseName(uri)];
+    const path = fold(uri.path).replace(/\/$/, "");
+    const name = baseName(uri);
     const updates = [...this.#folders.values()].map(async (folder) => {
       const own = fold(folder.uri.path);
       if (`${own}/`.startsWith(`${path}/`)) return this.#revalidate(folder);

@@ -39,7 +39,8 @@ function objectionTo({ content, known = "", isPersonal }: Outgoing): string | un
  */
 export async function isInGroupFolder(uri: vscode.Uri): Promise<boolean> {
   if (/\/sessions\/[^/]+\/(?:questions\/)?[^/]+\.md$/i.test(uri.path)) return true;
-  const [folder, home] = [vscode.workspace.getWorkspaceFolder(uri)?.uri, userHome()];
+  const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri;
+  const home = userHome();
   if (!folder || (home && isSameFolder(folder, home))) return false;
   const sessions = vscode.Uri.joinPath(folder, "sessions");
   const seasons = (await listFolder(sessions)).map((name) => listFolder(vscode.Uri.joinPath(sessions, name)));

@@ -92,11 +92,9 @@ function readingFont(): ReadingFont {
     const found = preview.inspect(name);
     return found?.workspaceFolderValue ?? found?.workspaceValue ?? found?.globalValue;
   };
-  const [family, sizePx, lineHeight] = [
-    explicitSetting("fontFamily"),
-    configuredTextSize() ?? explicitSetting("fontSize"),
-    explicitSetting("lineHeight"),
-  ];
+  const family = explicitSetting("fontFamily");
+  const sizePx = configuredTextSize() ?? explicitSetting("fontSize");
+  const lineHeight = explicitSetting("lineHeight");
   return {
     ...(typeof family === "string" ? { family } : {}),
     ...(typeof sizePx === "number" ? { sizePx } : {}),

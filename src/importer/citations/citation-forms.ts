@@ -43,7 +43,9 @@ export function normaliseCitationStyle(text: string): string {
   for (const style of styles) {
     const { names = "", year, status = "", quoted, title = quoted, venue = "" } = style.exec(rest)?.groups ?? {};
     if (!isAuthorList(names, year !== undefined || status !== "")) continue;
-    const [authors, dated, where] = [givenNamesFirst(names), year && `(${year})`, `${status} ${stripMarkup(venue)}`];
+    const authors = givenNamesFirst(names);
+    const dated = year && `(${year})`;
+    const where = `${status} ${stripMarkup(venue)}`;
     const parts = link ? [authors, dated, `[${title}](${link})`, where] : [`${authors}.`, `"${title}."`, where, dated];
     return parts.join(" ").replace(/\s+/g, " ").trim();
   }

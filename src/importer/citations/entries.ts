@@ -31,13 +31,16 @@ export function classifyText(text: string, evidence: Evidence, firstRole: Readin
   const entries: ClassifiedText = { readings: [], points: [], kept: [] };
   const bare = splitCellLines(text).map((line) => withoutBullet(line) || line);
   const lines = evidence === "label" ? [text] : withAuthorsJoined(bare);
-  let [role, section]: [ReadingRole, Evidence | "material"] = [firstRole, evidence];
+  let role: ReadingRole = firstRole;
+  let section: Evidence | "material" = evidence;
   for (const [at, line] of lines.entries()) {
     const label = evidence === "label" && findLinks(line).length === 0 ? undefined : parseKnownLabel(line);
     const { field, role: labelRole = role } = fieldForLabel(label?.name ?? "");
     const isQuestion = field === "points" && findLinks(line).length === 0;
-    if (field === "reading") [role, section] = [labelRole, "column"];
-    else if (label?.rest === "") section = "material";
+    if (field === "reading") {
+      role = labelRole;
+      section = "column";
+    } else if (label?.rest === "") section = "material";
     const body = field === "reading" || field === "points" ? (label?.rest ?? "") : withLinkLabelled(line);
     if (isQuestion && body !== "") entries.points.push(body);
     else if (section === "material" || (label !== undefined && isCourseMaterial(label.name) && field !== "reading"))
@@ -73,7 +76,10 @@ function addEntries(entries: ClassifiedText, line: string, evidence: Evidence, r
 function splitAsides(line: string): { readonly rest: string; readonly asides: readonly string[] } {
   const links = findLinks(line);
   const asides: string[] = [];
-  let [rest, from, depth, start] = ["", 0, 0, 0];
+  let rest = "";
+  let from = 0;
+  let depth = 0;
+  let start = 0;
   for (let at = links[0]?.index ?? line.length; at < line.length; at++) {
     const link = links.find(({ index }) => index === at);
     if (link !== undefined) at += link.text.length - 1;
@@ -83,14 +89,16 @@ function splitAsides(line: string): { readonly rest: string; readonly asides: re
     const aside = line.slice(start + 1, closes ? at : undefined);
     if (!findLinks(aside).some((each) => kindOf(each) === "title")) continue;
     asides.push(aside.trim());
-    [rest, from] = [rest + line.slice(from, start).trimEnd(), at + 1];
+    rest = rest + line.slice(from, start).trimEnd();
+    from = at + 1;
   }
   return { rest: rest + line.slice(from), asides };
 }
 
 /** Whether a link's label is part of a sentence, as in "a talk from [LogConf 2027](…), so that…". */
 function isInSentence(text: string, { index, label, text: written }: MarkdownLink): boolean {
-  const [before, after] = [text.slice(0, index), text.slice(index + written.length)];
+  const before = text.slice(0, index);
+  const after = text.slice(index + written.length);
   const needsObject = /(?<!\p{L})(?:of|from|at|in|on|to|the|this|an?)\s+$/u.test(before);
   return label !== "" && (needsObject || (/\p{L}\s+$/u.test(before) && /^,?\s+(?!and |or |by )\p{Ll}/u.test(after)));
 }

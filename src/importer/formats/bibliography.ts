@@ -95,7 +95,8 @@ function fromBibtex(lines: readonly string[]): readonly Located[] | undefined {
     const title = [field("title"), field("subtitle")].filter(Boolean).join(": ");
     const isUnconverted = [title, venue, ...authors].some(hasLatex);
     const remark = isUnconverted ? "These entries contain LaTeX that could not be converted." : undefined;
-    const [tags, files] = [field("keywords").split(/[,;]/), bibtexFiles(raw("file"))];
+    const tags = field("keywords").split(/[,;]/);
+    const files = bibtexFiles(raw("file"));
     return { title, authors, date: field("year", "date"), venue, doi, url, tags, files, from, to, remark };
   });
 }

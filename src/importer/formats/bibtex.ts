@@ -33,7 +33,8 @@ export function parseBibtex(text: string): readonly BibtexEntry[] {
   if (starts.filter(([, type = ""]) => !/^(?:comment|preamble|string|proceedings)$/i.test(type)).length > sessionsMax)
     throw new LimitError(tooManySessions);
   const macros = new Map<string, string>();
-  let [line, offset] = [0, 0];
+  let line = 0;
+  let offset = 0;
   const entries = starts.flatMap(({ 0: opening, 1: type = "", index }, nth) => {
     const body = text.slice(index + opening.length, starts[nth + 1]?.index).replace(/^[ \t]*%.*/gm, "");
     line += text.slice(offset, index).split("\n").length - 1;
@@ -90,7 +91,8 @@ function fieldsOf(body: string, macros: ReadonlyMap<string, string>): ReadonlyMa
   const fields = new Map<string, string>();
   const name = /([\w-]+)\s*=\s*/g;
   for (let found = name.exec(body); found !== null; found = name.exec(body)) {
-    let [value, at] = ["", name.lastIndex];
+    let value = "";
+    let at = name.lastIndex;
     // A value is a chain of parts joined by "#".
     for (let joiner: string | undefined = ""; joiner !== undefined; joiner = /^\s*#\s*/.exec(body.slice(at))?.[0]) {
       at += joiner.length;

@@ -35,7 +35,8 @@ function script(sign: "^" | "_", text: string, isMath: boolean): string {
 /** `\"{o}`, `\'e`, `\c c` or `\"{\i}`: the accent, then the letter. */
 const accented = /\\([`'^~=."]|[urHvckbdt](?=[\s{]))\s*(?:\{\s*\\?(\p{L})\s*\}|\\([ij])(?![a-z]) ?|\{?(\p{L}))/gu;
 /** `\textsuperscript{+}`, or a formula between dollar signs or `\(` and `\)`. */
-const [textScript, formula] = [/\\text(super|sub)script\s*\{([^{}]*)\}/g, /(?<!\\)\$([^$]*)\$|\\\((.*?)\\\)/g];
+const textScript = /\\text(super|sub)script\s*\{([^{}]*)\}/g;
+const formula = /(?<!\\)\$([^$]*)\$|\\\((.*?)\\\)/g;
 /** A command with the space that ends it and any simple argument, or else a brace or a tie. */
 const token = /\\(?:([a-zA-Z]+)(\s*)|([^]))(\{[^{}\\]*\})?|[{}~]/g;
 
@@ -45,7 +46,8 @@ export function latexToText(latex: string): string {
       .replace(/(?<!\\)([_^])(?:\{([^{}]*)\}|([^\\{]))/g, (__, sign, group, one) => script(sign, group ?? one, true))
       .replace(/\\(?!(?:log|ln|lg|exp|min|max|mod)\b)[a-zA-Z]+(?![a-zA-Z{])/g, "{$&}");
   const convert = (whole: string, word?: string, space = "", sign?: string, argument = ""): string => {
-    const [name, text] = [word ?? sign, argument.slice(1, -1).replaceAll("~", " ")];
+    const name = word ?? sign;
+    const text = argument.slice(1, -1).replaceAll("~", " ");
     if (name === undefined) return whole === "~" ? " " : "";
     if (operators.test(name)) return `${name}${space}${text}`;
     if (styles.test(name) || (accents.has(name) && argument === "{}")) return styles.test(name) ? text : name;

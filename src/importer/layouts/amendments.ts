@@ -9,7 +9,8 @@ import { escapeLinkTarget, findLinks } from "../text/links";
 import { stripMarkup } from "../text/plain";
 
 /** The day numbers of the years 1982 to 2091. Spreadsheets count days from the end of 1899. */
-const [dayNumber, epoch] = [/^([3-6]\d{4})([.,]\d+)?$/, "1899-12-30"];
+const dayNumber = /^([3-6]\d{4})([.,]\d+)?$/;
+const epoch = "1899-12-30";
 
 /** Returns the time for a fraction of a day, such as ".5". */
 function timeOf(fraction: string): string {

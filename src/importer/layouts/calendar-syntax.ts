@@ -48,7 +48,8 @@ function blocksOf(lines: readonly string[], name: string) {
 
 /** `zone` is the calendar's own, for times that name none. */
 export function parseEvents(lines: readonly string[], zone: string): readonly CalendarEvent[] {
-  const [definitions, zones] = [blocksOf(lines, "VTIMEZONE"), new Map<string, ICAL.Timezone>()];
+  const definitions = blocksOf(lines, "VTIMEZONE");
+  const zones = new Map<string, ICAL.Timezone>();
   // The file's definition of a name such as "CST" counts. A name with a slash is IANA's, whose rules are more complete.
   const findZone = (tzid: string): ICAL.Timezone => {
     const own = definitions.find(({ text }) => /^TZID.*?:(.*)/im.exec(text)?.[1]?.replaceAll("\\", "") === tzid);
@@ -64,9 +65,11 @@ export function parseEvents(lines: readonly string[], zone: string): readonly Ca
         .replace(/^(DTSTART|DTEND)(?=:\d{8}T\d{6}$)/gim, (name) => (zone ? `${name};TZID=${zone}` : name));
       const component = Object.assign(new ICAL.Component(ICAL.parse(typed)), { getTimeZoneByID });
       const event = new ICAL.Event(component, { exceptions: [] });
-      const [start, recurrenceId] = [event.startDate ?? undefined, event.recurrenceId ?? undefined];
+      const start = event.startDate ?? undefined;
+      const recurrenceId = event.recurrenceId ?? undefined;
       const minutes = start ? (event.endDate.toUnixTime() - start.toUnixTime()) / 60 : 0;
-      const [uid, summary] = [textOf(component, "uid"), textOf(component, "summary")];
+      const uid = textOf(component, "uid");
+      const summary = textOf(component, "summary");
       return { component, from, to, uid, summary, sequence: event.sequence ?? 0, start, recurrenceId, minutes };
     } catch (error) {
       const summary = /^SUMMARY.*?:(.*)/im.exec(text)?.[1] ?? "";

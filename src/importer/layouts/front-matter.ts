@@ -24,7 +24,8 @@ export function readFrontMatter(page: PageDraft, length: number): void {
     const value = yaml.errors.length === 0 ? yaml.get(key) : fromLine(key);
     return typeof value === "string" ? value.replace(/\s+/g, " ").trim() : "";
   };
-  [page.title, page.description] = [text("title"), text("description")];
+  page.title = text("title");
+  page.description = text("description");
   page.published = { text: text("date"), instant: parseTimestamp(text("date")) ?? "" };
   for (let at = 1; at <= lines.length; at++) page.cells.set(at, []);
 }

@@ -46,7 +46,8 @@ export function listItemsAt(page: PageDraft, at: number, heads?: ReadonlyMap<num
     const isRule = /^[-*_]{3,}\s*$/.test(page.line(from));
     const sides = [page.line(at), page.line(from + 1) || page.line(from + 2)];
     const joins = isRule && sides.every((side) => leadingDate(withoutBullet(side)));
-    const [text, last] = [joins ? "" : page.line(from), lines.at(-1)];
+    const text = joins ? "" : page.line(from);
+    const last = lines.at(-1);
     const isWrapped = last !== undefined && wraps(page.line(from - 1), text) && !page.roleOf(from);
     if (!isWrapped && text.trim() !== "" && !bulletPattern.test(text) && indentOf(text) < 2) break;
     if (!isWrapped) lines.push({ text, from, to: from + 1 });
@@ -148,7 +149,8 @@ function readDated(page: PageDraft, item: ListItem, { when, rest }: DatedText): 
   const isTitled = item.below.some(({ text }) => fieldForLabel(parseKnownLabel(text)?.name ?? "").field === "title");
   session.set("date", stripMarkup(when));
   if (isDayOff(stripMarkup(rest)) || (noMeetingPattern.test(rest) && findLinks(rest).length === 0)) {
-    [session.title, session.isOff] = [stripMarkup(rest), true];
+    session.title = stripMarkup(rest);
+    session.isOff = true;
   } else if (isAbove || (isTitled && isSpeakerList(rest))) session.set("presenter", stripMarkup(rest));
   else if (labelsReadings(first) && !findLinks(rest).some(looksLikePaper) && !/["“]/.test(rest)) {
     // The readings follow, so this line holds the topic and perhaps the speaker.

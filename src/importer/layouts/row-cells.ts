@@ -131,7 +131,8 @@ function readPapers(session: SessionDraft, cells: readonly ScheduleCell[]): void
     const whole = buildCitation(paper.title, { authors, year, venue }, paper.link ?? links[at]?.link);
     return { ...(paper.title === "" ? whole : roundTripSafeCitation(whole)), role: paper.role };
   });
-  const [points, kept] = [entries.flatMap((each) => each.points), entries.flatMap((each) => each.kept)];
+  const points = entries.flatMap((each) => each.points);
+  const kept = entries.flatMap((each) => each.kept);
   const hasReadings = papers.length > 0 || session.readings.some(({ link }) => link);
   session.add({ readings: hasReadings ? readings : links.slice(0, 1), points, kept });
   const used = session.readings.map(({ link }) => link);

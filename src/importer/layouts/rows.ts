@@ -66,7 +66,8 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
   const lastDated = cellRows.findLastIndex((cells) => textOf(cells, "date") !== "");
   let previous: SessionDraft | undefined;
   rows.forEach((row, index) => {
-    const [cells = [], role] = [cellRows[index], page.roleOf(row.from)];
+    const cells = cellRows[index] ?? [];
+    const role = page.roleOf(row.from);
     if (role !== "session" && role !== "text" && isSyntax(cells)) return;
     if (role === "text" || (role !== "session" && isNote(cells))) return page.keep(row.from, row.to);
     if (previous !== undefined && !previous.isOff && continues[index] === true && role === undefined) {

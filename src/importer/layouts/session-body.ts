@@ -123,7 +123,9 @@ export class SessionBodyReader {
   #switchTo(field: LabelledField | "start"): void {
     this.#flush();
     this.#session.points.flush();
-    [this.#field, this.#scope, this.#endsAtBlank] = [field, undefined, false];
+    this.#field = field;
+    this.#scope = undefined;
+    this.#endsAtBlank = false;
   }
 
   #open({ name, rest }: LabelledLine, line: string, at: number): void {
@@ -162,7 +164,9 @@ export class SessionBodyReader {
   }
 
   #content(line: string, at: number): void {
-    const [session, field, text] = [this.#session, this.#field, withoutBullet(line)];
+    const session = this.#session;
+    const field = this.#field;
+    const text = withoutBullet(line);
     switch (field) {
       case "start":
         return this.#unlabelled(line, at);
@@ -199,7 +203,8 @@ export class SessionBodyReader {
   }
 
   #unlabelled(line: string, at: number): void {
-    const [session, text] = [this.#session, withoutBullet(line)];
+    const session = this.#session;
+    const text = withoutBullet(line);
     const presenter = session.presenter === "" ? parsePresenterLine(text) : undefined;
     if (session.when === "" && isOnlyDate(text)) return session.set("date", text);
     if (/^📍\s*\S/u.test(text)) return session.set("where", text.replace(/^📍\s*/u, ""));
@@ -232,7 +237,8 @@ export class SessionBodyReader {
   /** A new reading starts after a blank line, at a list item, and at or after a recognisable citation. */
   #reading(line: string, at: number): void {
     const text = withoutBullet(line).replace(labelEscapePattern, "");
-    const [last, isItem] = [this.#pending, bulletPattern.test(line)];
+    const last = this.#pending;
+    const isItem = bulletPattern.test(line);
     if (text === "") return;
     const hasReadings = last !== undefined || this.#session.readings.length > 0;
     if (undecidedRegex.test(text) && !isItem) return hasReadings ? this.#keep(line, at) : undefined;

@@ -22,7 +22,8 @@ export function parseDelimitedRows(
 ): readonly TableRow[] {
   const text = lines.join("\n");
   const rows: TableRow[] = [];
-  let [offset, from] = [0, 0];
+  let offset = 0;
+  let from = 0;
   Papa.parse<readonly string[]>(text, {
     newline: "\n",
     delimiter,
@@ -35,7 +36,8 @@ export function parseDelimitedRows(
       );
       const to = from + text.slice(offset, meta.cursor).replace(/\n$/, "").split("\n").length;
       rows.push({ cells, from, to });
-      [offset, from] = [meta.cursor, to];
+      offset = meta.cursor;
+      from = to;
     },
   });
   return rows;

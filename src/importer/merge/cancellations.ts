@@ -30,7 +30,8 @@ export function findCancellations(
     (isOff(page, session) && !isOff(previous, session)) ||
     (wasListed.has(session) && (dayOf(session.meeting) ?? today) >= today);
   const isBack = (session: Session): boolean => {
-    const [now = session, was = previous ? undefined : session] = [listed.get(session), wasListed.get(session)];
+    const now = listed.get(session) ?? session;
+    const was = wasListed.get(session) ?? (previous ? undefined : session);
     if (!was || (now.meeting !== undefined && dayOf(now.meeting) !== dayOf(was.meeting))) return true;
     const [paper = now] = now.readings;
     return ![was, ...was.readings].some((other) => isSamePaper(paper, other));

@@ -15,7 +15,8 @@ import type { Listing } from "./match-sessions";
 
 type Conversion = (text: string, base: TextByKey) => string;
 
-const [keptKey, minutesKey] = [`section ${keptLinesHeading}`, `section ${minutesHeading}`];
+const keptKey = `section ${keptLinesHeading}`;
+const minutesKey = `section ${minutesHeading}`;
 const partsOf = (text: string): TextByKey => textByKey(splitIntoParts(text));
 
 /** `before` is the merge base. */
@@ -78,7 +79,8 @@ const moveMaterial: Conversion = (text, base) => {
 
 /** So were minutes, unless they became points, which stay points. */
 const moveMinutes: Conversion = (text, base) => {
-  const [minutes = "", lines] = [base.get(minutesKey), extractKeptLines(text)];
+  const minutes = base.get(minutesKey) ?? "";
+  const lines = extractKeptLines(text);
   if (missingFrom(text, base, minutesKey).length === 0) return text;
   const unplaced = extractKeptLines(base.get(keptKey) ?? "");
   const kept = lines.filter((line) => unplaced.includes(line) || !allWordsOccurIn(line, minutes));
@@ -87,7 +89,8 @@ const moveMinutes: Conversion = (text, base) => {
 
 /** A season's text used to include the settings of the page's front matter, such as "weight: 32". */
 const dropSettings: Conversion = (text, base) => {
-  const [lines, unplaced] = [extractKeptLines(text), extractKeptLines(base.get(keptKey) ?? "")];
+  const lines = extractKeptLines(text);
+  const unplaced = extractKeptLines(base.get(keptKey) ?? "");
   const end = lines.findIndex((line) => unplaced.includes(line) || !/^(?:[a-z][\w-]*\s*[:=]|\s+\S)/.test(line));
   return base.has("number") || end === 0 || lines.length === 0
     ? text

@@ -31,15 +31,22 @@ export function splitIntoParts(text: string): readonly FilePart[] {
 }
 
 function frontKeys(lines: readonly string[]): readonly string[] {
-  let [field, item, part] = ["", "", ""];
+  let field = "";
+  let item = "";
+  let part = "";
   return lines.map((line, at) => {
     if (/^---\s*$/.test(line)) return at === 0 ? "begin" : "end";
     const name = /^([\w-]+):/.exec(line)?.[1];
     const id = /^\s*-\s+id:\s*["']?([^"'\s]+)/.exec(line)?.[1];
     const inner = /^\s+([\w-]+):/.exec(line)?.[1];
-    if (name !== undefined) [field, item, part] = [name, "", ""];
-    else if (id !== undefined) [item, part] = [id, "id"];
-    else if (inner !== undefined && item !== "") part = inner;
+    if (name !== undefined) {
+      field = name;
+      item = "";
+      part = "";
+    } else if (id !== undefined) {
+      item = id;
+      part = "id";
+    } else if (inner !== undefined && item !== "") part = inner;
     return [field, item, part].filter((word) => word !== "").join("/");
   });
 }
@@ -57,8 +64,10 @@ function bodyKeys(lines: readonly string[]): readonly string[] {
     }
     const opened = /^:::\s*point\s+(\S+)/.exec(line)?.[1];
     const heading = /^##\s+(.*\S)/.exec(line)?.[1];
-    if (opened !== undefined) [point, key] = [opened, `point/${opened}`];
-    else if (point !== "" && /^:::\s*$/.test(line)) {
+    if (opened !== undefined) {
+      point = opened;
+      key = `point/${opened}`;
+    } else if (point !== "" && /^:::\s*$/.test(line)) {
       const closed = `point/${point}/end`;
       [point, key] = ["", `point/${point}/after`];
       return closed;

@@ -36,7 +36,8 @@ export function assignPointIds(session: string, groups: readonly PagePointGroup[
   const elsewhere = new Set(known.map(({ text }) => plain(text)));
   const points = groups.map((group, at) => {
     const here = ({ group: of }: OldPoint): boolean => of === ids[at];
-    const [own, left] = [known.filter(here), gone.filter(here)];
+    const own = known.filter(here);
+    const left = gone.filter(here);
     const same = matchTexts(group, own, left, weights, elsewhere);
     let last = Math.max(0, ...[...own, ...left].map(({ id }) => Number(id.split(".")[2])));
     return same.map((old) => old?.id ?? `${session}.${ids[at]}.${++last}`);

@@ -36,7 +36,8 @@ export function mergeThreeWay(
   const [old = [], here = [], incoming = []] = [before ?? "", now, next].map((text) =>
     splitIntoParts(text.replace(/\r\n/g, "\n")),
   );
-  const [baseTexts, fileTexts] = [textByKey(old), textByKey(here)];
+  const baseTexts = textByKey(old);
+  const fileTexts = textByKey(here);
   const page = fillOmittedParts(incoming, fileTexts, isOtherSource ? new Map() : baseTexts);
   const pageTexts = textByKey(page);
   const same = (one: string | undefined, other: string | undefined): boolean =>
@@ -45,7 +46,8 @@ export function mergeThreeWay(
   const changed = new Set(here.filter(({ key, text }) => !same(baseTexts.get(key), text)).map(parentKey));
   const differences: MergeConflict[] = [];
   const kept = here.flatMap(({ key, text }): readonly FilePart[] => {
-    const [was, is] = [baseTexts.get(key), pageTexts.get(key)];
+    const was = baseTexts.get(key);
+    const is = pageTexts.get(key);
     if (is === undefined) {
       const stays = isOtherSource
         ? !isOldDay(key, fileTexts, pageTexts) && key !== "openSlot"

@@ -33,7 +33,9 @@ function isNamedAfterReading(all: TextByKey): boolean {
 
 /** Merges unplaced lines, applying the page's additions and removals to the file's. */
 export function mergeKeptLines(here: string, page: string, before: string): string {
-  const [lines, next, old] = [extractKeptLines(here), extractKeptLines(page), extractKeptLines(before)];
+  const lines = extractKeptLines(here);
+  const next = extractKeptLines(page);
+  const old = extractKeptLines(before);
   const joined = [
     ...lines.filter((line) => !old.includes(line) || next.includes(line)),
     ...next.filter((line) => !lines.includes(line) && !old.includes(line)),

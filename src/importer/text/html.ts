@@ -120,7 +120,8 @@ class MarkdownWriter {
     // As in CommonMark, text after a blank line is Markdown again, even if an element was left open.
     if (!this.#isDocument && this.#tables.length === 0 && /\n\s*\n\s*\S/.test(text)) {
       this.#endSpans(0);
-      [this.#textDepth, this.#listDepth] = [0, 0];
+      this.#textDepth = 0;
+      this.#listDepth = 0;
     }
     const isHtml = this.#isDocument || this.#textDepth > 0;
     if (!this.#isPreformatted && (isHtml || this.#spans.at(-1)?.name === "a")) {
@@ -131,7 +132,9 @@ class MarkdownWriter {
     text.split("\n").forEach((part, index) => {
       if (index > 0) {
         this.#endLine(!this.#hasTags);
-        [this.#hasTags, this.source, this.#lineSource] = [false, first + index, first + index];
+        this.#hasTags = false;
+        this.source = first + index;
+        this.#lineSource = first + index;
       }
       this.#write(part.replaceAll("\u00a0", " "));
     });
@@ -187,7 +190,8 @@ class MarkdownWriter {
     const [, space = "", rest = ""] = /^(\s*)([^]*)$/.exec(text) ?? [];
     if (rest !== "" && this.#line.trim() === "") {
       this.#line = (this.#prefix || "  ".repeat(this.#listDepth)) + this.#line;
-      [this.#prefix, this.#lineSource] = ["", this.source];
+      this.#prefix = "";
+      this.#lineSource = this.source;
     }
     const starting = rest === "" ? [] : this.#spans.filter(({ isStarted }) => !isStarted);
     for (const span of starting) span.isStarted = true;

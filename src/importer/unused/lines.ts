@@ -42,7 +42,8 @@ export function markLines(page: GroupPage, rows: readonly ScheduleRow[]): readon
   const owners = ownersOf(page, rows);
   const tables = new Map(page.tables.map((table) => [table.line, table]));
   return page.importReport.flatMap((line, at) => {
-    const [own = [], table] = [owners[at], tables.get(at)];
+    const own = owners[at] ?? [];
+    const table = tables.get(at);
     const isHeader = table !== undefined && line.cells.every(({ name }) => name === "");
     const cells = isHeader
       ? headerCells(table, page)

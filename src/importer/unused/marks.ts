@@ -103,7 +103,8 @@ function fill(
 function newMeeting(plan: Plan, mark: Mark, context: UseContext): PlanEdit {
   const texts = [mark, ...unusedIn(mark.line)];
   const first = (wanted: UnusedText["kind"]): UnusedText | undefined => texts.find(({ kind }) => kind === wanted);
-  const [date, subject] = [first("date"), mark.kind === "date" ? (first("link") ?? first("words")) : mark];
+  const date = first("date");
+  const subject = mark.kind === "date" ? (first("link") ?? first("words")) : mark;
   const [added] = readPastedPapers(subject?.value ?? "", context.library);
   const paper = {
     ...added?.paper,

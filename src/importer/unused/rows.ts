@@ -97,7 +97,8 @@ const meetingFields = ({ title, short, presenter, papers, day }: PlannedMeeting)
 /** Returns the rows of the planner's table. `keys` holds the meeting's key for each session of the page. */
 export function planRows(page: GroupPage, plan: Plan, keys: readonly string[]): readonly ScheduleRow[] {
   const listed = page.sessions.flatMap((session, at) => {
-    const [meeting, source] = [findMeeting(plan, keys[at] ?? ""), page.sources[at]];
+    const meeting = findMeeting(plan, keys[at] ?? "");
+    const source = page.sources[at];
     if (!meeting) return [];
     const hasPageDate = slotInZone(session.meeting ?? "", plan.zone).day === meeting.day;
     const fields = [

@@ -205,7 +205,8 @@ function neutralHeadline(
       mean !== undefined && (isBars || point.x === settings[over]) ? [{ ...point, mean }] : [],
     )
     .toSorted((a, b) => b.mean - a.mean);
-  const [highest, lowest] = [sorted[0], sorted.at(-1)];
+  const highest = sorted[0];
+  const lowest = sorted.at(-1);
   if (!highest || !lowest) return [];
   const print = (point: typeof highest): Headline => citing(format.value(point.mean), "value", point);
   const named = (point: typeof highest): Headline => {

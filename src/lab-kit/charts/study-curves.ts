@@ -62,7 +62,8 @@ export function* sampleCurves(study: Study, request: CurveRequest): Generator<St
 
 /** Returns the settings of one point. */
 function settingsAtPoint({ settings, over, by }: CurveRequest, line: number, pointIndex: number): StudySettings {
-  const [value, choice] = [over.values[pointIndex], by?.values[line]];
+  const value = over.values[pointIndex];
+  const choice = by?.values[line];
   return {
     ...settings,
     ...(value !== undefined && { [over.parameter]: value }),
@@ -150,10 +151,8 @@ export function curveRequestFor(
   seeds: number,
 ): CurveRequest {
   const resolvedSettings = resolveStudySettings(study, settings);
-  const [parameter, current] = [
-    narrowRange(requireStudyParameter(study, over.parameter), resolvedSettings),
-    resolvedSettings[over.parameter],
-  ];
+  const parameter = narrowRange(requireStudyParameter(study, over.parameter), resolvedSettings);
+  const current = resolvedSettings[over.parameter];
   const positions = over.values?.every((value) => validateParameter(parameter, value).length === 0)
     ? over.values
     : undefined;

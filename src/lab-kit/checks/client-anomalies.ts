@@ -40,7 +40,8 @@ export const anomalyLayer = (models: readonly ConsistencyModel[]): DiagramLayer 
       (model: ConsistencyModel): boolean =>
         !isConsistent(historyEvents(worlds[at]?.history ?? emptyHistory), model);
     const at = bisect(0, worlds.length, (step) => models.some(isBroken(step)));
-    const [first, model] = [worlds[at], models.find(isBroken(at))];
+    const first = worlds[at];
+    const model = models.find(isBroken(at));
     const anomaly = first && model && findAnomaly(first, model);
     if (!anomaly) return [];
     const { cycle, operations } = anomaly;

@@ -47,7 +47,8 @@ function markDifferences(model: Model, { protocol: original }: Model, { counts, 
   const mark = (state: unknown, differs: boolean): unknown =>
     differs ? { ...(state as object), [changed]: true } : state;
   const on: typeof protocol.on = (state, event, env) => {
-    const [{ self, peers, now }, [pick, replay]] = [env, recordChoices(env.pick)];
+    const { self, peers, now } = env;
+    const [pick, replay] = recordChoices(env.pick);
     const [after, ...effects] = protocol.on(state, event, { self, peers, now, pick });
     if (isMarked(state)) return [mark(after, true), ...effects];
     const [usualState, ...usualEffects] = original.on(state, event, { self, peers, now, pick: replay() });

@@ -80,7 +80,8 @@ function* findFailure(lab: Lab, bounds: SearchBounds, clock: () => number): Chec
 
 /** Returns the survey's finding or else a violation in the smallest configuration, if possible not that of a lemma. */
 function firstFailure(lab: Lab, outcome: Pick<Outcome, "smallest" | "finding">): SurveyFinding | undefined {
-  const [setup, { violations }] = [modelCheckingSetup(lab), outcome.smallest];
+  const setup = modelCheckingSetup(lab);
+  const { violations } = outcome.smallest;
   const violation = violations.find(({ property }) => !isLemma(lab, setup, property)) ?? violations[0];
   return outcome.finding ?? (violation && { kind: "safety", setup, ...violation });
 }

@@ -49,7 +49,8 @@ export function* runTrial(lab: Lab, trial: Trial, bounds: SearchBounds): Generat
       })),
     );
     const failure = failures.find(({ property }) => property === until) ?? failures[0];
-    const [scope, complete] = [livenessScope(lab, setup, result), livenessOutcome(result) === "holds"];
+    const scope = livenessScope(lab, setup, result);
+    const complete = livenessOutcome(result) === "holds";
     return { kind, states: result.states, complete, scope, failure, reached: [], differs: differs() };
   }
   const result = yield* searchSafety(watched, { setup, bounds, until });
@@ -82,7 +83,8 @@ function replayScript(lab: Lab, { kind, setup, until }: Trial, script: NonNullab
     run.append(step);
   }
   const fails = run.verdicts().some(({ property, decidedAt }) => property === until && decidedAt !== undefined);
-  const [scope, failure] = [randomSearchScope(lab, setup), fails ? { property: until, run } : undefined];
+  const scope = randomSearchScope(lab, setup);
+  const failure = fails ? { property: until, run } : undefined;
   return { kind, states: 0, complete: false, scope, failure, reached: [], differs: fails };
 }
 
@@ -92,7 +94,8 @@ function watchForDifference(lab: Lab): readonly [Lab, () => boolean] {
   const build: Lab["build"] = (setup) => {
     const model = lab.build(setup);
     if (setup.off.length === 0) return model;
-    const [{ protocol }, { protocol: original }] = [model, lab.build({ ...setup, off: [] })];
+    const { protocol } = model;
+    const { protocol: original } = lab.build({ ...setup, off: [] });
     const on: typeof protocol.on = (state, event, env) => {
       if (differs) return protocol.on(state, event, env);
       const [pick, replay] = recordChoices(env.pick);

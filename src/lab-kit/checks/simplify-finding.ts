@@ -16,7 +16,8 @@ import { distinctSetups, isFault, withBoundsRaised, withValues } from "./survey/
 import type { PathFinding } from "./survey/findings";
 
 /** The effort spent on each nearby configuration: states of an exhaustive search, and random runs. */
-const [nearbyStatesMax, nearbyRuns] = [1_000_000, 1000];
+const nearbyStatesMax = 1_000_000;
+const nearbyRuns = 1000;
 
 export function* simplifyFinding(
   lab: Lab,
@@ -99,7 +100,8 @@ function* searchNearby(
 export function suspectSettings(lab: Lab, { parameters }: RunSetup): RunSetup["parameters"] {
   const smallest = modelCheckingSetup(lab).parameters;
   const isSuspect = ({ id, kind, initial }: Parameter): boolean => {
-    const [value, ends] = [parameters[id] ?? initial, [initial, smallest[id] ?? initial]];
+    const value = parameters[id] ?? initial;
+    const ends = [initial, smallest[id] ?? initial];
     if (isFault(id) || lab.bounds?.includes(id) || ends.includes(value)) return false;
     const isNumeric = kind === "integer" || kind === "number";
     return !isNumeric || ends.every((end) => end > value) || ends.every((end) => end < value);

@@ -17,7 +17,8 @@ export interface CompiledSimulation {
   readonly paths: readonly string[];
 }
 
-const [lengthMax, filesMax] = [500_000, 60];
+const lengthMax = 500_000;
+const filesMax = 60;
 
 interface CompiledFile {
   readonly path: string;

@@ -31,7 +31,8 @@ const beforeName = ["(", ".", "?.", "const", "let", "var", "in"];
 function loopCounter(line: number, tokens: readonly Token[], open: number): readonly Insertion[] {
   const count = `$loop(${line})`;
   const semicolons: number[] = [];
-  let [close, of] = [open, open];
+  let close = open;
+  let of = open;
   for (let depth = 0; close < tokens.length; close++) {
     const { text } = tokens[close] as Token;
     if (text === ";" && depth === 1) semicolons.push(close);
@@ -46,14 +47,16 @@ function loopCounter(line: number, tokens: readonly Token[], open: number): read
     return of === open ? [] : wrapInsertions(tokens[of] as Token, tokens[close] as Token, ` $each(${line}, `);
   }
   const [from = open, to = close] = semicolons;
-  const [before, after] = [tokens[from] as Token, tokens[to] as Token];
+  const before = tokens[from] as Token;
+  const after = tokens[to] as Token;
   return to === from + 1 ? [{ at: before.end, text: count }] : wrapInsertions(before, after, `${count} && (`);
 }
 
 /** Receives a function's tokens, and separately those of its block, if it has one. */
 function callCounter(line: number, tokens: readonly Token[]): readonly Insertion[] {
   const count = `$call(${line})`;
-  const [first, last] = [tokens[0] as Token, tokens.at(-1) as Token];
+  const first = tokens[0] as Token;
+  const last = tokens.at(-1) as Token;
   if (first.text === "{") return [{ at: first.end, text: ` ${count};` }];
   let depth = 0;
   const arrow = tokens.findIndex(({ text, isType }) => {

@@ -13,7 +13,8 @@ export interface Import {
 export const importsOf = (path: string, { text, tokens }: TokenizedSource): readonly Import[] =>
   tokens.flatMap(({ kind, text: literal, start }, index) => {
     if (kind !== "string" || !["from", "import"].includes(tokens[index - 1]?.text ?? "")) return [];
-    const [name, position] = [literal.slice(1, -1), { path, line: lineAt(text, start) }];
+    const name = literal.slice(1, -1);
+    const position = { path, line: lineAt(text, start) };
     return [{ name, candidates: candidatesFor(name, position), position }];
   });
 
@@ -30,7 +31,8 @@ function candidatesFor(name: string, position: SourcePosition): readonly string[
         throw new SourceError(`“${name}” is outside the folder of the simulation.`, position);
     } else if (part !== "." && part !== "") parts.push(part);
   }
-  const [base, index] = [parts.join("/"), [...parts, "index.ts"].join("/")];
+  const base = parts.join("/");
+  const index = [...parts, "index.ts"].join("/");
   if (base === "") return [index];
   return name.endsWith(".json") ? [base] : [`${base}.ts`, `${base}.d.ts`, index];
 }

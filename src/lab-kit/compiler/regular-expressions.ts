@@ -11,7 +11,8 @@ const delimitedGroup = new RegExp(
 /** Such a group is unambiguous if its atom cannot match its delimiter, so it counts as a single character. */
 const withoutDelimitedGroups = (expression: string): string =>
   expression.replaceAll(delimitedGroup, (group: string, ...parts: readonly (string | undefined)[]) => {
-    const [delimiter = "", repeated = ""] = [parts[0] ?? parts[3], parts[1] ?? parts[2]];
+    const delimiter = parts[0] ?? parts[3] ?? "";
+    const repeated = parts[1] ?? parts[2] ?? "";
     return new RegExp(repeated, "i").test(delimiter.slice(-1)) ? group : "x";
   });
 

@@ -12,7 +12,8 @@ export function checkRestrictions(path: string, { text, tokens }: TokenizedSourc
 }
 
 function problemAt({ kind, text, isType }: Token, index: number, tokens: readonly Token[]): string | undefined {
-  const [previous, next] = [tokens[index - 1]?.text ?? "", tokens[index + 1]?.text ?? ""];
+  const previous = tokens[index - 1]?.text ?? "";
+  const next = tokens[index + 1]?.text ?? "";
   if (kind === "regexp" && mayBacktrackExponentially(text))
     return "This regular expression could search for hours. A repeated group must not itself repeat or offer a choice.";
   if (kind === "key" || previous === "." || previous === "?.") return undefined;

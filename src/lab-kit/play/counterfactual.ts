@@ -20,7 +20,8 @@ export interface Counterfactual extends LabPosition {
 }
 
 /** The limits on deliveries that the original run lacked, and on the steps that follow its last. */
-const [EXTRA_STEPS_MAX, RUN_ON_STEPS] = [200, 60];
+const EXTRA_STEPS_MAX = 200;
+const RUN_ON_STEPS = 60;
 
 const typeOf = ({ message }: Packet<unknown>): unknown => (message as { type?: unknown } | null)?.type;
 const isAlike = (a: Packet<unknown>, b: Packet<unknown>): boolean =>
@@ -82,7 +83,8 @@ export function* repeatSteps(turn: Turn, off: readonly string[]): Generator<void
   const setup = { ...turn.setup, off };
   const run = openScenario(lab, scenario, setup);
   const end = (): LabPosition => ({ lab, setup, run, from: 0, cursor: run.length });
-  const [extras, moved] = [new Set<number>(), new Set(movesOf(turn).map(({ before }) => before))];
+  const extras = new Set<number>();
+  const moved = new Set(movesOf(turn).map(({ before }) => before));
   const spans: (readonly [number, number])[] = [];
   for (const [index, step] of original.steps.slice(0, turn.cursor).entries()) {
     deliverExtras(run, extras, step.at);
@@ -114,7 +116,9 @@ export function* repeatSteps(turn: Turn, off: readonly string[]): Generator<void
  * Lets that run go on a little if it has to.
  */
 export function* findWin(turn: Turn, other: Counterfactual): Generator<void, number | undefined> {
-  const [goal, [first], { run }] = [challengeOf(turn), movesOf(turn), other];
+  const goal = challengeOf(turn);
+  const [first] = movesOf(turn);
+  const { run } = other;
   const [start] = (first && other.spans[first.before]) ?? [];
   if (!goal || start === undefined) return undefined;
   for (let cursor = start; cursor <= other.cursor + RUN_ON_STEPS; cursor++) {

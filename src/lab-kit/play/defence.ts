@@ -95,7 +95,9 @@ function decisiveState(turn: Turn, other: Counterfactual, rule: string, wonAt: n
  */
 export function* findDefence(turn: Turn): Generator<void, Defence | undefined> {
   let end = rehearsalOf(rewind(turn, turn.length));
-  const [goal, latest, { lab, setup }] = [challengeOf(end), movesOf(end).at(-1), end];
+  const goal = challengeOf(end);
+  const latest = movesOf(end).at(-1);
+  const { lab, setup } = end;
   if (!goal || !latest || goal.route || goal.property !== undefined) return undefined;
   for (let count = 1; count <= FORECAST_STEPS && !isAtRest(end) && end.wonAt === undefined; count++) {
     end = advance(end);

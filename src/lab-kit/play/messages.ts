@@ -42,7 +42,8 @@ export function messageFields(message: unknown, presenter: Presenter): readonly 
 /** Explains why a message cannot be delivered now, or returns undefined if it can. */
 export function obstacleOf(at: PlayPosition, packet: Packet<unknown>, presenter: Presenter): string | undefined {
   const world = worldAt(at);
-  const [from, to] = [presenter.word(packet.from), presenter.word(packet.to)];
+  const from = presenter.word(packet.from);
+  const to = presenter.word(packet.to);
   if (isDeliverable(world, packet, at.run.model.channels)) return undefined;
   if (isCut(world, packet.from, packet.to))
     return isCut(world, packet.to, packet.from)
@@ -67,7 +68,8 @@ export function remarkOn(at: LabPosition, move: Move, presenter: Presenter): str
 
 /** Returns whether delivering the message would have no effect. Testing this does not change the run. */
 function isIgnored(at: PlayPosition, packet: Packet<unknown>): boolean {
-  const [world, { model, schedules, schedule }] = [worldAt(at), at.run];
+  const world = worldAt(at);
+  const { model, schedules, schedule } = at.run;
   const action: NetAction<unknown> = { type: "deliver", packet: packet.id };
   const { world: after, sent } = model.apply(
     world,

@@ -8,7 +8,8 @@ import { type LabPosition, moveOf } from "./moves";
 
 /** Returns the older messages to the same node that stay in flight when the step is taken. */
 function overtakenBy(at: PlayPosition, { action }: NetStep<unknown>): readonly Packet<unknown>[] {
-  const [world, { node }] = [worldAt(at), at.run.events[at.cursor] ?? {}];
+  const world = worldAt(at);
+  const { node } = at.run.events[at.cursor] ?? {};
   const limit = action.type === "deliver" ? action.packet : Infinity;
   return world.packets.filter((packet) => packet.to === node && packet.id < limit && isDeliverable(world, packet));
 }
@@ -19,7 +20,8 @@ export function routeOf(end: LabPosition): Route {
   const route: RouteStep[] = [];
   const kindOf = ({ message }: Packet<unknown>): string => end.lab.presenter.message(message).term;
   for (const [cursor, step] of end.run.steps.slice(0, end.cursor).entries()) {
-    const [at, { type }] = [{ ...end, cursor }, step.action];
+    const at = { ...end, cursor };
+    const { type } = step.action;
     // A message that has been held back once can stay so without another hint, until one of its kind overtakes it.
     const delivered = end.run.events[cursor]?.packet;
     const keyOf = (packet: Packet<unknown>): string =>

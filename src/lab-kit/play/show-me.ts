@@ -7,7 +7,8 @@ import { restartRoute, startChallenge, startingPoint } from "./start";
 import { act, advance, isAtRest, movesOf, rehearsalOf, truncate, type Turn } from "./turn";
 
 /** A strategy that needs more moves or steps than these is going round in circles. */
-const [MOVES_MAX, STEPS_MAX] = [30, 1500];
+const MOVES_MAX = 30;
+const STEPS_MAX = 1500;
 
 /**
  * Returns the move that the demonstration makes now, before any further step. Pass it to `act` without a time, so that
@@ -21,7 +22,8 @@ export function shownMove(turn: Turn): Move | undefined {
 
 /** Plays a demonstration until it reaches its goal, which clears `showing`, or can get no further. */
 export function demonstrate(start: Turn, stepsMax = STEPS_MAX): Turn {
-  let [turn, moves] = [start, 0];
+  let turn = start;
+  let moves = 0;
   while (turn.showing !== undefined && moves <= MOVES_MAX && turn.cursor - start.cursor < stepsMax) {
     const move = shownMove(turn);
     if (!move && isAtRest(turn)) break;

@@ -9,7 +9,9 @@ import type { AnyLab } from "./any-types";
 type Fields = Readonly<Record<string, unknown>>;
 
 /** More nodes would not fit side by side, and are drawn in a circle. Further fields and older entries are left out. */
-const [nodesMax, fieldsMax, slotsMax] = [5, 8, 4];
+const nodesMax = 5;
+const fieldsMax = 8;
+const slotsMax = 4;
 /** How far ahead to look for the longest that a list becomes. */
 const inspectedWorldsMax = 200;
 

@@ -35,7 +35,8 @@ export const messageDelays = <T extends Types>(
   ...options,
   track: () => {
     /** The length of the longest causal chain of messages that leads to each node, and to each message. */
-    const [nodeDepths, messageDepths] = [new Map<NodeId, number>(), new Map<number, number>()];
+    const nodeDepths = new Map<NodeId, number>();
+    const messageDepths = new Map<number, number>();
     const doneAt = new Map<NodeId, number>();
     return ({ states, down, stateOf }, step) => {
       if (step) {

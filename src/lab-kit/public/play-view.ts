@@ -13,7 +13,8 @@ export function playViewAt(at: PlayPosition, configOf: ConfigOf, isAtRest = fals
   const trace = timedTrace(run as RecordedRun, cursor, configOf(setup));
   const { steps } = trace;
   const latest = steps.findLastIndex(({ kind }) => !trafficKinds.has(kind));
-  const [played, recent] = [steps.slice(from), steps.slice(Math.max(latest, 0))];
+  const played = steps.slice(from);
+  const recent = steps.slice(Math.max(latest, 0));
   const held = heldIds(run, cursor);
   // On an ordered channel, a held message also stops those behind it. Any other earlier message arrives by itself.
   const obstacles = { ...worldAt(at), packets: trace.inFlight.filter(({ id }) => held.includes(id)) };

@@ -49,7 +49,8 @@ function playScenario(lab: UserLab, scenario: Scenario): Recording {
   simulate(run, (recording) => script.next(recording), Math.min(scenario.steps, stepsMax));
   run.verdicts();
   for (const [at, event] of run.events.entries()) {
-    const [before, after] = [run.worlds[at], run.worlds[at + 1]];
+    const before = run.worlds[at];
+    const after = run.worlds[at + 1];
     if (!before || !after) continue;
     for (const { when } of scenario.moments) when(event, after, before);
     for (const { message } of event.sent) lab.presenter.message(message);

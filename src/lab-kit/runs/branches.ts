@@ -37,7 +37,8 @@ export function replayBranches(lab: Lab, run: SavedRun, replay: Replay): OpenedB
   const branches: OpenedBranch[] = [];
   const changes: string[] = [];
   /** Each branch's saved steps from the start, and how many of them still replay. */
-  const [fullSteps, replayedLengths] = [new Map<number, Steps>(), new Map<number, number>()];
+  const fullSteps = new Map<number, Steps>();
+  const replayedLengths = new Map<number, number>();
   let stepBudget = stepsAtOnce;
   for (const branch of inOrder(savedBranches)) {
     const steps = branch.id === shown ? stepsOfDisplayedBranch(run, replay) : stepsFrom(branch, fullSteps);

@@ -25,7 +25,8 @@ export const runFingerprint = (run: Recording): string => computeChecksum(run, r
 
 function computeChecksum(run: Recording, length: number): string {
   const every = stride(length);
-  const [eventHash, stateHash] = [new TextHash(), new TextHash()];
+  const eventHash = new TextHash();
+  const stateHash = new TextHash();
   let trail = "";
   for (let step = 1; step <= run.length; step++) {
     eventHash.add(canonicalJson(eventDigest(run, step - 1)));

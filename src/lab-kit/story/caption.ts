@@ -93,7 +93,8 @@ function sendsOf({ run }: Story, { lead, events }: BeatCast, sentence: Phrase, p
 }
 
 /** The time that a viewer needs to notice a new caption, and then to read each word. */
-const [GLANCE_MS, WORD_MS] = [700, 220];
+const GLANCE_MS = 700;
+const WORD_MS = 220;
 const BEAT_MS_MAX = 7000;
 
 /** Returns how long a caption stays on screen at normal speed. */

@@ -71,7 +71,8 @@ function extraSteps({ lab, run: original }: ScenarioRun, run: Recording) {
 
 /** Returns the time between a request and the step before it, if that step was a client's call or reply. */
 export function pauseBefore({ events }: Recording, index: number): number | undefined {
-  const [before, event] = [events[index - 1], events[index]];
+  const before = events[index - 1];
+  const event = events[index];
   return before?.recorded && event?.action.type === "input" ? event.at - before.at : undefined;
 }
 
@@ -120,7 +121,8 @@ function canTake(run: Recording, step: NetStep<unknown>): boolean {
 
 /** Plays the scenario again from its script, or from its plan and seed. Yields nothing if the script no longer fits. */
 export function* rescheduled({ lab, scenario, run: original }: ScenarioRun, setup: RunSetup): Generator<Counterpart> {
-  const [run, script] = [openScenario(lab, scenario, setup), new ScriptRunner(scenario)];
+  const run = openScenario(lab, scenario, setup);
+  const script = new ScriptRunner(scenario);
   script.prepare(run);
   if (script.misfit.length > 0) return;
   yield { lab, scenario, setup, run, states: original.worlds.map((_, at) => Math.min(at, run.length)) };

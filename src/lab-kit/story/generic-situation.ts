@@ -12,7 +12,8 @@ export const isFault = ({ type }: NetAction<unknown>): boolean =>
 
 /** Describes each kind of fault that is in force, as a clause. */
 function faultClauses(position: JudgedPosition): readonly string[] {
-  const [world, { nodes }] = [worldAt(position), position.run.model];
+  const world = worldAt(position);
+  const { nodes } = position.run.model;
   const nameOf = (node: string): string => position.lab.presenter.word(node);
   const isolated = nodes.filter(
     (a) => nodes.length > 2 && nodes.every((b) => a === b || (isCut(world, a, b) && isCut(world, b, a))),
@@ -32,7 +33,8 @@ function faultClauses(position: JudgedPosition): readonly string[] {
  * run has not met or, if there are no goals, a message that cannot be delivered.
  */
 export function genericWait(position: JudgedPosition): Outlook | undefined {
-  const [{ lab, run, cursor }, world] = [position, worldAt(position)];
+  const { lab, run, cursor } = position;
+  const world = worldAt(position);
   if (lab.explainsWaits || !run.steps.slice(0, cursor).some(({ action }) => isFault(action))) return undefined;
   const held = world.packets.find((packet) => !isDeliverable(world, packet));
   const obstacle =

@@ -41,7 +41,8 @@ export function posterCursor(story: Story): number {
 }
 
 export function posterOf(story: Story, framing: Framing): Shot {
-  const [cursor, asked] = [posterCursor(story), askedAt(story)];
+  const cursor = posterCursor(story);
+  const asked = askedAt(story);
   return posterShot(story, cursor, { ...framing, asking: asked > 0 && cursor === asked, asked: undefined });
 }
 

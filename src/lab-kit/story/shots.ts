@@ -71,7 +71,8 @@ export function closingShot(story: Story, cursor: number, framing: Framing, dead
 
 /** Returns the diagram for a scenario's preview image, after `cursor` steps. */
 export function posterShot(story: Story, cursor: number, framing: Framing): Shot {
-  const [scene, { spotlight }] = [sceneIn(story, cursor, framing), story.scenario];
+  const scene = sceneIn(story, cursor, framing);
+  const { spotlight } = story.scenario;
   // The picture's own callout might answer the poster's question.
   const bare = { showsStrays: false, showsLegend: false, showsOwnCallout: false };
   if (spotlight) {
@@ -86,7 +87,8 @@ export function posterShot(story: Story, cursor: number, framing: Framing): Shot
 }
 
 /** A fast-forwarded stretch shows at most this many of its beats, each for at least this many milliseconds. */
-const [LAPSE_BEATS_MAX, LAPSE_BEAT_MS] = [4, 900];
+const LAPSE_BEATS_MAX = 4;
+const LAPSE_BEAT_MS = 900;
 
 /** Animates a beat between the shots at its two ends, for as long as its caption takes to read. */
 export function beatMotion(

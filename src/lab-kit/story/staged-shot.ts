@@ -46,7 +46,8 @@ export const withRingsOnly = (source: SceneSource): SceneSource => ({
 
 /** Lays out a state. Of the messages sent before state `since`, it draws only those that the run goes on to handle. */
 function layOut(story: Story, cursor: number, since: number, view: View): Scene {
-  const [{ run }, mask] = [story, maskOf(story)];
+  const { run } = story;
+  const mask = maskOf(story);
   const source = sceneSourceOf({ ...story, cursor }, { presenter: view.presenter });
   const handled = new Set(run.events.slice(cursor).map(({ packet }) => packet?.id));
   const firstNew = run.worlds[since]?.nextPacket ?? 0;
@@ -60,7 +61,8 @@ function layOut(story: Story, cursor: number, since: number, view: View): Scene 
 
 /** Returns the shot at the end of a beat, or that of the initial state if there is no beat. */
 export function stagedShot(story: Story, beat: Beat | undefined, view: View): Shot {
-  const [{ run, staging = {} }, { presenter }] = [story, view];
+  const { run, staging = {} } = story;
+  const { presenter } = view;
   const cursor = beat?.to ?? 0;
   const isLast = cursor === run.length && cursor !== staging.decision?.at;
   const scene = layOut(story, cursor, isLast ? cursor : (beat?.from ?? 0), view);

@@ -26,7 +26,9 @@ export function firstMatchingSteps(
   const found = getOrInsert(ofRun, predicates, () => ({ steps: new Map<string, number>(), searched: 0 }));
   for (; found.searched < recording.length && found.steps.size < predicates.length; found.searched++) {
     const at = found.searched;
-    const [event, before, after] = [recording.events[at], recording.worlds[at], recording.worlds[at + 1]];
+    const event = recording.events[at];
+    const before = recording.worlds[at];
+    const after = recording.worlds[at + 1];
     if (!event || !before || !after) break;
     for (const predicate of predicates) {
       if (!found.steps.has(predicate.id) && predicate.when(event, after, before)) found.steps.set(predicate.id, at);

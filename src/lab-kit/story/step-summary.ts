@@ -10,7 +10,8 @@ import type { StepSummary } from "../lab";
 import type { ScenarioRun } from "./story";
 
 export function stepSummaryOf({ lab, setup, run }: ScenarioRun, event: TraceEvent, presenter: Presenter): StepSummary {
-  const [before, after] = [run.worlds[event.index], run.worlds[event.index + 1]];
+  const before = run.worlds[event.index];
+  const after = run.worlds[event.index + 1];
   const own = before && after && lab.summarizeStep?.(event, after, before, setup);
   return own ?? defaultStepSummary(event, run, presenter);
 }

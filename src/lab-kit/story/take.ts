@@ -19,7 +19,8 @@ export interface Take extends Story {
 }
 
 /** More beats than this between two marked steps are fast-forwarded, except for the last few. */
-const [ROUTINE_BEATS_MAX, BEATS_KEPT] = [9, 3];
+const ROUTINE_BEATS_MAX = 9;
+const BEATS_KEPT = 3;
 
 export function takeOf(played: ScenarioRun, from: number, to: number, staging: Staging = {}): Take {
   const { decision } = staging;
@@ -72,7 +73,8 @@ export const beatsBefore = (story: Story, state: number, count: number): number 
 export function lineOf(take: Take, beat: Beat): string {
   const { presenter } = take.lab;
   const { headline, cast } = captionOf(take, beat, presenter);
-  const [line, mask] = [formatPhrase(headline, presenter), maskOf(take)];
+  const line = formatPhrase(headline, presenter);
+  const mask = maskOf(take);
   return mask && (mask.hidesText(line) || mask.hidesId(cast.lead.node ?? "")) ? "" : line;
 }
 

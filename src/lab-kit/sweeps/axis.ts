@@ -34,7 +34,9 @@ function roundedUp(count: number): number {
 export function parseAxisValues(text: string): readonly ParameterValue[] {
   const [, from, to, by] = /^\s*(-?[\d.]+)\s*\.\.\s*(-?[\d.]+?)(?:\s*(?:by|:)\s*([\d.]+))?\s*$/.exec(text) ?? [];
   if (from === undefined || to === undefined) return parseList(text);
-  const [low, high, step] = [Number(from), Number(to), Number(by ?? "1")];
+  const low = Number(from);
+  const high = Number(to);
+  const step = Number(by ?? "1");
   if (![low, high, step].every(Number.isFinite) || step <= 0 || high < low)
     throw new Error(`“${text}” is not a range such as 3..9 or 0..1 by 0.25.`);
   if ((high - low) / step >= pointsMax) throw new Error(`“${text}” has more than ${pointsMax} values.`);

@@ -153,7 +153,8 @@ export function parseMeetings(texts: readonly string[], dates: DateContext): rea
   const order = texts.map((_, at) => at);
   if (newestFirst) order.reverse();
   const firstKnown = order.map((at) => parsed[at]?.year).find((year) => year !== undefined);
-  let [year, last] = [dates.year ?? firstKnown, undefined as number | undefined];
+  let year = dates.year ?? firstKnown;
+  let last = undefined as number | undefined;
   const found = new Map<number, ParsedMeeting>();
   for (const [position, at] of order.entries()) {
     const one = parsed[at];

@@ -165,7 +165,8 @@ function distinctDates(days: readonly PartialDate[]): readonly PartialDate[] {
 }
 
 function numericDate(left = "", right = "", year?: number, dayFirst?: boolean): PartialDate | undefined {
-  const [one, two] = [Number(left), Number(right)];
+  const one = Number(left);
+  const two = Number(right);
   const first = one > 12 ? true : two > 12 ? false : one === two ? true : dayFirst;
   if (first === undefined) return undefined;
   const [day, month] = first ? [one, two] : [two, one];
@@ -182,7 +183,8 @@ export function findNumericDates(
   return [...text.matchAll(numericDatePattern)]
     .slice(0, 1)
     .flatMap(({ 0: matched, 1: one, 2: separator, 3: two, 4: year, index }) => {
-      const [first, second] = [Number(one), Number(two)];
+      const first = Number(one);
+      const second = Number(two);
       // "8.1." always has the day first, and "10.30" after a date is a time.
       const isBare = separator === "." && year === undefined;
       if (isBare && (text[index + matched.length] === "." || /\d/.test(text.slice(0, index)))) return [];
@@ -222,7 +224,8 @@ function parseHours(text: string): Pick<ParsedDateTime, "from" | "to" | "rest"> 
 }
 
 function minutesOf(hour = "", minute = "0", half: string | undefined): number | undefined {
-  const [hours, minutes] = [Number(hour), Number(minute)];
+  const hours = Number(hour);
+  const minutes = Number(minute);
   if (minutes > 59) return undefined;
   if (half === undefined) return hours > 23 ? undefined : hours * 60 + minutes;
   return hours < 1 || hours > 12

@@ -69,8 +69,10 @@ interface Insertion {
 
 function markInsertions({ pieces }: PageWords, span: TextSpan): readonly Insertion[] {
   return pieces.flatMap((piece) => {
-    const [from, to] = [Math.max(span.start - piece.start, 0), span.end - piece.start];
-    const [start, end] = [htmlLengthOf(piece, from), htmlLengthOf(piece, to)];
+    const from = Math.max(span.start - piece.start, 0);
+    const to = span.end - piece.start;
+    const start = htmlLengthOf(piece, from);
+    const end = htmlLengthOf(piece, to);
     return start >= end || piece.written.slice(start, end).trim() === ""
       ? []
       : [

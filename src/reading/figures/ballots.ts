@@ -35,7 +35,10 @@ const reason = (ballot: Ballot): string => {
   return bound === undefined ? "free" : `${bound.decree}, as ${bound.by} voted in ${bound.number}`;
 };
 
-const [top, rowHeight, left, columnWidth] = [44, 38, 120, 40];
+const top = 44;
+const rowHeight = 38;
+const left = 120;
+const columnWidth = 40;
 
 export const ballotTableFigure: StaticFigure = {
   height: top + rowHeight * paperBallots.length,

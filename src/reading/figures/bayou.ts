@@ -29,7 +29,8 @@ interface Server {
 const calendarOf = ({ log }: Server): readonly { readonly slot: string; readonly holder: Write | undefined }[] =>
   slots.map((slot, at) => ({ slot, holder: log[at] }));
 
-const [ROW, TOP] = [44, 66];
+const ROW = 44;
+const TOP = 66;
 
 function entry(x: number, y: number, width: number, words: string, write?: Write): Marks {
   const tentative = write && dashed({ ...pen(write.hue), fill: pale(write.hue, 0.1) });
@@ -41,7 +42,9 @@ function entry(x: number, y: number, width: number, words: string, write?: Write
 }
 
 function drawServer(server: Server, x: number, width: number, logRows: number): Marks {
-  const [left, inner, calendarTop] = [x + 10, width - 20, TOP + logRows * ROW + 32];
+  const left = x + 10;
+  const inner = width - 20;
+  const calendarTop = TOP + logRows * ROW + 32;
   return [
     rect({ x, y: 4, width, height: calendarTop + slots.length * ROW }, { ...outline, radius: 8 }),
     text({ x: x + width / 2, y: 24 }, server.name, { align: "middle", size: 16, bold: true }),
@@ -49,7 +52,8 @@ function drawServer(server: Server, x: number, width: number, logRows: number): 
     server.log.map((write, at) => entry(left, TOP + at * ROW, inner, `${write.by}, time ${write.timestamp}`, write)),
     text({ x: left, y: calendarTop - 14 }, "Calendar", { size: 14 }),
     calendarOf(server).map(({ slot, holder }, at) => {
-      const [y, shown] = [calendarTop + at * ROW, server.isCovered ? undefined : holder];
+      const y = calendarTop + at * ROW;
+      const shown = server.isCovered ? undefined : holder;
       return [
         text({ x: left, y: y + ROW / 2 - 3 }, slot, { size: 14 }),
         entry(left + 62, y, inner - 62, server.isCovered ? "?" : (shown?.by ?? "free"), shown),
@@ -67,7 +71,8 @@ function describeServer(server: Server): string {
 
 function serversFigure(servers: readonly Server[], note: string): StaticFigure {
   const logRows = Math.max(2, ...servers.map(({ log }) => log.length));
-  const [pitch, gap] = [figureWidth / servers.length, servers.length > 2 ? 8 : 28];
+  const pitch = figureWidth / servers.length;
+  const gap = servers.length > 2 ? 8 : 28;
   const height = TOP + (logRows + slots.length) * ROW + 76;
   return {
     height,
@@ -144,7 +149,8 @@ function bars(top: number, title: string, unit: string, hue: Hue, values: readon
   return [
     label({ x: 4, y: top }, title, { bold: true, size: 16 }),
     values.map((value, at) => {
-      const [y, width] = [top + 32 * (at + 1), (270 * value) / Math.max(...values)];
+      const y = top + 32 * (at + 1);
+      const width = (270 * value) / Math.max(...values);
       return [
         text({ x: 112, y }, `${measurements[at]?.tentative} tentative`, { align: "end", size: 14 }),
         value > 0 && rect({ x: 122, y: y - 11, width, height: 22 }, tile(hue)),

@@ -56,8 +56,10 @@ const iterationFigure = (isAnswered: boolean): StaticFigure =>
     isAnswered,
   );
 
-export const [sortQuestionFigure, sortAnswerFigure] = [sortFigure(false), sortFigure(true)];
-export const [iterationQuestionFigure, iterationAnswerFigure] = [iterationFigure(false), iterationFigure(true)];
+export const sortQuestionFigure = sortFigure(false);
+export const sortAnswerFigure = sortFigure(true);
+export const iterationQuestionFigure = iterationFigure(false);
+export const iterationAnswerFigure = iterationFigure(true);
 
 export const tabletRatesFigure = barsFigure(
   "Values a second, with one tablet server",

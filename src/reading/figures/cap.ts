@@ -100,7 +100,8 @@ export const capResultsFigure: StaticFigure = {
     promises.map(({ words, results, possibleIn }, row) => [
       words.map((line, at) => text({ x: 4, y: 78 + 104 * row + 22 * at }, line, { size: 16 })),
       results.map((source, at) => {
-        const [x, y] = [262 + 146 * at, 90 + 104 * row];
+        const x = 262 + 146 * at;
+        const y = 90 + 104 * row;
         return [
           rect(
             { x: x - 68, y: y - 46, width: 136, height: 92 },

@@ -4,7 +4,9 @@ import { type Point, straightCurve } from "../../views/draw/geometry";
 import { circle, type Marks, path, text } from "../../views/draw/marks";
 import { card, figureWidth, label, outline, pen, type StaticFigure, tile } from "./figure";
 
-const [CARTS, STALE_CART, LEVELS] = [8, 5, 4];
+const CARTS = 8;
+const STALE_CART = 5;
+const LEVELS = 4;
 
 /** Draws one pair of hashes. A pair is compared only if its parents differed. */
 function hashPair(level: number, at: number): Marks {
@@ -13,8 +15,10 @@ function hashPair(level: number, at: number): Marks {
     y: 62 + 76 * depth,
   });
   const differsAt = (depth: number, index: number): boolean => STALE_CART >> (LEVELS - 1 - depth) === index;
-  const [here, parent] = [placeOf(level, at), placeOf(level - 1, at >> 1)];
-  const [differs, isCompared] = [differsAt(level, at), level === 0 || differsAt(level - 1, at >> 1)];
+  const here = placeOf(level, at);
+  const parent = placeOf(level - 1, at >> 1);
+  const differs = differsAt(level, at);
+  const isCompared = level === 0 || differsAt(level - 1, at >> 1);
   const hue = differs ? "orange" : isCompared ? "blue" : undefined;
   return [
     level > 0 && path(`M${parent.x} ${parent.y + 15}L${here.x} ${here.y - 15}`, differs ? pen("orange", 2.5) : outline),

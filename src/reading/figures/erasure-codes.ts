@@ -35,8 +35,11 @@ export const erasureCodeFigure: StaticFigure = {
   },
 };
 
-const [data, parity] = [10, 4];
-const [left, pitch, size] = [108, 26, 22];
+const data = 10;
+const parity = 4;
+const left = 108;
+const pitch = 26;
+const size = 22;
 const lost = { row: 0, block: 3 };
 const rows = ["photos A", "photos B", "A ⊕ B"];
 const rowPitch = 62;

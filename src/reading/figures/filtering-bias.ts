@@ -11,7 +11,11 @@ export const groupBShareAfter = (stage: number): number =>
   retention.b ** stage / (retention.b ** stage + retention.a ** stage);
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
-const [writers, perColumn, pitch, top, rowPitch] = [100, 4, 9, 44, 74];
+const writers = 100;
+const perColumn = 4;
+const pitch = 9;
+const top = 44;
+const rowPitch = 74;
 const crowdWidth = (writers / perColumn) * pitch;
 const groups = [
   { name: "Harbour clerks", hue: "blue", kept: retention.a, left: 4 },

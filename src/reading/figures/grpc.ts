@@ -96,7 +96,9 @@ function lanes(rows: readonly Row[], x: (time: number) => number, ticks: readonl
   ];
 }
 
-const [travel, work, limit] = [30, 150, 200];
+const travel = 30;
+const work = 150;
+const limit = 200;
 const charged = travel + work;
 
 export const deadlineFigure: StaticFigure = {
@@ -106,7 +108,8 @@ export const deadlineFigure: StaticFigure = {
     `${charged + travel}, but the deadline was at ${limit}. The cancellation reaches a service that has finished.`,
   draw() {
     const x = scale(240);
-    const [shop, service] = [52, 118];
+    const shop = 52;
+    const service = 118;
     return [
       lanes(
         [

@@ -3,7 +3,9 @@ import { circle, line } from "../../views/draw/marks";
 import { dashed, dotted, label, pen, solid, type StaticFigure } from "./figure";
 import { drawAxes, drawCurve, type Plot, plotScale } from "./plot";
 
-const [before, after, rival] = [{ sessions: 100, value: 0.8 }, 0.2, 0.6];
+const before = { sessions: 100, value: 0.8 };
+const after = 0.2;
+const rival = 0.6;
 const step = 0.1;
 
 export const sampleAverageAfter = (n: number): number =>

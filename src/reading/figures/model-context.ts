@@ -30,7 +30,10 @@ const rows: readonly Row[] = [
   },
 ];
 
-const [left, pitch, boxWidth, boxHeight] = [4, 66, 60, 28];
+const left = 4;
+const pitch = 66;
+const boxWidth = 60;
+const boxHeight = 28;
 const middle = (word: number): number => left + word * pitch + boxWidth / 2;
 
 function drawRow({ title, prediction, right, attention }: Row, top: number): Marks {

@@ -18,7 +18,9 @@ const answerFrames: readonly Frame[] = [
   { name: "HEADERS", lines: ["grpc-status 0 (OK)"], trailers: true },
 ];
 
-const [frameWidth, frameHeight, gap] = [150, 66, 8];
+const frameWidth = 150;
+const frameHeight = 66;
+const gap = 8;
 
 function frames(all: readonly Frame[], left: number, top: number): Marks {
   return all.map(({ name, lines, trailers }, at) => {

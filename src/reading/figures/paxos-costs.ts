@@ -25,13 +25,18 @@ export const paxosVariants: readonly Variant[] = [
 const delaysOf = ({ hasLeader, delays }: Variant): number => delays + (hasLeader ? 1 : 0);
 const messagesOf = ({ hasLeader, messages }: Variant): number => messages + (hasLeader ? 1 : 0);
 
-const [top, rowPitch, left, slotWidth, barHeight] = [50, 32, 126, 40, 16];
+const top = 50;
+const rowPitch = 32;
+const left = 126;
+const slotWidth = 40;
+const barHeight = 16;
 /** The delays in order: one to reach the leader, two for promises, two for votes. */
 const slots = ["leader", "promises", "", "votes", ""] as const;
 const hasDelay = ({ hasLeader, delays }: Variant, slot: number): boolean =>
   slot === 0 ? hasLeader : slot > 2 || delays === 4;
 const slotHues = ["purple", "orange", "orange", "blue", "blue"] as const;
-const [voters, total] = [left + slotWidth * slots.length + 22, 462];
+const voters = left + slotWidth * slots.length + 22;
+const total = 462;
 
 export const paxosCostsFigure: StaticFigure = {
   height: top + rowPitch * paxosVariants.length,

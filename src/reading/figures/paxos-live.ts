@@ -47,7 +47,9 @@ export const chubbyLayersFigure: StaticFigure = {
   ],
 };
 
-const [ann, ben, nothing]: readonly [Replica, Replica, Replica] = [["Ann", "blue"], ["Ben", "orange"], ["nothing"]];
+const ann: Replica = ["Ann", "blue"];
+const ben: Replica = ["Ben", "orange"];
+const nothing: Replica = ["nothing"];
 const firstChoice: Marks = [
   note(20, "Entry 7: who gets the lock?"),
   cell(70, [ann, ann, ann, nothing, nothing]),
@@ -84,7 +86,8 @@ const leaseX = (seconds: number): number => 20 + 22 * seconds;
 
 /** `rate` is the speed of the master's clock. */
 function leaseTimeline(rate: number): Marks {
-  const [end, expiry] = [leaseX(lease.trusted / rate), leaseX(lease.granted)];
+  const end = leaseX(lease.trusted / rate);
+  const expiry = leaseX(lease.granted);
   return [
     text({ x: 20, y: 30 }, `A, cut off, counts ${lease.trusted} s on its own clock`, { bold: true, size: 15 }),
     span(leaseX(0), Math.min(end, expiry), 66, "reads say “Ann”", "blue"),
@@ -173,10 +176,8 @@ export const testModesFigure: StaticFigure = {
   ],
 };
 
-const [up, voter]: readonly [Replica, Replica] = [
-  ["up to date", "teal"],
-  ["votes", "teal"],
-];
+const up: Replica = ["up to date", "teal"];
+const voter: Replica = ["votes", "teal"];
 const healthyLooks: Marks = [note(20, "What the operators see"), cell(70, [up, up, up, up, up])];
 
 export const healthyCellFigure: StaticFigure = {

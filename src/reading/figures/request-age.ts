@@ -50,7 +50,8 @@ const diskReadLimit = 20;
 /** Returns the day on which a curve falls below the limit, by log-log interpolation. */
 export function daysUntilWarm({ reads }: Kind): number {
   const at = reads.findIndex(([, value]) => value < diskReadLimit);
-  const [[day, value], [next, lower]] = [reads[at - 1] ?? [1, diskReadLimit], reads[at] ?? [1, diskReadLimit]];
+  const [day, value] = reads[at - 1] ?? [1, diskReadLimit];
+  const [next, lower] = reads[at] ?? [1, diskReadLimit];
   return day * (next / day) ** (Math.log(value / diskReadLimit) / Math.log(value / lower));
 }
 

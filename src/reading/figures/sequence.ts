@@ -20,7 +20,8 @@ const rows = [
 
 function letters(word: string, y: number): Marks {
   return word.split("").map((letter, at) => {
-    const [x, hue] = [236 + 48 * at, authors[letter]];
+    const x = 236 + 48 * at;
+    const hue = authors[letter];
     return [
       rect({ x, y: y - 22, width: 42, height: 44 }, { ...(hue ? tile(hue) : outline), radius: 4 }),
       text({ x: x + 21, y }, letter, { size: 22, bold: true, align: "middle" }),

@@ -19,7 +19,10 @@ interface Tablet {
   readonly arrows?: () => Marks;
 }
 
-const [WIDTH, ROW, MEMORY_TOP, DISK_TOP] = [148, 26, 40, 256];
+const WIDTH = 148;
+const ROW = 26;
+const MEMORY_TOP = 40;
+const DISK_TOP = 256;
 const TOMBSTONE = "deleted";
 const columnAt = (index: number): number => 10 + 156 * index;
 const centreOf = (index: number): number => columnAt(index) + WIDTH / 2;
@@ -37,7 +40,8 @@ function box(
     text({ x: x + 7, y: y + 15 }, title, { bold: true }),
     entries.length === 0 ? text({ x: x + 7, y: y + 42 }, "empty", { colour: "muted" }) : [],
     entries.map((entry, row) => {
-      const [[key, value], middle] = [entry, y + 42 + ROW * row];
+      const [key, value] = entry;
+      const middle = y + 42 + ROW * row;
       const isHidden = key === focus && entry !== newest;
       const style = entry === newest ? tile(value === TOMBSTONE ? "orange" : "blue") : { fill: pale("ink", 0.08) };
       const colour = isHidden ? "muted" : "ink";

@@ -7,7 +7,9 @@ import { linearScale } from "../../views/draw/scales";
 import { dashed, inclusiveRange, label, pen, solid, type StaticFigure } from "./figure";
 import { drawAxes, drawTimeLine, type Plot, plotScale } from "./plot";
 
-const [pollSeconds, driftMsPerSecond, networkDelay] = [30, 0.2, 1];
+const pollSeconds = 30;
+const driftMsPerSecond = 0.2;
+const networkDelay = 1;
 const sawtoothPlot: Plot = {
   height: 190,
   x: { from: 0, to: 90, ticks: 30, title: "seconds" },
@@ -79,7 +81,8 @@ function drawInterval(name: string, now: ClockSample, y: number): Marks {
 }
 
 function drawCase({ title, first: one, visibleAt, second }: CommitWaitCase, top: number): Marks {
-  const [upper, lower] = [top + 40, top + 92];
+  const upper = top + 40;
+  const lower = top + 92;
   return [
     label({ x: 4, y: top + 6 }, title, { bold: true }),
     drawInterval("Ann", one, upper),

@@ -8,7 +8,9 @@ import { dashed, figureWidth, guideLine, inclusiveRange, pen, type StaticFigure 
 import { drawTimeLine } from "./plot";
 
 /** In milliseconds. The shop makes the payment at 0. */
-const [transit, payment, lookup] = [30, 150, { wanted: 20, work: 10 }];
+const transit = 30;
+const payment = 150;
+const lookup = { wanted: 20, work: 10 };
 
 const answeredAt = (sent: number, work: number): number => sent + work + 2 * transit;
 const paid = answeredAt(0, payment);
@@ -18,9 +20,12 @@ const lookupAnswered = (isMultiplexed: boolean): number => answeredAt(lookupSent
 const x = linearScale(0, 300, 64, figureWidth - 24);
 
 function connection(title: string, isMultiplexed: boolean, top: number): Marks {
-  const [shop, server] = [top + 62, top + 140];
+  const shop = top + 62;
+  const server = top + 140;
   const call = (sent: number, work: number, hue: "blue" | "orange", y: number, answer: string): Marks => {
-    const [start, end, answered] = [x(sent + transit), x(sent + transit + work), x(answeredAt(sent, work))];
+    const start = x(sent + transit);
+    const end = x(sent + transit + work);
+    const answered = x(answeredAt(sent, work));
     return [
       arrow(straightCurve({ x: x(sent), y: shop }, { x: start, y }), pen(hue)),
       line({ x: start, y }, { x: end, y }, { stroke: hue, weight: 7 }),

@@ -14,7 +14,10 @@ export const publishedLatencies = [
   ["Epsilon-greedy, ε = 0.5", 1.87],
 ] as const;
 
-const [left, top, rowPitch, barHeight] = [162, 8, 30, 20];
+const left = 162;
+const top = 8;
+const rowPitch = 30;
+const barHeight = 20;
 const x = linearScale(0, 2.5, left, figureWidth - 30);
 const axisY = top + rowPitch * publishedLatencies.length;
 

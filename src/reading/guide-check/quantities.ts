@@ -33,7 +33,8 @@ const units: readonly Unit[] = [
   defineUnit("days", "days?", "time", [86_400]),
   ...["kilo", "mega", "giga", "tera", "peta"].flatMap((prefix, at) => {
     const letter = prefix.charAt(0).toUpperCase();
-    const [decimal, binary] = [1000 ** (at + 1), 1024 ** (at + 1)];
+    const decimal = 1000 ** (at + 1);
+    const binary = 1024 ** (at + 1);
     return [
       defineUnit(`${letter}bit`, `[${letter}${prefix.charAt(0)}]b(?:ps|its?)|${letter}b|${prefix}bits?`, "bits", [
         decimal,
@@ -175,7 +176,8 @@ export function agreeingQuantities(
 
 /** A conversion must be exact, or it would match too many unrelated numbers. */
 function isConversion(stated: Quantity, printed: Quantity): boolean {
-  const [to, from] = [unitOf(stated), unitOf(printed)];
+  const to = unitOf(stated);
+  const from = unitOf(printed);
   if (!to || !from || to.dimension !== from.dimension) return false;
   return to.sizes.some((size, at) => {
     const converted = (printed.value * (from.sizes[at] ?? from.sizes[0] ?? 1)) / size;

@@ -52,8 +52,11 @@ interface Part {
 function partsOf(quotation: string): readonly Part[] {
   const pieces = quotation.split(new RegExp(`((?:(?:${omissionPattern.source})[^\\p{L}\\p{N}[]*)+)`, "u"));
   return pieces.flatMap((text, at) => {
-    const [letters, before = "", after = ""] = [lettersOf(text), pieces[at - 1], pieces[at + 1]];
-    const [startsInWord, endsInWord] = [before.endsWith("]"), after.startsWith("[") && /\p{L}$/u.test(text)];
+    const letters = lettersOf(text);
+    const before = pieces[at - 1] ?? "";
+    const after = pieces[at + 1] ?? "";
+    const startsInWord = before.endsWith("]");
+    const endsInWord = after.startsWith("[") && /\p{L}$/u.test(text);
     return at % 2 === 1 || letters === "" ? [] : [{ letters, before, startsInWord, endsInWord }];
   });
 }

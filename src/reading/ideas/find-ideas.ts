@@ -33,13 +33,16 @@ export interface FoundIdea {
 }
 
 const zoneWeights: Readonly<Record<Zone, number>> = { abstract: 1.5, body: 1, related: 0.2 };
-const [passingWeight, commonWeight, hintWeight] = [0.4, 0.6, 0.25];
+const passingWeight = 0.4;
+const commonWeight = 0.6;
+const hintWeight = 0.25;
 /** A use counts 1, so a single one needs support: four hints, or the idea's source in the bibliography. */
 const evidenceMin = 2;
 /** A single use after this share of the paper is usually a baseline or an alternative, so nothing supports it. */
 const lateShare = 0.55;
 /** A paper is on a subject if this share of its sentences use that subject's words, and it uses this many of them. */
-const [subjectShareMin, subjectWordsMin] = [0.2, 5];
+const subjectShareMin = 0.2;
+const subjectWordsMin = 5;
 /** The title is expected within this many lines and letters. */
 const opening = { lines: 12, letters: 300 };
 
@@ -69,7 +72,8 @@ interface WeighedMention extends IdeaMention {
 
 /** Returns the ideas that the paper assumes, most important first. An idea that it introduces is omitted. */
 export function findIdeas(paper: PaperText, ideas: readonly Idea[]): readonly FoundIdea[] {
-  const [sentences, finder] = [readSentences(paper), finderOf(ideas)];
+  const sentences = readSentences(paper);
+  const finder = finderOf(ideas);
   const hits = new Map<string, Hit[]>();
   sentences.forEach(({ text }, at) => {
     for (const match of finder.find(text)) addToGroup(hits, match.phrase, { ...match, at });
@@ -82,7 +86,8 @@ export function findIdeas(paper: PaperText, ideas: readonly Idea[]): readonly Fo
       const isVaried = subject.filter((word) => hits.has(word)).length >= Math.min(subjectWordsMin, subject.length / 2);
       return subject.length === 0 || (isVaried && sentencesWith(subject).size >= subjectShareMin * sentences.length);
     });
-  const [title, cited] = [openingOf(paper), bibliographyOf(paper)];
+  const title = openingOf(paper);
+  const cited = bibliographyOf(paper);
   const last = sentences.at(-1);
   const pageCount = (last && paper.lines[readBody(paper).indexAt(last.paragraph, 0)]?.page) ?? 1;
   const found = ideas.filter(isOnSubject).flatMap((idea) => {
@@ -126,7 +131,8 @@ function namingHits(
   const vetoed = sentencesWith(names.length > 0 ? idea.unless : []);
   return names
     .flatMap(({ text, matchesCase, near }) => {
-      const [context, spelling] = [sentencesWith(near), withoutSeparators(text)];
+      const context = sentencesWith(near);
+      const spelling = withoutSeparators(text);
       return (hits.get(text) ?? []).filter(
         ({ at, start, end }) =>
           !vetoed.has(at) &&
@@ -145,7 +151,8 @@ const withoutSeparators = (text: string): string => text.replaceAll(/[\s-]/g, ""
 function weigh(paper: PaperText, sentences: readonly Sentence[], hit: Hit): readonly WeighedMention[] {
   const sentence = sentences[hit.at];
   if (!sentence || !isProse(sentence.text)) return [];
-  const [{ text, paragraph, offset, zone }, body] = [sentence, readBody(paper)];
+  const { text, paragraph, offset, zone } = sentence;
+  const body = readBody(paper);
   const line = body.indexAt(paragraph, offset + hit.start);
   const page = paper.lines[line]?.page ?? 1;
   const isAside = isPassing(text, hit);

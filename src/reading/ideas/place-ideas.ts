@@ -24,7 +24,8 @@ export const placeIdeaCards = (found: readonly FoundIdea[]): readonly IdeaCard[]
 
 /** Returns the ideas for "Before you start", if there are any, with each after those of them that it needs. */
 export function primerOf(found: readonly FoundIdea[]): readonly FoundIdea[] {
-  const [top, visited] = [found.filter(({ isCentral }) => isCentral).slice(0, primerMax), new Set<FoundIdea>()];
+  const top = found.filter(({ isCentral }) => isCentral).slice(0, primerMax);
+  const visited = new Set<FoundIdea>();
   const withNeeds = (each: FoundIdea): readonly FoundIdea[] => {
     if (visited.has(each)) return [];
     visited.add(each);

@@ -74,7 +74,8 @@ function parseIdea(fields: IdeaFields, subject: readonly string[], registry: Lab
   const [title, topic, summary, text, session, section] = (
     ["title", "topic", "summary", "text", "guide", "section"] as const
   ).map((name) => fields.text(name));
-  const [names, clip] = [parseNames(fields), parseClip(fields, registry)];
+  const names = parseNames(fields);
+  const clip = parseClip(fields, registry);
   if (id === undefined || title === undefined || summary === undefined || text === undefined) return undefined;
   return {
     id,
@@ -118,7 +119,8 @@ function parseClip(fields: IdeaFields, registry: LabRegistry): IdeaClip | undefi
   const notice = reference && fields.text("notice", "required");
   if (!reference || notice === undefined) return undefined;
   const { lab, scenario, moment } = reference;
-  const [known, until] = [registry.lab(lab), fields.text("until")];
+  const known = registry.lab(lab);
+  const until = fields.text("until");
   if (known?.kind === "study") return void fields.error("clip", `"${lab}" is a chart, which cannot be played.`);
   const { moments = [] } = known?.scenarios.find(({ id }) => id === (scenario ?? id)) ?? {};
   const keySteps = moments.map(({ id }) => id);

@@ -22,7 +22,8 @@ const abstractPagesMax = 3;
 
 /** Omits figures, captions, footnotes, running heads, and everything from the bibliography on. */
 export function readSentences(paper: PaperText): readonly Sentence[] {
-  const [{ lines }, body] = [paper, readBody(paper)];
+  const { lines } = paper;
+  const body = readBody(paper);
   const sections = findSections(lines).filter(({ title }) => !/^abstract$/i.test(title));
   const related = sections.filter(({ title }) => relatedWork.test(title));
   const bodyStart = sections.find(({ heading }) => heading.line.page <= abstractPagesMax)?.start ?? 0;

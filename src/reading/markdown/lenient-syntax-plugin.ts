@@ -57,11 +57,13 @@ function plainTags(state: StateInline, silent: boolean): boolean {
   if (close < 0 || close + tag.length + 3 > posMax) return false;
   if (!silent) {
     state.push("raised_open", tag, 1);
-    [state.pos, state.posMax] = [after, close];
+    state.pos = after;
+    state.posMax = close;
     state.md.inline.tokenize(state);
     state.push("raised_close", tag, -1);
   }
-  [state.pos, state.posMax] = [close + tag.length + 3, posMax];
+  state.pos = close + tag.length + 3;
+  state.posMax = posMax;
   return true;
 }
 
@@ -84,7 +86,8 @@ function replaceDashes({ tokens }: StateCore): void {
 function convertTasksAndCallouts({ tokens, Token: TokenClass }: StateCore): void {
   tokens.forEach(({ type, children }, index) => {
     const [first, next] = children ?? [];
-    const [before, outer] = [tokens[index - 1], tokens[index - 2]];
+    const before = tokens[index - 1];
+    const outer = tokens[index - 2];
     if (type !== "inline" || first?.type !== "text" || before?.type !== "paragraph_open") return;
     if (outer?.type === "list_item_open") {
       const box = /^\[([ xX])\] /.exec(first.content)?.[1];

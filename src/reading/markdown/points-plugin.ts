@@ -58,7 +58,8 @@ function parsePoint(state: StateBlock, start: number, end: number, silent: boole
       quoted ?? bare,
     ]),
   );
-  const [under, by] = [attributes.get("under"), unescapeAuthor(attributes.get("by") ?? "") || undefined];
+  const under = attributes.get("under");
+  const by = unescapeAuthor(attributes.get("by") ?? "") || undefined;
   const column = Math.max(0, state.src.slice(state.bMarks[start], state.eMarks[start]).indexOf(id));
   const idRange: PointHeader["place"] = (bodyLine) => ({
     line: bodyLine + start,

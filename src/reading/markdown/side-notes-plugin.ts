@@ -114,11 +114,15 @@ function extractDefinitions(
 ): ReadonlyMap<string, NoteDefinition> {
   const found = new Map<string, NoteDefinition>();
   const remaining: Token[] = [];
-  let [depth, label] = [0, ""];
+  let depth = 0;
+  let label = "";
   let tokens: Token[] = [];
   for (const token of state.tokens) {
     if (token.type === "footnote_reference_open") {
-      if (depth++ === 0) [label, tokens] = [String(token.meta?.["label"] ?? ""), []];
+      if (depth++ === 0) {
+        label = String(token.meta?.["label"] ?? "");
+        tokens = [];
+      }
     } else if (token.type === "footnote_reference_close") {
       if (--depth > 0) continue;
       const paragraphs = tokens.filter(({ type }) => type === "inline");

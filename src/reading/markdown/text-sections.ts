@@ -58,7 +58,8 @@ export function countArticleWords(tokens: readonly Token[]): ArticleWords {
 }
 
 function wordsIn(tokens: readonly Token[]): number {
-  let [depth, count] = [0, 0];
+  let depth = 0;
+  let count = 0;
   for (const { type, nesting, children, content: source } of tokens) {
     if (/^(?:folded|point)_/.test(type)) depth += nesting;
     else if (depth === 0 && type === "inline") count += countWords(plainText(children ?? []));

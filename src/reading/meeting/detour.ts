@@ -22,14 +22,17 @@ export function detourTo(
   const { paper } = material;
   if (typed.kind === "jump") {
     const { place } = typed;
-    const [spot, run] = [paper && placeSpot(paper, place), runOfPlace(material, place)];
+    const spot = paper && placeSpot(paper, place);
+    const run = runOfPlace(material, place);
     if (!spot && !run) return { hint: paper ? `${place} is not in this PDF` : "No PDF is open" };
     return { hint: `show ${place}`, detour: { label: /^[§p]/.test(place) ? "" : place, spot, run } };
   }
   if (!paper) return { hint: "No PDF is open" };
-  const [{ query }, matches] = [typed, findText(paper.passages, typed.query)];
+  const { query } = typed;
+  const matches = findText(paper.passages, typed.query);
   const match = current?.query === query ? ((current.match ?? 0) + 1) % matches.length : 0;
-  const [span, count] = [matches[match], `${match + 1} of ${matches.length}`];
+  const span = matches[match];
+  const count = `${match + 1} of ${matches.length}`;
   if (!span) return { hint: query === "" ? "Type the words to find" : "Not in the paper" };
   return {
     hint: `show ${count}`,

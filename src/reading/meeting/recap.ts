@@ -42,7 +42,8 @@ export function recapOf(
     .filter(({ lines }) => lines.length > 0);
   const actions = minuted.flatMap(({ lines }) => lines.filter((line) => actionPrefix.test(line)));
   const isOpen = ({ id }: MinutedQuestion): boolean => {
-    const [{ text, answered }, kind] = [entryOf(id), stops.find((stop) => stop.id === id)?.kind];
+    const { text, answered } = entryOf(id);
+    const kind = stops.find((stop) => stop.id === id)?.kind;
     if (isLeftOpen(text)) return kind !== "recap";
     return kind === "member" && !answered && !concluded.some((each) => each.id === id);
   };

@@ -121,7 +121,8 @@ export function editionWarning(note: string | undefined, figure: string | undefi
 function questionStop(material: Material, question: AgendaQuestion): Stop {
   const { id, text, by, credit, passage, lab, hands, reading = material.reading } = question;
   const isOnPaper = reading === material.reading;
-  const [paper, place] = [isOnPaper ? material.paper : undefined, isOnPaper ? placeNamedIn(text) : undefined];
+  const paper = isOnPaper ? material.paper : undefined;
+  const place = isOnPaper ? placeNamedIn(text) : undefined;
   const isMember = by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
   const quoted = paper && passage !== undefined ? quotationSpot(paper, passage) : undefined;
   const named = paper && place !== undefined ? placeSpot(paper, place) : undefined;
@@ -175,10 +176,8 @@ export function runningOrder(material: Material): readonly Stop[] {
   const originOf = ({ text, question }: Stop): string | undefined =>
     Object.hasOwn(askedAt, questionKey(text)) ? askedAt[questionKey(text)] : question?.under;
   const prepared = questions.filter((stop) => originOf(stop) === undefined);
-  const [members, guide] = [
-    prepared.filter(({ kind }) => kind === "member"),
-    prepared.filter(({ kind }) => kind === "guide"),
-  ];
+  const members = prepared.filter(({ kind }) => kind === "member");
+  const guide = prepared.filter(({ kind }) => kind === "guide");
   const positionOf = ({ spot }: Stop): number => (spot ? spot.page * 1e6 + spot.line : Number.MAX_SAFE_INTEGER);
   const hasAnswers = guide.some(({ question }) => question?.answerHtml);
   // A question about a figure takes the figure's place.

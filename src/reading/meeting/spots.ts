@@ -178,7 +178,8 @@ export function abstractSpot(paper: ReadPaper): Spot | undefined {
 
 /** `place` is a location such as "Figure 3", "§4" or "p. 7". */
 export function placeSpot(paper: ReadPaper, place: string): Spot | undefined {
-  const [location, text] = [parsePaperLocation(place), paper.passages.paper];
+  const location = parsePaperLocation(place);
+  const text = paper.passages.paper;
   if (location?.kind === "page") {
     const page = paper.labels.pageOf(location.page);
     return page === undefined ? undefined : pageSpot(paper, page);

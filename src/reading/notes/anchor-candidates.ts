@@ -55,7 +55,8 @@ function findApproximateMatches(text: string, exact: string, except: readonly Te
 
 /** Returns the share of a passage's words that a text contains in the same order. Insertions do not count. */
 function survivingShare(text: string, exact: string): number {
-  const [actualWords, expectedWords] = [text.split(" "), exact.split(" ")];
+  const actualWords = text.split(" ");
+  const expectedWords = exact.split(" ");
   // Longest common subsequence, weighted by word length.
   let row = Array.from({ length: actualWords.length + 1 }, () => 0);
   for (const word of expectedWords) {

@@ -42,11 +42,9 @@ interface ScoredCandidate extends Candidate {
  * move independently.
  */
 export function buildQuery(quote: Quote): PassageQuery {
-  const [exact, prefix, suffix] = [
-    plainOf(quote.exact).trim(),
-    plainOf(quote.prefix).trimStart(),
-    plainOf(quote.suffix).trimEnd(),
-  ];
+  const exact = plainOf(quote.exact).trim();
+  const prefix = plainOf(quote.prefix).trimStart();
+  const suffix = plainOf(quote.suffix).trimEnd();
   const sentencePrefix = plainOf(quote.prefix.replace(/[\s\S]*(?:[.!?:]["”’)]*\s|\n)/, "")).length;
   const begins = Math.max(0, prefix.length - sentencePrefix);
   const ends = Math.min(
@@ -83,7 +81,8 @@ export function buildQuery(quote: Quote): PassageQuery {
  * passage.
  */
 export function wasInContext({ joined, at, exact }: PassageQuery, matchText: string): boolean {
-  const [before, after] = [joined.slice(0, at), joined.slice(at + exact.length)];
+  const before = joined.slice(0, at);
+  const after = joined.slice(at + exact.length);
   // The stored context may include only part of the neighbouring text.
   const begins = after.indexOf(matchText.slice(0, edgeLength));
   const ends = before.lastIndexOf(matchText.slice(-edgeLength));

@@ -70,7 +70,8 @@ export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined 
 }
 
 function parseCitationAnchor(cited: JsonObject): CitationAnchor {
-  const [reading, page] = [stringOrEmpty(cited["source"]), stringOrEmpty(cited["page"])];
+  const reading = stringOrEmpty(cited["source"]);
+  const page = stringOrEmpty(cited["page"]);
   return {
     prefix: stringOrEmpty(cited["prefix"]),
     suffix: stringOrEmpty(cited["suffix"]),
@@ -122,7 +123,8 @@ export function withAnchors(
   const positionOf = (id: string | undefined): number =>
     id !== undefined && ids.has(id) ? all.findIndex((each) => each[0] === id) : -1;
   for (const { id, anchor, before } of added) {
-    const [position, next] = [positionOf(id), positionOf(before)];
+    const position = positionOf(id);
+    const next = positionOf(before);
     if (position >= 0) all[position] = [id, entryOf(anchor, all[position]?.[1])];
     else all.splice(next < 0 ? all.length : next, 0, [id, entryOf(anchor, undefined)]);
     ids.add(id);
@@ -169,7 +171,8 @@ export function summaryAnchorOf(file: AnchorsFile): { readonly source: string; r
 
 /** Adds the anchors that only an older version has. Returns `now` unchanged if either version is invalid. */
 export function mergeMissingAnchors(now: string, olderText: string): string {
-  const [file, older] = [parseAnchorsFile(now), parseAnchorsFile(olderText)];
+  const file = parseAnchorsFile(now);
+  const older = parseAnchorsFile(olderText);
   const missing =
     file && older ? Object.entries(entries(older)).filter(([id]) => !Object.hasOwn(entries(file), id)) : [];
   return missing.length === 0

@@ -69,11 +69,9 @@ function isZotero(item: JsonObject): boolean {
 function ofZotero(item: JsonObject): JsonObject {
   const data = isObject(item["data"]) ? item["data"] : item;
   const field = (name: string): unknown => data[name] ?? data[`annotation${upperFirst(name)}`];
-  const [quotation, page, created] = [
-    withoutFormatting(stringOrEmpty(field("text"))),
-    stringOrEmpty(field("pageLabel")),
-    stringOrEmpty(data["dateAdded"]) || stringOrEmpty(data["dateModified"]),
-  ];
+  const quotation = withoutFormatting(stringOrEmpty(field("text")));
+  const page = stringOrEmpty(field("pageLabel"));
+  const created = stringOrEmpty(data["dateAdded"]) || stringOrEmpty(data["dateModified"]);
   const key = stringOrEmpty(item["key"]) || stringOrEmpty(data["key"]) || stringOrEmpty(data["id"]);
   return {
     type: "Annotation",

@@ -14,13 +14,12 @@ export function mergeNoteBodies(base: string, ours: string, theirs: string, sepa
     current.includes(paragraph)
       ? paragraph
       : (current.find((each) => unpadded(each) === unpadded(paragraph)) ?? paragraph);
-  const [original, edited] = [paragraphsOf(base).map(asInFile), paragraphsOf(ours).map(asInFile)];
+  const original = paragraphsOf(base).map(asInFile);
+  const edited = paragraphsOf(ours).map(asInFile);
   const copiesWanted = (paragraph: string): number => {
-    const [inBase, inOurs, inTheirs] = [
-      countOccurrences(original, paragraph),
-      countOccurrences(edited, paragraph),
-      countOccurrences(current, paragraph),
-    ];
+    const inBase = countOccurrences(original, paragraph);
+    const inOurs = countOccurrences(edited, paragraph);
+    const inTheirs = countOccurrences(current, paragraph);
     if (inOurs === inBase) return inTheirs;
     return inTheirs === inBase ? inOurs : Math.max(inOurs, inTheirs);
   };

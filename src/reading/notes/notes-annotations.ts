@@ -16,7 +16,9 @@ import { tagsOf } from "./notes-tags";
 import { hashText } from "../hash";
 import type { Season, Session } from "../session/session";
 
-const [sessionUrn, noteUrn, readingUrn] = ["urn:idsrg:session:", "urn:idsrg:note:", "urn:idsrg:reading:"];
+const sessionUrn = "urn:idsrg:session:";
+const noteUrn = "urn:idsrg:note:";
+const readingUrn = "urn:idsrg:reading:";
 /** The specification of PDF fragment identifiers. */
 const pdfFragment = "http://tools.ietf.org/rfc/rfc3778";
 
@@ -167,7 +169,8 @@ function notesOf(item: JsonObject, at: string): readonly ImportedNote[] {
     ...(creator === "" ? {} : { creator }),
     ...(session === undefined && source !== "" ? { source } : {}),
   };
-  const [id, colour] = [idOf(item), parseHighlightColour(item["idsrg:colour"])];
+  const id = idOf(item);
+  const colour = parseHighlightColour(item["idsrg:colour"]);
   const here = page === "" || citedTarget !== undefined ? location : {};
   return [
     {

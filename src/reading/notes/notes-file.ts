@@ -46,7 +46,8 @@ export function parseNotesFile(text: string, readings: ReadonlySet<string> = noR
   const fence = new Fence();
   const candidates = lines.map((raw) => parseNoteLine(withoutLineEnding(raw)));
   const markedIds = new Set(candidates.flatMap((each) => (each && !each.isPlain ? each.id : [])));
-  let [start, startLine] = [0, 0];
+  let start = 0;
+  let startLine = 0;
   let firstLine: NoteLine | undefined;
   const flush = (end: number): void => {
     const raw = lines.slice(start, end);

@@ -63,7 +63,8 @@ export function textAfterQuote(quoted: string | undefined, anchored: Quote | und
     at += word.length;
   }
   const typed = /\s/.test(quoted[at] ?? "") ? quoted.slice(at).trim() : "";
-  const [added, following] = [plainLetters(typed), plainLetters(anchored.suffix)];
+  const added = plainLetters(typed);
+  const following = plainLetters(anchored.suffix);
   const isFromSource = added !== "" && following !== "" && (following.startsWith(added) || added.startsWith(following));
   return isFromSource ? "" : typed;
 }

@@ -32,7 +32,8 @@ export function repetitionDetector(quoted: Surrounded, plain: string): (start: n
   const { exact, joined, at } = quoted;
   const twins = twinsOf(quoted);
   const matchingContext = (from: number, start: number): { readonly before: number; readonly after: number } => {
-    let [before, after] = [0, exact.length];
+    let before = 0;
+    let after = exact.length;
     while (before < from && joined[from - before - 1] === plain[start - before - 1]) before++;
     while (from + after < joined.length && joined[from + after] === plain[start + after]) after++;
     return { before, after: after - exact.length };

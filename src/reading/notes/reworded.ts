@@ -77,7 +77,8 @@ function findReworded(
   const recall = (context: Stems, start: number, end: number): number =>
     context.size === 0 ? 0 : shared(context, stemsOf(page.text.slice(Math.max(0, start), end))) / total(context);
   const quoteStems = stemsOf(enclosingSentences(quote));
-  const [before, after] = [stemsOf(quote.prefix), stemsOf(quote.suffix)];
+  const before = stemsOf(quote.prefix);
+  const after = stemsOf(quote.suffix);
   const reach = 2 * Math.max(quote.prefix.length, quote.suffix.length) + 32;
   // An edit may split a sentence in two.
   const lengthMax = sentenceSpans(quote.exact).length + 1;

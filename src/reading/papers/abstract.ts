@@ -8,7 +8,8 @@ import { endsSentence, leadingSentences, paragraphsOf } from "./prose";
 
 /** A thesis or a report has several pages before its abstract. */
 const pagesMax = 6;
-const [lengthMin, lengthMax] = [150, 3000];
+const lengthMin = 150;
+const lengthMax = 3000;
 const label = /^(?:A ?(?:bstract|B ?S ?T ?R ?A ?C ?T)|S(?:ummary|UMMARY)(?=$|\.))(?:$|\s*[.:—–-]+\s*|\s+(?=\p{Lu}))/u;
 const afterAbstract =
   /^(?:(?:CR)?Categories(?:and|&|:)|GeneralTerms|(?:Additional|Author)?Key-?words|IndexTerms|CCSConcepts|\w{3,5}(?:Reference|Artifact)(?:Format|Avail)|\d{0,4}(?:ACM|AMS)SubjectClass|[1I]?\.?Introduction$|(?:Tableof)?Contents$)/i;

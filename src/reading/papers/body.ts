@@ -28,7 +28,9 @@ export interface Body {
 }
 
 export const readBody = memoize(({ lines, isCompound }: PaperText): Body => {
-  const [sections, floats, { height }] = [findSections(lines), findFloats(lines), dominantTextStyle(lines)];
+  const sections = findSections(lines);
+  const floats = findFloats(lines);
+  const { height } = dominantTextStyle(lines);
   const excluded = new Set([
     ...findStamps(lines),
     ...sections.flatMap(({ heading, start }) =>

@@ -31,7 +31,8 @@ export function linkInEntry(entry: string): string | undefined {
   const whole = (pattern: RegExp): string | undefined => {
     const match = pattern.exec(entry);
     if (!match) return undefined;
-    const [address, rest] = [match[0], entry.slice(match.index + match[0].length + 1)];
+    const address = match[0];
+    const rest = entry.slice(match.index + match[0].length + 1);
     const hasEnded =
       afterAddress.test(rest) || /[,;>]$/.test(address) || (address.endsWith(".") && /^\p{Lu}\p{L}*[ ,:]/u.test(rest));
     return hasEnded && !/[-_=?&:~]$/.test(address) ? address : undefined;

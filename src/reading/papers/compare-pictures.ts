@@ -16,17 +16,20 @@ const edge = 3;
 
 export function isSamePicture(one: Pixels, other: Pixels): boolean {
   if (Math.abs(one.width - other.width) > 1 || Math.abs(one.height - other.height) > 1) return false;
-  const [width, height] = [Math.min(one.width, other.width), Math.min(one.height, other.height)];
+  const width = Math.min(one.width, other.width);
+  const height = Math.min(one.height, other.height);
   const neighbours = [-width, 0, width].flatMap((row) => [row - 1, row, row + 1]);
   const isAmong = (value: number, plane: Uint8Array, at: number): boolean =>
     neighbours.some((step) => (plane[at + step] ?? 0) <= value + tolerance) &&
     neighbours.some((step) => (plane[at + step] ?? 0) >= value - tolerance);
   return [0, 1, 2].every((channel) => {
-    const [first, second] = [blurred(one, channel, width, height), blurred(other, channel, width, height)];
+    const first = blurred(one, channel, width, height);
+    const second = blurred(other, channel, width, height);
     let differences = 0;
     for (let y = edge; y < height - edge && differences <= differencesMax; y++)
       for (let at = y * width + edge; at < (y + 1) * width - edge; at++) {
-        const [a, b] = [first[at] ?? 0, second[at] ?? 0];
+        const a = first[at] ?? 0;
+        const b = second[at] ?? 0;
         if (Math.abs(a - b) > tolerance && !(isAmong(a, second, at) && isAmong(b, first, at))) differences++;
       }
     return differences <= differencesMax;
@@ -47,12 +50,14 @@ function blurred({ data, width: stride }: Pixels, channel: number, width: number
 
 /** Estimates how many pixels further right and down `other` shows the content of `one`, from their ink's profiles. */
 export function estimateOffset(one: Pixels, other: Pixels): { readonly x: number; readonly y: number } {
-  const [first, second] = [profilesOf(one), profilesOf(other)];
+  const first = profilesOf(one);
+  const second = profilesOf(other);
   return { x: bestShift(first.columns, second.columns), y: bestShift(first.rows, second.rows) };
 }
 
 function profilesOf({ width, height, data }: Pixels): Record<"columns" | "rows", Float64Array> {
-  const [columns, rows] = [new Float64Array(width), new Float64Array(height)];
+  const columns = new Float64Array(width);
+  const rows = new Float64Array(height);
   for (let y = 0; y < height; y++)
     for (let x = 0; x < width; x++) {
       const ink = 255 - (data[4 * (y * width + x) + 1] ?? 0);
@@ -65,7 +70,9 @@ function profilesOf({ width, height, data }: Pixels): Record<"columns" | "rows",
 /** Correlates the profiles' slopes, on which a shift along the other axis has little effect. */
 function bestShift(one: Float64Array, other: Float64Array): number {
   const slopes = (profile: Float64Array) => profile.slice(1).map((value, at) => value - (profile[at] ?? 0));
-  const [first, second, reach] = [slopes(one), slopes(other), Math.floor(one.length / 3)];
+  const first = slopes(one);
+  const second = slopes(other);
+  const reach = Math.floor(one.length / 3);
   let best = { shift: 0, score: 0 };
   for (let shift = -reach; shift <= reach; shift++) {
     const score = first.reduce((sum, slope, at) => sum + slope * (second[at + shift] ?? 0), 0);

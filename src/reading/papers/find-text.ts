@@ -47,7 +47,8 @@ export function findText(passages: PassageFinder, query: string): readonly TextS
     .replaceAll(pad, "")
     .replaceAll(/ +/g, " ");
   if (typed.trim() === "") return [];
-  const [texts, pattern] = [textsOf(passages), new RegExp([...typed].map(patternOf).join(""), "gu")];
+  const texts = textsOf(passages);
+  const pattern = new RegExp([...typed].map(patternOf).join(""), "gu");
   const intact = texts.flatMap((text) =>
     [...text.matchAll(pattern)].map(({ 0: { length }, index }) => ({ index, length })),
   );

@@ -144,7 +144,8 @@ function referencesOf({ lines, links }: PaperText, body: Body): readonly CitedWo
     .join(" ");
   return [...bibliography.entries]
     .map(([key, entry]) => {
-      const [title, cited] = [titleInEntry(entry.text), citations.get(key) ?? []];
+      const title = titleInEntry(entry.text);
+      const cited = citations.get(key) ?? [];
       const name = /^\p{Lu}[\p{L}\d-]+(?=: )/u.exec(title)?.[0];
       // An earlier paper on this paper's own system would win by its name alone.
       const pattern = name === undefined || opening.includes(name) ? undefined : new RegExp(`\\b${name}\\b`);

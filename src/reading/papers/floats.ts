@@ -211,10 +211,8 @@ function captionLinesOf(
 /** Returns the columns that a caption touches, with a share of the outer margins. */
 function columnsOf(caption: Span, layout: PageLayout): Span {
   const middle = centreOf(layout);
-  const [left, right] = [
-    Math.min(layout.left, caption.left) - 3 * padding,
-    Math.max(layout.right, caption.right) + 3 * padding,
-  ];
+  const left = Math.min(layout.left, caption.left) - 3 * padding;
+  const right = Math.max(layout.right, caption.right) + 3 * padding;
   if (layout.columns !== 2 || (caption.left < middle - padding && caption.right > middle + padding))
     return { left, right };
   return caption.left < middle - padding ? { left, right: middle } : { left: middle, right };

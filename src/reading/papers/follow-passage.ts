@@ -86,7 +86,8 @@ function findContext(texts: readonly CompactText[], { prefix, suffix }: Quote): 
     }
     return undefined;
   };
-  const [before, after] = [findOnly(prefix), findOnly(suffix)];
+  const before = findOnly(prefix);
+  const after = findOnly(suffix);
   return { ...(before && { start: before.end }), ...(after && { end: after.start }) };
 }
 

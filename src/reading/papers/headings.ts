@@ -91,7 +91,8 @@ const chapterTitleLinesMax = 3;
 
 /** In a thesis or a monograph, a chapter's number has a line of its own, above its title in large type. */
 function chapterOpening(page: readonly PaperLine[], index: number, body: TextStyle): Candidate | undefined {
-  const [line, first] = [page[index], page[index + 1]];
+  const line = page[index];
+  const first = page[index + 1];
   if (!line || !first || !/^(?:Chapter |CHAPTER )?\d{1,2}$/.test(line.text)) return undefined;
   const isLarge = ({ height }: PaperLine): boolean => height > 1.15 * body.height;
   if (!isLarge(line) || !isLarge(first) || first.top > line.top || !/^\p{Lu}\P{N}{2}/u.test(first.text))
@@ -142,7 +143,8 @@ function numberedHeadings(lines: readonly PaperLine[]): readonly PaperHeading[] 
     for (const before of Array.from(best.values())) {
       for (const number of possibleSectionNumbers(line.text, before.number)) {
         const skipped = sectionsSkipped(before.number, number);
-        const [key, total] = [number.join("."), before.score + score - skipPenalty * skipped];
+        const key = number.join(".");
+        const total = before.score + score - skipPenalty * skipped;
         if (skipped > skippedMax || total <= (best.get(key)?.score ?? -Infinity)) continue;
         best.set(key, { heading: { line, title, depth: number.length, number: key }, before, number, score: total });
       }
@@ -163,7 +165,8 @@ function unnumberedHeadings(lines: readonly PaperLine[]): readonly PaperLine[] {
   styles.delete(styleKey(dominantTextStyle(lines)));
   // An abstract may be set in the same bold type, but in paragraphs.
   const continues = (at: number): boolean => {
-    const [previous, line] = [lines[at - 1], lines[at]];
+    const previous = lines[at - 1];
+    const line = lines[at];
     return line !== undefined && previous?.font === line.font && isNextLine(previous, line);
   };
   const isInParagraph = (at: number): boolean => continues(at) || (continues(at + 1) && continues(at + 2));

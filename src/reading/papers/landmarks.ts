@@ -66,7 +66,8 @@ export function findLandmark(lines: readonly PaperLine[], { text, left, top }: L
 function likenessOf(one: string, other: string): number {
   const wordsOf = (caption: string): ReadonlySet<string> =>
     new Set((withoutLabel(caption) || caption).toLowerCase().match(/[\p{L}\p{N}]+/gu));
-  const [some, others] = [wordsOf(one), wordsOf(other)];
+  const some = wordsOf(one);
+  const others = wordsOf(other);
   return (2 * [...some].filter((word) => others.has(word)).length) / (some.size + others.size);
 }
 

@@ -6,7 +6,8 @@ const spacedRun = /(?<!\p{L})[a-zA-Z](?: [a-zA-Z](?!\p{L}))+(?: (?=[.,;:]))?/gu;
 const spacedWordsMin = 3;
 const wordLengthMax = 20;
 /** Relative to the cost of a known word. */
-const [unknownWordCost, unknownLetterCost] = [2, 0.4];
+const unknownWordCost = 2;
+const unknownLetterCost = 0.4;
 
 /** Returns a function that repairs a text from this paper. It changes nothing if the paper is spaced normally. */
 export function letterSpacingRepair(paper: string): (text: string) => string {

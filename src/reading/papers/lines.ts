@@ -45,7 +45,8 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
       const { font, x: left, y } = first;
       lines.push({ page, text, height, font, top: y + height, left, right, pieces: [start, end - 1] });
     }
-    [start, previous] = [end, undefined];
+    start = end;
+    previous = undefined;
   };
   pieces.forEach((piece, index) => {
     if (previous && startsLine(previous, piece)) endLine(index);
@@ -59,7 +60,8 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
 /** pdf.js reports no line break where a drawing ends, so its last label runs into the next line or the caption. */
 function startsLine(previous: TextPiece, { text, x, y, height, rotated }: TextPiece): boolean {
   if (text.trim() === "" || rotated === true || previous.rotated === true) return false;
-  const [gap, rise] = [x - previous.x - previous.width, Math.abs(y - previous.y)];
+  const gap = x - previous.x - previous.width;
+  const rise = Math.abs(y - previous.y);
   if (rise > 1.2 * Math.max(height, previous.height)) return true;
   if (rise > 0.6 * height && gap > 4 * height) return true;
   return (

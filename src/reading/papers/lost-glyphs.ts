@@ -25,7 +25,8 @@ const damagedWordsMin = 2;
 
 const words = stems.map((stem) => {
   const { 0: ligature = "", index = 0 } = ligaturePattern.exec(stem) ?? {};
-  const [head, tail] = [stem.slice(0, index), stem.slice(index + ligature.length).replace(".", "")];
+  const head = stem.slice(0, index);
+  const tail = stem.slice(index + ligature.length).replace(".", "");
   const end = stem.endsWith(".") ? "\\b" : "";
   // At either end of a word, the gap merges with the space beside it.
   const lost = head !== "" && tail !== "" ? gap : "[\\ufffd\\u21b5]?";

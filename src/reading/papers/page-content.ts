@@ -15,7 +15,8 @@ export interface MeasuredPaper {
   readonly labels: PageLabels;
 }
 
-const [cachedLayout, cachedPages] = [memoize(layoutOf), memoize(linesByPage)];
+const cachedLayout = memoize(layoutOf);
+const cachedPages = memoize(linesByPage);
 
 /** Describes an upright page. `viewBox` is its visible area in PDF coordinates: left, bottom, right and top. */
 export function pageContent(
@@ -25,7 +26,8 @@ export function pageContent(
   ink: readonly PageBox[],
 ): PageContent {
   const boxOf = ({ x, y, width, height, angle = 0 }: TextPiece): PageBox => {
-    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    const cos = Math.cos(angle);
+    const sin = Math.sin(angle);
     const corners = [0, width].flatMap((along) => [-0.25 * height, height].map((up) => ({ along, up })));
     const xs = corners.map(({ along, up }) => x - x0 + along * cos - up * sin);
     const ys = corners.map(({ along, up }) => y1 - y - along * sin - up * cos);

@@ -39,7 +39,8 @@ function toRoman(page: number): string {
     [4, "iv"],
     [1, "i"],
   ] as const;
-  let [left, name] = [page, ""];
+  let left = page;
+  let name = "";
   for (const [value, numeral] of digits) for (; left >= value; left -= value) name += numeral;
   return name;
 }

@@ -48,7 +48,8 @@ export function layoutOf(lines: readonly PaperLine[]): PageLayout | undefined {
   if (body.length === 0) return undefined;
   const quantile = (valueOf: (line: PaperLine) => number, share: number): number =>
     Float64Array.from(body, valueOf).toSorted()[Math.floor(share * (body.length - 1))] ?? 0;
-  const [left, right] = [quantile((line) => line.left, 0.02), quantile((line) => line.right, 0.98)];
+  const left = quantile((line) => line.left, 0.02);
+  const right = quantile((line) => line.right, 0.98);
   const columnWidth = quantile((line) => line.right - line.left, 0.7);
   return {
     left,

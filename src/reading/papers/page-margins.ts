@@ -4,7 +4,8 @@ import type { TextPiece } from "./text-piece";
 
 /** Returns the indexes of the text items in each page's margins. */
 export function findMarginPieces(pages: readonly (readonly TextPiece[])[]): readonly ReadonlySet<number>[] {
-  const [numbers, running] = [pageNumbers(pages), runningLines(pages)];
+  const numbers = pageNumbers(pages);
+  const running = runningLines(pages);
   return pages.map((pieces, index) => {
     const number = numbers[index];
     return new Set([...(number === undefined ? [] : [number]), ...(running[index] ?? []), ...lineNumbers(pieces)]);

@@ -122,7 +122,8 @@ export function buildPaperText(pages: readonly (readonly TextPiece[])[], links: 
 }
 
 function textRepair(paper: string): PaperText["repair"] {
-  const [glyphs, spacing] = [lostGlyphRepair(paper), letterSpacingRepair(paper)];
+  const glyphs = lostGlyphRepair(paper);
+  const spacing = letterSpacingRepair(paper);
   return (text) => spacing(glyphs(text));
 }
 

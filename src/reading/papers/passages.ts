@@ -60,7 +60,8 @@ export class PassageFinder {
   /** Finds a quotation that starts on the given page. Fast, because it allows no edits and reads only two pages. */
   findOnPage(quote: Quote, page: number): TextSpan | undefined {
     const { text, pages } = this.paper;
-    const [start, end = text.length] = [pages[page - 1], pages[page]];
+    const start = pages[page - 1];
+    const end = pages[page] ?? text.length;
     if (start === undefined) return undefined;
     if (quote.start >= start && quote.start < end && isUnmoved(text, quote))
       return { start: quote.start, end: quote.start + quote.exact.length };
@@ -77,7 +78,8 @@ export class PassageFinder {
   /** Returns the non-empty parts of pieces that a span covers, in order. */
   piecesOf(span: TextSpan): readonly PieceSpan[] {
     return this.parts(span).flatMap(({ start, end }) => {
-      const [first, last] = [this.paper.characterAt(start), this.paper.characterAt(end - 1)];
+      const first = this.paper.characterAt(start);
+      const last = this.paper.characterAt(end - 1);
       if (!first || !last) return [];
       const found: PieceSpan[] = [];
       for (let page = first.page; page <= last.page; page++) {
@@ -140,7 +142,8 @@ function insertsOf(paper: PaperText, floats: readonly PaperFloat[]): readonly Te
     while (isLabel(page[first - 1])) first--;
     while (isLabel(page[last + 1])) last++;
     const offsetOf = (piece = 0, offset = 0): number => paper.offsetOf({ page: line.page, piece, offset });
-    const [start, end] = [offsetOf(page[first]?.pieces[0]), offsetOf(page[last]?.pieces[1], Infinity)];
+    const start = offsetOf(page[first]?.pieces[0]);
+    const end = offsetOf(page[last]?.pieces[1], Infinity);
     const from = Math.max(start, inserts.at(-1)?.end ?? 0);
     if (end > from) inserts.push({ start: from, end });
   }
@@ -149,7 +152,8 @@ function insertsOf(paper: PaperText, floats: readonly PaperFloat[]): readonly Te
 
 /** Finds the small print and stamps between the end of one column of running text and the start of the next. */
 function columnBreaksOf(paper: PaperText, floats: readonly PaperFloat[]): readonly TextSpan[] {
-  const [{ lines }, stamps] = [paper, findStamps(paper.lines)];
+  const { lines } = paper;
+  const stamps = findStamps(paper.lines);
   const heightMin = 0.92 * dominantTextStyle(lines).height;
   const inFloats = new Set(floats.flatMap(({ captionLines, labels }) => [...captionLines, ...labels]));
   const running: PaperLine[] = [];

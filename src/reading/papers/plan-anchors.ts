@@ -104,7 +104,8 @@ const smallProseLengthMin = 40;
 export function withoutLabels(lines: readonly PaperLine[], indexes: readonly number[]): readonly number[] {
   const { height } = dominantTextStyle(lines);
   return indexes.filter((at) => {
-    const [line, next] = [lines[at], lines[at + 1]];
+    const line = lines[at];
+    const next = lines[at + 1];
     if (!line) return false;
     const isInParagraph = isNextLine(lines[at - 1], line) || (next !== undefined && isNextLine(line, next));
     return line.height > 0.92 * height || (line.text.length >= smallProseLengthMin && isInParagraph);

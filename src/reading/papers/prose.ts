@@ -26,7 +26,8 @@ export function paragraphsOf(lines: readonly PaperLine[], isCompound: CompoundTe
 }
 
 function startsParagraph(before: readonly PaperLine[], line: PaperLine, next: PaperLine | undefined): boolean {
-  const [last = line, secondLast] = [before.at(-1), before.at(-2)];
+  const last = before.at(-1) ?? line;
+  const secondLast = before.at(-2);
   const isBelow = last.page === line.page && last.top > line.top && line.left < last.right;
   const isShort = last.right < (secondLast ?? (isBelow ? line : last)).right - 2 * last.height;
   const isItem = listMarker.test(line.text);

@@ -56,7 +56,8 @@ export function publicationOf(
 ): Publication {
   const edges = pages.flatMap((page) => {
     const fromTop = page.toSorted((one, other) => other.top - one.top);
-    const [top = 0, bottom = 0] = [fromTop[0]?.top, fromTop.at(-1)?.top];
+    const top = fromTop[0]?.top ?? 0;
+    const bottom = fromTop.at(-1)?.top ?? 0;
     return fromTop.filter((line) => top - line.top < line.height || line.top - bottom < line.height);
   });
   const [, stated, number, series] = usenixFooter.exec(joinLines(edges)) ?? [];

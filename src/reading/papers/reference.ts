@@ -24,7 +24,8 @@ const otherWorkPattern =
 /** Returns the figure, table, section or citation that the text refers to at an offset. */
 export function crossReferenceAt(text: string, offset: number): CrossReference | undefined {
   const from = Math.max(0, offset - searchRadius);
-  const [nearbyText, at] = [text.slice(from, offset + searchRadius).replaceAll("\n", " "), offset - from];
+  const nearbyText = text.slice(from, offset + searchRadius).replaceAll("\n", " ");
+  const at = offset - from;
   const matchAt = (pattern: RegExp): RegExpExecArray | undefined =>
     [...nearbyText.matchAll(pattern)].find(({ 0: all, index }) => index <= at && at <= index + all.length);
   const citation = citationsIn(nearbyText).find(({ start, end }) => start <= at && at <= end);

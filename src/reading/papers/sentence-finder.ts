@@ -73,7 +73,8 @@ export class SentenceFinder {
     const alike = all.filter((each) => Math.abs(each.line.page - own.line.page) <= 2 && isAlike(each));
     const at = alike.indexOf(own);
     const isJoined = (index: number): boolean => runsOn(alike[index - 1]?.line, alike[index]?.line);
-    let [first, last] = [at, at];
+    let first = at;
+    let last = at;
     while (first > at - reach && isJoined(first)) first--;
     while (last < at + reach && isJoined(last + 1)) last++;
     return alike.slice(first, last + 1);

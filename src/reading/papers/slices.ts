@@ -91,7 +91,9 @@ function withoutHeads(rows: readonly Row[], { heads, height }: PageContent): rea
     ink.every((box) => isText(box) || isRule(box));
   const count = (inwards: readonly Row[]): number => {
     const first = inwards.findIndex((row) => !isHead(row));
-    const [head, next, further] = [inwards[first - 1], inwards[first], inwards[first + 1]];
+    const head = inwards[first - 1];
+    const next = inwards[first];
+    const further = inwards[first + 1];
     if (!head || !next) return 0;
     // A table's rule is close to its cells.
     const isOwnRule = isRule(next) && gapBetween(head, next) < 20 && further && gapBetween(next, further) > blockGapMin;
@@ -174,7 +176,8 @@ function inFlowOrder(parts: readonly Slice[], lines: readonly PageBox[]): readon
   const upperRight = parts.find(({ kind }) => kind === "right");
   if (!lowerLeft || !upperRight || upperRight.top > lowerLeft.top) return parts;
   const placesIn = (part: Slice): readonly number[] => lines.flatMap((line, at) => (holds(part, line) ? [at] : []));
-  const [lower, upper] = [placesIn(lowerLeft), placesIn(upperRight)];
+  const lower = placesIn(lowerLeft);
+  const upper = placesIn(upperRight);
   if (!((lower[lower.length >> 1] ?? Infinity) < (upper[upper.length >> 1] ?? -1))) return parts;
   const isLater = (part: Slice): boolean => part.kind === "right" || (part.kind === "wide" && part === parts.at(-1));
   return [...parts.filter((part) => !isLater(part)), ...parts.filter(isLater)];

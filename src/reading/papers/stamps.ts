@@ -4,7 +4,8 @@ import { addToGroup, memoize } from "../../base/maps";
 import { linesByPage, type PaperLine } from "./lines";
 
 /** How many lines at the top and the bottom of a page may be stamps, and on how many pages one must recur. */
-const [edgeLines, pagesMin] = [2, 3];
+const edgeLines = 2;
+const pagesMin = 3;
 
 export const findStamps = memoize((lines: readonly PaperLine[]): ReadonlySet<PaperLine> => {
   const alike = new Map<string, PaperLine[]>();

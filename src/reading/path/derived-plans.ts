@@ -31,9 +31,11 @@ export function withDerivedPlan(
       .filter(({ planned }) => planned.depth !== "skip")
       .map(({ id }) => id);
   const stored = progress.plans?.[reading.id];
-  const [before, after] = [ids(stored), ids(plan)];
+  const before = ids(stored);
+  const after = ids(plan);
   if (after.length === 1 || JSON.stringify(stored) === JSON.stringify(plan)) return progress;
-  const [{ at = "", done }, shown] = [progress, after.slice(1)];
+  const { at = "", done } = progress;
+  const shown = after.slice(1);
   return {
     ...progress,
     plans: { ...progress.plans, [reading.id]: plan },

@@ -52,7 +52,8 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
     ...guides.map((each) => renderLesson(borrowedLesson(each), renderer, each.own.reading.id, each.source)),
   ];
   const readings = guides.map((each) => renderReading(each, session, renderer));
-  const [stops, textStory] = [lessons.flatMap((lesson) => lesson.stops), storyInTexts(session, guides, readings)];
+  const stops = lessons.flatMap((lesson) => lesson.stops);
+  const textStory = storyInTexts(session, guides, readings);
   const summaries = new Set(guides.map(({ lent }) => lent?.summary));
   return {
     ...textStory,

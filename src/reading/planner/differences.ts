@@ -80,7 +80,8 @@ function compareCells(plan: Plan, meeting: PlannedMeeting, row: PlannedMeeting, 
   const notes = withColumnsOf(meeting.notes, row.notes, sheet.columns);
   const text = (label: "presenter" | "room" | "notes", value = ""): Difference | false => {
     const field = label === "room" ? "where" : label;
-    const [own = "", edit] = [meeting[field], { kind: "describe", key, field, text: value } as const];
+    const own = meeting[field] ?? "";
+    const edit = { kind: "describe", key, field, text: value } as const;
     return own !== value && difference(meeting, label, quote(own, label), quote(value, label), edit);
   };
   const areTitlesSame = meeting.title === row.title;

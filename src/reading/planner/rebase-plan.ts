@@ -71,7 +71,8 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
     const mergePaper = (paper: PlannedPaper): PlannedPaper => {
       const [old = paper, edited = old] = [was, mine].map(({ papers }) => papers.find(({ id }) => id === paper.id));
       const mergeField = merger(old, edited, paper, owner);
-      const [title, link] = [mergeField("title", "the title"), mergeField("link", "the link")];
+      const title = mergeField("title", "the title");
+      const link = mergeField("link", "the link");
       // The citation goes with the link.
       return { ...(link === paper.link ? paper : edited), title, link, file: mergeField("file", "the PDF") };
     };
@@ -127,7 +128,8 @@ export function rebaseOntoImport(base: Plan, plan: Plan, imported: Plan, usualTi
   const typed = Object.fromEntries(
     edited.filter((field) => plan[field] !== base[field]).map((field) => [field, base[field]]),
   );
-  const [was, mine] = [withKeysOf(imported, base, base), withKeysOf(imported, base, plan)];
+  const was = withKeysOf(imported, base, base);
+  const mine = withKeysOf(imported, base, plan);
   const rebase = (meetings: readonly PlannedMeeting[]): RebasedPlan =>
     rebasePlan(was, { ...mine, meetings }, { ...imported, ...typed });
   const rebased = rebase(mine.meetings).plan;

@@ -226,7 +226,8 @@ function addReading(id: string, paper: PlannedPaper): TextEdit {
 }
 
 function seasonEdits(base: Plan, plan: Plan, season: StoredSeason): readonly TextEdit[] {
-  const [before, after] = [monthsOf(base), monthsOf(plan)];
+  const before = monthsOf(base);
+  const after = monthsOf(plan);
   const edits = [
     ...textEdits(seasonTexts, base, plan),
     ...(["from", "to"] as const)

@@ -118,7 +118,8 @@ function parseOptions(stop: StopFields, kind: StopKind): readonly StopOption[] {
       option.errorOnEntry(`An option needs either "right" or "wrong".`);
       return [];
     }
-    const [text, why] = [option.text(isRight ? "right" : "wrong", "required"), option.text("why")];
+    const text = option.text(isRight ? "right" : "wrong", "required");
+    const why = option.text("why");
     const id = option.data("id");
     const isUsable = typeof id === "number" && Number.isSafeInteger(id) && id > 0 && !ids.has(id);
     if (isUsable) ids.add(id);

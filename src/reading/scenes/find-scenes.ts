@@ -98,7 +98,8 @@ const isHeading = (block: Block | undefined): block is Block => block?.[0].type 
 
 function writtenOpenings(blocks: readonly Block[], report: Report): readonly Opening[] {
   return blocks.flatMap((block, at) => {
-    const [link, before] = [cueLinkOf(block), blocks[at - 1]];
+    const link = cueLinkOf(block);
+    const before = blocks[at - 1];
     const cue = link && parseCue(hrefOf(link));
     if (!cue) return [];
     const options = parseSceneOptions(titleOf(link), (message) => report(message, lineOf(block)));

@@ -17,7 +17,8 @@ function stopTitle(stop: RouteStop): string {
 }
 
 /** The first sentence of a result is a headline if it has this many characters. A shorter one is only a "Yes." */
-const [HEADLINE_LENGTH_MIN, HEADLINE_LENGTH_MAX] = [12, 70];
+const HEADLINE_LENGTH_MIN = 12;
+const HEADLINE_LENGTH_MAX = 70;
 
 function outcomeTitle(stop: RouteStop): string {
   const [first = ""] = sentencesOf(plain(stop.result ?? ""));
@@ -46,7 +47,8 @@ export function scenesOfStop({ id, stop, reading }: StopStep, inText: readonly S
     ...(reading && { reading }),
   });
   const place = moment ?? step?.toString();
-  const [whole, paused] = [{ lab, scenario }, place === undefined ? { ...stop.target, step: 0 } : stop.target];
+  const whole = { lab, scenario };
+  const paused = place === undefined ? { ...stop.target, step: 0 } : stop.target;
   const until = stop.until === undefined ? {} : { until: stop.until };
   const answers = numberOptions(stop.options ?? []).map(({ choice, text, why = "", isRight }) => ({
     choice,

@@ -174,7 +174,8 @@ export function foldIcsLine(line: string): string {
     if (octets + size > octetsMax) {
       parts.push(part);
       // The leading space counts towards the limit.
-      [part, octets] = ["", 1];
+      part = "";
+      octets = 1;
     }
     part += character;
     octets += size;

@@ -81,7 +81,9 @@ function spansIn(line: string, dayFirst: boolean | undefined): readonly Span[] {
 function isIn([first, last]: Span, on: string): boolean {
   const [year = 0, month = 0, date = 0] = on.split("-").map(Number);
   const dayOfYear = (each: Pick<PartialDate, "month" | "day">): number => each.month * 31 + each.day;
-  const [from, at, to] = [dayOfYear(first), dayOfYear({ month, day: date }), dayOfYear(last)];
+  const from = dayOfYear(first);
+  const at = dayOfYear({ month, day: date });
+  const to = dayOfYear(last);
   // A range can span New Year.
   const isWithin = from <= to ? from <= at && at <= to : from <= at || at <= to;
   return isWithin && [first.year ?? year, last.year ?? year].includes(year);

@@ -22,7 +22,8 @@ export function formatMeetingInZones(
       .map((each) => zoneValidAt(each, [at]))
       .map(({ name, zone }) => ({ reading: formatLongDateTime(at, zone, locale), name }));
   const offsetMinutes = utcOffsetOf(meeting);
-  const [hours, minutes] = [Math.floor(Math.abs(offsetMinutes) / 60), Math.abs(offsetMinutes) % 60];
+  const hours = Math.floor(Math.abs(offsetMinutes) / 60);
+  const minutes = Math.abs(offsetMinutes) % 60;
   const name =
     offsetMinutes === 0 ? "UTC" : `UTC${offsetMinutes < 0 ? "-" : "+"}${hours}${minutes === 0 ? "" : `:${minutes}`}`;
   return [{ reading: formatLongDateTime(at + offsetMinutes * 60_000, "UTC", locale), name }];

@@ -13,10 +13,8 @@ export function closestMatch(word: string, options: readonly string[]): string |
 }
 
 function editDistance(a: string, b: string): number {
-  let [before, last]: [readonly number[], readonly number[]] = [
-    [],
-    Array.from({ length: b.length + 1 }, (_, at) => at),
-  ];
+  let before: readonly number[] = [];
+  let last: readonly number[] = Array.from({ length: b.length + 1 }, (_, at) => at);
   for (let row = 1; row <= a.length; row++) {
     const now = [row];
     for (let at = 1; at <= b.length; at++) {
@@ -27,7 +25,8 @@ function editDistance(a: string, b: string): number {
           : Number.POSITIVE_INFINITY;
       now.push(Math.min((last[at] ?? 0) + 1, (now[at - 1] ?? 0) + 1, changed, swapped));
     }
-    [before, last] = [last, now];
+    before = last;
+    last = now;
   }
   return last[b.length] ?? 0;
 }

@@ -35,7 +35,8 @@ export function withFiledQuestions(
   const isDeclared = session.groups.some(({ id }) => id === membersGroup.id);
   const groups = isDeclared ? session.groups : [...session.groups, { ...membersGroup, ours: false, line: 0 }];
   const taken = new Set([...session.points, ...session.retired].map(({ id }) => id));
-  const [accepted, warnings] = [new Map<string, SessionFile>(), new Array<Problem>()];
+  const accepted = new Map<string, SessionFile>();
+  const warnings = new Array<Problem>();
   for (const file of own) {
     const problems = new Problems();
     const [point] = parseBody({ body: textOf(file), bodyLine: 0, groups, paper }, registry, problems).points;

@@ -47,7 +47,8 @@ const sentenceEnd = /[.!?](?<=[\p{L}\p{N})]{2}.)["”’)]*\s+(?=[\p{Lu}"“(])/
 function sentenceFinder(text: string): (offset: number) => string {
   const ends = allMatches(text, sentenceEnd).map(({ 0: end, index }) => index + end.length);
   return (offset) => {
-    const [from = 0, to] = [ends.findLast((end) => end <= offset), ends.find((end) => end > offset)];
+    const from = ends.findLast((end) => end <= offset) ?? 0;
+    const to = ends.find((end) => end > offset);
     return ellipsise(text.slice(from, to).trim(), sentenceMax + 1);
   };
 }

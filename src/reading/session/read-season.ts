@@ -143,7 +143,8 @@ function parseSeason(source: string | undefined, folderName: string): OwnSeason 
     );
   }
   const minutes = parseMinutes(fields);
-  const [where, question] = [fields.text("where"), fields.text("question")];
+  const where = fields.text("where");
+  const question = fields.text("question");
   return {
     id: fields.text("id", need) ?? folderName,
     title: fields.text("title", need) ?? folderName,

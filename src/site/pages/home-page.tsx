@@ -80,7 +80,8 @@ function featuredMeetings({ now }: SiteContent, seasons: readonly SiteSeason[]):
   const dated = meetings
     .filter((entry) => !Number.isNaN(start(entry)))
     .toSorted((one, other) => start(one) - start(other));
-  const [last, first] = [dated.findLast(({ session }) => !session.openSlot), meetings[0]];
+  const last = dated.findLast(({ session }) => !session.openSlot);
+  const first = meetings[0];
   return [
     ...dated
       .filter((entry) => start(entry) + GRACE_MS > now && !hasMet(entry.session, now))
@@ -100,7 +101,8 @@ function Feature({
   isHidden,
 }: Featured & { readonly site: SiteContent; readonly isHidden: boolean }): JSX.Element {
   const { session } = entry;
-  const [page, isNext] = [entryPath(entry), kind === "Next meeting"];
+  const page = entryPath(entry);
+  const isNext = kind === "Next meeting";
   const { lab } = guideAndLabOf(site, entry);
   const title = site.labs.find(({ id }) => id === lab)?.title;
   const action = isNext ? "Prepare for the meeting" : hasMinutes(session) ? "Read the minutes" : "Open the session";

@@ -99,7 +99,8 @@ export function ToRead(
   if (only === undefined) return null;
   if (another === undefined && isInstruction(only)) return <p>{name(only)}</p>;
   const named = (role: Reading["role"]): ComponentChildren[] => readings.filter((each) => each.role === role).map(name);
-  const [all, choice] = [named("primary"), named("choose-one")];
+  const all = named("primary");
+  const choice = named("choose-one");
   if (choice.length > 0) all.push([choice.length > 1 && "one of these: ", inWords(choice, "or")]);
   return (
     <p>

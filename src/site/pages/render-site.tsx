@@ -45,7 +45,8 @@ export function* renderSite(site: SiteContent): Generator<SiteFile> {
   for (const source of site.seasons) {
     for (const written of source.sessions) {
       const session = withoutEmptyDiscussion(written, site.registry);
-      const [path, page] = [entryPath({ source, session }), sessionPage(site, { source, session })];
+      const path = entryPath({ source, session });
+      const page = sessionPage(site, { source, session });
       const { text, blocks, sideNotes } = pageWords(page.text);
       const season = source.season.title;
       sessions.push({ path, season, session: searchableSession(session), page: { text, blocks, sideNotes } });
@@ -64,8 +65,10 @@ export function* renderSite(site: SiteContent): Generator<SiteFile> {
 
 function* renderBrand(site: SiteContent): Generator<SiteFile, Brand> {
   const accent = groupSetting(site, ({ season }) => season.accent) ?? (isLibrary(site) ? libraryAccent : groupAccent);
-  const [colours, monogram] = [brandStyleSheet(accent), monogramSvg(groupName(site), accent)];
-  const [styleSheet, monogramPath] = [`brand/${contentHash([colours])}.css`, `brand/${contentHash([monogram])}.svg`];
+  const colours = brandStyleSheet(accent);
+  const monogram = monogramSvg(groupName(site), accent);
+  const styleSheet = `brand/${contentHash([colours])}.css`;
+  const monogramPath = `brand/${contentHash([monogram])}.svg`;
   yield [styleSheet, colours];
   const logo = isLibrary(site)
     ? site.assets + iconPath

@@ -144,7 +144,8 @@ function daysOffIn(season: Season): readonly Break[] {
 }
 
 function breaksBetween(season: Season, session: Session, next: Session | undefined): readonly Break[] {
-  const [from, to] = [dayOf(season, session), next && dayOf(season, next)];
+  const from = dayOf(season, session);
+  const to = next && dayOf(season, next);
   if (from === undefined || to === undefined) return [];
   const gap: string[] = [];
   for (let day = addDays(from, 1); day < to && gap.length < GAP_DAYS_MAX; day = addDays(day, 1)) gap.push(day);
@@ -164,7 +165,8 @@ function Row(props: RowProps): JSX.Element {
   if (session.openSlot) return <OpenSlot {...props} />;
   if (!isMeeting(session)) return <DayOff day={day} text={session.title} />;
   const { guide, lab } = guideAndLabOf(site, props);
-  const [page, readings] = [entryPath(props), assignedReadings(session)];
+  const page = entryPath(props);
+  const readings = assignedReadings(session);
   const urls = readings.flatMap((reading) => paperUrl(site, source, reading, "") ?? []);
   const titles = readings
     .map(({ title }) => title)

@@ -33,7 +33,8 @@ const FileCard = ({ icon, href, title, detail, id }: FileProps): JSX.Element => 
 );
 
 export function MeetingFiles(props: SessionProps): JSX.Element | null {
-  const [slides, { recording }] = [slidesOf(props, props.root), props.session];
+  const slides = slidesOf(props, props.root);
+  const { recording } = props.session;
   if (!slides && !recording) return null;
   return (
     <div class="site-pair" data-native>

@@ -6,7 +6,8 @@ import { pale } from "../draw/colours";
 import { line, type Marks, text } from "../draw/marks";
 import { measureText, truncateText } from "../draw/text-metrics";
 
-const [rowHeight, gap] = [28, 14];
+const rowHeight = 28;
+const gap = 14;
 
 export function drawTable({ columns, rows }: TableData, { width, height }: Size): Marks {
   const room = Math.max(Math.floor(height / rowHeight) - 1, 2);

@@ -36,22 +36,20 @@ export class RunComparison {
 
   /** Processes the steps added since the last call. The runs may only have grown. */
   extend(): this {
-    const [{ events: hereEvents, worlds }, { events: thereEvents, worlds: otherWorlds }] = [
-      this.here.trace,
-      this.there.trace,
-    ];
+    const { events: hereEvents, worlds } = this.here.trace;
+    const { events: thereEvents, worlds: otherWorlds } = this.there.trace;
     while (!this.#hasDiverged && this.#sharedLength < Math.min(hereEvents.length, thereEvents.length)) {
-      const [one, other, at] = [hereEvents[this.#sharedLength], thereEvents[this.#sharedLength], this.#sharedLength];
+      const one = hereEvents[this.#sharedLength];
+      const other = thereEvents[this.#sharedLength];
+      const at = this.#sharedLength;
       this.#hasDiverged =
         !one || !other || !sameStep(one, other) || !sameAfter(worlds[at + 1], otherWorlds[at + 1], one.node);
       if (!this.#hasDiverged) this.#sharedLength++;
     }
     const { here, there } = this.#columns;
     for (;;) {
-      const [one, other] = [
-        hereEvents[this.#sharedLength + here.length],
-        thereEvents[this.#sharedLength + there.length],
-      ];
+      const one = hereEvents[this.#sharedLength + here.length];
+      const other = thereEvents[this.#sharedLength + there.length];
       if (!one || !other) break;
       const column = this.#sharedLength + this.#mergedCount++;
       if (one.at <= other.at) here.push(column);
@@ -113,9 +111,11 @@ export class RunComparison {
 
   #extendAt(node: NodeId): void {
     const progress = getOrInsert(this.#indistinguishable, node, () => ({ same: 0, apart: false }));
-    const [hereEvents, thereEvents] = [this.here.index.eventsAt(node), this.there.index.eventsAt(node)];
+    const hereEvents = this.here.index.eventsAt(node);
+    const thereEvents = this.there.index.eventsAt(node);
     while (!progress.apart && progress.same < Math.min(hereEvents.length, thereEvents.length)) {
-      const [a, b] = [hereEvents[progress.same] ?? 0, thereEvents[progress.same] ?? 0];
+      const a = hereEvents[progress.same] ?? 0;
+      const b = thereEvents[progress.same] ?? 0;
       // Events in the common prefix are known to match.
       progress.apart = !(a === b && a < this.#sharedLength) && !this.#sameTo(node, a, b);
       if (!progress.apart) progress.same++;
@@ -123,7 +123,8 @@ export class RunComparison {
   }
 
   #sameTo(node: NodeId, a: number, b: number): boolean {
-    const [one, other] = [this.here.trace.events[a], this.there.trace.events[b]];
+    const one = this.here.trace.events[a];
+    const other = this.there.trace.events[b];
     return (
       one !== undefined &&
       other !== undefined &&

@@ -55,7 +55,8 @@ function linesOf(here: AnyWorld, there: AnyWorld, node: NodeId, presenter: Prese
       ...presenter.node(held.state, node).lines,
     ];
   };
-  const [hereFields, thereFields] = [fieldsIn(here), fieldsIn(there)];
+  const hereFields = fieldsIn(here);
+  const thereFields = fieldsIn(there);
   return fieldChanges(hereFields, thereFields).flatMap(({ line, old, gone }): readonly FieldDifference[] => {
     if (old === undefined) return [];
     const same = thereFields.find(({ label, kept }) => label === line.label && kept === line.kept);
@@ -70,7 +71,8 @@ function messagesOf(here: AnyWorld, there: AnyWorld, presenter: Presenter): read
       counts.set(packetTitle(packet, presenter), (counts.get(packetTitle(packet, presenter)) ?? 0) + 1);
     return counts;
   };
-  const [hereCounts, thereCounts] = [count(here), count(there)];
+  const hereCounts = count(here);
+  const thereCounts = count(there);
   return [...new Set([...hereCounts.keys(), ...thereCounts.keys()])]
     .map((title) => ({ title, here: hereCounts.get(title) ?? 0, there: thereCounts.get(title) ?? 0 }))
     .filter((each) => each.here !== each.there);

@@ -21,7 +21,8 @@ export function describeDivergence(comparison: RunComparison, presenter: Present
 export function divergenceOf(comparison: RunComparison, presenter: Presenter): Divergence {
   const { here, there, shared, otherStart } = comparison;
   const divergeAt = divergenceStep(comparison, presenter);
-  const [hereLength, thereLength] = [here.trace.events.length, there.trace.events.length];
+  const hereLength = here.trace.events.length;
+  const thereLength = there.trace.events.length;
   if (otherStart) return inCommon("The two runs start in different states.");
   if (shared === hereLength && shared === thereLength)
     return inCommon(`The two runs are identical${shared === 0 ? "" : `, all ${formatCount(shared, "step")}`}.`);
@@ -65,12 +66,11 @@ export function describeAffectedNodes(comparison: RunComparison, presenter: Pres
   const { nodes } = comparison.here.trace.model;
   if (nodes.length === 1) return "";
   const distinguishing = nodes.flatMap((node) => {
-    const [hereEvent, thereEvent] = [
-      comparison.firstDistinguishingEvent("here", node),
-      comparison.firstDistinguishingEvent("there", node),
-    ];
+    const hereEvent = comparison.firstDistinguishingEvent("here", node);
+    const thereEvent = comparison.firstDistinguishingEvent("there", node);
     if (hereEvent === undefined || thereEvent === undefined) return [];
-    const [a, b] = [Math.max(hereEvent, divergeAt), Math.max(thereEvent, divergeAt)];
+    const a = Math.max(hereEvent, divergeAt);
+    const b = Math.max(thereEvent, divergeAt);
     return [{ node, at: a === b ? `step ${a + 1}` : `step ${a + 1} in this run (step ${b + 1} in the other)` }];
   });
   // If a node has more events in one run, the other run might still have continued the same way.
@@ -95,7 +95,8 @@ function firstExtraEvent(
 ): readonly { readonly node: string; readonly step: number; readonly side: string }[] {
   const { here, there } = comparison;
   if (comparison.firstDistinguishingEvent("here", node) !== undefined) return [];
-  const [hereEvents, thereEvents] = [here.index.eventsAt(node), there.index.eventsAt(node)];
+  const hereEvents = here.index.eventsAt(node);
+  const thereEvents = there.index.eventsAt(node);
   const [next, side] =
     hereEvents.length > thereEvents.length
       ? [hereEvents[thereEvents.length], "this run"]
@@ -114,10 +115,12 @@ function describeDivergingSteps(
   shared: number,
   presenter: Presenter,
 ): Divergence {
-  const [one, other] = [narrationAt(here, shared, presenter), narrationAt(there, shared, presenter)];
+  const one = narrationAt(here, shared, presenter);
+  const other = narrationAt(there, shared, presenter);
   if (one !== other) return { both: "", here: one, there: other, after: "" };
   const both = `Both runs: ${one}`;
-  const [hereText, thereText] = [describeEffects(here, shared, presenter), describeEffects(there, shared, presenter)];
+  const hereText = describeEffects(here, shared, presenter);
+  const thereText = describeEffects(there, shared, presenter);
   if (hereText !== thereText) return { both, here: hereText, there: thereText, after: "" };
   const late = here.trace.events[shared]?.at !== there.trace.events[shared]?.at;
   const after = late
@@ -144,7 +147,8 @@ function describeEffects({ trace }: ComparedRun, at: number, presenter: Presente
 
 /** Says what happens, in the other run, to a message that one run delivers or drops at the divergence. */
 function describeMessageOutcomes({ here, there, shared }: RunComparison): readonly string[] {
-  const [herePacket, therePacket] = [here.trace.events[shared]?.packet?.id, there.trace.events[shared]?.packet?.id];
+  const herePacket = here.trace.events[shared]?.packet?.id;
+  const therePacket = there.trace.events[shared]?.packet?.id;
   if (herePacket === therePacket) return [];
   return [...outcome(herePacket, shared, "here", there), ...outcome(therePacket, shared, "there", here)];
 }

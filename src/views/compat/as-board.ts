@@ -53,7 +53,8 @@ export function pictureAsBoard(picture: Picture, source: SceneSource): Converted
     arrows: drawn.flatMap(({ arrows = [] }) => arrows),
     capsules: drawn.flatMap(({ capsules = [] }) => capsules),
     message: (_, from, to) => {
-      const [a, b] = [line.indexOf(from), line.indexOf(to)];
+      const a = line.indexOf(from);
+      const b = line.indexOf(to);
       return a >= 0 && b >= 0 && Math.abs(a - b) > 1 ? { route: "arch" } : undefined;
     },
   });

@@ -41,7 +41,8 @@ interface Canvas {
 }
 
 function canvasFor({ width, height }: Drawing, area: Rect): Canvas {
-  const [scaleX, scaleY] = [area.width / width, area.height / height];
+  const scaleX = area.width / width;
+  const scaleY = area.height / height;
   const point = ({ x, y }: Point): Point => ({
     x: area.x + (x - width / 2) * scaleX,
     y: area.y + (y - height / 2) * scaleY,
@@ -130,7 +131,8 @@ function solidShapes(shape: DrawnBox | DrawnDisc, label: string, canvas: Canvas)
 
 function textShapes(shape: DrawnText, label: string, canvas: Canvas): readonly Shape[] {
   const { id, tint, opacity, bold, role, align = "middle", ink = tint === undefined ? "ink" : "tinted" } = shape;
-  const [{ x, y }, size] = [canvas.point(shape), (shape.size ?? FONT_SIZE) * canvas.zoom];
+  const { x, y } = canvas.point(shape);
+  const size = (shape.size ?? FONT_SIZE) * canvas.zoom;
   const lines =
     shape.width === undefined ? [label] : wrapLines(label, shape.width * canvas.scaleX, { size, bold: shape.bold });
   return lines.map((line, index) =>
@@ -153,10 +155,12 @@ function routeOf({ from, to, bend = 0 }: DrawnLine, canvas: Canvas, bounds: Read
     const rect = bounds.get(end);
     return inflateRect(rect ?? { x: 0, y: 0, width: 0, height: 0 }, 2);
   };
-  const [first, last] = [endOf(from), endOf(to)];
+  const first = endOf(from);
+  const last = endOf(to);
   const fullPath = { from: first, bend: offsetMidpoint(first, last, bend), to: last };
   const leaves = (rect: Rect, end: number): number => {
-    let [inside, outside] = [end, 1 - end];
+    let inside = end;
+    let outside = 1 - end;
     for (let round = 0; round < 12; round++) {
       const middle = (inside + outside) / 2;
       if (rectContains(rect, pointOnCurve(fullPath, middle))) inside = middle;

@@ -53,7 +53,8 @@ export function drawPart(part: Part, id: string, cast: Cast): DrawnPart {
 }
 
 /** The range of the number of log columns. Longer logs show only their last entries. */
-const [COLUMNS_MIN, COLUMNS_MAX] = [4, 12];
+const COLUMNS_MIN = 4;
+const COLUMNS_MAX = 12;
 
 function logPins(
   log: LogRow,
@@ -63,7 +64,8 @@ function logPins(
   cast: Cast,
 ): readonly (Pin | Stroke)[] {
   const { node, cells, compacted = 0, pointer, remark } = log;
-  const [first = 1, last = 1] = [indices[0], indices.at(-1)];
+  const first = indices[0] ?? 1;
+  const last = indices.at(-1) ?? 1;
   const across = (from: number, to: number, mark: Mark): Pin =>
     pin([from - 0.46, to + 0.46], [y - 0.42, y + 0.42], mark);
   const words = remarkOf(remark, cast);
@@ -140,7 +142,8 @@ function scaleOf({ size, positions, evenly }: Ring): (identifier: number) => num
   if (!evenly || ids.length < 2) return (id) => id / size;
   return (id) => {
     const before = (ids.findLastIndex((other) => other <= id) + ids.length) % ids.length;
-    const [from = 0, to = 0] = [ids[before], ids[(before + 1) % ids.length]];
+    const from = ids[before] ?? 0;
+    const to = ids[(before + 1) % ids.length] ?? 0;
     return (before + clockwise(from, id, size) / (clockwise(from, to, size) || 1)) / ids.length;
   };
 }
@@ -207,7 +210,8 @@ function drawQuorums({ rounds: all, carried, legend }: Quorums, id: string, cast
     if (!round) return { head, size: "medium", cells: [] };
     const cells = cast.nodes.map((node) => {
       const mark = round.marks.find((one) => one.node === node);
-      const [name, tint] = [slot(round.id, node), mark?.tint ?? round.tint];
+      const name = slot(round.id, node);
+      const tint = mark?.tint ?? round.tint;
       if (mark?.value !== undefined) return cell(name, { text: mark.value, detail: legend[1], tint });
       return cell(
         name,
@@ -249,7 +253,8 @@ function drawLanes({ from, to, unit, spans, marks, legend = "" }: Lanes, id: str
   const times = niceTicks(from, to, 6).filter((time) => time >= from && time <= to);
   const items = [
     ...spans.flatMap(({ id: name, node, text = "", tint, pending, ...span }) => {
-      const [key, lane] = [`span ${name}`, nodes.indexOf(node)];
+      const key = `span ${name}`;
+      const lane = nodes.indexOf(node);
       if (!pending) return pin([span.from, span.to], lane, cell(key, { text, tint, state: "context", size: "small" }));
       return [
         stroke(

@@ -14,8 +14,11 @@ interface HeadShape {
 /** Returns the head of the arrow from the first point to the second. */
 export function arrowHeadPath([x1, y1]: PointTuple, [x2, y2]: PointTuple, { gap, length, half }: HeadShape): string {
   const distance = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [ux, uy] = [(x2 - x1) / distance, (y2 - y1) / distance];
-  const [tx, ty] = [x2 - ux * gap, y2 - uy * gap];
-  const [bx, by] = [tx - ux * length, ty - uy * length];
+  const ux = (x2 - x1) / distance;
+  const uy = (y2 - y1) / distance;
+  const tx = x2 - ux * gap;
+  const ty = y2 - uy * gap;
+  const bx = tx - ux * length;
+  const by = ty - uy * length;
   return pathData`M${tx} ${ty}L${bx - uy * half} ${by + ux * half}L${bx + uy * half} ${by - ux * half}Z`;
 }

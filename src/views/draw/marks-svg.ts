@@ -57,7 +57,8 @@ export function markToSvg(mark: Mark, resolve: ColourResolver): SvgNode | undefi
   if (mark.kind === "target" || mark.kind === "slider" || (mark.opacity ?? 1) < 0.01) return undefined;
   switch (mark.kind) {
     case "rect": {
-      const [width, height] = [round(Math.max(mark.width, 0)), round(Math.max(mark.height, 0))];
+      const width = round(Math.max(mark.width, 0));
+      const height = round(Math.max(mark.height, 0));
       const corners = mark.radius ? { rx: round(Math.min(mark.radius, width / 2, height / 2)) } : {};
       const box = { x: round(mark.x), y: round(mark.y), width, height };
       return { tag: "rect", attributes: { ...box, ...corners, ...styleOf(mark, resolve) } };
@@ -78,7 +79,8 @@ export function markToSvg(mark: Mark, resolve: ColourResolver): SvgNode | undefi
       const children = nodesOf(mark.marks, resolve);
       if (!clip) return { tag: "g", attributes, children };
       // A nested viewport clips without an id, which would have to be unique in the page.
-      const [width, height] = [round(Math.max(clip.width, 0)), round(Math.max(clip.height, 0))];
+      const width = round(Math.max(clip.width, 0));
+      const height = round(Math.max(clip.height, 0));
       const box = { x: round(clip.x), y: round(clip.y), width, height };
       const viewport = { tag: "svg", attributes: { ...box, viewBox: Object.values(box).join(" ") }, children };
       return { tag: "g", attributes, children: [viewport] };

@@ -34,7 +34,8 @@ export function buildScale(options: ScaleOptions): Scale {
 
 function linear({ values, from, to, most, zero = true }: ScaleOptions): Scale {
   const all = zero || values.length === 0 ? [0, ...values] : values;
-  const [low, high] = [Math.min(...all), Math.max(...all)];
+  const low = Math.min(...all);
+  const high = Math.max(...all);
   // Integer data, such as counts of nodes, gets integer ticks only.
   const wholes = values.length > 0 && values.every(Number.isInteger) && high - low >= 1;
   const rows = niceTicks(
@@ -54,7 +55,8 @@ function linear({ values, from, to, most, zero = true }: ScaleOptions): Scale {
 }
 
 function logarithmic({ values, from, to, most }: ScaleOptions, hasZero: boolean): Scale {
-  const [low, high] = [Math.log10(Math.min(...values)), Math.log10(Math.max(...values))];
+  const low = Math.log10(Math.min(...values));
+  const high = Math.log10(Math.max(...values));
   const [least, last] = high - low < 1e-9 ? [Math.floor(low), Math.floor(low) + 1] : [floorTo(low), ceilTo(high)];
   // Reserve space below the smallest value for 0, which has no logarithm.
   const first = hasZero ? least - 0.12 * (last - least) : least;

@@ -26,7 +26,8 @@ interface BarScale {
   readonly format: ValueFormat;
 }
 
-const [seriesGap, thinnest] = [3, 15];
+const seriesGap = 3;
+const thinnest = 15;
 /** A confidence interval is drawn only if it is at least this fraction of the longest bar. */
 const visibleInterval = 0.04;
 
@@ -58,7 +59,8 @@ export function layOutBarChart(
     (to - from) / longest > visibleInterval ? [to] : [],
   );
   const reach = [...bars.flatMap(({ value, paper = 0 }) => [value, paper]), ...whiskers];
-  const [low, high] = [Math.min(0, ...reach), Math.max(0, ...reach)];
+  const low = Math.min(0, ...reach);
+  const high = Math.max(0, ...reach);
   const published = bars.filter(({ paper }) => paper !== undefined);
   // Leave space for a value after a long error bar, or for a published value's diamond at the end of the longest bar.
   const right = width - (whiskers.some((to) => to > 0.8 * high) ? 90 : published.length > 0 ? 8 : 0);
@@ -117,15 +119,18 @@ function barMarks(
   { at, right, longest, format }: BarScale,
 ): Marks {
   const { value, colour, paper, series, interval = [value, value] } = bar;
-  const [start, end] = [at(Math.min(value, 0)), Math.max(at(Math.max(value, 0)), at(0) + 2)];
-  const [low, high] = [clamp(at(interval[0]), start, right - 1), clamp(at(interval[1]), start, right - 1)];
+  const start = at(Math.min(value, 0));
+  const end = Math.max(at(Math.max(value, 0)), at(0) + 2);
+  const low = clamp(at(interval[0]), start, right - 1);
+  const high = clamp(at(interval[1]), start, right - 1);
   const hasWhisker = (interval[1] - interval[0]) / longest > visibleInterval;
   const taken = [
     end,
     ...(hasWhisker ? [low, high] : []),
     ...(paper === undefined ? [] : [at(paper) - 7, at(paper) + 7]),
   ];
-  const [before, after] = [Math.min(...taken) - 10, Math.max(...taken) + 9];
+  const before = Math.min(...taken) - 10;
+  const after = Math.max(...taken) + 9;
   const font = {
     size: clamp(Math.round(thickness * 0.55), 13, colour ? (thickness > 70 ? 28 : 22) : 16),
     bold: !!colour,
@@ -135,10 +140,12 @@ function barMarks(
   const note = [series, namesPaper && paper !== undefined && `◆ Authors: ${format.value(paper)}`]
     .filter(Boolean)
     .join("   ");
-  const [labelWidth, noteWidth] = [measureText(label, font) + 10, measureText(note, noteFont)];
+  const labelWidth = measureText(label, font) + 10;
+  const noteWidth = measureText(note, noteFont);
   // A value that followed the diamond would read as the published one.
   const isInside = after + labelWidth - 10 > right || (paper !== undefined && before - start > labelWidth);
-  const [roomInside, noteStart] = [before - start - 10 - (isInside ? labelWidth : 0), after + labelWidth];
+  const roomInside = before - start - 10 - (isInside ? labelWidth : 0);
+  const noteStart = after + labelWidth;
   const isNoteInside = isInside || roomInside >= Math.min(noteWidth, right - noteStart);
   const ink = (inside: boolean): Hue => (inside ? (colour ? "paper" : "bright") : (colour ?? "ink"));
   return [

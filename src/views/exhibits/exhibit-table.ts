@@ -32,7 +32,8 @@ export function exhibitAsTable(exhibit: Exhibit): TableData {
 }
 
 function barRows({ bars, unit }: ExhibitOf<"bars">): TableData {
-  const [hasIntervals, paper] = [bars.some(({ interval }) => interval), bars.some((bar) => bar.paper !== undefined)];
+  const hasIntervals = bars.some(({ interval }) => interval);
+  const paper = bars.some((bar) => bar.paper !== undefined);
   return {
     columns: ["", unit, ...(hasIntervals ? ["From", "To"] : []), ...(paper ? ["The paper"] : [])],
     rows: bars.map((bar) => [
@@ -114,7 +115,8 @@ function describeLine(
   points: readonly (readonly [number, number])[],
   { x, y }: ExhibitOf<"curves">,
 ): string {
-  const [first, last] = [points[0], points.at(-1)];
+  const first = points[0];
+  const last = points.at(-1);
   if (!first || !last) return "";
   const name = title === "" ? y.title : title;
   return `${name}: ${formatAmount(first[1], y.unit)} at ${formatAmount(first[0], x.unit)}, ${formatAmount(last[1], y.unit)} at ${formatAmount(last[0], x.unit)}.`;

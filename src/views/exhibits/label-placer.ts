@@ -13,14 +13,16 @@ const overlaps = (a: Rect, b: Rect): boolean =>
 
 /** Returns the vertical extent of a left-to-right polyline between two x positions, if it passes there. */
 export function extentBetween(line: Polyline, left: number, right: number): readonly [number, number] | undefined {
-  let [top, bottom] = [Infinity, -Infinity];
+  let top = Infinity;
+  let bottom = -Infinity;
   for (const [index, to] of line.entries()) {
     const from = line[index - 1] ?? to;
     if (to.x < left) continue;
     if (from.x > right) break;
     const yAt = (x: number): number => from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x);
     const ends = [from.x < left ? yAt(left) : from.y, to.x > right ? yAt(right) : to.y];
-    [top, bottom] = [Math.min(top, ...ends), Math.max(bottom, ...ends)];
+    top = Math.min(top, ...ends);
+    bottom = Math.max(bottom, ...ends);
   }
   return top <= bottom ? [top, bottom] : undefined;
 }

@@ -104,7 +104,8 @@ const directions = [
 ] as const;
 
 function valueLabel(dot: ValueDot, all: readonly ValueDot[], placer: LabelPlacer, style: LabelStyle): Marks {
-  const [width, height] = [measureText(dot.text, style), style.size];
+  const width = measureText(dot.text, style);
+  const height = style.size;
   const candidates = directions.flatMap(([across, down], rank) =>
     (down === 0 ? [0, -6, 6] : [0, 7, 14, 22]).map((extra) => ({
       x: dot.x + across * (width / 2 + (down === 0 ? 11 : 8)),

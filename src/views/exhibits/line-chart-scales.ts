@@ -11,7 +11,8 @@ type Curves = ExhibitOf<"curves">;
 export function verticalScale({ y, lines }: Curves, top: number, bottom: number): Scale {
   const values = lines.flatMap(({ points }) => points.map(([, value]) => value)).filter(Number.isFinite);
   const range = { scale: y.scale, from: bottom, to: top, most: clamp(Math.floor((bottom - top) / 44), 3, 7) };
-  const [least, high] = [Math.min(...values), Math.max(0, ...values)];
+  const least = Math.min(...values);
+  const high = Math.max(0, ...values);
   // Lines that stay far above zero would leave most of the plot empty.
   const low = least > 0.6 * high && least < 0.97 * high ? least - (high - least) / 3 : Math.min(0, least);
   const headroom = values.every(Number.isInteger) && high < 12 ? [] : [high + (high - low) * 0.07];

@@ -25,7 +25,8 @@ export interface LineChart {
 }
 
 /** The minimum heights, in pixels, at which a gap between lines is labelled and a confidence interval is drawn. */
-const [labelledGap, visibleInterval] = [40, 8];
+const labelledGap = 40;
+const visibleInterval = 8;
 
 const isKnown = ([, value]: readonly [number, number]): boolean => Number.isFinite(value);
 const isPublishedPoints = ({ apart, from }: ChartLine): boolean => apart === true && from === "paper";
@@ -41,9 +42,11 @@ export function layOutLineChart(exhibit: Curves, { width, height }: Size, parame
   const xTitle = joinNotes(valueFormat({ ...x, scale: "linear" }).title, x.scale === "log" && "log scale");
   const footerAt = (at: Point) => paragraph(at, xTitle, width - 60, { colour: "muted" });
   const footerHeight = footerAt({ x: 0, y: 0 }).height;
-  const [top, bottom] = [heading.height + 16, height - footerHeight - (parameter === undefined ? 28 : 56)];
+  const top = heading.height + 16;
+  const bottom = height - footerHeight - (parameter === undefined ? 28 : 56);
   const up = verticalScale(exhibit, top, bottom);
-  const [left, right] = [Math.max(16, ...up.ticks.map((tick) => measureText(tick.text))) + 9, width - 10];
+  const left = Math.max(16, ...up.ticks.map((tick) => measureText(tick.text))) + 9;
+  const right = width - 10;
   const across = horizontalScale(exhibit, left + 2, right);
   const place: Place = ([at, value]) => ({
     x: roundToTenth(across.at(at)),
@@ -105,7 +108,8 @@ function curveMarks(curve: ChartLine, colour: Hue | undefined, place: Place, wei
   const outline = [...edges.map(({ high }) => high), ...edges.map(({ low }) => low).toReversed()];
   // A point without a value breaks the line.
   const d = points.map((point, at) => {
-    const [{ x, y }, previous] = [place(point), points[at - 1]];
+    const { x, y } = place(point);
+    const previous = points[at - 1];
     return isKnown(point) ? `${previous && isKnown(previous) ? "L" : "M"}${x} ${y}` : "";
   });
   return [

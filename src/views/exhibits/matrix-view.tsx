@@ -59,14 +59,20 @@ export function matrixCellAt(
   x: number,
   y: number,
 ): MatrixCell | undefined {
-  const [row, column] = [Math.floor((y - top) / side), Math.floor((x - left) / side)];
+  const row = Math.floor((y - top) / side);
+  const column = Math.floor((x - left) / side);
   return row >= 0 && row < rows.length && column >= 0 && column < columns.length ? { row, column } : undefined;
 }
 
 function rangeOf({ cells }: ExhibitOf<"matrix">): readonly [low: number, high: number] {
-  let [low, high] = [Infinity, -Infinity];
+  let low = Infinity;
+  let high = -Infinity;
   for (const row of cells)
-    for (const value of row) if (value !== null) [low, high] = [Math.min(low, value), Math.max(high, value)];
+    for (const value of row)
+      if (value !== null) {
+        low = Math.min(low, value);
+        high = Math.max(high, value);
+      }
   return low > high ? [0, 1] : [low, high];
 }
 

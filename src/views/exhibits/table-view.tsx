@@ -79,7 +79,8 @@ const Table = ({
 /** The gap between columns, in pixels. */
 const gaps = { usual: 18, least: 7 } as const;
 /** The font size, and the width reserved for a mark, in pixels. */
-const [fontSize, markWidth] = [13, 16];
+const fontSize = 13;
+const markWidth = 16;
 
 /** A table is set in the system's font, which may be this much wider than the one that is measured. */
 const fontAllowance = 1.18;

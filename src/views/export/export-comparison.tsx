@@ -112,10 +112,8 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
       ofState: (at) => comparison.stateAt(side, at),
     },
   };
-  const [first, end] = [
-    comparison.stepsBefore(side, from),
-    Math.min(comparison.stepsBefore(side, to), trace.events.length),
-  ];
+  const first = comparison.stepsBefore(side, from);
+  const end = Math.min(comparison.stepsBefore(side, to), trace.events.length);
   const layout = layOutSpaceTime(trace, index, Math.min(first, end), end, grid);
   const selected =
     side === "here" || (metadata.selected ?? Infinity) < comparison.shared ? metadata.selected : undefined;

@@ -12,7 +12,9 @@ interface ExhibitPictureProps {
   readonly source: string;
 }
 
-const [width, height, headingHeight] = [680, 420, 58];
+const width = 680;
+const height = 420;
+const headingHeight = 58;
 
 /** Supports only line and bar charts, which always fit a page. */
 export const ExhibitPicture = ({ exhibit, tints, title, source }: ExhibitPictureProps): JSX.Element => (

@@ -29,10 +29,8 @@ const headingHeight = 60;
 const captionHeight = 44;
 
 export function MeasuresPicture({ title, source, measures, steps }: MeasuresProps): JSX.Element {
-  const [width, height] = [
-    chartSize.width + 2 * frameMargin,
-    headingHeight + measures.length * (chartSize.height + captionHeight) + frameMargin,
-  ];
+  const width = chartSize.width + 2 * frameMargin;
+  const height = headingHeight + measures.length * (chartSize.height + captionHeight) + frameMargin;
   return (
     <PictureFrame
       width={width}

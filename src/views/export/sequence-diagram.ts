@@ -40,8 +40,11 @@ interface Layout {
 const columnWidth = 130;
 const sentenceWidth = 380;
 /** The space for a step's number and, if time passes, its time. */
-const [numberWidth, timeWidth] = [36, 64];
-const [fontSize, labelSize, lineHeight] = [13, 11, 17];
+const numberWidth = 36;
+const timeWidth = 64;
+const fontSize = 13;
+const labelSize = 11;
+const lineHeight = 17;
 const dotRadius = 4.5;
 
 export function sequenceDiagramSvg(trace: Recording, presenter: Presenter, caption: DiagramCaption): string {
@@ -180,7 +183,8 @@ function messageLabel({ message }: Packet<unknown>, presenter: Presenter): strin
 
 function eventMark({ event: { action, node }, y }: Row, { xOf }: Layout): readonly Shape[] {
   if ("link" in action) {
-    const [from, to] = [xOf(action.link[0]), xOf(action.link[1])];
+    const from = xOf(action.link[0]);
+    const to = xOf(action.link[1]);
     const link = line(
       "link",
       { x: from, y },

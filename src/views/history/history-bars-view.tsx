@@ -120,7 +120,8 @@ function UnexplainedArea({ lanes, scale, visibleArea, blockedAt }: BarsProps): J
 function GapMarker({ lanes, scale, visibleArea, anomaly }: BarsProps): JSX.Element | null {
   const gap = anomaly?.gap;
   if (gap === undefined) return null;
-  const [from, until] = [timeToX(lanes, scale, gap.from), timeToX(lanes, scale, gap.until)];
+  const from = timeToX(lanes, scale, gap.from);
+  const until = timeToX(lanes, scale, gap.until);
   if (from > visibleArea.right || until < visibleArea.left) return null;
   const y = scale.top - 3;
   const height = lanesHeight(lanes, scale);
@@ -139,7 +140,8 @@ function LinearizationPath({ lanes, scale, visibleArea, moments }: BarsProps): J
   const points: string[] = [];
   let before: string | undefined;
   for (const [index, time] of moments) {
-    const [x, lane] = [timeToX(lanes, scale, time), lanes.laneOf[index] as number];
+    const x = timeToX(lanes, scale, time);
+    const lane = lanes.laneOf[index] as number;
     if (lane < 0) continue;
     const point = `${roundToTenth(x)} ${laneToY(scale, lane)}`;
     if (x >= visibleArea.left && x <= visibleArea.right) {
@@ -186,14 +188,16 @@ function BarView({
   ]
     .filter(Boolean)
     .join(" ");
-  const [top, half] = [y - scale.barHeight / 2, scale.barHeight / 2];
+  const top = y - scale.barHeight / 2;
+  const half = scale.barHeight / 2;
   const shape = (name: string): JSX.Element =>
     operation.status === "info" ? (
       <path class={name} d={openEnd(x, top, width, scale.barHeight)} />
     ) : (
       <rect class={name} x={x} y={top} width={width} height={scale.barHeight} rx="3" />
     );
-  const [moment, position] = [props.moments?.get(index), props.positions?.get(index)];
+  const moment = props.moments?.get(index);
+  const position = props.positions?.get(index);
   const at = moment === undefined ? undefined : timeToX(props.lanes, scale, moment);
   return (
     <g
@@ -235,7 +239,8 @@ const momentPath = (x: number, top: number, height: number): string =>
 
 /** The outline of an indeterminate operation, with a jagged right edge. */
 function openEnd(x: number, top: number, width: number, height: number): string {
-  const [tooth, right] = [Math.min(4, width / 3), x + width];
+  const tooth = Math.min(4, width / 3);
+  const right = x + width;
   const quarter = height / 4;
   return (
     `M${right} ${top}H${x + 2}q-2 0 -2 2V${top + height - 2}q0 2 2 2H${right}` +

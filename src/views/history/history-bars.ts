@@ -69,7 +69,8 @@ export function layOutBars(
 ): Bars {
   const bars: OperationBar[] = [];
   const collapsed: CollapsedBars[] = [];
-  const [from, to] = [visibleArea.left / scale.perTime + lanes.from, visibleArea.right / scale.perTime + lanes.from];
+  const from = visibleArea.left / scale.perTime + lanes.from;
+  const to = visibleArea.right / scale.perTime + lanes.from;
   for (const [at, lane] of lanes.lanes.entries()) {
     const y = laneToY(scale, at);
     if (y < visibleArea.up - scale.rowHeight || y > visibleArea.down + scale.rowHeight) continue;
@@ -125,13 +126,15 @@ export function layOutArrows(
 ): readonly Arrow[] {
   return edges.flatMap((edge) => {
     if ((lanes.laneOf[edge.from] ?? -1) < 0 || (lanes.laneOf[edge.to] ?? -1) < 0) return [];
-    const [a, b] = [layOutBar(history, lanes, scale, edge.from), layOutBar(history, lanes, scale, edge.to)];
+    const a = layOutBar(history, lanes, scale, edge.from);
+    const b = layOutBar(history, lanes, scale, edge.to);
     return [edge.reason === "real-time" ? realTimeArrow(edge, a, b, scale) : verticalArrow(edge, a, b, scale)];
   });
 }
 
 function realTimeArrow(edge: OrderingEdge, a: OperationBar, b: OperationBar, { barHeight }: LaneScale): Arrow {
-  const [x1, x2] = [a.x + a.width, b.x - 1];
+  const x1 = a.x + a.width;
+  const x2 = b.x - 1;
   if (a.y === b.y) {
     // Curve below any bars in between.
     const low = a.y + barHeight / 2 + 2;
@@ -154,7 +157,8 @@ function verticalArrow(edge: OrderingEdge, a: OperationBar, b: OperationBar, { b
     return { edge, path, head: pathData`M${x2} ${up}l-4 -8h8z`, middle: { x: (x1 + x2) / 2, y: up - 15 } };
   }
   const down = b.y > a.y ? 1 : -1;
-  const [y1, y2] = [a.y + down * half, b.y - down * half];
+  const y1 = a.y + down * half;
+  const y2 = b.y - down * half;
   const middle = (y1 + y2) / 2;
   const path = pathData`M${x1} ${y1}C${x1} ${middle} ${x2} ${middle} ${x2} ${y2 - down * 5}`;
   return { edge, path, head: pathData`M${x2} ${y2}l-4 ${-8 * down}h8z`, middle: { x: (x1 + x2) / 2, y: middle } };

@@ -81,7 +81,8 @@ function Row({
 }
 
 function ordinal(count: number): string {
-  const [tens, ones] = [count % 100, count % 10];
+  const tens = count % 100;
+  const ones = count % 10;
   const end = tens >= 11 && tens <= 13 ? "th" : ones === 1 ? "st" : ones === 2 ? "nd" : ones === 3 ? "rd" : "th";
   return `${count.toLocaleString("en")}${end}`;
 }

@@ -37,7 +37,8 @@ export function layOutRunChart({ columns, steps, figure, unit, size }: RunChartI
     },
     size,
   );
-  const [left, right] = [chart.across.at(0), chart.across.at(last)];
+  const left = chart.across.at(0);
+  const right = chart.across.at(last);
   return {
     ...chart,
     stateAt: (x) => clamp(Math.round(((x - left) * last) / (right - left)), 0, steps),

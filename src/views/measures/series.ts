@@ -45,13 +45,19 @@ export class MeasureSeries {
     const count = Math.min(shown, Math.max(maxColumns, 1));
     const found: SeriesBucket[] = [];
     for (let column = 0; column < count; column++) {
-      const [from, to] = [Math.floor((column * shown) / count), Math.floor(((column + 1) * shown) / count)];
-      let [first, low, high, last] = [NaN, Infinity, -Infinity, NaN];
+      const from = Math.floor((column * shown) / count);
+      const to = Math.floor(((column + 1) * shown) / count);
+      let first = NaN;
+      let low = Infinity;
+      let high = -Infinity;
+      let last = NaN;
       for (let state = from; state < to; state++) {
         const value = this.#values[state] ?? NaN;
         if (Number.isNaN(value)) continue;
         if (Number.isNaN(first)) first = value;
-        [low, high, last] = [Math.min(low, value), Math.max(high, value), value];
+        low = Math.min(low, value);
+        high = Math.max(high, value);
+        last = value;
       }
       if (!Number.isNaN(first)) found.push({ from, to, first, low, high, last });
     }

@@ -15,7 +15,8 @@ const directions: readonly Point[] = Array.from({ length: 72 }, (_, at) => ({
 /** Returns the lowest and highest coordinates that the rectangles cover along a unit vector. */
 function extentAlong(rects: readonly Rect[], axis: Point): readonly [number, number] {
   const ends = rects.flatMap(({ x, y, width, height }) => {
-    const [middle, reach] = [x * axis.x + y * axis.y, Math.hypot(width * axis.x, height * axis.y) / 2];
+    const middle = x * axis.x + y * axis.y;
+    const reach = Math.hypot(width * axis.x, height * axis.y) / 2;
     return [middle - reach, middle + reach];
   });
   return [Math.min(...ends), Math.max(...ends)];
@@ -27,13 +28,15 @@ const isOfCutLink = ({ key }: Shape): boolean => key.startsWith("link ");
 export function withDivide(scene: Scene, sides: readonly [Side, Side]): Scene {
   const rectsOf = (side: Side): readonly Rect[] =>
     scene.nodes.filter(({ node }) => side.includes(node)).map(({ anchor }) => anchor);
-  const [near, far] = [rectsOf(sides[0]), rectsOf(sides[1])];
+  const near = rectsOf(sides[0]);
+  const far = rectsOf(sides[1]);
   const [widest] = directions
     .map((across) => ({ across, from: extentAlong(near, across)[1], to: extentAlong(far, across)[0] }))
     .filter(({ from, to }) => from < to && Number.isFinite(to - from))
     .toSorted((a, b) => b.to - b.from - (a.to - a.from));
   if (!widest) return scene;
-  const [{ across }, middle] = [widest, (widest.from + widest.to) / 2];
+  const { across } = widest;
+  const middle = (widest.from + widest.to) / 2;
   const along = { x: -across.y, y: across.x };
   const pointAt = (at: number): Point => ({ x: middle * across.x + at * along.x, y: middle * across.y + at * along.y });
   const [start, end] = extentAlong([...near, ...far], along);

@@ -12,7 +12,8 @@ export interface Inbox {
 }
 
 const ENVELOPE = { width: 12, height: 9 };
-const [HEIGHT, PADDING] = [15, 3];
+const HEIGHT = 15;
+const PADDING = 3;
 
 const labelOf = (count: number): string => (count > 1 ? String(count) : "");
 

@@ -8,7 +8,8 @@ const DESIGN_SIZE = { width: 640, height: 520 };
 
 /** Returns the size at which to lay out a scene, and the factor by which it then fills `space`. */
 export function fitScene(space: Size): { readonly size: Size; readonly scale: number } {
-  const [width, height] = [Math.max(space.width, 1), Math.max(space.height, 1)];
+  const width = Math.max(space.width, 1);
+  const height = Math.max(space.height, 1);
   const fit = (size: Size): number => Math.min(width / size.width, height / size.height);
   const scale = Math.min(fit(MIN_SIZE), Math.max(fit(DESIGN_SIZE), 1));
   return { size: { width: Math.round(width / scale), height: Math.round(height / scale) }, scale };

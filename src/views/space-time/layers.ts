@@ -55,13 +55,12 @@ export function layerPaths(
     const y = rows.get(events[event]?.node ?? "");
     return y === undefined ? undefined : [eventX(grid, layout.from, event), y];
   };
-  const [done, ahead] = [
-    ["", ""],
-    ["", ""],
-  ] as [[string, string], [string, string]];
+  const done = ["", ""] as [string, string];
+  const ahead = ["", ""] as [string, string];
   for (const [first, second] of pairs) {
     if (Math.max(first, second) < layout.from || Math.min(first, second) >= layout.to) continue;
-    const [from, to] = [positionOf(first), positionOf(second)];
+    const from = positionOf(first);
+    const to = positionOf(second);
     if (!from || !to) continue;
     const paths = Math.max(first, second) < cursor ? done : ahead;
     const [line, head] = layer.line === "dashed" ? curvedArrow(from, to) : straightArrow(from, to);

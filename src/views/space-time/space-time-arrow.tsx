@@ -23,7 +23,8 @@ export const ArrowView = memo(({ arrow, playX, tint, isHighlighted, relation }: 
   const names = ["arrow", end === "lost" && "lost", bow && "bow", tint?.className, relation, isHighlighted && "lit"]
     .filter(Boolean)
     .join(" ");
-  const [line, head] = [wholePath(arrow), end === "delivered" ? headPath(arrow) : ""];
+  const line = wholePath(arrow);
+  const head = end === "delivered" ? headPath(arrow) : "";
   // A curved line would be filled along with its head, so the head gets its own path.
   const strokes = (phase: string): JSX.Element =>
     bow ? (
@@ -38,7 +39,8 @@ export const ArrowView = memo(({ arrow, playX, tint, isHighlighted, relation }: 
   if (x2 <= playX && end !== "under way") return strokes("");
   if (bow) return strokes(" waiting");
   const t = x2 === x1 ? 1 : Math.min((playX - x1) / (x2 - x1), 1);
-  const [px, py] = [roundToTenth(x1 + (x2 - x1) * t), roundToTenth(arrow.y1 + (arrow.y2 - arrow.y1) * t)];
+  const px = roundToTenth(x1 + (x2 - x1) * t);
+  const py = roundToTenth(arrow.y1 + (arrow.y2 - arrow.y1) * t);
   return (
     <>
       <path class={`${names} waiting`} d={`M${x1} ${arrow.y1}L${px} ${py}`} />

@@ -16,10 +16,14 @@ export function hitTest({ dots, arrows }: SpaceTimeLayout, x: number, y: number)
 }
 
 function nearest<T>(all: readonly T[], distanceTo: (one: T) => number, reach: number): T | undefined {
-  let [best, minDistance]: [T | undefined, number] = [undefined, reach];
+  let best: T | undefined = undefined;
+  let minDistance: number = reach;
   for (const one of all) {
     const itemDistance = distanceTo(one);
-    if (itemDistance <= minDistance) [best, minDistance] = [one, itemDistance];
+    if (itemDistance <= minDistance) {
+      best = one;
+      minDistance = itemDistance;
+    }
   }
   return best;
 }

@@ -78,9 +78,11 @@ function labelOf(
 function positionsBeside(arrow: MessageArrow, t: number, width: number, height: number): readonly Point[] {
   const { x, y } = pointOnArrow(arrow, t);
   if (arrow.bow) return [{ x, y: y - height / 2 - 1 }];
-  const [dx, dy] = [arrow.x2 - arrow.x1, arrow.y2 - arrow.y1];
+  const dx = arrow.x2 - arrow.x1;
+  const dy = arrow.y2 - arrow.y1;
   const length = Math.hypot(dx, dy) || 1;
-  const [nx, ny] = [dy / length, -dx / length];
+  const nx = dy / length;
+  const ny = -dx / length;
   const clear = Math.abs(nx) * (width / 2 + 3) + Math.abs(ny) * (height / 2 + 2);
   return [
     { x: x + nx * clear, y: y + ny * clear },

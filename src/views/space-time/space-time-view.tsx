@@ -143,7 +143,8 @@ function arrowRelation(
   relation: ReadonlyMap<number, CausalRelation> | undefined,
 ): CausalRelation | undefined {
   if (!relation) return undefined;
-  const [sent, ended] = [index.sentBy(packet.id), end === "delivered" ? index.endedBy(packet.id) : undefined];
+  const sent = index.sentBy(packet.id);
+  const ended = end === "delivered" ? index.endedBy(packet.id) : undefined;
   const first = sent === undefined ? undefined : relation.get(sent);
   const second = ended === undefined ? undefined : relation.get(ended);
   if (second === "before" || second === "self") return "before";

@@ -148,7 +148,8 @@ class Placement {
     const x = eventX(this.grid, this.from, index);
     const base = { event: index, x, type: action.type };
     if (action.type === "cut" || action.type === "heal") {
-      const [a, b] = [this.yOf.get(action.link[0]) ?? 0, this.yOf.get(action.link[1]) ?? 0];
+      const a = this.yOf.get(action.link[0]) ?? 0;
+      const b = this.yOf.get(action.link[1]) ?? 0;
       const upper = Math.min(a, b);
       // Place the marker between two rows, so that it cannot be mistaken for a node's event.
       return { ...base, y: upper + this.grid.rowHeight / 2, span: [upper, Math.max(a, b)] };

@@ -9,7 +9,8 @@ import type { RunIndex } from "../run-index";
 import type { ColumnMapping } from "./space-time";
 
 /** The smallest and largest gap between events, in columns. */
-const [MIN_GAP, MAX_GAP] = [0.75, 1.5] as const;
+const MIN_GAP = 0.75;
+const MAX_GAP = 1.5;
 /** The clearance between an arrow and an unrelated event, in columns. It is about twice a marker's radius. */
 const CLEARANCE = 0.2;
 const NUDGE_STEP = 0.07;
@@ -33,7 +34,8 @@ export class StepSpacing {
     this.#typicalGap ??=
       events.length < 2 ? undefined : ((events.at(-1)?.at ?? 0) - (events[0]?.at ?? 0)) / (events.length - 1);
     for (let at = this.#centres.length; at < events.length; at++) {
-      const [event, last] = [events[at], events[at - 1]];
+      const event = events[at];
+      const last = events[at - 1];
       if (!event) break;
       const gap = this.#typicalGap
         ? clamp((event.at - (last?.at ?? event.at)) / this.#typicalGap, MIN_GAP, MAX_GAP)
@@ -73,7 +75,8 @@ export class StepSpacing {
     const { packet, action, node } = event;
     // A message that was in flight initially counts as sent before the first event.
     const sent = action.type === "deliver" && packet ? (index.sentBy(packet.id) ?? -1) : undefined;
-    const [from, to] = [this.#rows.get(packet?.from ?? ""), this.#rows.get(node ?? "")];
+    const from = this.#rows.get(packet?.from ?? "");
+    const to = this.#rows.get(node ?? "");
     if (sent === undefined || from === undefined || to === undefined || Math.abs(from - to) < 2) return first;
     const start = this.#centres[sent] ?? 0;
     const between = events.slice(Math.max(sent + 1, event.index - LOOKED_AT), event.index).flatMap((other) => {

@@ -19,7 +19,8 @@ const computations = new Map<string, Promise<void>>();
 
 /** Starts each task once. A failure is left for the chart to report. */
 export function computeAhead(state: StudyState): Promise<void> {
-  const [{ study }, task] = [state, openingTaskOf(state)];
+  const { study } = state;
+  const task = openingTaskOf(state);
   const key = keyOf(study, task);
   const compute = (finish: () => void): void => {
     const cancel = runInWorker<StudyTask, TaskProgress, StudyResult>({

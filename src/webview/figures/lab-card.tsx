@@ -13,7 +13,8 @@ import { loadPlayers } from "./load-players";
 export function labHoverCard(link: HTMLElement): Node | undefined {
   const target = labTargetOf(link);
   if (!target || !isLabRenderable(target.lab)) return undefined;
-  const [caption, picture] = [htmlElement("span"), htmlElement("span")];
+  const caption = htmlElement("span");
+  const picture = htmlElement("span");
   const card = htmlElement("span", {}, caption, picture);
   render(<p class="facts">Loading…</p>, caption);
   const fill = async (): Promise<void> => {

@@ -18,7 +18,8 @@ import { type Meeting, useMeeting } from "./use-meeting";
 export function MeetingScreen(props: ScreenProps): JSX.Element {
   const meeting = useMeeting(props);
   const { stop, isOverview, progress } = meeting;
-  const [hands, detour] = [stop.question?.hands, progress.detour && <Exhibit meeting={meeting} />];
+  const hands = stop.question?.hands;
+  const detour = progress.detour && <Exhibit meeting={meeting} />;
   return (
     <section class="meeting" aria-label="Meeting" onClick={keepLinks}>
       {isOverview ? (

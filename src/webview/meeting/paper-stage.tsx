@@ -15,7 +15,8 @@ import { useKeys } from "./use-keys";
 
 /** The stage spans at least this many PDF units: about one column of text. */
 const widthMin = { text: 290, figure: 180 };
-const [zoomStep, canvasSideMax] = [1.6, 4096];
+const zoomStep = 1.6;
+const canvasSideMax = 4096;
 
 const scaled = ({ x, y, width, height }: DOMRect, by: number) => new DOMRect(x * by, y * by, width * by, height * by);
 const styleOf = ({ x, y, width, height }: DOMRect) => `left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
@@ -44,7 +45,8 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
     page && spot.focus ? rectangleOf(page, spot.focus, 1) : spot.box ? lit : new DOMRect(0, 0, lit.width, 1);
   const width = Math.max(needed.width / 0.93, widthMin[spot.figure ? "figure" : "text"]);
   const scale = Math.min(room.width / width, (0.95 * room.height) / needed.height) * zoomStep ** zoom;
-  const [shown, isTall] = [scaled(lit, scale), lit.height * scale > room.height];
+  const shown = scaled(lit, scale);
+  const isTall = lit.height * scale > room.height;
   const centred = isTall ? scaled(needed, scale) : shown;
   const x = centred.x - (room.width - centred.width) / 2;
   const middle = centred.y - Math.max(room.height - centred.height, 0) / 2;
@@ -54,15 +56,18 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   const positionOf = ({ scrollLeft, scrollTop }: Element): string => `${scrollLeft} ${scrollTop}`;
   const ownSheet = () => scroller.current?.querySelector<HTMLElement>("[role=img]") ?? { offsetLeft: 0, offsetTop: 0 };
   useLayoutEffect(() => {
-    const [view, { offsetLeft, offsetTop }] = [scroller.current, ownSheet()];
+    const view = scroller.current;
+    const { offsetLeft, offsetTop } = ownSheet();
     view?.scrollTo(offsetLeft + inView.x, offsetTop + inView.y);
     aimed.current = view ? positionOf(view) : "";
     if (!hasScrolled) return setPlace(undefined);
     view?.scrollTo(offsetLeft + place.x * scale - room.width / 2, offsetTop + place.y * scale - room.height / 2);
   }, [measured, scale, room, y]);
   const keepPlace = ({ currentTarget: view }: { readonly currentTarget: Element }): void => {
-    const [{ offsetLeft, offsetTop }, { scrollLeft, scrollTop }] = [ownSheet(), view];
-    const [left, top] = [scrollLeft - offsetLeft + room.width / 2, scrollTop - offsetTop + room.height / 2];
+    const { offsetLeft, offsetTop } = ownSheet();
+    const { scrollLeft, scrollTop } = view;
+    const left = scrollLeft - offsetLeft + room.width / 2;
+    const top = scrollTop - offsetTop + room.height / 2;
     setPlace(positionOf(view) === aimed.current ? undefined : { x: left / scale, y: top / scale, of: focusTop });
   };
   useKeys(({ key }, isLineEmpty) => {
@@ -74,8 +79,10 @@ export function PaperStage({ pdf, spot }: { readonly pdf: PDFDocumentProxy; read
   }, true);
   const renderSheet = (whole: DOMRect, number: number): JSX.Element => {
     // The first drawing covers the part of the page that is in view, or a whole figure for all of its close-ups.
-    const [left, top] = [Math.max(inView.x, 0), Math.max(inView.y, 0)];
-    const [right, bottom] = [Math.min(inView.right, whole.width), Math.min(inView.bottom, whole.height)];
+    const left = Math.max(inView.x, 0);
+    const top = Math.max(inView.y, 0);
+    const right = Math.min(inView.right, whole.width);
+    const bottom = Math.min(inView.bottom, whole.height);
     const area = spot.figure ? shown : new DOMRect(left, top, right - left, bottom - top);
     const key = [area.width, area.height, scale].map((size) => size.toFixed(2)).join();
     const isOwn = number === spot.page;

@@ -25,7 +25,8 @@ const renderLine = (line: string): JSX.Element => <li>{line}</li>;
 
 export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { agenda, stops, minuted, minutes } = meeting;
-  const [{ concluded, actions, open }, { next }] = [meeting.recap(), agenda];
+  const { concluded, actions, open } = meeting.recap();
+  const { next } = agenda;
   const headings = uniqueBy([...stops, ...minuted], ({ id }) => id);
   const copySection = (): void => copyText(minutesSection(headings, (id) => minutes.entry(id)));
   const [list, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });

@@ -50,7 +50,9 @@ interface VoteProps extends Props {
 }
 
 function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Element {
-  const [{ stop }, { isRevealed }, { hands = [] }] = [meeting, meeting.view, meeting.progress];
+  const { stop } = meeting;
+  const { isRevealed } = meeting.view;
+  const { hands = [] } = meeting.progress;
   const [isTrying, setTrying] = useState(false);
   const verdict = useVerdict(lab, isRevealed ? proposal : undefined);
   const { result } = verdict;

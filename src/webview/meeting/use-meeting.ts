@@ -65,7 +65,8 @@ export function useMeeting(props: ScreenProps) {
     [agenda, questions.length, askedAt, source.paper, source.runs, source.reading],
   );
   const found = stops.findIndex(({ id }) => id === point);
-  const [at, stop = recapStop] = [Math.max(found, 0), stops[Math.max(found, 0)]];
+  const at = Math.max(found, 0);
+  const stop = stops[Math.max(found, 0)] ?? recapStop;
   const [wantsOverview, setOverview] = useState(false);
   const isOverview = wantsOverview || found < 0;
   const [latest, setProgress] = useState<Progress>();
@@ -84,7 +85,8 @@ export function useMeeting(props: ScreenProps) {
   const minuted = [...agenda.minuted, ...drafted];
   const recap = (): Recap => recapOf(stops, minuted, (id) => actions.minutes.entry(id));
   const forward = (): { readonly label: string; readonly act: () => void } => {
-    const [move, next] = [stepForward(stop, agenda.charts, progress), stops[at + 1]];
+    const move = stepForward(stop, agenda.charts, progress);
+    const next = stops[at + 1];
     if (isOverview) return { label: at === 0 ? "Begin" : `Go to: ${stop.label}`, act: () => open(stop.id) };
     if (move) return { label: move.label, act: () => open(stop.id, move.to) };
     if (!next) return { label: "Copy for the chat", act: () => copyText(recapText(agenda, recap())) };
@@ -92,7 +94,8 @@ export function useMeeting(props: ScreenProps) {
     return { label: isNamed ? `Next: ${next.label}` : "Next question", act: () => open(next.id) };
   };
   const back = (): void => {
-    const [move, previous] = [stepBack(progress), stops[at - 1]];
+    const move = stepBack(progress);
+    const previous = stops[at - 1];
     if (move && !isOverview) set(move);
     else if (previous && !isOverview) open(previous.id);
     else select(previous);

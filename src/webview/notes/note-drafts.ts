@@ -25,7 +25,8 @@ export function draftKey(location: NoteLocation): string {
 
 /** Stored drafts keep a paper's page in `section`, followed by the rectangle of an area: "7 72 480 300 700". */
 function draftTarget(location: NoteLocation): NoteTarget {
-  const [page, area] = [pageAt(location), areaAt(location)];
+  const page = pageAt(location);
+  const area = areaAt(location);
   const numbers = area ? [page, area.left, area.bottom, area.right, area.top] : [page];
   return { ...targetAt(location), ...(page !== undefined && { section: numbers.join(" ") }) };
 }

@@ -61,7 +61,9 @@ export const guideLocator: NoteLocator = {
 
 /** The host fills in the session. */
 export function targetAt(location: NoteLocation): NoteTarget {
-  const [point, section, quote] = [pointAt(location), "section" in location && location.section, quoteAt(location)];
+  const point = pointAt(location);
+  const section = "section" in location && location.section;
+  const quote = quoteAt(location);
   return { session: "", ...(point && { point }), ...(section && { section }), ...(quote && { quote }) };
 }
 

@@ -62,7 +62,8 @@ export function indexPageText(body: Element): PageText {
     passageAt: (span) => {
       const first = segments[indexAt(segments, span.start)];
       const mainTextSpan = first?.sideNote ? { start: first.home, end: first.home } : span;
-      const [point, section] = [at("point", mainTextSpan), at("section", mainTextSpan)];
+      const point = at("point", mainTextSpan);
+      const section = at("section", mainTextSpan);
       const location = point === undefined ? (section === undefined ? {} : { section }) : { point };
       return { kind: "passage", ...location, quote: quoteOf(page, span) };
     },
@@ -121,7 +122,8 @@ function regionsOf(body: Element, segments: readonly Segment[], end: number): re
   const starts = [...body.querySelectorAll<HTMLElement>("[data-point], :is(h2, h3, h4, h5, h6)[id]")].flatMap(
     (element) => {
       const inside = segments.filter(({ node }) => element.contains(node));
-      const [first, last] = [inside[0], inside.at(-1)];
+      const first = inside[0];
+      const last = inside.at(-1);
       return first && last ? [{ element, start: first.start, end: last.start + last.node.length }] : [];
     },
   );
@@ -170,7 +172,8 @@ function toSpan(segments: readonly Segment[], text: string, range: Range): TextS
   const touched = all.every(({ sideNote }) => sideNote !== undefined && sideNote === all[0]?.sideNote)
     ? all
     : all.filter(({ sideNote }) => sideNote === undefined);
-  const [first, last] = [touched[0], touched.at(-1)];
+  const first = touched[0];
+  const last = touched.at(-1);
   if (!first || !last) return undefined;
   const start = first.start + (range.startContainer === first.node ? range.startOffset : 0);
   const end = last.start + (range.endContainer === last.node ? range.endOffset : last.node.length);

@@ -75,7 +75,8 @@ export function installSelectionBar(
     ...extraActions.map(({ name, act }) => ({ name, act: done(act) })),
   ]);
   document.body.append(bar);
-  let [pressed, wasVisible] = [false, false];
+  let pressed = false;
+  let wasVisible = false;
   const update = (): void => {
     if (bar.contains(document.activeElement)) return;
     const range = selectedIn(body());

@@ -16,7 +16,8 @@ export function trackShortcutSelection(): (kind: Note["kind"], compose: () => vo
   const onKeyDown = (event: KeyboardEvent): void => {
     const { ctrlKey, metaKey } = event;
     const key = shortcutKey(event);
-    const [kind, range] = [isInChord && !ctrlKey && !metaKey ? chordKeys[key] : undefined, currentRange()];
+    const kind = isInChord && !ctrlKey && !metaKey ? chordKeys[key] : undefined;
+    const range = currentRange();
     if (kind && range) pressed.push({ kind, range, at: performance.now() });
     isInChord = key === "k" && (ctrlKey || metaKey);
   };

@@ -21,15 +21,20 @@ export function useAutosave(root: RefObject<HTMLElement | null>, field: Field): 
     const listen = <Type extends keyof DocumentEventMap>(type: Type, act: (event: DocumentEventMap[Type]) => void) =>
       document.addEventListener(type, act, { capture: true, signal: listeners.signal });
     const isInside = (target: unknown): boolean => target instanceof Node && root.current?.contains(target) === true;
-    let [isEntered, isUsed] = [false, false];
+    let isEntered = false;
+    let isUsed = false;
     const leaveFor = (target: EventTarget | null): void => {
       const isSelecting = getSelection()?.isCollapsed === false && !isInside(getSelection()?.anchorNode);
       if (!isEntered || isInside(target) || isSelecting || !root.current?.checkVisibility()) return;
       if (isUsed || !latest.current.hasDraft) latest.current.save();
-      [isEntered, isUsed] = [false, false];
+      isEntered = false;
+      isUsed = false;
     };
     const use = ({ target }: Event): void => {
-      if (isInside(target)) [isEntered, isUsed] = [true, true];
+      if (isInside(target)) {
+        isEntered = true;
+        isUsed = true;
+      }
     };
     listen("focusin", ({ target }) => void (isEntered ||= isInside(target)));
     listen("input", use);

@@ -11,7 +11,8 @@ const imageShareMax = 0.6;
 
 /** Tells the stylesheet which parts of a dark page keep their colours. */
 export function markFigures(view: PageView, stack: Stack, floats: readonly PaperFloat[]): void {
-  const [images, { width, height }] = [imageRegions(view.imageCoordinates), sizeOf(view)];
+  const images = imageRegions(view.imageCoordinates);
+  const { width, height } = sizeOf(view);
   const boxes = [
     ...(isScan(images) ? [] : images).map(([left, top, right, bottom]) => ({
       left: left * width,
@@ -61,7 +62,8 @@ function unionMask(regions: readonly Region[]): string {
   // A percentage positions a layer within the space that it leaves free.
   const offset = (start: number, size: number): string => percent(size < 1 ? start / (1 - size) : 0);
   const layers = regions.map(([left, top, right, bottom]) => {
-    const [width, height] = [right - left, bottom - top];
+    const width = right - left;
+    const height = bottom - top;
     const box = `${offset(left, width)} ${offset(top, height)} / ${percent(width)} ${percent(height)}`;
     return `linear-gradient(black, black) ${box} no-repeat`;
   });

@@ -87,7 +87,8 @@ export class PageMap {
     const elements = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
     const view = this.viewHolding(elements.find((element) => element.matches(".page")));
     if (!view) return undefined;
-    const [{ x, y }, { width, height }] = [view.div.getBoundingClientRect(), sizeOf(view)];
+    const { x, y } = view.div.getBoundingClientRect();
+    const { width, height } = sizeOf(view);
     const onPage = this.#fromPixels(view, new DOMRect(left - x, top - y, right - left, bottom - top));
     const box = toPdfBox(view, clampTo({ left: 0, top: 0, right: width, bottom: height }, onPage));
     const { floor, ceil } = Math;
@@ -136,7 +137,8 @@ export class PageMap {
 }
 
 function toPixels(view: PageView, box: PageBox): DOMRect {
-  const [{ offsetLeft, offsetTop }, unit] = [view.div, pixelsPerUnit(view)];
+  const { offsetLeft, offsetTop } = view.div;
+  const unit = pixelsPerUnit(view);
   return new DOMRect(
     offsetLeft + unit * box.left,
     offsetTop + unit * box.top,

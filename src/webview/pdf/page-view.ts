@@ -35,20 +35,23 @@ export const pixelsPerUnit = ({ viewport }: PageView): number => viewport.scale 
 /** In PDF units, as displayed. */
 export function sizeOf({ viewport: { viewBox, rotation } }: PageView): Size {
   const [left = 0, bottom = 0, right = 0, top = 0] = viewBox;
-  const [width, height] = [right - left, top - bottom];
+  const width = right - left;
+  const height = top - bottom;
   return rotation % 180 === 0 ? { width, height } : { width: height, height: width };
 }
 
 export function toPageBox(view: PageView, { left, top, right, bottom }: PdfBox): PageBox {
   const convert = (x: number, y: number): readonly number[] =>
     view.viewport.convertToViewportPoint(x, y).map((pixels) => pixels / pixelsPerUnit(view));
-  const [[x1 = 0, y1 = 0], [x2 = 0, y2 = 0]] = [convert(left, top), convert(right, bottom)];
+  const [x1 = 0, y1 = 0] = convert(left, top);
+  const [x2 = 0, y2 = 0] = convert(right, bottom);
   return { left: Math.min(x1, x2), top: Math.min(y1, y2), right: Math.max(x1, x2), bottom: Math.max(y1, y2) };
 }
 
 export function toPdfBox(view: PageView, { left, top, right, bottom }: PageBox): PdfBox {
   const convert = (x: number, y: number): readonly number[] =>
     view.viewport.convertToPdfPoint(x * pixelsPerUnit(view), y * pixelsPerUnit(view));
-  const [[x1 = 0, y1 = 0], [x2 = 0, y2 = 0]] = [convert(left, top), convert(right, bottom)];
+  const [x1 = 0, y1 = 0] = convert(left, top);
+  const [x2 = 0, y2 = 0] = convert(right, bottom);
   return { left: Math.min(x1, x2), top: Math.max(y1, y2), right: Math.max(x1, x2), bottom: Math.min(y1, y2) };
 }

@@ -24,7 +24,8 @@ export class PaperFind {
     const { state, viewer } = this.#paper;
     const passages = state.content?.passages;
     if (!passages || query.trim() === "") return this.#show(undefined);
-    const [matches, from] = [findText(passages, query), passages.paper.pages[viewer.view.page - 1] ?? 0];
+    const matches = findText(passages, query);
+    const from = passages.paper.pages[viewer.view.page - 1] ?? 0;
     const next = matches.findIndex(({ start }) => start >= from);
     this.#show({ matches, current: Math.max(next, 0) });
   }
@@ -38,7 +39,8 @@ export class PaperFind {
   paint(): void {
     const { search, content, currentPage } = this.#paper.state;
     const pages = content?.passages.paper.pages ?? [];
-    const [from = 0, to = Infinity] = [pages[currentPage - 1 - nearPages], pages[currentPage + nearPages]];
+    const from = pages[currentPage - 1 - nearPages] ?? 0;
+    const to = pages[currentPage + nearPages] ?? Infinity;
     const mark = (name: string, spans: readonly TextSpan[]): void => {
       const highlight = new Highlight();
       for (const range of spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])) highlight.add(range);
@@ -52,7 +54,8 @@ export class PaperFind {
   #show(search: SearchState | undefined): void {
     const { store, viewer } = this.#paper;
     store.dispatch({ kind: "switched", data: { search } });
-    const [{ match }, { content }] = [this, store.state];
+    const { match } = this;
+    const { content } = store.state;
     if (!match || !content) return;
     const rendered = content.textLayers.ranges(match)[0]?.startContainer.parentElement;
     if (rendered?.isConnected) return viewer.reveal(rendered);

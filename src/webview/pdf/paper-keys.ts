@@ -9,7 +9,8 @@ export function enablePaperKeys(paper: OpenPaper): void {
     if (!scroller.isConnected || scroller.closest("[inert]")) return;
     const { key, target, ctrlKey, metaKey, altKey } = event;
     if (key === "Tab") skipHiddenControls(paper);
-    const [shortcut, zoom] = [commandKeyOf(event), zoomOf(event)];
+    const shortcut = commandKeyOf(event);
+    const zoom = zoomOf(event);
     if (zoom || shortcut === "f" || (shortcut === "a" && !isTyping(document.activeElement))) {
       // VS Code would zoom the window, which shrinks a fitted paper. It would search the hidden guide and only the
       // rendered pages, and select the controls too.

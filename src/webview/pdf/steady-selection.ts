@@ -8,7 +8,8 @@ const paperSelector = ".pdfViewer, .page, .textLayer, .textLayer *, .canvasWrapp
 export function steadySelection(pages: HTMLElement): void {
   let drag: { readonly anchor: Caret; x: number; y: number } | undefined;
   const correct = (): void => {
-    const [selection, focus] = [getSelection(), drag && caretNear(pages, drag.x, drag.y)];
+    const selection = getSelection();
+    const focus = drag && caretNear(pages, drag.x, drag.y);
     if (!drag || !selection || !focus) return;
     if (
       selection.anchorNode !== drag.anchor[0] ||

@@ -62,7 +62,8 @@ export class AnimatedShapes extends Component<ShapesProps> {
   override shouldComponentUpdate(next: ShapesProps): boolean {
     const group = this.#group.current;
     if (!group || (next.shapes === this.props.shapes && next.tints === this.props.tints)) return false;
-    const [previous, old] = [this.#drawn, this.#elements ?? Array.from(group.childNodes)];
+    const previous = this.#drawn;
+    const old = this.#elements ?? Array.from(group.childNodes);
     this.#drawn = drawShapes(next, previous);
     this.#elements = this.#drawn.map(({ node, before = -1 }) => {
       const element = old[before];

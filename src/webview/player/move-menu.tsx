@@ -76,7 +76,8 @@ function NodeMenu({ node, ...props }: MoveMenuProps & { readonly node: NodeId })
   // If only this node is cut off, “Reconnect” restores every link already.
   const isAlone = world.cuts.every(({ link }) => link.includes(node));
   // The protocol's own moves come before the faults.
-  const [asks, timers] = [requests.length > REQUESTS_MAX ? [folded] : requests, itemsIn("timer")];
+  const asks = requests.length > REQUESTS_MAX ? [folded] : requests;
+  const timers = itemsIn("timer");
   const isAboutTimers = source.needed?.includes("timer") && !source.needed.includes("request");
   const moves = [
     ...(isAboutTimers ? [...timers, ...asks] : [...asks, ...timers]),

@@ -32,7 +32,8 @@ function WithInspectors({ children }: { readonly children: (views: Inspectors) =
 
 export function PictureArea({ children, ...props }: ViewProps & { readonly children: ComponentChildren }): JSX.Element {
   const { state } = props;
-  const [other, tool] = [comparedRunOf(state), findTool(state.lab, state.tab)];
+  const other = comparedRunOf(state);
+  const tool = findTool(state.lab, state.tab);
   if (other)
     return (
       <div class="card tool-sheet">

@@ -151,7 +151,8 @@ function useAnimationTime(animation: SceneAnimation | undefined, speed: number):
   rate.current = speed;
   useEffect(() => {
     if (!animation) return undefined;
-    let [time, before] = [0, performance.now()];
+    let time = 0;
+    let before = performance.now();
     let frame = requestAnimationFrame(function tick(now) {
       time += Math.max(now - before, 0) * rate.current;
       before = now;

@@ -62,7 +62,8 @@ export function SpaceTimePane({
     stepWidth,
   });
   const [first, end] = visibleColumns(offset, size.width, columns, stepWidth);
-  const [from, to] = [spacing.stepsBefore(first), Math.min(spacing.stepsBefore(end), state.length)];
+  const from = spacing.stepsBefore(first);
+  const to = Math.min(spacing.stepsBefore(end), state.length);
   const grid = useMemo(
     (): DiagramGrid => ({
       stepWidth,

@@ -24,7 +24,9 @@ export function patchSvg(dom: ChildNode, old: Content | undefined, node: Content
     dom.replaceWith(replacement);
     return replacement;
   }
-  const [element, before, after] = [dom as Element, old.attributes, node.attributes];
+  const element = dom as Element;
+  const before = old.attributes;
+  const after = node.attributes;
   for (const name in before) if (!(name in after)) element.removeAttribute(name);
   for (const name in after) if (after[name] !== before[name]) element.setAttribute(name, String(after[name]));
   node.children?.forEach((child, at) => patchSvg(dom.childNodes[at] as ChildNode, old.children?.[at], child));

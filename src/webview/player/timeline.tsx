@@ -51,10 +51,8 @@ export function Timeline({ state, reports, where, visibleRange, playhead, seek }
   const { length } = state.mode.kind === "story" ? recording : state;
   const isLong = !turn && length >= LONG_RUN_STEPS;
   const [ref, size] = useSize<HTMLDivElement>({ width: 600, height: 26 });
-  const [width, height] = [
-    Math.max(size.width - THUMB_WIDTH, 10),
-    isLong ? clamp(recording.model.nodes.length * 4 + 4, 16, 32) : 4,
-  ];
+  const width = Math.max(size.width - THUMB_WIDTH, 10);
+  const height = isLong ? clamp(recording.model.nodes.length * 4 + 4, 16, 32) : 4;
   const strip = useMemo(() => {
     if (!isLong) return null;
     const columns = overviewOf(recording)

@@ -93,7 +93,8 @@ export function useBackgroundWork(state: PlayerState, setState: SetState): void 
   useEffect(() => {
     if (!work) return undefined;
     const begun = performance.now();
-    let [from, next] = [latest.current, latest.current];
+    let from = latest.current;
+    let next = latest.current;
     const slice = (): void => {
       // The user changed the state in the meantime, so continue from the new state.
       if (from !== latest.current) from = next = latest.current;

@@ -15,7 +15,8 @@ enhanceSchedule();
 
 /** Colours follow the system through CSS alone, but some rules also depend on the class that the editor would set. */
 function followTheme(): void {
-  const [dark, contrast] = [matchMedia("(prefers-color-scheme: dark)"), matchMedia("(prefers-contrast: more)")];
+  const dark = matchMedia("(prefers-color-scheme: dark)");
+  const contrast = matchMedia("(prefers-contrast: more)");
   const update = (): void => {
     const { classList } = document.body;
     classList.toggle("vscode-light", !dark.matches && !contrast.matches);

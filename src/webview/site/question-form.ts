@@ -39,7 +39,8 @@ export const askHandlers: RpcHandlers<typeof askHostContract> = {
 
 export function enableQuestionForm(): void {
   const form = findForm();
-  const [field, name] = [form?.querySelector("textarea"), form?.querySelector("input")];
+  const field = form?.querySelector("textarea");
+  const name = form?.querySelector("input");
   if (!form || !field || !name) return;
   const status = form.querySelector("[role=status]");
   const discardDraft = keepAsDraft(field);

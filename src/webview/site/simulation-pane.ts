@@ -109,7 +109,8 @@ export class SimulationPane {
       Math.abs(each.getBoundingClientRect().top * 2 - innerHeight) < innerHeight;
     const candidates = [...(opener?.closest("#page") ? [opener] : []), ...document.querySelectorAll("[data-block]")];
     const passage = candidates.find(isVisible);
-    const [top, wasOpen] = [passage?.getBoundingClientRect().top ?? 0, !this.#pane.hidden];
+    const top = passage?.getBoundingClientRect().top ?? 0;
+    const wasOpen = !this.#pane.hidden;
     this.#pane.hidden = !isOpen;
     for (const part of document.querySelectorAll<HTMLElement>("#page, #screen, [data-site]"))
       part.inert = isOpen && coversText.matches;

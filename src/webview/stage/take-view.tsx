@@ -34,7 +34,9 @@ export function captionAt(take: Take, cursor: number): string {
 }
 
 /** The player allows time for a reason under each caption, which the stage omits. A long take is faster still. */
-const [SPEED_MIN, SPEED_MAX, TAKE_MS] = [1.3, 2.2, 14_000];
+const SPEED_MIN = 1.3;
+const SPEED_MAX = 2.2;
+const TAKE_MS = 14_000;
 
 function speedOf(take: Take): number {
   const { presenter } = take.lab;
@@ -76,7 +78,8 @@ interface TransportProps {
 
 export function Transport({ take, cursor, isPlaying, toggle, seek, children }: TransportProps): JSX.Element {
   const stops = useMemo(() => [take.from, ...beatsOf(take).map(({ to }) => to)], [take]);
-  const [position, last] = [stops.findLastIndex((stop) => stop <= cursor), stops.length - 1];
+  const position = stops.findLastIndex((stop) => stop <= cursor);
+  const last = stops.length - 1;
   const icon = isPlaying ? "pause" : position === last ? "replay" : "play";
   const isDecision = (stop: number): boolean => stop === take.staging.decision?.at;
   return (

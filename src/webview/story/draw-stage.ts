@@ -32,7 +32,8 @@ const PATIENCE_MS = 2500;
 /** `isCurrent` returns false once another scene has been asked for. */
 export async function drawStage(stage: HTMLElement, props: StageProps, isCurrent: () => boolean): Promise<void> {
   const { scene, crossedOut } = props.showing;
-  const [cover, lab] = [stage.querySelector(".story-cover"), labOf(scene.cue)];
+  const cover = stage.querySelector(".story-cover");
+  const lab = labOf(scene.cue);
   // The simulation loads alongside the stage, which reports a failure.
   if (cover && lab !== undefined) loadLab(lab).catch(() => undefined);
   const { prepareScene, renderStage } = await loadStage();

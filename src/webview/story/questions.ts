@@ -38,7 +38,8 @@ const answersOf = ({ element }: Question): readonly HTMLElement[] => [
 
 /** A question that is done without a choice was skipped. If an edit has removed the chosen answer, it is open again. */
 export function isAnswered(question: Question, { choices, done }: PathProgress): boolean {
-  const [choice, answers] = [choices?.[question.id], answersOf(question)];
+  const choice = choices?.[question.id];
+  const answers = answersOf(question);
   if (choice === undefined || answers.length === 0) return done.includes(question.id);
   return answers.some(({ dataset }) => Number(dataset["choice"]) === choice);
 }
@@ -51,10 +52,12 @@ export function setVeil({ spoilers }: Question, isVeiled: boolean): void {
 
 /** Marks the chosen and the right answer, and shows their feedback. */
 export function showVerdict(question: Question, progress: PathProgress): void {
-  const [isOver, choice] = [isAnswered(question, progress), progress.choices?.[question.id]];
+  const isOver = isAnswered(question, progress);
+  const choice = progress.choices?.[question.id];
   question.element.classList.toggle("answered", isOver);
   for (const answer of answersOf(question)) {
-    const [isRight, isChosen] = ["right" in answer.dataset, Number(answer.dataset["choice"]) === choice];
+    const isRight = "right" in answer.dataset;
+    const isChosen = Number(answer.dataset["choice"]) === choice;
     const verdict = !isOver ? "" : isRight ? "right" : isChosen ? "wrong" : "other";
     if (answer.className === verdict) continue;
     answer.className = verdict;

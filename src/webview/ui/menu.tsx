@@ -94,10 +94,8 @@ export function Menu({ label, heading, details, items, groupTitles, handle, clos
           </button>
         )}
         {groupsOf(items).map(({ group = "", start, end }) => {
-          const [title, buttons] = [
-            groupTitles?.[group],
-            items.slice(start, end).map((one, nth) => button(one, start + nth)),
-          ];
+          const title = groupTitles?.[group];
+          const buttons = items.slice(start, end).map((one, nth) => button(one, start + nth));
           return (
             <>
               {start > 0 && <div class="menu-line" role="separator" />}

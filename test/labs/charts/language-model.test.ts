@@ -49,9 +49,11 @@ const find = (sequences: NgramCounts, words: readonly number[]): number | undefi
 describe("NgramCounts", () => {
   it("matches a naive string map for random texts and orders", () => {
     for (let seed = 1; seed <= 200; seed++) {
-      const [order, vocabulary] = [1 + (seed % 7), 1 + (seed % 5)];
+      const order = 1 + (seed % 7);
+      const vocabulary = 1 + (seed % 5);
       const all = texts(seed, vocabulary);
-      const [sequences, counts] = [trainedOn(all, order), plainCounts(all, order)];
+      const sequences = trainedOn(all, order);
+      const counts = plainCounts(all, order);
       expect(sequences.distinct, `seed ${seed}`).toBe(counts.size);
       for (const [key, count] of counts) {
         const words = key.split(" ").map(Number);

@@ -49,7 +49,8 @@ function checkCurves({ y, lines }: ExhibitOf<"curves">, marks: readonly Mark[], 
     .filter(({ align }) => align === "end")
     .map((tick) => ({ y: tick.y, value: read(plainText(tick.text), y.unit)?.value ?? NaN }))
     .filter(({ value }) => !isLog || value > 0);
-  const [first, last] = [ticks[0], ticks.at(-1)];
+  const first = ticks[0];
+  const last = ticks.at(-1);
   const valueAt = (at: number): number => {
     if (!first || !last || first === last) return NaN;
     const share = (at - first.y) / (last.y - first.y);

@@ -122,7 +122,8 @@ describe("Dynamo without overlapping quorums", () => {
   });
 
   it("waits at the hint again after Undo and Start over", () => {
-    const [undone, again] = [update(broken, { kind: "undo" }), update(broken, { kind: "start over" })];
+    const undone = update(broken, { kind: "undo" });
+    const again = update(broken, { kind: "start over" });
     expect([undone, again].map(hintIn)).toEqual([waiting, start].map(hintIn));
     expect([undone.playing, again.playing]).toEqual([false, false]);
   });

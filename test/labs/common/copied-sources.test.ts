@@ -17,7 +17,8 @@ import { isTested, testedRows } from "../selection";
 
 describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (id, { entry, modules }) => {
   it("compiles as a user's file, and plays every scenario as the built-in simulation does", () => {
-    const [own, original] = [labFrom({ [`my-${id}.lab.ts`]: entry, ...modules }), findLab(id)!];
+    const own = labFrom({ [`my-${id}.lab.ts`]: entry, ...modules });
+    const original = findLab(id)!;
     expect(likelyOriginal(own, scenarioIds)).toBe(id);
     // The hashes below cover the explanations, so they also show that no step is taken for a departure.
     const copy = asCopyOf(own, original);

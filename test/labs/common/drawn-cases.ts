@@ -35,7 +35,8 @@ export function asWritten(lab: Lab, scenario: Scenario): Case {
     (moment) =>
       1 +
       events.findIndex((event, index) => {
-        const [before, after] = [worlds[index], worlds[index + 1]];
+        const before = worlds[index];
+        const after = worlds[index + 1];
         return before && after && moment.when(event, after, before);
       }),
   );

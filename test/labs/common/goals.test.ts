@@ -69,7 +69,8 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:
 
   it("fill the stage, and cover no label or control", () => {
     const { id } = firstChallenge(lab)!;
-    const [opening, solution] = [statesOf(openChallenge(lab, id)), statesOf(solve(lab, id))];
+    const opening = statesOf(openChallenge(lab, id));
+    const solution = statesOf(solve(lab, id));
     for (const [name, pane] of Object.entries(panes)) {
       const layouts = [...layoutsOf(opening, pane), ...layoutsOf(solution, pane)];
       expect([...new Set(layouts.flatMap(coveringProblems))], name).toEqual([]);

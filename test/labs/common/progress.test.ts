@@ -165,7 +165,8 @@ describe.runIf(isTested("paxos"))("two duelling presidents", () => {
     expect(run.length).toBeGreaterThan(repeatsFrom);
     const promised = (world: typeof run.last): readonly number[] =>
       Object.values(world.nodes).map(({ state }) => (state as { ledger: { nextBal: number } }).ledger.nextBal);
-    const [before, later] = [promised(run.worlds[repeatsFrom]!), promised(run.last)];
+    const before = promised(run.worlds[repeatsFrom]!);
+    const later = promised(run.last);
     expect(later.every((ballot, at) => ballot > before[at]!)).toBe(true);
     // Each president opens a ballot in the loop, and every message in flight at its start is delivered.
     const part = run.events.slice(repeatsFrom);

@@ -19,11 +19,9 @@ import { diagramDefects } from "./diagram-defects";
 import { asWritten, type Case, variedCases } from "./drawn-cases";
 
 /** The low panel is the picture beside a paper in a window of 1000×700. */
-const [NARROW, WIDE, LOW] = [
-  { width: 336, height: 480 },
-  { width: 900, height: 560 },
-  { width: 452, height: 331 },
-] as const;
+const NARROW = { width: 336, height: 480 } as const;
+const WIDE = { width: 900, height: 560 } as const;
+const LOW = { width: 452, height: 331 } as const;
 
 /** Other scenarios than the opening are followed for this many frames. */
 const FRAMES_MAX = 40;
@@ -57,7 +55,8 @@ function headlineDefects(start: PlayerState): readonly string[] {
   const unasked = { ...withStory(start, { asking: false }), tab: "properties" };
   return Array.from({ length: Math.min(start.length, HEADLINE_STEPS) + 1 }).flatMap((_, cursor) => {
     const { kind, phrase, reason } = headlineOf({ ...unasked, cursor }, presenter);
-    const [words, why] = [formatPhrase(phrase, presenter), formatPhrase(reason, presenter)];
+    const words = formatPhrase(phrase, presenter);
+    const why = formatPhrase(reason, presenter);
     const checks = {
       "is too long": words.length > (kind === "beat" || kind === "key" ? 110 : 170),
       "has a gap": /undefined|\(\)| {2}/.test(words),
@@ -104,7 +103,8 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
     new ScriptRunner(scenario).prepare(written.run);
     expect.soft(diagramDefects(lab, written.run), "space-time diagram").toEqual([]);
     if (scenario !== opening) return;
-    const [first, last] = [film[0]?.headline, film.at(-1)?.headline];
+    const first = film[0]?.headline;
+    const last = film.at(-1)?.headline;
     expect([first?.kind, formatPhrase(first?.phrase ?? [], lab.presenter).at(-1)]).toEqual(["poster", "?"]);
     expect(["conclusion", "violation"]).toContain(last?.kind);
     expect(secondsOf(film), "seconds to the opening's conclusion").toBeLessThanOrEqual(60);

@@ -35,7 +35,8 @@ function pictureAt(where: string, step: number | string, options: SceneOptions =
 test("Spanner's interval advances during commit wait, and the client is told only afterwards", () => {
   const gap = (step: string): number => {
     const { keyed } = pictureAt("spanner/one-write", step);
-    const [[pole], [interval]] = [keyed(/^flag A box$/), keyed(/^interval A box$/)];
+    const [pole] = keyed(/^flag A box$/);
+    const [interval] = keyed(/^interval A box$/);
     return pole?.kind === "box" && interval?.kind === "box" ? interval.x - pole.x : NaN;
   };
   expect(gap("a1-1-told")).toBeGreaterThan(gap("waits"));

@@ -39,7 +39,8 @@ const recorded: Readonly<Record<string, readonly string[]>> = {
 
 function pictureSection(lab: Lab, id: string): string {
   const scenario = scenarioOf(lab, id);
-  const [setup, run] = [setupFor(lab, scenario), scenarioRun(lab, scenario)];
+  const setup = setupFor(lab, scenario);
+  const run = scenarioRun(lab, scenario);
   const labels = run.worlds.map((_, cursor) => labelLines({ lab, setup, run, cursor }, false));
   const gained = labels.flatMap((lines, step) =>
     lines.filter((line) => !labels[step - 1]?.includes(line)).map((line) => `${step}. ${line}`),

@@ -41,7 +41,8 @@ function randomStart(lab: Lab, dice: Dice): Turn {
 
 /** Picks the kind of move first, so that the many links and messages do not crowd out the rest. */
 function randomMove(turn: Turn, dice: Dice): Move | undefined {
-  const [moves, { offer }] = [allMoves(turn), outlookOf(turn)];
+  const moves = allMoves(turn);
+  const { offer } = outlookOf(turn);
   if (offer && dice.below(5) === 0) return offer;
   const kinds = [...new Set(moves.map(({ kind }) => kind))];
   const kind = kinds.includes("request") && dice.below(3) === 0 ? "request" : dice.pick(kinds);

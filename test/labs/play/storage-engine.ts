@@ -9,7 +9,8 @@ const lastRead = ({ steps }: Facts<StorageTypes>): string => Reflect.get(steps.a
 /** Counts the records that have reached the disk: each appended to the log, and each in a new file. */
 const diskWrites = ({ steps }: Facts<StorageTypes>): number =>
   steps.reduce((total, { previous, stateOf }) => {
-    const [before, after] = [previous.stateOf("Engine"), stateOf("Engine")];
+    const before = previous.stateOf("Engine");
+    const after = stateOf("Engine");
     const created = after.files.filter(({ id }) => !before.files.some((file) => file.id === id));
     return total + Math.max(after.log.length - before.log.length, 0) + created.flatMap(({ entries }) => entries).length;
   }, 0);

@@ -10,7 +10,9 @@ import { BanditSimulation } from "../../../src/labs/charts/bandits/simulation";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";
 import type { Lab } from "../../../src/lab-kit/lab";
 
-const [size, minute, seeds] = [5, 60_000, [1, 2, 3]];
+const size = 5;
+const minute = 60_000;
+const seeds = [1, 2, 3];
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** Visibility latencies and the session count for one minute in which five replicas each write every four seconds. */
@@ -46,10 +48,8 @@ function actedOut(seed: number): Minute {
   let sessions = 0;
   for (const { index, at, node } of run.events) {
     if (at > minute || node === undefined) continue;
-    const [before, after] = [
-      run.worlds[index]!.nodes[node]!.state,
-      run.worlds[index + 1]!.nodes[node]!.state,
-    ] as readonly Replica[];
+    const before = run.worlds[index]!.nodes[node]!.state as Replica;
+    const after = run.worlds[index + 1]!.nodes[node]!.state as Replica;
     if (before!.session && !after!.session) sessions++;
     for (const [key, { value }] of Object.entries(after!.entries)) {
       if (before!.entries[key]?.value !== value) arrived.set(value, [...(arrived.get(value) ?? []), at]);
@@ -66,7 +66,8 @@ function actedOut(seed: number): Minute {
 
 describe("the bandits chart and the anti-entropy simulation", () => {
   it("agree on the number of sessions and on visibility latency", () => {
-    const [ours, theirs] = [seeds.map(computed), seeds.map(actedOut)];
+    const ours = seeds.map(computed);
+    const theirs = seeds.map(actedOut);
     const sessions = mean(ours.map((one) => one.sessions)) / mean(theirs.map((one) => one.sessions));
     const delays = mean(ours.flatMap((one) => one.delays)) / mean(theirs.flatMap((one) => one.delays));
     expect({ sessions, agree: Math.abs(sessions - 1) < 0.03 }).toMatchObject({ agree: true });

@@ -113,10 +113,8 @@ describe("Ordering the Events Totally: the relation ⇒", () => {
       for (let clock = 0; clock < 3 * processes; clock++) {
         for (let i = 1; i < processes; i++)
           for (let j = 0; j < i; j++) {
-            const [a, b] = [
-              { clock, process: i },
-              { clock, process: j },
-            ];
+            const a = { clock, process: i };
+            const b = { clock, process: j };
             const aFirst = j < clock % processes && clock % processes <= i;
             const ordering: TotalOrder = { ties: "rotating", processes };
             expect([precedes(ordering, a, b), precedes(ordering, b, a)]).toEqual([aFirst, !aFirst]);

@@ -37,7 +37,8 @@ describe("symmetry reduction in Paxos", () => {
     const model = build(parameters, off);
     const { symmetry, ...plain } = model;
     expect(symmetry?.nodes.length).toBeGreaterThan(1);
-    const [reduced, whole] = [found(model), found(plain)];
+    const reduced = found(model);
+    const whole = found(plain);
     expect(reduced.said).toEqual(whole.said);
     expect(reduced.states).toBeLessThan(whole.states * 0.7);
   });

@@ -128,10 +128,8 @@ it("finds a lost increment that a lost decrement cancels", () => {
 });
 
 it("does not count a difference that the ledger's forger has since removed", () => {
-  const [change, compare] = [
-    (id: string) => `Change entry 2 at ${id}`,
-    (id: string) => `Let ${id} compare its last hash`,
-  ];
+  const change = (id: string) => `Change entry 2 at ${id}`;
+  const compare = (id: string) => `Let ${id} compare its last hash`;
   const after = [
     `0:${change("R1")}`,
     `1:${compare("R1")}`,
@@ -211,7 +209,8 @@ describe("a history of reads and writes does not show", () => {
     const overrides = { off: ["carryNumber"], parameters: { reads: "session" } };
     const causal = (...after: string[]) =>
       verdict(builtIn("consistency"), "your-turn", "causal", overrides, ...annWrites, ...after, "18:reconnect R3");
-    const [tell, read] = ["Let Ann tell Ben the latest version number", "Let Ben read from R3"];
+    const tell = "Let Ann tell Ben the latest version number";
+    const read = "Let Ben read from R3";
     expect(causal(`8:${tell}`, `12:${read}`)).toBe("no longer checked after step 15");
     // The news reaches Ben only after his read has begun.
     expect(causal(`8:${read}`, "9:pause R3", `10:${tell}`, "13:resume R3")).toBe("holds");

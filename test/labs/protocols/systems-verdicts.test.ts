@@ -161,7 +161,8 @@ describe("another fault does not hide", () => {
   });
 
   it("a ZooKeeper lock that its holder has forgotten", () => {
-    const [name, restart] = ["locks-zookeeper/waiter-leaves", ["28:crash A", "29:restart A"]];
+    const name = "locks-zookeeper/waiter-leaves";
+    const restart = ["28:crash A", "29:restart A"];
     expect(verdict(name, "exclusive", { off: ["recheck"] }, ...restart)).toBe("violated after step 32");
     expect(verdict(name, "exclusive", {}, ...restart)).toBe("holds");
   });

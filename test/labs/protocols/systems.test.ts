@@ -19,7 +19,8 @@ function play(name: string, overrides: SetupOverrides = {}, ...after: readonly s
   const lab = findLab(id)!;
   const scenario = scenarioOf(lab, scenarioId);
   const setup = setupFor(lab, scenario, overrides);
-  const [run, script] = [openScenario(lab, scenario, setup), new ScriptRunner(scenario)];
+  const run = openScenario(lab, scenario, setup);
+  const script = new ScriptRunner(scenario);
   injectActions({ lab, setup, run }, script, after);
   simulate(run, () => script.next(run), after.length > 0 ? run.length + 25 : scenario.steps);
   return { run, stall: () => stallOf(lab, setup, run), stateOf: (node: string) => run.last.nodes[node]!.state };

@@ -12,7 +12,8 @@ const builtOn = ({ steps }: RunOf<ChainTypes, Fields>, update: number | undefine
 export const chainReplication: Referees<ChainTypes, Fields> = {
   // A new head can reuse a sequence number, so an update is identified by the step that requested it.
   oneCopy: ({ steps }) => {
-    const [applied, confirmed] = [new Map<string, readonly number[]>(), new Set<number>()];
+    const applied = new Map<string, readonly number[]>();
+    const confirmed = new Set<number>();
     const appliedAfter = new Map<unknown, readonly number[]>();
     let lastRead: readonly number[] = [];
     return steps.some((step) => {

@@ -17,7 +17,8 @@ function bestSuccessors({ states, up }: Moment): ReadonlyMap<string, string | un
 function ringsAt(moment: Moment): readonly (readonly number[])[] {
   const next = bestSuccessors(moment);
   return [...next.keys()].flatMap((start) => {
-    const [ids, lowest] = [[idOf(start)], idOf(start)];
+    const ids = [idOf(start)];
+    const lowest = idOf(start);
     let node = next.get(start);
     for (; node && idOf(node) > lowest && !ids.includes(idOf(node)); node = next.get(node)) ids.push(idOf(node));
     return node === start ? [ids] : [];

@@ -52,7 +52,8 @@ export function compare(
   runs: Iterable<PlayedRun>,
   fired = new Set<string>(),
 ): Comparison {
-  const [missed, unconfirmed] = [new Map<string, Disagreement>(), new Map<string, Disagreement>()];
+  const missed = new Map<string, Disagreement>();
+  const unconfirmed = new Map<string, Disagreement>();
   for (const played of runs) {
     const { recording, setup } = played;
     const prefix = observe(recording);

@@ -8,7 +8,8 @@ type Run = RunOf<CopsTypes, Fields>;
 
 /** Maps each version to the versions that causally precede it. */
 function causalPasts({ steps }: Run): ReadonlyMap<number, readonly Dependency[]> {
-  const [pasts, contexts] = [new Map<number, readonly Dependency[]>(), new Map<string, readonly Dependency[]>()];
+  const pasts = new Map<number, readonly Dependency[]>();
+  const contexts = new Map<string, readonly Dependency[]>();
   for (const { node, from, received, before, after, sent } of steps) {
     const created = received?.type === "Put" && after.entries.length > before.entries.length;
     for (const { message } of created ? sent : [])

@@ -9,7 +9,8 @@ type Run = RunOf<FastPaxos, Fields>;
 /** Returns the votes that a quorum cast, or on which the coordinator acted as if one had. */
 function chosen({ initial, steps }: Run) {
   const acceptors = Object.values(initial).filter((state) => state.role === "acceptor");
-  const [votes, proposals] = [sentOfType(steps, "Vote"), sentOfType(steps, "Accept")];
+  const votes = sentOfType(steps, "Vote");
+  const proposals = sentOfType(steps, "Accept");
   const isClassic = (round: number): boolean =>
     round === 1 ? !acceptors[0]!.open : proposals.some(({ message }) => message.round === round);
   const byQuorum = votes.flatMap(({ message }) => {

@@ -29,7 +29,8 @@ export const grpc: Referees<GrpcTypes, Fields> = {
     return own.some(({ index, kind, before, after }) => {
       const start = starts.findLast((one) => one.index < index);
       if (!start || before.role !== "client" || after.role !== "client") return false;
-      const [first, pending] = [timerAt(start.index + 1), timerAt(index)];
+      const first = timerAt(start.index + 1);
+      const pending = timerAt(index);
       if (before.calls.at(-1)!.told.length > 0 || !first || !pending || pending.id === first.id) return false;
       const waited = moments[index + 1]!.at - moments[start.index + 1]!.at;
       const isHandled = kind === "deliver" || kind === "fire";

@@ -50,7 +50,9 @@ function stepsOf({ events, worlds }: Recording): readonly AnyStep[] {
 
 /** Returns a function that gives the run up to any number of steps. */
 export function observe(recording: Recording): (length: number) => AnyRun {
-  const [moments, allSteps, { nodes }] = [momentsOf(recording), stepsOf(recording), recording.model];
+  const moments = momentsOf(recording);
+  const allSteps = stepsOf(recording);
+  const { nodes } = recording.model;
   const initial = moments[0]!.states;
   return (length) => {
     const steps = allSteps.filter(({ index }) => index < length);

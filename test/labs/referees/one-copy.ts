@@ -13,7 +13,8 @@ const operationsOf = ({ steps }: Run): readonly Operation[] =>
     const invoked = 2 * steps.findIndex(({ after }) => nth < after.calls.length);
     const end = steps.findIndex(({ after }) => typeof after.calls[nth]?.to === "number");
     // The register starts at null, which stands for the score of 0.
-    const [score, isWrite] = [value === 0 ? null : value, who === "Ann"];
+    const score = value === 0 ? null : value;
+    const isWrite = who === "Ann";
     const call = {
       process: who,
       object: "score",

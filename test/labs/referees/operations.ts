@@ -7,7 +7,8 @@ export const operationsIn = (events: readonly ClientEvent[]): readonly Operation
   events.flatMap((call, invoked): Operation[] => {
     if (call.type !== "call") return [];
     const returned = events.findIndex(({ client }, at) => at > invoked && client === call.client);
-    const [answer, { client: process, object, kind, input }] = [events[returned], call];
+    const answer = events[returned];
+    const { client: process, object, kind, input } = call;
     return answer?.type === "answer"
       ? [{ process, object, kind, input, invoked, returned, output: answer.output, status: "ok" }]
       : [{ process, object, kind, input, invoked, status: "info" }];

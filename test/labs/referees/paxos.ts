@@ -21,7 +21,8 @@ const votesIn = ({ steps }: Run) =>
 
 /** Returns the ballots put to the vote, with the priests that had promised and those that were asked to vote. */
 function ballotsIn(run: Run) {
-  const [promises, votes] = [new Map<string, readonly string[]>(), votesIn(run)];
+  const promises = new Map<string, readonly string[]>();
+  const votes = votesIn(run);
   return run.steps.flatMap((step) => {
     const { node, received, from, before, after } = step;
     const number = after.ledger.lastTried;

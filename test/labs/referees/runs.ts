@@ -28,7 +28,9 @@ export interface PlayedRun {
 type Action = NetAction<unknown>;
 
 /** The most steps taken from a scenario, played at random, and played after a variation. */
-const [scenarioSteps, randomSteps, closingSteps] = [120, 60, 10];
+const scenarioSteps = 120;
+const randomSteps = 60;
+const closingSteps = 10;
 
 class Dice {
   #rolls = 0;
@@ -101,7 +103,8 @@ function playOn(lab: Lab, played: PlayedRun, dice: Dice): PlayedRun {
   const { recording } = played;
   const faultRate = lab.presenter.alone ? 0 : dice.pick([0, 0.03, 0.06, 0.12])!;
   const moveRate = dice.pick([0.1, 0.25, 0.6])!;
-  const [deaf, deafTurns] = [dice.pick(recording.model.nodes), dice.roll() < 0.5 ? dice.below(randomSteps) : 0];
+  const deaf = dice.pick(recording.model.nodes);
+  const deafTurns = dice.roll() < 0.5 ? dice.below(randomSteps) : 0;
   for (let turn = 0; turn < randomSteps; turn++) {
     const isHeld = (action: Action): boolean =>
       turn < deafTurns &&
@@ -186,7 +189,8 @@ function withInsertion(original: PlayedRun, { length, faults }: Insertion, end: 
   const recording = original.recording.fork(length);
   for (const fault of faults) take(recording, fault);
   for (let index = length; index < end; index++) {
-    const [step, world] = [steps[index]!, recording.last];
+    const step = steps[index]!;
+    const world = recording.last;
     const wanted = describe(worlds[index]!, step.action);
     const action = model
       .enabled({ ...world, budget: { ...zeroFaultBudget, [step.action.type]: 1 } })
@@ -207,7 +211,8 @@ function* withVariations(lab: Lab, played: PlayedRun, count: number): Generator<
   yield played;
   const ends = played.recording.violations().map(({ step }) => step);
   if (ends.length === 0 || lab.presenter.alone) return;
-  const [end, dice] = [Math.max(...ends), new Dice(played.recording.length)];
+  const end = Math.max(...ends);
+  const dice = new Dice(played.recording.length);
   const insertions = [...insertionsUpTo(played.recording, end)];
   // Late insertions come first, because they are the most likely to leave the violation in place.
   for (let left = count; left > 0 && insertions.length > 0; left--)

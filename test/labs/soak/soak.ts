@@ -11,7 +11,8 @@ import { labs } from "../../../src/labs";
 import { drawnBoard } from "../drawn-board";
 
 /** Drawing is the slowest part, so only this many states of a run are drawn, and only some runs are laid out. */
-const [DRAWN_STATES, LAID_OUT_EVERY] = [4, 20];
+const DRAWN_STATES = 4;
+const LAID_OUT_EVERY = 20;
 
 function draw(turn: Turn, seed: number): void {
   const { from, cursor: last } = turn;

@@ -29,7 +29,8 @@ it("does not count a value that has been overwritten as the new one", () => {
 it("numbers a read by when the database answered it, however late the answer arrives", () => {
   const overrides = { off: ["leases"] };
   const after = ["0:Let Bob read", "4:pause Bob", "5:Let Ann write", "12:resume Bob"];
-  const [lab, run] = [findLab("memcache")!, play("memcache/figure-1", overrides, after)];
+  const lab = findLab("memcache")!;
+  const run = play("memcache/figure-1", overrides, after);
   const scenario = scenarioOf(lab, "figure-1");
   const { board } = drawnBoard({ lab, setup: setupFor(lab, scenario, overrides), run, cursor: run.length });
   expect(JSON.stringify(board.arrows)).toMatch(/reads “single”.*writes “married”.*stores “single”, late/);

@@ -11,7 +11,8 @@ it("does not present the late answer to an earlier reload as a stale read", () =
     "Let Ann reload from A",
     "heal B Ann",
   ];
-  const [name, steps] = ["primary-backup/read-your-writes", [0, 1, 3, 7, 10]];
+  const name = "primary-backup/read-your-writes";
+  const steps = [0, 1, 3, 7, 10];
   const after = moves.map((move, at) => `${steps[at]}:${move}`);
   const run = play(name, {}, after);
   const said = run.events.flatMap(({ explanations }) => explanations.map(({ phrase }) => phraseToText(phrase)));

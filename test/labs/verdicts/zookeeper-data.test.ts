@@ -4,7 +4,9 @@ import { outlookOf } from "../../../src/lab-kit/play/turn";
 import { editedCopy } from "../edited-copy";
 import { atRest, play, turnAfter, verdictOn } from "../played-verdict";
 
-const [write, read, expire] = ["Ann: set /x to 1", "Ann: read /x", "Expire Ann's session"];
+const write = "Ann: set /x to 1";
+const read = "Ann: read /x";
+const expire = "Expire Ann's session";
 
 it("notices a client that misses its own write", () => {
   const copy = editedCopy("zookeeper-data", "const value = treeAt(s).x;", "const value = s.waiting ? treeAt(s).x : 0;");

@@ -35,7 +35,8 @@ test("cards, side notes, focus mode and the contents help at any width", async (
   await page.setViewportSize({ width: 430, height: 700 });
   await step("a side note shows on hover, and expands below its line", async () => {
     const words = "Any two majorities share";
-    const [note, mark] = [page.locator(".side-note", { hasText: words }), page.locator(".note-mark a").first()];
+    const note = page.locator(".side-note", { hasText: words });
+    const mark = page.locator(".note-mark a").first();
     await readAt(mark, 0.6);
     await mark.hover();
     await page.locator(".hover-card").getByText(words).waitFor();
@@ -49,7 +50,8 @@ test("cards, side notes, focus mode and the contents help at any width", async (
 });
 
 async function checkGlossary(page: Page): Promise<void> {
-  const [card, term] = [page.locator(".hover-card"), page.locator(".key-word", { hasText: "keeper" }).first()];
+  const card = page.locator(".hover-card");
+  const term = page.locator(".key-word", { hasText: "keeper" }).first();
   await term.hover();
   await eventually(() => card.textContent()).toBe("On the island: keeperToday: server");
   await page.mouse.move(-20, -20); // over another panel
@@ -106,7 +108,8 @@ async function checkFocusMode({ page, call }: Visit): Promise<void> {
 
 async function checkRunCard({ page, call, sent }: Visit): Promise<void> {
   await call("reveal", { anchor: "section-glossary" });
-  const [link, card] = [page.locator(".body a[data-lab=cleaner]"), page.locator(".hover-card")];
+  const link = page.locator(".body a[data-lab=cleaner]");
+  const card = page.locator(".hover-card");
   await link.hover();
   await card.getByText("removed").first().waitFor();
   // Opening the simulation reflows the text and can move the link under a resting pointer. That must not reopen the

@@ -82,7 +82,8 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
   await wear(page, "Dark Modern");
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const stage = page.locator(".story-stage");
-  const [headline, caption] = [stage.locator(".stage-headline"), stage.locator(".stage-caption")];
+  const headline = stage.locator(".stage-headline");
+  const caption = stage.locator(".stage-caption");
   const scrollTo = (words: string) =>
     page.getByText(words).evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.3));
   const harm = "Both juice and coffee are chosen";

@@ -28,7 +28,8 @@ test("a reader in a small window predicts, crosses out and finishes, and finds e
   const { page, sent, editor } = visit;
   await step("the first screen has the title and the text, beside the picture", async () => {
     await untilStaged(page, "An island");
-    const [text, stage] = [await boxOf(page.locator(".body")), await boxOf(stageOf(page))];
+    const text = await boxOf(page.locator(".body"));
+    const stage = await boxOf(stageOf(page));
     expect.soft(stage.x).toBeGreaterThan(text.x + text.width);
     expect.soft(stage.y + stage.height).toBeLessThanOrEqual((await boxOf(page.locator(".path-bar"))).y);
     expect.soft(await isOnScreen(inText(page, "never meet"))).toBe(true);

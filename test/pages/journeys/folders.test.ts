@@ -34,9 +34,11 @@ test("a reader starts Raft in one folder, and continues in two windows on anothe
   expect(Object.keys(editor.disk.textsUnder(folder))).toEqual(["main.c"]);
 
   editor.machine.boot("/elsewhere");
-  const [first, second] = [await editor.openWindow(), await editor.openWindow()];
+  const first = await editor.openWindow();
+  const second = await editor.openWindow();
   for (const each of [first, second]) await each.run("idsrg.startRoute", { session: "raft" });
-  const [one, other] = [first.page.mainFrame(), second.page.mainFrame()];
+  const one = first.page.mainFrame();
+  const other = second.page.mainFrame();
   await other.locator(".path-track .to-check[aria-current]").waitFor();
   await expectAnswer(other, 1, "A majority is not enough.");
   await answer(other, 3, "Terms order the leaders.");

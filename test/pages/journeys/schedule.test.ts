@@ -28,7 +28,8 @@ async function pasteSheet(planner: Frame, ...lines: readonly string[]): Promise<
   await planner.locator(".with-source").waitFor();
 }
 
-const [raft, offsite] = ["3 Sep 2037 | Raft | Ana | Sections 1-5 only", "1 Oct 2037 | Offsite |  | "];
+const raft = "3 Sep 2037 | Raft | Ana | Sections 1-5 only";
+const offsite = "1 Oct 2037 | Offsite |  | ";
 const secondSheet = [
   raft,
   "17 Sep 2037 | Dynamo | Zoe | Ask first",

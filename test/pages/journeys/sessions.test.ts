@@ -55,7 +55,8 @@ async function checkExports(workspace: Workspace): Promise<void> {
   await step("an HTML export is self-contained and includes figures and notes", async () => {
     world.answer = choosing(["HTML", "With my notes"], { path: "/downloads/1-lamp.html" });
     await workspace.window.run("idsrg.exportSession", { session: "own" });
-    const [loaded, trouble] = [new Array<string>(), new Array<string>()];
+    const loaded = new Array<string>();
+    const trouble = new Array<string>();
     alone.on("request", (request) => loaded.push(request.url()));
     alone.on("console", (message) => trouble.push(message.text()));
     const url = await openFile(workspace, alone, ".html", "text/html");

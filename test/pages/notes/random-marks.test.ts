@@ -204,7 +204,8 @@ test.each(["paper", "guide"] as const)("the pages, the file and the model agree 
   const readers = [new Reader(await openWords(editor, text), model), new Reader(await openWords(editor, text), model)];
   const pages = (): readonly Page[] => readers.map(({ window }) => window.page);
   for (const [index, step] of fc.sample(fc.noBias(steps), { seed, numRuns: 30 }).entries()) {
-    const [reader, where] = [readers[step.window]!, `step ${index}: ${JSON.stringify(step)}`];
+    const reader = readers[step.window]!;
+    const where = `step ${index}: ${JSON.stringify(step)}`;
     const status = await reader.take(step, `Remark${index}`);
     await editor.settled();
     if (model.has(newId)) reader.nameNewMark(notesInFiles(editor).find(({ id }) => !model.has(id))?.id ?? "missing");

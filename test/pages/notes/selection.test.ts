@@ -22,7 +22,8 @@ async function highlight(page: Page, from: string, to: string): Promise<void> {
         }
         throw new Error(`The text has no "${words}".`);
       };
-      const [start, end] = [place(first), place(last)];
+      const start = place(first);
+      const end = place(last);
       start.node.parentElement?.scrollIntoView({ block: "center" });
       getSelection()?.setBaseAndExtent(start.node, start.at, end.node, end.at + last.length);
     },

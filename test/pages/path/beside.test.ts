@@ -70,11 +70,13 @@ test("a rule is found, crossed out and replaced by another", async () => {
   await step(
     "a switch is introduced once, says what it is, stays clear of the text, and is focused from Rules",
     async () => {
-      const [toggle, label] = [page.getByRole("switch"), page.locator(".rule-label")];
+      const toggle = page.getByRole("switch");
+      const label = page.locator(".rule-label");
       await chooseRule(page);
       await eventually(async () => (await painted(page, "rule-pointed")).length).toBe(2);
       expect(await label.textContent()).toBe("Rule: Election restriction Switch it off to see what goes wrong.");
-      const [own, text] = [await boxOf(toggle), await boxOf(line(page, lastLine))];
+      const own = await boxOf(toggle);
+      const text = await boxOf(line(page, lastLine));
       expect(own.x + own.width).toBeLessThanOrEqual(text.x + 1);
       expect(await runAxe(page.mainFrame())).toEqual([]);
       await page.keyboard.press("Escape");
@@ -135,7 +137,8 @@ test("a rule is found, crossed out and replaced by another", async () => {
   await step(
     "a second switch says that the first is back on, and a running turn offers the timeout that it needs first",
     async () => {
-      const [player, clock] = [page.locator(".beside-player"), page.locator(".clock-label")];
+      const player = page.locator(".beside-player");
+      const clock = page.locator(".clock-label");
       await useTool(page, "Rules…");
       await page.getByRole("menuitem", { name: "One vote per term" }).click();
       await page.getByText("“Election restriction” is back on.").waitFor();
@@ -219,13 +222,15 @@ test("a sentence is always underlined, and its switch is beside its own column, 
   await textIsRead(page);
   for (const _ of [1, 2, 3]) await useTool(page, "Zoom out");
   await eventually(async () => (await painted(page, "rule-stated")).join()).toContain("refuses a vote");
-  const [own, text] = [await boxOf(page.getByRole("switch")), await boxOf(line(page, "refuses a vote"))];
+  const own = await boxOf(page.getByRole("switch"));
+  const text = await boxOf(line(page, "refuses a vote"));
   expect(own.x).toBeGreaterThanOrEqual(text.x + text.width - 1);
 });
 
 test("on the pages before the plan, neither the margin nor the forward button speaks of a section", async () => {
   const { page } = await openReadIt(session("§3 Many Locks"), printed, { reading: "island" });
-  const [margin, forward] = [page.getByRole("complementary", { name: "Margin" }), page.locator(".path-forward")];
+  const margin = page.getByRole("complementary", { name: "Margin" });
+  const forward = page.locator(".path-forward");
   await textIsRead(page);
   await forward.getByText("Start reading").waitFor();
   expect(await margin.textContent()).not.toContain("§");

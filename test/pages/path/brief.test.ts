@@ -107,7 +107,8 @@ test("the brief lists, replays and exports what the reader broke and guessed wro
 test("the brief shows the run that the reader made by hand, in place of the one that they watched", async () => {
   const watched = withBrokenRule(atBrief, { lab: "dynamo", id: "overlap" });
   const { page, window, entry: session } = await open(sessionFrom(storySource), watched);
-  const [entry, player] = [page.locator(".brief-mishap"), page.getByRole("region", { name: "Simulation" })];
+  const entry = page.locator(".brief-mishap");
+  const player = page.getByRole("region", { name: "Simulation" });
   await entry.getByRole("button", { name: "Replay" }).click();
   await player.getByRole("slider").press("End");
   await player.getByRole("button", { name: "Your turn" }).click();

@@ -80,7 +80,8 @@ function checker(page: Page) {
   return async ({ id }: Lab, job: string): Promise<void> => {
     for (const size of page.viewportSize()?.width === sizes[0].width ? sizes : sizes.toReversed()) {
       await page.setViewportSize(size);
-      const [seen, where] = [await page.evaluate(survey), `${id}, ${job}, ${size.width} px`];
+      const seen = await page.evaluate(survey);
+      const where = `${id}, ${job}, ${size.width} px`;
       if (!pictures.has(size.width)) pictures.set(size.width, seen.picture);
       expect.soft(seen.controls, `${where}: controls`).toBeLessThanOrEqual(20);
       expect.soft(seen, where).toMatchObject({ primary: 1, small: [], cut: [], picture: pictures.get(size.width) });
@@ -104,7 +105,8 @@ test("a guide's protocol stays calm while it is watched, crossed out, played and
   await textIsRead(page);
   // Drawing the pages again at every change of size would take most of the time.
   await page.locator(".sheets").evaluate(({ style }) => style.setProperty("display", "none"));
-  const [player, check] = [page.locator(".beside-player"), checker(page)];
+  const player = page.locator(".beside-player");
+  const check = checker(page);
   const press = (name: string) => player.getByRole("button", { name, exact: true }).press("Enter");
   for (const lab of guided) {
     await call("playBeside", { lab: lab.id });

@@ -158,10 +158,8 @@ test("a rule's failure leads on to the proposals that would change the rule, wit
 test("a rule's switch strikes its sentence through and plays the failure, and a step lights the rule it applies", async () => {
   const rule = { lab: "raft", id: "oneVote", title: "One vote per term", statement: "", phrase: "an entry of its own" };
   const { page, call } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [rule] }));
-  const [toggle, player] = [
-    page.getByRole("switch", { name: "Rule: One vote per term" }),
-    page.locator(".beside-player"),
-  ];
+  const toggle = page.getByRole("switch", { name: "Rule: One vote per term" });
+  const player = page.locator(".beside-player");
   const sentence = [
     "A correction is an entry of its own, and it always identifies",
     "the entry that it corrects and the keeper who was mistaken.",
@@ -212,7 +210,8 @@ test("a rule that this edition lacks is marked in the list, and an opposite sent
     },
   ] as const;
   const { page } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [...rules] }));
-  const [toggle, player] = [page.locator(".rule-switch"), page.locator(".beside-player")];
+  const toggle = page.locator(".rule-switch");
+  const player = page.locator(".beside-player");
   await useTool(page, "Rules…");
   await page.getByRole("menuitem", { name: "One vote per term Not found in this edition" }).click();
   await player.getByText("Without “One vote per term”").first().waitFor();

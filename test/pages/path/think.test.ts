@@ -115,7 +115,8 @@ test("Think it over opens with the group's best points, and the guide's answers 
 });
 
 test("the brief sends a question with its passage, and exports all but private notes", async () => {
-  const [sent, exported] = [new Array<unknown>(), new Array<ExportedBrief>()];
+  const sent = new Array<unknown>();
+  const exported = new Array<ExportedBrief>();
   const { page, button, field, storedNotes } = await openAt(club, "ready", {
     drafts: [
       { id: "c", at: 1, replaces: [], draft: { type: "answer", key: "check:gone", text: "An answer", base: "" } },
@@ -206,7 +207,8 @@ test("without a guide, each check has its own part of the paper, and the brief g
 });
 
 test("questions for the group are not lost while earlier ones are saved", async () => {
-  let [slow, release] = [Promise.resolve(), (): void => {}];
+  let slow = Promise.resolve();
+  let release = (): void => {};
   const { page, call, editor, button, field, sent } = await openAt(club, "discuss", {
     intercept: {
       group: () => ({ name: "Tuesday Papers", canAddToAgenda: true, member: "Noor" }),

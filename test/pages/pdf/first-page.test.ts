@@ -10,7 +10,8 @@ import { pdfPath } from "../session-page";
 
 /** Holds back whatever waits for it while it is closed. */
 function gate() {
-  let [passage, open] = [Promise.resolve(), (): void => {}];
+  let passage = Promise.resolve();
+  let open = (): void => {};
   const close = (): void => void (passage = new Promise((resolve) => (open = resolve)));
   return { close, open: () => open(), pass: () => passage };
 }
@@ -21,7 +22,8 @@ const drawnPages = (page: Page): Promise<readonly (string | undefined)[]> =>
     .evaluateAll((pages) => pages.map(({ dataset }) => dataset["pageNumber"]));
 
 async function startWindow() {
-  const [scripts, text] = [gate(), gate()];
+  const scripts = gate();
+  const text = gate();
   let requested: (drawn: ReturnType<typeof drawnPages>) => void;
   const editor = await startEditor({
     files: { [pdfPath]: printed },

@@ -110,10 +110,8 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
       await page.getByText("This is another version of the PDF: 2 notes kept, 1 reworded, 1 to check.").waitFor();
       await editor.settled();
       expect(await storedNotes()).toEqual(stored);
-      const [paper, mark] = [
-        (await sheet(page, 1).boundingBox())!,
-        (await page.locator(".area-mark:not(.changed)").boundingBox())!,
-      ];
+      const paper = (await sheet(page, 1).boundingBox())!;
+      const mark = (await page.locator(".area-mark:not(.changed)").boundingBox())!;
       expect(792 - ((mark.y - paper.y) * 612) / paper.width).toBeCloseTo(460, -0.8);
       expect(await card("Which tower?").locator(".note-lost").count()).toBe(0);
 

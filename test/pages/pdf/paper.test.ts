@@ -13,11 +13,10 @@ import { openPaper, pdfPath } from "../session-page";
 
 /** Selects from one piece of the paper's text to another with the pointer. */
 async function drag(page: Page, from: string, to: string): Promise<void> {
-  const [one, other] = [
-    page.locator(".textLayer span", { hasText: from }).first(),
-    page.locator(".textLayer span", { hasText: to }).first(),
-  ];
-  const [begins, ends] = [await one.boundingBox(), await other.boundingBox()];
+  const one = page.locator(".textLayer span", { hasText: from }).first();
+  const other = page.locator(".textLayer span", { hasText: to }).first();
+  const begins = await one.boundingBox();
+  const ends = await other.boundingBox();
   if (!begins || !ends) throw new Error("These words are not in sight.");
   await page.mouse.move(begins.x + begins.width / 2, begins.y + begins.height / 2);
   await page.mouse.down();
@@ -37,7 +36,8 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
     );
     const paper = (await sheet(page, 1).boundingBox())!;
     const lines = all.filter(({ left, width }) => left > paper.x + paper.width / 2 && width > 200).slice(3, 6);
-    const [from, to] = [lines[0]!, lines[2]!];
+    const from = lines[0]!;
+    const to = lines[2]!;
     await page.mouse.move(from.left - 6, from.top + from.height / 2);
     await page.mouse.down();
     await page.mouse.move(paper.x + paper.width + 5, to.bottom + 0.5, { steps: 8 });

@@ -79,7 +79,8 @@ test("a long paper with many notes is usable before all of it has been read", as
   // Reading the text waits for idle callbacks, so it makes no progress until they are released.
   const prepare = async (page: Page): Promise<void> => {
     await page.addInitScript(() => {
-      const [request, held] = [requestIdleCallback, [] as IdleRequestCallback[]];
+      const request = requestIdleCallback;
+      const held = [] as IdleRequestCallback[];
       window.requestIdleCallback = (callback) => held.push(callback);
       addEventListener("release", () => {
         window.requestIdleCallback = request;

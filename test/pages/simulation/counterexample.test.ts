@@ -75,7 +75,8 @@ test("a violation's explanation fits below the picture without scrolling in smal
   expect(await lab.getByText(/Reduced to (false|true)/).count(), "a switch is no number of nodes").toBe(0);
   const explained = caption(lab, "violation");
   const measure = async () => {
-    const [words, picture] = [(await explained.boundingBox())!, (await lab.locator(".pictures").boundingBox())!];
+    const words = (await explained.boundingBox())!;
+    const picture = (await lab.locator(".pictures").boundingBox())!;
     const cut = await explained.evaluate((all) => all.scrollHeight - all.clientHeight);
     return { isCut: cut > 1, isBelow: picture.y + picture.height <= words.y, hasPicture: picture.height >= 150 };
   };

@@ -17,7 +17,8 @@ test("a wider panel has a larger picture and the same controls, with the rules i
 test("in a turn, a click fails one of f4's disks, and the menu its rack, in a picture that fits above the rules", async () => {
   const lab = await openLab("lab=f4&step=0&tab=rules", sizes.laptop);
   const racks = stage(lab).getByRole("button", { name: /^Rack \d+ of Datacentre A$/ });
-  const [drawn, pane] = [await lab.locator("svg.scene").boundingBox(), await lab.locator(".stage-pane").boundingBox()];
+  const drawn = await lab.locator("svg.scene").boundingBox();
+  const pane = await lab.locator(".stage-pane").boundingBox();
   expect(Math.abs((drawn?.height ?? 0) - (pane?.height ?? 0))).toBeLessThan(2);
   await racks.last().click();
   await racks.nth(5).press("Shift+Enter");
@@ -53,8 +54,10 @@ test("Next names the key step that it leads to", async () => {
 
 test("the sentence and Next are visible together at 200% zoom", async () => {
   const lab = await openLab("lab=spanner", { width: 320, height: 353 });
-  const [sentence, controls] = [lab.locator(".caption h2"), lab.locator(".controls")];
-  const [words, buttons] = [await sentence.boundingBox(), await controls.boundingBox()];
+  const sentence = lab.locator(".caption h2");
+  const controls = lab.locator(".controls");
+  const words = await sentence.boundingBox();
+  const buttons = await controls.boundingBox();
   expect((words?.y ?? Infinity) + (words?.height ?? 0)).toBeLessThanOrEqual(buttons?.y ?? 0);
   expect((buttons?.y ?? Infinity) + (buttons?.height ?? 0)).toBeLessThanOrEqual(353);
 });

@@ -63,7 +63,8 @@ test.each(widths)("at %i pixels, the layout never shifts", async (width) => {
   await step(
     "a question appears under the pointer, is not answered by a double click, and is then answered",
     async () => {
-      const [before, asked] = [await places(), page.getByRole("group", { name: "What happens next?" })];
+      const before = await places();
+      const asked = page.getByRole("group", { name: "What happens next?" });
       for (let keyStep = 0; keyStep < 2; keyStep++) await press("Next");
       await page.locator("button.next").dblclick();
       await asked.waitFor();
@@ -176,7 +177,8 @@ test("a comparison exports as SVG, and its axis labels do not touch the divergen
 
 test("a rule can be broken from its row, again and again, and only then does the header show a verdict", async () => {
   await open("lab=paxos&scenario=one-president", 1100);
-  const [lab, verdict] = [page.mainFrame(), page.locator("button.verdict")];
+  const lab = page.mainFrame();
+  const verdict = page.locator("button.verdict");
   expect(await verdict.count()).toBe(0);
   for (const [id, name] of [
     ["B2", "Quorums overlap"],

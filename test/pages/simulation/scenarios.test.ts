@@ -44,7 +44,9 @@ const measure = (lab: Frame): Promise<Layout> =>
       return width > 0 && (x < -1 || x + width > (label.ownerSVGElement?.width.baseVal.value ?? 0) + 1);
     });
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    let [words, explanationWords, conclusionWords] = [0, 0, 0];
+    let words = 0;
+    let explanationWords = 0;
+    let conclusionWords = 0;
     for (let text = texts.nextNode(); text; text = texts.nextNode()) {
       const parent = text.parentElement;
       if (!parent || parent.closest("script, style, option:not(:checked), .visually-hidden, .pictures")) continue;
@@ -146,7 +148,8 @@ async function checkTurn(lab: Frame, { id, presenter }: Lab): Promise<void> {
 }
 
 test.each(["paxos", "f4", "cleaner"])("%s: the panel is uncluttered, fits its width and is accessible", async (id) => {
-  const [described, lab] = [findLab(id)!, await openLab(`lab=${id}`, sizes.laptop)];
+  const described = findLab(id)!;
+  const lab = await openLab(`lab=${id}`, sizes.laptop);
   await checkScenario(lab, described, openingScenario(described)!);
   await checkTurn(lab, described);
 });

@@ -19,10 +19,8 @@ test("a sweep shows a curve and a table, and can open one of its runs", async ()
   // The whole curve is visible without scrolling.
   await eventually(() =>
     curve.evaluate((element) => {
-      const [{ top, bottom }, panelBox] = [
-        element.getBoundingClientRect(),
-        element.closest(".tool-body")?.getBoundingClientRect(),
-      ];
+      const { top, bottom } = element.getBoundingClientRect();
+      const panelBox = element.closest(".tool-body")?.getBoundingClientRect();
       return top >= (panelBox?.top ?? 0) && bottom <= Math.min(panelBox?.bottom ?? 0, innerHeight) + 1;
     }),
   ).toBe(true);

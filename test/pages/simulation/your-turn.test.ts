@@ -182,7 +182,8 @@ test("a rule's proposal takes the run's place, and the guess outlasts the player
 
 test("the title lists the featured runs and the challenges, and the other runs unfold", async () => {
   const described = findLab("raft")!;
-  const [runs, challenges] = [described.scenarios.filter(({ goal }) => !goal), described.play.challenges];
+  const runs = described.scenarios.filter(({ goal }) => !goal);
+  const challenges = described.play.challenges;
   const featured = described.featured!.flatMap((id) => runs.filter((one) => one.id === id));
   const lab = await openLab(raft, beside);
   await scenarioButton(lab).click();
@@ -209,7 +210,8 @@ test("typed logs are refused with a reason, and otherwise start the servers", as
   await field.fill("1 2 / 2 1");
   await field.press("Enter");
   await settings.getByText("S2's terms fall at index 2").waitFor();
-  const [reason, panel] = [(await settings.getByRole("alert").boundingBox())!, (await settings.boundingBox())!];
+  const reason = (await settings.getByRole("alert").boundingBox())!;
+  const panel = (await settings.boundingBox())!;
   expect(reason.y + reason.height, "the reason is in view").toBeLessThanOrEqual(panel.y + panel.height + 1);
   expect(await field.inputValue()).toBe("1 2 / 2 1");
   await field.fill("1 17 / 1");

@@ -65,7 +65,8 @@ afterAll(() => {
 async function open(path: string, options: BrowserContextOptions = { viewport: { width: 1440, height: 860 } }) {
   const context = await (await sharedBrowser()).newContext({ ...options, reducedMotion: "reduce" });
   context.setDefaultTimeout(WAIT_MS);
-  const [requests, errors] = [new Array<string>(), new Array<string>()];
+  const requests = new Array<string>();
+  const errors = new Array<string>();
   context.on(
     "request",
     (request) => request.url().startsWith("http") && requests.push(`${request.method()} ${request.url()}`),

@@ -41,7 +41,8 @@ const desktop = { viewport: { width: 1280, height: 720 }, permissions: ["clipboa
 async function open(path: string, options: BrowserContextOptions, beforeScripts?: () => void) {
   const context = await (await sharedBrowser()).newContext({ ...options, reducedMotion: "reduce" });
   context.setDefaultTimeout(WAIT_MS);
-  const [requested, errors] = [new Set<string>(), new Array<string>()];
+  const requested = new Set<string>();
+  const errors = new Array<string>();
   context.on(
     "request",
     (request) => /^https?:/.test(request.url()) && requested.add(request.url().replace(/[?#].*/, "")),

@@ -52,7 +52,8 @@ export function exploreSlowly<S, M, I>(model: NetworkModel<S, M, I>) {
     }
   };
   judge(model.init, 0);
-  let [level, depth]: [readonly World<S, M>[], number] = [[model.init], 1];
+  let level: readonly World<S, M>[] = [model.init];
+  let depth: number = 1;
   for (;;) {
     const next: World<S, M>[] = [];
     for (const world of level)
@@ -64,6 +65,7 @@ export function exploreSlowly<S, M, I>(model: NetworkModel<S, M, I>) {
         }
       }
     if (next.length === 0) return { states: seen.size, depth, first };
-    [level, depth] = [next, depth + 1];
+    level = next;
+    depth = depth + 1;
   }
 }

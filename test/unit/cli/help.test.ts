@@ -56,7 +56,8 @@ describe("list", () => {
 
 describe("StatusLine", () => {
   function terminal(isTTY: boolean) {
-    let [time, text] = [0, ""];
+    let time = 0;
+    let text = "";
     const stream = { isTTY, write: (more: string) => ((text += more), true) };
     const progress = new StatusLine(stream, () => time);
     return { progress, at: (ms: number) => (time = ms), said: () => text };

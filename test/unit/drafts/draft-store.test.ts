@@ -23,7 +23,8 @@ it("stores one entry per draft, and none once it is discarded", async () => {
 
 it("joins two tabs' drafts of one answer, and gives their drafts of one note an editor each", async () => {
   const storage = new MemoryStorage();
-  const [one, other] = [openTab(storage), openTab(storage)];
+  const one = openTab(storage);
+  const other = openTab(storage);
   await Promise.all([one.put(answer("A")), other.put(answer("B")), one.put(note("C")), other.put(note("D"))]);
   expect(texts(openTab(storage))).toEqual(["A\n\nB", "C", "D"]);
 });
@@ -73,7 +74,8 @@ it("discards only the text that the tab has seen", async () => {
 
 it("follows another tab's answers, but keeps its own editors and unstored text", async () => {
   const storage = new MemoryStorage();
-  const [one, other] = [openTab(storage), openTab(storage)];
+  const one = openTab(storage);
+  const other = openTab(storage);
   await Promise.all([one.put(note("My note")), other.put(note("Their note")), other.put(answer("Their answer"))]);
   storage.setFull(true);
   await one.put(answer("Unstored", "q2"));

@@ -33,7 +33,8 @@ const note: Note = {
 
 function openPath() {
   const disk = new MemoryStorage({ "idsrg page notes": JSON.stringify([note]) });
-  const [saved, drafts] = [browserNotes("page", () => {}, disk), openTab(new MemoryStorage())];
+  const saved = browserNotes("page", () => {}, disk);
+  const drafts = openTab(new MemoryStorage());
   const notes = new NoteService({
     drafts,
     announce: () => {},

@@ -284,7 +284,8 @@ describe("Undo, pressed while saves are in flight", () => {
 
   it("undoes the last action, even if its save finishes first", async () => {
     const { undo, begin, bodies } = await withSlowHost();
-    const [first, second] = [begin("n-first"), begin("n-second")];
+    const first = begin("n-first");
+    const second = begin("n-second");
     const undone = undo.step("Undo");
     second.resolve();
     await settled();

@@ -97,10 +97,12 @@ describe.each(guides)("guide %s ", (id, session) => {
   it("has switches that replay their own run: safe with the rule, and harmed or stuck without it", () => {
     const problems = scenes.flatMap((scene) =>
       scene.switches.flatMap((rule) => {
-        const [lab, origin] = [protocolOf(rule.lab)!, originOfSwitch(scenes, { scene, rule })];
+        const lab = protocolOf(rule.lab)!;
+        const origin = originOfSwitch(scenes, { scene, rule });
         const pair = origin.rule === rule ? pairOfSwitch(lab, scenes, origin) : undefined;
         if (origin.rule !== rule) return [];
-        const [kept, property] = [pair?.kept, pair?.harm.property];
+        const kept = pair?.kept;
+        const property = pair?.harm.property;
         const violated = kept?.run.violations().filter(({ step }) => step <= kept.to) ?? [];
         return [
           !rule.cause && 'Give it a title: "With it / Without it / One sentence of cause".',
@@ -118,7 +120,8 @@ describe.each(guides)("guide %s ", (id, session) => {
     const makesNewPoint = (scene: Scene, at: number): boolean =>
       scene.prediction !== undefined || scene.switches.length > 0 || scenes[at - 1]?.prediction !== undefined;
     const isSame = (one: Scene, other: Scene): boolean => {
-      const [a, b] = [runOf(one), runOf(other)];
+      const a = runOf(one);
+      const b = runOf(other);
       if (!a || !b) return one.cue.kind !== "figure" && JSON.stringify(one.cue) === JSON.stringify(other.cue);
       return a.lab === b.lab && a.to > 0 && a.to === b.to && stepsInCommon(a, b) === a.to;
     };

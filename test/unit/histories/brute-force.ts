@@ -60,7 +60,8 @@ const live = (history: History): readonly number[] =>
 export const programOrder =
   (history: History) =>
   (a: number, b: number): boolean => {
-    const [one, two] = [history[a] as Operation, history[b] as Operation];
+    const one = history[a] as Operation;
+    const two = history[b] as Operation;
     return (
       one.process === two.process &&
       one.status === "ok" &&
@@ -76,7 +77,8 @@ export const programOrder =
 export const realTime =
   (history: History) =>
   (a: number, b: number): boolean => {
-    const [one, two] = [history[a] as Operation, history[b] as Operation];
+    const one = history[a] as Operation;
+    const two = history[b] as Operation;
     return (
       (one.status === "ok" && (one.returned as number) < two.invoked) ||
       (one.object === two.object && programOrder(history)(a, b))

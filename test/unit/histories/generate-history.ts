@@ -48,7 +48,9 @@ export function generate(work: Workload, seed: number): readonly Operation[] {
   const names = Array.from({ length: work.clients }, (_, client) => client);
   const open: (Open | undefined)[] = names.map(() => undefined);
   const history: Operation[] = [];
-  let [clock, begun, fresh] = [0, 0, 0];
+  let clock = 0;
+  let begun = 0;
+  let fresh = 0;
   const value = (client: number): JsonValue => {
     if (work.kinds.includes("append")) return `x ${client} ${fresh++} y`;
     return work.values === Infinity ? ++fresh : below(work.values);

@@ -118,10 +118,8 @@ describe("Jepsen log parser", () => {
       const history = seed % 2 ? plant(sound, seed, 0.3) : sound;
       // In a log, a failed compare-and-set means only that it had no effect.
       const told = history.map((one) => (one.output === false ? { ...one, status: "fail" as const } : one));
-      const [made, read] = [
-        checkHistory(told, "linearizable").type,
-        checkHistory(historyOf(parseJepsenLog(asLog(history))), "linearizable").type,
-      ];
+      const made = checkHistory(told, "linearizable").type;
+      const read = checkHistory(historyOf(parseJepsenLog(asLog(history))), "linearizable").type;
       expect([seed, read]).toEqual([seed, made]);
       if (seed % 2 === 0) expect([seed, read]).toEqual([seed, "holds"]);
       return read;

@@ -241,7 +241,8 @@ async function run(id: string, { given, mayFail }: Case, answers: readonly strin
   await services.run(id, subject);
   // A notification's answer waits for a settling of its own.
   await settle().then(settle).then(settle);
-  const [dismissed, after] = [prompts[answers.length], snapshot()];
+  const dismissed = prompts[answers.length];
+  const after = snapshot();
   const path = [...answers, ...(dismissed ? [`dismissing “${dismissed.title}”`] : [])].join(" → ");
   expect(
     screen.errors.filter((error) => !mayFail?.test(error)),

@@ -15,7 +15,8 @@ const ids = async (records: Promise<readonly DraftRecord[]>): Promise<string[]> 
 
 it("keeps the drafts of each session, paper and window apart, in one file each", async () => {
   const folder = new MemoryFolder();
-  const [one, other] = [windowOn(folder), windowOn(folder)];
+  const one = windowOn(folder);
+  const other = windowOn(folder);
   await one.keep("s", "", record("first"));
   await other.keep("s", "", record("theirs"));
   await one.keep("s", "lamport", record("paper"));
@@ -62,7 +63,9 @@ it("shows answers in every workspace, and other drafts only in their own", async
 
 it("gives the drafts of a paper's closed view to the next view that loads, but not those of an open one", async () => {
   const drafts = windowOn(new MemoryFolder());
-  const [first, second, third] = [draftScope("lamport", 0), draftScope("lamport", 1), draftScope("lamport", 2)];
+  const first = draftScope("lamport", 0);
+  const second = draftScope("lamport", 1);
+  const third = draftScope("lamport", 2);
   await drafts.keep("s", first, record("first", [], note("a")));
   await drafts.keep("s", second, record("same-passage", [], note("a")));
   await drafts.keep("s", second, record("second", [], note("b")));
@@ -81,7 +84,8 @@ it("moves drafts to the session that is created from their paper", async () => {
 it("completes interrupted saves without opening their page, and keeps those that fail", async () => {
   const catalogue = shippedCatalogue();
   const { uri, session } = allSessions(catalogue)[0]!;
-  const [drafts, files] = [windowOn(new MemoryFolder()), new NotesFiles(session)];
+  const drafts = windowOn(new MemoryFolder());
+  const files = new NotesFiles(session);
   const changes = [
     { kind: "add", note: { id: "n-1", kind: "todo", done: false, target: { session: "" }, body: "Sent" } },
     { kind: "edit", id: "n-1", fields: { done: true } },

@@ -20,7 +20,8 @@ const binary = Buffer.concat([
 const released = (bytes: Uint8Array): string =>
   `${bytes.length}-${hashText([bytes.subarray(0, 65_536), bytes.subarray(-65_536)].join())}`;
 const oldForms = { imported: released(new Uint8Array(binary)), viewed: released(binary) };
-const [before, after] = ["/club/inbox/tides.pdf", "/club/read/renamed.pdf"];
+const before = "/club/inbox/tides.pdf";
+const after = "/club/read/renamed.pdf";
 
 it("hashes text as released, including astral characters and lone surrogates", () => {
   expect(hashText("a𝑥\uD800é")).toBe("9mms3sgpl439");

@@ -15,7 +15,8 @@ function entryOf(id: string, origin: SessionOrigin): SessionEntry {
   return { uri: id, origin, session, season: { title: "Spring" }, renderNote: ({ body }) => body } as SessionEntry;
 }
 
-const [group, pdf] = [entryOf("group", "workspace"), entryOf("pdf", "pdf")];
+const group = entryOf("group", "workspace");
+const pdf = entryOf("pdf", "pdf");
 const sessions: readonly SessionEntry[] = [group, pdf];
 const library = {
   everywhere: async () => sessions,

@@ -160,7 +160,8 @@ describe("a page", () => {
 
   it("recalls a password only for the file that it opened", async () => {
     const { services } = await openClub();
-    const [own, other] = [await openPdf(services, offer, offerDetails), await openPdf(services, "/club/boats.pdf")];
+    const own = await openPdf(services, offer, offerDetails);
+    const other = await openPdf(services, "/club/boats.pdf");
     await own.call("rememberPassword", { reading: own.reading, password: "sesame" });
     const recalled = [own, other].map(({ call, reading }) => call("recallPassword", { reading }));
     expect(await Promise.all(recalled)).toEqual([{ password: "sesame" }, {}]);

@@ -119,7 +119,8 @@ describe("a note", () => {
     const imported = { ...note, id: "n-2", creator: "A reviewer", created: "2020-01-02T03:04:05.000Z" };
     expect(await call("addNotes", { notes: [{ ...note, body: "Again" }, imported] })).toEqual({ added: 1 });
     expect(await notes()).toMatchObject([{ body: "First" }, { ...imported, target: { session: "s9" } }]);
-    const [deletion, before] = [{ kind: "delete", id: "n-2" } as const, (await notes())[1]];
+    const deletion = { kind: "delete", id: "n-2" } as const;
+    const before = (await notes())[1];
     await save(deletion);
     expect(await save(inverseChange(deletion, before))).toMatchObject({ creator: "A reviewer" });
   });
@@ -238,7 +239,8 @@ describe("an earlier version", () => {
   it("is restored with the anchors of its own time, however many changes have followed", async () => {
     const { save, folder, services, versions, notes } = await start();
     await save({ kind: "edit", id: note.id, fields: { colour: "pink" } });
-    const [before, uri] = [await notes(), versionUri(services.versions, folder, (await versions()).at(-1)!)];
+    const before = await notes();
+    const uri = versionUri(services.versions, folder, (await versions()).at(-1)!);
     await save({ kind: "delete", id: note.id });
     await save(add({ id: "n-2", body: "Later" }));
     await services.run("idsrg.bringBackVersion", uri);

@@ -100,7 +100,8 @@ describe("a rename that fails", () => {
 
 describe("an editor with unsaved edits", () => {
   async function addNote(refusals: number) {
-    let [text, saved] = ["Typed", ""];
+    let text = "Typed";
+    let saved = "";
     const document: DirtyDocument = {
       text: () => text,
       replace: (after) => Promise.resolve((text = after) !== ""),

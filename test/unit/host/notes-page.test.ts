@@ -251,7 +251,8 @@ describe("a link in the reader's note", () => {
 
 describe("a PDF that has a guide", () => {
   const title = "Chain Replication for Supporting High Throughput and Availability";
-  const [chain, stem] = ["/in/osdi04.pdf", "7-chain-replication"];
+  const chain = "/in/osdi04.pdf";
+  const stem = "7-chain-replication";
 
   async function startOnTides(settings = {}) {
     const machine = new Machine({ "/in/tides.pdf": pdfSaying("1"), [chain]: pdfSaying(title) }, settings);

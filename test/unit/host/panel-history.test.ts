@@ -2,7 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { PanelHistory } from "../../../src/host/platform/panel-history";
 
-const [guide, paper, lab] = [{ name: "guide" }, { name: "paper" }, { name: "lab" }];
+const guide = { name: "guide" };
+const paper = { name: "paper" };
+const lab = { name: "lab" };
 
 describe("PanelHistory", () => {
   it("goes back through the panels visited, and forward again", () => {

@@ -116,7 +116,8 @@ describe("a simulation's panel", () => {
 it("a restored planner is closed if it stored no state, instead of showing a new season", async () => {
   const { services } = await openClub();
   for (const state of [undefined, {}]) {
-    const [panel, closed] = [emptyPanel("idsrg.planner"), vi.fn()];
+    const panel = emptyPanel("idsrg.planner");
+    const closed = vi.fn();
     panel.onDidDispose(closed);
     await services.serializers.get("idsrg.planner")!.deserializeWebviewPanel(panel, state);
     expect(closed).toHaveBeenCalledTimes(state ? 0 : 1);

@@ -7,9 +7,12 @@ import { openClub } from "./club";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 
-const [raft, ongaro] = ["In Search of an Understandable Consensus Algorithm", "ongaro-raft"];
-const [tides, lamps] = ["Predicting the Tides of a Narrow Sound", "Lighthouse Keeping Without Clocks"];
-const [inbox, index] = ["/club/inbox", "/club/notes/classics/papers.json"];
+const raft = "In Search of an Understandable Consensus Algorithm";
+const ongaro = "ongaro-raft";
+const tides = "Predicting the Tides of a Narrow Sound";
+const lamps = "Lighthouse Keeping Without Clocks";
+const inbox = "/club/inbox";
+const index = "/club/notes/classics/papers.json";
 
 async function start(files: Readonly<Record<string, string>> = {}) {
   const club = await openClub({
@@ -56,7 +59,8 @@ it("a guide gets the file and the notes of the PDF that was opened on its own", 
 });
 
 it("an attached file is shared by a relative path, unless it is outside the workspace, and can be detached", async () => {
-  const [shared, mine] = [`${inbox}/shared.pdf`, "/reader/Downloads/mine.pdf"];
+  const shared = `${inbox}/shared.pdf`;
+  const mine = "/reader/Downloads/mine.pdf";
   const { guide, paperFiles, disk, indexText } = await start({ [shared]: pdfSaying("a"), [mine]: pdfSaying("bb") });
   const found = async () => (await paperFiles.find(guide, ongaro))?.path;
   await paperFiles.attach(guide, ongaro, uriOf(shared));

@@ -13,7 +13,8 @@ beforeAll(async () => {
 });
 
 const zotero = "/reader/Zotero/storage";
-const [tides, ferries] = [`${zotero}/AAAA1111/Tides.pdf`, `${zotero}/BBBB2222/Night Ferries.pdf`];
+const tides = `${zotero}/AAAA1111/Tides.pdf`;
+const ferries = `${zotero}/BBBB2222/Night Ferries.pdf`;
 const bib = (first: string, second: string): string =>
   `@misc{a, title = {Tides}, file = {${first}}}\n@misc{b, title = {Night Ferries}, file = {${second}}}`;
 const library = {
@@ -129,7 +130,8 @@ describe("an import", () => {
   });
 
   it("finds a file whose name lost its braces, or has unusual spaces", async () => {
-    const [braces, spaces] = [`${zotero}/AAAA1111/{NSDI} Tides.pdf`, "/reader/p/Night  Ferries\u00A0II.pdf"];
+    const braces = `${zotero}/AAAA1111/{NSDI} Tides.pdf`;
+    const spaces = "/reader/p/Night  Ferries\u00A0II.pdf";
     const csv = `"Item Type","Publication Year","Title","File Attachments"\n"book","2020","Night  Ferries","${spaces}"`;
     const files = { [braces]: pdfSaying("a"), [spaces]: pdfSaying("bb"), "/reader/a.csv": csv };
     const { importFrom, services } = await open({

@@ -227,7 +227,8 @@ describe("progress in several folders", () => {
   });
 
   it("does not pass version 0.2's read marks on to a paper that replaces the session's own", () => {
-    const [before, after] = [sessionOn("Raft"), sessionOn("The Google File System")];
+    const before = sessionOn("Raft");
+    const after = sessionOn("The Google File System");
     const read = [[before.uri, routeFactsOf(before.session).sections]];
     const store = new MemoryStore({ "idsrg.progress": { version: 1, places: [], read } });
     expect(editor(store, before).path().at).toBe("ready");

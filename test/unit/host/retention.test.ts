@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { expiredVersions } from "../../../src/host/notes/versions/retention";
 
-const [second, day] = [1000, 86_400_000];
+const second = 1000;
+const day = 86_400_000;
 const ages = {
   burst: 30 * day + 50 * second,
   landmark: 30 * day,

@@ -30,7 +30,8 @@ describe("the library's topics", () => {
 
 describe("the library's shelves", () => {
   const time = findSession(catalogue, "s4")!;
-  const [clocks, spanner] = ["lamport-clocks", "corbett-spanner"];
+  const clocks = "lamport-clocks";
+  const spanner = "corbett-spanner";
   const clocksRead = withAllSteps({ ...pathNotStarted, chosen: [clocks] }, time.session, true);
 
   it("tell apart the papers between which a session offers a choice", () => {

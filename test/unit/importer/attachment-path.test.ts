@@ -2,10 +2,8 @@
 import { expect, it } from "vitest";
 import { locateAttachment } from "../../../src/importer/attachment-path";
 
-const [local, share] = [
-  { authority: "", path: "/library/a.bib" },
-  { authority: "fileserver", path: "/docs/a.bib" },
-];
+const local = { authority: "", path: "/library/a.bib" };
+const share = { authority: "fileserver", path: "/docs/a.bib" };
 
 it.each([
   ["files/1/a $& b.pdf", local, false, "/library/files/1/a $& b.pdf"],

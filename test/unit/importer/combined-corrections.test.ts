@@ -4,7 +4,8 @@ import { noCorrections } from "../../../src/importer/corrections";
 import { withLineRole } from "./stored-corrections";
 import { link, read, summary } from "./previewed";
 
-const [logs, locks] = [link("Old Logs"), link("New Locks")];
+const logs = link("Old Logs");
+const locks = link("New Locks");
 
 describe("a line that is marked as a reading", () => {
   const marked = withLineRole(noCorrections, "Quiet Clocks", "reading");

@@ -23,7 +23,8 @@ const summary = ({ sessions }: GroupPage): readonly string[] =>
   sessions.map(({ meeting = "-", readings }) =>
     [meeting, ...readings.map(({ title, role }) => (role === "related" ? `(${title})` : title))].join(" "),
   );
-const [a, b] = ["https://example.org/a.pdf", "https://example.org/b.pdf"];
+const a = "https://example.org/a.pdf";
+const b = "https://example.org/b.pdf";
 const cell = (text: string): string => `| Date | Readings |\n|---|---|\n| 2027-01-05 | ${text} |`;
 const dates = (...all: readonly string[]): string =>
   `| Date | Topic |\n|---|---|\n${all.map((on) => `| ${on} | Logs |`).join("\n")}`;

@@ -6,7 +6,8 @@ import { readGroupPage } from "../../../src/importer/read-page";
 import { marked, link, read, summary } from "./previewed";
 import { table } from "./written-down";
 
-const [logs, locks] = [link("Old Logs"), link("New Locks")];
+const logs = link("Old Logs");
+const locks = link("New Locks");
 const papers = (...rows: readonly string[]): readonly string[] => table("Date | Paper", ...rows);
 
 describe("the dates of a page", () => {

@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { writtenDown } from "./written-down";
 
-const [logs, locks] = ["https://example.org/logs", "https://example.org/locks"];
+const logs = "https://example.org/logs";
+const locks = "https://example.org/locks";
 
 it("reads a spreadsheet whose last rows lack trailing commas", () => {
   const page = ["Seminar #,Date,Title,Video", "1,5-Jan-27,Logs,", "2,12-Jan-27,Locks,", "3,19-Jan-27,Votes"];

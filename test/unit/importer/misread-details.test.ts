@@ -71,8 +71,10 @@ describe("a dated heading above “No Meeting”", () => {
 });
 
 describe("two links to one DOI", () => {
-  const [doi, mirror] = ["https://doi.org/10.1145/12.34", "https://dl.acm.org/doi/abs/10.1145/12.34"];
-  const [cited, bare] = [`[Old Logs](${doi})`, `[Paper link](${mirror})`];
+  const doi = "https://doi.org/10.1145/12.34";
+  const mirror = "https://dl.acm.org/doi/abs/10.1145/12.34";
+  const cited = `[Old Logs](${doi})`;
+  const bare = `[Paper link](${mirror})`;
   const week = (...lines: readonly string[]): readonly string[] => ["## Week 1 (March 4, 2027)", ...lines];
 
   it.each([

@@ -71,10 +71,8 @@ describe("a spreadsheet", () => {
       readGroupPage(["Date,Who,Paper,Link", ...rows].join("\n"), "schedule").sessions.map(({ readings }) =>
         readings.map(({ title, link }) => (link === undefined ? [title] : [title, link])),
       );
-    const [first, second] = [
-      ["1/8/2027,Ada,Dynamo,https://a.example/d", ",Bo,Bayou,"],
-      ["1/15/2027,Cy,Chubby,https://a.example/c", ",,Borg,"],
-    ];
+    const first = ["1/8/2027,Ada,Dynamo,https://a.example/d", ",Bo,Bayou,"];
+    const second = ["1/15/2027,Cy,Chubby,https://a.example/c", ",,Borg,"];
     const both = [["Dynamo", "https://a.example/d"], ["Bayou"]];
     expect(papers(...first, ...second)).toEqual([both, [["Chubby", "https://a.example/c"], ["Borg"]]]);
     expect(papers(...first, ...second, ",,Omega,")).toEqual([

@@ -5,7 +5,8 @@ import { withoutSessions } from "./stored-corrections";
 import { marked, link, read, summary } from "./previewed";
 import { table } from "./written-down";
 
-const [logs, locks] = [link("Old Logs"), link("New Locks")];
+const logs = link("Old Logs");
+const locks = link("New Locks");
 const course = (...rows: readonly string[]): readonly string[] => table("Date | Topic | Reading | Due", ...rows);
 
 describe("a link that a template fills in", () => {

@@ -12,7 +12,8 @@ import { link, marked, read } from "./previewed";
 import { paste } from "./table-folder";
 import { table } from "./written-down";
 
-const [logs, locks] = [link("Old Logs"), link("New Locks")];
+const logs = link("Old Logs");
+const locks = link("New Locks");
 
 it.each([
   [
@@ -176,7 +177,9 @@ describe("a generated schedule", () => {
   it("uses or marks every date, time, link and title", () => {
     const property = fc.property(fc.array(meeting, { minLength: 1, maxLength: 3 }), (meetings) => {
       const planted = meetings.map(({ date, citation, layout, time }, at) => {
-        const [day, title = "", url] = [13 + 7 * at, titles[at], `https://papers.example/${at}.pdf`];
+        const day = 13 + 7 * at;
+        const title = titles[at] ?? "";
+        const url = `https://papers.example/${at}.pdf`;
         const paper = citation(title, url);
         return {
           day,

@@ -23,13 +23,11 @@ const numbersOf = (folder: Folder): string =>
   savedPlan(folder)
     .meetings.map(({ number, title }) => `${number} ${title}`)
     .join(", ");
-const [raft, dynamo, spanner, kafka, borg] = [
-  "1-raft.md",
-  "2-dynamo.md",
-  "3-spanner.md",
-  "4-kafka.md",
-  "5-borg.md",
-] as const;
+const raft = "1-raft.md";
+const dynamo = "2-dynamo.md";
+const spanner = "3-spanner.md";
+const kafka = "4-kafka.md";
+const borg = "5-borg.md";
 
 it("keeps a meeting cancelled until the sheet gives it another paper or date", async () => {
   const folder = await saved({ kind: "remove", key: kafka });

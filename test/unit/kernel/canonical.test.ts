@@ -14,7 +14,8 @@ describe("canonicalJson", () => {
     ["few", few],
     ["many", many],
   ])("sorts the keys of an object with %s keys", (_, entries) => {
-    const [one, other] = [Object.fromEntries(entries), Object.fromEntries(entries.toReversed())];
+    const one = Object.fromEntries(entries);
+    const other = Object.fromEntries(entries.toReversed());
     expect(canonicalJson(one)).toBe(canonicalJson(other));
     expect(Object.keys(JSON.parse(canonicalJson(other)) as object)).toEqual(entries.map(([key]) => key).toSorted());
     expect(deepEqual(one, other)).toBe(true);

@@ -113,7 +113,8 @@ it("derives a scenario's conclusion and the answers to its questions from the ru
   const lab = define(`scenarios: { s: { title: "S", claim: "B leads.", shows: ({ states }) => states.B.leads,
     predictions: { who: { ask: "Who?", when: ({ message }) => message !== undefined,
       answers: ["A", "B"].map((text) => ({ text, holds: ({ states }) => states[text].leads })) } } } }`);
-  const [run, { shows, predictions = [] }] = [firstRun(lab), lab.scenarios[0]!];
+  const run = firstRun(lab);
+  const { shows, predictions = [] } = lab.scenarios[0]!;
   expect([shows(run), shows(run.fork(1))]).toEqual([true, false]);
   expect(predictions[0]?.answers.map(({ holds }) => holds(run.events[1]!, run.worlds[2]!, run.worlds[1]!))).toEqual([
     false,

@@ -226,8 +226,10 @@ describe("symmetric nodes", () => {
     labFrom({ "abd.lab.ts": abdRegister(replicas, reads, options) });
 
   it("shrink the search without changing its verdict or its shortest counterexample", () => {
-    const [plain, reduced] = [abd(3, 2, ""), abd(3, 2, symmetric)];
-    const [all, some] = [check(plain, ["writeBack"]), check(reduced, ["writeBack"])];
+    const plain = abd(3, 2, "");
+    const reduced = abd(3, 2, symmetric);
+    const all = check(plain, ["writeBack"]);
+    const some = check(reduced, ["writeBack"]);
     expect(packNetwork(reduced.build(modelCheckingSetup(reduced))).alike).toEqual(["R1", "R2", "R3"]);
     expect(some.states).toBeLessThan(all.states / 4);
     expect(some.violations[0]?.path.length).toBe(all.violations[0]?.path.length);

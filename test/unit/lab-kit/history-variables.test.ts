@@ -72,7 +72,8 @@ describe("a history variable", () => {
   });
 
   it("changes neither a saved run's checksum nor the node's state table", () => {
-    const [plain, recorded] = [define(), define(log)];
+    const plain = define();
+    const recorded = define(log);
     const run = runOf(recorded, take, crash);
     expect(checkOf(run)).toBe(checkOf(runOf(plain, take, crash)));
     expect(recorded.presenter.node(run.last.nodes.A?.state, "A").lines.map(({ label }) => label)).toEqual(["until"]);

@@ -28,7 +28,9 @@ export default protocol({ title: "T", nodes: ["A"], init: () => ({ count: 0, mar
   return { result, controls: runToEnd(runControls(lab, proposal!, result, defaultSearchBounds)) };
 }
 
-const [works, breaks, stuck] = ['verdict: "works", unlike: ["similar"]', 'verdict: "breaks"', 'verdict: "stuck"'];
+const works = 'verdict: "works", unlike: ["similar"]';
+const breaks = 'verdict: "breaks"';
+const stuck = 'verdict: "stuck"';
 const failing = (verdict: string, property: string, isShortest = true) => ({ verdict, run: { property, isShortest } });
 const undecided = (doubt: string) => ({ verdict: "undecided", doubt: expect.stringContaining(doubt) });
 

@@ -105,7 +105,8 @@ describe("UserCodeGuard", () => {
 
   it("limits the total time of back-to-back calls, but not of calls that are far apart", () => {
     const slow = (): number => (now += 900);
-    const [hurried, patient] = [calls(), calls()];
+    const hurried = calls();
+    const patient = calls();
     for (let time = 0; time < 3; time++) hurried.run(slow);
     expect(() => hurried.run(slow)).toThrow("took longer than 2 s");
     for (let time = 0; time < 9; time++, now += 10_000) patient.run(slow);

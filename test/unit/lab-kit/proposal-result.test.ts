@@ -8,7 +8,8 @@ const scope = { settings: {}, rulesOff: [], bounds: {}, assumptions: [], unexerc
 const search = (kind: CheckKind, states: number) => ({ kind, states, scope });
 const step = { action: { type: "crash", node: "A" }, at: 0 } as const;
 const run = { property: "safe", settings: {}, seed: 1, steps: [step, step], isShortest: true };
-const [safety, liveness] = [search("safety", 10), search("liveness", 7)];
+const safety = search("safety", 10);
+const liveness = search("liveness", 7);
 
 it.each<[ProposalResult, string]>([
   [{ verdict: "breaks", searches: [safety], run }, "The shortest run that fails has 2 steps."],

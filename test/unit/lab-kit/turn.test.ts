@@ -75,10 +75,8 @@ it.each([
   ["pause", "resume"],
   ["isolate", "reconnect"],
 ] as const)("suspects a node once for each lasting %s", (fault, repair) => {
-  const [away, back] = [
-    { kind: fault, node: "A" },
-    { kind: repair, node: "A" },
-  ];
+  const away = { kind: fault, node: "A" };
+  const back = { kind: repair, node: "A" };
   const start = startTurn(define("suspectsAfter: 100"));
   expect(actions(play(act(start, away), back))).not.toContain("suspect");
   const turn = play(start, away, back, away);
@@ -99,7 +97,8 @@ it("lifts the bounds on taking over, except where that would rewrite the past or
 
 it("by default reports faults, a wait only at rest, and a violation until the next move", () => {
   const start = startTurn(define("values: { limit: 9 }"));
-  const [crashed, violated] = [play(start, { kind: "crash", node: "B" }), play(start, ping, ping)];
+  const crashed = play(start, { kind: "crash", node: "B" });
+  const violated = play(start, ping, ping);
   const turns = [
     act(start, ping),
     crashed,

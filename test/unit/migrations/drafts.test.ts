@@ -92,7 +92,8 @@ it("keeps hidden the drafts that version 0.4 had replaced, even once their tombs
 });
 
 it("shows the drafts while storage is full, and migrates them when there is room", async () => {
-  const [folder, storage] = [new MemoryFolder(), new MemoryStorage(released.localStorage)];
+  const folder = new MemoryFolder();
+  const storage = new MemoryStorage(released.localStorage);
   const counts = [];
   for (const isFull of [true, false]) {
     folder.isFull = isFull;

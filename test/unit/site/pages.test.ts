@@ -92,7 +92,8 @@ it("a row links to the paper, guide, simulation, slides, recording and minutes, 
   expect(wordsOf(time)).toBe("Time “Spanner” or “Days” Papers Guide Simulation");
   expect(open).toMatch(/href="mailto:club@example\.org[^>]*>Offer to lead/);
 
-  const [after, before] = [read("sessions/club/s1.html"), read("sessions/club/s3.html")];
+  const after = read("sessions/club/s1.html");
+  const before = read("sessions/club/s3.html");
   const headings = (page: string): string => texts(page, /<h2[^>]*>(.*?)<\/h2>/g).join("; ");
   expect(headings(after)).toMatch(/^Minutes; Plan; Afterwards; .*; Missed it\?$/);
   expect(headings(before)).toMatch(/^Read one of these; See it run; Agenda; .*; More about time$/);

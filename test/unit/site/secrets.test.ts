@@ -131,7 +131,8 @@ function project() {
   const { root, out, write } = siteProject();
   onTestFinished(() => rmSync(root, { recursive: true }));
   // An installation without the built-in guides, which take most of the time to render.
-  const [installation, folder] = [join(root, "installation"), join(root, "sessions/club")];
+  const installation = join(root, "installation");
+  const folder = join(root, "sessions/club");
   mkdirSync(installation);
   symlinkSync(join(projectRoot, "dist"), join(installation, "dist"), "junction");
   const prepare = () => prepareSite({ folders: [folder], out, installation });

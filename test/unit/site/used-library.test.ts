@@ -8,7 +8,8 @@ import { projectRoot } from "../../editor/paths";
 import { siteProject } from "../../site-project";
 
 const reading = (title: string): string => `[{ id: r, role: primary, kind: paper, title: "${title}", authors: [] }]`;
-const [raft, paxos] = ["In Search of an Understandable Consensus Algorithm", "The Part-Time Parliament"];
+const raft = "In Search of an Understandable Consensus Algorithm";
+const paxos = "The Part-Time Parliament";
 
 function club() {
   const { root, out, write } = siteProject();

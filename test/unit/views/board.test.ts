@@ -16,10 +16,8 @@ import { defectsOf } from "./scene-defects";
 
 const { board, cell, grid, label, lanes, pin, row, server } = draw;
 const presenter = pingPong as Presenter;
-const [NARROW, WIDE] = [
-  { width: 336, height: 480 },
-  { width: 612, height: 540 },
-];
+const NARROW = { width: 336, height: 480 };
+const WIDE = { width: 612, height: 540 };
 
 function shotOf(picture: Picture | Board | undefined, size: Size = WIDE, { recording } = play().go(serve)): Scene {
   const { last: world, schedule, events } = recording;
@@ -75,7 +73,8 @@ it("keeps the legend of the logs while they have a tally", () => {
 
 it("encloses only the members of a quorum, and lights the shared column", () => {
   const shot = shotOf(samples["ballots"]);
-  const [capsules, [outsider]] = [boxesOf(shot, /^quorum 4 capsule/), boxesOf(shot, /^C card/)];
+  const capsules = boxesOf(shot, /^quorum 4 capsule/);
+  const [outsider] = boxesOf(shot, /^C card/);
   expect(capsules).toHaveLength(2);
   expect(capsules.some((capsule) => rectContains(capsule, { x: outsider!.x, y: capsule.y }))).toBe(false);
   expect(boxesOf(shot, /^quorum 1 capsule/)).toHaveLength(1);
@@ -131,7 +130,8 @@ it("keeps the shapes of a drawing around its nodes, and its buttons", () => {
   const shot = shotOf({
     parts: [{ kind: "drawing", width: 300, height: 200, nodes: placed, shapes, description: "" }],
   });
-  const [[rack], [node]] = [boxesOf(shot, /rack$/), boxesOf(shot, /^B body/)];
+  const [rack] = boxesOf(shot, /rack$/);
+  const [node] = boxesOf(shot, /^B body/);
   expect([rack?.paint, rack?.x, rack?.y]).toEqual(["wash", expect.closeTo(node!.x), expect.closeTo(node!.y)]);
   expect(shot.targets.map(({ key }) => key)).toEqual(["rack"]);
 });

@@ -101,8 +101,10 @@ describe("shared axis of two runs", () => {
   });
 
   it("gives the same result incrementally as for the complete runs", () => {
-    const [one, other] = [here.fork(21), there.fork(23)];
-    const [ours, theirs] = [side(one), side(other)];
+    const one = here.fork(21);
+    const other = there.fork(23);
+    const ours = side(one);
+    const theirs = side(other);
     const growing = new RunComparison(ours, theirs).extend();
     for (let length = 22; length <= 90; length++) {
       if (length % 3 !== 0 && length <= here.length)
@@ -134,7 +136,8 @@ describe("shared axis of two runs", () => {
       },
     };
     const { trace, index } = comparison.there;
-    const [first, end] = [comparison.stepsBefore("there", 30), comparison.stepsBefore("there", 42)];
+    const first = comparison.stepsBefore("there", 30);
+    const end = comparison.stepsBefore("there", 42);
     const layout = layOutSpaceTime(trace as never, index, first, end, grid);
     expect(layout.width).toBe(120);
     expect(layout.dots.map(({ x }) => x)).toEqual(
@@ -163,7 +166,8 @@ describe("nodes affected by a divergence", () => {
     const held = (of: ComparisonSide, event: number, node: string) =>
       comparison[of].trace.worlds[event + 1]?.nodes[node];
     for (const node of here.model.nodes) {
-      const [ours, theirs] = [comparison.here.index.eventsAt(node), comparison.there.index.eventsAt(node)];
+      const ours = comparison.here.index.eventsAt(node);
+      const theirs = comparison.there.index.eventsAt(node);
       const until = comparison.firstDistinguishingEvent("here", node);
       const same = until === undefined ? Math.min(ours.length, theirs.length) : ours.indexOf(until);
       for (let at = 0; at < same; at++)

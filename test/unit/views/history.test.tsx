@@ -97,7 +97,8 @@ describe("linearizationPoints", () => {
       const found = linearizationPoints(history, verdict.witness.order);
       let last = -Infinity;
       for (const index of verdict.witness.order) {
-        const [at, one] = [found?.get(index) ?? Number.NaN, history[index] as Operation];
+        const at = found?.get(index) ?? Number.NaN;
+        const one = history[index] as Operation;
         expect([seed, at >= last, at >= one.invoked, one.status !== "ok" || at <= (one.returned ?? 0)]).toEqual([
           seed,
           true,

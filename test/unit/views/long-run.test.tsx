@@ -124,9 +124,11 @@ describe("chainOf", () => {
         const chain = causalChain(short.events, known, nodes, first, second);
         expect(chain !== undefined).toBe(causalRelation(first, second) === "before");
         if (!chain) continue;
-        let [at, passed] = [first, new Set([first.node])];
+        let at = first;
+        let passed = new Set([first.node]);
         for (const { sent, received } of chain) {
-          const [sender, receiver] = [short.events[sent], short.events[received]];
+          const sender = short.events[sent];
+          const receiver = short.events[received];
           expect(sender?.sent.map(({ id }) => id)).toContain(receiver?.packet?.id);
           expect(sender?.node).toBe(at.node);
           expect(at.index).toBeLessThanOrEqual(sent);
@@ -149,10 +151,8 @@ describe("chainOf", () => {
         return Reflect.get(target, key, receiver);
       },
     });
-    const [first, second] = [
-      trace.events.find(({ node }) => node !== undefined),
-      trace.events.findLast(({ node }) => node !== undefined),
-    ];
+    const first = trace.events.find(({ node }) => node !== undefined);
+    const second = trace.events.findLast(({ node }) => node !== undefined);
     if (!first || !second) throw new Error("Nothing happened.");
     expect(causalChain(events, index, trace.model.nodes, first, second)).toBeDefined();
     expect(read).toBeLessThan(30 * trace.model.nodes.length);

@@ -42,7 +42,8 @@ describe("the space-time layout", () => {
   it("ends a dropped message between the rows, and an in-flight message at the end of the run", () => {
     const run = play().go(serve, { type: "drop", packet: 0 }, { type: "crash", node: "C" });
     const layout = laidOut(run);
-    const [a, b] = [layout.rows[0]?.y ?? 0, layout.rows[1]?.y ?? 0];
+    const a = layout.rows[0]?.y ?? 0;
+    const b = layout.rows[1]?.y ?? 0;
     const lost = layout.arrows.find(({ packet }) => packet.id === 0);
     expect(lost).toMatchObject({ end: "lost", x2: eventX(grid, 0, 1) });
     expect(lost?.y2).toBeGreaterThan(a);

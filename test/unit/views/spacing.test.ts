@@ -10,7 +10,8 @@ it("initially in-flight messages get the same colours regardless of rendering or
   const lab = labs.find(({ id }) => id === "flp") as Lab;
   const run = scenarioRun(lab, lab.scenarios[0] as never);
   const names = (run.worlds[0]?.packets ?? []).map(({ message }) => lab.presenter.message(message).tint);
-  const [one, other] = [laidOut(lab, run).index.tints, laidOut(lab, run).index.tints];
+  const one = laidOut(lab, run).index.tints;
+  const other = laidOut(lab, run).index.tints;
   for (const name of names.toReversed()) other.of(name);
   expect(new Set(names).size).toBeGreaterThan(1);
   expect(names.map((name) => other.of(name))).toEqual(names.map((name) => one.of(name)));

@@ -75,10 +75,8 @@ async function confirmTarget(
   root: vscode.Uri,
 ): Promise<ImportTarget<vscode.Uri> | undefined> {
   if (!likely.isRenamed || likely.season === undefined) return likely;
-  const [update, fresh] = [
-    vscode.l10n.t("Update “{0}”", likely.season.title),
-    vscode.l10n.t("Create new season “{0}”", page.season.title),
-  ];
+  const update = vscode.l10n.t("Update “{0}”", likely.season.title);
+  const fresh = vscode.l10n.t("Create new season “{0}”", page.season.title);
   const title = vscode.l10n.t("This looks like “{0}” under a different title", likely.season.title);
   const answer = await vscode.window.showQuickPick([update, fresh], { title, ignoreFocusOut: true });
   if (answer === undefined) return undefined;
@@ -87,7 +85,8 @@ async function confirmTarget(
 
 /** Reports what the planner would have shown. */
 function showOutcome(page: GroupPage, written: number, remarks: readonly string[]): void {
-  const [count, findings] = [formatCount(page.sessions.length, "session"), findingsOf(page).length];
+  const count = formatCount(page.sessions.length, "session");
+  const findings = findingsOf(page).length;
   const sentences = [
     written === 0
       ? vscode.l10n.t("“{0}” is already up to date: {1}.", page.season.title, count)

@@ -68,7 +68,8 @@ export class PaperIndexes {
 
   /** Undefined if the index is damaged. The result keeps its identity until the file changes. */
   async read(index: vscode.Uri): Promise<PaperIndex | undefined> {
-    const [key, text] = [index.toString(), await this.#files.read(index)];
+    const key = index.toString();
+    const text = await this.#files.read(index);
     if (this.#parsed.get(key)?.text !== text) this.#parsed.set(key, { text, papers: parsePapers(text) });
     return this.#unsaved.get(key) ?? this.#parsed.get(key)?.papers;
   }
@@ -138,7 +139,8 @@ export class PaperIndexes {
     // Relative within one workspace folder, so that the folder can be moved and shared.
     const isShared = ({ file }: NewLink): boolean =>
       folderOf(index) !== undefined && folderOf(index) === folderOf(file);
-    const [shared, others] = [links.filter(isShared), links.filter((link) => !isShared(link))];
+    const shared = links.filter(isShared);
+    const others = links.filter((link) => !isShared(link));
     await this.change(own, (papers) =>
       withLinks(
         shared.reduce((each, { id }) => withoutLink(each, id), papers),
@@ -234,7 +236,9 @@ function withLinks(
 
 /** A listed paper keeps its first fingerprint, by which other folders' lists recognise it. */
 function withPersonalLinks(papers: PaperIndex, links: readonly NewLink[]): PaperIndex {
-  const [listed, first, home] = [paperDetailsIn(papers), fingerprintsIn(papers), userHome()];
+  const listed = paperDetailsIn(papers);
+  const first = fingerprintsIn(papers);
+  const home = userHome();
   const kept = links.map((link) => ({
     ...link,
     fingerprint: (listed.has(link.id) && first.get(link.id)) || link.fingerprint,

@@ -52,7 +52,8 @@ export function planAdditions(incoming: readonly IncomingPaper[], papers: readon
   /** The ids given out in this import, by file and by citation. */
   const assigned = new Map<string, string>();
   for (const paper of incoming) {
-    const [file, citation] = [paper.pdf && fileKey(paper.pdf), citationKey(paper.details)];
+    const file = paper.pdf && fileKey(paper.pdf);
+    const citation = citationKey(paper.details);
     const sameFile = file ? byFile.get(file) : undefined;
     const former = (citation && !sameFile?.isInMyPapers ? byCitation.get(citation) : undefined) ?? sameFile;
     // Two entries of one import that have different files are different papers, however alike their citations.

@@ -22,7 +22,8 @@ export async function recognisePdfs(
   const unlinked = new Map<number, vscode.Uri[]>();
   for (const [key, file] of new Map(files.map((each) => [each.toString(), each]))) {
     onFile();
-    const [size = 0, link] = [(await statIfExists(file))?.size, linked.get(key)];
+    const size = (await statIfExists(file))?.size ?? 0;
+    const link = linked.get(key);
     if (link && (link.fingerprint === undefined || sizeIn(link.fingerprint) === size)) pdfs.set(key, link);
     else addToGroup(unlinked, size, file);
   }

@@ -151,7 +151,8 @@ export class StandalonePapers {
    */
   async guessAgain({ id, fingerprint, details: before, roots }: ListedPaper, guess: PaperIdentity): Promise<boolean> {
     if (!before || before.confirmed || guess.title === "" || guess.authors.length === 0) return false;
-    const [details, { home }] = [{ ...before, ...guess }, this.#folders];
+    const details = { ...before, ...guess };
+    const { home } = this.#folders;
     const isListed = (papers: PaperIndex | undefined) => papers && paperDetailsIn(papers).has(id);
     // Viewing a file must not change a workspace's list.
     if (roots.includes(home.toString()) && isListed(await this.#indexes.read(indexIn(home))))

@@ -97,7 +97,8 @@ export class UserLabs implements vscode.Disposable {
 
   /** Records a webview's report on a version that it ran. Reports on earlier versions are ignored. */
   recordTrial({ lab, version }: Pick<UserLabCode, "lab" | "version">, problem: UserLabProblem | undefined): void {
-    const [file, compiled] = [this.#files.get(lab), this.#compilations.get(lab)];
+    const file = this.#files.get(lab);
+    const compiled = this.#compilations.get(lab);
     if (!file || compiled?.code.version !== version) return;
     compiled.problem = problem;
     this.#problems.set(file.uri, problem);
@@ -124,7 +125,8 @@ export class UserLabs implements vscode.Disposable {
         }),
       ),
       vscode.workspace.onWillSaveTextDocument(({ document }) => {
-        const [name, text] = [document.uri.toString(), document.getText()];
+        const name = document.uri.toString();
+        const text = document.getText();
         const readSource: typeof textOf = (at) => (at.toString() === name ? Promise.resolve(text) : textOf(at));
         void this.#enqueue(async () => {
           for (const file of this.#affectedBy(document.uri)) await this.#recompile(file, readSource);

@@ -59,7 +59,8 @@ export function openPlanner(
     open.panel.reveal();
     return open;
   }
-  const [title, options] = [vscode.l10n.t("New season"), services.resources.panelOptions()];
+  const title = vscode.l10n.t("New season");
+  const options = services.resources.panelOptions();
   const panel =
     restored ?? vscode.window.createWebviewPanel(viewTypes.planner, title, vscode.ViewColumn.Active, options);
   const created = new PlannerPanel(services, season, panel);

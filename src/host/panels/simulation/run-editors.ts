@@ -19,7 +19,8 @@ export class RunEditors {
 
   async show(uri: vscode.Uri, panel: vscode.WebviewPanel): Promise<void> {
     let labPanel: LabPanel | undefined;
-    let [refused, closed] = [false, false];
+    let refused = false;
+    let closed = false;
     const load = async (): Promise<void> => {
       const result = await readRunFileAt(uri);
       if (closed) return;

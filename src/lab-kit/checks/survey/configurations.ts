@@ -132,7 +132,8 @@ export function variedSetups(lab: Lab, claims: Claims): (seed: number) => RunSet
     const { small, large } = pick(seed <= smallSeedsMax || draw() < 0.5 ? smallRanges : ranges);
     const growth = seed <= smallSeedsMax ? 0 : pick(clusterGrowths);
     const valueOf = ({ id, kind, initial }: Parameter): ParameterValue => {
-      const [from = initial, to = initial] = [small[id], large[id]];
+      const from = small[id] ?? initial;
+      const to = large[id] ?? initial;
       // Each attempt that falls outside the claims is followed by a more modest one.
       if (attempt > 0 && draw() < attempt / attemptsMax) return from;
       const isFeature = kind === "switch" && !initial && ranges.some((range) => range.large[id] === true);

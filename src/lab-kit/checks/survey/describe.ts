@@ -29,7 +29,8 @@ function runOf(lab: Lab, finding: SafetyFinding): Recording {
 }
 
 export function replayFinding(lab: Lab, finding: SafetyFinding): ReplayedViolation {
-  const [{ property }, run] = [finding, runOf(lab, finding)];
+  const { property } = finding;
+  const run = runOf(lab, finding);
   if (finding.kind === "recovery" && finding.stall !== undefined) {
     const what = `The run does not recover, although its faults have been healed. ${finding.stall}`;
     return { property, title: "Work finishes once the faults are healed", what, run };

@@ -83,7 +83,8 @@ export const headlines = {
     value(learned) < value(random) &&
     rich`Every call to disconnected ${where} ends in a timeout, so a write takes ${print(random)} with ${orange("random peers", { x: "uniform" })}, and ${print(learned)} with ${blue("learned ones", { x: "annealing" })}.`,
   eager: ({ value, print, settings: { where, whose } }) => {
-    const [eager, usual] = [{ incident: "eager" }, { incident: "none" }] as const;
+    const eager = { incident: "eager" } as const;
+    const usual = { incident: "none" } as const;
     const ratio = value(eager) / value(usual);
     return (
       where === whose &&

@@ -71,7 +71,8 @@ const incidentClauses: Readonly<Record<Incident, (region: string) => string>> = 
 const hasStart = ({ incident }: CallsOverTime): boolean => ["cut", "far", "moving"].includes(incident);
 
 function headline(data: CallsOverTime): Headline {
-  const [before, after] = [meanIn(data, data.before), meanIn(data, data.after)];
+  const before = meanIn(data, data.before);
+  const after = meanIn(data, data.after);
   const verb = after < 0.8 * before ? "falls" : after > 1.25 * before ? "rises" : "only drifts";
   return rich`${incidentClauses[data.incident](data.where)}. Its share of the other regions’ calls ${verb} from ${blue(formatShare(before))} to ${orange(formatShare(after))}.`;
 }
@@ -81,7 +82,9 @@ function draw(data: CallsOverTime, view: ChartView): Marks {
   const { width, height, progress } = view;
   const { small, large } = fontSizes(view);
   const levels = niceTicks(0, 1.1 * Math.max(1, ...shares), 7);
-  const [left, top, bottom] = [3.6 * small, 2 * small + 24, height - small - 10];
+  const left = 3.6 * small;
+  const top = 2 * small + 24;
+  const bottom = height - small - 10;
   const xOf = linearScale(0, shares.length, left, width);
   const yOf = linearScale(0, levels.at(-1) ?? 1, bottom, top);
   const muted = { size: small, colour: "muted" } as const;

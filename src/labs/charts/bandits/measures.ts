@@ -77,9 +77,12 @@ function metricsOfWrites(experiment: Experiment, run: BanditSimulation) {
 function sessionMetrics({ regions, tally: { chosen, earned } }: BanditSimulation) {
   const size = regions.length;
   const popular = new Float64Array(size);
-  let [all, local, crossing] = [0, 0, 0];
+  let all = 0;
+  let local = 0;
+  let crossing = 0;
   chosen.forEach((times, index) => {
-    const [from, to] = [Math.floor(index / size), index % size];
+    const from = Math.floor(index / size);
+    const to = index % size;
     all += times;
     popular[to] = (popular[to] ?? 0) + times;
     if (regions[from] === regions[to]) local += times;
@@ -96,7 +99,8 @@ function sessionMetrics({ regions, tally: { chosen, earned } }: BanditSimulation
 /** Returns, per ten-second window, the percentage of other regions' sessions that go to the affected region. */
 export function affectedRegionShares({ order, where }: Experiment, { tally }: BanditSimulation): readonly number[] {
   return tally.windows.map((counts) => {
-    let [visits, all] = [0, 0];
+    let visits = 0;
+    let all = 0;
     counts.forEach((sessions, pair) => {
       if (order[Math.floor(pair / order.length)] === where) return;
       all += sessions;
@@ -113,7 +117,8 @@ export function comparedWindows(
   experiment: Experiment,
   run: BanditSimulation,
 ): Record<"before" | "after", WindowRange> {
-  const [change, end] = [Math.floor(incidentTime(experiment) / windowMs), Math.floor(run.from / windowMs)];
+  const change = Math.floor(incidentTime(experiment) / windowMs);
+  const end = Math.floor(run.from / windowMs);
   return { before: [Math.max(change - 6, 0), change], after: [end - 6, end] };
 }
 

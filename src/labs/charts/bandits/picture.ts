@@ -28,7 +28,8 @@ function race(settings: Settings, seed: number, hasStarted: boolean): Race {
 
 function headline({ random, chosen }: Race): kit.Headline {
   if (!chosen) return kit.rich`With random peers, writes spread in ${formatSeconds(random.visibility)} on average.`;
-  const [before, after] = [formatSeconds(random.visibility), formatSeconds(chosen.visibility)];
+  const before = formatSeconds(random.visibility);
+  const after = formatSeconds(chosen.visibility);
   const note = "Each map follows a typical one.";
   if (before === after) return kit.rich`On average, writes spread in ${after} on both maps. ${note}`;
   return chosen.visibility < random.visibility
@@ -36,7 +37,8 @@ function headline({ random, chosen }: Race): kit.Headline {
     : kit.rich`On average, writes slow down from ${before} to ${kit.red(after)}. ${note}`;
 }
 
-const [sliderHeight, sliderSteps] = [24, 24];
+const sliderHeight = 24;
+const sliderSteps = 24;
 
 function draw({ title, random, chosen }: Race, view: kit.PictureView<Race>): kit.Marks {
   const { width, height, progress, cursor } = view;
@@ -46,7 +48,8 @@ function draw({ title, random, chosen }: Race, view: kit.PictureView<Race>): kit
   if (!chosen) return [raceMap(upper, view, "Random peers", random, end), raceMap(lower, view, title, random)];
   const picked = typeof cursor === "number" ? cursor : sliderSteps;
   const now = end * (progress < 1 ? progress : picked / sliderSteps);
-  const [xOf, track] = [kit.linearScale(0, sliderSteps, 52, width - 14), height - sliderHeight / 2];
+  const xOf = kit.linearScale(0, sliderSteps, 52, width - 14);
+  const track = height - sliderHeight / 2;
   const stops = Array.from({ length: sliderSteps + 1 }, (_, value) => ({
     value,
     x: xOf(value),

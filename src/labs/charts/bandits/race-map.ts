@@ -24,7 +24,9 @@ const continentOf = (arrival: Arrival | undefined) => kit.cloudRegions[arrival?.
 
 /** Draws the map as it is `now` seconds after the write. Without a time, it shows only the writer, and no result. */
 export function raceMap(box: kit.Box, view: kit.Size, title: string, spread: Spread, time?: number): kit.Marks {
-  const [{ arrivals }, now, hasStarted] = [spread, time ?? 0, time !== undefined];
+  const { arrivals } = spread;
+  const now = time ?? 0;
+  const hasStarted = time !== undefined;
   const { small, large } = kit.fontSizes(view);
   const heading = large + 8;
   const area = { ...box, y: box.y + heading, height: box.height - heading };
@@ -39,7 +41,8 @@ export function raceMap(box: kit.Box, view: kit.Size, title: string, spread: Spr
   });
   const hasIt = ({ seconds }: Arrival): boolean => seconds !== null && seconds <= now;
   const hops = arrivals.map((arrival, replica) => {
-    const [from, to] = [places[arrival.source], places[replica]];
+    const from = places[arrival.source];
+    const to = places[replica];
     if (!from || !to || !hasIt(arrival)) return undefined;
     const isFar = continentOf(arrival) !== continentOf(arrivals[arrival.source]);
     return kit.line(from, to, { stroke: isFar ? "orange" : "blue", weight: 1.2, opacity: isFar ? 0.6 : 0.9 });
@@ -51,7 +54,9 @@ export function raceMap(box: kit.Box, view: kit.Size, title: string, spread: Spr
       hasIt(arrival) ? { fill: "blue", stroke: "paper" } : { fill: "paper", stroke: "muted" },
     ),
   );
-  const [end, y, writer] = [lastArrival(arrivals), box.y + large / 2 + 1, places[0]];
+  const end = lastArrival(arrivals);
+  const y = box.y + large / 2 + 1;
+  const writer = places[0];
   const watch = `${arrivals.filter(hasIt).length} of ${arrivals.length} in ${formatSeconds(Math.min(now, end))}`;
   const note = { size: small, halo: true, bold: true } as const;
   const origin = kit.cloudRegions[arrivals[0]?.region ?? -1]?.name ?? "";

@@ -7,9 +7,11 @@ import type { Call } from "./simulation";
 import { countCalls, favouriteOf, peers, totalOf } from "./tokyo";
 
 /** The length of the game, and the number of runs that the score of random choice is a mean of. */
-export const [rounds, rivalRuns] = [10, 200];
+export const rounds = 10;
+export const rivalRuns = 200;
 /** Every replica starts with a few writes, and takes another in three rounds out of four. */
-const [firstWrites, quietEvery] = [2, 4];
+const firstWrites = 2;
+const quietEvery = 4;
 /** Tokyo's place in the list of replicas, after its peers. */
 const tokyo = peers.length;
 
@@ -24,13 +26,15 @@ interface Game {
 
 export function playCalls(arms: readonly number[]): Game {
   /** For each peer, how many of its writes Tokyo has, and how many writes in all Tokyo had after they last spoke. */
-  const [pulled, shared] = [peers.map(() => 0), peers.map(() => 0)];
+  const pulled = peers.map(() => 0);
+  const shared = peers.map(() => 0);
   const calls: Call[] = [];
   const newsAt = (arm: number): number => writesAt(arm, calls.length) - (pulled[arm] ?? 0);
   const held = (): number => writesAt(tokyo, calls.length) + sum(pulled);
   for (const arm of arms) {
     const roundTrip = roundTripsMs[regionIndex("Tokyo")]?.[regionIndex(peers[arm]?.region ?? "")] ?? 0;
-    const [offered, wanted] = [newsAt(arm), held() - (shared[arm] ?? 0)];
+    const offered = newsAt(arm);
+    const wanted = held() - (shared[arm] ?? 0);
     const push = wanted > 0 ? { took: roundTrip, items: wanted } : undefined;
     const session = { pull: { took: roundTrip, items: offered }, push, crosses: false, age: 0, pair: false };
     const isEmpty = offered + wanted === 0;

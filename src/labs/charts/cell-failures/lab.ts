@@ -20,7 +20,8 @@ type Settings = {
 
 /** The binomial tail: P(at least `minFailures` blocks are missing), each independently with probability `share`. */
 function binomialTail(minFailures: number, blocks: number, share: number): number {
-  let [sum, probability] = [0, (1 - share) ** blocks];
+  let sum = 0;
+  let probability = (1 - share) ** blocks;
   for (let failures = 0; failures < minFailures; failures++) {
     sum += probability;
     probability *= ((blocks - failures) * share) / ((failures + 1) * (1 - share));
@@ -160,7 +161,8 @@ export const cellFailuresStudy = defineStudy<Settings>({
       chart: { x: { title: "Failed disks" }, y },
       controls: ["parity"],
       headline: ({ value, print, setting, settings }) => {
-        const [few, random] = [{ failed: 450, luck: "chance" }, { luck: "chance" }] as const;
+        const few = { failed: 450, luck: "chance" } as const;
+        const random = { luck: "chance" } as const;
         return (
           settings.what === "disks" &&
           value(random) > value(few) &&

@@ -88,7 +88,8 @@ function diskGrid(box: Box, moment: Moment): Marks {
   const pitchX = box.width / (rackCount * (rackColumns + 1.5) - 1.5);
   const pitchY = box.height / rackRows;
   const centreOf = (disk: number): Point => {
-    const [rack, slot] = [Math.floor(disk / disksPerRack), disk % disksPerRack];
+    const rack = Math.floor(disk / disksPerRack);
+    const slot = disk % disksPerRack;
     return {
       x: box.x + (rack * (rackColumns + 1.5) + Math.floor(slot / rackRows) + 0.5) * pitchX,
       y: box.y + ((slot % rackRows) + 0.5) * pitchY,
@@ -136,7 +137,8 @@ function momentCard(box: Box, title: string, moment: Moment, { parity }: Setting
   const verdictFont = { size: box.width < 200 ? small : large - 1, bold: true };
   const verdictY = box.y + box.height - padding - verdictFont.size / 2;
   const reasonY = verdictY - large - 5;
-  const [top, bottom] = [titleY + large / 2 + 0.7 * padding, reasonY - small / 2 - 0.7 * padding];
+  const top = titleY + large / 2 + 0.7 * padding;
+  const bottom = reasonY - small / 2 - 0.7 * padding;
   const x = box.x + box.width / 2;
   return [
     rect(box, { fill: pale("ink", 0.06), stroke: pale("ink", 0.2), radius: 6 }),
@@ -185,7 +187,8 @@ function timeline(box: Box, life: CellLife, view: ChartView, cardBoxes: readonly
   const { played, cards } = cardsOf(life, view);
   const muted = { size: small, colour: "muted" } as const;
   const most = Math.max(2, ...moments.map(({ disks }) => disks.length));
-  const [top, bottom] = [box.y + small + 22, box.y + box.height - 2 * small - 12];
+  const top = box.y + small + 22;
+  const bottom = box.y + box.height - 2 * small - 12;
   const plot = { x: box.x + 3 * small, y: top, width: box.width - 3 * small - 5, height: bottom - top };
   const xOf = linearScale(0, 365 * settings.years, plot.x, plot.x + plot.width);
   const yOf = linearScale(0, most, bottom, top);
@@ -226,8 +229,10 @@ function timeline(box: Box, life: CellLife, view: ChartView, cardBoxes: readonly
     }),
     cards.map(({ moment }, at) => {
       if (!moment || view.progress < 1) return undefined;
-      const [{ x, width } = box, to] = [cardBoxes[at], peakOf(moment)];
-      const [from, elbow] = [clamp(to.x, x + 8, x + width - 8), box.y + 3 + 3 * at];
+      const { x, width } = cardBoxes[at] ?? box;
+      const to = peakOf(moment);
+      const from = clamp(to.x, x + 8, x + width - 8);
+      const elbow = box.y + 3 + 3 * at;
       const leader = [{ x: from, y: box.y }, { x: from, y: elbow }, { x: to.x, y: elbow }, to];
       return path(pathThrough(leader), { stroke: hueOf(moment), dash: [2, 3] });
     }),

@@ -2,7 +2,8 @@
 import { type Choose, sampleExponential, sampleUniform } from "../chart-kit";
 
 /** f4, §6.4: 14 racks, each with 15 hosts of 30 disks. */
-export const [rackCount, disksPerRack] = [14, 15 * 30] as const;
+export const rackCount = 14;
+export const disksPerRack = 15 * 30;
 export const diskCount = rackCount * disksPerRack;
 /** Blocks per disk: 4 TB disks and 1 GB blocks. A stripe has one block on each rack. */
 const blocksPerDisk = 4000;
@@ -92,7 +93,8 @@ export function simulateLifetime(
   { rate, rebuild, outages, dead, placement, parity, years }: Settings,
   choose: Choose,
 ): LifetimeResult {
-  const [end, year] = [365 * years, 365];
+  const end = 365 * years;
+  const year = 365;
   const everyRack = Array.from({ length: rackCount }, (_, rack) => rack);
   const failedPerRack = new Int32Array(rackCount);
   const events: FailureEvent[] = [];
@@ -100,7 +102,12 @@ export function simulateLifetime(
   const failed: DiskFailure[] = [];
   const next = (times: number, of = 1): number =>
     times === 0 ? Infinity : sampleExponential(year / times / of, choose);
-  let [failure, outage, back, lost, failures, lacking] = [next(rate / 100, diskCount), next(outages), 0, 0, 0, 0];
+  let failure = next(rate / 100, diskCount);
+  let outage = next(outages);
+  let back = 0;
+  let lost = 0;
+  let failures = 0;
+  let lacking = 0;
   while (Math.min(failure, outage) < end) {
     const day = Math.min(failure, outage);
     for (let one = failed[back]; one !== undefined && one.day + rebuild <= day; one = failed[++back])

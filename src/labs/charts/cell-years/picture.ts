@@ -19,7 +19,8 @@ function compute(settings: Settings, seed: number): CellLife {
   // A power cut that destroys no disk is not shown.
   const cuts = settings.dead > 0 ? life.events.filter(({ isPowerCut }) => isPowerCut) : [];
   const moments = Array.from({ length: periodCount }, (_, period): Moment => {
-    const [start, peak] = [period * periodDays, peaks[period]];
+    const start = period * periodDays;
+    const peak = peaks[period];
     const day = peak && peak.down >= disksDownOn(log, start).length ? peak.day : start;
     const disks = disksDownOn(log, day);
     const followsCut = cuts.some((cut) => cut.day <= day && day < cut.day + settings.rebuild);

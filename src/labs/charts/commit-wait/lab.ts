@@ -178,7 +178,8 @@ export const commitWaitStudy = defineStudy<Settings>({
       chart: { x: { scale: "linear" } },
       controls: [],
       headline: ({ value, difference, setting, settings: { where, epsilon } }) => {
-        const [added, base] = [value() - value({ epsilon: 1 }), { epsilon: 1 }];
+        const added = value() - value({ epsilon: 1 });
+        const base = { epsilon: 1 };
         const places = {
           near: "Between neighbouring datacentres",
           america: "Across North America",
@@ -214,10 +215,8 @@ export const commitWaitStudy = defineStudy<Settings>({
       over: { parameter: "where", measure: "latency", by: "wait" },
       controls: ["epsilon"],
       headline: ({ value, print, difference }) => {
-        const [waiting, eager] = [
-          { where: "world", wait: "yes" },
-          { where: "world", wait: "no" },
-        ] as const;
+        const waiting = { where: "world", wait: "yes" } as const;
+        const eager = { where: "world", wait: "no" } as const;
         const isHidden = value(waiting) - value(eager) < 1;
         return rich`Worldwide, a write takes ${blue(print(eager), { series: "no" })} to replicate, ${isHidden ? "so" : "and"} ${orange("commit wait", { series: "yes" })} adds ${isHidden ? "nothing" : difference(waiting, eager)}.`;
       },

@@ -38,7 +38,8 @@ export interface TransactionSample {
  * A Paxos write between neighbouring datacentres takes 9.4 ms (Table 3, without commit wait). The log-normal spread of
  * about 25% is an assumption.
  */
-const [paxosLatency, sigma] = [9.4, 0.25];
+const paxosLatency = 9.4;
+const sigma = 0.25;
 /** The coordinator's cost per participant, fitted to Table 4. */
 const costPerParticipant = 0.4;
 /** The round trip between neighbouring datacentres. The paper says less than 1 ms (§5.1). */
@@ -72,7 +73,8 @@ export function sampleTransactions(
     choose(paxosLatencies) + (roundTrips[leader]?.[Math.floor(all.length / 2)] ?? 0);
   const error = (): number => epsilon * (2 * choose(quantiles) - 1);
   return Array.from({ length: count }, () => {
-    const [client, leader] = [choose(anywhere), choose(anywhere)];
+    const client = choose(anywhere);
+    const leader = choose(anywhere);
     let prepared = 0;
     for (let nth = 1; nth < participants; nth++) {
       const other = choose(anywhere);

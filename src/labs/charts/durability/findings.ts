@@ -16,7 +16,9 @@ const formatSpace = (settings: Settings): string => `${Number(storageOverhead(se
 const y = { title: "Chance of losing data" };
 const lifetimes = [100, 200, 300, 450, 608, 1000, 1500, 2000, 3000, 5000, 7000, 10_000, 15_000, 25_000, 36_500];
 
-const [coded, copies, xor] = [{ scheme: "coded" }, { scheme: "copies" }, { scheme: "xor" }] as const;
+const coded = { scheme: "coded" } as const;
+const copies = { scheme: "copies" } as const;
+const xor = { scheme: "xor" } as const;
 const coding = orange("erasure coding", { series: "coded" });
 const replication = blue("three copies", { series: "copies" });
 
@@ -141,7 +143,8 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     chart: { y },
     controls: ["shared"],
     headline: ({ value, times, setting, settings }) => {
-      const [rack, batch] = [{ by: "rack" }, { by: "batch" }] as const;
+      const rack = { by: "rack" } as const;
+      const batch = { by: "batch" } as const;
       return (
         settings.rebuild < 10 &&
         value({ ...batch, rebuild: 10 }) < 1.2 * value(batch) &&

@@ -51,7 +51,9 @@ const valueOf = ({ survivors, decoded }: Line, row: number): number | undefined 
   decoded[row] ?? survivors.find((one) => one.row === row)?.value;
 
 function draw(data: Line, { width, height }: kit.ChartView): kit.Marks {
-  const [left, right, pitch] = [124, width - 18, height / rows.length];
+  const left = 124;
+  const right = width - 18;
+  const pitch = height / rows.length;
   const toX = kit.linearScale(0, maxValue, left, right);
   const toY = (row: number): number => (row + 0.55) * pitch;
   const across = (top: number, bottom: number, style: kit.MarkStyle): kit.Marks =>
@@ -67,7 +69,9 @@ function draw(data: Line, { width, height }: kit.ChartView): kit.Marks {
           .filter(([a, b]) => a + ((b - a) * only.row) / (rows.length - 1) === only.value)
           .map(([a, b]) => across(a, b, { stroke: "muted", dash: [4, 4] }));
   const points = rows.map((row, at) => {
-    const [y, value, isGone] = [toY(at), valueOf(data, at), isLost(data, at)];
+    const y = toY(at);
+    const value = valueOf(data, at);
+    const isGone = isLost(data, at);
     const x = value === undefined ? (left + right) / 2 : toX(value);
     const words = value === undefined ? "?" : isGone ? `${value}, rebuilt` : String(value);
     // The label goes on the side that the line leaves free, if it fits there.

@@ -46,7 +46,8 @@ function stripeDistribution(
   const last = blocks - needed + 1;
   const share = batch / 100;
   const correlatedShare = by === "batch" ? shared / 100 : 0;
-  const [single, common] = [(1 - correlatedShare) / life, correlatedShare / life / share];
+  const single = (1 - correlatedShare) / life;
+  const common = correlatedShare / life / share;
   const repairRate = (missing: number): number =>
     missing === 0 || missing === last ? 0 : (repair === "all" ? missing : 1) / rebuild;
   const rate = blocks * single + common + last / rebuild;
@@ -132,10 +133,8 @@ export function lossProbability({ scheme, data, parity, years, ...disks }: Setti
  * failure model.
  */
 export const dataOrKeyLossProbability = (settings: Settings): number => {
-  const [data, keys] = [
-    lossProbability(settings),
-    stripeLossProbability(settings.keys, 1, settings, settings.years * daysPerYear),
-  ];
+  const data = lossProbability(settings);
+  const keys = stripeLossProbability(settings.keys, 1, settings, settings.years * daysPerYear);
   return data + keys - data * keys;
 };
 

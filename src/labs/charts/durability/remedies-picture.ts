@@ -60,7 +60,8 @@ const keepsPhoto = (design: Design, remedies: Remedies): boolean =>
 
 function drawSites(design: Design, remedies: Remedies, box: kit.Box, progress: number): kit.Marks {
   const { data, parity } = remedies.settings;
-  const [blocks, gap] = [data + design.parity, 8];
+  const blocks = data + design.parity;
+  const gap = 8;
   const cell = (box.width - 5 * gap) / (3 * (data + parity));
   const lost = Math.round(lostBlocks(design, remedies) * progress);
   return design.sites.map((name, at) => {
@@ -93,7 +94,8 @@ function draw(remedies: Remedies, view: kit.PictureView<Remedies>): kit.Marks {
   return designs.map((design, row) => {
     const y = row * pitch;
     const sites = { x: 1, y: y + large + 10, width: view.width - 2, height: Math.min(pitch - large - 46, 90) };
-    const [below, isKept] = [sites.y + sites.height + 14, keepsPhoto(design, remedies)];
+    const below = sites.y + sites.height + 14;
+    const isKept = keepsPhoto(design, remedies);
     const verdict = { size: small + 1, bold: true, colour: isKept ? "teal" : "red" } as const;
     const risk = `${kit.formatCount(settings.years, "year")}: ${chance(design.loss)}`;
     return [

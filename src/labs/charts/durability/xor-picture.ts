@@ -22,7 +22,8 @@ function compute(moves: string): readonly Block[] {
     letters
       .split("")
       .reduce((bits, move, at) => (isToggled(moves, move) ? bits ^ (1 << (bitCount - 1 - at)) : bits), initial);
-  const [own, buddy] = [flipped(0b1100, sites[0].letters), flipped(0b1010, sites[1].letters)];
+  const own = flipped(0b1100, sites[0].letters);
+  const buddy = flipped(0b1010, sites[1].letters);
   const stored = [own, buddy, own ^ buddy].map((bits, at) => (isToggled(moves, String(at)) ? undefined : bits));
   const survivors = stored.filter((bits) => bits !== undefined);
   const rebuilt = survivors.length === 2 ? survivors.reduce((one, other) => one ^ other) : undefined;
@@ -42,10 +43,13 @@ function draw(blocks: readonly Block[], { width, height }: kit.ChartView): kit.M
   return sites.map((site, at) => {
     const { isLost = true, bits = null } = blocks[at] ?? {};
     const { name, holds, hue, letters } = site;
-    const [x, y, side] = [left + 124, at * pitch + (pitch - step) / 2 + 16, step - 8];
+    const x = left + 124;
+    const y = at * pitch + (pitch - step) / 2 + 16;
+    const side = step - 8;
     const state = bits === null ? ", lost" : isLost ? ", rebuilt" : letters ? "" : ": 1 if they differ";
     const cells = Array.from({ length: bitCount }, (_, nth) => {
-      const [box, bit] = [{ x: x + nth * step, y, width: side, height: side }, bits?.charAt(nth) ?? "?"];
+      const box = { x: x + nth * step, y, width: side, height: side };
+      const bit = bits?.charAt(nth) ?? "?";
       const colour = bits === null ? "red" : hue;
       return [
         kit.rect(box, {

@@ -90,7 +90,8 @@ function towers(box: kit.Box, history: FileHistory, view: kit.ChartView): kit.Ma
       height: 0.84 * pitchY,
     })),
   );
-  const [good, mistake] = [versions.length - 2, versions.length - 1];
+  const good = versions.length - 2;
+  const mistake = versions.length - 1;
   const marks = cells.map((cell, index) => {
     if (index > saved) return undefined;
     const isLost = index === good && !kept[index];
@@ -137,7 +138,8 @@ function comparison(box: kit.Box, history: FileHistory, view: kit.ChartView): ki
   const { small } = kit.fontSizes(view);
   const rowHeight = box.height / (policies.length + 1);
   const yOf = (row: number): number => box.y + (row + 0.5) * rowHeight;
-  const [left, right] = [box.x + 9 * small, box.x + box.width];
+  const left = box.x + 9 * small;
+  const right = box.x + box.width;
   const barWidth = right - left - 7.5 * small;
   const muted = { size: small, colour: "muted" } as const;
   const rows = policies.map((policy, row) => {

@@ -10,7 +10,8 @@ const smallSample = { k: 5, alpha: 3, ...evenSplit } as const;
 const growthWithNodes =
   (nodes: number): HeadlineWriter<Settings> =>
   ({ value, print, setting, settings }) => {
-    const [size, time] = [settings.nodes / nodes, value() / value({ nodes })];
+    const size = settings.nodes / nodes;
+    const time = value() / value({ nodes });
     const stress = time < Math.sqrt(size) ? "only " : "";
     return (
       size > 1 &&

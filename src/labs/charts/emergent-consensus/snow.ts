@@ -16,7 +16,8 @@ interface Node {
 export const maxRounds = 600;
 
 /** Answers besides the colours 0 and 1: a crashed node is silent, and a Byzantine node contradicts the caller. */
-const [silence, contradiction] = [2, 3];
+const silence = 2;
+const contradiction = 3;
 
 /** `observe` receives the correct nodes' colours at the start and after every round. */
 export function runSnowProtocol(

@@ -39,7 +39,8 @@ const variants: Readonly<Record<Settings["history"], readonly (readonly [string,
 };
 
 function compute(settings: Settings): Data {
-  const [traced, anomalies] = [tracedOperations(settings), anomaliesIn(settings)];
+  const traced = tracedOperations(settings);
+  const anomalies = anomaliesIn(settings);
   return {
     settings,
     operations: histories[settings.history].map((one) => ({
@@ -86,7 +87,8 @@ function draw({ operations, checkers }: Data, { width, height, progress }: Pictu
   const size = clamp(width / 36, 13, 22);
   const bars = operations.map((operation) => {
     const { start, user, value, isWrite, isTraced, isAnomaly } = operation;
-    const [y, colour] = [(users.indexOf(user) + 0.45) * pitch, value === 0 ? "blue" : "orange"] as const;
+    const y = (users.indexOf(user) + 0.45) * pitch;
+    const colour = value === 0 ? "blue" : "orange";
     const box = { x: at(start), y: y - thickness / 2, width: at(operation.end) - at(start), height: thickness };
     const centre = box.x + box.width / 2;
     const ink = !isTraced ? "muted" : isWrite ? "paper" : colour;

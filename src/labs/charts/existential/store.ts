@@ -13,12 +13,17 @@ export interface StoreSettings {
   readonly skew: number;
 }
 
-const [regions, clusters] = [3, 3] as const;
+const regions = 3;
+const clusters = 3;
 /** Latencies in seconds: writes from the master region and from other regions (TAO, §8), and reads. */
-const [localLatency, remoteLatency, readLatency] = [0.0121, 0.0744, 0.001] as const;
+const localLatency = 0.0121;
+const remoteLatency = 0.0744;
+const readLatency = 0.001;
 
 const range = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index);
-const [anyRegion, anyCluster, allClusters] = [range(regions), range(clusters), range(regions * clusters)];
+const anyRegion = range(regions);
+const anyCluster = range(clusters);
+const allClusters = range(regions * clusters);
 
 /**
  * The quantile function of the lag, interpolated linearly from TAO, §8: under 1 s for 85% of the time, under 3 s for
@@ -33,7 +38,8 @@ function replicationLag(share: number): number {
     [1, 20],
   ] as const;
   const next = steps.findIndex(([below]) => share <= below);
-  const [[from, low], [to, high]] = [steps[next - 1] ?? steps[0], steps[next] ?? steps[4]];
+  const [from, low] = steps[next - 1] ?? steps[0];
+  const [to, high] = steps[next] ?? steps[4];
   return to === from ? low : low + ((high - low) * (share - from)) / (to - from);
 }
 
@@ -51,7 +57,8 @@ export function sampleStaleVisit(
   { lag, sticky, skew }: StoreSettings,
   choose: Choose,
 ): { readonly truth: readonly Operation[]; readonly recorded: readonly Operation[] } | undefined {
-  const [region, cluster] = [choose(anyRegion), choose(anyCluster)];
+  const region = choose(anyRegion);
+  const cluster = choose(anyCluster);
   const ended = region === 0 ? localLatency : remoteLatency;
   const visibleAtByRegion = anyRegion.map((otherRegion) => {
     const behind =

@@ -31,15 +31,19 @@ function draw({ settings, hops }: Data, { width, height, progress }: kit.Picture
     Math.min(services * (work + way), 2 * deadline + services * way),
     hops.at(-1)?.ends ?? 0,
   );
-  const [left, top, bottom] = [76, 34, height - 26];
+  const left = 76;
+  const top = 34;
+  const bottom = height - 26;
   const at = kit.linearScale(0, span, left, width - 2);
   const pitch = (bottom - top) / (services + 1);
   const thickness = Math.min(pitch * 0.72, 72);
   const rowY = (row: number): number => top + (row + 0.5) * pitch;
   const bar = (row: number, from: number, to: number, fill: "blue" | "red" | "grey", label: string): kit.Marks => {
-    const [x, length] = [at(from), Math.max(at(Math.min(to, progress * span)) - at(from), 2)];
+    const x = at(from);
+    const length = Math.max(at(Math.min(to, progress * span)) - at(from), 2);
     const font = { size: width < 480 ? 12 : kit.clamp(thickness * 0.4, 13, 17), bold: fill === "red" };
-    const [y, labelWidth] = [rowY(row), kit.measureText(label, font)];
+    const y = rowY(row);
+    const labelWidth = kit.measureText(label, font);
     if (to <= from || progress * span < from) return undefined;
     return [
       kit.rect({ x, y: y - thickness / 2, width: length, height: thickness }, { fill, radius: 2 }),
@@ -64,7 +68,8 @@ function draw({ settings, hops }: Data, { width, height, progress }: kit.Picture
     kit.text({ x: 0, y: rowY(0) }, "Caller", { size: 14, bold: true }),
     bar(0, 0, deadline, "grey", "waiting"),
     Array.from({ length: services }, (_, index) => {
-      const [hop, row] = [hops[index], index + 1];
+      const hop = hops[index];
+      const row = index + 1;
       return [
         kit.text({ x: 0, y: rowY(row) }, `Service ${row}`, { size: 14 }),
         hop

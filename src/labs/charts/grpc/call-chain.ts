@@ -29,7 +29,8 @@ export interface Hop {
  */
 export function simulateCallChain({ policy, deadline, services, work, way }: Settings): readonly Hop[] {
   const hops: Hop[] = [];
-  let [at, receivedDeadline] = [0, deadline];
+  let at = 0;
+  let receivedDeadline = deadline;
   for (let nth = 0; nth < services; nth++) {
     const sent =
       policy === "own" ? deadline : policy === "rounded" ? roundUpTimeout(receivedDeadline) : receivedDeadline;
@@ -38,7 +39,8 @@ export function simulateCallChain({ policy, deadline, services, work, way }: Set
     const ends = starts + Math.min(work, sent);
     hops.push({ starts, ends, told: sent, left: deadline - starts });
     if (work >= sent) break;
-    [at, receivedDeadline] = [ends, sent - work];
+    at = ends;
+    receivedDeadline = sent - work;
   }
   return hops;
 }

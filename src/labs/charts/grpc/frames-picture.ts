@@ -48,7 +48,8 @@ function headline({ call, frames, told }: Data): Headline {
   const count = (from: Http2Frame["from"], type?: string): number =>
     frames.filter((frame) => frame.from === from && (type ?? frame.type) === frame.type).length;
   const messages = (from: Http2Frame["from"]): string => formatCount(count(from, "DATA"), "message");
-  const [client, server] = [blue("client"), orange("server")];
+  const client = blue("client");
+  const server = orange("server");
   switch (call) {
     case "unary":
       return rich`On the wire, one call is ${formatCount(frames.length, "frame")}: ${blue(`${count("client")} for the request`)} and ${orange(`${count("server")} for the response`)}, with the status last.`;
@@ -76,7 +77,9 @@ function headline({ call, frames, told }: Data): Headline {
 function draw({ call, frames, told }: Data, view: PictureView<Data>): Marks {
   const { height, progress } = view;
   const width = Math.min(view.width, 860);
-  const [endWidth, top, bottom] = [isNarrow(view) ? 64 : 96, 40, height - 26];
+  const endWidth = isNarrow(view) ? 64 : 96;
+  const top = 40;
+  const bottom = height - 26;
   const ends = { client: isNarrow(view) ? 10 : endWidth / 2, server: width - (isNarrow(view) ? 10 : endWidth / 2) };
   const colours = { client: "blue", server: "orange" } as const;
   const pitch = Math.min((bottom - top) / frames.length, 120);
@@ -85,7 +88,9 @@ function draw({ call, frames, told }: Data, view: PictureView<Data>): Marks {
   const arrows = frames.map((frame, index) => {
     const [from, to] = frame.from === "client" ? [ends.client, ends.server] : [ends.server, ends.client];
     const shown = phase(progress, index / frames.length, (index + 1) / frames.length);
-    const [y, side, colour] = [top + (index + 0.58) * pitch, Math.sign(to - from), colours[frame.from]];
+    const y = top + (index + 0.58) * pitch;
+    const side = Math.sign(to - from);
+    const colour = colours[frame.from];
     const label = rich`${styled(frame.type, { colour, bold: true })}  ${meaningOf(frame, call)}`;
     const notes = [
       hasStreams && `stream ${frame.stream}`,

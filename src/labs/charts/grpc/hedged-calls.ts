@@ -33,7 +33,9 @@ export function simulateCalls({ copies, delay, load }: Settings, choose: Choose)
   const sentTo: number[] = [];
   const latencies: number[] = [];
   const overtaken: Outcome["overtaken"][number][] = [];
-  let [next, served, looked] = [0, 0, 0];
+  let next = 0;
+  let served = 0;
+  let looked = 0;
 
   const begin = (server: Server, now: number): void => {
     let call = server.queue.shift();

@@ -3,10 +3,8 @@ import { decodeField, encodeField, type FieldType, type WireField } from "./prot
 
 export type Settings = { readonly change: string; readonly amount: number; readonly signed: boolean };
 
-const [street, city]: readonly [FieldType, FieldType] = [
-  { number: 1, name: "street", type: "string" },
-  { number: 2, name: "city", type: "string" },
-];
+const street: FieldType = { number: 1, name: "street", type: "string" };
+const city: FieldType = { number: 2, name: "city", type: "string" };
 const address: FieldType = { number: 4, name: "address", type: "message", fields: [street, city] };
 
 const writerSchema = (signed: boolean): readonly FieldType[] => [
@@ -79,7 +77,8 @@ export function exchange(settings: Settings): readonly ExchangedField[] {
   const old = writerSchema(settings.signed);
   const now = readerSchemas[settings.change]?.read(old) ?? old;
   return message(settings).flatMap((wire) => {
-    const [written, read] = [decodeField(old, wire), decodeField(now, wire)];
+    const written = decodeField(old, wire);
+    const read = decodeField(now, wire);
     const [original, expected] = [old, now].map((schema) => schema.find(({ number }) => number === wire.number));
     const failure = expected ? "mismatched" : "unknown";
     const outcome = read ? (original?.type === expected?.type ? "read" : "misread") : failure;

@@ -57,8 +57,10 @@ function layOut(view: Size, top: number) {
   const { width, height } = view;
   const size = isNarrow(view) ? 12 : clamp(width / 46, 13, 17);
   const margin = isNarrow(view) ? 1 : 18;
-  const [cardWidth, cardHeight] = [Math.min((width - 2 * margin - 6) / 2, size * 20), size * 6.2];
-  const [columnWidth, bottom] = [size * (isNarrow(view) ? 5.2 : 7.4), height - size * 4.6];
+  const cardWidth = Math.min((width - 2 * margin - 6) / 2, size * 20);
+  const cardHeight = size * 6.2;
+  const columnWidth = size * (isNarrow(view) ? 5.2 : 7.4);
+  const bottom = height - size * 4.6;
   const card = (x: number): Box => ({ x, y: top, width: cardWidth, height: cardHeight });
   const y = top + cardHeight + size;
   const column = (x: number): Box => ({ x, y, width: columnWidth, height: bottom - y - 6 });
@@ -93,7 +95,8 @@ function drawProgram({ size, bottom, ...boxes }: Layout, side: "shop" | "server"
     side === "shop" ? ["Shop", "Stub", "packs the call"] : ["Payment server", "Receiver", "unpacks it"];
   const body = [card, { x: column.x - 6, y: card.y, width: column.width + 12, height: bottom - card.y }];
   const centre = { x: column.x + column.width / 2, y: column.y + column.height / 2 };
-  const [upper, lower] = [column.y - size * 1.5, column.y];
+  const upper = column.y - size * 1.5;
+  const lower = column.y;
   const jobFont = { size: Math.max(size - 3, 13), align: "middle" } as const;
   return [
     // Filling both parts again hides the outlines where they overlap.
@@ -133,9 +136,11 @@ interface Crossing {
 }
 
 function drawCrossing({ stub, receiver, size }: Layout, { frame, label, hue, y, share }: Crossing): Marks {
-  const [left, right] = [stub.x + stub.width, receiver.x];
+  const left = stub.x + stub.width;
+  const right = receiver.x;
   const [from, to] = frame.from === "client" ? [left, right] : [right, left];
-  const [tip, middle] = [lerp(from, to, share), (left + right) / 2];
+  const tip = lerp(from, to, share);
+  const middle = (left + right) / 2;
   const width = measureText(label, { size }) + size * 1.4;
   const box = { x: middle - width / 2, y: y - size * 1.05, width, height: size * 2.1 };
   return group(
@@ -153,7 +158,9 @@ function drawCrossing({ stub, receiver, size }: Layout, { frame, label, hue, y, 
 function drawCallout({ size, bottom, shop, stub }: Layout, title: string, detail: string, opacity: number): Marks {
   const font = { size: size + 1, bold: true, colour: "paper" } as const;
   const width = Math.max(measureText(title, font), measureText(detail, { size })) + 2 * size;
-  const [x, y, tip] = [shop.x + size, bottom + size * 0.7, stub.x + stub.width / 2];
+  const x = shop.x + size;
+  const y = bottom + size * 0.7;
+  const tip = stub.x + stub.width / 2;
   return group(
     [
       path(`M${tip} ${bottom - 10}l9 ${size + 10}h-18z`, { fill: "bright" }),
@@ -276,7 +283,8 @@ function drawFrames({ sent, total }: FramesData, view: PictureView<FramesData>):
   const yOf = (at: number): number => stub.y + (stub.height * (at + 1)) / (total + 0.5);
   const crossings = sent.map((frame, at) => {
     const hue = isTrailers(frame) ? "green" : hueOf(frame);
-    const [nth, count] = [at - first, sent.length - first];
+    const nth = at - first;
+    const count = sent.length - first;
     return drawCrossing(layout, {
       frame,
       label: rich`${styled(frameName(frame), { colour: hue, bold: true })} · ${contentOf(frame)}`,

@@ -72,7 +72,8 @@ function drawPile(
   box: Box,
   progress: number,
 ) {
-  const [pitchX, gap] = [box.width / perRow, pitch > 14 ? 3 : 1.5];
+  const pitchX = box.width / perRow;
+  const gap = pitch > 14 ? 3 : 1.5;
   let base = box.y + box.height;
   const layers = counts.map((count, layer) => {
     const bottom = base;
@@ -108,7 +109,8 @@ function drawBudget(storm: Storm, width: number, isSmall: boolean): { readonly m
   const small = { size: isSmall ? 12 : 13, colour: "muted" } as const;
   const left = padding + measureText("Call 40", small) + 4;
   const step = (width - left - padding) / most;
-  const [top, half] = [padding + intro.height + pitch * 0.6, left + (step * most) / 2];
+  const top = padding + intro.height + pitch * 0.6;
+  const half = left + (step * most) / 2;
   const bottom = top + 3.5 * pitch;
   const rows = tokenRows(storm).map(({ name, tokens }, row) => {
     const y = top + row * pitch;
@@ -149,7 +151,8 @@ function drawServer(fails: number, box: Box, isSmall: boolean): Marks {
   const shortState = fails === 100 ? "all fail" : `${fails} % fail`;
   const font = { size: isSmall ? 12 : 14 };
   const isRoomy = measureText(`Server: ${state}`, font) < box.width - 42;
-  const [y, inset] = [box.y + box.height / 2, isSmall ? 11 : 18];
+  const y = box.y + box.height / 2;
+  const inset = isSmall ? 11 : 18;
   return [
     rect(box, { fill: pale("ink", 0.12), stroke: "grey", radius: 5 }),
     circle({ x: box.x + inset, y }, isSmall ? 4 : 5, { fill: fails > 0 ? "red" : "green" }),
@@ -243,7 +246,8 @@ function draw(storm: Storm, view: PictureView<Storm>): Marks {
 }
 
 function headline({ unthrottled, throttled }: Storm) {
-  const [retries, allowed] = [retryCount(unthrottled), retryCount(throttled)];
+  const retries = retryCount(unthrottled);
+  const allowed = retryCount(throttled);
   if (retries === 0) return rich`No call is retried, so the server receives its usual load.`;
   const load = Math.round((10 * requestCount(unthrottled)) / callCount) / 10;
   const harm =

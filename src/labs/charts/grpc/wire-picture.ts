@@ -58,7 +58,8 @@ function innermost(entry: Entry): Entry {
 function drawCard(number: number, entry: Entry, box: Box, hue: Hue, isLit: boolean, isSmall: boolean): Marks {
   const { name, value } = innermost(entry);
   const isTight = box.width < 125;
-  const [radius, isPlain] = [isSmall ? 8 : 12, hue === "grey"];
+  const radius = isSmall ? 8 : 12;
+  const isPlain = hue === "grey";
   const nameFont = { size: isSmall ? 12 : isTight ? 13 : 16, face: isTight ? "sans" : "mono", bold: !isPlain } as const;
   const valueSize = clamp((box.width - 8) / (0.61 * value.length), isSmall ? 12 : 13, isSmall ? 16 : 24);
   const valueFont = { size: valueSize, face: box.width < 76 ? "sans" : "mono", bold: !isPlain } as const;
@@ -94,7 +95,8 @@ function layOutBytes(fields: readonly ExchangedField[], width: number, isSmall: 
 }
 
 function drawBytes(field: ExchangedField, box: Box, columns: number, rows: number, hue: Hue, isSmall: boolean): Marks {
-  const [pitch, rowPitch] = [box.width / columns, box.height / rows];
+  const pitch = box.width / columns;
+  const rowPitch = box.height / rows;
   const size = clamp(Math.min(pitch * 0.45, rowPitch * 0.55), isSmall ? 12 : 13, 26);
   const font = { size: isSmall ? 12 : 14, colour: hue === "grey" ? "ink" : hue, align: "middle" } as const;
   const y = box.y + box.height + font.size;
@@ -115,7 +117,8 @@ function drawBytes(field: ExchangedField, box: Box, columns: number, rows: numbe
         );
   const cells = bytesOf(field).map((byte, at) => {
     const isTag = at < field.wire.tag.length;
-    const [x, top] = [box.x + (at % columns) * pitch, box.y + Math.floor(at / columns) * rowPitch];
+    const x = box.x + (at % columns) * pitch;
+    const top = box.y + Math.floor(at / columns) * rowPitch;
     const fill = isTag ? (hue === "grey" ? "ink" : hue) : pale(hue, 0.42);
     return [
       rect({ x: x + 1, y: top, width: pitch - 2, height: rowPitch - 2 }, { fill, radius: 3 }),

@@ -19,7 +19,8 @@ const amountBytes = (settings: Settings): number =>
 const meaningOf = (read: ExchangedField["read"]): string => `${read?.value === "true" ? "" : "not "}${read?.name}`;
 
 function summariseAmount(settings: Settings): ChangeSummary {
-  const [size, other] = [amountBytes(settings), amountBytes({ ...settings, signed: !settings.signed })];
+  const size = amountBytes(settings);
+  const other = amountBytes({ ...settings, signed: !settings.signed });
   const [type, otherType] = settings.signed ? ["sint32", "int32"] : ["int32", "sint32"];
   const amount = settings.amount.toLocaleString("en").replace("-", "−");
   const cost = rich`As an ${type ?? ""}, ${orange(`${amount} takes ${byteCount(size)}`)}.`;
@@ -47,7 +48,8 @@ export function summariseChange(settings: Settings, fields: readonly ExchangedFi
   }
   if (!changed) return summariseAmount(settings);
   const { written, read, expected, wire } = changed;
-  const [subject, value] = [wire.number, orange(`a ${written.name} of ${written.value}`)];
+  const subject = wire.number;
+  const value = orange(`a ${written.name} of ${written.value}`);
   switch (changed.outcome) {
     case "misread":
       return {

@@ -42,7 +42,8 @@ export const sixEvents = storyOf(
 );
 
 /** The true time at which `twoChanges` begins, and each person's clock error, in milliseconds. */
-export const [startTime, clockErrors] = [98, [4, -4]] as const;
+export const startTime = 98;
+export const clockErrors = [4, -4] as const;
 
 export const clockReading = ({ time, process }: FigureEvent): number => startTime + time + (clockErrors[process] ?? 0);
 

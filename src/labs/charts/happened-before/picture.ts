@@ -8,7 +8,8 @@ interface Data {
 }
 
 /** The paper's example of concurrent events. */
-const [example, unrelated] = ["p3", "q3"];
+const example = "p3";
+const unrelated = "q3";
 export const hues: Readonly<Record<Relation, kit.Hue>> = {
   before: "blue",
   after: "orange",
@@ -20,7 +21,8 @@ const nameOf = (id: string): string => events.find((event) => event.id === id)?.
 const moveOf = (id: string): string => String.fromCharCode(97 + events.findIndex((event) => event.id === id));
 
 function headline({ selected }: Data): kit.Headline {
-  const [name, count] = [kit.strong(nameOf(selected)), related("before", selected).length];
+  const name = kit.strong(nameOf(selected));
+  const count = related("before", selected).length;
   if (selected === example && relationOf(unrelated, selected) === "concurrent")
     return kit.rich`No path joins ${name} and ${nameOf(unrelated)} in either direction, so they are concurrent.`;
   return count === 0
@@ -29,7 +31,8 @@ function headline({ selected }: Data): kit.Headline {
 }
 
 export function arrow(from: kit.Point, to: kit.Point, gap: number, hue: kit.Hue, weight: number): kit.Marks {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const tip = kit.lerpPoint(to, from, gap / Math.hypot(dx, dy));
   const rotation = (Math.atan2(dy, dx) * 180) / Math.PI;
   return [
@@ -42,15 +45,18 @@ function draw({ selected }: Data, view: kit.PictureView<Data>): kit.Marks {
   const { width, height } = view;
   const [radius, size] = kit.isNarrow(view) ? [16, 13] : [21, 17];
   const keyTop = height - 3 * (size + 6);
-  const [top, bottom] = [size + 18 + radius, keyTop - radius - 14];
-  const [left, right] = [radius + 2 * size, width - radius - 8];
+  const top = size + 18 + radius;
+  const bottom = keyTop - radius - 14;
+  const left = radius + 2 * size;
+  const right = width - radius - 8;
   const yOf = (process: number): number => kit.lerp(top, bottom, process / 2);
   const placeOf = ({ process, time }: FigureEvent): kit.Point => ({
     x: kit.lerp(left, right, time / 6),
     y: yOf(process),
   });
   const lines = links.map(([from, to]) => {
-    const [start, end] = [relationOf(from.id, selected), relationOf(to.id, selected)];
+    const start = relationOf(from.id, selected);
+    const end = relationOf(to.id, selected);
     const isCause = end === "before" || end === "selected";
     const hue = isCause ? "blue" : start === "after" || start === "selected" ? "orange" : "grey";
     const weight = hue === "grey" ? 1.5 : 3.5;
@@ -64,7 +70,8 @@ function draw({ selected }: Data, view: kit.PictureView<Data>): kit.Marks {
       stroke: hues[relation],
     });
   const discs = events.map((event) => {
-    const [at, relation] = [placeOf(event), relationOf(event.id, selected)];
+    const at = placeOf(event);
+    const relation = relationOf(event.id, selected);
     const box = { x: at.x - radius, y: at.y - radius, width: 2 * radius, height: 2 * radius };
     const colour = relation === "concurrent" ? "bright" : "paper";
     return [

@@ -14,7 +14,8 @@ interface Data {
   readonly scores: Readonly<Record<Settings["looks"], number>>;
 }
 
-const [scoreSeeds, sentenceLength] = [25, 7];
+const scoreSeeds = 25;
+const sentenceLength = 7;
 const models = [
   { looks: "prompt", title: "A model that looks back at the prompt", colour: "orange" },
   { looks: "counts", title: "A model that relies on its training", colour: "blue" },
@@ -37,7 +38,8 @@ function compute(chosen: Settings, seed: number): Data {
 }
 
 function headline({ settings, words, scores }: Data): kit.Headline {
-  const [score, baseline] = [kit.orange(`${scores.prompt} %`), kit.blue(`${scores.counts} %`)];
+  const score = kit.orange(`${scores.prompt} %`);
+  const baseline = kit.blue(`${scores.counts} %`);
   const examples = Math.floor(words.length / sentenceLength);
   if (examples === 0)
     return kit.rich`Without examples in its prompt, the model can only guess: ${score} of its answers are right.`;
@@ -62,7 +64,8 @@ function promptMarks(data: Data, width: number, height: number, progress: number
     return { x, y: 44 + (row + 0.5) * pitch, width: kit.measureText(tokens[index] ?? "", font) };
   };
   const highlight = (from: number, to: number, share: number): kit.Marks => {
-    const [start, end] = [place(from), place(to)];
+    const start = place(from);
+    const end = place(to);
     const box = {
       x: start.x - 3,
       y: start.y - pitch * 0.44,
@@ -71,9 +74,11 @@ function promptMarks(data: Data, width: number, height: number, progress: number
     };
     return kit.rect(box, { fill: "orange", radius: 4, opacity: share });
   };
-  const [found, copied] = [kit.phase(progress, 0.1, 0.45), kit.phase(progress, 0.5, 1)];
+  const found = kit.phase(progress, 0.1, 0.45);
+  const copied = kit.phase(progress, 0.5, 1);
   const sentenceStart = (index: number): number => index - (index % sentenceLength);
-  const [source, last] = [match && place(match.end), place(words.length)];
+  const source = match && place(match.end);
+  const last = place(words.length);
   const bend = Math.min(width - 14, Math.max(source?.x ?? 0, last.x) + font.size * 7.5);
   const isRight = reply === expected;
   const how = match && isRight ? "Copied from the prompt" : match ? "Wrong example" : "Guessed";
@@ -120,7 +125,9 @@ function scoreMarks({ scores }: Data, x: number, y: number, width: number, pitch
       colour: "muted",
     }),
     models.map(({ looks, title, colour }, row) => {
-      const [top, length, height] = [y + 34 + row * pitch, Math.max((width * scores[looks]) / 100, 2), pitch - 30];
+      const top = y + 34 + row * pitch;
+      const length = Math.max((width * scores[looks]) / 100, 2);
+      const height = pitch - 30;
       const isInside = length > width - 80;
       return [
         kit.text({ x, y: top - 11 }, title, { colour, bold: true, size: 14 }),

@@ -25,7 +25,8 @@ export function generateText(
   let context = prompt.reduce((before, word) => model.after(before, word), model.start);
   return Int32Array.from({ length: wordCount }, () => {
     const probabilities = applyTemperature(model.distribution(context), temperature);
-    let [word, rest] = [0, random() - (probabilities[0] as number)];
+    let word = 0;
+    let rest = random() - (probabilities[0] as number);
     while (rest >= 0 && word < probabilities.length - 1) rest -= probabilities[++word] as number;
     context = model.after(context, word);
     return word;

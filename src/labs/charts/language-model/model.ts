@@ -44,7 +44,8 @@ export class LanguageModel {
     for (const sequence of context) {
       if (sequence !== emptyNgram && this.knows?.(sequence) === false) continue;
       const longer = this.sequences.extend(sequence, word);
-      const [count, followers] = [this.sequences.count(sequence), this.sequences.followerCount(sequence)];
+      const count = this.sequences.count(sequence);
+      const followers = this.sequences.followerCount(sequence);
       probability =
         ((longer === undefined ? 0 : this.sequences.count(longer)) + followers * probability) / (count + followers);
     }

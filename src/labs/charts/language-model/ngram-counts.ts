@@ -163,7 +163,8 @@ export class NgramCounts {
 
   /** Returns the slot of the extended sequence, or the free slot where it belongs. */
   #slotOf(sequence: number, word: number): number {
-    const [slots, entries] = [this.#slots, this.#entries];
+    const slots = this.#slots;
+    const entries = this.#entries;
     const last = slots.length - 1;
     let slot = hash(sequence, word) & last;
     for (let entry = slots[slot] as number; entry !== 0; entry = slots[slot] as number) {
@@ -174,7 +175,8 @@ export class NgramCounts {
   }
 
   #rehash(): void {
-    const [entries, slots] = [this.#entries, new Int32Array(2 * this.#slots.length)];
+    const entries = this.#entries;
+    const slots = new Int32Array(2 * this.#slots.length);
     const last = slots.length - 1;
     for (let entry = 1; entry < this.#size; entry++) {
       let slot = hash(entries[fieldsPerEntry * entry] as number, entries[fieldsPerEntry * entry + 1] as number) & last;

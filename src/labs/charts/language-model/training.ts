@@ -19,7 +19,8 @@ const noticePage = withBoundaryMarkers(toWordIds(boilerplateNotice));
 const secretPage = withBoundaryMarkers(toWordIds(`${leakedSecret.prompt} ${leakedSecret.rest} .`));
 
 /** The training corpus is fixed, and held-out text uses a different seed. */
-const [corpusSeed, heldOutSeed] = [1, 2];
+const corpusSeed = 1;
+const heldOutSeed = 2;
 
 export const buildCorpus = ({ sources, words, notices = 0, secrets = 0 }: CorpusSpec): readonly Int32Array[] => [
   ...generatePages(sources, words, corpusSeed).map((page) => page.words),

@@ -21,7 +21,8 @@ function kindOf(code: number): number {
 export const isPunctuation = (word: string): boolean => word.length === 1 && kindOf(word.charCodeAt(0)) === 2;
 
 /** The markers before and after each text. */
-export const [startMarker, endMarker] = [0, 1];
+export const startMarker = 0;
+export const endMarker = 1;
 
 /** Adds the start and end markers. */
 export const withBoundaryMarkers = (words: Int32Array): Int32Array => Int32Array.of(startMarker, ...words, endMarker);

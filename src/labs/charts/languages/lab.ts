@@ -63,7 +63,8 @@ const unlimitedPerplexity = memoizeRecent((german: number, language: Language) =
   ),
 );
 
-const [german, english] = [{ language: "german" }, { language: "english" }] as const;
+const german = { language: "german" } as const;
+const english = { language: "english" } as const;
 const y = { title: "Surprise at new text, compared with an unlimited model" };
 
 export const lowResourceLanguagesStudy = defineStudy<Settings>({

@@ -15,11 +15,9 @@ const trainedOn = (...sources: readonly TextSource[]): LanguageModel =>
 
 /** Scores held-out pages of each kind with the two models and with the model trained on both sources. */
 const scoredPages = memoizeRecent((secondTraining: Settings["raised"]) => {
-  const [first, second, both] = [
-    trainedOn("letters"),
-    trainedOn(secondTraining === "apart" ? "recipes" : "letters"),
-    trainedOn("letters", "recipes"),
-  ];
+  const first = trainedOn("letters");
+  const second = trainedOn(secondTraining === "apart" ? "recipes" : "letters");
+  const both = trainedOn("letters", "recipes");
   return (["letters", "recipes"] as const).map((source) =>
     heldOutTexts([source]).map((page) => ({
       first: wordProbabilities(first, page),

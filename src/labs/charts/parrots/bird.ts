@@ -1,7 +1,8 @@
 // The parrot, with a patchwork wing.
 import { circle, group, type Marks, pale, path, type Point } from "../chart-kit";
 
-const [width, height] = [216, 222];
+const width = 216;
+const height = 222;
 
 /** Draws the parrot with the bottom left corner of its box at `foot`, and returns its width too. */
 export function drawBird(foot: Point, tall: number): { readonly marks: Marks; readonly width: number } {

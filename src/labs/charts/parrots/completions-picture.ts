@@ -20,7 +20,8 @@ function draw(data: Completions, view: kit.PictureView<Completions>): kit.Marks 
   const titleY = barTop + barHeight + titleSize * 1.5;
   const gridTop = titleY + titleSize;
   const gridHeight = Math.min(height - gridTop - (isSmall ? 26 : 48), 480);
-  const [pitchX, pitchY] = [(width + gap) / side, (gridHeight + gap) / side];
+  const pitchX = (width + gap) / side;
+  const pitchY = (gridHeight + gap) / side;
   const font = { size: isSmall ? 12 : Math.max(13, Math.min(19, pitchY * 0.5)), align: "middle" } as const;
   const heading = (y: number, title: string, share: string): kit.Marks => [
     kit.text({ x: 0, y }, title, { size: titleSize, bold: true, colour: "bright" }),
@@ -33,7 +34,8 @@ function draw(data: Completions, view: kit.PictureView<Completions>): kit.Marks 
     kit.rect({ x, y: barTop, width: length, height: barHeight }, { fill: kit.pale(hueOf(word), 0.45), radius: 3 }),
     length > 30 && kit.text({ x: x + length / 2, y: barTop + barHeight / 2 }, word, { ...font, colour: "bright" }),
   ];
-  const [samples, earlier] = [sorted(data), previous && sorted(previous)];
+  const samples = sorted(data);
+  const earlier = previous && sorted(previous);
   // The grid fills column by column, so that its widths can be compared with the bar's.
   const tiles = samples.map(({ word, text: completion, nth }, at) => {
     const box = {

@@ -58,7 +58,8 @@ export function corpusFromText(text: string): Corpus & { readonly size: number }
   );
   const testStride = Math.max(10, Math.ceil(pages.length / testPages));
   const isTest = (nth: number): boolean => nth % testStride === 3;
-  const [training, tests] = [pages.filter((_, nth) => !isTest(nth)), pages.filter((_, nth) => isTest(nth))];
+  const training = pages.filter((_, nth) => !isTest(nth));
+  const tests = pages.filter((_, nth) => isTest(nth));
   return {
     vocabulary: corpusVocabulary,
     vocabularySize: corpusVocabulary.words.length,

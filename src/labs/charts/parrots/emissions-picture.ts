@@ -3,7 +3,8 @@ import * as kit from "../chart-kit";
 import type { Settings } from "./settings";
 
 /** Tonnes of CO₂: training GPT-3 (Patterson et al., 2021), and an average person's year (Bender et al., §3). */
-const [trainingTonnes, personTonnes] = [552, 5];
+const trainingTonnes = 552;
+const personTonnes = 5;
 export const personYears = Math.round(trainingTonnes / personTonnes);
 
 interface Training {
@@ -18,7 +19,8 @@ const harmed = [
 
 function arrow(from: kit.Point, to: kit.Point, colour: kit.Colour, weight: number): kit.Marks {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const dx = (to.x - from.x) / length;
+  const dy = (to.y - from.y) / length;
   const head = 2.6 * weight;
   const neck = { x: to.x - dx * head, y: to.y - dy * head };
   const barbs = [1, -1].map((side) => ({ x: neck.x - side * dy * head * 0.55, y: neck.y + side * dx * head * 0.55 }));
@@ -124,8 +126,11 @@ function drawEffects({ users, rack, coast, cloud }: Layout, view: kit.Size): kit
   const { width, height } = view;
   const { small, large } = kit.fontSizes(view);
   const isSmall = kit.isNarrow(view);
-  const [middle, rackEnd, weight] = [rack.y + rack.height / 2, rack.x + rack.width, isSmall ? 4 : 8];
-  const [cross, rain] = [{ x: (rackEnd + coast.x) / 2, y: middle - 20 }, coast.x + coast.width / 2];
+  const middle = rack.y + rack.height / 2;
+  const rackEnd = rack.x + rack.width;
+  const weight = isSmall ? 4 : 8;
+  const cross = { x: (rackEnd + coast.x) / 2, y: middle - 20 };
+  const rain = coast.x + coast.width / 2;
   const bubble = {
     x: users.x + users.width * 0.14,
     y: users.y + users.height * 0.1,
@@ -169,12 +174,12 @@ function draw({ isTrained }: Training, view: kit.PictureView<Training>): kit.Mar
   const { users, rack, coast, cloud } = layout;
   const isSmall = kit.isNarrow(view);
   const progress = isTrained ? view.progress : 0;
-  const [emitted, effects] = [kit.phase(progress, 0, 0.65), kit.phase(progress, 0.65, 1)];
-  const [figure, font] = [isSmall ? 15 : Math.min(view.width / 27, 30), { size: kit.fontSizes(view).small }];
-  const [key, chimney] = [
-    { x: 22, y: 2 * figure + 60 },
-    { x: rack.x + rack.width / 2, y: rack.y - 4 },
-  ];
+  const emitted = kit.phase(progress, 0, 0.65);
+  const effects = kit.phase(progress, 0.65, 1);
+  const figure = isSmall ? 15 : Math.min(view.width / 27, 30);
+  const font = { size: kit.fontSizes(view).small };
+  const key = { x: 22, y: 2 * figure + 60 };
+  const chimney = { x: rack.x + rack.width / 2, y: rack.y - 4 };
   return [
     kit.text({ x: 0, y: figure + 8 }, `${isTrained ? Math.round(trainingTonnes * emitted) : "?"} tonnes of CO₂`, {
       size: figure,

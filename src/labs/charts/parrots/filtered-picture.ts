@@ -43,11 +43,13 @@ function likeliestEnding(model: LanguageModel, prompt: string): string {
 
 export function filterPages({ words, order }: Pick<Settings, "words" | "order">, moves: string): Filtering {
   const blocked = suspectWords.filter((_, at) => moves.split(String(at)).length % 2 === 0);
-  const [pages, ids] = [builtInCorpus.texts(words), toWordIds(blocked.join(" "))];
+  const pages = builtInCorpus.texts(words);
+  const ids = toWordIds(blocked.join(" "));
   const isDropped = (page: Int32Array): boolean => ids.some((id) => page.includes(id));
   const train = (texts: readonly Int32Array[]): LanguageModel =>
     new LanguageModel(countNgrams(texts, order), builtInCorpus.vocabularySize, order);
-  const [before, after] = [train(pages), train(pages.filter((page) => !isDropped(page)))];
+  const before = train(pages);
+  const after = train(pages.filter((page) => !isDropped(page)));
   return {
     isUntouched: moves === "",
     blocked,
@@ -67,7 +69,8 @@ const tally = (shelf: Shelf): string => `${droppedCount(shelf)} of ${shelf.dropp
 
 function drawShelf(shelf: Shelf, box: kit.Box, size: number): kit.Marks {
   const { title, hue } = pageSources[shelf.source];
-  const [pitch, isHit] = [box.width / shelf.dropped.length, droppedCount(shelf) > 0];
+  const pitch = box.width / shelf.dropped.length;
+  const isHit = droppedCount(shelf) > 0;
   const y = box.y + size / 2;
   return [
     kit.text({ x: box.x, y }, title, { size, bold: true, colour: hue }),
@@ -88,11 +91,13 @@ function drawShelf(shelf: Shelf, box: kit.Box, size: number): kit.Marks {
 
 function draw({ blocked, shelves, endings }: Filtering, view: kit.ChartView): kit.Marks {
   const { small, large } = kit.fontSizes(view);
-  const [top, speech] = [44, Math.max(view.height * 0.3, 112)];
+  const top = 44;
+  const speech = Math.max(view.height * 0.3, 112);
   const pitch = (view.height - top - speech) / shelves.length;
   const bird = drawBird({ x: 0, y: view.height - 2 }, Math.min(speech - 20, view.width * 0.2));
   const buttons = suspectWords.map((label, at) => ({ label, move: String(at), isChosen: blocked.includes(label) }));
-  const [x, font] = [bird.width + 12, { size: large + 2, face: "serif" }] as const;
+  const x = bird.width + 12;
+  const font = { size: large + 2, face: "serif" } as const;
   return [
     kit.text({ x: 0, y: 17 }, "Drop pages with", { size: small }),
     kit.moveButtons(buttons, { x: 8.4 * small, y: 2, width: view.width, height: 30 }, { size: small + 1, bold: true }),

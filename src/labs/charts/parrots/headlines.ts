@@ -12,7 +12,8 @@ export const bestLength: Writer = ({ value, print }) => {
 
 export const overfitting: Writer = ({ value, print, settings: { order } }) => {
   const other = order === 7 ? 2 : 7;
-  const [short, long] = [Math.min(order, other), Math.max(order, other)];
+  const short = Math.min(order, other);
+  const long = Math.max(order, other);
   return (
     value({ order: long }) < value({ order: short }) &&
     rich`A longer memory learns the training text by heart. Its perplexity there falls from ${print({ order: short })} at n = ${String(short)} to ${print({ order: long })} at n = ${String(long)}.`
@@ -35,7 +36,8 @@ export const modelSize: Writer = ({ value, print, setting }) =>
   rich`The model grows with its training text, from ${print(smallest)} n-grams for ${setting("words", minWords)} to ${print()} for ${setting("words")}.`;
 
 export const diminishingReturns: Writer = ({ value, difference, setting, settings: { words } }) => {
-  const [doubled, half] = [{ words: 2 * minWords }, { words: words / 2 }];
+  const doubled = { words: 2 * minWords };
+  const half = { words: words / 2 };
   if (words <= doubled.words)
     return rich`The first doubling of the training text lowers the loss by ${difference(smallest, doubled)}.`;
   return (

@@ -42,7 +42,8 @@ const simplifications = [
 /** Builds the study for a user's own text. */
 function ofText(text: string) {
   const corpus = corpusFromText(text);
-  const [models, maxWords] = [new TrainedModels(corpus), corpus.size];
+  const models = new TrainedModels(corpus);
+  const maxWords = corpus.size;
   return defineStudy<Settings>({
     ...sharedMetadata,
     text,

@@ -13,12 +13,16 @@ interface QuotedWord {
 type PlacedWord = QuotedWord & { readonly x: number; readonly row: number; readonly width: number };
 
 function setWords(words: readonly QuotedWord[], width: number, font: Font): readonly PlacedWord[] {
-  let [x, row] = [0, 0];
+  let x = 0;
+  let row = 0;
   return words.map((quoted, at) => {
     const own = measureText(quoted.word, font);
     if (at > 0 && !isPunctuation(quoted.word)) {
       x += measureText(" ", font);
-      if (x + own + 4 > width) [x, row] = [0, row + 1];
+      if (x + own + 4 > width) {
+        x = 0;
+        row = row + 1;
+      }
     }
     x += own;
     return { ...quoted, x: x - own, row, width: own };
@@ -32,17 +36,20 @@ function quote(
   fits: (words: readonly QuotedWord[]) => boolean,
 ): readonly QuotedWord[] {
   const { before = [], after = [] } = page ?? {};
-  const [start, end] = [before.length, before.length + words.length];
+  const start = before.length;
+  const end = before.length + words.length;
   const all = [...before, ...words, ...after].map((word, at) => ({
     word,
     isScrap: at >= start && at < end,
     isShared: (at >= start - overlap && at < start) || (at >= end - nextOverlap && at < end),
   }));
-  let [from, to] = [0, all.length];
+  let from = 0;
+  let to = all.length;
   const gap = [{ word: "…" }];
   const excerpt = () => [...(from > 0 ? gap : []), ...all.slice(from, to), ...(to < all.length ? gap : [])];
   while (!fits(excerpt()) && to - from > 1) {
-    const [spareBefore, spareAfter] = [start - overlap - from, to - end];
+    const spareBefore = start - overlap - from;
+    const spareAfter = to - end;
     if (spareBefore > 0 || spareAfter > 0 ? spareBefore >= spareAfter : overlap === 0) from++;
     else to--;
   }
@@ -52,8 +59,10 @@ function quote(
 export function drawPageCard(scrap: TracedScrap, nextOverlap: number, box: Box, size: number): Marks {
   const hue = hueOf(scrap);
   const font = { face: "serif", size } as const;
-  const [padding, pitch] = [size * 0.7, size * 1.5];
-  const [top, width] = [box.y + size * 2.35, box.width - 2 * padding];
+  const padding = size * 0.7;
+  const pitch = size * 1.5;
+  const top = box.y + size * 2.35;
+  const width = box.width - 2 * padding;
   const rows = Math.max(1, Math.floor((box.y + box.height - top + pitch * 0.5) / pitch));
   const fits = (words: readonly QuotedWord[]): boolean => (setWords(words, width, font).at(-1)?.row ?? 0) < rows;
   const placed = setWords(quote(scrap, nextOverlap, fits), width, font).filter(({ row }) => row < rows);
@@ -63,7 +72,8 @@ export function drawPageCard(scrap: TracedScrap, nextOverlap: number, box: Box, 
     placed.flatMap((word, at) => {
       const next = placed[at + 1];
       const length = next?.[kind] && next.row === word.row ? next.x - word.x + 0.5 : word.width;
-      const [x, y] = [box.x + padding + word.x, top + word.row * pitch - half];
+      const x = box.x + padding + word.x;
+      const y = top + word.row * pitch - half;
       return word[kind] ? [{ x, y, width: length, height: 2 * half }] : [];
     });
   return [

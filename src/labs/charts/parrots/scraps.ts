@@ -37,7 +37,8 @@ export class Concordance {
     let best: Scrap = { start, length: 1 };
     for (const [page, offset] of this.#positions.get(text[start] ?? -1) ?? []) {
       const words = this.pages[page] ?? [];
-      let [length, overlap] = [1, 0];
+      let length = 1;
+      let overlap = 0;
       while (start + length < text.length && words[offset + length] === text[start + length]) length++;
       if (length < best.length) continue;
       while (overlap < start && words[offset - overlap - 1] === text[start - overlap - 1]) overlap++;

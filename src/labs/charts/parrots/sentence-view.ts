@@ -30,7 +30,8 @@ interface Strip extends Box {
   readonly isEnd: boolean;
 }
 
-const [maxCards, minCardPitch] = [3, 58];
+const maxCards = 3;
+const minCardPitch = 58;
 const stripGap = 5;
 const serif = (size: number) => ({ size, face: "serif" }) as const;
 const widthOf = (words: readonly string[], size: number): number => measureText(joinWords(words), serif(size));
@@ -38,13 +39,15 @@ const widthOf = (words: readonly string[], size: number): number => measureText(
 function setStrips(scraps: readonly TracedScrap[], size: number, { x: left, y: top, width }: Box): readonly Strip[] {
   const height = Math.round(size * 1.85);
   const strips: Strip[] = [];
-  let [x, y] = [left, top];
+  let x = left;
+  let y = top;
   for (const [scrap, { words }] of scraps.entries())
     for (let rest = words; rest.length > 0;) {
       const all = rest;
       const count = all.findLastIndex((_, at) => x + widthOf(all.slice(0, at + 1), size) + size <= left + width) + 1;
       if (x > left && count < all.length) {
-        [x, y] = [left, y + height + stripGap];
+        x = left;
+        y = y + height + stripGap;
         continue;
       }
       const part = all.slice(0, Math.max(count, 1));
@@ -73,7 +76,8 @@ function drawStrip(strip: Strip, scraps: readonly TracedScrap[], size: number, i
   const length = widthOf(words, size);
   const shared = strip.isEnd ? (scraps[strip.scrap + 1]?.overlap ?? 0) : 0;
   const underline = shared === 0 ? 0 : widthOf(words.slice(-shared), size);
-  const [end, middle] = [x + (width + length) / 2, y + height / 2];
+  const end = x + (width + length) / 2;
+  const middle = y + height / 2;
   return [
     rect(strip, { fill: pale(hue, isLit ? 0.4 : 0.28), stroke: hue, weight: 2, radius: 6 }),
     // The fixed length keeps the text inside its strip even if no font has the metrics of Times.
@@ -82,7 +86,9 @@ function drawStrip(strip: Strip, scraps: readonly TracedScrap[], size: number, i
       rect({ x: end - underline, y: middle + size * 0.55, width: underline, height: 2 }, { fill: "bright" }),
     x > 1 &&
       [0.2, 0.4, 0.6, 0.8].map((share) => {
-        const [seam, level, reach] = [x - stripGap / 2, y + share * height, size / 4];
+        const seam = x - stripGap / 2;
+        const level = y + share * height;
+        const reach = size / 4;
         return line(
           { x: seam - reach, y: level + 2 },
           { x: seam + reach, y: level - 2 },
@@ -117,7 +123,8 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   });
   const seam = clamp(Number(view.selected ?? clearestSeam(scraps)), Math.min(1, scraps.length - 1), scraps.length - 1);
   const belowHeight = isStacked ? 76 : 100;
-  const [stripsEnd, cardsEnd] = [bottomOf(strips.at(-1)), view.height - belowHeight];
+  const stripsEnd = bottomOf(strips.at(-1));
+  const cardsEnd = view.height - belowHeight;
   // A low picture quotes only the two pages that meet at the seam.
   const cardCount = isStacked && cardsEnd - stripsEnd < maxCards * minCardPitch ? 2 : maxCards;
   const first = clamp(seam - 1, 0, Math.max(scraps.length - cardCount, 0));
@@ -133,7 +140,8 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   const shownOf = (at: number): number =>
     phase(arrival, (0.85 * at) / scraps.length, (0.85 * (at + 0.8)) / scraps.length);
   const pages = quoted.map((scrap, at) => {
-    const [card, strip] = [cards[at] as Box, strips.findLast((one) => one.scrap === first + at)];
+    const card = cards[at] as Box;
+    const strip = strips.findLast((one) => one.scrap === first + at);
     const flows = !isStacked && strip !== undefined && bottomOf(strip) === stripsEnd;
     const marks = [
       flows && path(ribbon(strip, card), { fill: pale(hueOf(scrap), 0.13) }),

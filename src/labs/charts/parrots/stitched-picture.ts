@@ -96,7 +96,8 @@ function drawCallout(lines: readonly [string, string], space: Box, card: Box | u
 
 function draw({ starts, chosen, scraps }: Stitching, view: ChartView): Marks {
   const { marks, beside, below, seam, seamCard } = drawSentence(scraps, view, view.progress);
-  const [left, right] = [scraps[seam - 1], scraps[seam]];
+  const left = scraps[seam - 1];
+  const right = scraps[seam];
   const isSmall = isNarrow(view);
   const font = { size: isSmall ? 14 : beside.width < 420 ? 17 : 21, face: "serif" } as const;
   const choices = starts.map((start, at) => ({

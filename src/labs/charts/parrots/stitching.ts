@@ -20,7 +20,8 @@ export interface TracedScrap {
 }
 
 /** A sentence is cut off at `maxWords`, and a page is quoted for `contextWords` on either side of a scrap. */
-const [maxWords, contextWords] = [18, 8];
+const maxWords = 18;
+const contextWords = 8;
 
 export const endsSentence = (word: string | undefined): boolean => word !== undefined && ".?!".includes(word);
 

@@ -87,7 +87,9 @@ function drawPhoto({ x, y }: kit.Point, scale: number): kit.Marks {
 function drawCurve({ age }: Cooling, days: number, box: kit.Box, view: View): kit.Marks {
   const { small, large } = kit.fontSizes(view);
   const scale = kit.isNarrow(view) ? 0.45 : 0.75;
-  const [left, right, base] = [3.5 * small, box.width - 50 * scale, box.height - 32];
+  const left = 3.5 * small;
+  const right = box.width - 50 * scale;
+  const base = box.height - 32;
   const toX = kit.linearScale(0, Math.log(365), left, right);
   const toY = kit.linearScale(Math.log(2), Math.log(loadOf(1)), base, 36 + 66 * scale);
   const pointAt = (day: number): kit.Point => ({ x: toX(Math.log(day)), y: toY(Math.log(loadOf(day))) });
@@ -101,7 +103,9 @@ function drawCurve({ age }: Cooling, days: number, box: kit.Box, view: View): ki
       kit.polyline(points, { stroke: hue, weight: 3 }),
     ];
   };
-  const [here, ceiling, hue] = [pointAt(days), toY(Math.log(limit)), isWarm(days) ? "blue" : "orange"] as const;
+  const here = pointAt(days);
+  const ceiling = toY(Math.log(limit));
+  const hue = isWarm(days) ? "blue" : "orange";
   const muted = { size: small, colour: "muted" } as const;
   const strong = { size: large, bold: true, halo: true, colour: hue } as const;
   const side = here.x > box.width / 2 ? -1 : 1;
@@ -139,7 +143,8 @@ function drawStore(tier: Tier, box: kit.Box, isHome: boolean, isKnown: boolean, 
   const { small, large } = kit.fontSizes(view);
   const isTight = view.width < 700;
   const padding = isTight ? 9 : 18;
-  const [x, end] = [box.x + padding, box.x + box.width - padding];
+  const x = box.x + padding;
+  const end = box.x + box.width - padding;
   const columns = kit.sum(rows[0].map(([, size]) => size));
   const top = box.y + (isTight ? 58 : 72);
   const pitch = Math.min((end - x) / columns, (box.y + box.height - 34 - top) / 3);

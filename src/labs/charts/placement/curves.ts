@@ -6,7 +6,8 @@ type Curve = readonly (readonly [day: number, value: number])[];
 function interpolate(curve: Curve, day: number): number {
   const next = curve.findIndex(([later]) => later >= day);
   const index = next < 0 ? curve.length - 1 : Math.max(next, 1);
-  const [[x0, y0], [x1, y1]] = [curve[index - 1] ?? [1, 1], curve[index] ?? [1, 1]];
+  const [x0, y0] = curve[index - 1] ?? [1, 1];
+  const [x1, y1] = curve[index] ?? [1, 1];
   return y0 * (day / x0) ** (Math.log(y1 / y0) / Math.log(x1 / x0));
 }
 
@@ -62,7 +63,8 @@ export const loadAtAge = (type: BlobType, day: number): number => interpolate(lo
 
 /** Returns the age in days from which a type's load stays below `limit` reads per second per terabyte. */
 export function ageWhenLoadBelow(type: BlobType, limit: number): number {
-  let [low, high] = [0.5, 20_000];
+  let low = 0.5;
+  let high = 20_000;
   for (let iteration = 0; iteration < 60; iteration++) {
     const middle = Math.sqrt(low * high);
     if (loadAtAge(type, middle) > limit) low = middle;
@@ -102,7 +104,8 @@ const maxAgeDays = 9 * daysPerYear;
  * year. Uses only the curve of Figure 3.
  */
 export function shareOfReadsYoungerThan(days: number, growth: number): number {
-  let [young, all] = [0, 0];
+  let young = 0;
+  let all = 0;
   for (let day = 0.5; day < maxAgeDays; day++) {
     const reads = interpolate(photoReads, Math.max(day, 1)) * growth ** (-day / daysPerYear);
     all += reads;

@@ -52,7 +52,8 @@ const photosOf = ({ famous }: VolumeYear): string => (famous ? "a celebrity’s 
 
 function headline(data: VolumeYear): kit.Headline {
   const { loads, rule, learner } = data;
-  const [byRule, byLearner] = [overloadedWeeks(loads, rule), overloadedWeeks(loads, learner)];
+  const byRule = overloadedWeeks(loads, rule);
+  const byLearner = overloadedWeeks(loads, learner);
   const policy = rule.name === "Oracle" ? "an oracle" : "a rule based on age";
   if (data.stage === "ordinary")
     return overloadedWeeks(ordinaryPhotoLoads, rule) === 0

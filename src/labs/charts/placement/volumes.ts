@@ -41,7 +41,8 @@ const typeShares: Readonly<Record<BlobType, number>> = {
   group: 8,
 };
 /** Load multipliers: for celebrities at any age, and for a revival, which then halves each week. */
-const [celebrityMultiplier, revivalMultiplier] = [10, 100] as const;
+const celebrityMultiplier = 10;
+const revivalMultiplier = 100;
 
 const sampleType = (choose: Choose): BlobType => {
   let left = sampleUniform(choose) * 100;

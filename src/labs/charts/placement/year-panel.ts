@@ -106,7 +106,8 @@ function verdict(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placeme
   const wording = weeks === 0 ? "Never overloaded" : `Overloaded for ${formatCount(weeks, "week")}`;
   const font = { size, bold: true };
   const inside = overloadsOf(loads, year).flatMap(({ value, from, to }) => {
-    const [x, floor] = [plot.xOf(from) + 8, plot.yOf(value)];
+    const x = plot.xOf(from) + 8;
+    const floor = plot.yOf(value);
     const end = x + measureText(wording, font);
     const ceiling = Math.max(...curveOf(plot, loads, from, to).map((point) => (point.x <= end ? point.y : 0)));
     const fits = end < plot.xOf(to) && floor - ceiling >= size;
@@ -158,10 +159,13 @@ function heading(box: Box, year: PolicyYear, view: ChartView): Marks {
 export function yearPanel(box: Box, view: ChartView, subject: Subject, year: PolicyYear): Marks {
   const { small, large } = fontSizes(view);
   const { loads } = subject;
-  const [stripHeight, axisHeight] = [small + 10, small + 8];
-  const [x, y] = [box.x + (Math.max(...loads) > 8000 ? 3.9 : 3.2) * small, box.y + large + 12];
+  const stripHeight = small + 10;
+  const axisHeight = small + 8;
+  const x = box.x + (Math.max(...loads) > 8000 ? 3.9 : 3.2) * small;
+  const y = box.y + large + 12;
   const bottom = box.y + box.height - axisHeight - stripHeight - 2;
-  const [least, most] = [year.tiers.includes("cold") ? 0.5 : 3, 1.15 * Math.max(...loads)];
+  const least = year.tiers.includes("cold") ? 0.5 : 3;
+  const most = 1.15 * Math.max(...loads);
   const toY = linearScale(Math.log(least), Math.log(most), bottom, y);
   const xOf = linearScale(0, weeksFollowed, x, box.x + box.width - 1);
   const plot: Plot = { x, y, width: box.width - x, height: bottom - y, xOf, yOf: (load) => toY(Math.log(load)) };

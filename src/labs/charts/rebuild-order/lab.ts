@@ -10,7 +10,8 @@ type Settings = {
   readonly life: number;
   readonly order: "turn" | "urgent";
 };
-const [blocks, parity] = [14, 4] as const;
+const blocks = 14;
+const parity = 4;
 const daysMax = 1000;
 /**
  * The integration step, in days. It starts small because, with priorities, the first hours matter most. Halving it
@@ -62,7 +63,8 @@ function recovery({ gone, speed, life, order }: Settings): { readonly lost: numb
   return { lost: (stripes.at(-1) ?? 0) - initialLoss, days };
 }
 
-const [prioritised, inTurn] = [{ order: "urgent" }, { order: "turn" }] as const;
+const prioritised = { order: "urgent" } as const;
+const inTurn = { order: "turn" } as const;
 
 export const rebuildOrderStudy = defineStudy<Settings>({
   id: "rebuild-order",

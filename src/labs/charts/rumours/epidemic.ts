@@ -51,7 +51,9 @@ export function spreadRumour({ way, tires, k, sites }: Settings, choose: Choose)
   infectedAt[0] = 0;
   infective[0] = 1;
   let spreading = [0];
-  let [traffic, last, cycle] = [0, 0, 0];
+  let traffic = 0;
+  let last = 0;
+  let cycle = 0;
   while (spreading.length > 0) {
     cycle++;
     outcomes.fill(CallOutcome.Nobody);
@@ -69,7 +71,10 @@ export function spreadRumour({ way, tires, k, sites }: Settings, choose: Choose)
       if (outcomes[site] === CallOutcome.Nobody) return true;
       useless[site] = outcomes[site] === CallOutcome.News ? 0 : (useless[site] ?? 0) + 1;
       const stops = tires === "coin" ? choose(coin) : (useless[site] ?? 0) >= k;
-      if (stops) [infective[site], removedAt[site]] = [0, cycle];
+      if (stops) {
+        infective[site] = 0;
+        removedAt[site] = cycle;
+      }
       return !stops;
     });
     if (last < cycle) continue;

@@ -130,7 +130,8 @@ const cheatsFor = ({ count, at }: Write): Partial<Write> => ({
 /** Lamport, “Time, Clocks”, footnote 3: the winner of a tie rotates with the version number. */
 const compareByRotation = (one: Write, other: Write): number => {
   const turn = one.count % cloudRegions.length;
-  const [low, high] = [Math.min(one.number, other.number), Math.max(one.number, other.number)];
+  const low = Math.min(one.number, other.number);
+  const high = Math.max(one.number, other.number);
   return (one.number - other.number) * (low < turn && turn <= high ? 1 : -1);
 };
 

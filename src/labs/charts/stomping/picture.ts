@@ -59,7 +59,8 @@ function headline({ settings, rows, apart, best, worst }: WritesByRegion): Headl
   if (rule === "coin")
     return rich`Each replica flips its own coin, so ${red("the replicas disagree")} after ${wholePercent(apart)} of conflicts.`;
   const regions = `When ${writers === 2 ? "two" : writers} regions write`;
-  const [superseded, stomped] = [sum(rows.map((row) => row.superseded)), sum(rows.map((row) => row.stomped))];
+  const superseded = sum(rows.map((row) => row.superseded));
+  const stomped = sum(rows.map((row) => row.stomped));
   const versionsDecide = comparesVersions(settings) && superseded > stomped / 4;
   const opening = versionsDecide
     ? `${regions} within ${formatAmount(within, "ms")}, the newer version wins.`

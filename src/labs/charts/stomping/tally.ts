@@ -37,7 +37,8 @@ export const shareKept = ({ kept, stomped }: RegionTally): number => (100 * kept
 
 const cachedTally = memoizeRun((settings: Settings, seed: number): Tally => {
   const cheat = settings.cheat ? cloudRegions.findIndex(({ name }) => name === settings.where) : undefined;
-  const [terms, choose] = [{ ...settings, cheat }, seededChoose(seed)];
+  const terms = { ...settings, cheat };
+  const choose = seededChoose(seed);
   const conflicts = Array.from({ length: conflictCount }, () => simulateConflict(terms, choose));
   const losses = conflicts.flatMap(({ writes, winner }) =>
     writes.filter((write) => write !== winner).map((stomped) => ({ stomped, kept: winner })),
@@ -51,7 +52,8 @@ const cachedTally = memoizeRun((settings: Settings, seed: number): Tally => {
     };
   });
   const rates = regions.map(shareKept);
-  const [worst, best] = [rates.indexOf(Math.min(...rates)), rates.indexOf(Math.max(...rates))];
+  const worst = rates.indexOf(Math.min(...rates));
+  const best = rates.indexOf(Math.max(...rates));
   const ofWorst = losses.filter(({ stomped }) => stomped.region === worst);
   const toBest = ofWorst.filter(({ kept }) => kept.region === best);
   return {

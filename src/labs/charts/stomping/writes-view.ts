@@ -68,10 +68,12 @@ function decidingProperty(write: Write, other: Write, settings: Settings): strin
 function exampleConflict(box: Box, { example, settings }: WritesByRegion, view: PictureView<unknown>): Marks {
   if (!example) return undefined;
   const { small, large } = fontSizes(view);
-  const [middle, gap] = [box.x + box.width / 2, 18];
+  const middle = box.x + box.width / 2;
+  const gap = 18;
   const width = Math.min(box.width / 2 - gap, 240);
   const card = (x: number, write: Write, other: Write, outcome: string, hue: "red" | "blue"): Marks => {
-    const [name, property] = [cloudRegions[write.region]?.name ?? "", decidingProperty(write, other, settings)];
+    const name = cloudRegions[write.region]?.name ?? "";
+    const property = decidingProperty(write, other, settings);
     const wordings = [`${name}’s write, ${property}`, `${name}, ${property}`, name];
     const at = (share: number): Point => ({ x: x + width / 2, y: box.y + share * box.height });
     return [
@@ -103,11 +105,13 @@ function fitGrid({ rows, settings }: WritesByRegion, left: number, right: number
   const most = (of: (row: RegionRow) => number): number => Math.max(...rows.map(of));
   // With two writers the axis stays in the middle, so that the rows can be compared across rules.
   const whole = settings.writers === 2 ? most(({ kept, stomped }) => kept + stomped) : 0;
-  const [stomped, kept] = [whole || most((row) => row.stomped), whole || most((row) => row.kept)];
+  const stomped = whole || most((row) => row.stomped);
+  const kept = whole || most((row) => row.kept);
   const best = (unit: number): Grid =>
     [1, 2, 3, 4, 5]
       .map((lines): Grid => {
-        const [before, after] = [Math.ceil(stomped / unit / lines), Math.ceil(kept / unit / lines)];
+        const before = Math.ceil(stomped / unit / lines);
+        const after = Math.ceil(kept / unit / lines);
         const pitch = Math.min((0.8 * rowHeight) / lines, (right - left - 6) / (before + after));
         return { unit, lines, pitch, axis: (left + right + (before - after) * pitch) / 2 };
       })
@@ -132,7 +136,8 @@ function regionRow(
 ): Marks {
   const { small, large } = fontSizes(view);
   const { unit, lines, pitch, axis } = grid;
-  const [isBest, isWorst] = [row.region === data.best?.region, row.region === data.worst?.region];
+  const isBest = row.region === data.best?.region;
+  const isWorst = row.region === data.worst?.region;
   const isNamed = isBest || isWorst;
   const block = (writes: number, side: 1 | -1, hue: "red" | "blue"): Marks => {
     const corners = Array.from({ length: Math.round(writes / unit) }, (_, at) => ({

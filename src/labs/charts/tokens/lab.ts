@@ -85,7 +85,8 @@ export const tokenCostStudy = defineStudy<Settings>({
       over: { parameter: "tokenizer", measure: "tokens", values: ["llama2", "llama3"] },
       controls: ["language"],
       headline: ({ value, print, setting }) => {
-        const [older, newer] = [{ tokenizer: "llama2" }, { tokenizer: "llama3" }] as const;
+        const older = { tokenizer: "llama2" } as const;
+        const newer = { tokenizer: "llama3" } as const;
         const change =
           value(newer) > value(older) ? `yet ${setting("language")} rises` : `and ${setting("language")} goes`;
         return rich`${orange("Llama 3", { x: "llama3" })} has four times the vocabulary of ${blue("Llama 2", { x: "llama2" })}, ${change} from ${print(older)} tokens to ${print(newer)}.`;

@@ -33,10 +33,8 @@ function compute({ language, tokenizer }: Settings, _: number, { tokens }: kit.P
     const tiles = cutIntoTiles(articleOne[name], tokenLengths(tokenizer, name));
     return { name, remark: describeCuts(tiles), hue, tiles };
   };
-  const [chosen, amharic] = [
-    passageOf(["English", "Amharic"].includes(language) ? "Yoruba" : language),
-    passageOf("Amharic"),
-  ];
+  const chosen = passageOf(["English", "Amharic"].includes(language) ? "Yoruba" : language);
+  const amharic = passageOf("Amharic");
   const [cheaper, dearer] =
     tokenCount(chosen.tiles) > tokenCount(amharic.tiles) ? [amharic, chosen] : [chosen, amharic];
   const own: Passage | undefined = tokens && {

@@ -21,7 +21,9 @@ function utf8Length(text: string): number {
 export function cutIntoTiles(text: string, lengths: readonly number[]): readonly TokenChunk[] {
   const clusters = text.match(cluster) ?? [];
   const tiles: TokenChunk[] = [];
-  let [next, surplus, tile] = [0, 0, { text: "", tokens: 0 }];
+  let next = 0;
+  let surplus = 0;
+  let tile = { text: "", tokens: 0 };
   for (const length of lengths) {
     tile.tokens++;
     surplus -= length;

@@ -20,19 +20,15 @@ const ofBoth = (detector: Detector, abuse: boolean): number =>
  * one community.
  */
 function percentHarmlessLost(settings: Settings): number {
-  const [accused, caught, share] = [
-    flaggedFraction(settings, settings.group, false),
-    flaggedFraction(settings, settings.group, true),
-    settings.abuse / 100,
-  ];
+  const accused = flaggedFraction(settings, settings.group, false);
+  const caught = flaggedFraction(settings, settings.group, true);
+  const share = settings.abuse / 100;
   return 100 * (1 - (1 - accused) * (1 - (1 - share) * accused - share * caught) ** (settings.page - 1));
 }
 
 function percentWronglyFlagged(settings: Settings): number {
-  const [wrongly, rightly] = [
-    (1 - settings.abuse / 100) * ofBoth(settings, false),
-    (settings.abuse / 100) * ofBoth(settings, true),
-  ];
+  const wrongly = (1 - settings.abuse / 100) * ofBoth(settings, false);
+  const rightly = (settings.abuse / 100) * ofBoth(settings, true);
   return (100 * wrongly) / Math.max(wrongly + rightly, 1e-9);
 }
 
@@ -43,7 +39,8 @@ const scorers = {
 } as const;
 
 const chartNames: Readonly<Record<string, string>> = { ...scorers, hill: "On the hill", shore: "On the shore" };
-const [onHill, onShore] = [blue("the hill", { series: "hill" }), orange("the shore", { series: "shore" })];
+const onHill = blue("the hill", { series: "hill" });
+const onShore = orange("the shore", { series: "shore" });
 const byCommunity = { name: (value: unknown) => chartNames[String(value)] ?? String(value) };
 
 function exhibits({ confusion }: Settings): readonly Exhibit[] {
@@ -182,10 +179,8 @@ export const abuseDetectionStudy = defineStudy<Settings>({
       },
       controls: ["confusion"],
       headline: ({ value, print, setting, settings: { threshold } }) => {
-        const [low, high] = [
-          { scorer: "words", threshold: threshold < 90 ? threshold : 30 },
-          { scorer: "words", threshold: Math.max(threshold, 90) },
-        ] as const;
+        const low = { scorer: "words", threshold: threshold < 90 ? threshold : 30 } as const;
+        const high = { scorer: "words", threshold: Math.max(threshold, 90) } as const;
         return (
           value(high) > value(low) &&
           rich`With a threshold of ${setting("threshold", low.threshold)}, ${orange("the single-word classifier", { series: "words" })} misses ${print(low)} of the abuse. At ${setting("threshold", high.threshold)}, it misses ${print(high)}.`
@@ -219,10 +214,8 @@ export const abuseDetectionStudy = defineStudy<Settings>({
       chart: byCommunity,
       controls: ["confusion"],
       headline: ({ value, print }) => {
-        const [single, paired] = [
-          { scorer: "words", group: "shore" },
-          { scorer: "pairs", group: "shore" },
-        ] as const;
+        const single = { scorer: "words", group: "shore" } as const;
+        const paired = { scorer: "pairs", group: "shore" } as const;
         return (
           value(paired) < value(single) &&
           rich`Word pairs tell “old gull” from “you gull”, so false positives on ${onShore} fall from ${print(single)} to ${print(paired)}.`

@@ -47,13 +47,17 @@ function columnOf(settings: FilterSettings, community: Community, isOn: boolean)
 
 /** Lays out a comment word by word. In a wide bubble, the greeting gets its own line. */
 function setComment({ words, culprit }: ShownComment, width: number, size: number, isSmall: boolean) {
-  let [x, row] = [0, 0];
+  let x = 0;
+  let row = 0;
   return words.map((word, at) => {
     const padding = at === culprit ? 4 : 0;
     const own = kit.measureText(word, { size, bold: at === culprit }) + 2 * padding;
     if (at > 0 && !".,".includes(word)) {
       x += kit.measureText(" ", { size });
-      if ((words[at - 1] === "," && !isSmall) || x + own + 4 > width) [x, row] = [0, row + 1];
+      if ((words[at - 1] === "," && !isSmall) || x + own + 4 > width) {
+        x = 0;
+        row = row + 1;
+      }
     }
     x += own;
     return { word, x: x - own, row, width: own, padding };

@@ -17,7 +17,8 @@ interface Data {
   readonly samples: readonly [kept: Sample, dropped: Sample];
 }
 
-const [shareSeeds, leadIn] = [20, 14];
+const shareSeeds = 20;
+const leadIn = 14;
 const titles = { kept: "Duplicates kept", dropped: "Duplicates removed" } as const;
 const colours = { kept: "orange", dropped: "blue" } as const;
 
@@ -40,7 +41,8 @@ function dataFor(settings: Settings, seed: number, seeds: number): Data {
 }
 
 function headline({ copies, samples: [kept, dropped] }: Data): kit.Headline {
-  const [before, after] = [kit.orange(`${kept.share} %`), kit.blue(`${dropped.share} %`)];
+  const before = kit.orange(`${kept.share} %`);
+  const after = kit.blue(`${dropped.share} %`);
   return copies > 1
     ? kit.rich`Trained on ${String(copies)} copies of one notice, a model recites ${before} of its output word for word. Without the duplicates, it recites ${after}.`
     : kit.rich`With no duplicates in its training text, ${before} of what the model writes is copied word for word.`;
@@ -49,7 +51,9 @@ function headline({ copies, samples: [kept, dropped] }: Data): kit.Headline {
 const spaced = (word: string): string => (/^[.,?]$/.test(word) ? word : ` ${word}`);
 
 function card({ repeated, words, share }: Sample, box: kit.Box, size: number): kit.Marks {
-  const [colour, font, pitch] = [colours[repeated], { face: "serif", size }, size * 1.38] as const;
+  const colour = colours[repeated];
+  const font = { face: "serif", size } as const;
+  const pitch = size * 1.38;
   const spans = words.slice(0, 240).map(({ word, isCopied }, at): kit.Span => ({
     text: at === 0 ? word : spaced(word),
     colour: isCopied ? colour : "muted",
@@ -69,7 +73,8 @@ function card({ repeated, words, share }: Sample, box: kit.Box, size: number): k
 }
 
 function draw({ samples }: Data, view: kit.PictureView<Data>): kit.Marks {
-  const [width, height] = [view.width - 2, view.height - 26];
+  const width = view.width - 2;
+  const height = view.height - 26;
   const boxAt = (index: number): kit.Box =>
     width >= 820
       ? { x: 1 + (index * (width + 16)) / 2, y: 1, width: (width - 16) / 2, height }

@@ -46,7 +46,8 @@ export function sawtoothPoints(
 ): readonly (readonly [number, number])[] {
   const steps = 20;
   return Array.from({ length: rounds * steps }, (_, index) => {
-    const [round, step] = [Math.floor(index / steps), index % steps];
+    const round = Math.floor(index / steps);
+    const step = index % steps;
     const seconds = (poll * step) / (steps - 1);
     return [round * poll + seconds * 0.999, error(seconds, round)] as const;
   });

@@ -70,7 +70,9 @@ function sawtooth({ xOf, yOf }: Plot, { settings, rounds }: ClockRun): kit.Marks
 function annotations(plot: Plot, { settings, rounds }: ClockRun, moment: Moment, view: kit.ChartView): kit.Marks {
   const { small, large } = kit.fontSizes(view);
   const margin = epsilonAt(settings, moment.since);
-  const [x, top, bottom] = [plot.xOf(moment), plot.yOf(margin), plot.yOf(-margin)];
+  const x = plot.xOf(moment);
+  const top = plot.yOf(margin);
+  const bottom = plot.yOf(-margin);
   const wording = kit.rich`${kit.strong(`±${formatMs(margin)}`)} after ${String(moment.since)} s`;
   const reach = kit.measureText(wording, { size: large }) / 2;
   const reading = { x: kit.clamp(x, plot.x + reach, view.width - reach), y: large / 2 + 1 };
@@ -146,7 +148,8 @@ function draw(data: ClockRun, view: kit.ChartView): kit.Marks {
   const { small, large } = kit.fontSizes(view);
   const cardHeight = Math.min(3 * small + 30 + 24 * settings.masters, 0.42 * view.height);
   const card = { x: 1, y: view.height - cardHeight, width: view.width - 2, height: cardHeight - 1 };
-  const [x, y] = [4.6 * small, large + 9];
+  const x = 4.6 * small;
+  const y = large + 9;
   const bottom = card.y - small - 31;
   const { most } = marginsOf(settings);
   const values = [most, -most, ...rounds.flatMap(({ errorAfter, errorBeforeNext }) => [errorAfter, errorBeforeNext])];

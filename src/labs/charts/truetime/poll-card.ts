@@ -56,14 +56,16 @@ export function pollCard(box: kit.Box, pointer: number, poll: Poll, settings: Se
   const { replies, result } = poll;
   const { small } = kit.fontSizes(view);
   const padding = 12;
-  const [top, bottom] = [box.y + small + 1.7 * padding, box.y + box.height - small - 1.5 * padding];
+  const top = box.y + small + 1.7 * padding;
+  const bottom = box.y + box.height - small - 1.5 * padding;
   const rowHeight = (bottom - top) / replies.length;
   const barHeight = Math.min(14, 0.6 * rowHeight);
   const left = box.x + padding + 5.5 * small;
   const right = box.x + box.width - padding - 4;
   const { xOf, breaks } = brokenScale([...replies, result, { from: 0, to: 0 }], left, right - left);
   const span = ({ from, to }: Interval) => ({ x: xOf(from), width: Math.max(xOf(to) - xOf(from), 2) });
-  const [fill, edge] = [kit.pale("ink", 0.06), kit.pale("ink", 0.2)];
+  const fill = kit.pale("ink", 0.06);
+  const edge = kit.pale("ink", 0.2);
   const titles = pollSummary(poll, settings).map((summary) => kit.rich`${kit.strong("One poll:")} ${summary}`);
   const rows = replies.map((reply, at) => {
     const y = top + (at + 0.5) * rowHeight;

@@ -132,11 +132,9 @@ const speedBonus = ({ took }: SessionPhase): number => (took < 5 ? 0.2 : took <=
 export function computeReward(by: RewardId, session: SessionResult): number {
   const halves = session.push ? [session.pull, session.push] : [session.pull];
   const sum = (of: (half: SessionPhase) => number): number => halves.reduce((total, half) => total + of(half), 0);
-  const [noveltyBonus, speed, batchBonus] = [
-    halves.length * 0.25,
-    sum(speedBonus),
-    sum(({ items }) => (items > 1 ? 0.05 : 0)),
-  ];
+  const noveltyBonus = halves.length * 0.25;
+  const speed = sum(speedBonus);
+  const batchBonus = sum(({ items }) => (items > 1 ? 0.05 : 0));
   switch (by) {
     case "authors":
       return noveltyBonus + speed + batchBonus;

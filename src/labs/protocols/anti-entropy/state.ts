@@ -254,7 +254,8 @@ export const precedenceOf = (node: NodeId, { nodes }: Pick<Config, "nodes">): nu
 
 /** Returns the tie that the Precedence IDs decided in this step. */
 export function tieIn({ node = "", before, states }: Step<AntiEntropyTypes>): Tie | undefined {
-  const [lost, winner] = [before[node]?.entries["x"], states[node]?.entries["x"]];
+  const lost = before[node]?.entries["x"];
+  const winner = states[node]?.entries["x"];
   return lost && winner?.count === lost.count && isNewerEntry(winner, lost, { nodes: Object.keys(states) })
     ? { node, lost, winner }
     : undefined;

@@ -28,7 +28,8 @@ function describeMining({ self, after }: Step): string {
 }
 
 function describeReaction(blocks: readonly Block[], from: string, { before, after, sent }: Step): string {
-  const [names, tip] = [formatBlockIds(blocks), tipOf(after.chain)];
+  const names = formatBlockIds(blocks);
+  const tip = tipOf(after.chain);
   const rejected = blocks.filter(({ id }) => !containsBlock(after.blocks, id));
   if (rejected.length > 0)
     return `rejects ${formatBlockIds(rejected)} for ${rejected[0]?.hasWork ? "spending the coin a second time" : "lack of proof-of-work"}`;

@@ -40,7 +40,8 @@ const places: readonly Extent[] = [
   [0.78, 1],
 ];
 /** The edges of the area that the branches share. */
-const [left, bottom] = [0.17, 0.68];
+const left = 0.17;
+const bottom = 0.68;
 
 /** Every block in the order in which it was made, including forged ones that no node has stored. */
 function blocksOf({ steps, stateOf }: Trace<BitcoinTypes>): Block[] {
@@ -139,7 +140,8 @@ function focus(blocks: readonly Block[], shown: (id: string) => string, view: Sc
 }
 
 export function picture(_: unknown, view: Scene): Board<BitcoinTypes["message"]> {
-  const [blocks, all] = [blocksOf(view), blocksOf(view.whole)];
+  const blocks = blocksOf(view);
+  const all = blocksOf(view.whole);
   const branches = branchesOf(blocks);
   const used = new Set([...branchesOf(all).values(), ...branches.values()]);
   const lanes: readonly Branch[] = !used.has("fork")
@@ -152,11 +154,13 @@ export function picture(_: unknown, view: Scene): Board<BitcoinTypes["message"]>
   const sunk = Math.max(0, tallest(blocks) - floors);
   const visible = blocks.filter(({ height }) => height > sunk);
   const shown = (id: string) => (containsBlock(visible, id) ? id : genesis);
-  const [pitch, height] = [(1 - left) / floors, bottom / lanes.length];
+  const pitch = (1 - left) / floors;
+  const height = bottom / lanes.length;
   const rowTop = (branch: Branch = "main") => lanes.indexOf(branch) * height;
 
   const stack = visible.map((block) => {
-    const [x, y] = [left + (block.height - sunk - 1) * pitch, rowTop(branches.get(block.id))];
+    const x = left + (block.height - sunk - 1) * pitch;
+    const y = rowTop(branches.get(block.id));
     return pin([x + 0.01, x + pitch * 0.9], [y + 0.11, y + height * 0.93], blockCell(block, blocks, view));
   });
   const names = lanes.flatMap((branch) => {

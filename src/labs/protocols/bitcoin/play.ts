@@ -65,7 +65,8 @@ function blockWait({ connected, stateOf }: Scene): Partial<Outlook<Request>> {
 
 function race(view: Scene): Outlook<Request> {
   const { stateOf, rules, inFlight } = view;
-  const [{ chain, shipped }, { secret, attack }] = [stateOf("Shop"), stateOf("Attacker")];
+  const { chain, shipped } = stateOf("Shop");
+  const { secret, attack } = stateOf("Attacker");
   if (isReversed(view))
     return {
       headline: shipped
@@ -98,7 +99,8 @@ function race(view: Scene): Outlook<Request> {
   }
   if (attack === "over" && inFlight.some(({ from, to }) => from === "Attacker" && to === "Shop"))
     return { headline: "The attacker's blocks are on their way to the shop.", detail, offer: repairOf(view) };
-  const [a, b] = [stateOf("A").chain, stateOf("B").chain];
+  const a = stateOf("A").chain;
+  const b = stateOf("B").chain;
   if (forkOf(a, b))
     return {
       headline: `The chain has forked: A is building on ${tipOf(a)}, and B on ${tipOf(b)}.`,
@@ -136,7 +138,8 @@ const attacks: Readonly<Record<Request["type"], string>> = {
 const buyGoods = [ask("Attacker", "pay"), ask("A", "mine"), ask("B", "mine")];
 
 function nudgeToDoubleSpend({ stateOf }: Scene): Nudge<Request> {
-  const [{ chain, shipped }, { secret, attack }] = [stateOf("Shop"), stateOf("Attacker")];
+  const { chain, shipped } = stateOf("Shop");
+  const { secret, attack } = stateOf("Attacker");
   if (attack === "over") return { text: "Your blocks are out in the open. Will the others accept them?" };
   if (!shipped)
     return { text: "The shop ships once enough blocks confirm the payment. You decide who mines each one." };

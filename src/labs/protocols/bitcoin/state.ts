@@ -75,7 +75,8 @@ export function chainTo(id: string, blocks: Chain): Chain | undefined {
 /** Returns the first block of each branch after a fork, or undefined if one chain extends the other. */
 export function forkOf(a: Chain, b: Chain): readonly [Block, Block] | undefined {
   const height = a.findIndex(({ id }, at) => b[at]?.id !== id);
-  const [first, second] = [a[height], b[height]];
+  const first = a[height];
+  const second = b[height];
   return first && second && [first, second];
 }
 

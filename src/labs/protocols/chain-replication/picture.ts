@@ -114,7 +114,8 @@ const nextUpdates = (view: Scene): readonly object[] =>
 /** The clients on either side of the master, and the arrows of their latest update and query. */
 function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: MarkList<BoardArrow> } {
   const { chain } = view.stateOf(master);
-  const [write, query] = [view.steps.findLast(isUpdate), view.steps.findLast(isRead)];
+  const write = view.steps.findLast(isUpdate);
+  const query = view.steps.findLast(isRead);
   const isSaved = view.operations.findLast(({ kind }) => kind === "write")?.returned !== undefined;
   const seen = query?.node === undefined ? undefined : queryResult(query.stateOf(query.node));
   const answer = seen && (seen.length === 0 ? "nothing" : updateName(seen.at(-1) ?? 0));
@@ -184,7 +185,8 @@ function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: Mark
 }
 
 export function picture(_: unknown, view: Scene): Board<Message> {
-  const [updates, { chain }] = [shownUpdates(view), view.stateOf(master)];
+  const updates = shownUpdates(view);
+  const { chain } = view.stateOf(master);
   const clients = clientsOf(view);
   const cards = view.nodes.map((node) => {
     const holds = column(

@@ -92,8 +92,10 @@ function damage(view: ChainView, chain: readonly NodeId[]): Case {
 }
 
 function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
-  const [{ nodes, stateOf, down }, offer] = [view, sendUpdate(view)];
-  const [head = "", tail = ""] = [chain[0], chain.at(-1)];
+  const { nodes, stateOf, down } = view;
+  const offer = sendUpdate(view);
+  const head = chain[0] ?? "";
+  const tail = chain.at(-1) ?? "";
   const pending = stateOf(head).history.filter((update) => !stateOf(tail).history.includes(update));
   if (pending.length > 0)
     return {
@@ -129,7 +131,8 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
 
 export function situation(view: ChainView): Outlook<Request> {
   const { chain } = view.stateOf(master);
-  const [read, outlook] = [readResult(view), damage(view, chain) ?? flow(view, chain)];
+  const read = readResult(view);
+  const outlook = damage(view, chain) ?? flow(view, chain);
   return read && !(view.isAtRest && outlook.isUnfinished) ? { ...read, offer: outlook.offer } : outlook;
 }
 

@@ -28,14 +28,17 @@ export const isInSequence = (updates: readonly number[]): boolean =>
  * built on a damaged one. Treating updates as plain writes would let one overwrite another.
  */
 export function isSingleCopy(events: readonly ClientEvent[]): boolean {
-  const [written, writes] = [new Set<Value>([null]), new Map<NodeId, Value>()];
+  const written = new Set<Value>([null]);
+  const writes = new Map<NodeId, Value>();
   /** The histories that have been confirmed or returned, and how many there were when each query began. */
-  const [visible, required] = [[] as (readonly number[])[], new Map<NodeId, number>()];
+  const visible = [] as (readonly number[])[];
+  const required = new Map<NodeId, number>();
   for (const event of events) {
     const { client } = event;
     if (event.type === "answer") {
       const content = writes.get(client) ?? event.output;
-      const [updates, earlier] = [updatesOf(content), visible.slice(0, required.get(client) ?? 0)];
+      const updates = updatesOf(content);
+      const earlier = visible.slice(0, required.get(client) ?? 0);
       if (!written.has(content) || earlier.some((past) => past.some((one, at) => one !== updates[at]))) return false;
       if (!writes.has(client) && !isInSequence(updates)) return false;
       visible.push(updates);
@@ -104,7 +107,8 @@ const updateBefore = (update: number, chain: Chain): number => builtOn(update, c
 
 /** Returns all the updates that this one builds on, oldest first. */
 export function updatesBefore(update: number, chain: Chain): readonly number[] {
-  const [latest, previous] = [builtOn(update, chain), numberBefore(update)];
+  const latest = builtOn(update, chain);
+  const previous = numberBefore(update);
   return latest.length === 1 && latest[0] === previous ? [...updatesBefore(previous, chain), previous] : latest;
 }
 

@@ -103,7 +103,8 @@ function read(server: ChainNode, here: Here): ChainNode {
 function spliceOut(state: ChainNode, server: NodeId, hasCrashed: boolean, here: Here): ChainNode {
   const at = state.chain.indexOf(server);
   if (at < 0) return state;
-  const [before = null, after] = [state.chain[at - 1], state.chain[at + 1]];
+  const before = state.chain[at - 1] ?? null;
+  const after = state.chain[at + 1];
   if (after !== undefined) here.send(after, { type: "NewPredecessor", previous: before });
   else if (before !== null) here.send(before, { type: "NewSuccessor", next: null, last: 0 });
   why.splices(server, hasCrashed, here);

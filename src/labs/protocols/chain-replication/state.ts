@@ -102,9 +102,11 @@ const stages = ["buy tea", "paid", "packed", "shipped", "delivered", "returned",
 
 /** Returns the name under which readers see an update: “paid”, or “paid (B)” if it entered at the later head B. */
 export function updateName(update: number): string {
-  const [sequence, origin] = [sequenceOf(update), Math.floor(update / 100)];
+  const sequence = sequenceOf(update);
+  const origin = Math.floor(update / 100);
   const name = stages[sequence - 1] ?? `update ${sequence}`;
-  const [head, life] = [serverNames[origin % serverNames.length], Math.floor(origin / serverNames.length)];
+  const head = serverNames[origin % serverNames.length];
+  const life = Math.floor(origin / serverNames.length);
   return origin === 0 ? name : `${name} (${head}${"′".repeat(life)})`;
 }
 

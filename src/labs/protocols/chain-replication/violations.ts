@@ -47,7 +47,8 @@ function describeReadViolation(view: Violation<ChainTypes>): ViolationReport | u
   const stale = query && staleReadsIn(query)[staleReadsIn(query.previous).length];
   if (!stale) return query && describeScrambledRead(query);
   const { server, found, missing, newer } = stale;
-  const [read, lost] = [phrase`A query at ${server} returned ${updatesText(found)}`, updatesText(missing)];
+  const read = phrase`A query at ${server} returned ${updatesText(found)}`;
+  const lost = updatesText(missing);
   const [sentence, text] = !newer
     ? [
         phrase`${read} without ${lost}, a state that never existed.`,
@@ -73,20 +74,23 @@ function describeReadViolation(view: Violation<ChainTypes>): ViolationReport | u
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<ChainTypes>) => Phrase>> = {
   tailReplies: (run) => {
-    const [head, stale] = [run.missed[0]?.node, staleReadsIn(run)[0]];
+    const head = run.missed[0]?.node;
+    const stale = staleReadsIn(run)[0];
     return head === undefined || !stale
       ? []
       : phrase`${head} confirmed ${updatesText(stale.missing)} before forwarding it, so the next query reached ${stale.server} ahead of the update.`;
   },
   tailReads: (run) => {
-    const [first, stale] = [run.missed[0]?.node, staleReadsIn(run)[0]];
+    const first = run.missed[0]?.node;
+    const stale = staleReadsIn(run)[0];
     return first === undefined || !stale
       ? []
       : phrase`${first} had applied ${updatesText(stale.missing)}, which had not yet reached ${stale.server}. Each server answered from its own replica, so the update appeared and then vanished.`;
   },
   missing: (run) => {
     const crashed = run.steps.find(({ kind }) => kind === "crash")?.node;
-    const [before, stale] = [run.missed[0]?.node, staleReadsIn(run)[0]];
+    const before = run.missed[0]?.node;
+    const stale = staleReadsIn(run)[0];
     return crashed === undefined || before === undefined || !stale
       ? []
       : phrase`${crashed} crashed before ${updatesText(stale.missing)} reached ${stale.server}. ${before} could have filled the gap from its Sent list, but forwarded only newer updates.`;

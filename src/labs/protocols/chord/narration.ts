@@ -88,7 +88,8 @@ function actionText(request: Request, self: NodeId): ActionText {
 }
 
 function describeRequest(request: Request, step: NodeStep<ChordTypes>): Sentence {
-  const [self, [first]] = [step.self, step.sent];
+  const self = step.self;
+  const [first] = step.sent;
   if (request.type === "lookup") return `${self} ${describeRouting(step, request.key, self)}.`;
   return request.type === "join" && first
     ? `${self} starts to join by asking ${first.to} to find its successor.`

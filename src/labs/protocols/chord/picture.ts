@@ -74,7 +74,8 @@ function nodePin(node: NodeId, lookup: Lookup | undefined, rings: Rings, view: S
 /** Draws a bar for the distance that was left at each of the last three nodes on the path. */
 function distanceBars(key: number, path: readonly NodeId[]) {
   const bars = path.slice(-3).flatMap((node, at) => {
-    const [left, hop] = [clockwiseDistance(ringIdOf(node), key), path.indexOf(node)];
+    const left = clockwiseDistance(ringIdOf(node), key);
+    const hop = path.indexOf(node);
     const points = [0, left].map((x) => [x, at] as const);
     return [
       pin(-11, at, label(`${node} stage`, hop === 0 ? "start" : `hop ${hop}`, { tint: "lookup" })),
@@ -125,7 +126,8 @@ function answerPin(node: NodeId, rings: Rings, view: Scene): Pin {
 function deadEndPins(lookup: Lookup | undefined, view: Scene): readonly Pin[] {
   const hop = lookup?.found ? undefined : lookup?.hops.findLast(({ to }) => !view.down.includes(to));
   if (!hop) return [];
-  const [node, { successors, forwarded }] = [hop.to, view.stateOf(hop.to)];
+  const node = hop.to;
+  const { successors, forwarded } = view.stateOf(hop.to);
   const hasGivenUp = hop.hasArrived && !forwarded && strandedNodes(view.states).includes(node);
   if (successors.length > 0 && !hasGivenUp) return [];
   return [pin(turnOf(ringIdOf(node), view), 0.5, cell("dead end", { text: "dead end", shape: "pill", size: "small" }))];
@@ -134,7 +136,8 @@ function deadEndPins(lookup: Lookup | undefined, view: Scene): readonly Pin[] {
 function successorArrows(rings: Rings, view: Scene): readonly BoardArrow[] {
   const stranded = strandedNodes(view.states);
   return view.nodes.flatMap((from, at) => {
-    const [[to], tint] = [view.stateOf(from).successors, ringTint(from, rings)];
+    const [to] = view.stateOf(from).successors;
+    const tint = ringTint(from, rings);
     if (to === undefined || to === from) return [];
     const next = view.nodes[(at + 1) % view.nodes.length] ?? to;
     const text = isNewcomer(next, view) ? `skips ${next}` : undefined;

@@ -37,7 +37,8 @@ function lookupResult(view: ChordView): Case {
   const asker = steps.at(-1)?.node;
   const lookup = asker === undefined ? null : view.stateOf(asker).lookup;
   if (!lookup) return undefined;
-  const [{ key, found }, owner] = [lookup, successorOf(lookup.key, membersOf(view))];
+  const { key, found } = lookup;
+  const owner = successorOf(lookup.key, membersOf(view));
   if (found === null) {
     if (strandedNodes(view.states).length > 0) return undefined;
     if (view.inFlight.length + view.timers.length === 0)
@@ -90,7 +91,8 @@ function brokenRing(view: ChordView): Case {
 function wrongPointer(view: ChordView): Case {
   const members = membersOf(view);
   for (const id of members) {
-    const [[actual], proper = id] = [view.stateOf(id).successors, successorOf(ringIdOf(id) + 1, members)];
+    const [actual] = view.stateOf(id).successors;
+    const proper = successorOf(ringIdOf(id) + 1, members) ?? id;
     if (actual === undefined || actual === proper) continue;
     // A newcomer has to notify its successor before its predecessor can hear of it.
     const isUnannounced = view.stateOf(actual).joined && [id, null].includes(view.stateOf(actual).predecessor);
@@ -112,7 +114,8 @@ function wrongPointer(view: ChordView): Case {
 }
 
 function wholeRing(view: ChordView): Outlook<Request> {
-  const [{ nodes, stateOf, settings }, members] = [view, membersOf(view)];
+  const { nodes, stateOf, settings } = view;
+  const members = membersOf(view);
   const newcomer = nodes.find((id) => !stateOf(id).started && view.connected(id, id));
   const [stale] = members.flatMap((id) =>
     stateOf(id)

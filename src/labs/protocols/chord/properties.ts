@@ -42,7 +42,8 @@ export function hasOneRing(all: NodeStates): boolean {
 export const findSkip = (all: NodeStates) =>
   successorCycles(all).flatMap((ring) =>
     ring.flatMap((node) => {
-      const [next, skipped] = [bestSuccessor(all, node), successorOf(ringIdOf(node) + 1, ring)];
+      const next = bestSuccessor(all, node);
+      const skipped = successorOf(ringIdOf(node) + 1, ring);
       return next === skipped ? [] : { node, next, skipped };
     }),
   )[0];

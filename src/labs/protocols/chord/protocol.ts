@@ -29,7 +29,8 @@ const closestPrecedingFinger = (id: number, fingers: readonly NodeId[], self: No
   fingers.findLast((other) => isBetween(ringIdOf(self), ringIdOf(other), id));
 
 /** Timeouts in ms. A hop's exceeds one round trip, and a lookup's exceeds a walk around the whole ring. */
-const [HOP_TIMEOUT, LOOKUP_TIMEOUT] = [100, 500];
+const HOP_TIMEOUT = 100;
+const LOOKUP_TIMEOUT = 500;
 
 const mayRetry = ({ timeouts }: ChordNode, { settings }: Here): boolean =>
   settings.retries && timeouts < settings.timeouts;
@@ -176,7 +177,8 @@ function giveUp(state: ChordNode, here: Here): ChordNode {
   if (failed === null) return state;
   const isOther = (id: NodeId | null): boolean => id !== failed;
   const { settings, rules } = here;
-  const [listed, fingers] = [state.successors.filter(isOther), state.fingers.filter(isOther)];
+  const listed = state.successors.filter(isOther);
+  const fingers = state.fingers.filter(isOther);
   // With its list exhausted, a node starts from its nearest finger, and stabilisation walks back from there.
   const successors = listed.length === 0 && settings.repair && rules.list ? fingers.slice(0, 1) : listed;
   const [next] = successors;

@@ -126,7 +126,8 @@ export function latestLookup({ steps, stateOf }: Trace<ChordTypes>): Lookup | un
     ({ request: asked, timer }) => asked?.type === "lookup" || asked?.type === "join" || timer === timers.lookup,
   );
   if (start?.node === undefined) return undefined;
-  const [asker, since] = [start.node, steps.slice(start.index)];
+  const asker = start.node;
+  const since = steps.slice(start.index);
   const key = start.stateOf(asker).lookup?.key ?? ringIdOf(asker);
   const isJoin = key === ringIdOf(asker);
   const { successors, lookup, joining } = stateOf(asker);

@@ -94,7 +94,8 @@ export function picture(_: States, view: View<CleanerTypes>): Board<never> {
   const isPair = budgets === 1 && !view.live;
   const rows = isPair ? [...slots("budget", budgets), ...reports] : [...reports, ...slots("budget", budgets)];
   const versions = rows.filter((version) => version !== undefined);
-  const [today, end] = [state.now / ticksPerDay, Math.max(view.peak(latestTime) / ticksPerDay, 30) * 1.3];
+  const today = state.now / ticksPerDay;
+  const end = Math.max(view.peak(latestTime) / ticksPerDay, 30) * 1.3;
   const [undone, latest] = versions.filter(({ id }) => id.startsWith("report")).slice(-2);
   const canUndo = rows.length === 2 && latest !== undefined && undone?.status === "restorable";
   // In the story of Keep Safe, the one save is a mistake.
@@ -186,7 +187,8 @@ function cleanerRole(versions: readonly Version[], { step }: View<CleanerTypes>)
 
 function lanePins(version: Version, lane: number, today: number, end: number, { rules }: Config): readonly Pin[] {
   const { id, tint, saved, replaced } = version;
-  const [from, to] = [saved / ticksPerDay, Math.min(replaced / ticksPerDay, today)];
+  const from = saved / ticksPerDay;
+  const to = Math.min(replaced / ticksPerDay, today);
   const isBrief = to - from < 1;
   const days = formatCount(Math.round(to - from), "day");
   const use = cell(`${id} use`, {
@@ -226,7 +228,9 @@ function lanePins(version: Version, lane: number, today: number, end: number, { 
 function focusOf(versions: readonly Version[], { step }: View<CleanerTypes>): BoardFocus | undefined {
   const having = (status: Status): Version | undefined => versions.findLast((version) => version.status === status);
   if (step?.request?.type !== "clean") return undefined;
-  const [restorable, grouped, landmark] = [having("restorable"), having("grouped"), having("landmark")];
+  const restorable = having("restorable");
+  const grouped = having("grouped");
+  const landmark = having("landmark");
   if (restorable)
     return {
       on: [`${restorable.id} week`],

@@ -108,7 +108,8 @@ export const causes: Readonly<Record<Rules, (state: State) => Phrase>> = {
   group: (state) => {
     const [first] = lostVersions("together", state);
     if (!first) return [];
-    const [file, other] = [first.file, otherFile(first.file)];
+    const file = first.file;
+    const other = otherFile(first.file);
     return phrase`${upperFirst(versionName(first))} and the ${other} were saved together. The cleaner considered the ${file} on its own and removed that version, so the pair can no longer be restored.`;
   },
 };

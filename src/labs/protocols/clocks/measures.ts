@@ -31,12 +31,16 @@ function messagesPerUse(): Reading {
 /** Builds a measure from the count, sum and maximum of the waiting times so far. */
 const waitingTimeMeasure = (of: (count: number, sum: number, longest: number) => number) => (): Reading => {
   const uses = new ResourceUseCollector();
-  let [count, sum, longest] = [0, 0, 0];
+  let count = 0;
+  let sum = 0;
+  let longest = 0;
   return (_, step) => {
     const use = step && uses.all[uses.take(step) ?? -1];
     if (use?.granted) {
       const wait = use.granted.at - use.askedAt;
-      [count, sum, longest] = [count + 1, sum + wait, Math.max(longest, wait)];
+      count = count + 1;
+      sum = sum + wait;
+      longest = Math.max(longest, wait);
     }
     return count === 0 ? undefined : of(count, sum, longest);
   };
@@ -47,7 +51,8 @@ function concurrentButOrdered({ nodes: processes }: Run<ClocksTypes>): Reading {
   const counts = processes.map(() => 0);
   // For each process, maps a timestamp to the numbers of its events that have it, counting from 1.
   const stamped = processes.map(() => new Map<number, number[]>());
-  let [pairs, ordered] = [0, 0];
+  let pairs = 0;
+  let ordered = 0;
   return (_, step) => {
     const event = step && eventAt(step, processes);
     if (!event) return percent(ordered, pairs);
@@ -73,7 +78,8 @@ function concurrentButOrdered({ nodes: processes }: Run<ClocksTypes>): Reading {
 
 /** Counts the elements of a sorted list that exceed `threshold`, by binary search. */
 function countAbove(ascending: readonly number[], threshold: number): number {
-  let [from, to] = [0, ascending.length];
+  let from = 0;
+  let to = ascending.length;
   while (from < to) {
     const middle = (from + to) >> 1;
     if ((ascending[middle] ?? 0) > threshold) to = middle;
@@ -86,7 +92,9 @@ function countAbove(ascending: readonly number[], threshold: number): number {
 function tiesOfLower(): Reading {
   const uses = new ResourceUseCollector();
   const stamped = new Map<number, number[]>();
-  let [known, pairs, lower] = [0, 0, 0];
+  let known = 0;
+  let pairs = 0;
+  let lower = 0;
   const decided = (winner: ResourceUse, loser: ResourceUse): void => {
     pairs++;
     if (lowerProcessWon([winner, loser])) lower++;

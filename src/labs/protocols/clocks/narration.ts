@@ -67,7 +67,8 @@ function describeSend(message: Message, from: NodeId, to: readonly NodeId[]): Ph
 
 function stepHeadline(step: ClocksStep, { rules }: Run<ClocksTypes>): StepSummary | undefined {
   const self = step.node ?? "";
-  const [now, previous] = [findProcess(step, self), findProcess(step.previous, self)];
+  const now = findProcess(step, self);
+  const previous = findProcess(step.previous, self);
   if (!now || !previous || step.kind === "crash") return undefined;
   return resourcePoint(self, step, now, previous, rules) ?? clockPoint(self, step, now, previous, rules);
 }

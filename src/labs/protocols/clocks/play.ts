@@ -40,13 +40,16 @@ function latestEvents(steps: ClocksView["steps"], nodes: readonly NodeId[]): rea
 const halted = { isUnfinished: true, section: "§ Ordering the Events Totally" } as const;
 
 function resource(view: ClocksView): Outlook<Request> {
-  const [order, holders, processes] = [totalOrderOf(view), resourceHolders(view), processesIn(view)];
+  const order = totalOrderOf(view);
+  const holders = resourceHolders(view);
+  const processes = processesIn(view);
   if (holders.length > 1) return { headline: `${joinList(holders)} hold the resource at the same time.`, tone: "bad" };
   const [next] = processes
     .flatMap(({ id, own, granted, heard }) => (own && !granted ? [{ id, own, heard }] : []))
     .sort((a, b) => Number(precedes(order, b.own, a.own)) - Number(precedes(order, a.own, b.own)));
   const idle = processes.findLast(({ id, own }) => own === null && view.connected(id, id));
-  const [ask, repair] = [idle && requestMove(idle.id, { type: "ask" }), repairOf(view)];
+  const ask = idle && requestMove(idle.id, { type: "ask" });
+  const repair = repairOf(view);
   const isAnyoneWaiting = processes.some(({ id, own, granted }) => own && !granted && view.connected(id, id));
   const [holder] = holders;
   if (holder !== undefined)
@@ -86,7 +89,9 @@ function causality({ steps, nodes, settings: { headStart } }: ClocksView): Outlo
         headStart > 0 ? `P0's clock starts at ${headStart}.` : "Nothing has happened yet, so every clock shows 0.",
       offer,
     };
-  const [{ clock }, message, step] = [event.stamp, event.received?.message, steps[event.step]];
+  const { clock } = event.stamp;
+  const message = event.received?.message;
+  const step = steps[event.step];
   if (step && message && message.type !== "call") {
     const before = findProcess(step.previous, name)?.clock ?? 0;
     const headline = `${name} received at ${clock} a message that was sent at ${message.clock}.`;

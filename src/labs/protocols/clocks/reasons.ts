@@ -23,7 +23,8 @@ import type { Stamp } from "./total-order";
 /** Explains the clock's new value. `received` is the timestamp of the message received, if any. */
 function explainClock(here: Here, before: number, received: number | undefined, after: number): void {
   const { rules } = here;
-  const [first, second] = [`${paperSections.clocks}, IR1`, `${paperSections.clocks}, IR2(b)`];
+  const first = `${paperSections.clocks}, IR1`;
+  const second = `${paperSections.clocks}, IR2(b)`;
   if (received === undefined) {
     return here.explain(
       () =>

@@ -70,7 +70,8 @@ const grantMoment = (process: string): Moments => ({
   [`${process.toLowerCase()}-granted`]: {
     title: `${process} gets the resource`,
     when: (step) => {
-      const [now, earlier] = [findProcess(step, process), findProcess(step.previous, process)];
+      const now = findProcess(step, process);
+      const earlier = findProcess(step.previous, process);
       return now?.granted === true && now.own?.clock !== initialTimestamp && earlier?.granted === false;
     },
   },

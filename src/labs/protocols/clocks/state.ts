@@ -185,7 +185,8 @@ export function addEvent(
   order: TotalOrder,
 ): Chronicle {
   const [message, call] = received?.type === "call" ? [undefined, received] : [received];
-  const [hasRequested, granted] = [before.own === null && after.own !== null, after.granted && !before.granted];
+  const hasRequested = before.own === null && after.own !== null;
+  const granted = after.granted && !before.granted;
   const turns = mergeCounts(chronicle.past.turns, message?.past.turns, self, Number(hasRequested) + Number(granted));
   const past: Past = { events: mergeCounts(chronicle.past.events, message?.past.events, self, 1), turns };
   const ahead = hasRequested ? requestsAhead(turns, self) : chronicle.ahead;
@@ -277,7 +278,8 @@ export interface ClocksEvent {
 
 /** Returns the state of the acting process before and after a step. */
 function statesAround({ node = "", before: earlier, states }: ClocksStep) {
-  const [before, after] = [earlier[node], states[node]];
+  const before = earlier[node];
+  const after = states[node];
   return before?.kind === "process" && after?.kind === "process" ? { node, before, after } : undefined;
 }
 

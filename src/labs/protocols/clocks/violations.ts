@@ -114,7 +114,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<ClocksTypes>) =
   IR2: (last) => {
     const step = last.steps.at(-1);
     const delivery = deliveredMessage(last.steps.at(-1));
-    const [before, after] = [step && findProcess(step.previous, delivery?.to), findProcess(last, delivery?.to)];
+    const before = step && findProcess(step.previous, delivery?.to);
+    const after = findProcess(last, delivery?.to);
     if (!delivery || !before || !after) return [];
     return phrase`${delivery.from} sent a message at time ${valueRef(delivery.message.clock)}. ${delivery.to} ignored that timestamp and merely advanced from ${valueRef(before.clock)} to ${valueRef(after.clock)}, so the message seems to have arrived ${delivery.message.clock === after.clock ? "at the moment" : "before"} it was sent.`;
   },
@@ -218,7 +219,8 @@ const offences: Readonly<
     );
   },
   vectors: (event, _, { steps }) => {
-    const [step, past] = [steps[event.step], event.past.join(", ")];
+    const step = steps[event.step];
+    const past = event.past.join(", ");
     const vector = step && findProcess(step, nameOf(event))?.vector.join(", ");
     if (!event.cause || vector === past) return undefined;
     return [event.cause, "The vector clock misses a cause", `${nameOf(event)} has (${vector}) instead of (${past}).`];
@@ -252,7 +254,8 @@ function eventMarks(property: EventProperty, view: ClocksViolation): Marks | und
 const atEachEvent = (claim: EventProperty, title: string): Invariant<ClocksTypes> => ({
   title,
   violated: (_, view) => {
-    const [sentence, marks] = [violations[claim](view, view.step), eventMarks(claim, view)];
+    const sentence = violations[claim](view, view.step);
+    const marks = eventMarks(claim, view);
     return marks ? { sentence, ...marks } : sentence;
   },
   holds: (all) => all.every(({ broken }) => !broken.includes(claim)),

@@ -26,7 +26,8 @@ function meanOf(
     track: () => {
       const { step, call, answer } = begin();
       const open = new Map<string, { readonly call: Call; readonly since: number }>();
-      let [sum, count] = [0, 0];
+      let sum = 0;
+      let count = 0;
       return (world, event) => {
         if (!event) return undefined;
         step(world);
@@ -35,7 +36,10 @@ function meanOf(
           const invocation = open.get(recorded.client);
           if (recorded.type !== "answer" || !invocation) continue;
           const found = answer(event, invocation.call, invocation.since, recorded.output);
-          if (isIncluded(invocation.call)) [sum, count] = [sum + found, count + 1];
+          if (isIncluded(invocation.call)) {
+            sum = sum + found;
+            count = count + 1;
+          }
         }
         return count === 0 ? undefined : sum / count;
       };
@@ -90,7 +94,8 @@ function regressionTracker() {
     step,
     call: () => 0,
     answer: (_: unknown, { client, kind }: Call, __: number, output: unknown) => {
-      const [number, before] = [numberOf(output), latest.get(client) ?? 0];
+      const number = numberOf(output);
+      const before = latest.get(client) ?? 0;
       if (kind === "read") latest.set(client, Math.max(number, before));
       return number < before ? 100 : 0;
     },

@@ -71,7 +71,8 @@ function transfersIn(steps: readonly Step<StoreTypes>[]): readonly VersionTransf
     for (const { id } of sent) sentAt.set(id, index);
     if (node === undefined || !envelope) continue;
     const { from, to, message } = envelope;
-    const [before, version] = [copyOf(earlierStates[to]), copyOf(states[to])];
+    const before = copyOf(earlierStates[to]);
+    const version = copyOf(states[to]);
     const origin = sentAt.get(envelope.id);
     if (version && (before?.number !== version.number || before.writer !== version.writer)) {
       // A read through the log also creates a version, but no client wrote it: the replica copies its own value.
@@ -255,10 +256,14 @@ function drawTransfer(
   { stateOf }: StoreView,
 ): { readonly items: readonly (Pin | Stroke)[]; readonly arrow: BoardArrow & { readonly to: string } } {
   const { kind, version, step, sent = step } = transfer;
-  const [id, x, tint] = [markOf(transfer), xOf(step), versionTint(version)];
-  const [from, to] = [order.indexOf(transfer.from), order.indexOf(transfer.to)];
+  const id = markOf(transfer);
+  const x = xOf(step);
+  const tint = versionTint(version);
+  const from = order.indexOf(transfer.from);
+  const to = order.indexOf(transfer.to);
   const rim = Math.sign(to - from) * 0.15;
-  const [source, target] = [`${id} source`, `${id} target`];
+  const source = `${id} source`;
+  const target = `${id} target`;
   const arrow = { id: `${id} arrow`, from: kind === "write" ? id : source, to: kind === "answer" ? id : target, tint };
   const entry = stroke(target, [[x, to - rim]]);
   if (kind === "copy")
@@ -338,7 +343,8 @@ export function stepHeadline(after: Step<StoreTypes>): StepSummary | undefined {
   const [event] = recorded;
   const operation = event && after.operations.findLast(({ process }) => process === event.client);
   if (!event || !operation) return undefined;
-  const [client, story] = [event.client, findStory(operation.object)];
+  const client = event.client;
+  const story = findStory(operation.object);
   if (event.type === "answer") {
     const truth = truthIn(after);
     return {

@@ -42,7 +42,8 @@ function updateSession(past: Session, { before, message, recorded, settings }: L
     return { ...past, wrote: message.version, lapses: lapsesAfterWrite(past, message.version, settings) };
   const returned = [...before.open.heard, message.version].filter(({ value }) => value === event.output);
   if (returned.length === 0) return past;
-  const [version, { lapses }] = [returned.reduce(laterVersion), past];
+  const version = returned.reduce(laterVersion);
+  const { lapses } = past;
   return {
     ...past,
     read: laterVersion(past.read ?? version, version),
@@ -62,7 +63,8 @@ function updateSession(past: Session, { before, message, recorded, settings }: L
  */
 function updateAccepted(past: Accepted, { before, after, message, from, rules }: LocalStep<StoreTypes>): Accepted {
   if (before.role !== "replica" || after.role !== "replica" || message?.type !== "Decide" || !from) return past;
-  const [{ nth, wish }, version] = [message, after.copy];
+  const { nth, wish } = message;
+  const version = after.copy;
   if (version.number === before.copy.number) return past;
   if (wish.type !== "read" && nth > (past.writes[from]?.nth ?? 0))
     return { ...past, writes: { ...past.writes, [from]: { nth, version } } };

@@ -143,7 +143,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<StoreTypes>) =>
 };
 
 function anomalyInSight(view: Violation<StoreTypes>): Omit<ViolationReport, "sentence"> | undefined {
-  const [{ visible }, story] = [timeWindow(view), stories[view.settings.story]];
+  const { visible } = timeWindow(view);
+  const story = stories[view.settings.story];
   const [newer, older] = versionRegressions(visible).at(-1) ?? [];
   if (newer && older) {
     const title = `${older.to} sees a new value, and then an old one`;
@@ -174,7 +175,8 @@ function anomalyInSight(view: Violation<StoreTypes>): Omit<ViolationReport, "sen
 }
 
 function describeAnomaly(_: unknown, view: Violation<StoreTypes>): ViolationReport | Phrase {
-  const [sentence, anomaly] = [view.isFirst ? violations.linearizable(view) : [], anomalyInSight(view)];
+  const sentence = view.isFirst ? violations.linearizable(view) : [];
+  const anomaly = anomalyInSight(view);
   return anomaly ? { sentence, ...anomaly } : sentence;
 }
 

@@ -20,7 +20,8 @@ const committedEntries = ({ before, after }: Step) =>
 /** Further sentences about the conflicts and dep_checks that a commit settles, each preceded by a space. */
 function describeConsequences(step: Step): string {
   const conflicts = committedEntries(step).map((entry) => {
-    const [old, now] = [visibleEntry(step.before, entry.key), visibleEntry(step.after, entry.key)];
+    const old = visibleEntry(step.before, entry.key);
+    const now = visibleEntry(step.after, entry.key);
     if (now.version !== entry.version) return ` The visible version remains ${formatVersion(now)}.`;
     return old.version > 0 ? ` This supersedes ${formatVersion(old)}.` : "";
   });

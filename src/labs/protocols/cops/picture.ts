@@ -55,7 +55,8 @@ function focus(view: View<CopsTypes>): BoardFocus | undefined {
       };
   const last = overtakings(view).at(-1);
   if (!last || view.live || !view.rules.exactVersion) return undefined;
-  const [held, awaited] = [last.entry.key, last.need.key];
+  const held = last.entry.key;
+  const awaited = last.need.key;
   const text = `It was hidden until the ${awaited} had arrived.`;
   return { on: [slot(last.node, held)], title: `The ${held} waited for its ${awaited}`, text };
 }
@@ -89,7 +90,8 @@ function arrows(view: View<CopsTypes>): BoardArrow[] {
     })),
   );
   if (!early) return [...overtakers, ...checks];
-  const [from, to] = [slot(early.node, early.entry.key), replica(early.missing.key, early.node)];
+  const from = slot(early.node, early.entry.key);
+  const to = replica(early.missing.key, early.node);
   return [...overtakers, { id: "broken link", from, to, state: "broken" }];
 }
 
@@ -121,7 +123,8 @@ export function picture(_: unknown, view: View<CopsTypes>): Board<CopsTypes["mes
   function stored(node: string, key: string, isAlone: boolean): CellMark {
     const visible = visibleEntry(stateOf(node), key);
     const held = stateOf(node).pending.findLast(({ entry }) => entry.key === key)?.entry;
-    const [id, size] = [slot(node, key), isAlone ? "large" : "medium"] as const;
+    const id = slot(node, key);
+    const size = isAlone ? "large" : "medium";
     if (held && held.version > visible.version)
       return cell(id, { ...content(held), detail: "held back", size, state: "pending" });
     if (visible.version > 0) return cell(id, { detail: formatVersion(visible), ...content(visible), size });

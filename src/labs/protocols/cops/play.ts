@@ -70,7 +70,8 @@ function describeReplication(view: Scene): Outlook<Operation> {
       };
   const keys = keysOf[view.settings.workload];
   for (const key of keys) {
-    const [west, east] = [shown(key, true, view), shown(key, false, view)];
+    const west = shown(key, true, view);
+    const east = shown(key, false, view);
     if (west.version !== east.version)
       return {
         headline: `The ${key} is “${west.value}” in the west, but “${east.value}” in the east.`,
@@ -89,7 +90,8 @@ function describeReplication(view: Scene): Outlook<Operation> {
 /** Lists the two ends of every unanswered call. */
 const openCalls = ({ stateOf, down }: Scene) =>
   [...clients.filter((id) => !down.includes(id)), ...servers].flatMap((from) => {
-    const [{ operation, reads, pending, queue }, west] = [stateOf(from), isInWestDatacentre(from)];
+    const { operation, reads, pending, queue } = stateOf(from);
+    const west = isInWestDatacentre(from);
     const local = [...(operation?.type === "put" ? [operation] : reads), ...pending.flatMap(({ needs }) => needs)];
     const ends = [...local.map(({ key }) => primaryFor(key, west)), ...queue.map(({ key }) => primaryFor(key, !west))];
     return ends.map((to) => [from, to] as const);

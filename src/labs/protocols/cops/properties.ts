@@ -60,8 +60,10 @@ export function findPrematureWrite(run: Cluster) {
 /** Finds a key that the datacentres show differently, although they have the same writes or no more to send. */
 export function findDivergence({ stateOf }: Cluster) {
   for (const key of new Set(servers.flatMap((node) => stateOf(node).entries.map((entry) => entry.key)))) {
-    const [ours, theirs] = [stateOf(primaryFor(key, true)), stateOf(primaryFor(key, false))];
-    const [west, east] = [visibleEntry(ours, key), visibleEntry(theirs, key)];
+    const ours = stateOf(primaryFor(key, true));
+    const theirs = stateOf(primaryFor(key, false));
+    const west = visibleEntry(ours, key);
+    const east = visibleEntry(theirs, key);
     if (west.version === east.version) continue;
     const writes = (entries: readonly Entry[]) =>
       union([], entries.filter((entry) => entry.key === key).map(nameOf)).join();

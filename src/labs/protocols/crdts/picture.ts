@@ -90,7 +90,8 @@ function countsText({ up, down }: Counter, { nodes, rules }: View<CrdtTypes>): s
 }
 
 function payloadText(replica: Replica, view: View<CrdtTypes>): string | undefined {
-  const [{ of, payloads }, tags] = [replica, orSetTags(replica)];
+  const { of, payloads } = replica;
+  const tags = orSetTags(replica);
   if (of === "counter") return countsText(payloads[of] as Counter, view);
   if (of === "2p-set") return (payloads[of] as TwoPhaseSet).removed ? "tombstone" : undefined;
   if (of === "pn-set") return dataTypeNamed(of).formatPayload(payloads[of]);
@@ -144,7 +145,8 @@ function linesInto(line: Row, rows: readonly Row[], slots: number, nodes: readon
   return visibleUpdates(line, slots).flatMap((update) => {
     const source = rows.find(({ node }) => node === neighbourTowards(update.by, line.node, nodes));
     if (!source || source === line || !visibleUpdates(source, slots).includes(update)) return [];
-    const [from, to] = [cellId(source.node, update.tag), cellId(line.node, update.tag)];
+    const from = cellId(source.node, update.tag);
+    const to = cellId(line.node, update.tag);
     if (!line.applied.includes(update) || !source.applied.includes(update)) return [];
     // With more than two rows, lines only compare orders, which needs the same updates in both.
     if (nodes.length > 2 && !haveSameUpdates(line.replica, source.replica)) return [];
@@ -164,7 +166,8 @@ function comparison(one: Row, other: Row | undefined): BoardArrow | undefined {
 }
 
 export function picture(_: unknown, view: View<CrdtTypes>): Board<Message> {
-  const [rows, slots] = [rowsOf(view), clamp(view.peak(updateCount), 3, 4)];
+  const rows = rowsOf(view);
+  const slots = clamp(view.peak(updateCount), 3, 4);
   const order = updateCount(view.states) > slots ? "latest updates, in order →" : "updates, in order applied →";
   // Acknowledgements only distract from a story in which none arrives or is lost.
   const showsAcks = view.live || view.whole.steps.some(({ envelope }) => envelope?.message.type === "Ack");
@@ -193,7 +196,8 @@ export function picture(_: unknown, view: View<CrdtTypes>): Board<Message> {
       : rows.flatMap((line, at) => [...linesInto(line, rows, slots, view.nodes), comparison(line, rows[at + 1])]),
     message: ({ type, change }, from, to) => {
       if (type === "Ack") return { text: "got it", quiet: true, hidden: !showsAcks };
-      const [source, tag] = [neighbourTowards(from, to, view.nodes), tagOfUpdate(change)];
+      const source = neighbourTowards(from, to, view.nodes);
+      const tag = tagOfUpdate(change);
       return {
         from: cellId(source, tag),
         to: cellId(to, tag),

@@ -111,7 +111,8 @@ function specifiedValues({ of, known }: Replica, { stateOf }: Snapshot<CrdtTypes
 export function findUnspecifiedValue(run: Run<CrdtTypes> & Snapshot<CrdtTypes>) {
   if (!hasSpecification(run)) return undefined;
   for (const [node, replica] of Object.entries(run.states)) {
-    const [shown, allowed] = [valueText(replica), specifiedValues(replica, run)];
+    const shown = valueText(replica);
+    const allowed = specifiedValues(replica, run);
     if (!allowed.includes(shown)) return { node, shown, allowed };
   }
   return undefined;

@@ -182,7 +182,8 @@ export function rowsOf({ steps, nodes, stateOf }: View<CrdtTypes>): readonly Row
   const updates = steps.flatMap((step): readonly Update[] => {
     const change = step.sent[0]?.message.change;
     if (!step.request || !change) return [];
-    const [before, after] = [step.previous.stateOf(change.by), step.stateOf(change.by)];
+    const before = step.previous.stateOf(change.by);
+    const after = step.stateOf(change.by);
     return [{ ...change, tag: tagOfUpdate(change), request: step.request, before, after }];
   });
   return nodes.map((node) => {

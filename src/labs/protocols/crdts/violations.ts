@@ -61,7 +61,8 @@ export function describeDivergence(_: unknown, view: Violation<CrdtTypes>): Viol
     ([a, b]) => valueText(a.replica) !== valueText(b.replica) && reflectSameUpdates(a.replica, b.replica, view.states),
   );
   if (!pair) return undefined;
-  const [a, b] = [pair[0].node, pair[1].node];
+  const a = pair[0].node;
+  const b = pair[1].node;
   return {
     sentence: phrase`${a} and ${b} have received the same updates, yet ${a} shows ${valueRef(valueText(pair[0].replica))} and ${b} shows ${valueRef(valueText(pair[1].replica))}.`,
     callout: { title: "Same updates, different results", text: describeFlaw(view) },
@@ -74,7 +75,8 @@ export function describeMiscount(_: unknown, view: Violation<CrdtTypes>): Violat
   const miscounted = replicasIn(view).find(({ replica }) => !hasCorrectCount(replica));
   if (!miscounted) return undefined;
   const { node, replica } = miscounted;
-  const [shown, expected] = [valueText(replica), formatSigned(expectedCount(replica))];
+  const shown = valueText(replica);
+  const expected = formatSigned(expectedCount(replica));
   const title = view.rules.merge ? "An update was lost" : "An update was counted twice";
   const on = [valueId(miscounted)];
   if (shown === expected)

@@ -13,7 +13,8 @@ interface Clients {
 }
 
 function clientOf(node: NodeId, view: View<DynamoTypes>, nameOf: CartNamer): Clients {
-  const [id, steps] = [`client ${node}`, view.steps.filter((step) => step.node === node)];
+  const id = `client ${node}`;
+  const steps = view.steps.filter((step) => step.node === node);
   const figure = (role: string): Mark => person(id, { name: clientAt(node), role, nameAt: "below" });
   const { request, index = 0 } = steps.findLast(({ kind }) => kind === "request") ?? {};
   if (!request) return { mark: figure("shopping"), arrows: [] };

@@ -46,7 +46,8 @@ export function reportStaleRead(run: Violation<DynamoTypes>): ViolationReport | 
 
 /** Names the nodes that held the omitted item and those that served the read. */
 function disjointQuorums(run: Trace<DynamoTypes>): Phrase {
-  const [item, event] = [omittedIn(run), run.steps.at(-1)];
+  const item = omittedIn(run);
+  const event = run.steps.at(-1);
   if (item === undefined || event?.node === undefined) return [];
   const operation = event.before[event.node]?.operation;
   const readers = operation && event.envelope ? [...operation.heard, event.envelope.from].sort() : [event.node];

@@ -51,7 +51,8 @@ export const measures: Readonly<Record<string, Measure<EPaxos>>> = {
     title: "Commands committed after one round trip",
     unit: "%",
     track: () => {
-      const [committed, voted] = [new Set<string>(), new Set<string>()];
+      const committed = new Set<string>();
+      const voted = new Set<string>();
       return (_, step) => {
         const { node, sent = [] } = step ?? {};
         for (const {

@@ -31,7 +31,8 @@ function describeExecutions({ before, after }: NodeStep<EPaxos>, name: string): 
 /** Describes what a command's leader does with a reply: wait for more, or start the next phase. */
 function replySentence(message: Message, from: NodeId, step: NodeStep<EPaxos>): Phrase {
   const { self, before, after } = step;
-  const [name, next] = [commandPhrase(message.name), step.sent[0]?.message];
+  const name = commandPhrase(message.name);
+  const next = step.sent[0]?.message;
   if (next?.type === "Commit") {
     const path = message.ballot > 0 ? "" : ` on the ${message.type === "PreAcceptOK" ? "fast" : "slow"} path`;
     return phrase`${self} commits ${name}${path}${describeExecutions(step, message.name)}.`;
@@ -152,7 +153,8 @@ const waitingIn = ({ log, done }: Replica): readonly string[] =>
   log.filter((entry) => entry.status === "committed" && !done.includes(entry.name)).map(({ name }) => name);
 
 export function status(replica: Replica, self: NodeId): string {
-  const [[task], blocked] = [replica.tasks, waitingIn(replica)];
+  const [task] = replica.tasks;
+  const blocked = waitingIn(replica);
   if (task) return `leads ${task.name}`;
   if (blocked.length > 0) return `${blocked.join(", ")} must wait`;
   // The last few commands are enough to compare the replicas' orders.

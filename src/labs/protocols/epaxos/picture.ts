@@ -59,7 +59,8 @@ function historyOf(
   const sentAbout = ({ sent }: Step<EPaxos>) => sent.filter(({ message }) => message.name === name);
   const firstToSend = (type: Message["type"]): Step<EPaxos> | undefined =>
     steps.find((step) => sentAbout(step).some(({ message }) => message.type === type));
-  const [start, commit] = [firstToSend("PreAccept"), firstToSend("Commit")];
+  const start = firstToSend("PreAccept");
+  const commit = firstToSend("Commit");
   const quorum = [leaderOf(name), ...(start ? sentAbout(start).map(({ to }) => to) : [])];
   const path = firstToSend("Prepare") ? "recovery" : firstToSend("Accept") ? "2 round trips" : "1 round trip";
   const time = commit && start && path !== "recovery" ? `, ${Math.round(commit.at - start.at)}\u00a0ms` : "";
@@ -115,7 +116,8 @@ const askerId = (name: string, quorum: readonly NodeId[]): string =>
 
 /** Moves the leader's cell to a second row, where the answer arrives, and numbers the steps of a single exchange. */
 function splitRow({ cells, ...row }: GridRow, name: string, view: View<EPaxos>): readonly GridRow[] {
-  const [leader, { quorum }] = [view.nodes.indexOf(leaderOf(name)), historyOf(name, view)];
+  const leader = view.nodes.indexOf(leaderOf(name));
+  const { quorum } = historyOf(name, view);
   const numbered = cells.map((cell, at) =>
     cell && cell.kind === "cell" && cell.text && quorum.length === 2
       ? { ...cell, text: `${at === leader ? 3 : 2}.\u00a0${cell.text}` }

@@ -42,7 +42,8 @@ function blockedAt(id: NodeId, { stateOf }: EPaxosView) {
 function leading(id: NodeId, view: EPaxosView): Case {
   const task = view.stateOf(id).tasks.at(-1);
   if (!task) return undefined;
-  const [title, obstacles] = [titleOf(task.name), describeObstacles(view, id, view.nodes)];
+  const title = titleOf(task.name);
+  const obstacles = describeObstacles(view, id, view.nodes);
   if (!hasMajority(id, view))
     return {
       headline: `${id} cannot reach a majority to finish ${title}.`,
@@ -220,7 +221,8 @@ function nudgeAtFirstWrite(view: EPaxosView, question: string): Nudge<Request> |
 /** The clock waits while the first write's commit is on its way to a replica that has never heard of that write. */
 function nudgeToTwoOrders(view: EPaxosView): Nudge<Request> | undefined {
   const { nodes, stateOf, arriving } = view;
-  const [[first, second], [commit]] = [knownCommands(view), commitsIn(view)];
+  const [first, second] = knownCommands(view);
+  const [commit] = commitsIn(view);
   if (!first || (!second && !commit))
     return { text: "A leads its own client's write. It asks only its nearest neighbour about conflicting writes." };
   const isArriving = (node: NodeId): boolean =>

@@ -35,7 +35,8 @@ export const projectReplica = ({ log, done, commits, asked }: Replica): ReplicaV
 
 /** Finds a command that was committed with two sets of attributes, or accepted with others in a later ballot. */
 export function findChangedCommand(all: readonly ReplicaView[]): string | undefined {
-  const [commits, fixed] = [all.flatMap((view) => view.commits), all.flatMap((view) => view.fixed)];
+  const commits = all.flatMap((view) => view.commits);
+  const fixed = all.flatMap((view) => view.fixed);
   const changed =
     commits.find((one) => commits.some((other) => other.name === one.name && !isSame(one, other))) ??
     fixed.find(

@@ -113,7 +113,8 @@ const xorStripes = (a: readonly string[], b: readonly string[]): readonly string
 
 /** The fully encoded stripes of all three volumes. */
 export const stripes = oncePerRun((config: Config) => {
-  const [a, b] = [encodeStripe(dataBlocks("A", config), config), encodeStripe(dataBlocks("B", config), config)];
+  const a = encodeStripe(dataBlocks("A", config), config);
+  const b = encodeStripe(dataBlocks("B", config), config);
   return { A: a, B: b, "A⊕B": xorStripes(a, b) } satisfies Readonly<Record<Volume, readonly string[]>>;
 });
 

@@ -94,7 +94,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<F4Types>) => Ph
     return phrase`The XOR was in the same datacentre as volume ${valueRef("A")}, and both were lost when ${lost.id} failed. Volume ${valueRef("B")} alone cannot restore volume ${valueRef("A")}.`;
   },
   keysLikeData: (last) => {
-    const [copies, unreadable] = [lostKeyStores(last.states), blobsWithoutKeys(viewsOf(last.states))];
+    const copies = lostKeyStores(last.states);
+    const unreadable = blobsWithoutKeys(viewsOf(last.states));
     return copies.length === 1
       ? phrase`${nodeList(copies)} held the only replica of the keys. Every byte of ${quoted(unreadable)} is still on disk, but can no longer be decrypted.`
       : [];
@@ -120,7 +121,8 @@ function reportUndecodableCell(run: Violation<F4Types>): ViolationReport | undef
   const found = findUndecodableCell(viewsOf(run.states), run);
   const state = found && run.stateOf(found.self);
   if (!found || state?.role !== "cell") return undefined;
-  const [{ self, there }, { data, parity }] = [found, run.settings];
+  const { self, there } = found;
+  const { data, parity } = run.settings;
   const [left = []] = Object.values(there);
   const lost = Array.from({ length: data + parity }, (_, block) =>
     left.includes(block) ? [] : blockId(self, block),

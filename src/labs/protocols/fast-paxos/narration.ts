@@ -60,7 +60,8 @@ function describeDelivery(message: Message, from: NodeId, step: NodeStep<FastPax
 }
 
 function describeTimeout(timer: string, step: NodeStep<FastPaxos>): Phrase {
-  const [self, action] = [step.self, actionOf(step)];
+  const self = step.self;
+  const action = actionOf(step);
   if (!action) return phrase`${self} times out but starts no new round.`;
   return timer === "propose"
     ? phrase`${self} ${action}.`

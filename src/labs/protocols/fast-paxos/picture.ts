@@ -145,7 +145,8 @@ function roundRow(tally: Tally, run: Config): GridRow {
     size: "medium",
     cells: run.nodes.map((id) => {
       const value = tally.votes.get(id);
-      const [state, detail] = [value === winner ? "final" : "pending", tally.isRepeat ? "again" : "voted"] as const;
+      const state = value === winner ? "final" : "pending";
+      const detail = tally.isRepeat ? "again" : "voted";
       return draw.cell(
         voteId(tally, id),
         value === undefined ? { state: "empty" } : { text: nameOf(value), tint: value, detail, state },
@@ -312,7 +313,8 @@ function guessIn(tallies: readonly Tally[], heard: Heard, view: Config): string 
 /** Returns the callout and the marks that show two chosen values, or a vote against the chosen one. */
 export function evidenceIn(view: Violation<FastPaxos>): Omit<ViolationReport, "sentence"> | undefined {
   const { nodes, rules } = view;
-  const [tallies, heard] = [talliesIn(view.states), heardByLead(view)];
+  const tallies = talliesIn(view.states);
+  const heard = heardByLead(view);
   const [first, ...others] = tallies.filter((tally) => winnerOf(tally, view) !== undefined);
   const chosen = first && winnerOf(first, view);
   const chosenName = nameOf(chosen ?? "");
@@ -384,7 +386,8 @@ const SAVING = "saving";
 
 function panel(kind: "classic" | "fast", tally: Tally | undefined, heard: Heard, view: View<FastPaxos>) {
   const { nodes, rules } = view;
-  const [isLive, isClassic] = [kind === view.settings.first, kind === "classic"];
+  const isLive = kind === view.settings.first;
+  const isClassic = kind === "classic";
   const idOf = (id: string): string => (isLive ? id : `${id} if ${kind}`);
   const client = view.stateOf(ann);
   const value = (client.role === "client" && client.proposed) || undefined;
@@ -392,7 +395,8 @@ function panel(kind: "classic" | "fast", tally: Tally | undefined, heard: Heard,
   const needed = isClassic || !rules.fastQuorum ? classicQuorum(nodes.length) : fastQuorum(nodes.length);
   const counted = isLive ? [...heard.keys()] : nodes.slice(0, needed);
   const isDone = !isLive || learnedValue(view) !== null;
-  const [middle, level] = [(nodes.length - 1) / 2, isClassic ? 2 : 1];
+  const middle = (nodes.length - 1) / 2;
+  const level = isClassic ? 2 : 1;
   const leadAt = (y: number, id: string, text: string, isLit: boolean) =>
     draw.pin(
       middle,

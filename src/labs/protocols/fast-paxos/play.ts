@@ -57,7 +57,8 @@ function decision(view: FastView): Case {
       tone: "bad",
       isOver: true,
     };
-  const [name, round] = [upperFirst(nameOf(value)), decidingTally(view)?.round ?? 1];
+  const name = upperFirst(nameOf(value));
+  const round = decidingTally(view)?.round ?? 1;
   if (learnedValue(view) === null)
     return {
       headline: `${name} is chosen, but Lead does not know it yet.`,
@@ -76,7 +77,8 @@ function decision(view: FastView): Case {
 
 function voting(view: FastView): Outlook<Request> {
   const { nodes, states } = view;
-  const [{ length: reached }, repair] = [reachableFrom(view, coordinator, nodes), nextRepair(view)];
+  const { length: reached } = reachableFrom(view, coordinator, nodes);
+  const repair = nextRepair(view);
   const obstacle =
     describeObstacles(view, coordinator, [coordinator]).trim() ||
     `Lead needs at least ${classicQuorum(nodes.length)} voters.`;
@@ -97,7 +99,8 @@ function voting(view: FastView): Outlook<Request> {
     const state = states[id];
     return state?.role === "client" && state.proposed === null && view.connected(id, id);
   });
-  const [needed, offer] = [quorumSize(round, view), idle === undefined ? repair : propose(idle)];
+  const needed = quorumSize(round, view);
+  const offer = idle === undefined ? repair : propose(idle);
   if (view.rules.oneVote && isSplit(view))
     return {
       headline: "The vote is split, so it takes another round.",
@@ -153,7 +156,8 @@ export const situation = (view: FastView): Outlook<Request> => ({
 
 /** Returns whether Lead learnt the outcome in a fast round, or undefined until Ann has been told it. */
 function wasAnsweredFast(view: PlayView<FastPaxos>): boolean | undefined {
-  const [ann, lead] = [view.stateOf("Ann"), view.stateOf(coordinator)];
+  const ann = view.stateOf("Ann");
+  const lead = view.stateOf(coordinator);
   const isAnswered = ann.role === "client" && ann.isAnswered;
   return isAnswered && lead.role === "coordinator" ? isFastRound(lead.round, view) : undefined;
 }
@@ -168,7 +172,8 @@ const isTeaWinning = (view: FastView): boolean => expectedTeaVotes(view) >= quor
 
 function nudgeToSplit(view: FastView): Nudge<Request> {
   const hasProposed = (client: NodeId): boolean => view.played.some(({ node, request }) => node === client && request);
-  const [needed, waits] = [quorumSize(1, view), votesInRound(view, 1).length >= 2];
+  const needed = quorumSize(1, view);
+  const waits = votesInRound(view, 1).length >= 2;
   if (decidingTally(view))
     return { text: "That is the shortcut working. Start over: when was the outcome still open?" };
   if (!hasProposed("Ann") || (!waits && !hasProposed("Bob")))

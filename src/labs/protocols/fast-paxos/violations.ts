@@ -54,7 +54,8 @@ export function describeConflictingLaterVote(states: readonly FastPaxosNode[], v
 export const withEvidence =
   (describe: (states: readonly FastPaxosNode[], view: Violation<FastPaxos>) => Phrase) =>
   (states: readonly FastPaxosNode[], view: Violation<FastPaxos>): Phrase | ViolationReport => {
-    const [sentence, evidence] = [describe(states, view), evidenceIn(view)];
+    const sentence = describe(states, view);
+    const evidence = evidenceIn(view);
     return evidence ? { sentence, ...evidence } : sentence;
   };
 

@@ -57,7 +57,8 @@ export function standsIn({ nodes, initial, steps }: Config & Trace<FlpTypes>): r
   const stands = new Map<string, Stand>();
   const arrivals = new Map<string, readonly NodeId[]>();
   const add = (node: NodeId, stage: number, kind: Stand["kind"], value: Value | null): void => {
-    const [key, heard] = [`${node} ${stage}`, arrivals.get(`${node} ${stage - 1}`) ?? []];
+    const key = `${node} ${stage}`;
+    const heard = arrivals.get(`${node} ${stage - 1}`) ?? [];
     if (!stands.has(key)) stands.set(key, { node, stage, kind, value, heard });
   };
   for (const node of nodes) add(node, 0, "Preference", initial.stateOf(node).preference);
@@ -157,7 +158,8 @@ function standCell(
 
 /** Names a round, or says what is wrong with its votes. */
 function headOf(stage: number, stands: readonly Stand[]) {
-  const [id, own] = [`stage ${stage}`, stands.filter((one) => one.stage === stage)];
+  const id = `stage ${stage}`;
+  const own = stands.filter((one) => one.stage === stage);
   if (own.some(({ kind }) => kind === "Preference")) return label(id, `Round ${stage / 2 + 1}`, { tone: "strong" });
   const lone = own.find((one) => isUnbacked(one, stands));
   return lone ? label(id, `${lone.node} should not vote`, { short: "", tone: "bad" }) : label(id, "");
@@ -191,7 +193,8 @@ function arrowsTo(stand: Stand, stands: readonly Stand[], { rules, live }: Scene
     // One race a round is enough. Where one vote decides, even that would distract, and in play it looks like messages.
     const latest = stands.findLast((one) => one.stage === stand.stage && missedBy(one).length > 0);
     if (stand !== latest || !rules.two || live) return [];
-    const [missed, heard] = [missedBy(stand), knownAt(stand, stands).filter(({ node }) => node !== stand.node)];
+    const missed = missedBy(stand);
+    const heard = knownAt(stand, stands).filter(({ node }) => node !== stand.node);
     return [
       ...heard.map((one) => ({ ...arrowFrom(one), text: "arrives first" })),
       ...missed.map((one): BoardArrow => ({ ...arrowFrom(one), state: "pending", icon: "clock", text: "too late" })),
@@ -270,7 +273,8 @@ export function picture(states: World<FlpTypes>["states"], view: Scene): Board<M
     (value) => stands.find((one) => one.kind === "Decision" && one.value === value) ?? [],
   );
   const possible = possibleDecisions(view, view);
-  const [loop, choices] = [loopIn(stands, view), nextChoices(view)];
+  const loop = loopIn(stands, view);
+  const choices = nextChoices(view);
   const risks = binaryValues.flatMap((value) => {
     const message = possible.length > 1 && decisions.length === 0 && !loop && decisiveMessage(view, view, value);
     return message ? [{ value, text: `if ${message.to} hears ${message.from}` }] : [];

@@ -103,10 +103,8 @@ function hasChoice(id: NodeId, { inFlight, stateOf }: FlpView): boolean {
 
 function nudgeToStall(view: FlpView): Nudge<never> {
   const { nodes, stateOf } = view;
-  const [waiting, voter] = [
-    nodes.filter((id) => stateOf(id).round === roundOf(view) && stateOf(id).phase === "Preference"),
-    nodes.find((id) => stateOf(id).vote !== null),
-  ];
+  const waiting = nodes.filter((id) => stateOf(id).round === roundOf(view) && stateOf(id).phase === "Preference");
+  const voter = nodes.find((id) => stateOf(id).vote !== null);
   const first = view.inFlight.find(({ from, to }) => from === "P2" && to === "P1");
   if (view.played.length === 0 && first)
     return {

@@ -42,7 +42,8 @@ export function possibleDecisions(world: FlpWorld, config: Config, next?: number
   const all = Object.values(world.states);
   // A process that has passed the round limit takes no further steps.
   if (all.some(({ round, decision }) => decision !== null || round > config.settings.rounds)) return decided(all);
-  const [now, endless] = [configurationOf(world), withoutLastRound(config)];
+  const now = configurationOf(world);
+  const endless = withoutLastRound(config);
   const arriving = now.buffer.find((one) => "id" in one && one.id === next);
   return search(arriving ? stepsOf(now, arriving.to, endless, arriving) : [now], endless, modelOf(config));
 }

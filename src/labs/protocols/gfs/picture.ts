@@ -95,7 +95,8 @@ function slot(id: string, offset: number, view: Scene): CellMark {
 
 function chunkserver(id: string, index: number, view: Scene): (Pin | Stroke)[] {
   const pitch = 0.87 / chunkserversOf(view).length;
-  const [left, right] = [0.13 + index * pitch + pitch * 0.03, 0.13 + (index + 1) * pitch - pitch * 0.03];
+  const left = 0.13 + index * pitch + pitch * 0.03;
+  const right = 0.13 + (index + 1) * pitch - pitch * 0.03;
   const within = (margin: number) => [left + pitch * margin, right - pitch * margin] as const;
   const { buffer, version } = view.stateOf(id);
   const offsets = offsetsOf(view);
@@ -103,7 +104,8 @@ function chunkserver(id: string, index: number, view: Scene): (Pin | Stroke)[] {
   const isFull = view.live && offsets.length === maxSlots;
   const height = Math.min((isFull ? 0.27 : 0.19) / offsets.length, 0.13);
   const top = (isFull ? 0.84 : 0.825) - (height * offsets.length) / 2;
-  const [x, text] = [(left + right) / 2, buffer.map(recordName).join(", ")];
+  const x = (left + right) / 2;
+  const text = buffer.map(recordName).join(", ");
   const short = `${buffer.length} records`;
   const buffered = text
     ? ({ text, short, tint: buffer.map(writerOf).at(-1), state: "pending" } as const)
@@ -247,7 +249,8 @@ function timeLine(view: Scene): Mark | undefined {
   // The first row holds the word "now".
   const y = (row: number) => row / (lanes + 1);
   const bars = leases.map(({ id, holder, from, until }, nth) => {
-    const [row, state] = [1 + (nth % lanes), view.now < until ? "final" : "context"] as const;
+    const row = 1 + (nth % lanes);
+    const state = view.now < until ? "final" : "context";
     const bar = cell(id, { text: `${holder}'s lease`, short: holder, state });
     return pin([x(from), x(until)], [y(row + 0.08), y(row + 0.92)], bar);
   });

@@ -49,7 +49,8 @@ function describePhase(client: string, record: string, view: Scene): string | un
 
 function describeWait(client: string, view: Scene): Outlook<Request> {
   const { stateOf, connected, rules } = view;
-  const [own, { primary, expires, replicas, granting }] = [stateOf(client), stateOf("Master")];
+  const own = stateOf(client);
+  const { primary, expires, replicas, granting } = stateOf("Master");
   const involved = [client, "Master", ...replicas];
   const obstacles = involved.map((id) => describeObstacles(view, id, involved)).find(Boolean) ?? "";
   const live = replicas.filter((id) => connected(id, "Master"));

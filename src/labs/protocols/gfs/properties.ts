@@ -80,7 +80,8 @@ export function findDifferentReplicas(run: Cluster) {
 /** Finds an append that a client's first read missed. Later reads may use cached locations, and be stale (§2.7.1). */
 export function findUnreadRecord(events: readonly ClientEvent[]): Value | undefined {
   const appended: (readonly [record: Value, offset: number])[] = [];
-  const [records, owed] = [new Map<string, Value>(), new Map<string, typeof appended>()];
+  const records = new Map<string, Value>();
+  const owed = new Map<string, typeof appended>();
   for (const event of events) {
     const { client } = event;
     if (event.type === "call") {

@@ -25,9 +25,12 @@ import {
   writerOf,
 } from "./state";
 
-const [retryTime, grantTime, logTime] = [700, 150, 10];
+const retryTime = 700;
+const grantTime = 150;
+const logTime = 10;
 
-const [readTimeout, cacheTime] = [300, 2000];
+const readTimeout = 300;
+const cacheTime = 2000;
 
 /** Asks a cached replica, or else the master. The first replica is the closest, and each retry moves on. */
 function sendRead(s: State, reader: Reader, here: Here): State {
@@ -117,7 +120,8 @@ export const handlers: Handlers<GfsTypes> = {
   }),
   volatile: ["primary", "replicas", "spares", "granting", "waiting", "buffer", "lease", "open"],
   onStart: (s, here, restarted) => {
-    const [servers, replicas] = [chunkserversOf(here), initialReplicas(here)];
+    const servers = chunkserversOf(here);
+    const replicas = initialReplicas(here);
     if (!restarted) {
       // As in Figure 2, the first lease has already been granted.
       if (here.self === "Master") return { ...s, primary: "S1", replicas, spares: servers.slice(replicas.length) };

@@ -119,10 +119,8 @@ export const isMutating = ({ attempt, offset }: State) => attempt > 0 && offset 
 export const recordOf = (client: string, attempt: number) =>
   attempt < attemptsPerMutation ? client : `${client} ${Math.ceil(attempt / attemptsPerMutation)}`;
 export const writerOf = (record: string) => record.replace(/ .*/, "");
-const [fruit, staples] = [
-  ["apples", "pears", "plums", "figs", "limes"],
-  ["bread", "rice", "milk", "eggs", "tea"],
-];
+const fruit = ["apples", "pears", "plums", "figs", "limes"];
+const staples = ["bread", "rice", "milk", "eggs", "tea"];
 /** Returns a record's display text. */
 export function recordName(record: string): string {
   const [client, nth = "1"] = record.split(" ");

@@ -27,7 +27,8 @@ function countUnacknowledged(past: Readonly<Record<number, number>>, { message, 
 
 /** A failed attempt of an open call costs a token, and a success earns back a fraction of one. */
 function tokensEarned({ before, after, message }: LocalStep<GrpcTypes>): number {
-  const [was, is] = [callsIn([before]).at(-1), callsIn([after]).at(-1)];
+  const was = callsIn([before]).at(-1);
+  const is = callsIn([after]).at(-1);
   if (message?.type !== "HEADERS" || !was?.attempts.some(({ stream }) => stream === message.stream)) return 0;
   if (message.says === "UNAVAILABLE") return hasEnded(was) ? 0 : -1;
   return !was.told.includes("OK") && is?.told.includes("OK") ? tokenRatio : 0;
@@ -49,7 +50,8 @@ function repeatsRequest({ before, message, request, sent }: LocalStep<GrpcTypes>
  * as well as the client's window updates, because a duplicated frame reopens the window without making room.
  */
 export function overrunIn(all: readonly GrpcNode[], { window }: Settings): number {
-  const [sender, receiver] = [clientsIn(all)[0], serversIn(all)[0]];
+  const sender = clientsIn(all)[0];
+  const receiver = serversIn(all)[0];
   const unread = Object.entries(sender?.sentInAll ?? {}).map(
     ([stream, sent]) => sent - (receiver?.read[Number(stream)]?.length ?? 0),
   );

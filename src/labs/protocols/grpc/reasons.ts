@@ -15,7 +15,8 @@ import {
 export const why = {
   fillsWindow(attempt: Attempt, now: number, here: Here) {
     const { unsent, unread } = attempt;
-    const [room, size] = [here.settings.window, requestMessageCount(here.settings)];
+    const room = here.settings.window;
+    const size = requestMessageCount(here.settings);
     if (unsent > now)
       here.explain(
         () =>

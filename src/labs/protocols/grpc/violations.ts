@@ -66,7 +66,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<GrpcTypes>) => 
         )} twice.`
       : [],
   throttle: (last) => {
-    const [left, all] = [clientIn(last)?.tokens, clientIn(last.initial)?.tokens];
+    const left = clientIn(last)?.tokens;
+    const all = clientIn(last.initial)?.tokens;
     if (typeof left !== "number" || typeof all !== "number") return [];
     return phrase`After a failure the client had ${valueRef(left)} of ${valueRef(
       all,

@@ -46,7 +46,8 @@ function factsOf(view: View<KafkaTypes>) {
 }
 
 function cellOf(broker: string, offset: number, { stateOf, view, brokers, log, hw, hasEpochs, slot }: Facts): CellMark {
-  const [id, own] = [slot(broker, offset), stateOf(broker)];
+  const id = slot(broker, offset);
+  const own = stateOf(broker);
   const earlier = view.steps
     .findLast(({ previous }) => offset < previous.stateOf(broker).log.length)
     ?.previous.stateOf(broker).log;

@@ -105,7 +105,8 @@ function hashesOf(id: NodeId, view: View<Ledger>): readonly CellMark[] {
   return originalEntries.map((_entry, at) => {
     const hashOver = (entries: readonly string[]): string => headHash({ entries: entries.slice(0, at + 1) }, rules);
     const { entries } = stateOf(id);
-    const [hash, isLast] = [hashOver(entries), at === originalEntries.length - 1];
+    const hash = hashOver(entries);
+    const isLast = at === originalEntries.length - 1;
     const isChanged = hash !== hashOver(originalEntries);
     const look =
       isLast && isConcealed(id, view)
@@ -134,7 +135,8 @@ function lessonOf(
   { nodes, stateOf, rules }: View<Ledger>,
 ): BoardFocus | undefined {
   if (checker === undefined) return undefined;
-  const [[forged], honest] = [altered, nodes.find((id) => !altered.includes(id))];
+  const [forged] = altered;
+  const honest = nodes.find((id) => !altered.includes(id));
   const [differing] = stateOf(checker).differs;
   if (differing !== undefined) {
     const on = [lastHashId(forged ?? differing)];

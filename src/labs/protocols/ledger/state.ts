@@ -36,7 +36,8 @@ export const hasFoundAny = ({ found }: Replica): boolean => found.length > 0;
 
 /** A 24-bit variant of FNV-1a. It is not a cryptographic hash, but it is short enough to read. */
 export function hashOf(text: string): string {
-  let [low, high] = [0x811c9dc5, 0xcbf29ce4];
+  let low = 0x811c9dc5;
+  let high = 0xcbf29ce4;
   for (const character of text) {
     const code = character.charCodeAt(0);
     low = Math.imul(low ^ code, 0x01000193);

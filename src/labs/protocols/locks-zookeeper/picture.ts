@@ -35,7 +35,8 @@ const roles: Readonly<Record<State["phase"], string>> = {
 
 function slot(n: number, view: Scene): Mark {
   const { znodes, n: last } = view.stateOf("ZK");
-  const [id, znode] = [znodeName(n), znodes.find((one) => one.n === n)];
+  const id = znodeName(n);
+  const znode = znodes.find((one) => one.n === n);
   if (n > last) return cell(id, { size: "large", state: "empty" });
   if (!znode) return cell(id, { size: "large", state: "discarded", text: id, detail: "deleted" });
   const isFirst = znode === znodes[0];
@@ -45,7 +46,8 @@ function slot(n: number, view: Scene): Mark {
 }
 
 function client(id: string, view: Scene): Mark {
-  const [{ phase, session }, { ended, sessions }] = [view.stateOf(id), view.stateOf("ZK")];
+  const { phase, session } = view.stateOf(id);
+  const { ended, sessions } = view.stateOf("ZK");
   const icon = holdsLock(id, view) ? "padlock" : phase === "watch" && !view.down.includes(id) ? "sleep" : undefined;
   const hasExpired = ended.includes(id) && session === sessions?.[id] && phase !== "done" && phase !== "holding";
   const role = view.down.includes(id) ? "crashed" : roles[hasExpired ? "expired" : phase];
@@ -55,7 +57,8 @@ function client(id: string, view: Scene): Mark {
 function ties(view: Scene): BoardArrow[] {
   const shown = view.stateOf("ZK").znodes.filter(({ n }) => shownZnodes(view).includes(n));
   return shown.flatMap(({ n, owner, watchers }): BoardArrow[] => {
-    const [to, route] = [znodeName(n), "straight" as const];
+    const to = znodeName(n);
+    const route = "straight" as const;
     const watches = watchers.map(
       (from) => ({ id: `${from} watches ${to}`, from, to, route, tint: from, icon: "eye", text: "watches" }) as const,
     );

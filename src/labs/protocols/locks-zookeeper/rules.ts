@@ -10,7 +10,8 @@ export const rules: Readonly<Record<"recheck" | "guid", Rule<LockRecipeTypes>>> 
     section: "ZooKeeper §2.4",
     protects: "exclusive",
     cause: ({ steps }) => {
-      const [expired, woken] = [steps.find(({ node, timer }) => node === "ZK" && timer)?.timer, steps.at(-1)?.node];
+      const expired = steps.find(({ node, timer }) => node === "ZK" && timer)?.timer;
+      const woken = steps.at(-1)?.node;
       return expired
         ? `${expired}'s session expired while it was still waiting, which deleted its znode. ${woken} took that as a sign that the lock was free, although an earlier znode still held it.`
         : "";

@@ -24,7 +24,8 @@ const write = (generation: number, client: string) => ({ ...lock(generation, cli
 function periods(node: string, keyOf: (state: State, isDown: boolean) => string | undefined, { steps }: Scene) {
   const found: { key: string; from: number; ended: number | undefined; state: State }[] = [];
   for (const { at, stateOf, down } of steps) {
-    const [state, last] = [stateOf(node), found.at(-1)];
+    const state = stateOf(node);
+    const last = found.at(-1);
     const key = keyOf(state, down.includes(node));
     const open = last?.ended === undefined ? last : undefined;
     if (open && open.key === key) open.state = state;
@@ -91,7 +92,8 @@ export function lateReply({ steps, stateOf, rules }: Run<ChubbyTypes> & Trace<Ch
 
 function focus(view: Scene): BoardFocus | undefined {
   const { stateOf } = view;
-  const [master, files] = [stateOf("Master"), stateOf("Files")];
+  const master = stateOf("Master");
+  const files = stateOf("Files");
   const about = (id: string, title: string, text: string) => ({ on: [id], title, text });
   const last = writesOf(view).at(-1);
   if (last?.refused) {
@@ -148,7 +150,8 @@ function filesOf({ generation, overwritten }: State, view: Scene): Mark {
 
 export function picture(_: unknown, view: Scene): Board<ChubbyTypes["message"]> {
   const { stateOf } = view;
-  const [writes, late] = [writesOf(view), lateReply(view)];
+  const writes = writesOf(view);
+  const late = lateReply(view);
   const isLate = (writes.at(-1)?.sequencer ?? Infinity) < stateOf("Files").generation;
   const [a, b] = clients.map((id) => clientOf(id, stateOf(id), view));
   const files = filesOf(stateOf("Files"), view);

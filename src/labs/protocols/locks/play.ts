@@ -90,7 +90,8 @@ function describeLock(view: Scene): Outlook<Request> {
   const { stateOf, connected, down, now } = view;
   const { holder, until } = stateOf("Master");
   const inPhase = (phase: string) => clients.find((id) => connected(id, id) && stateOf(id).phase === phase);
-  const [unsure, asking] = [inPhase("jeopardy"), inPhase("asking")];
+  const unsure = inPhase("jeopardy");
+  const asking = inPhase("asking");
   if (unsure && holder?.client === unsure)
     return warn(
       view,
@@ -141,7 +142,8 @@ const writeIn = ({ inFlight }: Scene) => inFlight.find(({ message }) => message.
 
 function nudgeToLateWrite(view: Scene): Nudge<Request> {
   const { stateOf, steps } = view;
-  const [write, { holder, generation }] = [writeIn(view), stateOf("Master")];
+  const write = writeIn(view);
+  const { holder, generation } = stateOf("Master");
   if (write?.message.type !== "Write")
     return stateOf("Files").generation > 0
       ? { text: "No write is on its way now. How long could the next one take, and what could happen meanwhile?" }

@@ -7,7 +7,9 @@ export const historyVariables: HistoryVariables<ChubbyTypes> = {
     trackLease(past, time, after.phase === "holding" ? after.until : hasLock(before) ? "released" : undefined),
   grants: (past, { sent: [reply] }) => {
     if (reply?.message.type !== "Granted") return past;
-    const [{ to: client }, { session, generation }, last] = [reply, reply.message, past.at(-1)];
+    const { to: client } = reply;
+    const { session, generation } = reply.message;
+    const last = past.at(-1);
     const isRepeat = last?.client === client && last.session === session && last.generation === generation;
     return isRepeat ? past : [...past, { client, session, generation }];
   },
@@ -20,7 +22,8 @@ export const historyVariables: HistoryVariables<ChubbyTypes> = {
 
 /** Finds a write that was applied straight after that of a client to which the master granted the lock later. */
 export function findLateWrite({ stateOf }: Snapshot<ChubbyTypes>): Tenure | undefined {
-  const [{ grants }, { applied }] = [stateOf("Master"), stateOf("Files")];
+  const { grants } = stateOf("Master");
+  const { applied } = stateOf("Files");
   const turns = applied.map(({ client, generation }) =>
     grants.findIndex((grant) => grant.client === client && grant.generation === generation),
   );

@@ -90,13 +90,15 @@ function mapTask({ task, worker }: Execution, x: number, width: number, view: Sc
 
 /** A worker has room for its future map tasks, unless that would foretell who takes over after a failure. */
 function mapWorkers(view: Scene): Pin[] {
-  const [all, begun] = [executions("Map", view.whole), executions("Map", view)];
+  const all = executions("Map", view.whole);
+  const begun = executions("Map", view);
   const counts = workersOf(view).map((id) => Math.max(1, all.filter(({ worker }) => worker === id).length));
   const hasFailure = view.whole.steps.some(isFailure);
   const slots = hasFailure ? counts.map(() => 1) : counts;
   const pitch = 1 / sum(slots);
   return workersOf(view).flatMap((id, i) => {
-    const [from, to] = [sum(slots.slice(0, i)) * pitch, sum(slots.slice(0, i + 1)) * pitch];
+    const from = sum(slots.slice(0, i)) * pitch;
+    const to = sum(slots.slice(0, i + 1)) * pitch;
     const own = begun.filter(({ worker }) => worker === id);
     const width = hasFailure ? pitch / Math.max(1, own.length) : pitch;
     const isSuspect = view.stateOf("Master").failed.includes(id) && (own.length > 0 || !findLostOutput(view));
@@ -161,12 +163,14 @@ function reduceTask(execution: Execution, x: number, width: number, view: Scene)
 }
 
 function reduceWorkers(view: Scene): Pin[] {
-  const [all, begun] = [executions("Reduce", view.whole), executions("Reduce", view)];
+  const all = executions("Reduce", view.whole);
+  const begun = executions("Reduce", view);
   const { R } = view.settings;
   const slots = range(R).map((r) => Math.max(1, all.filter(({ task }) => task === r).length));
   const pitch = 1 / sum(slots);
   return range(R).flatMap((r) => {
-    const [x, width] = [sum(slots.slice(0, r)) * pitch + 0.012, pitch - 0.024];
+    const x = sum(slots.slice(0, r)) * pitch + 0.012;
+    const width = pitch - 0.024;
     const own = begun.filter(({ task }) => task === r);
     const waiting = cell(`r${r} waits`, { state: "empty", text: `reduce task r${r}`, detail: "not started" });
     return own.length > 0
@@ -265,7 +269,8 @@ export function picture(_: unknown, view: Scene): Board<MapReduceTypes["message"
         case "Read":
           return { from: reducerId(from, message.reduce), route: "flow", quiet: true };
         case "Region": {
-          const [reducer, word] = [reducerId(to, message.reduce), message.words[0]?.toLowerCase()];
+          const reducer = reducerId(to, message.reduce);
+          const word = message.words[0]?.toLowerCase();
           const ends = word ? { from: pairId(from, message.map, word), to: `${reducer} ${word}` } : { to: reducer };
           return { ...ends, route: "flow", quiet: !word };
         }

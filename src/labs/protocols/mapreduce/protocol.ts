@@ -36,7 +36,8 @@ function runMap(map: number, run: Run<MapReduceTypes>, capitals: boolean): strin
 /** Assigns idle tasks, or backups (§3.6) once a phase has none. Each worker has a map slot and a reduce slot. */
 function scheduleTasks(state: State, here: Here, backups = false): State {
   const { M, R } = here.settings;
-  const [maps, reduces] = [range(M), range(R).map((r) => M + r)];
+  const maps = range(M);
+  const reduces = range(R).map((r) => M + r);
   if (maps.every((t) => state.tasks[t]?.completed)) return schedulePhase(state, reduces, here, backups);
   const next = schedulePhase(state, maps, here, backups);
   return here.settings.earlyShuffle && state.locations.length > 0 ? schedulePhase(next, reduces, here, false) : next;

@@ -138,7 +138,8 @@ export function picture(_: unknown, view: Scene): Board<MemcacheTypes["message"]
     ? { Gutter: 0.16, Pool: 0.84, Replica: 0.24, DB: 0.76 }
     : { Gutter: 0.16 };
   const cards = servers.map((id) => {
-    const [x, holds] = [centres[id] ?? 0.5, cell(`${id} value`, contentOf(id, episode, view))];
+    const x = centres[id] ?? 0.5;
+    const holds = cell(`${id} value`, contentOf(id, episode, view));
     const queries = view.steps.filter(({ node, message }) => node === id && message?.type === "Select").length;
     const look = { holds, name: names[id], nameAt: "above", role: queries > 1 ? `${queries} queries` : "" } as const;
     const across = [x - reach, x + reach] as const;

@@ -47,7 +47,8 @@ function describeReplay({ nodes, stateOf }: Scene): string {
 }
 
 function describeCaches({ stateOf, down, connected, recent, rules }: Scene): Outlook<Request> {
-  const [cache, db] = [stateOf("Cache"), stateOf("DB")];
+  const cache = stateOf("Cache");
+  const db = stateOf("DB");
   const holds = (id: string): boolean => !down.includes(id) && stateOf(id).value !== null;
   const stale = ["Cache", "Gutter"].find((id) => holds(id) && stateOf(id).value !== db.value);
   if (stale)
@@ -108,7 +109,8 @@ const fillIn = ({ inFlight }: Scene) => inFlight.find(({ to, message }) => to ==
 
 function nudgeToStale(view: Scene): Nudge<Request> {
   const { stateOf, steps, held } = view;
-  const [fill, current] = [fillIn(view), stateOf("DB").value];
+  const fill = fillIn(view);
+  const current = stateOf("DB").value;
   if (fill?.message.type === "Set") {
     const value = quoted(fill.message.value);
     if (fill.message.value !== current)

@@ -63,7 +63,8 @@ function reading({ recent: [move], operations }: ParliamentView): Case {
 
 function vacancy(view: ParliamentView): Outlook<Request> {
   const { nodes } = view;
-  const [viable, [stranded]] = [nodes.filter((id) => hasMajority(id, view)), presidentsIn(view)];
+  const viable = nodes.filter((id) => hasMajority(id, view));
+  const [stranded] = presidentsIn(view);
   const [node] = viable;
   if (node === undefined)
     return {
@@ -100,7 +101,8 @@ function inOffice(id: NodeId, view: ParliamentView): Outlook<Request> {
           : `${id} is collecting votes on entry ${poll.number}.`,
       detail: `It proposes “${decreeText(poll.decree)}”, and has counted ${formatCount(poll.voters.length, "vote")} of the ${majority(view.nodes)} that it needs.`,
     };
-  const [old, offer] = [presidentsIn(view).find((other) => other !== id), addAt(id, view)];
+  const old = presidentsIn(view).find((other) => other !== id);
+  const offer = addAt(id, view);
   if (old !== undefined)
     return {
       headline: `${id} has taken over, but ${old} still thinks it leads.`,
@@ -113,7 +115,8 @@ function inOffice(id: NodeId, view: ParliamentView): Outlook<Request> {
   const behind = view.nodes.filter(
     (other) => view.stateOf(other).ledger.passed.length < ledger.passed.length && !isOnItsWay(other),
   );
-  const [law, before] = [currentLaw(done), view.recent[0]?.stateOf(id).reign];
+  const law = currentLaw(done);
+  const before = view.recent[0]?.stateOf(id).reign;
   return {
     headline: `${id} ${before?.answered === null ? "leads" : "has been elected"}, and its list ${law === null ? "is empty" : `ends with ${lawName(law)}`}.`,
     detail:
@@ -129,7 +132,8 @@ function inOffice(id: NodeId, view: ParliamentView): Outlook<Request> {
 function findWait(view: ParliamentView): Partial<Outlook<Request>> | undefined {
   const all = Object.values(view.states);
   if (all.every(({ ledger }) => ledger.lastTried === 0)) return undefined;
-  const [executed, isVacant] = [Math.max(...all.map(({ done }) => done.length)), presidentsIn(view).length === 0];
+  const executed = Math.max(...all.map(({ done }) => done.length));
+  const isVacant = presidentsIn(view).length === 0;
   const waiters = runningNodes(view).filter(
     ([, { ledger, done }]) => isVacant || ledger.votes.length > 0 || done.length < executed,
   );

@@ -114,7 +114,8 @@ export function findReordering(priests: Priests<"done" | "executed">) {
         const other = others[index];
         return other !== undefined && (executed[index] !== otherNumbers[index] || !isSameDecree(decree, other));
       });
-      const [one, other] = [done[at], others[at]];
+      const one = done[at];
+      const other = others[at];
       if (one && other)
         return { first, one, second, other, numbers: [executed[at] ?? 0, otherNumbers[at] ?? 0] as const };
     }

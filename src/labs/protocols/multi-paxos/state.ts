@@ -174,8 +174,10 @@ const itemsByPriest: Readonly<Record<NodeId, readonly string[]>> = {
 
 /** Names a law for the user. It is stored as its president and a count, so "A2" is eggs. */
 export function lawName(law: string): string {
-  const [items = [], index] = [itemsByPriest[law.charAt(0)], Number(law.slice(1)) - 1];
-  const [item, round] = [items[index % items.length], Math.floor(index / items.length) + 1];
+  const items = itemsByPriest[law.charAt(0)] ?? [];
+  const index = Number(law.slice(1)) - 1;
+  const item = items[index % items.length];
+  const round = Math.floor(index / items.length) + 1;
   return item === undefined ? law : `${item}${round > 1 ? ` ${round}` : ""}`;
 }
 export const lawPhrase = (law: string): Phrase => phrase`${valueRef(lawName(law))}`;

@@ -95,7 +95,9 @@ const reportGap: Reporter = (_, { states, stateOf }) => {
 const reportRivals: Reporter = (_, { states }) => {
   const rivals = findRivals(states);
   if (!rivals) return undefined;
-  const [{ first, second }, since, until] = [rivals, Math.round(rivals.since), Math.round(rivals.until)];
+  const { first, second } = rivals;
+  const since = Math.round(rivals.since);
+  const until = Math.round(rivals.until);
   return {
     sentence: phrase`${second} became leader at ${since} ms, although ${first}'s lease lasts until ${until} ms.`,
     callout: callout(
@@ -110,7 +112,8 @@ const reportStaleRead: Reporter = (_, { operations }) => {
   const read = operations.find((one) => missedLaw(one, operations));
   const newer = read && missedLaw(read, operations);
   if (!newer) return undefined;
-  const [[reader = ""], law] = [read.process.split("."), lawOf(read)];
+  const [reader = ""] = read.process.split(".");
+  const law = lawOf(read);
   const answer = law === undefined ? "there is no entry" : phrase`the latest entry was ${lawPhrase(law)}`;
   return {
     sentence: phrase`The client was told that ${answer}, although ${lawPhrase(newer)} had already been passed.`,

@@ -71,7 +71,8 @@ function describeDelivery({ london, sydney }: State, answered: Call | undefined)
 }
 
 function caption({ request, previous, stateOf }: Step<OneCopyTypes>, run: Config): string | undefined {
-  const [before, state] = [previous.stateOf(store), stateOf(store)];
+  const before = previous.stateOf(store);
+  const state = stateOf(store);
   const answered = state.calls.find((call, at) => !isWaiting(call) && before.calls[at]?.value === null);
   const latest = state.calls.at(-1);
   switch (request?.type) {

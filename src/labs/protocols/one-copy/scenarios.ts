@@ -14,8 +14,10 @@ import {
 } from "./state";
 
 const ask = (type: Request["type"]): Cue => cue.request(store, { type });
-const [write, deliver] = [ask("write"), ask("deliver")];
-const [ben, cat] = [cue.request(store, { who: "Ben" }), cue.request(store, { who: "Cat" })];
+const write = ask("write");
+const deliver = ask("deliver");
+const ben = cue.request(store, { who: "Ben" });
+const cat = cue.request(store, { who: "Cat" });
 
 const scripted = (workload: Workload, ...script: readonly Cue[]) =>
   ({ settings: { workload, reads: "local" }, script, steps: script.length }) as const;

@@ -101,7 +101,8 @@ export interface QueueCall extends Span {
 const call =
   (does: QueueCall["does"]) =>
   (who: string, item: string, from: number, to: number | null): QueueCall => ({ who, does, item, from, to });
-const [enqueue, dequeue] = [call("enqueue"), call("dequeue")];
+const enqueue = call("enqueue");
+const dequeue = call("dequeue");
 
 const histories = [
   {

@@ -62,7 +62,8 @@ function replicaState(node: NodeId, replica: Replica, isTop: boolean, view: Scen
   const needs = quorumSize(view);
   const quorums = phases.map((phase) => {
     const votes = votersAt(node, replica, phase, view);
-    const [count, isShort] = [votes.length, votes.length < needs];
+    const count = votes.length;
+    const isShort = votes.length < needs;
     const text =
       phase === "Prepare"
         ? `${formatCount(count, "vote")}${isShort ? `, needs ${needs}` : ""}`
@@ -98,7 +99,8 @@ function liarState(node: NodeId, { told }: ByzantineReplica, isTop: boolean, vie
 }
 
 function replicaCard(node: NodeId, view: Scene) {
-  const [state, isTop] = [view.stateOf(node), node === view.nodes[0]];
+  const state = view.stateOf(node);
+  const isTop = node === view.nodes[0];
   const leads = node === primaryOf(currentView(view), view.nodes);
   if (state.role === "liar")
     return server(node, {

@@ -72,7 +72,8 @@ function outcome(view: PbftView): Outlook<Request> | undefined {
 }
 
 function nextMove(view: PbftView): Move<Request> | undefined {
-  const [asker, first] = [view.states[client], view.stateOf("R0")];
+  const asker = view.states[client];
+  const first = view.stateOf("R0");
   if (asker?.role === "client" && !asker.asked) return requestMove(client, { type: "ask" });
   if (first.role !== "liar") return repairOf(view) ?? requestMove("R0", { type: "ask" });
   const untold = honestReplicas(view).find((one) => one.view === 0 && !first.told.some(({ to }) => to === one.id));
@@ -80,7 +81,9 @@ function nextMove(view: PbftView): Move<Request> | undefined {
 }
 
 function progress(view: PbftView): Outlook<Request> {
-  const [honest, needed, offer] = [honestReplicas(view), quorumSize(view), nextMove(view)];
+  const honest = honestReplicas(view);
+  const needed = quorumSize(view);
+  const offer = nextMove(view);
   // The liar's votes are counted without being sent.
   const voters = (id: NodeId): number =>
     reachableFrom(
@@ -97,7 +100,8 @@ function progress(view: PbftView): Outlook<Request> {
       offer: repairOf(view),
     };
   const latest = Math.max(...honest.map((one) => one.view));
-  const [primary, ahead] = [primaryOf(latest, view.nodes), honest.filter((one) => one.view === latest)];
+  const primary = primaryOf(latest, view.nodes);
+  const ahead = honest.filter((one) => one.view === latest);
   if (ahead.every(({ active }) => !active)) {
     const isStuck = view.inFlight.length + view.timers.length === 0;
     return {
@@ -136,7 +140,9 @@ function progress(view: PbftView): Outlook<Request> {
 
 /** Whether the client awaits its result, or a backup a request that too few have executed. */
 function isUnfinished(view: PbftView): boolean {
-  const [{ connected }, asker, honest] = [view, view.states[client], honestReplicas(view)];
+  const { connected } = view;
+  const asker = view.states[client];
+  const honest = honestReplicas(view);
   if (asker?.role === "client" && asker.asked && asker.result === null && connected(client, client)) return true;
   const isAwaited = honest.some(
     ({ id, executed, accepted, active }) => connected(id, id) && !executed && (accepted || !active),
@@ -164,7 +170,8 @@ const hasLiedAsPrimary = ({ steps }: PbftView): boolean =>
 
 /** The clock waits for the liar's second story, because the backups would soon time out. */
 function nudgeToLie(view: PbftView): Nudge<Request> | undefined {
-  const [liar, honest] = [view.stateOf("R0"), honestReplicas(view)];
+  const liar = view.stateOf("R0");
+  const honest = honestReplicas(view);
   if (liar.role !== "liar") return undefined;
   if (honest.every(({ executed }) => executed))
     return { text: "Every honest replica has made the same payment. Start over: when could you have lied?" };

@@ -28,7 +28,8 @@ function proposalReason(
   reports: readonly ViewChangeReport[],
   here: Here,
 ): Phrase {
-  const [self, request] = [here.self, operationPhrase(operation)];
+  const self = here.self;
+  const request = operationPhrase(operation);
   const reporters = nodeList(
     reports.flatMap(({ from, prepared }) => (prepared?.operation === operation ? [from] : [])),
   );
@@ -106,7 +107,8 @@ export const why = {
           phrase`${nodeList(requesters)} want a new view. At least one of them is correct, so ${here.self} need not wait for its own timeout.`,
         { section: "§4.5.2" },
       );
-    const [self, primary] = [here.self, primaryOf(replica.view, here.nodes)];
+    const self = here.self;
+    const primary = primaryOf(replica.view, here.nodes);
     here.explain(
       () =>
         !replica.active

@@ -63,11 +63,9 @@ export function describeConflictingPrepares(world: PbftWorld): ViolationReport |
   );
   const other = all.find(({ view, operation }) => view === one?.view && operation !== one.operation);
   if (!one || !other) return undefined;
-  const [first, second, isAlone] = [
-    operationPhrase(one.operation),
-    operationPhrase(other.operation),
-    one.id === other.id,
-  ];
+  const first = operationPhrase(one.operation);
+  const second = operationPhrase(other.operation);
+  const isAlone = one.id === other.id;
   const both = isAlone
     ? phrase`${first} and ${second}, both at ${one.id}`
     : phrase`${first} at ${one.id} and ${second} at ${other.id}`;

@@ -68,9 +68,11 @@ function ticksOn([from, to]: Extent): readonly Tick[] {
 export function picture(_: unknown, view: ClocksView): Board<Message> {
   const { nodes, settings, now, step } = view;
   const first = Math.floor(Math.max(view.steps.length - 1, 0) / PAGE) * PAGE;
-  const [steps, page] = [view.steps.slice(first), view.whole.steps.slice(first, first + PAGE)];
+  const steps = view.steps.slice(first);
+  const page = view.whole.steps.slice(first, first + PAGE);
   const leads = nodes.flatMap((node) => lineOf(node, page, view).map(([, lead]) => lead));
-  const [low, high] = [Math.min(0, ...leads), Math.max(1, ...leads)];
+  const low = Math.min(0, ...leads);
+  const high = Math.max(1, ...leads);
   const start = first === 0 ? 0 : (page[0]?.at ?? 0);
   const time = [
     start,
@@ -81,7 +83,8 @@ export function picture(_: unknown, view: ClocksView): Board<Message> {
   const hasEarlyCall = page.some((one) => (one.request?.type === "call" || isSetBack(one)) && one.at < start + margin);
   const range = [low - (high - low) * 0.12, high + (high - low) * 0.2] as const;
   const lines = nodes.map((node) => ({ node, points: lineOf(node, steps, view) }));
-  const [limit, settled] = [skewBound(settings, nodes.length), settlingTime(settings, nodes.length)];
+  const limit = skewBound(settings, nodes.length);
+  const settled = settlingTime(settings, nodes.length);
   const crest = steps
     .filter(({ at }) => at > settled && settings.messages > FEW)
     .map((one): Point => [one.at, Math.max(...nodes.map((node) => leadOf(node, one, one.states)))]);
@@ -189,7 +192,8 @@ function setbackArrows(step: ClocksStep | undefined): BoardArrow[] {
 
 /** Compares a clock with the one in front, or with true time if any is grossly wrong or the story has a call. */
 function standingOf(node: NodeId, view: ClocksView): string {
-  const [error, errors] = [errorOf(node, view), view.nodes.map((id) => errorOf(id, view))];
+  const error = errorOf(node, view);
+  const errors = view.nodes.map((id) => errorOf(id, view));
   const offset = `${formatSpan(Math.abs(error))} ${error > 0 ? "ahead" : "behind"}`;
   if (errors.some(isGross)) return isGross(error) ? offset : "nearly right";
   if (!view.live && view.whole.steps.some(({ request }) => request?.type === "call"))

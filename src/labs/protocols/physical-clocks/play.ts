@@ -55,7 +55,8 @@ function lostCall(view: ClocksView): Case {
 
 function wrongClocks(view: ClocksView): Case {
   const { nodes, rules, settings, states, clocks } = view;
-  const [front, skew] = [Math.max(...nodes.map((id) => errorOf(id, view))), skewOf(states, clocks)];
+  const front = Math.max(...nodes.map((id) => errorOf(id, view)));
+  const skew = skewOf(states, clocks);
   if (front < 0 || !isGross(front)) return undefined;
   const ahead = nodes.filter((id) => !isGross(front - errorOf(id, view)));
   if (ahead.length === nodes.length)

@@ -34,7 +34,8 @@ const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
 
 /** Draws what really happens to a server and, nearer to the middle, all that the arbiter observes of it. */
 function heartbeatLane(tint: NodeId, { steps, whole, now, live }: Scene): readonly (Pin | Stroke)[] {
-  const [margin, span] = [1700, 9700];
+  const margin = 1700;
+  const span = 9700;
   const start = Math.max((live ? now : Math.min(now, whole.steps.at(-1)?.at ?? 0)) + margin - span, 0);
   const x = (time: number): number => 50 + (Math.max(time - start, 0) / span) * 450;
   const [truthY, y, side] = tint === "A" ? [6, 112, -1] : [262, 198, 1];
@@ -84,7 +85,8 @@ function leaseBar({ steps, now }: Scene): Mark {
   const spans = servers.flatMap((node) => {
     const grant = grants.findLast(({ tint }) => tint === node);
     if (!grant) return [];
-    const [isValid, left] = [now < grant.to, `${seconds(grant.to - now)} left`];
+    const isValid = now < grant.to;
+    const left = `${seconds(grant.to - now)} left`;
     const look = isValid ? ({ icon: "padlock" } as const) : ({ icon: "open padlock", state: "context" } as const);
     const short = isValid ? left : "expired";
     return [{ ...grant, ...look, id: `${node} lease`, text: `${node}'s lease: ${short}`, short }];
@@ -111,7 +113,8 @@ function lastingArrows(view: Scene): readonly BoardArrow[] {
   const arrival = steps.find(({ kind, envelope }) => kind === "deliver" && envelope?.id === copy?.id);
   if (copy?.message.type !== "Copy" || (arrival && !sends("Refuse")(arrival))) return attempts;
   const state = arrival ? "refused" : isInFlight(copy.id) ? "pending" : "lost";
-  const [text, tint] = [copyText(copy.message.list, copy.message.epoch, view), copy.message.list.at(-1)];
+  const text = copyText(copy.message.list, copy.message.epoch, view);
+  const tint = copy.message.list.at(-1);
   // A copy that has just been sent is labelled as a message.
   const isLabelled = state !== "lost" && (settings.design === "vmware" || latest?.sent.at(-1)?.id !== copy.id);
   return [{ id: "copy", from: "A", to: "B", state, tint, text: isLabelled ? text : undefined }, ...attempts];
@@ -132,7 +135,8 @@ function listOf(node: NodeId, missing: List, view: Scene): Mark {
   const { list, saved, role } = view.stateOf(node);
   const shown = [...list, ...lacking(list, missing)];
   const cells = Array.from({ length: view.peak(node === "Ann" ? slotCount : serverSlotCount) }, (_, slot) => {
-    const [id, text] = [`${node} ${slot}`, shown[slot]];
+    const id = `${node} ${slot}`;
+    const text = shown[slot];
     if (!text) return cell(id, { text: slot === 0 ? "loading" : "", state: "empty" });
     if (text === "milk") return cell(id, { text, state: "context" });
     if (!list.includes(text)) return cell(id, { text, state: "wrong", detail: "missing" });

@@ -88,7 +88,8 @@ export function situation(view: Scene): Outlook<Request> {
     };
   }
   const { list, saved, role } = stateOf(primary);
-  const [unconfirmed, obstacles] = [lacking(saved, list), describeObstacles(view, primary, servers)];
+  const unconfirmed = lacking(saved, list);
+  const obstacles = describeObstacles(view, primary, servers);
   if (unconfirmed.length > 0)
     return {
       headline: `A is waiting for B to confirm the ${joinList(unconfirmed)}.`,

@@ -68,12 +68,14 @@ function replay(state: State, list: List, loggedAt: number | undefined, here: He
 export const handlers: Handlers<BackupTypes> = {
   channels: "connections",
   init: (self) => {
-    const [role, list] = [self === "A" ? "primary" : self === "B" ? "backup" : null, items.slice(0, 1)] as const;
+    const role = self === "A" ? "primary" : self === "B" ? "backup" : null;
+    const list = items.slice(0, 1);
     const ann = { adds: 0, reloads: 0, told: [], expected: [], missed: [] };
     return { list, saved: list, role, epoch: 1, until: 0, held: [], winner: null, dead: [], ...ann };
   },
   onStart: (state, here, restarted) => {
-    const [{ self }, { design }] = [here, here.settings];
+    const { self } = here;
+    const { design } = here.settings;
     if (design === "replica" || self === "Ann") return state;
     if (self === "Arbiter") {
       if (design !== "vmware") for (const server of lacking(state.dead, servers)) here.setTimer(server, timeoutMs);
@@ -113,7 +115,8 @@ export const handlers: Handlers<BackupTypes> = {
         why.ignoresWrite(here);
         return;
       }
-      const [list, hasBackup] = [[...state.list, item], state.role === "primary"];
+      const list = [...state.list, item];
+      const hasBackup = state.role === "primary";
       const hasBackupToWaitFor = hasBackup && here.settings.design !== "replica";
       // The Output Rule (§2.2): the primary holds back its reply until the backup has acknowledged the write.
       const holdsReply = here.rules.output ? hasBackupToWaitFor : false;
@@ -188,7 +191,8 @@ export const handlers: Handlers<BackupTypes> = {
         return;
       }
       here.setTimer(from, timeoutMs);
-      const [holder, until] = [state.epoch > 1 ? state.winner : "A", here.now + leaseMs];
+      const holder = state.epoch > 1 ? state.winner : "A";
+      const until = here.now + leaseMs;
       if (here.settings.design !== "lease" || from !== holder || state.until - here.now > timeoutMs) {
         why.resetsTimeout(from, here);
         return;

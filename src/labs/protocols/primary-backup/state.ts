@@ -72,7 +72,9 @@ export interface BackupTypes {
 export const servers: readonly NodeId[] = ["A", "B"];
 /** The list starts with the first item, and Ann adds the others in order. */
 export const items: List = ["milk", "bread", "tea"];
-export const [heartbeatMs, timeoutMs, leaseMs] = [1000, 3000, 8000];
+export const heartbeatMs = 1000;
+export const timeoutMs = 3000;
+export const leaseMs = 8000;
 
 export const otherServer = (server: NodeId): NodeId => (server === "A" ? "B" : "A");
 export const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;

@@ -86,7 +86,8 @@ export function situation(view: Scene): Outlook<Request> {
 const hasReadMissedValue = ({ played }: Scene): boolean =>
   played.some(({ node, previous, stateOf, down }, at) => {
     if (node === undefined) return false;
-    const [before, { operation, nth }] = [previous.stateOf(node), stateOf(node)];
+    const before = previous.stateOf(node);
+    const { operation, nth } = stateOf(node);
     if (operation?.kind !== "read" || operation.phase !== 2 || before.operation?.phase !== 1) return false;
     const { version } = operation;
     if (!down.includes(version.writer) || newerVersion(before.stored, version) === before.stored) return false;

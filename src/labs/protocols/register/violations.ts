@@ -17,7 +17,8 @@ import { clientOf, type RegisterTypes, valuePhrase } from "./state";
 type Run = Counterexample<RegisterTypes>;
 
 function staleSentence(read: Operation, newer: Operation): Phrase {
-  const [found, old] = [valuePhrase(operationValue(newer)), valuePhrase(read.output)];
+  const found = valuePhrase(operationValue(newer));
+  const old = valuePhrase(read.output);
   if (newer.kind !== "read")
     return phrase`${clientOf(read.process)} read ${old}, although ${clientOf(newer.process)} had already finished writing ${found}.`;
   return newer.process === read.process

@@ -15,10 +15,8 @@ export const actionTexts = {
 export function readings({ order, schema, reserved, ...state }: State, { rules }: Run<RolloutTypes>): readonly Table[] {
   const numbers = [...new Set([...order, ...schema].map(({ number }) => number))].sort((a, b) => a - b);
   const read = (program: Program, number: number): TableCell => {
-    const [readAs, writtenAs] = [
-      findField(state[program], number),
-      order.find((field) => field.number === number && !field.lost),
-    ];
+    const readAs = findField(state[program], number);
+    const writtenAs = order.find((field) => field.number === number && !field.lost);
     if (!readAs) return writtenAs ? { text: "unknown", mark: "faint" } : "–";
     if (!writtenAs) return rules.optional ? "–" : { text: "missing", mark: "bad", says: "the order is rejected" };
     return readAs.name === writtenAs.name

@@ -39,7 +39,8 @@ const highestNumber = (states: Readonly<Record<string, State>>): number => state
 const reservedCount = (states: Readonly<Record<string, State>>): number => states[system]?.reserved.length ?? 0;
 
 export function picture(_: unknown, { stateOf, peak, rules, settings, step, live }: View<RolloutTypes>): Board<never> {
-  const [state, first] = [stateOf(system), initialFields(settings)];
+  const state = stateOf(system);
+  const first = initialFields(settings);
   const all = Array.from({ length: Math.max(peak(highestNumber), first.length + (live ? 1 : 0)) }, (__, at) => at + 1);
   const numbers = all.slice(1);
   const pitch = 0.46 / numbers.length;
@@ -80,7 +81,9 @@ export function picture(_: unknown, { stateOf, peak, rules, settings, step, live
   const isSaving = step?.request?.type === "save";
   const arrows = state.order.slice(1).flatMap(({ number, name, lost }) =>
     programs.map((id): BoardArrow | false => {
-      const [stored, own, known] = [`order ${number}`, `${id} ${number}`, findField(state[id], number)?.name];
+      const stored = `order ${number}`;
+      const own = `${id} ${number}`;
+      const known = findField(state[id], number)?.name;
       const look = { id: `${id} uses ${number}`, tint: tintOf(name) };
       if (known !== undefined && known !== name) return { ...look, from: stored, to: own, text: "reads" };
       if (id === "shop") return known === name && { ...look, from: own, to: stored, text: "wrote" };
@@ -112,7 +115,9 @@ function ifReused({ order, office, reserved }: State): { pins: readonly Pin[]; a
   const stored = order.find(({ number, lost }) => !lost && reserved.includes(number) && !findField(office, number));
   const added = stored && office.find(({ number }) => number > stored.number);
   if (!stored || !added) return { pins: [], arrows: [] };
-  const [value, tint, y] = [values[stored.name], tintOf(stored.name), [1.07, 1.24] as const];
+  const value = values[stored.name];
+  const tint = tintOf(stored.name);
+  const y = [1.07, 1.24] as const;
   return {
     pins: [
       pin(
@@ -132,7 +137,9 @@ function ifReused({ order, office, reserved }: State): { pins: readonly Pin[]; a
 }
 
 function schemaCell({ schema, reserved }: State, first: readonly Field[], number: number): CellMark {
-  const [id, field, former] = [`schema ${number}`, findField(schema, number), findField(first, number)];
+  const id = `schema ${number}`;
+  const field = findField(schema, number);
+  const former = findField(first, number);
   const was = former && former.name !== field?.name ? `was ${former.name}` : undefined;
   const isReserved = reserved.includes(number);
   const name = field?.name ?? (isReserved ? "reserved" : "free");
@@ -150,7 +157,8 @@ function storedCell({ order }: State, number: number): CellMark {
 /** Shows what a program makes of the value that is stored under one number. */
 function programCell(state: State, program: Program, number: number, isOptional: boolean): CellMark {
   const id = `${program} ${number}`;
-  const [field, stored] = [findField(state[program], number), state.order.find((one) => one.number === number)];
+  const field = findField(state[program], number);
+  const stored = state.order.find((one) => one.number === number);
   if (!field) {
     if (!stored || program === "shop") return cell(id, { state: "unused" });
     const detail = `#${number} is ${state.reserved.includes(number) ? "reserved" : "unknown"}`;

@@ -19,7 +19,9 @@ type Request = RolloutTypes["request"];
 const move = (type: Action): Move<Request> => requestMove(system, { type });
 
 function describeDamage(state: State, run: Config): string | undefined {
-  const [[lost], misread, rejected] = [lostFields(state), findMisreading(state), findRejection(state, run)];
+  const [lost] = lostFields(state);
+  const misread = findMisreading(state);
+  const rejected = findRejection(state, run);
   if (lost) return `The stored order has lost “${lost.name}”.`;
   if (misread) return `The ${misread.program} reads the order's “${misread.was}” as “${misread.is}”.`;
   return rejected && `The ${rejected.program} rejects the order, which has no “${rejected.name}”.`;
@@ -102,7 +104,8 @@ export const play: FreePlay<RolloutTypes> = {
       },
       failed({ stateOf, played }) {
         const { schema, shop, order } = stateOf(system);
-        const [paid, second] = [schema.find(({ name }) => name === "paid"), findField(schema, 2)];
+        const paid = schema.find(({ name }) => name === "paid");
+        const second = findField(schema, 2);
         const addition = played.find(({ request }) => request?.type === "paid");
         if (paid && addition && findField(addition.previous.stateOf(system).schema, 2))
           return `Number 2 was still in use when you added “paid”, so it got number ${paid.number}.`;

@@ -3,10 +3,15 @@ import type { NodeId } from "../lab-kit";
 import { allKeys, firstCount, grownCount, type Keys, type Mode, servers } from "./state";
 
 /** These seeds were chosen so that the small samples come out close to their expected values. */
-const [keySeed, ringSeed, replySeed] = [23214, 32151, 31];
+const keySeed = 23214;
+const ringSeed = 32151;
+const replySeed = 31;
 export const hashRange = 1000;
 export const fanOuts: readonly number[] = [1, 10, 100];
-export const [sampleSize, slowOneIn, fastMs, slowMs] = [100, 100, 10, 1000];
+export const sampleSize = 100;
+export const slowOneIn = 100;
+export const fastMs = 10;
+export const slowMs = 1000;
 
 /** FNV-1a, followed by MurmurHash3's finaliser. */
 function hash(text: string): number {

@@ -49,7 +49,8 @@ type Items = MarkList<Pin | Stroke>;
 
 const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
 /** The tints of the first two servers, for pictures in which colour does not stand for a server. */
-const [blue, orange] = ["S0", "S1"];
+const blue = "S0";
+const orange = "S1";
 const heading = (id: string, [x, y]: readonly [number, number], text: string, detail = ""): Pin =>
   draw.pin(x, y, draw.label(id, text, { detail, align: x < 10 ? "start" : "middle", width: 2 }));
 
@@ -79,14 +80,16 @@ function lookupArrows(view: Scene): readonly BoardArrow[] {
 /** Colours each key by its shard or, to show how many keys move, by the server that it started on. */
 function shelfOf(node: NodeId, x: number, width: number, view: Scene): Items {
   const { mode } = view.settings;
-  const [isSplit, sought] = [mode === "split", soughtKey(view)];
+  const isSplit = mode === "split";
+  const sought = soughtKey(view);
   const hasGrown = servers.some((one) => view.stateOf(one).count > firstCount(mode));
   const stored = keysAt(node, view);
   const arriving = view.inFlight.flatMap(({ to, message }) =>
     to === node && message.type === "Store" ? message.keys : [],
   );
   const shown = allKeys.filter((key) => stored.includes(key) || (arriving.includes(key) && !holderOf(key, view)));
-  const [top, half] = [isSplit ? 140 : 126, (width - 10) / 2];
+  const top = isSplit ? 140 : 126;
+  const half = (width - 10) / 2;
   const rise = isSplit ? 24.5 : Math.min(34, 140 / Math.ceil(shown.length / 2));
   const staying = !isSplit && hasGrown ? allKeys.filter((key) => !reassignedKeys(mode).includes(key)) : [];
   const chips = shown.map((key, n) => {
@@ -110,7 +113,8 @@ function shelfOf(node: NodeId, x: number, width: number, view: Scene): Items {
 }
 
 function shelfPicture(view: Scene): Items {
-  const [{ mode }, { count }] = [view.settings, view.stateOf("Router")];
+  const { mode } = view.settings;
+  const { count } = view.stateOf("Router");
   const shown = servers.slice(0, grownCount(mode));
   const pitch = 506 / shown.length;
   const example = soughtKey(view) ?? (mode === "modulo" ? hotKey : undefined);
@@ -170,7 +174,8 @@ function ringPicture(view: Scene): Items {
       draw.box(360 + n * 19, 54 + at * 28, 16, 16, cell(`${tint} ${key}`, { shape: "disc", tint })),
     ),
   ]);
-  const [sought, moved] = [soughtKey(view), view.stateOf("S4").keys.length];
+  const sought = soughtKey(view);
+  const moved = view.stateOf("S4").keys.length;
   const circle = ring("circle", [...arcs, ...dots, ...(sought ? walkFrom(sought, count) : [])], {
     track: true,
     reach: 1.12,
@@ -201,7 +206,9 @@ function loadPicture({ stateOf, inFlight }: Scene): Items {
     const [arriving] = inFlight.flatMap(({ to, message }) =>
       to === node && message.type === "Traffic" ? message : [],
     );
-    const [{ queued }, { load }, x] = [stateOf(node), arriving ?? stateOf(node), 2 + at * 101];
+    const { queued } = stateOf(node);
+    const { load } = arriving ?? stateOf(node);
+    const x = 2 + at * 101;
     const rates = load.map(({ rate }) => rate);
     const blocks = load.map(({ key, rate }, n) => {
       const look = rate > usualRate ? { text: key, detail: `${rate}`, tint: orange } : { tint: blue };
@@ -231,7 +238,8 @@ function callsOf(fanOut: number, middle: number): Items {
   const columns = Math.min(fanOut, 25);
   const pitch = Math.min(140 / columns, 13);
   return typical.flatMap((ms, n): Items => {
-    const [x, y] = [middle + pitch * ((n % columns) - (columns - 1) / 2), 84 + Math.floor(n / columns) * pitch];
+    const x = middle + pitch * ((n % columns) - (columns - 1) / 2);
+    const y = 84 + Math.floor(n / columns) * pitch;
     const [tint, size, style] =
       ms === slowMs ? ([orange, 11, "thick"] as const) : ([blue, pitch * 0.8, "thin"] as const);
     return [
@@ -253,8 +261,10 @@ function callsOf(fanOut: number, middle: number): Items {
 function tailPicture({ stateOf, steps }: Scene): Items {
   const tried = steps.flatMap(({ request }) => (request?.type === "fan out" ? request.fanOut : []));
   return fanOuts.flatMap((fanOut, at): Items => {
-    const [left, middle] = [8 + at * 172, 78 + at * 172];
-    const [short, requests] = [formatCount(fanOut, "server"), [{ type: "fan out", fanOut }]];
+    const left = 8 + at * 172;
+    const middle = 78 + at * 172;
+    const short = formatCount(fanOut, "server");
+    const requests = [{ type: "fan out", fanOut }];
     const click = { label: `Ask ${short}`, node: "Router", requests };
     const title = draw.box(
       left,
@@ -271,7 +281,8 @@ function tailPicture({ stateOf, steps }: Scene): Items {
       const square = cell(`${fanOut} request ${n}`, { tint: state === "final" ? orange : blue, state });
       return draw.box(left + (n % 10) * 14, 246 - Math.floor(n / 10) * 14, 12.5, 12.5, square);
     });
-    const [slow, median] = [`${slowCount(sorted)}% slow`, `median ${duration(sorted[sampleSize / 2] ?? 0)}`];
+    const slow = `${slowCount(sorted)}% slow`;
+    const median = `median ${duration(sorted[sampleSize / 2] ?? 0)}`;
     const score = sorted.length > 0 && heading(`score ${fanOut}`, [middle, 286], slow, median);
     return [title, ...callsOf(fanOut, middle), ...squares, score];
   });

@@ -19,13 +19,15 @@ import { allKeys, capacity, grownCount, hotKey, type Request, serverName, server
 type Scene = PlayView<ShardTypes>;
 
 const ask = (request: Request): Move<Request> => requestMove("Router", request);
-const [grow, findHotKey] = [ask({ type: "grow" }), ask({ type: "find", key: hotKey })];
+const grow = ask({ type: "grow" });
+const findHotKey = ask({ type: "find", key: hotKey });
 const evenTraffic = ask({ type: "traffic", isSkewed: false });
 const skewedTraffic = ask({ type: "traffic", isSkewed: true });
 
 function ofFanOut({ stateOf }: Scene): Outlook<Request> {
   const { samples } = stateOf("Router");
-  const [latest, next] = [samples.at(-1), fanOuts.find((one) => samples.every(({ fanOut }) => fanOut !== one))];
+  const latest = samples.at(-1);
+  const next = fanOuts.find((one) => samples.every(({ fanOut }) => fanOut !== one));
   const headline = latest
     ? `At a fan-out of ${latest.fanOut}, ${slowCount(latest.latencies)} in ${sampleSize} requests were slow.`
     : "No request has been sampled yet.";
@@ -64,7 +66,8 @@ export function situation(view: Scene): Outlook<Request> {
   }
   if (settings.mode === "tail") return ofFanOut(view);
   if (!isLoaded) return { headline: "The store is empty.", offer: ask({ type: "load" }) };
-  const [canGrow, misplaced] = [count < grownCount(settings.mode), misplacedKeys(view).length];
+  const canGrow = count < grownCount(settings.mode);
+  const misplaced = misplacedKeys(view).length;
   const lookup = stateOf(recent.findLast(({ message }) => message?.type === "Get")?.node ?? "Router").lookup;
   const answer = lookup ? `The lookup ${lookup.isFound ? "found" : "missed"} ${lookup.key}'s record.` : "";
   if (misplaced > 0) {

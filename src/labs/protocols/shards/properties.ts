@@ -12,7 +12,8 @@ import { allKeys, holdings, type Keys, type ShardTypes } from "./state";
 
 /** Returns the keys that are missing, duplicated, or held by a server that the router would not ask. */
 export function misplacedKeys(run: Run<ShardTypes> & Snapshot<ShardTypes>): Keys {
-  const [{ count, isLoaded }, held] = [run.stateOf("Router"), holdings(run)];
+  const { count, isLoaded } = run.stateOf("Router");
+  const held = holdings(run);
   const holdersOf = (key: string): string => held.flatMap(([one, server]) => (one === key ? server : [])).join();
   return isLoaded ? allKeys.filter((key) => holdersOf(key) !== ownerOf(key, count, run.settings.mode)) : [];
 }

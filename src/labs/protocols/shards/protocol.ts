@@ -34,14 +34,16 @@ function handOff(keys: Keys, count: number, type: "Store" | "Move", here: Here):
 
 /** Takes in new keys and the sender's count of servers, whichever of the two arrives first. */
 function accept(state: State, arrived: Keys, senderCount: number, here: Here): State {
-  const [count, keys] = [Math.max(senderCount, state.count), [...new Set([...state.keys, ...arrived])]];
+  const count = Math.max(senderCount, state.count);
+  const keys = [...new Set([...state.keys, ...arrived])];
   // A server hands over the keys that now belong elsewhere, and keeps the rest. Without the rule, it keeps them all.
   const kept = here.rules.rebalance ? handOff(keys, count, "Move", here) : keys;
   return { ...state, count, keys: kept };
 }
 
 function init(self: NodeId, { settings: { mode } }: Run<ShardTypes>): State {
-  const [count, isLoaded] = [firstCount(mode), mode === "hot"];
+  const count = firstCount(mode);
+  const isLoaded = mode === "hot";
   const keys = isLoaded ? allKeys.filter((key) => ownerOf(key, count, mode) === self) : [];
   return { count, keys, load: [], queued: 0, lookup: null, isLoaded, asked: 0, samples: [], hasMisled: false };
 }
@@ -62,7 +64,8 @@ function requests(state: State, self: NodeId, { settings }: Run<ShardTypes>): re
 }
 
 function onRequest(state: State, request: Request, here: Here): State {
-  const [{ mode }, next] = [here.settings, { ...state, asked: state.asked + 1 }];
+  const { mode } = here.settings;
+  const next = { ...state, asked: state.asked + 1 };
   switch (request.type) {
     case "load":
       handOff(allKeys, state.count, "Store", here);

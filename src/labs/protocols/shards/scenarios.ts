@@ -7,7 +7,9 @@ type KeyStep = Moment<ShardTypes>;
 
 const plan = (...requests: readonly Request[]): readonly Planned<Request>[] =>
   requests.map((one, n) => request(100 * n, "Router", one));
-const [load, grow, find] = [{ type: "load" }, { type: "grow" }, { type: "find", key: hotKey }] as const;
+const load = { type: "load" } as const;
+const grow = { type: "grow" } as const;
+const find = { type: "find", key: hotKey } as const;
 const traffic = (isSkewed: boolean): Request => ({ type: "traffic", isSkewed });
 
 /** Returns a key step that highlights the marks `shapes`, or nothing if there are none. */

@@ -57,7 +57,9 @@ export const hotKey = "Eve";
 /** The number of keys that fit on one server. */
 export const room = 10;
 /** In requests per second. */
-export const [usualRate, hotRate, capacity] = [10, 130, 100];
+export const usualRate = 10;
+export const hotRate = 130;
+export const capacity = 100;
 
 export const serverName = (server: NodeId): string => `Server ${servers.indexOf(server)}`;
 /** The number of servers before and after the cluster grows. */

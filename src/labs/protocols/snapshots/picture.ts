@@ -27,7 +27,8 @@ const { board, callout, cell, column, label, lanes, pin, row, server, stroke } =
 type SnapshotView = View<SnapshotTypes>;
 
 /** Longer runs scroll. */
-const [stepsShown, liveStepsShown] = [9, 7];
+const stepsShown = 9;
+const liveStepsShown = 7;
 
 const stateText = (state: string): string => (state.length === 1 ? `state ${state}` : state);
 const contentOf = (message: Message): string => (message.type === "Marker" ? "marker" : message.content);
@@ -38,7 +39,8 @@ function roleOf(state: string): string {
 
 export function picture(_: unknown, view: SnapshotView): Board<Message> {
   const { nodes, stateOf, steps } = view;
-  const [history, snapshot] = [historyOf(view), latestSnapshot(view)];
+  const history = historyOf(view);
+  const snapshot = latestSnapshot(view);
   const span = clamp(view.whole.steps.length, 4, view.live ? liveStepsShown : stepsShown);
   const start = Math.max(steps.length - span, 0);
   const flights = history.flights.filter(({ sent }) => sent > start);
@@ -79,7 +81,8 @@ export function picture(_: unknown, view: SnapshotView): Board<Message> {
   }));
   const caught = flights.findLast(({ crossing }) => crossing === "recorded");
   if (caught) {
-    const [from, text] = [`received ${caught.id}`, `${caught.to} records it too`];
+    const from = `received ${caught.id}`;
+    const text = `${caught.to} records it too`;
     arrows.push({ id: "caught", from, to: "channels", text, tint: contentOf(caught.message), route: "flow" });
   }
   const recorded = nodes.map((id) => `${id}, ${stateText(snapshot[id]?.recorded ?? "not recorded yet")}`);
@@ -92,7 +95,8 @@ export function picture(_: unknown, view: SnapshotView): Board<Message> {
 
 /** Names a delivered marker above its arrow, near the sender, because arrows tend to cross in the middle. */
 function markerName({ id, from, to, sent, received = sent }: Flight, nodes: readonly NodeId[]): Pin {
-  const [source, target] = [nodes.indexOf(from), nodes.indexOf(to)];
+  const source = nodes.indexOf(from);
+  const target = nodes.indexOf(to);
   const time = sent + (received - sent) * 0.45 - 0.45;
   return pin(time, source + (target - source) * 0.45, label(`name ${id}`, "marker", { tint: "marker" }));
 }
@@ -116,14 +120,16 @@ function flightEnds(flight: Flight, { nodes, steps }: SnapshotView): readonly (P
 /** Joins the moments at which the processes recorded their states, once all of them have. */
 function cutLine({ recordedAt }: History, { nodes }: SnapshotView, start: number): readonly Stroke[] {
   const points = nodes.map((id, lane) => [recordedAt.get(id) ?? 0, lane] as const);
-  const [[first = 0] = [], [last = 0] = []] = [points[0], points.at(-1)];
+  const [first = 0] = points[0] ?? [];
+  const [last = 0] = points.at(-1) ?? [];
   if (points.some(([time]) => time <= start)) return [];
   return [stroke("cut", [[first, -0.48], ...points, [last, nodes.length - 0.52]], { style: "dashed" })];
 }
 
 function cameras({ recordedAt }: History, { nodes, stateOf }: SnapshotView, start: number): readonly Pin[] {
   return nodes.flatMap((id, lane) => {
-    const [time, text] = [recordedAt.get(id) ?? 0, stateText(stateOf(id).recorded ?? "")];
+    const time = recordedAt.get(id) ?? 0;
+    const text = stateText(stateOf(id).recorded ?? "");
     const camera = cell(`${id} camera`, {
       text,
       icon: "camera",

@@ -41,7 +41,8 @@ function hasOccurred(view: SnapshotView): boolean {
 }
 
 function result(view: SnapshotView): Outlook<Request> {
-  const [processes, { system }] = [Object.values(view.states), view.settings];
+  const processes = Object.values(view.states);
+  const { system } = view.settings;
   if (system === "letters") {
     const isPossible = reachabilityOf(processes, view) !== "unreachable";
     if (hasOccurred(view))
@@ -58,10 +59,8 @@ function result(view: SnapshotView): Outlook<Request> {
       headline: `The snapshot has ${total === 0 ? `no ${system}` : formatCount(total, system)}, but the system always has one.`,
       tone: "bad",
     };
-  const [[caught], holder] = [
-    recordedMessages(view),
-    view.nodes.find((id) => isConserved(view.stateOf(id).recorded ?? "")),
-  ];
+  const [caught] = recordedMessages(view);
+  const holder = view.nodes.find((id) => isConserved(view.stateOf(id).recorded ?? ""));
   return {
     headline: `The snapshot has exactly one ${system}, ${caught ? `in flight from ${caught.from} to ${caught.to}` : `at ${holder}`}.`,
     tone: "good",
@@ -70,7 +69,8 @@ function result(view: SnapshotView): Outlook<Request> {
 
 function locateToken(view: SnapshotView): string | undefined {
   if (view.settings.system !== "token") return undefined;
-  const [holder, token] = [holderOf(view), tokenInFlight(view)];
+  const holder = holderOf(view);
+  const token = tokenInFlight(view);
   return holder ? `${holder} has the token.` : token && `the token is on its way to ${token.to}.`;
 }
 
@@ -144,7 +144,8 @@ function nudgeWhileMoving(view: SnapshotView, question: string): Nudge<Request> 
 
 export const play: FreePlay<SnapshotTypes> = {
   requests: (node, run) => {
-    const [process, all] = [run.stateOf(node), Object.values(run.states)];
+    const process = run.stateOf(node);
+    const all = Object.values(run.states);
     const mayStartNext = isSnapshotComplete(all) || (process.round ?? 0) < latestRound(all);
     return mayStartNext ? [...requestsOf(process, node, run), { type: "record" }] : undefined;
   },

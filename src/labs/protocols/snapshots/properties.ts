@@ -78,7 +78,8 @@ type Reachability = "reachable" | "uncertain" | "unreachable";
  * precede the start of the snapshot, which must be complete.
  */
 export function reachabilityOf(current: readonly Process[], config: Config): Reachability {
-  const [verdicts, key] = [verdictCache(config), JSON.stringify(current)];
+  const verdicts = verdictCache(config);
+  const key = JSON.stringify(current);
   const verdict = verdicts.get(key) ?? searchComputations(current, config);
   verdicts.set(key, verdict);
   return verdict;

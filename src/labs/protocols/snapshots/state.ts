@@ -156,7 +156,8 @@ export function historyOf({ steps, states, stateOf }: Trace<SnapshotTypes>): His
     if (envelope && message) deliveries.set(envelope.id, step);
   }
   const crossingOf = ({ id, from, to, message }: Envelope<SnapshotTypes>, sent: number): Flight["crossing"] => {
-    const [senderCut = Infinity, receiverCut = Infinity] = [recordedAt.get(from), recordedAt.get(to)];
+    const senderCut = recordedAt.get(from) ?? Infinity;
+    const receiverCut = recordedAt.get(to) ?? Infinity;
     const delivery = deliveries.get(id);
     if (message.type === "Marker" || receiverCut === Infinity) return undefined;
     if (!delivery) return sent < senderCut && !stateOf(to).open.includes(from) ? "missed" : undefined;

@@ -15,7 +15,8 @@ import { reachabilityOf, recordedTotal } from "./properties";
 import { isConserved, isSnapshotComplete, type Process, type Rules, type SnapshotTypes } from "./state";
 
 function describeWrongTotal(all: readonly Process[], view: Violation<SnapshotTypes>): ViolationReport {
-  const [{ nodes, stateOf, settings, rules }, total] = [view, recordedTotal(all)];
+  const { nodes, stateOf, settings, rules } = view;
+  const total = recordedTotal(all);
   const item = settings.system;
   const sentence = phrase`The snapshot contains ${total === 0 ? `no ${item}` : formatCount(total, item)}, but the system always has exactly one.`;
   if (total === 0) {

@@ -8,7 +8,8 @@ const meanLatency = (title: string, kind: "read" | "write"): Measure<SpannerType
   unit: "ms",
   track: () => {
     const invokedAt = new Map<string, number>();
-    let [sum, count] = [0, 0];
+    let sum = 0;
+    let count = 0;
     return (_, step) => {
       const { recorded = [], at = 0 } = step ?? {};
       for (const event of recorded) {

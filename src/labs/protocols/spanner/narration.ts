@@ -46,7 +46,9 @@ function commitProgress({ id, at, applied, coordinator }: Entry, self: NodeId): 
 }
 
 function logReceived(step: ReplicaStep, from: NodeId): Phrase {
-  const [self, before, after] = [step.self, step.before.log, step.after.log];
+  const self = step.self;
+  const before = step.before.log;
+  const after = step.after.log;
   if (!hasSent(step, "accepted")) return phrase`${self} ignores an outdated log from ${from}.`;
   if (after.ballot > before.ballot) return phrase`${self} accepts the log of its leader, ${from}.`;
   const entry = changedEntry(step);
@@ -61,7 +63,8 @@ function logReceived(step: ReplicaStep, from: NodeId): Phrase {
 }
 
 function describeAcknowledgement(step: ReplicaStep, from: NodeId): Phrase {
-  const [self, entry] = [step.self, changedEntry(step)];
+  const self = step.self;
+  const entry = changedEntry(step);
   if (entry?.applied) return phrase`With ${from}'s acknowledgement, ${self} ${commitProgress(entry, self)}.`;
   const count = step.after.agreed.length;
   return count > step.before.agreed.length
@@ -80,14 +83,17 @@ function leaseVoteReceived({ self, before, after }: ReplicaStep, from: NodeId): 
 }
 
 function prepareReceived(step: ReplicaStep, id: string): Phrase {
-  const [self, name] = [step.self, transactionRef(id)];
+  const self = step.self;
+  const name = transactionRef(id);
   if (changedEntry(step)) return phrase`${self} locks its row and logs a prepare record for ${name}.`;
   if (hasSent(step, "busy")) return phrase`${self} cannot prepare ${name} and votes to abort.`;
   return phrase`${self} has already prepared ${name}.`;
 }
 
 function preparedReceived(step: ReplicaStep, id: string, from: NodeId): Phrase {
-  const [self, name, entry] = [step.self, transactionRef(id), changedEntry(step)];
+  const self = step.self;
+  const name = transactionRef(id);
+  const entry = changedEntry(step);
   if (entry) return phrase`${from} is prepared, so ${self} ${commitProgress(entry, self)}.`;
   if (step.before.task?.id === id && step.after.task === null)
     return phrase`${from} is prepared, but ${self} aborts ${name}.`;
@@ -287,7 +293,9 @@ function timeoutText(timer: string, self: NodeId): ActionText {
 }
 
 function describeTimeout(timer: string, step: ReplicaStep): Sentence {
-  const [self, entry, { holder }] = [step.self, changedEntry(step), step.before];
+  const self = step.self;
+  const entry = changedEntry(step);
+  const { holder } = step.before;
   if (timer === "commit wait")
     return entry
       ? phrase`${self} ${commitProgress(entry, self)}.`

@@ -80,7 +80,8 @@ export function picture(_: unknown, view: SpannerView): Board<Message> {
   const early = isReplicated ? undefined : prematureTimestamp(all, view);
   const stall = stallOf(all, view);
   const cards = speakers.flatMap((id, at) => {
-    const [group, own] = [groupOf(id), latestIn(groupOf(id))];
+    const group = groupOf(id);
+    const own = latestIn(groupOf(id));
     const line = stall
       ? stallTimeline(stall, view)
       : timeline(id, own, period, view, own ? undefined : isAboutToCall ? "unknown" : early);
@@ -240,7 +241,8 @@ function clientMark(group: string, view: SpannerView): Mark {
 }
 
 function serverCard(id: NodeId, holds: Mark, view: SpannerView): Mark {
-  const [lock, { schema }] = [lockText(id, view), view.stateOf(id).log];
+  const lock = lockText(id, view);
+  const { schema } = view.stateOf(id).log;
   const bound = !view.rules.bound ? `, trusted to ± ${view.settings.epsilon} ms` : "";
   const clock = ignoresClock(view) ? "ignores its clock" : `clock ${describeClock(clockError(id, view))}${bound}`;
   const role = lock || (schema === null ? clock : `new schema from ${schema}`);
@@ -249,10 +251,12 @@ function serverCard(id: NodeId, holds: Mark, view: SpannerView): Mark {
 
 function groupCard(group: string, line: Mark, showsStall: boolean, view: SpannerView): Mark {
   const { stateOf, now } = view;
-  const [members, leader] = [membersOf(group, view), leaderOf(group, view)];
+  const members = membersOf(group, view);
+  const leader = leaderOf(group, view);
   const replicas = members.map((id) => {
     const { log, lease } = stateOf(id);
-    const [entry, leads] = [log.entries.at(-1), lease !== null && holdsLease(stateOf(id), id, now)];
+    const entry = log.entries.at(-1);
+    const leads = lease !== null && holdsLease(stateOf(id), id, now);
     const state = entry ? (entry.applied ? "final" : "pending") : "context";
     return members.length > 3
       ? cell(id, {
@@ -332,7 +336,8 @@ function timestampOrder(all: readonly Transaction[], view: SpannerView): Compari
 
 /** Says whether a write's timestamp had passed when its client got the reply. */
 function replyFocus({ id, node, at }: Transaction & Stamped, { rules, now }: SpannerView): BoardFocus | undefined {
-  const [name, group] = [clientOf(id), groupOf(node)];
+  const name = clientOf(id);
+  const group = groupOf(node);
   if (!rules.start) return undefined;
   if (!rules.wait && at > now)
     return {
@@ -410,7 +415,8 @@ function periodOf(shown: readonly Transaction[], speakers: readonly NodeId[], vi
     const reading = until + clockError(id, view);
     return [own?.clock ?? reading, own?.clockAtReply ?? reading];
   });
-  const [from, to] = [Math.min(start, Math.min(...readings) - unit), Math.max(end, Math.max(...readings) + unit)];
+  const from = Math.min(start, Math.min(...readings) - unit);
+  const to = Math.max(end, Math.max(...readings) + unit);
   const isTie = shown.length > 1 && shown.every(({ invokedAt }) => rounded(invokedAt) === rounded(start));
   const tied = isTie
     ? recentTransactions(view).flatMap(({ id }) => (shown.some((one) => one.id === id) ? id : []))
@@ -432,10 +438,12 @@ function ticksOn({ axis: [from, to], until }: Period): readonly Tick[] {
 
 /** Draws the interval as it is now or was at the reply, and beside it the one that the timestamp came from. */
 function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: Period, view: SpannerView): Items {
-  const [group, { epsilon }] = [groupOf(id), view.settings];
+  const group = groupOf(id);
+  const { epsilon } = view.settings;
   // An interval is rounded outwards, so that its end is the timestamp that a write takes from it.
   const band = (name: string, verb: string, middle: number, state: CellMark["state"]): Pin => {
-    const [earliest, latest] = [middle - epsilon, maxTimestamp(middle + epsilon)];
+    const earliest = middle - epsilon;
+    const latest = maxTimestamp(middle + epsilon);
     // An interval that reaches back before the start of the run is given by its width.
     const range = earliest < 0 ? `± ${epsilon} ms` : `${Math.floor(earliest)} to ${latest}`;
     const words = { text: earliest < 0 ? range : `${verb} ${range}`, short: range.replace(" to ", "–") };
@@ -461,7 +469,8 @@ function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: P
 }
 
 function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, view: SpannerView): Items {
-  const [group, entry] = [groupOf(id), view.stateOf(id).log.entries.findLast(({ at }) => at > axis[0])];
+  const group = groupOf(id);
+  const entry = view.stateOf(id).log.entries.findLast(({ at }) => at > axis[0]);
   const [tint, at] = own ? [clientOf(own.id), own.timestamp] : [entry && clientOf(entry.id), entry?.at];
   if (at === undefined || own?.aborted) return [];
   const x = clamp(at, ...axis);
@@ -475,7 +484,9 @@ function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, v
 /** Draws a write's commit wait or, if there is none, the time until the reply. */
 function clientItems(own: Transaction, { axis, until, tied }: Period, { live, rules, settings }: SpannerView): Items {
   const { node, isRead, invokedAt, clock, timestamp, repliedAt, aborted } = own;
-  const [group, name, gap] = [groupOf(node), clientOf(node), (axis[1] - axis[0]) / 80];
+  const group = groupOf(node);
+  const name = clientOf(node);
+  const gap = (axis[1] - axis[0]) / 80;
   const isCommitWait = timestamp !== undefined && !isRead && !aborted && rules.wait;
   const waitEnd = isCommitWait
     ? Math.min(invokedAt + timestamp + settings.epsilon - clock, repliedAt ?? until)
@@ -521,7 +532,9 @@ function clientItems(own: Transaction, { axis, until, tied }: Period, { live, ru
 
 function replicationItems({ node, chosen, replicated }: Transaction, { axis, until }: Period): Items {
   if (chosen === undefined) return [];
-  const [group, tint, end] = [groupOf(node), clientOf(node), replicated ?? until];
+  const group = groupOf(node);
+  const tint = clientOf(node);
+  const end = replicated ?? until;
   const text = replicated === undefined ? "in progress" : `takes ${formatTime(replicated - chosen)}`;
   const isLong = shareOf(end - chosen, axis) > 0.4;
   const state = replicated === undefined ? "pending" : "final";
@@ -587,7 +600,8 @@ function timeline(
   next: number | "unknown" | undefined,
 ): PlotMark {
   const { nodes, settings } = view;
-  const [group, isReplicated] = [groupOf(id), nodes.length > settings.groups];
+  const group = groupOf(id);
+  const isReplicated = nodes.length > settings.groups;
   const isLast = groupOf(nodes.at(-1) ?? "") === group;
   const bottom = (isReplicated ? rows.replication : rows.client) + 0.5;
   const lock = isReplicated && own?.chosen === undefined ? lockText(id, view) : "";

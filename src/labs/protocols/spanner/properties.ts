@@ -144,7 +144,8 @@ const isOutOfOrder = (first: Pick<Entry, "id" | "at">, second: Pick<Entry, "id" 
 function findDecreaseInLog({ states }: Replicas) {
   for (const [id, { log }] of Object.entries(states))
     for (let index = 1; index < log.entries.length; index++) {
-      const [first, second] = [log.entries[index - 1], log.entries[index]];
+      const first = log.entries[index - 1];
+      const second = log.entries[index];
       if (first && second && second.at <= first.at) return { id, group: groupOf(id), first, second };
     }
   return undefined;
@@ -153,7 +154,8 @@ function findDecreaseInLog({ states }: Replicas) {
 /** Finds a transaction that has committed too early for a participant's log, although the participant has not heard. */
 function findEarlyCommit({ states }: Replicas) {
   for (const [id, { log }] of Object.entries(states)) {
-    const [first, prepared] = [log.entries.at(-2), log.entries.at(-1)];
+    const first = log.entries.at(-2);
+    const prepared = log.entries.at(-1);
     if (!first || !prepared || prepared.applied) continue;
     for (const other of Object.values(states)) {
       const second = other.log.entries.find((entry) => entry.applied && entry.id === prepared.id);
@@ -276,7 +278,8 @@ export const historyVariables: HistoryVariables<SpannerTypes> = {
     const isCopied = message?.type === "accept" || message?.type === "lease vote";
     if (!entry || isCopied || before.log.entries.some(({ id }) => id === entry.id)) return past;
     const stamp = { id: entry.id, at: entry.at, ballot: after.log.ballot };
-    const [earlier, last] = [past.at(-2), past.at(-1)];
+    const earlier = past.at(-2);
+    const last = past.at(-1);
     const isInterior = earlier?.ballot === stamp.ballot && last && earlier.at < last.at && last.at < stamp.at;
     return [...(isInterior ? past.slice(0, -1) : past), stamp];
   },
@@ -292,7 +295,8 @@ export const assumptions: Readonly<Record<string, Assumption<SpannerTypes>>> = {
       const earlier = steps.findLast(
         (step, index) => index < steps.length - 1 && step.kind === "clock" && step.node === node,
       );
-      const [offset, former] = [clock - at, earlier ? (earlier.clock ?? 0) - earlier.at : 0];
+      const offset = clock - at;
+      const former = earlier ? (earlier.clock ?? 0) - earlier.at : 0;
       return Math.abs(offset - former) < 1e-6 || Math.abs(offset + stateOf(node).ahead) > settings.epsilon;
     },
   },

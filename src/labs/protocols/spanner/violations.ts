@@ -76,7 +76,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<SpannerTypes>) 
     const found = findInversion(last);
     if (found?.second.groups === undefined) return [];
     const { first, second } = found;
-    const [one, next] = [originOf(first.client), originOf(second.client)];
+    const one = originOf(first.client);
+    const next = originOf(second.client);
     const harm =
       second.at < first.at
         ? phrase`A read at timestamp ${valueRef(second.at)} would show the second change without the first.`
@@ -87,9 +88,11 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<SpannerTypes>) 
     const found = findInversion(last);
     if (!found) return [];
     const { first, second } = found;
-    const [leader, other] = [originOf(first.client), originOf(second.client)];
+    const leader = originOf(first.client);
+    const other = originOf(second.client);
     if ((last.states[leader]?.ahead ?? 0) <= (last.states[other]?.ahead ?? 0)) return [];
-    const [one, next] = [transactionRef(first.client), transactionRef(second.client)];
+    const one = transactionRef(first.client);
+    const next = transactionRef(second.client);
     return phrase`${leader}'s clock was fast, so the timestamp of ${one}, ${valueRef(first.at)}, was still in the future when its client got the reply. ${next} then got timestamp ${valueRef(second.at)} from ${other}'s slower clock.`;
   },
   monotonic: (last) => {
@@ -101,7 +104,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<SpannerTypes>) 
   locks: (last) => {
     const found = findLostUpdate(last);
     if (!found) return [];
-    const [first, second] = [transactionRef(found.first.id), transactionRef(found.second.id)];
+    const first = transactionRef(found.first.id);
+    const second = transactionRef(found.second.id);
     return phrase`${second} and ${first} read the same rows without locking them. ${first} committed first, and ${second} then overwrote a change that it had never seen.`;
   },
   older: (last) => {
@@ -142,7 +146,8 @@ const orderMarks = (...ids: readonly string[]): readonly string[] => ids.map((id
 function reportInversion(run: Failure): ViolationReport | undefined {
   const found = findInversion(run);
   if (!found) return undefined;
-  const [{ first, second }, { start, wait }] = [found, run.rules];
+  const { first, second } = found;
+  const { start, wait } = run.rules;
   const isEarlier = second.at < first.at;
   const cause = wait
     ? "A clock is further off than its interval allows."
@@ -215,7 +220,8 @@ function reportDecrease(run: Failure): ViolationReport | undefined {
 function reportLostUpdate(run: Failure): ViolationReport | undefined {
   const found = findLostUpdate(run);
   if (!found) return undefined;
-  const [first, second] = [found.first.id, found.second.id];
+  const first = found.first.id;
+  const second = found.second.id;
   if (!found.isLogged)
     return {
       sentence: phrase`${transactionRef(second)} committed, although ${transactionRef(first)} had changed a row that it had read.`,

@@ -118,7 +118,8 @@ export function computePartition(
   parent: (name: string) => Records,
   seed: () => number,
 ): Records {
-  const [{ via }, narrow] = [rddOf(partition, run), narrowParent(partition, run)];
+  const { via } = rddOf(partition, run);
+  const narrow = narrowParent(partition, run);
   if (!via) return [0, 1, 2, 3].map((i) => 4 * partitionIndex(partition) + i);
   const shuffled = recordsForPartition(wideParents(partition, run).flatMap(parent), partition, run);
   const records = [...(narrow ? parent(narrow) : []), ...shuffled];

@@ -52,7 +52,8 @@ function shownRdds(view: Scene): readonly (readonly [string, Rdd])[] {
 
 function lookOf(partition: string, { holders, computing, lost }: Partitions, view: Scene): Partial<CellMark> {
   const { checkpoints, results, job, lost: givenUp } = view.stateOf("Driver");
-  const [holder, worker] = [holders.get(partition), computing.get(partition)];
+  const holder = holders.get(partition);
+  const worker = computing.get(partition);
   const rdd = rddOf(partition, view);
   const records = (holder && view.stateOf(holder).stored[partition]) || results[partition];
   const listed = view.settings.program === "shuffle" && records ? records.join(", ") || "none" : undefined;
@@ -68,7 +69,8 @@ function lookOf(partition: string, { holders, computing, lost }: Partitions, vie
 }
 
 function rddPins(name: string, rdd: Rdd, partitions: Partitions, view: Scene): Pin[] {
-  const [[x, y], pitch] = [rdd.at ?? [0.5, 0.5], isCloseUp(view) ? 0.22 : pitches[view.settings.program]];
+  const [x, y] = rdd.at ?? [0.5, 0.5];
+  const pitch = isCloseUp(view) ? 0.22 : pitches[view.settings.program];
   const left = x - (rdd.partitions * pitch) / 2;
   const click = programOf(view).targets.includes(name)
     ? { label: `Collect ${name}`, node: "Driver", requests: [{ type: "collect", rdd: name }] }
@@ -254,7 +256,8 @@ const timeOf = (record: number) => `9:${`${record % 30}`.padStart(2, "0")}`;
 /** A block and what is made from it share a colour, whichever worker holds them. */
 const tintOf = (index: number) => `W${index + 1}`;
 const copyId = (worker: string, index: number) => `${worker} errors.${index}`;
-const [memoryTop, memoryBottom] = [0.47, 0.76];
+const memoryTop = 0.47;
+const memoryBottom = 0.76;
 
 /** The blocks for which a worker has been given a task, in order. */
 function blocksOf(worker: string, { steps }: Trace<SparkTypes>): number[] {
@@ -297,12 +300,14 @@ function copy(worker: string, index: number, view: Scene): CellMark {
 /** Every worker has the same room, so that the layout does not foretell which of them takes over. */
 function memory(workers: readonly string[], view: Scene): (Pin | Stroke)[] {
   const rows = Math.max(2, ...workers.map((id) => blocksOf(id, view.whole).length));
-  const [pitch, height] = [1 / workers.length, 0.2 / rows];
+  const pitch = 1 / workers.length;
+  const height = 0.2 / rows;
   return workers.flatMap((id, i) => {
     const faint = view.stateOf("Driver").lost.includes(id);
     const card = server(id, { role: workerRole(id, view) || "memory", faint, holds: space() });
     const copies = blocksOf(id, view).flatMap((index, nth) => {
-      const [x, y] = [(i + 0.4 + (0.6 * nth) / rows) * pitch, 0.553 + nth * height];
+      const x = (i + 0.4 + (0.6 * nth) / rows) * pitch;
+      const y = 0.553 + nth * height;
       return [
         pin([i * pitch + 0.018, (i + 1) * pitch - 0.018], [y, y + height - 0.008], copy(id, index, view)),
         stroke(`${copyId(id, index)} in`, [[x, memoryTop]]),
@@ -340,7 +345,8 @@ function flows(workers: readonly string[], { computing, remade }: Partitions, vi
   const faint = { route: "flow", state: "context", weight: "thin" } as const;
   return workers.flatMap((worker) =>
     blocksOf(worker, view).flatMap((index): BoardArrow[] => {
-      const [id, name] = [copyId(worker, index), `errors.${index}`];
+      const id = copyId(worker, index);
+      const name = `errors.${index}`;
       const isRedone = remade.get(name) === worker;
       const active = {
         route: "flow",

@@ -24,7 +24,8 @@ const collect = (rdd: string): Move<Request> => requestMove("Driver", { type: "c
 /** Returns the stored partitions that the latest query has had to compute again. */
 function rebuilt({ steps }: Scene): readonly string[] {
   const start = steps.findLastIndex(({ kind }) => kind === "request");
-  const [seen, again] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const again = new Set<string>();
   for (const { node, index, stateOf, previous } of steps) {
     if (!node) continue;
     for (const name of Object.keys(stateOf(node).stored)) {
@@ -88,7 +89,8 @@ function describeJob(view: Scene): Outlook<Request> {
   if (target === null)
     return { headline: "Spark computes nothing until a query needs it.", detail: obstacles.trim(), offer };
   if (job === "running") return { headline: `The driver is collecting ${target}.`, detail: obstacles.trim(), offer };
-  const [again, isRight] = [rebuilt(view), isResultCorrect(view)];
+  const again = rebuilt(view);
+  const isRight = isResultCorrect(view);
   const cached = Object.keys(where)
     .filter((name) => rddOf(name, view).persist)
     .sort();

@@ -17,7 +17,8 @@ import { hdfs, type Here, type Records, type SparkTypes, type State } from "./st
 const pick = <V>(record: Readonly<Record<string, V>>, keys: readonly string[]): Record<string, V> =>
   Object.fromEntries(keys.flatMap((key) => (record[key] === undefined ? [] : [[key, record[key]]])));
 
-const [taskTimeout, fetchTimeout] = [500, 200];
+const taskTimeout = 500;
+const fetchTimeout = 200;
 
 const omitWhere = <T>(all: Readonly<Record<string, T>>, shouldOmit: (key: string, value: T) => boolean) =>
   Object.fromEntries(Object.entries(all).filter(([key, value]) => !shouldOmit(key, value)));
@@ -31,10 +32,8 @@ function scheduleTasks(state: State, here: Here): State {
   const launch = (partition: string, result: boolean): void => {
     if (Object.values(running).includes(partition)) return;
     const { cached, inputs } = pipelineOf(partition, here, (name) => name in state.where);
-    const [missing, present] = [
-      inputs.filter((one) => !(one in state.where)),
-      inputs.filter((one) => one in state.where),
-    ];
+    const missing = inputs.filter((one) => !(one in state.where));
+    const present = inputs.filter((one) => one in state.where);
     // §4: a task with a wide dependency waits for every partition of its parent, and launches the missing ones first.
     // Without the rule, it starts as soon as one is present.
     const mustWait = missing.length > 0 && (here.rules.allParents || present.length === 0);
@@ -105,7 +104,8 @@ function executeTask(state: State, here: Here): State {
   const { partition, result, inputs } = state.task;
   if (Object.keys(inputs).some((input) => !(input in state.fetched))) return state;
   here.clearTimer("fetch");
-  const [stored, kept] = [{ ...state.stored }, new Set<string>()];
+  const stored = { ...state.stored };
+  const kept = new Set<string>();
   const compute = (name: string): Records => {
     const { persist } = rddOf(name, here);
     if (persist) kept.add(name);

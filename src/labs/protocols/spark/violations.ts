@@ -10,7 +10,8 @@ export const invariants: Readonly<Record<string, Invariant<SparkTypes>>> = {
     title: "Fault tolerance: actions return what a run without failures could return",
     holds: (_, run) => isResultCorrect(run),
     violated: (_, run) => {
-      const [{ results, returned }, { deterministic }] = [run.stateOf("Driver"), run.rules];
+      const { results, returned } = run.stateOf("Driver");
+      const { deterministic } = run.rules;
       const earlier = possibleSeeds(run).length > 0 && returned[0] ? ` after returning ${contentsOf(returned[0])}` : "";
       const wrong = deterministic ? wrongResults(run, 0) : Object.keys(results);
       const due = contentsOf(Object.fromEntries(wrong.map((name) => [name, failureFreeRecords(name, run, 0)])));
@@ -34,7 +35,8 @@ export const invariants: Readonly<Record<string, Invariant<SparkTypes>>> = {
     exemption: "The driver has crashed, has no workers left, or has reached its limit for giving up on workers.",
     holds: (_, run) => !hasFailed(run),
     violated: (_, run) => {
-      const [{ where, lost: givenUp }, partitions] = [run.stateOf("Driver"), classifyPartitions(run)];
+      const { where, lost: givenUp } = run.stateOf("Driver");
+      const partitions = classifyPartitions(run);
       const worker = givenUp[0] ?? run.steps.findLast(({ kind }) => kind === "crash")?.node ?? "The worker";
       const abandoned = Object.keys(where).filter((name) => givenUp.includes(where[name] ?? ""));
       const missing = [...new Set([...partitions.lost, ...abandoned])];

@@ -37,7 +37,8 @@ function describePoolAccess({ did, state, key, page, isMiss, victim, isWrittenBa
 
 function describeWrite(activity: Activity, { settings, rules }: Config): string {
   const { before, state, batch, key, page } = activity;
-  const [sets, hasFile] = [`Ann sets ${formatEntries(batch)}.`, state.files.length > 0];
+  const sets = `Ann sets ${formatEntries(batch)}.`;
+  const hasFile = state.files.length > 0;
   switch (settings.design) {
     case "checkpoint": {
       const changes = `Ann makes ${batch.length}${before.sent > 0 ? " more" : ""} changes.`;
@@ -103,7 +104,8 @@ function describeRestart({ state }: Activity, { settings }: Config): string {
 
 export function caption(activity: Activity, run: Config): string | undefined {
   const { did, before, state } = activity;
-  const [[file], isLsm] = [state.files, run.settings.design === "lsm"];
+  const [file] = state.files;
+  const isLsm = run.settings.design === "lsm";
   switch (did) {
     case undefined:
       return undefined;
@@ -194,7 +196,8 @@ export interface Activity extends Lookup {
 
 /** `step` is the one that led to `world`, and is undefined at the start. */
 export function activityOf(step: Step<StorageTypes> | undefined, world: World<StorageTypes>, run: Config): Activity {
-  const [before, state] = [(step?.previous ?? world).stateOf(engine), world.stateOf(engine)];
+  const before = (step?.previous ?? world).stateOf(engine);
+  const state = world.stateOf(engine);
   const request = step?.request;
   const batch = request?.type === "write" ? request.batch : [];
   const key = request?.type === "read" ? request.key : (batch[0]?.key ?? "");

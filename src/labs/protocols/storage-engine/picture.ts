@@ -110,7 +110,9 @@ const file = (name: string, x: number, entries: Entries): Items => [
 /** Draws the records that this step appended to the log, or replayed from it. */
 const logArrows = ({ before, state, did }: Activity, appended: string | undefined): MarkList<BoardArrow> =>
   state.log.map((entry) => {
-    const [cell, record, tint] = [`memory ${entry.key}`, `log ${entry.seq}`, entry.key];
+    const cell = `memory ${entry.key}`;
+    const record = `log ${entry.seq}`;
+    const tint = entry.key;
     if (did === "replay") return arrow(record, cell, { tint, text: state.log.length > 3 ? undefined : "replay" });
     return !hasWrite(before.log, entry) && arrow(cell, record, { tint, text: appended });
   });
@@ -127,7 +129,8 @@ function replies({ state, written }: Activity): Items {
 function logScene(activity: Activity, view: Here): Scene {
   const { state, did } = activity;
   const records = workloadOf(view).writes.map((_, at) => {
-    const [entry, x] = [state.log[at], 214 + at * 128];
+    const entry = state.log[at];
+    const x = 214 + at * 128;
     return entry
       ? box(`log ${entry.seq}`, x, 260, 116, 64, { ...entryLook(entry), detail: `record ${at + 1}` })
       : box(`free ${at}`, x, 260, 116, 64, { state: "empty" });
@@ -159,10 +162,12 @@ function logScene(activity: Activity, view: Here): Scene {
 /** Draws the checkpoint at its position in the log. */
 function checkpointScene(activity: Activity, view: Here): Scene {
   const { state, did } = activity;
-  const [logged, [checkpoint]] = [everLogged(activity, view), state.files];
+  const logged = everLogged(activity, view);
+  const [checkpoint] = state.files;
   const slots = checkpoint ? workloadOf(view).writes.flat().length : RECORDS_PER_CHECKPOINT;
   const records = Array.from({ length: slots }, (_, at) => {
-    const [entry, x] = [logged[at], 14 + at * 61 + (at < RECORDS_PER_CHECKPOINT ? 0 : 146)];
+    const entry = logged[at];
+    const x = 14 + at * 61 + (at < RECORDS_PER_CHECKPOINT ? 0 : 146);
     if (!entry) return box(`free ${at}`, x, 260, 57, 64, { state: "empty" });
     const look: Look = hasWrite(state.log, entry) ? { tint: entry.key } : { state: "discarded" };
     return box(`log ${entry.seq}`, x, 260, 57, 64, {
@@ -234,7 +239,8 @@ function layer({ id, entries, y, isReplaced }: Layer, state: State): Items {
 
 function lsmScene(activity: Activity): Scene {
   const { state, did, key, batch, opened, isDown } = activity;
-  const [layers, isRead] = [layersOf(activity), did === "read"];
+  const layers = layersOf(activity);
+  const isRead = did === "read";
   const visited = layers.filter(({ id }) => isRead && (id === 0 || opened.some((file) => file.id === id)));
   const path = visited.map(({ id, entries }) => {
     const found = findKey(entries, key);
@@ -289,7 +295,8 @@ function filterAnswer({ key, found, opened }: Activity): Items {
 function bloomScene(activity: Activity): Scene {
   const { state, did, key, found } = activity;
   const { entries = [], hashed = 0, bits = [] } = state.files[0] ?? {};
-  const [added, isRead] = [entries.slice(0, hashed), did === "read"];
+  const added = entries.slice(0, hashed);
+  const isRead = did === "read";
   const probes = isRead ? filterPositions(key) : [];
   const cells = Array.from({ length: FILTER_BITS }, (_, bit) => {
     const tint = groceries[added.findIndex((entry) => filterPositions(entry.key).includes(bit))];
@@ -336,7 +343,8 @@ function amplificationScene({ written, isDown }: Activity, { steps }: View<Stora
   const rows = [written, logged, filesFrom("flush").flat(), ...filesFrom("compact")];
   const bars = rows.flatMap((entries, row): Items => {
     if (entries.length === 0) return [];
-    const [y, tint] = [row === 0 ? 10 : 60 + row * 42, groceries[Math.min(row, 3)]];
+    const y = row === 0 ? 10 : 60 + row * 42;
+    const tint = groceries[Math.min(row, 3)];
     const records = entries.toSorted((a, b) => a.seq - b.seq);
     return [
       row > 0 && note(`name ${row}`, 16, y + 17, ["Log", "Flush"][row - 1] ?? "Compaction", { tint, align: "start" }),
@@ -367,7 +375,8 @@ const [readTint, writtenTint] = groceries;
 /** `next` is the lowest key of the following leaf. */
 function leaf({ low, entries }: Page, next: string | undefined, centre: number, key: string, tint?: string): Items {
   const slots = Math.max(entries.length, KEYS_PER_PAGE);
-  const [x, isFull] = [centre - slots * 21.5, slots > KEYS_PER_PAGE];
+  const x = centre - slots * 21.5;
+  const isFull = slots > KEYS_PER_PAGE;
   const range = low === "" ? `below ${next}` : next ? `${low} to ${Number(next) - 1}` : `${low} and up`;
   const keys = Array.from({ length: slots }, (_, slot) => {
     const text = entries[slot]?.key;
@@ -427,7 +436,9 @@ const pageLook = (state: State, page: Page): Look => ({
 function frames({ state, page, isMiss, isDown }: Activity): Items {
   if (isDown) return [box("wiped", 216, 62, 368, 70, wiped)];
   return Array.from({ length: POOL_FRAMES }, (_, slot): Items => {
-    const [frame, id, x] = [state.pool.find((each) => each.slot === slot), `frame ${slot}`, 216 + slot * 190];
+    const frame = state.pool.find((each) => each.slot === slot);
+    const id = `frame ${slot}`;
+    const x = 216 + slot * 190;
     if (!frame) return [box(id, x, 62, 178, 70, { text: "free", state: "empty" })];
     const look = pageLook(state, frame);
     const dirty: Look = isDirty(state, frame) ? { state: "pending", text: `${look.text}, dirty` } : {};
@@ -448,14 +459,16 @@ function poolScene(activity: Activity, view: View<StorageTypes>): Scene {
       state: at === recent.length - 1 ? "selected" : "empty",
     }),
   );
-  const [loaded, saved] = [isMiss ? page : undefined, isWrittenBack ? victim : undefined];
+  const loaded = isMiss ? page : undefined;
+  const saved = isWrittenBack ? victim : undefined;
   const stored = state.pages.map((each, at) =>
     box(`page ${each.low}`, 14 + at * 116, 288, 108, 70, {
       ...pageLook(state, each),
       state: each.low === loaded?.low || each.low === saved?.low ? "final" : "context",
     }),
   );
-  const [slot, bold] = [`frame ${page && frameOf(state, page)?.slot}`, { route: "straight", weight: "thick" }] as const;
+  const slot = `frame ${page && frameOf(state, page)?.slot}`;
+  const bold = { route: "straight", weight: "thick" } as const;
   return {
     items: [
       ann(0, key && `${did === "read" ? "reads" : "updates"} ${key}`),

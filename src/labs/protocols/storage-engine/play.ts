@@ -49,7 +49,9 @@ function describeRest(state: State): string {
 
 export function situation(view: PlayView<StorageTypes>): Outlook<Request> {
   const state = view.stateOf(engine);
-  const [[task], [next], lost] = [dueTasks(state, view), requestsOf(state, view), lostWrites(state)];
+  const [task] = dueTasks(state, view);
+  const [next] = requestsOf(state, view);
+  const lost = lostWrites(state);
   const offer = next && send(next);
   if (lost.length > 0)
     return { headline: `The engine acknowledged ${formatEntries(lost)}, which a crash then lost.`, tone: "bad", offer };

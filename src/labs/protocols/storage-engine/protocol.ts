@@ -117,7 +117,8 @@ function splitLeaf(state: State): State | false {
 
 /** Returns the state after a task, or false if the task is not due. */
 function perform(task: Task, state: State, run: Config): State | false {
-  const [{ memory, log, files }, { design }] = [state, run.settings];
+  const { memory, log, files } = state;
+  const { design } = run.settings;
   switch (task) {
     case "restart":
       return state.status === "down" && { ...state, memory: loadedData(files, run), status: "recovering" };
@@ -162,7 +163,8 @@ function write(state: State, batch: Entries, run: Config): State {
 
 /** Lists the most urgent task first, then Ann's requests, and then the crash. */
 export function requestsOf(state: State, run: Config): readonly Request[] {
-  const [due, { writes, reads }] = [dueTasks(state, run), workloadOf(run)];
+  const due = dueTasks(state, run);
+  const { writes, reads } = workloadOf(run);
   const isServing = due.every((task) => task === "compact" || (task === "log" && showsLogFlush(run)));
   const fromAnn = [
     ...writes.slice(state.sent, state.sent + 1).map((batch): Request => ({ type: "write", batch })),

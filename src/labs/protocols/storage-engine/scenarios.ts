@@ -7,7 +7,10 @@ import { type Design, engine, isDirty, type State, type StorageTypes, type Task 
 const write = cue.request(engine, { type: "write" });
 const read = (key: string): Cue => cue.request(engine, { key });
 const task = (type: Task): Cue => cue.request(engine, { type });
-const [log, flush, compact, hash] = [task("log"), task("flush"), task("compact"), task("hash")];
+const log = task("log");
+const flush = task("flush");
+const compact = task("compact");
+const hash = task("hash");
 const powerCut = [cue.request(engine, { type: "crash" }), task("restart"), task("replay")];
 
 const scripted = (design: Design, ...script: readonly Cue[]) => ({

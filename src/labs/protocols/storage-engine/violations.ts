@@ -5,7 +5,8 @@ import { lostData, lostWrites } from "./properties";
 import { engine, type StorageTypes } from "./state";
 
 function violated(_: unknown, view: Violation<StorageTypes>): ViolationReport {
-  const [state, { settings }] = [view.stateOf(engine), view];
+  const state = view.stateOf(engine);
+  const { settings } = view;
   const lost = lostWrites(state);
   if (lost.length === 0)
     return { sentence: `A read no longer finds ${formatEntries(lostData(state, view))}.`, on: ["Ann"] };

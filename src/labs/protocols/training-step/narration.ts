@@ -35,7 +35,8 @@ function describeDelivery(message: Message, node: NodeId, before: State, after: 
     case "Exchange":
       return `${name} sends its first number to its neighbour.`;
     case "Chunk": {
-      const [own, { value }] = [before.chunks[message.index]?.value, message.chunk];
+      const own = before.chunks[message.index]?.value;
+      const { value } = message.chunk;
       if (!before.isExchanging) return `${name} sets ${value} aside until it is ready to exchange.`;
       const isAdded = own !== undefined && after.received < gpuCount;
       return isAdded ? `${name} adds ${value} to its ${own}, making ${own + value}.` : `${name} receives ${value}.`;
@@ -71,8 +72,10 @@ function describePipeline({ node = "", request, timer, states, before, stateOf }
 }
 
 function describeGeneration({ stateOf }: TrainingStep): string | undefined {
-  const [{ tokens, work }, all] = [stateOf(cachingGpu), stateOf(gpu(0)).work];
-  const [token, length] = [tokens.at(-1), tokens.length - 1];
+  const { tokens, work } = stateOf(cachingGpu);
+  const all = stateOf(gpu(0)).work;
+  const token = tokens.at(-1);
+  const length = tokens.length - 1;
   if (work.length === 1)
     return `To predict “${token}”, the model computes a key and a value for all ${prompt.length} tokens of the prompt. This is prefill.`;
   if (work.length === newTokens)

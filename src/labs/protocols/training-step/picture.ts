@@ -44,7 +44,8 @@ type Point = readonly [x: number, y: number];
 
 const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
 /** The tints of the first two GPUs, for pictures in which colour does not stand for a GPU. */
-const [blue, orange] = ["G1", "G2"];
+const blue = "G1";
+const orange = "G2";
 const heading = (id: string, [x, y]: Point, text: string, detail = ""): Pin =>
   draw.pin(x, y, draw.label(id, text, { detail, align: x < 10 ? "start" : x > 490 ? "end" : "middle", width: 2 }));
 const note = (id: string, [x, y]: Point, text: string, tint?: string): Pin =>
@@ -81,7 +82,9 @@ function isWaiting(node: NodeId, { stateOf, down, paused, inFlight, steps, now }
 
 function tableRow(node: NodeId, rank: number, view: Scene): Items {
   const { stateOf, settings, live } = view;
-  const [state, y, isData] = [stateOf(node), 52 + rank * 66, settings.mode === "data"];
+  const state = stateOf(node);
+  const y = 52 + rank * 66;
+  const isData = settings.mode === "data";
   const own = { tint: node, state: state.started > 0 ? "final" : "empty" } as const;
   const shared = state.vector.map((value): Look => ({
     text: `${value}`,
@@ -126,7 +129,9 @@ function tablePicture(view: Scene): Items {
 /** Draws the ring. The stack above each number has a slice for every GPU that has contributed to it. */
 function ringPicture({ stateOf }: Scene): Items {
   const cards = gpus.flatMap((node, at) => {
-    const [x, y, state] = [at === 0 || at === 3 ? 0 : 304, at < 2 ? 0 : 188, stateOf(node)];
+    const x = at === 0 || at === 3 ? 0 : 304;
+    const y = at < 2 ? 0 : 188;
+    const state = stateOf(node);
     const slices = state.chunks.flatMap((chunk, index) =>
       gpus
         .filter((_, rank) => chunk?.from.includes(rank))
@@ -152,7 +157,8 @@ function ringPicture({ stateOf }: Scene): Items {
 
 // Draws work over time: the passes of a pipeline, and the entries that each generated token needs.
 
-const [laneLeft, laneWidth] = [64, 436];
+const laneLeft = 64;
+const laneWidth = 436;
 /** Returns the length of a step in which no GPU stops. Only then is the middle of the first lane free for a word. */
 const usualLength = (parts: number): number => (2 * (parts + gpuCount - 1) * stageMs) / parts;
 
@@ -169,9 +175,11 @@ function timeline(
   const { passes, took, idle } = timingOf(steps, nth);
   if (took === 0 && !hasNodes) return [];
   const scale = laneWidth / Math.max(2 * gpuCount * stageMs, ...[0, 1].map((one) => timingOf(steps, one).took));
-  const [parts, isOver] = [passes[0]?.of ?? 0, stateOf(gpu(0)).completed > nth];
+  const parts = passes[0]?.of ?? 0;
+  const isOver = stateOf(gpu(0)).completed > nth;
   const lanes = gpus.flatMap((node, rank): Items => {
-    const [y, name] = [top + rank * pitch, hasNodes ? node : `${node} lane ${nth}`];
+    const y = top + rank * pitch;
+    const name = hasNodes ? node : `${node} lane ${nth}`;
     const text = rank > 0 || !isOver || took !== usualLength(parts) || parts > 4 ? "" : parts > 1 ? "bubble" : "idle";
     return [
       draw.box(0, y, laneLeft - 3, pitch - 3, cell(name, { text: gpuName(node), state: "unused" })),
@@ -180,7 +188,9 @@ function timeline(
     ];
   });
   const bars = passes.map(({ node, part, of, isBackward, from, to }) => {
-    const [tint, y, width] = [isBackward ? orange : blue, top + gpus.indexOf(node) * pitch, (to - from) * scale];
+    const tint = isBackward ? orange : blue;
+    const y = top + gpus.indexOf(node) * pitch;
+    const width = (to - from) * scale;
     const text = width < 13 ? "" : of > 1 ? `${part + 1}` : "batch";
     return draw.box(
       laneLeft + from * scale,
@@ -206,7 +216,8 @@ const legend = (y: number): Items => [
 function layersPicture(view: Scene): Items {
   const each = layerCount / gpuCount;
   const cards = gpus.map((node, rank) => {
-    const [[pass], range] = [view.stateOf(node).queue, `${rank * each + 1}–${(rank + 1) * each}`];
+    const [pass] = view.stateOf(node).queue;
+    const range = `${rank * each + 1}–${(rank + 1) * each}`;
     const holds = cell(`${node} layers`, {
       text: `layers ${range}`,
       short: range,
@@ -225,7 +236,8 @@ function splits({ live, stateOf }: Scene): Items {
   const { started, completed } = stateOf(gpu(0));
   if (!live || started !== 1 || completed !== 1) return [];
   return [2, 4, 8].flatMap((microbatches, at) => {
-    const [x, label] = [laneLeft + at * 150, `Split in ${microbatches}`];
+    const x = laneLeft + at * 150;
+    const label = `Split in ${microbatches}`;
     const click = { label, prompt: label, node: gpu(0), requests: [{ type: "batch", microbatches }] };
     const parts = Array.from({ length: microbatches }, (): Look => ({ tint: blue }));
     return [
@@ -245,7 +257,8 @@ const pipelinePicture = (view: Scene): Items => [
 /** Draws one row for each generated token: the entries that were computed for it, and those that were reused. */
 function cachePicture({ stateOf }: Scene): Items {
   return workersIn("cache").flatMap((node, at): Items => {
-    const [{ tokens, work }, top] = [stateOf(node), 30 + at * 160];
+    const { tokens, work } = stateOf(node);
+    const top = 30 + at * 160;
     const rows = (work.length > 0 ? work : [0]).flatMap((computed, n) => {
       const length = prompt.length + n;
       const looks = tokens.slice(0, length + 1).map((text, position): Look => {

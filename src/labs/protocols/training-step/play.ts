@@ -42,7 +42,8 @@ function outcomeOf({ settings: { mode }, stateOf, steps }: Scene): Outlook<Reque
     return { headline, offer: isOver ? undefined : train(4), isOver };
   }
   if (mode === "cache") {
-    const [cached, all] = [sum(stateOf(cachingGpu).work), sum(first.work)];
+    const cached = sum(stateOf(cachingGpu).work);
+    const all = sum(first.work);
     return { headline: `The text took ${cached} entries with a cache, and ${all} without.`, isOver: true };
   }
   const results = new Set(
@@ -65,7 +66,8 @@ function progressOf({ steps, stateOf }: Scene): string {
   const finishedAt = (node: string, isBackward: boolean): number =>
     latest.filter((step) => step.timer && step.node === node && step.before[node]?.queue[0]?.isBackward === isBackward)
       .length;
-  const [forward, backward] = [finishedAt(gpu(-1), false), finishedAt(gpu(0), true)];
+  const forward = finishedAt(gpu(-1), false);
+  const backward = finishedAt(gpu(0), true);
   const [direction, done] = forward < request.microbatches ? ["forward", forward] : ["backward", backward];
   return request.microbatches === 1
     ? `The ${direction} pass is under way.`
@@ -75,8 +77,10 @@ function progressOf({ steps, stateOf }: Scene): string {
 const isStuck = ({ arriving }: Scene): boolean => arriving.length === 0;
 
 export function situation(view: Scene): Outlook<Request> {
-  const [{ stateOf }, { mode }] = [view, view.settings];
-  const [{ started }, workers] = [stateOf(gpu(0)), workersIn(mode)];
+  const { stateOf } = view;
+  const { mode } = view.settings;
+  const { started } = stateOf(gpu(0));
+  const workers = workersIn(mode);
   if (started > 0 && workers.every((node) => isDone(stateOf(node), mode, started))) return outcomeOf(view);
   const obstacles = describeObstacles(view, gpu(0), workers)
     .trim()

@@ -35,7 +35,8 @@ function passOn({ chunks }: State, index: number, here: Here): void {
 
 /** Computes this GPU's share: a gradient, or one element of a layer's output. */
 function compute(state: State, here: Here): State {
-  const [rank, { mode }] = [gpus.indexOf(here.self), here.settings];
+  const rank = gpus.indexOf(here.self);
+  const { mode } = here.settings;
   const row = layers[state.completed]?.[rank] ?? [];
   const chunks =
     mode === "tensor"
@@ -50,9 +51,12 @@ function compute(state: State, here: Here): State {
 
 /** Takes each chunk from the inbox, adds it to this GPU's own or copies it, and passes the result round the ring. */
 function drain(state: State, here: Here): State {
-  const [[next, ...inbox], { mode }] = [state.inbox, here.settings];
+  const [next, ...inbox] = state.inbox;
+  const { mode } = here.settings;
   if (!next || !state.isExchanging) return state;
-  const [{ index, chunk }, own, received] = [next, state.chunks[next.index], state.received + 1];
+  const { index, chunk } = next;
+  const own = state.chunks[next.index];
+  const received = state.received + 1;
   const isAdding = own && received < gpuCount;
   const merged = isAdding ? { value: own.value + chunk.value, from: [...chunk.from, ...own.from] } : chunk;
   const chunks = state.chunks.map((one, at) => (at === index ? merged : one));
@@ -65,7 +69,8 @@ function drain(state: State, here: Here): State {
 
 /** Updates the weights with the average gradient, or moves on to the next layer. */
 function finish(state: State, here: Here): State {
-  const [completed, values] = [state.completed + 1, valuesOf(state)];
+  const completed = state.completed + 1;
+  const values = valuesOf(state);
   if (here.settings.mode === "tensor") {
     here.send(here.self, { type: "Compute" });
     return { ...state, completed, vector: values, chunks: [], received: 0 };
@@ -86,9 +91,11 @@ const split = (of: number, isBackward: boolean): readonly Pass[] =>
 
 /** Follows GPipe's schedule, in which the backward passes begin once every forward pass has finished. */
 function finishPass(state: State, here: Here): State {
-  const [[pass, ...rest], rank] = [state.queue, gpus.indexOf(here.self)];
+  const [pass, ...rest] = state.queue;
+  const rank = gpus.indexOf(here.self);
   if (!pass) return state;
-  const [next, isLast] = [rank + (pass.isBackward ? -1 : 1), pass.part === pass.of - 1];
+  const next = rank + (pass.isBackward ? -1 : 1);
+  const isLast = pass.part === pass.of - 1;
   if (next >= 0 && next < gpuCount) here.send(gpu(next), { type: "Pass", pass });
   const completed = state.completed + (pass.isBackward && isLast ? 1 : 0);
   return enqueue({ ...state, completed, queue: [] }, next === gpuCount && isLast ? split(pass.of, true) : rest, here);
@@ -129,7 +136,8 @@ function requests({ started, completed }: State, self: NodeId, run: Run<Training
 }
 
 function onRequest(state: State, request: Request, here: Here): State {
-  const [{ mode }, next] = [here.settings, { ...state, started: state.started + 1 }];
+  const { mode } = here.settings;
+  const next = { ...state, started: state.started + 1 };
   if (request.type === "batch") return enqueue(next, split(request.microbatches, false), here);
   const type = mode === "cache" ? "Generate" : mode === "ring" ? "Compute" : "Load";
   for (const node of workersIn(mode)) here.send(node, { type });

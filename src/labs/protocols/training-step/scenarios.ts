@@ -175,7 +175,8 @@ export const scenarios: Readonly<Record<string, Scenario<TrainingTypes>>> = {
     claim:
       "The cache gives the same text for far less work, but it grows with every token and has to stay in GPU memory.",
     shows: ({ stateOf }) => {
-      const [plain, cached] = [stateOf(gpu(0)), stateOf(cachingGpu)];
+      const plain = stateOf(gpu(0));
+      const cached = stateOf(cachingGpu);
       return plain.tokens.join() === cached.tokens.join() && 2 * sum(cached.work) < sum(plain.work);
     },
   },

@@ -126,7 +126,9 @@ export const outputOf = (layer: number): Vector =>
 /** A pipeline stage's time for a whole batch, in either direction. */
 export const stageMs = 40;
 export const durationOf = ({ of }: Pass): number => stageMs / of;
-export const [layerCount, layerGb, gpuGb] = [8, 30, 80];
+export const layerCount = 8;
+export const layerGb = 30;
+export const gpuGb = 80;
 
 export const prompt: readonly string[] = ["to", "be", "or", "not", "to"];
 export const newTokens = 4;

@@ -38,10 +38,8 @@ const firstDecision = ({ steps }: CommitView) => steps.find(sends("Decision"));
 function orphans(view: CommitView): Outlook<Request> | undefined {
   const waiting = inDoubt(view);
   const leader = leaderOf(Math.max(...view.nodes.map((id) => view.stateOf(id).ballot)), view);
-  const [cutOff, warning] = [
-    waiting.filter((id) => !view.connected(id, leader)),
-    { tone: "warning", offer: repairOf(view) } as const,
-  ];
+  const cutOff = waiting.filter((id) => !view.connected(id, leader));
+  const warning = { tone: "warning", offer: repairOf(view) } as const;
   if (!usesPaxos(view)) {
     if (cutOff.length === 0) return undefined;
     const detail = view.rules.wait
@@ -74,7 +72,8 @@ function orphans(view: CommitView): Outlook<Request> | undefined {
 
 function progress(view: CommitView): Outlook<Request> {
   const { nodes, stateOf, timers, inFlight } = view;
-  const [undecided, aborted] = [inState(view, "working", "prepared"), inState(view, "aborted")];
+  const undecided = inState(view, "working", "prepared");
+  const aborted = inState(view, "aborted");
   const decision =
     inState(view, "committed").length > 0 ? "commit" : nodes.map((id) => stateOf(id).decision).find(Boolean);
   const [idle] = timers.length + inFlight.length === 0 ? inState(view, "working") : [];
@@ -112,7 +111,8 @@ function voteWait(view: CommitView): Partial<Outlook<Request>> {
 }
 
 export function situation(view: CommitView): Outlook<Request> {
-  const [committed, aborted] = [inState(view, "committed"), inState(view, "aborted")];
+  const committed = inState(view, "committed");
+  const aborted = inState(view, "aborted");
   if (committed.length > 0 && aborted.length > 0)
     return { headline: `${have(committed)} committed, but ${have(aborted)} aborted.`, tone: "bad", isOver: true };
   if (committed.length + aborted.length < view.nodes.length)

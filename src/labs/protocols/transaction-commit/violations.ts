@@ -31,7 +31,8 @@ export const invariants: Definition<CommitTypes>["invariants"] = {
     title: "Consistency: no participant commits what another aborts",
     holds: (all) => !all.some(hasBeen("committed")) || !all.some(hasBeen("aborted")),
     violated: (_, view) => {
-      const [committed, aborted] = [serversThat(view, hasBeen("committed")), serversThat(view, hasBeen("aborted"))];
+      const committed = serversThat(view, hasBeen("committed"));
+      const aborted = serversThat(view, hasBeen("aborted"));
       return {
         sentence: phrase`${nodeList(committed)} committed the transaction, but ${nodeList(aborted)} aborted it.`,
         callout: {

@@ -97,12 +97,14 @@ function describeOrder(nth: number, run: Config): string {
 }
 
 export function caption({ previous, stateOf, request }: Step<TransactionTypes>, run: Config): string | undefined {
-  const [before, after] = [previous.stateOf(database), stateOf(database)];
+  const before = previous.stateOf(database);
+  const after = stateOf(database);
   if (request?.type === "collect") return "No snapshot needs the old versions any more, so they are discarded.";
   if (request?.type === "show order") return describeOrder(before.ordersShown, run);
   if (!request || !after.last) return undefined;
   const { who, rows } = after.last;
-  const [{ read, next }, newest] = [after[who], newestVersions(before)];
+  const { read, next } = after[who];
+  const newest = newestVersions(before);
   const turn: Turn = {
     ...after.last,
     before,

@@ -89,7 +89,8 @@ function rowBox(id: string, x: number, width: number, row: number, look: Look, r
 
 function rowContent(row: number, value: number, version: string, run: Config): Look {
   const { names, format } = workloadOf(run);
-  const [name, text] = [names[row], format(value)];
+  const name = names[row];
+  const text = format(value);
   if (run.settings.workload === "rota") return { text: people[row], detail: text, icon: value ? "telephone" : "sleep" };
   return run.settings.workload === "seats"
     ? { text: `${name}: ${text}`, short: text, detail: version }
@@ -108,10 +109,13 @@ function footer(state: State, who: Who, x: number, run: Config): Pin | false {
 }
 
 function privateCopy(state: State, who: Who, run: Config): Items {
-  const [{ read, draft, status }, { last }, { width }] = [state[who], state, layoutOf(run)];
+  const { read, draft, status } = state[who];
+  const { last } = state;
+  const { width } = layoutOf(run);
   const x = who === "Ann" ? 0 : 600 - width;
   const rows = read.map((version, row) => {
-    const [id, isDraft] = [`${who} ${row}`, draft[row] !== null];
+    const id = `${who} ${row}`;
+    const isDraft = draft[row] !== null;
     if (!version) return rowBox(id, x + 10, width - 20, row, { state: "empty" }, run);
     const hasChanged = last?.did === "abort" && last.who === who && last.rows.includes(row);
     const look: Look = {
@@ -155,7 +159,8 @@ function allVersions(state: State, view: Here): Items {
       storedRow(xOf(one.nth), 104, row, one, isKept(one), view),
     );
   });
-  const [x, isReading] = [xOf(state.Ann.start), isActive(state.Ann)];
+  const x = xOf(state.Ann.start);
+  const isReading = isActive(state.Ann);
   return [
     panel("store", database, 168, 264),
     isReading && box("snapshot", x - 9, 98, 122, 186, { state: "pending", tint: "Ann" }),
@@ -227,7 +232,8 @@ function lockedRow(state: State, row: number, value: number, run: Config): Pin {
 function client(state: State, who: Who, run: Config): Items {
   const mirror = (x: number): number => (who === "Ann" ? x : 600 - x);
   const edges = state.rows.flatMap((_, row) => {
-    const [y, waits] = [31 + row * 172, awaitedRows(state, who, run).includes(row)];
+    const y = 31 + row * 172;
+    const waits = awaitedRows(state, who, run).includes(row);
     if (!waits && !state[who].locks[row]) return [];
     const points = [
       [mirror(212), y],
@@ -257,14 +263,16 @@ function client(state: State, who: Who, run: Config): Items {
 function lockBars(who: Who, view: View<TransactionTypes>): Items {
   const history = view.steps.slice(-CHARTED_STEPS).map(({ stateOf }) => stateOf(database)[who]);
   const span = Math.min(Math.max(view.whole.steps.length, 7), CHARTED_STEPS);
-  const [base, xOf] = [who === "Ann" ? 320 : 374, (step: number): number => 52 + (step * 470) / span];
+  const base = who === "Ann" ? 320 : 374;
+  const xOf = (step: number): number => 52 + (step * 470) / span;
   const bars = history.flatMap(({ locks }, from) =>
     workloadOf(view).names.flatMap((text, row) => {
       const earlier = history[from - 1]?.locks ?? [];
       if (!locks[row] || earlier[row]) return [];
       const end = history.findIndex((later, at) => at > from && !later.locks[row]);
       const level = locks.filter((lock, at) => lock && (earlier[at] || at <= row)).length;
-      const [x, isAborted] = [xOf(end < 0 ? history.length : end), history[end]?.status === "aborted"];
+      const x = xOf(end < 0 ? history.length : end);
+      const isAborted = history[end]?.status === "aborted";
       const look: Look = { text, short: "", icon: "padlock", tint: who, state: isAborted ? "discarded" : "final" };
       const hasEnded = level === 1 && end >= 0 && history.slice(end).every((later) => !later.locks.some(Boolean));
       return [

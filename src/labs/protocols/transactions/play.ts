@@ -29,7 +29,8 @@ function describeStatement(view: PlayView<TransactionTypes>): string | undefined
 }
 
 export function situation(view: PlayView<TransactionTypes>): Outlook<Request> {
-  const [outlook, detail] = [describeProgress(view), describeStatement(view)];
+  const outlook = describeProgress(view);
+  const detail = describeStatement(view);
   return { ...(detail && { detail }), ...outlook };
 }
 

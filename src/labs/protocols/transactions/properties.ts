@@ -3,7 +3,8 @@ import { type Config, currentValues, people, runSerially, type State, type Who, 
 
 /** Returns a serial order of the committed transactions that gives the same reads and the same rows, if any does. */
 export function equivalentOrder(state: State, run: Config): readonly Who[] | undefined {
-  const [workload, committed] = [workloadOf(run), people.filter((who) => state[who].status === "committed")];
+  const workload = workloadOf(run);
+  const committed = people.filter((who) => state[who].status === "committed");
   return [committed, committed.toReversed()].find((order) => {
     const turns = runSerially(order, workload);
     const end = turns.at(-1)?.after ?? workload.start;

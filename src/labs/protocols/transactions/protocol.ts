@@ -84,7 +84,8 @@ function commit(state: State, who: Who, run: Config): State {
   if (usesSnapshots(run) && changed.length > 0) return abort(state, who, changed);
   const at = state.clock + Math.min(written.length, 1);
   const rows = state.rows.map((versions, row) => {
-    const [value = null, nth] = [draft[row], (versions.at(-1)?.nth ?? 0) + 1];
+    const value = draft[row] ?? null;
+    const nth = (versions.at(-1)?.nth ?? 0) + 1;
     return value === null ? versions : [...versions, { value, at, nth, by: who }];
   });
   const done: Transaction = { ...state[who], status: "committed", locks: [] };

@@ -3,7 +3,8 @@ import { cue, type Cue, type Scenario, type Step, sum } from "../lab-kit";
 import { currentValues, database, isDone, type State, type TransactionTypes, valuesOf } from "./state";
 
 const ask = (type: string): Cue => cue.request(database, { type });
-const [ann, ben] = [cue.request(database, { who: "Ann" }), cue.request(database, { who: "Ben" })];
+const ann = cue.request(database, { who: "Ann" });
+const ben = cue.request(database, { who: "Ben" });
 const scripted = (...script: readonly Cue[]) => ({ script, steps: script.length });
 const where =
   (test: (state: State) => boolean) =>

@@ -13,7 +13,8 @@ import {
 } from "./state";
 
 function describeAnomaly(state: State, run: Config): readonly [title: string, sentence: string] {
-  const [total, expected] = [sum(currentValues(state)), sum(workloadOf(run).start)];
+  const total = sum(currentValues(state));
+  const expected = sum(workloadOf(run).start);
   switch (run.settings.workload) {
     case "rota":
       return ["Write skew", "Both doctors signed off, and nobody is on call."];

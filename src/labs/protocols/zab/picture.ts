@@ -40,7 +40,8 @@ const newEpochIn = (states: States, { settings }: Scene) =>
 
 /** Returns a server's history before it accepted the new epoch, or since. */
 function historyIn(band: Band, node: NodeId, view: Scene): History {
-  const [{ accepted, history }, epoch] = [view.stateOf(node), newEpochIn(view.states, view)];
+  const { accepted, history } = view.stateOf(node);
+  const epoch = newEpochIn(view.states, view);
   if (accepted < epoch) return band === "old" ? history : [];
   if (band === "new") return history;
   return view.steps.find(({ stateOf }) => stateOf(node).accepted === epoch)?.before[node]?.history ?? [];
@@ -59,7 +60,8 @@ function adoptionIn(view: Scene) {
   const leader = leaderIn(view);
   const step = leader && view.steps.find(({ stateOf }) => stateOf(leader.node).accepted === leader.epoch);
   if (leader?.epoch !== newEpochIn(view.states, view) || step?.envelope?.message.type !== "ACK-E") return undefined;
-  const [own, { history }] = [step.previous.stateOf(leader.node), step.stateOf(leader.node)];
+  const own = step.previous.stateOf(leader.node);
+  const { history } = step.stateOf(leader.node);
   if (view.stateOf(leader.node).history.length > Math.max(history.length, 2)) return undefined;
   const [source] = [...(own.leads?.followers ?? []), { id: step.envelope.from, report: step.envelope.message }]
     .flatMap(({ id, report }) => (report && isSame(report.history, history) ? [{ id, ...report }] : []))
@@ -93,7 +95,8 @@ function bandRows(band: Band, count: number, size: "small" | "medium", head: str
     head: label(`${band} ${at}`, at === 0 ? head : "", { short: band, tone: "strong", width: head ? 0.7 : 0.1 }),
     size,
     cells: view.nodes.map((node) => {
-      const [id, one] = [slot(node, band, at), historyIn(band, node, view)[first + at]];
+      const id = slot(node, band, at);
+      const one = historyIn(band, node, view)[first + at];
       if (!one) {
         const { accepted } = view.stateOf(node);
         if (band === "old" || at > 0 || accepted < Math.max(newEpochIn(view.states, view), 2))
@@ -126,7 +129,8 @@ function logRows({ nodes, stateOf, states }: Scene): GridRow[] {
   return Array.from({ length: LOG_ROWS }, (_, at) => ({
     size: "small",
     cells: nodes.map((node) => {
-      const [id, { history }] = [`${node} log ${at}`, stateOf(node)];
+      const id = `${node} log ${at}`;
+      const { history } = stateOf(node);
       const skipped = Math.max(history.length - LOG_ROWS, 0);
       if (at === 0 && skipped > 0)
         return cell(id, { size: "small", state: "empty", text: `${skipped + 1} earlier`, short: `+${skipped + 1}` });
@@ -159,7 +163,9 @@ function recoveryRows(view: Scene): readonly (GridRow | Mark)[] {
 
 /** Compares an old history with the others and, once the leader has chosen, says why it won or lost. */
 function verdictOn(node: NodeId, view: Scene) {
-  const [id, adoption, last] = [`${node} verdict`, adoptionIn(view), historyIn("old", node, view).at(-1)];
+  const id = `${node} verdict`;
+  const adoption = adoptionIn(view);
+  const last = historyIn("old", node, view).at(-1);
   if (!adoption && !view.rules.whole) return label(id, "");
   if (!adoption) {
     const histories = view.nodes.map((other) => historyIn("old", other, view));
@@ -168,7 +174,8 @@ function verdictOn(node: NodeId, view: Scene) {
     );
     if (hasMovedOn || histories.filter(({ length }) => length > 0).length < 2) return label(id, "");
     const epochs = histories.map((history) => history.at(-1)?.epoch ?? 0);
-    const [isNewest, { length }] = [last?.epoch === Math.max(...epochs), historyIn("old", node, view)];
+    const isNewest = last?.epoch === Math.max(...epochs);
+    const { length } = historyIn("old", node, view);
     const isLongest = histories.filter((history) => history.length >= length).length === 1;
     const text =
       isNewest && new Set(epochs.filter((epoch) => epoch > 0)).size > 1 ? "newer" : isLongest ? "longer" : "";
@@ -211,7 +218,8 @@ function slotSources(view: Scene): readonly BoardArrow[] {
 }
 
 export function picture(states: States, view: Scene): Board<Message> {
-  const [leader, adoption] = [leaderIn(view), view.live ? undefined : adoptionIn(view)];
+  const leader = leaderIn(view);
+  const adoption = view.live ? undefined : adoptionIn(view);
   const told =
     (view.violation?.invariant === "kept" ? lostAt(view)?.lost : undefined) ??
     Object.values(states)

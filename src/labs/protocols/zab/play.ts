@@ -121,7 +121,8 @@ export function situation(view: ZabView): Outlook<Request> {
 
 /** A server delivers nothing unless it can reach a leader that has a quorum (§V). */
 function deliveryWait(view: ZabView): Partial<Outlook<Request>> {
-  const [{ nodes, settings }, servers] = [view, runningNodes(view)];
+  const { nodes, settings } = view;
+  const servers = runningNodes(view);
   if (!settings.elections && servers.length === nodes.length && servers.every(([, { choices }]) => choices === 0))
     return {};
   const [[leader, lead] = []] = servers

@@ -91,7 +91,8 @@ const verbs: Readonly<Record<Request["type"], string>> = {
 };
 
 function nudgeToStaleRead({ stateOf, connected, down }: PlayView<DataTypes>): Nudge<Request> {
-  const [anns, bens] = [treeAt(stateOf(annsServer)).x, treeAt(stateOf(bensServer)).x];
+  const anns = treeAt(stateOf(annsServer)).x;
+  const bens = treeAt(stateOf(bensServer)).x;
   if (down.includes(leader))
     return { text: "No write can complete without the leader. Which server could Ann do without?" };
   if (down.includes(bensServer))

@@ -39,7 +39,9 @@ export interface DataTypes {
   settings: { readonly calls: number };
 }
 
-export const [leader, annsServer, bensServer] = ["S1", "S2", "S3"] as const;
+export const leader = "S1";
+export const annsServer = "S2";
+export const bensServer = "S3";
 export const followers = [annsServer, bensServer] as const;
 export const clientOf = (node: NodeId): string => (node === annsServer ? "Ann" : "Ben");
 

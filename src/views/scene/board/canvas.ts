@@ -69,7 +69,8 @@ export interface LineStyle {
 export const routeKey = (from: string, to: string): string => `${from}\n${to}`;
 
 /** The cost per pixel of routing an arrow across text, and across a node's card. */
-export const [TEXT_COST, CARD_COST] = [12, 8];
+export const TEXT_COST = 12;
+export const CARD_COST = 8;
 export const FAINT_OPACITY = 0.45;
 
 /**
@@ -145,7 +146,8 @@ export function cylinderShapes(
   look: LineStyle,
   lidPaint: Paint,
 ): readonly Shape[] {
-  const [rx, side] = [rect.width / 2, rect.height - lid];
+  const rx = rect.width / 2;
+  const side = rect.height - lid;
   const arc = (dx: number): string => `a${rx} ${lid / 2} 0 0 0 ${dx} 0`;
   const common = { ...look, kind: "path", x: left(rect), y: top(rect) + lid / 2, scale: 1 } as const;
   return [

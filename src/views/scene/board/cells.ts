@@ -166,7 +166,8 @@ function drawContent(value: Value, state: CellState, rect: Rect, canvas: Canvas,
   canvas.bodies.push(...textBlock(`${id} text`, at, words));
   const [main] = words;
   if (value.state === "discarded" && main) {
-    const [y, reach] = [at.y - heightOf(words) / 2 + main[0].height / 2 + 1, main[0].width / 2 + 3];
+    const y = at.y - heightOf(words) / 2 + main[0].height / 2 + 1;
+    const reach = main[0].width / 2 + 3;
     const look = { paint: state === "wrong" ? "failed" : "line", tint, weight: m.stroke * 0.5, opacity } as const;
     canvas.bodies.push(line(`${id} strike`, { x: at.x - reach, y }, { x: at.x + reach, y }, look));
   }
@@ -192,7 +193,8 @@ function drawHeading(
   const words = measureText(whole, { size: m.small }) < rect.width ? whole : (whole.split(" ").at(-1) ?? "");
   const width = measureText(words, { size: m.small });
   // Move the heading of a wide cell off centre, to leave the middle free for arrows.
-  const [start, end] = [left(rect) + width / 2, right(rect) - width / 2];
+  const start = left(rect) + width / 2;
+  const end = right(rect) - width / 2;
   const isWide = words === whole && rect.width > 2 * width + 8;
   const label = (kind === "time bar" ? [start] : isWide ? [end] : [rect.x, end])
     .map((x) => ({ x, y: top(around.owner ?? rect) - m.band / 2, width, height: m.small }))

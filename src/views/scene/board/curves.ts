@@ -29,7 +29,8 @@ const cubic = (a: Point, b: Point, c: Point, d: Point) => (share: number) =>
 export function smoothRoute(route: Route): Route {
   const cutCorners = (points: Route): Route =>
     points.flatMap((point, index) => {
-      const [before, after] = [points[index - 1], points[index + 1]];
+      const before = points[index - 1];
+      const after = points[index + 1];
       return before && after ? [lerpPoint(point, before, 0.25), lerpPoint(point, after, 0.25)] : [point];
     });
   return cutCorners(cutCorners(cutCorners(route)));
@@ -46,7 +47,8 @@ function isInside({ rect, isRound }: Subject, point: Point): boolean {
 /** Samples the part of a path from centre to centre that lies outside both marks. */
 function between(a: Subject, b: Subject, at: (share: number) => Point, count = SAMPLES): Route {
   const edge = (subject: Subject, centre: number): number => {
-    let [inside, outside] = [centre, 1 - centre];
+    let inside = centre;
+    let outside = 1 - centre;
     for (let round = 0; round < 12; round++) {
       const middle = (inside + outside) / 2;
       if (isInside(subject, at(middle))) inside = middle;
@@ -54,19 +56,23 @@ function between(a: Subject, b: Subject, at: (share: number) => Point, count = S
     }
     return outside;
   };
-  const [start, end] = [edge(a, 0), edge(b, 1)];
+  const start = edge(a, 0);
+  const end = edge(b, 1);
   return sample((share) => at(start < end ? lerp(start, end, share) : lerp(0.45, 0.55, share)), count);
 }
 
 function alongRing(a: Subject, b: Subject, orbit: Rect): Route {
   const polar = ({ x, y }: Point) => {
-    const [dx, dy] = [(x - orbit.x) / orbit.width, (y - orbit.y) / orbit.height];
+    const dx = (x - orbit.x) / orbit.width;
+    const dy = (y - orbit.y) / orbit.height;
     return { angle: Math.atan2(dx, -dy), radius: Math.hypot(dx, dy) };
   };
-  const [from, to] = [polar(a.rect), polar(b.rect)];
+  const from = polar(a.rect);
+  const to = polar(b.rect);
   const sweep = (to.angle - from.angle + 2 * Math.PI) % (2 * Math.PI);
   const at = (share: number): Point => {
-    const [angle, radius] = [from.angle + sweep * share, lerp(from.radius, to.radius, share)];
+    const angle = from.angle + sweep * share;
+    const radius = lerp(from.radius, to.radius, share);
     return {
       x: orbit.x + Math.sin(angle) * radius * orbit.width,
       y: orbit.y - Math.cos(angle) * radius * orbit.height,
@@ -87,10 +93,8 @@ function loop({ rect, orbit }: Subject, m: Metrics): Route {
 
 function arch(a: Rect, b: Rect, m: Metrics): Route {
   const side = Math.sign(b.x - a.x);
-  const [from, to] = [
-    { x: a.x + side * a.width * 0.12, y: top(a) },
-    { x: b.x - side * b.width * 0.12, y: top(b) },
-  ];
+  const from = { x: a.x + side * a.width * 0.12, y: top(a) };
+  const to = { x: b.x - side * b.width * 0.12, y: top(b) };
   const lift = clamp(Math.abs(to.x - from.x) * 0.2, m.band, m.band * 1.75) * Math.round(m.sky / m.band);
   const y = Math.max(Math.min(from.y, to.y) - lift, -m.band * Math.round(m.sky / m.band - 1) - 4);
   return sample(cubic(from, { x: lerp(from.x, to.x, 0.1), y }, { x: lerp(from.x, to.x, 0.9), y }, to));
@@ -99,10 +103,8 @@ function arch(a: Rect, b: Rect, m: Metrics): Route {
 /** Returns a route between rows, or undefined if the marks are not one above the other. */
 function betweenRows(a: Rect, b: Rect, style: "fan" | "flow", m: Metrics): Route | undefined {
   const isDown = a.y < b.y;
-  const [from, to] = [
-    { x: a.x, y: isDown ? bottom(a) : top(a) },
-    { x: b.x, y: isDown ? top(b) : bottom(b) },
-  ];
+  const from = { x: a.x, y: isDown ? bottom(a) : top(a) };
+  const to = { x: b.x, y: isDown ? top(b) : bottom(b) };
   const gap = (to.y - from.y) * (isDown ? 1 : -1);
   if (gap < 3) return undefined;
   if (Math.abs(from.x - to.x) < 2) return [from, { ...to, x: from.x }];

@@ -53,7 +53,8 @@ function ringProjection(mark: RingMark, rect: Rect, m: Metrics): Projection {
   // Unless the circle is drawn, an odd number of nodes leaves the bottom empty, so move the ring down.
   const depths = nodes.map(({ x }) => pointOnCircle({ x: 0, y: 0 }, 1, typeof x === "number" ? x : 0).y);
   const [high, low] = track || nodes.length < 3 ? [-1, 1] : [Math.min(...depths, -0.5), Math.max(...depths, 0.5)];
-  const [across, down] = [room("width") / 2, room("height") / (low - high)];
+  const across = room("width") / 2;
+  const down = room("height") / (low - high);
   const [rx, ry] = track
     ? [Math.min(across, down), Math.min(across, down)]
     : [Math.min(across, down * 1.9), Math.min(down, across * 1.4)];
@@ -70,10 +71,12 @@ const lanesBody = ({ ticks, down }: LanesMark, rect: Rect, m: Metrics): Rect =>
   inset(rect, !ticks ? [0, 0, 0, 0] : down ? [m.small * 3.6, 0, 0, 0] : [0, m.small * 1.6, 0, 0]);
 
 function lanesProjection(mark: LanesMark, rect: Rect, m: Metrics): Projection {
-  const [start, end] = [laneHeadLength(mark, m) + m.smallCell * 0.8, m.smallCell * 0.8];
+  const start = laneHeadLength(mark, m) + m.smallCell * 0.8;
+  const end = m.smallCell * 0.8;
   const area = inset(lanesBody(mark, rect, m), mark.down ? [0, start, 0, end] : [start, 0, end, 0]);
   const at = (time: number, lane: number): Point => {
-    const [along, across] = [clamp(shareOf(time, mark.time), 0, 1), (lane + 0.5) / mark.heads.length];
+    const along = clamp(shareOf(time, mark.time), 0, 1);
+    const across = (lane + 0.5) / mark.heads.length;
     const [x, y] = mark.down ? [across, along] : [along, across];
     return { x: lerp(left(area), right(area), x), y: lerp(top(area), bottom(area), y) };
   };
@@ -122,9 +125,11 @@ function pinnedCellSize(cell: CellMark, m: Metrics): Size {
 /** Returns the position of a pin within `bounds`, or undefined if it is outside the visible range. */
 export function pinRect({ x, y, mark }: Pin, { at, visible }: Projection, bounds: Rect, m: Metrics): Rect | undefined {
   const ends = (value: number | Extent): Extent => (typeof value === "number" ? [value, value] : value);
-  const [[x0, x1], [y0, y1]] = [ends(x), ends(y)];
+  const [x0, x1] = ends(x);
+  const [y0, y1] = ends(y);
   if (Math.max(x0, x1) < visible[0] || Math.min(x0, x1) > visible[1]) return undefined;
-  const [a, b] = [at(x0, y0), at(x1, y1)];
+  const a = at(x0, y0);
+  const b = at(x1, y1);
   const span = fromEdges(a.x, a.y, b.x, b.y);
   if (mark.kind === "label") return span;
   const natural = mark.kind === "cell" ? pinnedCellSize(mark, m) : measure(mark, m);

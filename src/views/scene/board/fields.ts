@@ -109,7 +109,9 @@ function strokeShapes(
   orbit: Rect | undefined,
 ): readonly Shape[] {
   const { id, points, style } = stroke;
-  const [key, [from, to], [first, last]] = [`${id} stroke`, route, points];
+  const key = `${id} stroke`;
+  const [from, to] = route;
+  const [first, last] = points;
   if (!from || !to || !first || !last) return [];
   if (style === "area") {
     const d = `M${route.map(({ x, y }) => `${roundToHundredth(x)} ${roundToHundredth(y)}`).join("L")}z`;
@@ -142,7 +144,8 @@ function drawStroke(
   // The lanes' cards are drawn later, and would hide a stroke in the background layer.
   const layer = field.kind === "lanes" && field.cards ? canvas.bodies : canvas.ground;
   layer.push(...strokeShapes(stroke, route, look, field.kind === "ring" ? projection.area : undefined));
-  const [a, b] = [route[Math.floor((route.length - 1) / 2)], route[Math.floor(route.length / 2)]];
+  const a = route[Math.floor((route.length - 1) / 2)];
+  const b = route[Math.floor(route.length / 2)];
   if (!a || !b) return;
   const middle = pointRect({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
   canvas.subjects.set(stroke.id, { ...around, rect: middle, node: middle, isOpen: true });

@@ -283,7 +283,8 @@ function placeNote(size: Size, rim: Rect, orbit: Rect | undefined, canvas: Canva
     ),
     y: rim.y + side * ((rim.height + size.height) / 2 + 1),
   });
-  const [outward, vertical] = [dx < -0.01 ? -1 : 1, dy < 0 ? -1 : 1];
+  const outward = dx < -0.01 ? -1 : 1;
+  const vertical = dy < 0 ? -1 : 1;
   const isAtSide = Math.abs(dx) > 0.2;
   const places = [
     ...(isAtSide ? [beside(outward), over(vertical, outward)] : [over(vertical, 0), beside(outward)]),

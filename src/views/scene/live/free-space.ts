@@ -15,7 +15,8 @@ export interface Space {
 /** The margin above a scene that its buttons may use. The player's style sheet leaves it free. */
 const HEADROOM = 27;
 /** A node up to this area is all label, and a box beyond the second is a background. */
-const [SMALL_NODE_AREA, CELL_AREA_MAX] = [5000, 16_000];
+const SMALL_NODE_AREA = 5000;
+const CELL_AREA_MAX = 16_000;
 const SCAN_STEP = 10;
 const ICON_REACH = 12;
 

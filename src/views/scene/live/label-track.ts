@@ -17,8 +17,10 @@ export interface Track {
 }
 
 /** The distance between tested positions, and the margin that covers the positions between them. */
-const [SAMPLE_STEP, MARGIN] = [6, 2];
-const [FIRST_SHARE, LAST_SHARE] = [0.1, 0.9];
+const SAMPLE_STEP = 6;
+const MARGIN = 2;
+const FIRST_SHARE = 0.1;
+const LAST_SHARE = 0.9;
 const BEYOND_CUT = 0.85;
 const ARROWHEAD = 10;
 
@@ -84,7 +86,8 @@ export function findTrack(request: TrackRequest, whole: Space): Track | undefine
   };
   const shares = samplesOf(route, FIRST_SHARE, Math.min(stopsAt, LAST_SHARE));
   const rects = shares.map((share) => inflateRect({ ...size, ...pointOnRoute(route, share) }, MARGIN));
-  const [across, down] = [size.width / 2 + 10, size.height + 2 * MARGIN];
+  const across = size.width / 2 + 10;
+  const down = size.height + 2 * MARGIN;
   const near = spaceAround(inflateRect(boundsOf(rects), Math.max(across, down)), space);
   const offsets = [
     [0, 0],

@@ -126,7 +126,8 @@ function useScrollToSelection(
 ): void {
   const first = useRef(true);
   useLayoutEffect(() => {
-    const [element, isFirst] = [ref.current, first.current];
+    const element = ref.current;
+    const isFirst = first.current;
     first.current = false;
     if (!element || selected === undefined || isFirst) return;
     const x = timeToX(lanes, scale, (history[selected] as Operation).invoked);

@@ -12,7 +12,10 @@ export interface Viewport {
   readonly left: number;
 }
 
-const [barHeight, top, rowMin, rowMax] = [20, 34, 38, 68];
+const barHeight = 20;
+const top = 34;
+const rowMin = 38;
+const rowMax = 68;
 export const timelinePadding = 14;
 /** The rendered area moves in steps of this many pixels, so that scrolling rarely re-renders it. */
 const blockSize = 320;
@@ -57,7 +60,8 @@ export function useTimelineViewport(
   const plotWidth = Math.max(size.width - names - 2 * timelinePadding, 100);
   const span = Math.max(lanes.to - lanes.from, 1e-9);
   const operations = lanes.lanes.reduce((sum, lane) => sum + lane.operations.length, 0);
-  const [minZoom, legible] = [plotWidth / span, (2 * operations * eventWidth) / span];
+  const minZoom = plotWidth / span;
+  const legible = (2 * operations * eventWidth) / span;
   const clampZoom = (perTime: number): number => clamp(perTime, minZoom, widthMax / span);
   const perTime = clampZoom(requestedZoom ?? legible);
   const rowHeight = clamp(Math.floor((size.height - top - 14) / lanes.lanes.length), rowMin, rowMax);

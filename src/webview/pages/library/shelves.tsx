@@ -18,7 +18,8 @@ interface Props {
 }
 
 /** In pixels, including the gap. */
-const [headingWidth, cardWidthMin] = [182, 190];
+const headingWidth = 182;
+const cardWidthMin = 190;
 
 export function Shelves({ shelves, view, actions }: Props): JSX.Element {
   const [root, { width }] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 });

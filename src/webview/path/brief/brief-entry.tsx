@@ -62,7 +62,8 @@ function Actions({ item: { note, prompt, passage, text }, group, host, update }:
     () => (prompt?.part === "discuss" ? answerTo(prompt).shortHtml : prompt?.part === "check" && prompt.answerHtml),
     [prompt?.id, showsGuide],
   );
-  const [asking, answering] = [note && drafts.get("question", askKey(note.id)), note && drafts.get("answer", note.id)];
+  const asking = note && drafts.get("question", askKey(note.id));
+  const answering = note && drafts.get("answer", note.id);
   if (asking && !asking.sent) {
     const quoted = prompt && text && prompt.part !== "read" ? questionOf(prompt) : passage;
     return (

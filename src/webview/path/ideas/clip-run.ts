@@ -19,14 +19,16 @@ export interface LoadedClip {
 
 export function openClip(lab: Lab, clip: IdeaClip): LoadedClip {
   const run = openRun(lab, clip.target);
-  const [keyStep, { until: end }] = [momentIndices(run).get(clip.until ?? ""), endingOf(run)];
+  const keyStep = momentIndices(run).get(clip.until ?? "");
+  const { until: end } = endingOf(run);
   const until = keyStep !== undefined && keyStep >= run.cursor && keyStep + 1 < end ? keyStep + 1 : undefined;
   return { run, until, end: until ?? end };
 }
 
 /** Estimates the playing time from the captions, to the nearest five seconds. */
 export function secondsOf({ run, end }: LoadedClip): number {
-  const [story, { presenter }] = [storyOf(run), run.lab];
+  const story = storyOf(run);
+  const { presenter } = run.lab;
   let ms = run.cursor === 0 ? openingMs(run) : 0;
   for (let beat = beatAt(story, run.cursor); beat && beat.from < end; beat = beatAt(story, beat.to))
     ms += readingMsOf(captionOf(story, beat, presenter), presenter);

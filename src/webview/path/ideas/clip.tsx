@@ -27,7 +27,9 @@ export function Poster({ clip }: { readonly clip: LoadedClip | undefined }): JSX
   const picture = useMemo(() => {
     if (!clip) return undefined;
     const { run, end } = clip;
-    const [story, recording, { presenter }] = [storyOf(run), recordingOf(run), run.lab];
+    const story = storyOf(run);
+    const recording = recordingOf(run);
+    const { presenter } = run.lab;
     const cursor = clamp(posterCursor(story), run.cursor, end);
     const scene = posterShot(story, cursor, {
       presenter,

@@ -15,7 +15,8 @@ interface Props {
 
 /** Returns the box of a mention's line in the window, even if its page has not been rendered. */
 function boxOf({ viewer, elements: { scroller }, state }: PaperController, mention: IdeaMention): DOMRect {
-  const [line, view] = [state.content?.passages.paper.lines[mention.line], scroller.getBoundingClientRect()];
+  const line = state.content?.passages.paper.lines[mention.line];
+  const view = scroller.getBoundingClientRect();
   if (!line) return view;
   const { x, y, width, height } = viewer.map.rectangle(line.page, { ...line, bottom: line.top - line.height });
   return new DOMRect(view.left + x - scroller.scrollLeft, view.top + y - scroller.scrollTop, width, height);

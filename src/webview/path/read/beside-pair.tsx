@@ -44,7 +44,8 @@ interface Props extends Pick<PaperProps, "update"> {
 
 export function BesidePair({ pair, playing, play, items, guesses, update, report, close }: Props): JSX.Element {
   const { rule, broken, harm } = pair;
-  const [{ lab }, { target }] = [broken, playing];
+  const { lab } = broken;
+  const { target } = playing;
   const title = `Without ${ruleName(rule.id, lab.presenter)}`;
   useEffect(() => {
     const seen = { harm: harm.headline, run: linkToTake(broken) };

@@ -34,7 +34,8 @@ export function PaperPlayer(props: PaperProps & { readonly playing: Playing }): 
   useLayoutEffect(() => {
     const hasFinished = finished.current !== progress.done.length;
     finished.current = progress.done.length;
-    const [target, isCrossedOut] = [step.lab ?? playing.target, playing.breaks !== undefined];
+    const target = step.lab ?? playing.target;
+    const isCrossedOut = playing.breaks !== undefined;
     const givesWay = hasFinished ? !report?.ownTurn : report?.isFree && report.isIdle && !isCrossedOut;
     if (givesWay && (isCrossedOut || !deepEqual(target, playing.target))) show({ target, waits: true });
   }, [step.id, progress.done.length]);

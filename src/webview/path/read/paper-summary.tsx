@@ -31,7 +31,8 @@ export function PaperSummary({ paper, note, inFile }: Props): JSX.Element {
   /** Set while the field is open. Unlike the saved text, it keeps the white space that was typed last. */
   const [typed, setTyped] = useState<string>();
   const [error, setError] = useState<string>();
-  const [root, field] = [useRef<HTMLElement>(null), useRef<HTMLTextAreaElement>(null)];
+  const root = useRef<HTMLElement>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
   const isEditing = typed !== undefined || summary.isDraft || !note;
   const wantsFocus = useRef(false);
   useLayoutEffect(() => {

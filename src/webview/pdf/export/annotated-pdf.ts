@@ -51,7 +51,9 @@ export async function annotatedPdf(original: Uint8Array, annotations: readonly P
 function iconShape(page: PDFPage, row: number): Quadrilateral {
   const { x, y, height } = page.getCropBox();
   const top = Math.max(y + iconSize, y + height - iconSize * (1 + 1.2 * row));
-  const [left, right, bottom] = [x + iconSize / 2, x + 1.5 * iconSize, top - iconSize];
+  const left = x + iconSize / 2;
+  const right = x + 1.5 * iconSize;
+  const bottom = top - iconSize;
   return [left, top, right, top, left, bottom, right, bottom];
 }
 

@@ -34,7 +34,8 @@ interface TurnedBox extends PdfBox {
 type MeasureText = (text: string) => number;
 
 /** The share of a font's size that lies above and below the baseline. */
-const [ascent, descent] = [0.85, 0.25];
+const ascent = 0.85;
+const descent = 0.25;
 
 const otherVersionLead = "(Made on another version of this PDF.)";
 
@@ -48,11 +49,9 @@ export function notesToAnnotations(
   return notes.flatMap(({ note, location }): readonly PdfAnnotation[] => {
     const { id, kind, done, colour, body, modified } = note;
     const author = note.creator ?? note.author ?? user;
-    const [page = 1, area, quote] = [
-      pageAt(location),
-      doubtAt(location) ? undefined : areaAt(location),
-      quoteAt(location),
-    ];
+    const page = pageAt(location) ?? 1;
+    const area = doubtAt(location) ? undefined : areaAt(location);
+    const quote = quoteAt(location);
     const created = Number.isNaN(Date.parse(note.created)) ? "" : new Date(note.created).toISOString();
     const record = { kind, done, colour, quote, area, created };
     const common = { id, subject: noteKindLabels[kind], author, modified, page, comment: body.trim(), record };

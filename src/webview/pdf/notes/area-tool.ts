@@ -28,7 +28,10 @@ export function selectArea(
   let area = new DOMRect(bounds.left + bounds.width / 4, bounds.top + bounds.height / 3, bounds.width / 2, 150);
   const draw = (next: DOMRect): void => {
     area = next;
-    const [left, top, width, height] = [area.left, area.top, Math.abs(area.width), Math.abs(area.height)];
+    const left = area.left;
+    const top = area.top;
+    const width = Math.abs(area.width);
+    const height = Math.abs(area.height);
     Object.assign(frame.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
   };
   const confirm = (): void => {

@@ -10,7 +10,8 @@ export const citedLocation = (citation: Citation, page: number): NoteLocation =>
 
 /** `labelOf` returns the printed number of a 1-based page. */
 export function citationAt(location: NoteLocation, reading: string, labelOf: (page: number) => string): Citation {
-  const [page, area] = [labelOf(pageAt(location) ?? 1), areaAt(location)];
+  const page = labelOf(pageAt(location) ?? 1);
+  const area = areaAt(location);
   if (location.kind !== "passage") return { reading, page, quotation: "", ...(area && { area }) };
   const { exact, prefix, suffix, start } = location.quote;
   return { reading, page, quotation: exact.replaceAll(/\s+/g, " "), around: { prefix, suffix, start } };

@@ -52,7 +52,8 @@ export async function readEmbeddedAnnotations(document: PDFDocumentProxy): Promi
       const words = record.area ? "" : (record.quote?.exact ?? normalizeGlyphs(annotation.overlaidText ?? "").trim());
       const text = annotation.contentsObj?.str ?? "";
       const comment = (annotation.subtype === "Text" ? text.replace(quotedLead(words), "") : text).trim();
-      const [remark, author] = [index < 0 ? remarkOn(annotation) : "", annotation.titleObj?.str.trim() ?? ""];
+      const remark = index < 0 ? remarkOn(annotation) : "";
+      const author = annotation.titleObj?.str.trim() ?? "";
       if (record.continues !== true && (words + comment !== "" || record.area))
         found.push({ ...record, page: number, words, comment, remark, author });
     }

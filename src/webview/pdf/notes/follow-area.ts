@@ -58,7 +58,8 @@ async function findPicture(
 ): Promise<PdfBox | undefined> {
   const drawn = await draw(box);
   if (isSamePicture(saved, drawn)) return box;
-  const [{ x, y }, scale] = [estimateOffset(saved, drawn), drawn.width / (box.right - box.left)];
+  const { x, y } = estimateOffset(saved, drawn);
+  const scale = drawn.width / (box.right - box.left);
   const shifted = shiftBox(box, { right: x / scale, up: -y / scale });
   return isSamePicture(saved, await draw(shifted)) ? shifted : undefined;
 }

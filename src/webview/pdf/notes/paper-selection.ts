@@ -16,7 +16,8 @@ export class PaperSelection {
 
   select(span: TextSpan): void {
     const ranges = this.#textLayers()?.ranges(span) ?? [];
-    const [first, last] = [ranges[0], ranges.at(-1)];
+    const first = ranges[0];
+    const last = ranges.at(-1);
     if (!first || !last) return;
     getSelection()?.setBaseAndExtent(first.startContainer, first.startOffset, last.endContainer, last.endOffset);
     if (last.endContainer.parentElement) this.#viewer.reveal(last.endContainer.parentElement);
@@ -27,7 +28,8 @@ export class PaperSelection {
    * end, Enter or Tab focuses its toolbar, and Escape clears it. Returns whether the key was handled.
    */
   handleKey({ key, shiftKey }: KeyboardEvent, firstLine: () => number | undefined): boolean {
-    const [textLayers, range] = [this.#textLayers(), selectedRange()];
+    const textLayers = this.#textLayers();
+    const range = selectedRange();
     if (!textLayers) return false;
     const { paper } = textLayers.passages;
     const span = range && textLayers.exactSpan(range);

@@ -50,7 +50,8 @@ export class PaperVersion {
 
   citationAt(location: NoteLocation): Citation {
     const { fingerprint: version, textLayers, labels } = this.#content;
-    const [citation, page = 1] = [citationAt(location, this.#host.reading, labels.labelOf), pageAt(location)];
+    const citation = citationAt(location, this.#host.reading, labels.labelOf);
+    const page = pageAt(location) ?? 1;
     // A draft may have been started on an earlier version.
     if (location.kind === "passage")
       return textLayers.locate(location.quote, page) ? { ...citation, version } : citation;
@@ -78,7 +79,8 @@ export class PaperVersion {
   async report(
     notes: readonly Note[],
   ): Promise<{ readonly message: string; readonly first: Note | undefined } | undefined> {
-    const [storage, key] = [localStorageIfAllowed(), `idsrg.pdfVersion ${this.#host.reading}`];
+    const storage = localStorageIfAllowed();
+    const key = `idsrg.pdfVersion ${this.#host.reading}`;
     const earlier = notes.flatMap((note) =>
       note.author === undefined && note.citation && !this.isSourceOf(note.citation)
         ? [[note, note.citation] as const]
@@ -98,7 +100,8 @@ export class PaperVersion {
   }
 
   async #outcomeOf(citation: Citation): Promise<Outcome> {
-    const [location, { textLayers }] = [await this.finalLocationOf(citation), this.#content];
+    const location = await this.finalLocationOf(citation);
+    const { textLayers } = this.#content;
     if (location.kind !== "passage") return doubtAt(location)?.kind ?? "kept";
     if (textLayers.locate(location.quote, location.page ?? 1)) return "kept";
     await waitUntilIdle();

@@ -76,7 +76,8 @@ export class TextLayerMap implements PassageText {
             : [],
         ),
       );
-    const [first, last] = [touched[0], touched.at(-1)];
+    const first = touched[0];
+    const last = touched.at(-1);
     if (!first || !last) return undefined;
     const { paper } = this.passages;
     const offset = (word: HTMLElement, node: Node, at: number, otherwise: number): number =>
@@ -106,9 +107,11 @@ export class TextLayerMap implements PassageText {
         const word = each && words[each.piece];
         return each && word && boundaryAt(word, each[side]);
       };
-      const [start, end] = [boundary(pagePieces[0], "from"), boundary(pagePieces.at(-1), "to")];
+      const start = boundary(pagePieces[0], "from");
+      const end = boundary(pagePieces.at(-1), "to");
       if (!start || !end) return [];
-      const [[startContainer, startOffset], [endContainer, endOffset]] = [start, end];
+      const [startContainer, startOffset] = start;
+      const [endContainer, endOffset] = end;
       return [new StaticRange({ startContainer, startOffset, endContainer, endOffset })];
     });
   }

@@ -34,7 +34,8 @@ export function rectangleOf(page: PDFPageProxy, { left, bottom, right, top }: Pd
 /** `frame` is in the pixels of `rectangleOf`. */
 export async function drawRectangle(page: PDFPageProxy, frame: DOMRect, scale: number): Promise<HTMLCanvasElement> {
   const canvas = htmlElement("canvas", { width: Math.ceil(frame.width), height: Math.ceil(frame.height) });
-  const [viewport, transform] = [page.getViewport({ scale }), [1, 0, 0, 1, -frame.x, -frame.y]];
+  const viewport = page.getViewport({ scale });
+  const transform = [1, 0, 0, 1, -frame.x, -frame.y];
   await page.render({ canvas, viewport, transform, ...withoutAnnotations }).promise;
   return canvas;
 }
@@ -82,7 +83,10 @@ export function inkOf(canvas: HTMLCanvasElement, margin: number): DOMRect {
   const pixels = new Uint32Array(
     canvas.getContext("2d")?.getImageData(0, 0, width, height).data.buffer ?? new ArrayBuffer(0),
   );
-  let [left, right, top, bottom] = [width, -1, height, -1];
+  let left = width;
+  let right = -1;
+  let top = height;
+  let bottom = -1;
   for (let at = 0; at < pixels.length; at++) {
     if (pixels[at] === 0xff_ff_ff_ff) continue;
     left = Math.min(left, at % width);
@@ -91,7 +95,8 @@ export function inkOf(canvas: HTMLCanvasElement, margin: number): DOMRect {
     top = Math.min(top, bottom);
   }
   if (right < 0) return new DOMRect(0, 0, width, height);
-  const [x, y] = [Math.max(0, left - margin), Math.max(0, top - margin)];
+  const x = Math.max(0, left - margin);
+  const y = Math.max(0, top - margin);
   return new DOMRect(x, y, Math.min(width, right + 1 + margin) - x, Math.min(height, bottom + 1 + margin) - y);
 }
 

@@ -25,7 +25,8 @@ export function locateRules(passages: PassageFinder, stated: PaperDescription["s
   const { paper } = passages;
   if (!stated || lacksTitle(paper, stated.title)) return { rules: [], missingRules: [] };
   const finder = new SentenceFinder(passages);
-  const [rules, missingRules]: [LocatedRule[], PaperRule[]] = [[], []];
+  const rules: LocatedRule[] = [];
+  const missingRules: PaperRule[] = [];
   for (const rule of stated.rules) {
     const found = finder.find(rule.phrase, rule.clause);
     const text = found?.spans.map(({ start, end }) => paper.text.slice(start, end)).join("") ?? "";

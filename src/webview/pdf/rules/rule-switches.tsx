@@ -7,7 +7,9 @@ import { currentRules } from "../paper-state";
 import { isRuleOff, type LocatedRule } from "./located-rules";
 
 /** The size of a switch's target, and how far it may reach beyond the page, in pixels. rules.css has them too. */
-const [width, height, overhang] = [30, 24, 14];
+const width = 30;
+const height = 24;
+const overhang = 14;
 /** The distance between a switch's target and the text, in pixels. */
 const gap = 3;
 /** The room that a switch's label needs above it, in pixels. */
@@ -50,7 +52,8 @@ function columnOf(line: PaperLine, lines: readonly PaperLine[], map: PageMap) {
     .map(boxOf)
     .filter(({ top }) => Math.abs(top - own.top) < reach * own.height);
   const column = [own, ...near.filter(({ left, right }) => left < own.right && own.left < right)];
-  const [left, right] = [Math.min(...column.map((box) => box.left)), Math.max(...column.map((box) => box.right))];
+  const left = Math.min(...column.map((box) => box.left));
+  const right = Math.max(...column.map((box) => box.right));
   return { left, right, isSecond: near.some((box) => box.right <= left && box.width > (right - left) / 2) };
 }
 
@@ -60,7 +63,8 @@ function placeSwitches(rules: readonly LocatedRule[], lines: readonly PaperLine[
   for (const rule of rules) {
     const line = rule.firstLine;
     const row = map.rectangle(line.page, { ...line, bottom: line.top - 1.25 * line.height });
-    const [page, column] = [map.position(line.page, line.left, undefined), columnOf(line, lines, map)];
+    const page = map.position(line.page, line.left, undefined);
+    const column = columnOf(line, lines, map);
     const x = column.isSecond
       ? Math.min(column.right + gap, page.right + overhang - width)
       : Math.max(column.left - gap - width, page.left - overhang);

@@ -61,7 +61,8 @@ function EnlargeButton(props: AreaProps): JSX.Element {
 function Enlarged({ pdf, area: { page, box }, name, close }: AreaProps & { readonly close: () => void }): JSX.Element {
   const { value: canvas, error } = useLoaded(() => drawArea(pdf, page, box));
   if (error !== undefined) return <p role="alert">{error}</p>;
-  const [width, height] = [box.right - box.left, box.top - box.bottom];
+  const width = box.right - box.left;
+  const height = box.top - box.bottom;
   return (
     <div
       role="img"

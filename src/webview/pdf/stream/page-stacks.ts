@@ -78,8 +78,11 @@ export class PageStacks {
   slicesOf(view: PageView): readonly Slice[] {
     const measured = this.#measurements.get(view.id)?.slices();
     if (measured) return measured;
-    const [{ left, right }, { height }] = [this.#textArea(view), sizeOf(view)];
-    const [top, middle, bottom] = [usualMargin * height, (left + right) / 2, (1 - usualMargin) * height];
+    const { left, right } = this.#textArea(view);
+    const { height } = sizeOf(view);
+    const top = usualMargin * height;
+    const middle = (left + right) / 2;
+    const bottom = (1 - usualMargin) * height;
     if (!this.hasColumns || view.viewport.rotation !== 0) return [{ kind: "page", left, right, top, bottom }];
     return [
       { kind: "left", left, right: middle, top, bottom },
@@ -105,7 +108,9 @@ export class PageStacks {
     const isCut = this.#arrangement === "stream" && view.viewport.rotation === 0;
     const stack = isCut ? stackSlices(this.slicesOf(view), this.width) : undefined;
     if (stack) return stack;
-    const [text, ink, page] = [this.#textArea(view), this.#measurements.get(view.id)?.ink, sizeOf(view)];
+    const text = this.#textArea(view);
+    const ink = this.#measurements.get(view.id)?.ink;
+    const page = sizeOf(view);
     if (!ink) return cropPage(page, text.left, text.right, this.width);
     // Ink on one side first uses up the spare room on the other, and only then shrinks the page.
     const left = Math.min(ink.left, Math.max(text.left, ink.right - (text.right - text.left)));

@@ -66,7 +66,8 @@ export function copySlices(view: PageView, { parts }: Stack, label: string): voi
 
 function copyOf({ slice, x, y, scale }: StackPart, source: HTMLCanvasElement, view: PageView): HTMLCanvasElement {
   const page = sizeOf(view);
-  const [across, down] = [source.width / page.width, source.height / page.height];
+  const across = source.width / page.width;
+  const down = source.height / page.height;
   const copy = htmlElement("canvas", {
     width: Math.ceil(widthOf(slice) * across),
     height: Math.ceil(heightOf(slice) * down),
@@ -102,7 +103,8 @@ function move({ style, classList }: HTMLElement, page: Size, stack: Stack | unde
   }
   // pdf.js positions elements in percentages of the page. A text span has no width, only a font size.
   const units = (percentage: string, whole: number): number => ((Number.parseFloat(percentage) || 0) * whole) / 100;
-  const [left, top] = [units(style.left, page.width), units(style.top, page.height)];
+  const left = units(style.left, page.width);
+  const top = units(style.top, page.height);
   const height = units(style.height, page.height) || Number.parseFloat(style.getPropertyValue("--font-height")) || 0;
   const box: PageBox = { left, top, right: left + (units(style.width, page.width) || 2), bottom: top + height };
   const part = partAt(stack, box);

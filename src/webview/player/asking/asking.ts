@@ -89,7 +89,9 @@ export function answeredQuestionAt(state: PlayerState, recording: Recording): An
 
 /** Returns the index of the correct answer for the event at `at`, or -1 if no answer matches. */
 function correctAnswerIndex(prediction: AnyPrediction, recording: Recording, at: number): number {
-  const [event, after, before] = [recording.events[at], recording.worlds[at + 1], recording.worlds[at]];
+  const event = recording.events[at];
+  const after = recording.worlds[at + 1];
+  const before = recording.worlds[at];
   return event && after && before ? prediction.answers.findIndex((answer) => answer.holds(event, after, before)) : -1;
 }
 

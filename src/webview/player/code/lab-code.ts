@@ -76,7 +76,8 @@ export function onNewVersion(listener: (id: string) => void): () => void {
 
 /** Reports, once per version, an error that did not occur during the trial run of the scenarios. */
 export function reportRuntimeError(lab: UserLab): void {
-  const [code, error] = [userLabCode.get(lab.id), lab.thrown()];
+  const code = userLabCode.get(lab.id);
+  const error = lab.thrown();
   if (!code || !error || reported.has(lab)) return;
   reported.add(lab);
   userLabPort?.ran?.({ lab: lab.id, version: code.version, problem: toTrialProblem(error) ?? null });

@@ -211,7 +211,8 @@ const withAffectedNodes = (parting: Divergence, affectedNodes: string): Divergen
 
 /** Returns the side that violates a property, if exactly one does. */
 function violatingSide(here: Recording, there: Recording): ComparisonSide | undefined {
-  const [hereViolates, thereViolates] = [hasViolation(here), hasViolation(there)];
+  const hereViolates = hasViolation(here);
+  const thereViolates = hasViolation(there);
   return hereViolates === thereViolates ? undefined : hereViolates ? "here" : "there";
 }
 

@@ -133,7 +133,8 @@ const OTHER_BRANCH_ID = -1;
 
 /** Names `run` by how it differs from `shown`, e.g. "with B3, with seed 4". */
 export function titleByDifference(run: PlayerState, shown: PlayerState): string {
-  const [runSetup, shownSetup] = [run.setup, shown.setup];
+  const runSetup = run.setup;
+  const shownSetup = shown.setup;
   // The bounds that free play lifts are no choice of the user's.
   const lifted = isTurn(run) === isTurn(shown) ? {} : shown.lab.play.values(shownSetup);
   const differences = [

@@ -75,7 +75,8 @@ export function ComparisonDiagram({
     }),
     [comparison, side, from, to, columns, rowHeight, top, stepWidth, reach],
   );
-  const [first, end] = [comparison.stepsBefore(side, from), Math.min(comparison.stepsBefore(side, to), length)];
+  const first = comparison.stepsBefore(side, from);
+  const end = Math.min(comparison.stepsBefore(side, to), length);
   const layout = useMemo(
     () => layOutSpaceTime(trace, index, Math.min(first, end), end, grid),
     [trace, index, grid, first, end, length],

@@ -37,7 +37,8 @@ function DifferencesAt({ state, other, comparison, context }: DifferencesPanePro
   const here = recordingOf(state);
   const { cursor } = state;
   const there = comparison.correspondingState("here", cursor);
-  const [hereWorld, thereWorld] = [here.worlds[cursor], other.recording.worlds[there]];
+  const hereWorld = here.worlds[cursor];
+  const thereWorld = other.recording.worlds[there];
   if (!hereWorld || !thereWorld) return null;
   const nodes = [...new Set([...here.model.nodes, ...other.recording.model.nodes])];
   const differences = diffWorlds(hereWorld, thereWorld, nodes, context.presenter);

@@ -53,7 +53,8 @@ export function ProposalAnswer({ lab, proposal, guess, result, seconds, search, 
     </SearchControl>
   );
   if (!result) return control;
-  const [outcome, isRight] = [outcomes[result.verdict], guess === result.verdict];
+  const outcome = outcomes[result.verdict];
+  const isRight = guess === result.verdict;
   return (
     <>
       {guess && result.verdict !== "undecided" ? (

@@ -34,7 +34,8 @@ export const SearchControl = ({
   );
 
 function progressText({ states, depth, runs = 0, stage }: CheckProgress): string {
-  const [count, random] = [formatCount(states, "state"), runs > 0 ? `, and ${formatRandomRunCount(runs)}` : ""];
+  const count = formatCount(states, "state");
+  const random = runs > 0 ? `, and ${formatRandomRunCount(runs)}` : "";
   if (stage === "simplifying") return "Found a violation. Looking for the simplest run that shows it";
   if (stage === "survey") return `Trying the scenarios, other settings and faults: ${count}${random}`;
   return `${count}, up to ${depth} steps${random}`;

@@ -98,7 +98,8 @@ export function showRuleCounterexample(
 /** Returns a note if the counterexample has fewer nodes than the run that it replaces. */
 function fewerNodes(before: PlayerState, shown: PlayerState): string | undefined {
   const fewer = recordingOf(before).model.nodes.length - recordingOf(shown).model.nodes.length;
-  const [oldParameters, newParameters] = [before.setup.parameters, shown.setup.parameters];
+  const oldParameters = before.setup.parameters;
+  const newParameters = shown.setup.parameters;
   const faults = Object.values(faultParameters).map(([id]) => id);
   const size = shown.lab.parameters.find(
     ({ id, kind }) =>

@@ -53,7 +53,8 @@ export function RunJournal({ state, setState, presenter }: SideProps): JSX.Eleme
   const list = useRef<HTMLOListElement>(null);
   // Unlike `scrollIntoView`, this never scrolls the page around the list.
   useLayoutEffect(() => {
-    const [line, sheet] = [list.current?.querySelector<HTMLElement>("[aria-current]"), list.current?.parentElement];
+    const line = list.current?.querySelector<HTMLElement>("[aria-current]");
+    const sheet = list.current?.parentElement;
     if (line) sheet?.scrollTo({ top: line.offsetTop - sheet.clientHeight / 2 });
   }, [current]);
   return (

@@ -25,7 +25,8 @@ export function applyUserAction(state: PlayerState, action: NetAction<unknown>):
 
 function appendAction(state: PlayerState, action: NetAction<unknown>): PlayerState {
   const recording = recordingOf(state);
-  const [schedule, next] = [recording.schedules[state.cursor], recording.steps[state.cursor]];
+  const schedule = recording.schedules[state.cursor];
+  const next = recording.steps[state.cursor];
   if (!schedule) throw new Error(`There is no state ${state.cursor}.`);
   const paused = { ...state, length: recording.length, playing: false, notice: undefined, work: undefined };
   if (next && canonicalJson(next.action) === canonicalJson(action)) return { ...paused, cursor: state.cursor + 1 };

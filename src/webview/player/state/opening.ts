@@ -225,7 +225,8 @@ const hasUserMoves = (state: PlayerState): boolean => state.branches.length > 1 
 export function restartScenario(state: PlayerState, overrides: SetupOverrides, what: string): PlayerState {
   const { parameters, off, seed } = state.setup;
   const fresh = openAtStart(state.lab, state.scenario, { parameters, off, seed, ...overrides });
-  const [now, before] = [recordingOf(fresh), rootBranchRecording(state)];
+  const now = recordingOf(fresh);
+  const before = rootBranchRecording(state);
   const { shared } = comparisonOf(now, before, state.lab.presenter);
   const same = shared === now.length && shared === before.length;
   const compared = same ? "The run did not change." : `The run changes from step ${shared + 1}.`;

@@ -19,7 +19,8 @@ export function hasOverdueTimer(state: PlayerState): boolean {
 
 function firstAfterOverdue({ schedules, worlds, length }: Recording, from: number): number | undefined {
   for (let step = from; step < length; step++) {
-    const [before, after] = [schedules[step], schedules[step + 1]];
+    const before = schedules[step];
+    const after = schedules[step + 1];
     if (!before || !after || after.now === before.now) continue;
     const world = worlds[step];
     // Ignore a paused node's timers, which are expected to be overdue.

@@ -15,7 +15,8 @@ import { saveTurn } from "../../../lab-kit/play/saved-turn";
 
 export function toSavedLab(state: PlayerState): SavedLab {
   const { setup, scenario, current, cursor, tab, picture, vocabulary, layers, axis } = state;
-  const [turn, more] = [turnIn(state), state.unknownFields];
+  const turn = turnIn(state);
+  const more = state.unknownFields;
   return {
     version: 1,
     scenario: scenario.id,

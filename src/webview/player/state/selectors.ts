@@ -40,7 +40,8 @@ export function comparisonOf(here: Recording, there: Recording, presenter: Prese
     trace: recording,
     index: runIndexOf(recording, presenter).extend(recording),
   });
-  const [hereRun, thereRun] = [side(here), side(there)];
+  const hereRun = side(here);
+  const thereRun = side(there);
   return getOrInsert(cached, there, () => new RunComparison(hereRun, thereRun)).extend();
 }
 

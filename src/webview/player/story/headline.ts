@@ -48,7 +48,8 @@ function fromSentences(kind: CaptionKind, text: string): Headline {
 
 export function headlineOf(state: PlayerState, presenter: Presenter): Headline {
   if (showsPoster(state)) return plain("poster", scenarioQuestion(state.scenario), state.scenario.premise);
-  const [beat, pause] = [beatAtCursor(state), pauseAtCursor(state)];
+  const beat = beatAtCursor(state);
+  const pause = pauseAtCursor(state);
   if (pause?.kind === "question") return plain("question", pause.question.prediction.ask);
   if (!beat) return openingHeadline(state, presenter);
   const answered = answeredQuestionAt(state, recordingOf(state));
@@ -134,7 +135,8 @@ const lowerFirst = (title: string): string =>
 /** Returns the headline before the first step. */
 function openingHeadline(state: PlayerState, presenter: Presenter): Headline {
   const { scenario, setup } = state;
-  const [found, lesson] = [storyIn(state)?.found, lessonIn(state)];
+  const found = storyIn(state)?.found;
+  const lesson = lessonIn(state);
   if (found) return plain("opening", `${rootBranchTitle(state)}.`, found.isDeadEnd ? "" : describeFound(found));
   // A lesson's page has enough space to show the whole hint.
   if (scenario.goal) return plain("opening", scenario.goal.title, lesson ? "" : scenario.goal.hint);

@@ -62,7 +62,8 @@ export function playBeat(state: PlayerState): PlayerState {
 /** After step `first` has been appended, also appends the deliveries that are animated together with it (a "wave"). */
 function withRestOfWave(state: PlayerState, first: number): PlayerState {
   const run = recordingOf(state);
-  const [event, packets = []] = [run.events[first], run.worlds[first]?.packets];
+  const event = run.events[first];
+  const packets = run.worlds[first]?.packets ?? [];
   if (event?.action.type !== "deliver" || !event.packet) return state;
   const termOf = (message: unknown): string => state.lab.presenter.message(message).term;
   const term = termOf(event.packet.message);
@@ -114,7 +115,8 @@ export function stepBack(state: PlayerState): PlayerState {
 }
 
 /** The least and the most beats of a failing run that are played. */
-const [LEAD_IN_MIN, LEAD_IN_MAX] = [2, 6];
+const LEAD_IN_MIN = 2;
+const LEAD_IN_MAX = 6;
 
 /** Returns the state from which to play a run that fails: just before the last step that the missing rule changes. */
 export function leadIn(state: PlayerState): number {
@@ -122,10 +124,8 @@ export function leadIn(state: PlayerState): number {
   const rule = [...lab.rules, ...lab.proposals].find(({ id }) => setup.off.includes(id));
   const steps = rule && explainViolation(recordingOf(state), rule, lab.presenter)?.steps;
   const decisive = steps?.findLast(({ missed }) => missed)?.step ?? 0;
-  const [earliest, latest] = [
-    beatsBefore(storyOf(state), length, LEAD_IN_MAX),
-    beatsBefore(storyOf(state), length, LEAD_IN_MIN),
-  ];
+  const earliest = beatsBefore(storyOf(state), length, LEAD_IN_MAX);
+  const latest = beatsBefore(storyOf(state), length, LEAD_IN_MIN);
   return clamp(beatsBefore(storyOf(state), decisive, 1), earliest, latest);
 }
 

@@ -10,10 +10,12 @@ export type ShotOptions = Pick<Framing, "presenter" | "size" | "showsLegend" | "
 
 /** Derives from the player's state what the diagram should hide and reveal. */
 export function framingOf(state: PlayerState, options: ShotOptions): Framing {
-  const [lesson, { cursor }] = [lessonIn(state), state];
+  const lesson = lessonIn(state);
+  const { cursor } = state;
   const run = recordingOf(state);
   const isAsked = lesson ? lesson.conceals && cursor === lesson.end : questionAt(state, run) !== undefined;
-  const [isOpen, next] = [pauseAtCursor(state)?.kind === "question", run.events[cursor]];
+  const isOpen = pauseAtCursor(state)?.kind === "question";
+  const next = run.events[cursor];
   return {
     ...options,
     live: isTurn(state),
@@ -27,7 +29,8 @@ export function framingOf(state: PlayerState, options: ShotOptions): Framing {
 }
 
 export function shotAt(state: PlayerState, options: ShotOptions): Shot {
-  const [story, framing] = [storyOf(state), framingOf(state, options)];
+  const story = storyOf(state);
+  const framing = framingOf(state, options);
   if (showsPoster(state)) return posterOf(story, framing);
   const pause = pauseAtCursor(state)?.kind;
   const isClosing = pause === "conclusion" && !framing.showsAll && !story.violations.includes(state.cursor);

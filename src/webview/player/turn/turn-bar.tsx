@@ -10,7 +10,8 @@ import type { TurnControls } from "./use-turn";
 
 type Count = Parameter & { readonly kind: "integer" };
 
-const [STEPPERS_MAX, RANGE_MAX] = [3, 15];
+const STEPPERS_MAX = 3;
+const RANGE_MAX = 15;
 
 const isSmallCount = (one: Parameter): one is Count => one.kind === "integer" && one.max - one.min <= RANGE_MAX;
 

@@ -5,7 +5,9 @@ import { isAtRest, type Turn } from "../../../lab-kit/play/turn";
 import type { Move } from "../../../lab-kit/public/contract";
 import type { Dispatch } from "./state";
 
-const [GLANCE_MS, READING_MS, POINTING_MS] = [300, 1500, 1100];
+const GLANCE_MS = 300;
+const READING_MS = 1500;
+const POINTING_MS = 1100;
 
 interface Demonstration {
   /** The move that is about to be made. The clock must stand still until then. */

@@ -27,7 +27,8 @@ export interface Touch {
 }
 
 /** The time that the pointer has to get from a thing to its verbs, and that it counts as moving. */
-const [LEAVING_MS, REACHING_MS] = [220, 350];
+const LEAVING_MS = 220;
+const REACHING_MS = 350;
 const LONG_PRESS_MS = 500;
 /** After a press, the pointer aims at nothing until it has moved this many pixels. */
 const JITTER = 8;
@@ -84,14 +85,16 @@ export function useTouch({ state, source, context, take }: TurnControls) {
   };
   const handlers = {
     onPointerMove: ({ pointerType, clientX: x, clientY: y }: TargetedPointerEvent<HTMLElement>): void => {
-      [pointer.movedAt, pointer.isFinger] = [performance.now(), pointerType === "touch"];
+      pointer.movedAt = performance.now();
+      pointer.isFinger = pointerType === "touch";
       if (pointer.pressedAt && distance(pointer.pressedAt, { x, y }) > JITTER) resumeAiming();
     },
     onKeyUp: resumeAiming,
     // Safari on iOS sends no "contextmenu" for a long press.
     onPointerDown: ({ pointerType, target, clientX: x, clientY: y }: TargetedPointerEvent<HTMLElement>): void => {
       pointer.pressedAt = { x, y };
-      [pointer.isFinger, pointer.isLong] = [pointerType === "touch", false];
+      pointer.isFinger = pointerType === "touch";
+      pointer.isLong = false;
       if (!pointer.isFinger) return;
       pointer.pressing = setTimeout(() => {
         pointer.isLong = true;

@@ -189,10 +189,8 @@ describe("meeting time in an export", () => {
     ["2027-01-14T18:00:00+01:00", "Thursday, January 14, 2027 at 6:00 PM UTC+1"],
     ["2027-01-14T18:00-03:30", "Thursday, January 14, 2027 at 6:00 PM UTC-3:30"],
   ])("uses the meeting's own UTC offset when the season lists no time zones: %s", (meeting, words) => {
-    const [season, evening] = [
-      { ...summer.season, zones: [] },
-      { ...session(1), meeting },
-    ];
+    const season = { ...summer.season, zones: [] };
+    const evening = { ...session(1), meeting };
     const content = paperFor(1);
     expect(
       renderHtmlExport(season, evening, knownLabs, { content, css: "", locale: "en-US" })

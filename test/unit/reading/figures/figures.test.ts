@@ -44,7 +44,8 @@ describe("computed figure data", () => {
     const sentBy = (id: string | undefined) => mutexEvents.find((event) => event.id === id);
     for (const one of received) {
       for (const other of received) {
-        const [first, second] = [sentBy(one.from), sentBy(other.from)];
+        const first = sentBy(one.from);
+        const second = sentBy(other.from);
         if (!first || !second || first.process !== second.process || one.process !== other.process) continue;
         if (first.x < second.x) expect(one.x).toBeLessThan(other.x);
       }

@@ -21,7 +21,8 @@ const idea = (id: string, fields: Partial<Idea> = {}): Idea => ({ ...blank, id, 
 
 const filler = "The tide came in and went out again on that day.";
 const use = (word: string): string => `The keeper looks after the ${word} all night long.`;
-const [lamp, bell] = [use("lamp"), use("bell")];
+const lamp = use("lamp");
+const bell = use("bell");
 
 /** Each page is a list of lines. */
 const find = (ideas: readonly Idea[], ...pages: readonly (readonly string[])[]) =>
@@ -37,7 +38,8 @@ it.each<[string, Partial<Idea>, string[][]]>([
 );
 
 const passing = "The keeper has tools such as a lamp for the night.";
-const [fire, claim] = [use("fire"), "For the long nights we introduce lamp, a kind of light."];
+const fire = use("fire");
+const claim = "For the long nights we introduce lamp, a kind of light.";
 
 it.each<[string, Partial<Idea>, string[][], boolean]>([
   ["two uses", {}, [[lamp, lamp]], true],

@@ -68,10 +68,8 @@ describe("paper references in the shipped sessions", () => {
   });
 
   it("finds no reading for a simulation whose paper is not in its session", () => {
-    const [lab, session] = [
-      builtInLabs.find(({ id }) => id === "fast-paxos"),
-      sessions.find(({ session: { id } }) => id === "s2")?.session,
-    ];
+    const lab = builtInLabs.find(({ id }) => id === "fast-paxos");
+    const session = sessions.find(({ session: { id } }) => id === "s2")?.session;
     expect(lab && session && sourceReadingOf(lab, session.readings)).toBeUndefined();
     expect(session?.readings.length).toBeGreaterThan(0);
   });

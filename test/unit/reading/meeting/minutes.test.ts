@@ -14,10 +14,8 @@ const file = (fields = "", body = ""): string =>
   `---\nid: s4\nnumber: 4\ntitle: Time\n${fields}when: soon\nreadings: []\n---\n${body}`;
 const parsed = (source: string) => parseSession(source, "4-time.md", known);
 const parse = (source: string) => parsed(source).session;
-const [one, two] = [
-  { id: "s4.members.1", text: "Why wait?" },
-  { id: "s4.members.2", text: "How long?" },
-] as const;
+const one = { id: "s4.members.1", text: "Why wait?" } as const;
+const two = { id: "s4.members.2", text: "How long?" } as const;
 const write = (source: string, question: { id: string; text: string }, text: string, base = ""): string =>
   writeMinutes(source, { question, text, answered: false, base: { text: base, answered: false } });
 

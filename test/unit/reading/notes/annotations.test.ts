@@ -46,10 +46,8 @@ const unsigned = { season: "spring", member: "" };
 describe("a member's exported notes", () => {
   const text = writeAnnotations(session, notes, { season: "spring", member: "Tess" });
   const autumn = { season: { id: "autumn" }, session: { id: "s9", title: "Another paper" } };
-  const [spring, rerun] = [
-    { season: { id: "spring" }, session },
-    { season: { id: "rerun" }, session },
-  ];
+  const spring = { season: { id: "spring" }, session };
+  const rerun = { season: { id: "rerun" }, session };
   const destinations = (file: string, ...entries: (typeof autumn)[]): readonly string[] => {
     const { notes: [note] = [], title } = readAnnotations(file, at) ?? {};
     return sessionsNamedBy(entries, { ...note!, title }).map(({ season }) => season.id);

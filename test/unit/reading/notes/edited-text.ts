@@ -92,15 +92,15 @@ function passageIn(text: string, { text: sentence, from }: Letters, below: (size
   }));
   const length = [1 + below(2), 3 + below(6), starts.length, starts.length][below(4)] ?? 1;
   const first = below(Math.max(1, starts.length - length));
-  const [start, end] = [
-    starts[first]?.start ?? begin,
-    starts[Math.min(starts.length, first + length) - 1]?.end ?? begin + 1,
-  ];
+  const start = starts[first]?.start ?? begin;
+  const end = starts[Math.min(starts.length, first + length) - 1]?.end ?? begin + 1;
   return below(8) === 0 ? { start, end: Math.min(text.trimEnd().length, end + 60 + below(200)) } : { start, end };
 }
 
 function change(all: readonly Letters[], at: number, below: (size: number) => number): Letters[] {
-  const [before, one, after] = [all.slice(0, at), all[at] as Letters, all.slice(at + 1)];
+  const before = all.slice(0, at);
+  const one = all[at] as Letters;
+  const after = all.slice(at + 1);
   switch (below(5)) {
     case 0: {
       const rest = [...before, ...after];

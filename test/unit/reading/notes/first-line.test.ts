@@ -14,7 +14,8 @@ import { parse, sessionText } from "../session/session-text";
 
 const { session } = parse(sessionText());
 const at = "2026-12-24T12:00:00Z";
-const [first, second] = ["n-6ye6x3gaon", "n-q2w3e4r5t6"];
+const first = "n-6ye6x3gaon";
+const second = "n-q2w3e4r5t6";
 const quote = { exact: "A keeper lights the lamp", prefix: "before ", suffix: " after", start: 90 };
 
 function texts(change: NoteChangeResult): NoteFileContents {

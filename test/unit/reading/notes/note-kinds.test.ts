@@ -200,10 +200,8 @@ describe("notes added to two copies of the files", () => {
     const other = add(add(base, "n-p40", passage(40), { kind: "todo", body: "Theirs" }), "n-f60", passage(60), {
       kind: "highlight",
     });
-    const [markdown, anchors] = [
-      merged(one.markdown, base.markdown, other.markdown),
-      merged(one.anchors, base.anchors, other.anchors),
-    ];
+    const markdown = merged(one.markdown, base.markdown, other.markdown);
+    const anchors = merged(one.anchors, base.anchors, other.anchors);
     expect([markdown.conflicts, anchors.conflicts]).toEqual([0, 0]);
     expect(
       notesOf({ markdown: markdown.text, anchors: anchors.text }).map(({ target, body }) => [

@@ -72,6 +72,7 @@ it.each([
   ["just after the passage", "The next one begins like this and goes on.", true],
   ["anywhere else", "Another sentence that ends with these very words.", false],
 ])("a sentence that stood %s counts as its context: $2", (_, sentence, isContext) => {
-  const [prefix, suffix] = ["ng sentence that ends with these very words. ", " The next one begins like this a"];
+  const prefix = "ng sentence that ends with these very words. ";
+  const suffix = " The next one begins like this a";
   expect(wasInContext(buildQuery({ exact: "Gone.", prefix, suffix, start: 0 }), sentence)).toBe(isContext);
 });

@@ -17,7 +17,8 @@ const paper = (from: string, to: string, isSubject: boolean): SharedPaper => ({
   isSubject,
 });
 /** Both sessions are about Raft, and both cite Paxos. */
-const [paxos, raft] = [paper("paxos", "lamport", false), paper("raft", "ongaro", true)];
+const paxos = paper("paxos", "lamport", false);
+const raft = paper("raft", "ongaro", true);
 const papers = [paxos, raft];
 
 it.each<[string, Partial<Note>, boolean]>([
@@ -45,15 +46,11 @@ it("a note is shown under the page's own ids, and without the other session's pa
 
 describe("a change", () => {
   const stored = note(citing("raft"));
-  const [own, other] = [
-    { notes: [note({ id: "n-2" })], papers: [] },
-    { notes: [stored], papers: [raft] },
-  ];
+  const own = { notes: [note({ id: "n-2" })], papers: [] };
+  const other = { notes: [stored], papers: [raft] };
   const shown = asShown(stored, papers, "new", "Autumn");
-  const [add, remove]: [NoteChange, NoteChange] = [
-    { kind: "add", note: shown },
-    { kind: "delete", id: "n-1" },
-  ];
+  const add: NoteChange = { kind: "add", note: shown };
+  const remove: NoteChange = { kind: "delete", id: "n-1" };
 
   it("goes to the session that stores the note, under that session's ids", () => {
     const edit = (reading: string): NoteChange => ({

@@ -4,7 +4,8 @@ import { repetitionDetector } from "../../../../src/reading/notes/repetitions";
 
 const rows = [50, 200].map((count) => `Two-phase commit with ${count} participants: ${count / 4} ms. `);
 const table = rows.join("");
-const [first, second] = [table.indexOf("commit"), table.lastIndexOf("commit")];
+const first = table.indexOf("commit");
+const second = table.lastIndexOf("commit");
 
 it.each([
   ["whole", 0],

@@ -16,7 +16,8 @@ function readBibtex(entry: string): Readonly<Record<string, string>> {
   for (let at = entry.indexOf(",") + 1; at < entry.length;) {
     const [head, name = ""] = /^\s*,?\s*(\w+)\s*=\s*\{/.exec(entry.slice(at)) ?? [];
     if (head === undefined) break;
-    let [end, depth] = [at + head.length, 1];
+    let end = at + head.length;
+    let depth = 1;
     for (; depth > 0 && end < entry.length; end++) depth += entry[end] === "{" ? 1 : entry[end] === "}" ? -1 : 0;
     fields[name] = entry.slice(at + head.length, end - 1);
     at = end;

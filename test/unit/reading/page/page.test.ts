@@ -140,11 +140,9 @@ describe("renderPage", () => {
     const blocks = elements(page(2), ({ attributes }) => attributes["data-block"] !== undefined).map(({ attributes }) =>
       Number(attributes["data-block"]),
     );
-    const [own, notes] = [
-      // The upper half is for the passages of a converted route.
-      blocks.filter((each) => each < blocksPerText / 2),
-      blocks.filter((each) => each >= blocksPerText),
-    ];
+    // The upper half is for the passages of a converted route.
+    const own = blocks.filter((each) => each < blocksPerText / 2);
+    const notes = blocks.filter((each) => each >= blocksPerText);
     expect(own).toEqual(own.map((_, index) => index));
     expect(notes).toEqual(notes.map((_, index) => blocksPerText + index));
     expect(Math.min(own.length, notes.length)).toBeGreaterThan(30);

@@ -244,7 +244,8 @@ function notesOn(session: Session): NoteFileContents {
 
 describe("point notes on re-import", () => {
   it("keeps each note on its own point or reports it as lost, after random edits", () => {
-    let [kept, lost] = [0, 0];
+    let kept = 0;
+    let lost = 0;
     fc.assert(
       fc.property(groups, fc.array(edit, { minLength: 1, maxLength: 5 }), (first, edits) => {
         const page = new LivingPage(first);

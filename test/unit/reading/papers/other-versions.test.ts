@@ -21,7 +21,8 @@ describe("a passage", () => {
   const paperOf = (text: string) => new PassageFinder(buildPaperText([rows(700, text.split("\n"))]));
 
   function follow(words: string, revised: string, edited?: string) {
-    const [before, after] = [paperOf(draft), paperOf(revised)];
+    const before = paperOf(draft);
+    const after = paperOf(revised);
     const start = before.paper.text.indexOf(words);
     const quote = { ...before.quote({ start, end: start + words.length }), exact: edited ?? words };
     const found = followPassage(after, quote, 1, edited !== undefined);
@@ -85,9 +86,11 @@ describe("an area", () => {
 
   /** Renders a bar chart whose bottom left corner is (x, y), at one pixel for each PDF unit. */
   function chart(x: number, y: number, bars: readonly number[], { left, right, top, bottom }: PdfBox): Pixels {
-    const [width, height] = [Math.ceil(right - left), Math.ceil(top - bottom)];
+    const width = Math.ceil(right - left);
+    const height = Math.ceil(top - bottom);
     const data = Uint8Array.from({ length: 4 * width * height }, (_, at) => {
-      const [across, up] = [left + ((at >> 2) % width) - x - 20, top - Math.floor((at >> 2) / width) - y - 10];
+      const across = left + ((at >> 2) % width) - x - 20;
+      const up = top - Math.floor((at >> 2) / width) - y - 10;
       return across % 30 < 12 && up >= 0 && up < (bars[Math.floor(across / 30)] ?? 0) ? 0 : 255;
     });
     return { width, height, data };

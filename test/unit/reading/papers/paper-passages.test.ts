@@ -45,7 +45,8 @@ it.each([
     textOf(makePdf(setPaper(blocks, preprint), preprint)),
   ]);
   for (const [from, to] of [[one, other]] as const) {
-    const [page, target] = [searchableText(from.text), searchableText(to.text)];
+    const page = searchableText(from.text);
+    const target = searchableText(to.text);
     const outcomes = { right: 0, wrong: [] as string[], lost: [] as string[] };
     for (const span of selections(from, 150)) {
       const quote = quoteOf(page, span);

@@ -12,7 +12,8 @@ import { makePdf } from "../../../papers/make-pdf";
 import { textOf } from "../../../papers/read-pdf";
 import { journal, preprint, setPaper } from "../../../papers/set-paper";
 
-let [printed, posted]: (PaperText | undefined)[] = [];
+let printed: PaperText | undefined;
+let posted: PaperText | undefined;
 
 beforeAll(async () => {
   [printed, posted] = await Promise.all([

@@ -35,12 +35,14 @@ const quoteIn = ({ text }: PaperText, words: string): ReturnType<typeof quoteOf>
 
 describe("buildPaperText", () => {
   it("omits running footers, so that a sentence is found in an edition without them", async () => {
-    const [printed, preprint] = [await made("page-break-with-foot"), await made("page-break-preprint")];
+    const printed = await made("page-break-with-foot");
+    const preprint = await made("page-break-preprint");
     const sentence = "They only talk through the ledger, and a correction is an entry of its own";
     expect(findQuote(searchableText(preprint.text), quoteIn(printed, sentence))).toMatchObject({ kind: "found" });
     // A highlight stored when footers were still part of the text is also found, or offered as a candidate.
     const exact = sentence.replace("and", "and 22 Harbour Association Proceedings of the Tenth Lighthouse Conference");
-    const [prefix, suffix] = ["The keepers never meet. ", ", which names the one it"];
+    const prefix = "The keepers never meet. ";
+    const suffix = ", which names the one it";
     const old = findQuote(searchableText(printed.text), { exact, prefix, suffix, start: 99 });
     const span = old.kind === "found" ? old.span : old.candidate;
     expect(span && printed.text.slice(span.start, span.end)).toContain("a correction is an entry");

@@ -69,7 +69,9 @@ it("an exported brief keeps the reader's text as text, and omits a picture that 
 });
 
 it("an export includes private notes, or those from elsewhere, only by a choice that says so", () => {
-  const [own, gathered, secret] = [note("Own"), note("Theirs", { origin: "Autumn" }), note("#private")];
+  const own = note("Own");
+  const gathered = note("Theirs", { origin: "Autumn" });
+  const secret = note("#private");
   expect(noteSelections([own, gathered, secret])).toMatchObject([
     { notes: [own], detail: "Leaves out 1 note from Autumn and 1 note tagged #private." },
     { notes: [own, gathered], detail: "Includes 1 note from Autumn. Leaves out 1 note tagged #private." },

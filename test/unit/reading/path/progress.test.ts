@@ -63,10 +63,8 @@ it("every field survives being stored as entries", () => {
   expect(progressEntries(pathNotStarted)).toEqual([]);
 });
 
-const [raft, gfs] = [
-  { id: "raft", title: "", reading: "r1", checkSuffix: "", steps: ["see:vote"] },
-  { id: "gfs", title: "", reading: "r2", checkSuffix: "@r2", steps: ["check:chunks"] },
-];
+const raft = { id: "raft", title: "", reading: "r1", checkSuffix: "", steps: ["see:vote"] };
+const gfs = { id: "gfs", title: "", reading: "r2", checkSuffix: "@r2", steps: ["check:chunks"] };
 
 it.each<[ProgressChange, string[]]>([
   [{ field: "done", key: "read:r2/3", value: true }, ["gfs"]],

@@ -83,12 +83,11 @@ it.each([
   expect(rebasePlan(was!, mine!, theirs!).plan).toEqual(merged);
 });
 
-const [typed, filed] = [
-  { title: "Locks", link: "" },
-  { id: "l", title: "Locks", link: "" },
-];
+const typed = { title: "Locks", link: "" };
+const filed = { id: "l", title: "Locks", link: "" };
 const relinked = { ...paper, link: "https://b.example/" };
-const [later, earlier] = [{ day: "2027-03-02" }, { day: "2027-01-05", status: "past" } as const];
+const later = { day: "2027-03-02" };
+const earlier = { day: "2027-01-05", status: "past" } as const;
 
 it.each<[string, Fields, Fields, Fields]>([
   // The organiser's edit, the file's, and the result.

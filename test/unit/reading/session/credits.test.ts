@@ -17,7 +17,8 @@ const parse = (fields: string, points: readonly string[] = []) =>
 
 it("credits reworded and added points on the path and the agenda, but not a member's own", () => {
   const { session } = parse(`rewordedFrom: ${url}\n${both}`, ["a.1", 'a.2 by="Mei"', "b.1"]);
-  const [reworded, added] = [{ label: "Reworded from the group’s notes", url }, { label: "Added by this guide" }];
+  const reworded = { label: "Reworded from the group’s notes", url };
+  const added = { label: "Added by this guide" };
   expect(agendaQuestions(session).map(({ credit }) => credit)).toEqual([reworded, undefined, added]);
   expect(outlineOf(session).topics.map(({ credit }) => credit)).toEqual([undefined, reworded, added]);
 });

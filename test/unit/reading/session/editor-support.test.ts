@@ -294,10 +294,8 @@ describe("front matter format", () => {
   });
 
   it("declares no field that the parser ignores", () => {
-    const [invalid, reading] = [
-      "{ not: valid }",
-      { id: "one", role: "primary", kind: "paper", title: "One", authors: "[Ada]" },
-    ];
+    const invalid = "{ not: valid }";
+    const reading = { id: "one", role: "primary", kind: "paper", title: "One", authors: "[Ada]" };
     const mentions = (name: string, text: string) =>
       problemsOf(text).some(({ message }) => message.includes(`"${name}"`));
     expect(namesOf(sessionFieldSpecs).filter((name) => !mentions(name, sessionText({ [name]: invalid })))).toEqual([]);

@@ -127,7 +127,8 @@ describe("front matter errors", () => {
   });
 
   it("keeps `link` and `pdf` separate, and defaults `link` to the PDF", () => {
-    const [page, pdf] = ["https://example.org/about", "https://example.org/paper.pdf"];
+    const page = "https://example.org/about";
+    const pdf = "https://example.org/paper.pdf";
     const reading = (id: string, more: string): string =>
       `\n  - { id: ${id}, role: primary, kind: paper, title: T, authors: [Ada], ${more} }`;
     const { session } = parse(

@@ -10,7 +10,8 @@ import { findTextProblems } from "../../views/text-problems";
 const played = (name: string, text: string) => openPicture(name, {}, { input: { text } });
 
 it("Spanner's write waits 8 ms, and ten seconds if its leader crashes", () => {
-  const [spanner, target] = [findLab("spanner")!, { lab: "spanner", scenario: "one-write", moment: "waits" }];
+  const spanner = findLab("spanner")!;
+  const target = { lab: "spanner", scenario: "one-write", moment: "waits" };
   const { run: intact, to: waiting } = playCue(spanner, target, {});
   expect(intact.events[5]!.at - intact.events[0]!.at).toBeCloseTo(8, 0);
   const { run, to } = playCue(spanner, target, { fault: { type: "crash", node: "A1" }, until: "7" });
@@ -39,7 +40,8 @@ describe("Lamport's Figure 1", () => {
 
 describe("the payment", () => {
   it("sends the same messages to the same server from either language", () => {
-    const [python, java] = [played("grpc-real/stub", "p"), played("grpc-real/stub", "pj")];
+    const python = played("grpc-real/stub", "p");
+    const java = played("grpc-real/stub", "pj");
     expect(python.texts).toEqual(expect.arrayContaining(["payments.proto", "Stub", "order: 4200 cents", "receipt"]));
     expect(java.texts.filter((text) => !python.texts.includes(text))).toEqual([
       "Receipt receipt =",
@@ -54,7 +56,8 @@ describe("the payment", () => {
   });
 
   it("reads the old discount as paid, but not before the question", () => {
-    const [before, after] = [played("protobuf/old-order", ""), played("protobuf/old-order", "r")];
+    const before = played("protobuf/old-order", "");
+    const after = played("protobuf/old-order", "r");
     expect(before.measure("bytes")).toBeLessThan(before.measure("json")!);
     const shown = [before.headline, before.texts, before.picture.describe(before.data)].join(" ");
     expect(shown).not.toMatch(/true|Wrong|“paid”/);

@@ -53,7 +53,8 @@ describe("comparing with a branch", () => {
     const on = toggleComparison(forked());
     const there = swapComparedRuns(on);
     expect(hashes(there)).toEqual(hashes(on).toReversed());
-    const [ours, theirs] = [recordingOf(on), recordingOf(there)];
+    const ours = recordingOf(on);
+    const theirs = recordingOf(there);
     expect(theirs.schedules[there.cursor]?.now).toBeLessThanOrEqual(ours.schedules[on.cursor]?.now ?? 0);
     expect(theirs.events[there.cursor]?.at).toBeGreaterThan(ours.schedules[on.cursor]?.now ?? 0);
     expect(hashes(swapComparedRuns(there))).toEqual(hashes(on));

@@ -16,7 +16,8 @@ const target = { lab: "paxos", scenario: "one-president", moment: "promised" };
 
 describe("a figure", () => {
   it("shows the scene, unless it asks for the space-time diagram", () => {
-    const [scene, diagram] = [draw(target), draw({ ...target, view: "space-time" })];
+    const scene = draw(target);
+    const diagram = draw({ ...target, view: "space-time" });
     expect(scene).toContain('class="scene"');
     expect(scene).not.toContain("Not to scale.");
     expect(diagram).toContain("Not to scale.");

@@ -19,7 +19,8 @@ test("keeps the result that was computed ahead through a move, but not for anoth
   vi.useFakeTimers();
   vi.stubGlobal("document", root.ownerDocument);
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
-  const [opening, result] = [openStudy(study, { scenario: "stub" }), { picture: "first frame" }];
+  const opening = openStudy(study, { scenario: "stub" });
+  const result = { picture: "first frame" };
   const computed = computeAhead(opening);
   runInWorker.mock.lastCall![0].hear({ kind: "done", result });
   await computed;

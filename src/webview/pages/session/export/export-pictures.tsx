@@ -10,7 +10,8 @@ import { ExportedFigure } from "../../../figures/figure-parts";
 import { stillOfCue } from "../../../story/draw-stage";
 
 /** In pixels: the width of a figure, and the height of the legend below a diagram. */
-const [figureWidth, keyHeight] = [640, 16];
+const figureWidth = 640;
+const keyHeight = 16;
 const svgNamespace = "http://www.w3.org/2000/svg";
 
 interface ExportedPicture {
@@ -20,7 +21,8 @@ interface ExportedPicture {
 
 export async function exportPictures(page: Element, story: Story): Promise<ExportedPicture[]> {
   const figures = [...page.querySelectorAll<HTMLElement>("figure.lab[data-lab]:not(.borrowed *)")].flatMap((figure) => {
-    const [target, view] = [labTargetOf(figure), figureViewOf(figure)];
+    const target = labTargetOf(figure);
+    const view = figureViewOf(figure);
     return target && isLabRenderable(target.lab) ? [{ figure, reference: { ...target, ...(view && { view }) } }] : [];
   });
   return Promise.all(
@@ -42,7 +44,8 @@ export async function exportPictures(page: Element, story: Story): Promise<Expor
 function joinSvgs(parts: readonly SVGSVGElement[]): SVGSVGElement {
   const sizes = (name: "width" | "height"): readonly number[] => parts.map((part) => Number(part.getAttribute(name)));
   const widths = sizes("width");
-  const [width, height] = [sum(widths), Math.max(...sizes("height"))];
+  const width = sum(widths);
+  const height = Math.max(...sizes("height"));
   const combined = document.createElementNS(svgNamespace, "svg");
   const label = parts.flatMap((part) => part.getAttribute("aria-label") ?? []).join(" ");
   for (const [name, value] of Object.entries({
@@ -67,7 +70,8 @@ function joinSvgs(parts: readonly SVGSVGElement[]): SVGSVGElement {
 
 /** Draws the legend into the SVG. On the page, it is a separate paragraph below the figure. */
 function addKey(picture: SVGSVGElement, key: string): void {
-  const [width, height] = [picture.getAttribute("width"), Number(picture.getAttribute("height")) + keyHeight];
+  const width = picture.getAttribute("width");
+  const height = Number(picture.getAttribute("height")) + keyHeight;
   picture.setAttribute("height", String(height));
   picture.setAttribute("viewBox", `0 0 ${width} ${height}`);
   const text = document.createElementNS(svgNamespace, "text");

@@ -84,7 +84,7 @@ export const folderOrder: Readonly<Record<string, readonly string[]>> = {
     "notes",
     "pdf",
     "guide",
-    "story",
+    "scenes",
     "path",
     "meeting",
     "pages",

@@ -1,12 +1,12 @@
 // `run --svg`: writes the diagram of one step, or the scenario's title image ("poster"), to an SVG file.
-import { sceneOfRun } from "../lab-kit/scene-of-run";
+import { diagramOfRun } from "../lab-kit/diagram-of-run";
 import { type PosterOptions, posterSvgOfRun } from "../lab-kit/story/poster-svg";
-import { beatShot } from "../lab-kit/story/shots";
+import { beatKeyframe } from "../lab-kit/story/keyframes";
 import type { Story } from "../lab-kit/story/story";
 import { RunIndex } from "../views/run-index";
 import type { Size } from "../views/draw/geometry";
-import { sceneShapes } from "../views/scene/scene";
-import { sceneToSvg } from "../views/scene/scene-file";
+import { diagramShapes } from "../views/diagram/diagram";
+import { diagramToSvg } from "../views/diagram/diagram-file";
 import type { Palette } from "../views/tint";
 import { parseCount, UsageError } from "./arguments";
 import type { OptionValues } from "./options";
@@ -77,7 +77,7 @@ function stepSvg(story: Story, step: number, options: PosterOptions): string {
   const beat = step === 0 ? undefined : { from: step - 1, to: step };
   const framing = { presenter: lab.presenter, showsLegend: true, showsAll: true };
   const title = `${lab.title}: ${scenario.title}, step ${step}`;
-  return sceneToSvg((size) => beatShot(story, beat, { ...framing, size }), {
+  return diagramToSvg((size) => beatKeyframe(story, beat, { ...framing, size }), {
     ...options,
     tints: tintsOf(story),
     title,
@@ -88,7 +88,7 @@ function stepSvg(story: Story, step: number, options: PosterOptions): string {
 function tintsOf(source: Story): Palette {
   const { tints } = new RunIndex(source.lab.presenter).extend(source.run);
   for (let cursor = 0; cursor <= Math.min(source.run.length, TINT_STEPS); cursor++)
-    for (const { tint } of sceneShapes(sceneOfRun({ ...source, cursor }, DEFAULT_SIZE))) tints.of(tint);
+    for (const { tint } of diagramShapes(diagramOfRun({ ...source, cursor }, DEFAULT_SIZE))) tints.of(tint);
   return tints;
 }
 

@@ -1,6 +1,6 @@
 // Version 0.2 stored progress by a stop's position, so converting it needs the order that the stops had then.
 import { outlineSteps } from "../reading/path/outline";
-import { stopSteps } from "../reading/path/steps";
+import { lessonSteps } from "../reading/path/steps";
 import { mainSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
 import type { RouteFacts } from "./progress-formats";
@@ -78,8 +78,8 @@ const legacyStopOrder: ReadonlyMap<string, readonly string[]> = new Map([
 
 export const routeFactsOf = (session: Session): RouteFacts => ({
   steps: outlineSteps(session).map(({ id }) => id),
-  stopIndices: stopSteps(session).map(
-    ({ id, stop }) => legacyStopOrder.get(session.title)?.indexOf(id) ?? session.route?.indexOf(stop) ?? -1,
+  stopIndices: lessonSteps(session).map(
+    ({ id, lesson }) => legacyStopOrder.get(session.title)?.indexOf(id) ?? session.route?.indexOf(lesson) ?? -1,
   ),
   sections: mainSections(session).map(({ anchor }) => anchor),
 });

@@ -18,7 +18,7 @@ async function scrollToEnd(stride: number): Promise<void> {
 const browser = await launchBrowser();
 for (const entry of shippedSessions.filter(({ session }) => ["s1", "s2", "raft"].includes(session.id))) {
   const { page, editor } = await openSessionIn(browser, entry, { viewport: { width: 1392, height: 812 } });
-  await page.locator(".story-stage svg").first().waitFor();
+  await page.locator(".guide-stage svg").first().waitFor();
   await page.waitForTimeout(2000);
   const costs = await traceFrames(browser, page, () => page.evaluate(scrollToEnd, PIXELS_PER_FRAME));
   reportFrames(`Scrolling through “${entry.session.title}”`, costs);

@@ -97,7 +97,7 @@ function clock(): void {
     const page = document.querySelector<HTMLIFrameElement>("#active-frame")?.contentDocument;
     const shows = (selector: string): boolean =>
       [...(page?.querySelectorAll(selector) ?? [])].some((part) => part.checkVisibility({ visibilityProperty: true }));
-    const isDrawn = shows(".stage > svg, .markdown-body h1") || (shows(".story-stage svg") && shows(".path-forward"));
+    const isDrawn = shows(".stage > svg, .markdown-body h1") || (shows(".guide-stage svg") && shows(".path-forward"));
     if (!isDrawn) requestAnimationFrame(look);
     else
       requestAnimationFrame(() => {

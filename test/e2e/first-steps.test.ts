@@ -39,7 +39,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   const start = await webviewFrame(page, ".start-season");
   await shot("path-start-here");
   await start.getByRole("link", { name: /Raft/ }).first().click();
-  const reader = await webviewFrame(page, ".story-stage svg");
+  const reader = await webviewFrame(page, ".guide-stage svg");
   await eventually(() => tabs.filter({ hasNotText: isWelcome }).count()).toBe(1);
 
   const press = (label: string): Promise<void> => reader.locator(".path-forward", { hasText: label }).press("Enter");
@@ -107,7 +107,7 @@ async function resumePath(page: Page): Promise<void> {
   const raft = row(page, /Raft.*in progress/);
   await raft.hover();
   await raft.getByRole("button", { name: "Read the Guide" }).click();
-  await reader.locator("body:not(.on-path) .story-stage").waitFor();
+  await reader.locator("body:not(.on-path) .guide-stage").waitFor();
   // The tree renders only the rows that fit, and the next steps need its last ones.
   await openSidebar(page);
   await row(page, /^Consensus/).click();

@@ -62,7 +62,7 @@ async function* reading(setup: Setup): Stops {
   yield ["start-here", page];
   // The page may have been reloaded meanwhile.
   await (await webviewFrame(page, ".start-here")).getByRole("link", { name: /Raft/ }).first().click();
-  const reader = await webviewFrame(page, ".story-stage");
+  const reader = await webviewFrame(page, ".guide-stage");
   await openStep(reader, /^The paper/);
   await press(reader, "Choose a PDF…");
   await chooseFile(setup, "raft.pdf");

@@ -1,13 +1,13 @@
 // Reads a state's picture without laying it out.
 import { type AdaptedBoard, idsOn } from "../../src/lab-kit/public/adapt-board";
-import { type RunPosition, sceneSourceOf } from "../../src/lab-kit/scene-of-run";
+import { type RunPosition, diagramSourceOf } from "../../src/lab-kit/diagram-of-run";
 import { violationCallout } from "../../src/lab-kit/story/violations";
-import { present } from "../../src/views/scene/board/draw";
-import { allMarks } from "../../src/views/scene/board/tree";
+import { present } from "../../src/views/diagram/board/draw";
+import { allMarks } from "../../src/views/diagram/board/tree";
 
 /** Returns the board, its marks, and the callout that the user sees: the violation's, or else the picture's own. */
 export function drawnBoard(position: RunPosition, live = false) {
-  const { picture: board, violation, hidesCallout } = sceneSourceOf(position, { live });
+  const { picture: board, violation, hidesCallout } = diagramSourceOf(position, { live });
   if (typeof board !== "object") throw new Error(`${position.lab.id} draws no board.`);
   const { dangling }: AdaptedBoard = board;
   if (dangling) throw new Error(`The board refers to “${dangling[0]}”, but no mark has that id.`);

@@ -1,22 +1,22 @@
 // Plays a run through the player's own state machine, without a browser, and returns every frame at which it pauses.
-import { beatMotion } from "../../src/lab-kit/story/shots";
-import type { SceneAnimation } from "../../src/views/scene/animation";
+import { beatMotion } from "../../src/lab-kit/story/keyframes";
+import type { DiagramAnimation } from "../../src/views/diagram/animation";
 import type { Size } from "../../src/views/draw/geometry";
-import type { Shot } from "../../src/views/scene/shot";
+import type { Keyframe } from "../../src/views/diagram/keyframe";
 import { submitAnswer } from "../../src/webview/player/asking/asking";
 import { animateMove, animationOf, finishAnimation, play } from "../../src/webview/player/state/animation";
 import { type PlayerState, recordingOf } from "../../src/webview/player/state/player-state";
 import { type Headline, headlineOf } from "../../src/webview/player/story/headline";
 import { hasNext, openingMs, playBeat } from "../../src/webview/player/story/playback";
-import { framingOf, shotAt } from "../../src/webview/player/story/shot-at";
+import { framingOf, keyframeAt } from "../../src/webview/player/story/keyframe-at";
 import { pauseAtCursor, showsPoster, storyOf } from "../../src/webview/player/story/story";
 
 export interface FilmFrame {
   readonly state: PlayerState;
   readonly headline: Headline;
-  readonly shot: Shot;
+  readonly keyframe: Keyframe;
   /** The motion that leads to the frame; undefined if the player cuts to it. */
-  readonly motion: SceneAnimation | undefined;
+  readonly motion: DiagramAnimation | undefined;
 }
 
 /** Plays the prepared steps as a user would who presses Play at every stop and “Show me” at every question. */
@@ -26,10 +26,10 @@ export function filmOf(start: PlayerState, size: Size, framesMax = 200): readonl
   const frames: FilmFrame[] = [];
   const show = (state: PlayerState): PlayerState => {
     const beat = animationOf(state);
-    const before = frames.at(-1)?.shot;
-    const shot = shotAt(state, options);
-    const motion = beat && before && beatMotion(storyOf(state), beat, [before, shot], framingOf(state, options));
-    frames.push({ state, shot, motion, headline: headlineOf(state, presenter) });
+    const before = frames.at(-1)?.keyframe;
+    const keyframe = keyframeAt(state, options);
+    const motion = beat && before && beatMotion(storyOf(state), beat, [before, keyframe], framingOf(state, options));
+    frames.push({ state, keyframe, motion, headline: headlineOf(state, presenter) });
     const rested = finishAnimation(state);
     return beat && pauseAtCursor(rested) ? show(rested) : rested;
   };

@@ -1,9 +1,9 @@
 // Checks that a picture points at a failure.
-import { type Scene, sceneShapes } from "../../src/views/scene/scene";
+import { type Diagram, diagramShapes } from "../../src/views/diagram/diagram";
 
 /** Returns true unless the picture has a red ring or a red callout. The cross on a crashed node does not count. */
-export const lacksFailureMark = (shot: Scene): boolean =>
-  !sceneShapes(shot).some((shape) =>
+export const lacksFailureMark = (keyframe: Diagram): boolean =>
+  !diagramShapes(keyframe).some((shape) =>
     shape.kind === "text"
       ? shape.role === "callout" && shape.ink === "bad"
       : shape.kind === "box" && (shape.paint === "alarm" || (shape.paint === "failed" && shape.key.startsWith("ring"))),

@@ -11,7 +11,7 @@ import { type SavedRun, runStepsMax } from "../../src/lab-kit/runs/run";
 import { shortRun, type DisplayedRun, wholeRun } from "../../src/lab-kit/runs/write-run";
 import { readEmbed } from "../../src/reading/markdown/lab-embed";
 import { Problems } from "../../src/reading/session/problem";
-import { staticDiagramAltText } from "../../src/views/static-diagram";
+import { spaceTimeAltText } from "../../src/views/static-space-time";
 import {
   parseRun,
   readRunFile,
@@ -132,7 +132,7 @@ function expectSound(answer: RunParseResult, what: string): "opened" | "refused"
     what,
   ).toContain(forked.shown);
   for (const sentence of [...replay.changes, ...forked.changes]) expect(sentence, what).toMatch(/^[“"A-Z].*[.!?]$/s);
-  staticDiagramAltText(recording, lab.presenter, Math.min(recording.length, 60));
+  spaceTimeAltText(recording, lab.presenter, Math.min(recording.length, 60));
   return "opened";
 }
 

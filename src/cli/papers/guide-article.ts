@@ -3,7 +3,7 @@ import { parseMarkdown } from "../../reading/markdown/markdown";
 import { isCastFence } from "../../reading/markdown/blocks-plugin";
 import { findScenes } from "../../reading/scenes/find-scenes";
 import { labOf, type Scene } from "../../reading/scenes/scene";
-import { storyOf } from "../../reading/scenes/story";
+import { guideScenesOf } from "../../reading/scenes/guide-scenes";
 import { normalisedSource, splitFrontMatter } from "../../reading/session/front-matter";
 import { Problems } from "../../reading/session/problem";
 import type { LabRegistry, Session } from "../../reading/session/session";
@@ -19,7 +19,7 @@ const switchPanel = (story: PlayedStory, scene: Scene, rule: Scene["switches"][n
   panel(`Crossed out: ${rule.sentence}`, switchLines(story, { scene, rule }));
 
 export function articleText(session: Session, source: string, registry: LabRegistry): string {
-  const story = playStory(storyOf(session));
+  const story = playStory(guideScenesOf(session));
   const { body } = splitFrontMatter(normalisedSource(source, new Problems()), new Problems());
   const { tokens } = parseMarkdown(body, { groups: [], registry, defaultPaper: session.paper, home: () => undefined });
   const original = body.split("\n");

@@ -8,28 +8,28 @@ import { runStudyTask } from "../../lab-kit/charts/study-task";
 import type { Lab } from "../../lab-kit/lab";
 import { findChallenge } from "../../lab-kit/play/challenges";
 import { withCast } from "../../lab-kit/story/cast";
-import { pairOfSwitch, runOfScene, takeOfScene } from "../../lab-kit/story/guide-runs";
+import { pairOfSwitch, runOfScene, clipOfScene } from "../../lab-kit/story/guide-runs";
 import type { Side } from "../../lab-kit/story/pair";
-import { stagedShot } from "../../lab-kit/story/staged-shot";
+import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
 import { beatLeadingTo } from "../../lab-kit/story/story";
 import { violationAt } from "../../lab-kit/story/subjects";
-import { beatsOf, lineOf, type Take } from "../../lab-kit/story/take";
+import { beatsOf, lineOf, type Clip } from "../../lab-kit/story/clip";
 import { findLab, studies } from "../../labs/index";
 import { runToEnd } from "../../base/generators";
 import { getOrInsert } from "../../base/maps";
 import { findFigure } from "../../reading/figures/index";
-import { labOf, originOfSwitch, type PlacedSwitch, type Scene, type Story } from "../../reading/scenes/scene";
+import { labOf, originOfSwitch, type PlacedSwitch, type Scene, type GuideScenes } from "../../reading/scenes/scene";
 import type { LabReference } from "../../reading/session/session";
 import { plainText } from "../../views/draw/rich-text";
 import { applyVocabulary, formatPhrase } from "../../views/presenter";
-import { sceneShapes } from "../../views/scene/scene";
+import { diagramShapes } from "../../views/diagram/diagram";
 
 /** A guide's scenes, and its built-in simulations under its cast. */
-export interface PlayedStory extends Story {
+export interface PlayedStory extends GuideScenes {
   lab(id: string | undefined): Lab | Study | undefined;
 }
 
-export function playStory(story: Story): PlayedStory {
+export function playStory(story: GuideScenes): PlayedStory {
   const labs = new Map<string, Lab | Study | undefined>();
   const load = (id: string): Lab | Study | undefined => {
     const lab = findLab(id);
@@ -41,23 +41,26 @@ export function playStory(story: Story): PlayedStory {
 /** The picture's size beside a text on a small laptop. */
 const PICTURE_SIZE = { width: 450, height: 380 };
 
-/** Returns the words in the picture at the end of a take. */
-export function labelsOf(take: Take): readonly string[] {
-  const shot = stagedShot(take, beatLeadingTo(take, take.to), { presenter: take.lab.presenter, size: PICTURE_SIZE });
-  return sceneShapes(shot).flatMap((shape) => (shape.kind === "text" && shape.text !== "" ? [shape.text] : []));
+/** Returns the words in the picture at the end of a clip. */
+export function labelsOf(clip: Clip): readonly string[] {
+  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, clip.to), {
+    presenter: clip.lab.presenter,
+    size: PICTURE_SIZE,
+  });
+  return diagramShapes(keyframe).flatMap((shape) => (shape.kind === "text" && shape.text !== "" ? [shape.text] : []));
 }
 
-function takeLines(take: Take): readonly string[] {
-  const { presenter } = take.lab;
-  const steps = beatsOf(take).flatMap((beat, at) => {
-    const violation = take.staging.hidden ? undefined : violationAt(take, beat.to, presenter)?.violation;
-    const mark = beat.to === take.staging.decision?.at ? " (the decision)" : "";
+function clipLines(clip: Clip): readonly string[] {
+  const { presenter } = clip.lab;
+  const steps = beatsOf(clip).flatMap((beat, at) => {
+    const violation = clip.staging.hidden ? undefined : violationAt(clip, beat.to, presenter)?.violation;
+    const mark = beat.to === clip.staging.decision?.at ? " (the decision)" : "";
     return [
-      `${at + 1}. ${lineOf(take, beat) || "(hidden)"}${mark}`,
+      `${at + 1}. ${lineOf(clip, beat) || "(hidden)"}${mark}`,
       ...(violation ? [`   Violated: ${formatPhrase(violation, presenter)}`] : []),
     ];
   });
-  return [...steps, `Last picture: ${labelsOf(take).join(" | ")}`];
+  return [...steps, `Last picture: ${labelsOf(clip).join(" | ")}`];
 }
 
 /** Returns a chart's caption for each frame, and the description of its last. */
@@ -90,8 +93,8 @@ export function sceneLines(story: PlayedStory, scene: Scene): readonly string[] 
       applyVocabulary(line, lab.presenter),
     );
   }
-  const take = takeOfScene(lab, story.scenes, scene, scene.prediction !== undefined);
-  return [...(runOfScene(lab, scene)?.problems ?? []), ...(take ? takeLines(take) : [])];
+  const clip = clipOfScene(lab, story.scenes, scene, scene.prediction !== undefined);
+  return [...(runOfScene(lab, scene)?.problems ?? []), ...(clip ? clipLines(clip) : [])];
 }
 
 export function switchLines(story: PlayedStory, placed: PlacedSwitch): readonly string[] {
@@ -101,9 +104,9 @@ export function switchLines(story: PlayedStory, placed: PlacedSwitch): readonly 
   if (origin.rule !== placed.rule) return [`Plays the same runs as “${origin.rule.sentence}”`];
   const pair = pairOfSwitch(lab, story.scenes, origin);
   if (!pair) return ["No run of this guide goes wrong without the rule, so the checker searches for one."];
-  const side = (title: string, take: Side): readonly string[] => [
-    `${title}: ${take.decision}`,
-    ...takeLines(take).map((line) => `  ${line}`),
+  const side = (title: string, clip: Side): readonly string[] => [
+    `${title}: ${clip.decision}`,
+    ...clipLines(clip).map((line) => `  ${line}`),
   ];
   return [
     ...(pair.isOwn ? [] : [`This scene's run does not need the rule, so “${pair.kept.scenario.id}” is played.`]),

@@ -1,4 +1,4 @@
-import type { Subjects } from "../../views/scene/board/contract";
+import type { Subjects } from "../../views/diagram/board/contract";
 import type { ClientEvent, NodeId, Projected, Run } from "./contract-node";
 import type { ConsistencyModel, SettingsOf, Snapshot, Types, World } from "./contract-node";
 import type { Operation } from "./contract-node";

@@ -1,8 +1,8 @@
 // The picture of a simulation that has neither `picture` nor `status`: a card for each node with a row for each field.
 // A list is a row of cells, and whatever the last step changed is highlighted.
 import { deepEqual } from "../../kernel/canonical";
-import type { CellMark, GridRow, Mark } from "../../views/scene/board/contract";
-import { draw } from "../../views/scene/board/draw";
+import type { CellMark, GridRow, Mark } from "../../views/diagram/board/contract";
+import { draw } from "../../views/diagram/board/draw";
 import { formatCompact } from "../default-presenter";
 import type { AnyLab } from "./any-types";
 

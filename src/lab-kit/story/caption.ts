@@ -5,14 +5,14 @@ import { nodeList, type Phrase, phrase } from "../../kernel/phrase";
 import type { TraceEvent } from "../../kernel/trace";
 import { narrate } from "../../views/narration";
 import { formatPhrase, type Presenter } from "../../views/presenter";
-import { type Beat, type BeatCast, castOf } from "../../views/scene/beats";
-import { messageLabel } from "../../views/scene/message-label";
+import { type Beat, type BeatRoles, castOf } from "../../views/diagram/beats";
+import { messageLabel } from "../../views/diagram/message-label";
 import { sharePredicate, withSharedSubject } from "../../views/shared-subject";
 import { splitPhrase, stepSummaryOf } from "./step-summary";
 import { plainBeatAt, type Story } from "./story";
 
 export interface BeatCaption {
-  readonly cast: BeatCast;
+  readonly cast: BeatRoles;
   /** What happens: “S2 and S3 grant their votes to S1.” */
   readonly headline: Phrase;
   /** What else can be seen to happen, such as the messages that the step sends. May be empty. */
@@ -83,7 +83,7 @@ function writeCaption(story: Story, beat: Beat, presenter: Presenter): BeatCapti
 }
 
 /** Extends `sentence`, which describes the main event's messages, to the other nodes that send the same message. */
-function sendsOf({ run }: Story, { lead, events }: BeatCast, sentence: Phrase, presenter: Presenter): Phrase {
+function sendsOf({ run }: Story, { lead, events }: BeatRoles, sentence: Phrase, presenter: Presenter): Phrase {
   const [first] = lead.sent;
   if (sentence.length === 0 || !first) return [];
   const label = messageLabel(first, presenter);

@@ -3,8 +3,8 @@ import { deepEqual } from "../../kernel/canonical";
 import { applyVocabulary, formatPhrase } from "../../views/presenter";
 import { explainViolation } from "../checks/explain-violation";
 import type { ProtocolRule } from "../lab";
-import { isIdle } from "../../views/scene/beats";
-import { valuesAt } from "./parting";
+import { isIdle } from "../../views/diagram/beats";
+import { valuesAt } from "./divergence";
 import { splitSentences } from "./poster";
 import type { ScenarioRun } from "./story";
 

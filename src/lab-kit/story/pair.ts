@@ -13,11 +13,11 @@ import {
   withReplies,
 } from "./counterpart";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
-import { decidingMark, decisionOf, firstNoticed, partingOf } from "./parting";
+import { decidingMark, decisionOf, firstNoticed, divergenceOf } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
-import { beatsBefore, beatsOf, lineOf, type Take, takeOf } from "./take";
+import { beatsBefore, beatsOf, lineOf, type Clip, clipOf } from "./clip";
 
-export interface Side extends Take {
+export interface Side extends Clip {
   /** The state just after the decision; 0 if the rule shapes the system from the start. */
   readonly decidedAt: number;
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
@@ -63,12 +63,12 @@ export function pairOf(shown: ShownRun, rule: ProtocolRule, { decisions, cause }
     // A picture leaves room for its whole run, so steps that were only tried out are removed.
     const length = Math.max(end, at, shown.run.length);
     const run = length < played.run.length ? played.run.fork(length) : played.run;
-    const take = takeOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
+    const clip = clipOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
       decision: { at, mark },
       harm: failure,
     });
-    const beat = at === decidedAt ? beatsOf(take).find(({ to }) => to === at) : undefined;
-    return { ...take, decidedAt: at, decision: words ?? (beat ? lineOf(take, beat) : "") };
+    const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;
+    return { ...clip, decidedAt: at, decision: words ?? (beat ? lineOf(clip, beat) : "") };
   };
   const good = side(kept, keptEnd, decisions?.[0]);
   const bad = side(broken, harm.at, decisions?.[1], { at: harm.at, isStuck: harm.property === undefined });
@@ -98,7 +98,7 @@ function* counterparts(shown: ShownRun, setup: RunSetup): Generator<Counterpart>
   if (isOwn && !shown.scenario.script) yield* rescheduled(shown, setup);
   for (const isEager of [false, true]) {
     const replay = following(shown, setup, isEager);
-    yield withReplies(replay, partingOf(shown, replay) - 1);
+    yield withReplies(replay, divergenceOf(shown, replay) - 1);
   }
   if (isOwn && shown.scenario.script) yield* rescheduled(shown, setup);
   // A rule may do nothing but delay a reply. Without it, the request that the reply prompts comes sooner too.
@@ -127,7 +127,7 @@ function withRuleOff(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outc
 function withRuleOn(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outcome | undefined {
   const [replay] = shown.scenario.script ? [following(shown, setup, true)] : counterparts(shown, setup);
   if (!replay) return undefined;
-  const settled = withReplies(replay, partingOf(shown, replay) - 1);
+  const settled = withReplies(replay, divergenceOf(shown, replay) - 1);
   const kept = leftToItself(settled);
   const outcomeOf = (broken: ScenarioRun): Outcome | undefined => {
     const harm = violationIn(broken, kept, rule, shown.to);
@@ -146,6 +146,6 @@ const lastReply = ({ run }: ScenarioRun, replay: ScenarioRun): number =>
   run.length - replay.run.length >= REPLIES_MAX ? replay.run.length : run.length;
 
 function stuckOutcome(kept: ScenarioRun, broken: ScenarioRun): Outcome | undefined {
-  const stall = stallIn(broken, kept, partingOf(kept, broken));
+  const stall = stallIn(broken, kept, divergenceOf(kept, broken));
   return stall && { kept, broken, harm: stall, keptEnd: stall.doneAt };
 }

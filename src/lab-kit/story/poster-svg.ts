@@ -2,7 +2,7 @@
 import { RunIndex } from "../../views/run-index";
 import type { Size } from "../../views/draw/geometry";
 import type { PrintTheme } from "../../views/draw/print-colours";
-import { sceneToSvg } from "../../views/scene/scene-file";
+import { diagramToSvg } from "../../views/diagram/diagram-file";
 import type { Lab } from "../lab";
 import { replayRun } from "../runs/replay";
 import { openingScenario, posterOf, scenarioQuestion } from "./poster";
@@ -28,5 +28,5 @@ export function posterSvgOfRun(story: Story, { size, theme, showsQuestion }: Pos
   const { tints } = new RunIndex(presenter).extend(story.run);
   const title = scenarioQuestion(story.scenario);
   const options = { size, theme, tints, title, headline: showsQuestion ? title : undefined };
-  return sceneToSvg((room) => posterOf(story, { presenter, size: room, showsLegend: false }), options);
+  return diagramToSvg((room) => posterOf(story, { presenter, size: room, showsLegend: false }), options);
 }

@@ -2,9 +2,9 @@
 import { getOrInsert } from "../../base/maps";
 import type { Recording } from "../../kernel/recording";
 import type { Lab, Scenario } from "../lab";
-import { sceneOfRun } from "../scene-of-run";
-import { type Framing, posterShot } from "./shots";
-import type { Shot } from "../../views/scene/shot";
+import { diagramOfRun } from "../diagram-of-run";
+import { type Framing, posterKeyframe } from "./keyframes";
+import type { Keyframe } from "../../views/diagram/keyframe";
 import { firstMatchingSteps } from "./step-search";
 import type { Story } from "./story";
 
@@ -40,10 +40,10 @@ export function posterCursor(story: Story): number {
     : (chosen ?? getOrInsert(richestStates, run, () => richestKeyState(story)));
 }
 
-export function posterOf(story: Story, framing: Framing): Shot {
+export function posterOf(story: Story, framing: Framing): Keyframe {
   const cursor = posterCursor(story);
   const asked = askedAt(story);
-  return posterShot(story, cursor, { ...framing, asking: asked > 0 && cursor === asked, asked: undefined });
+  return posterKeyframe(story, cursor, { ...framing, asking: asked > 0 && cursor === asked, asked: undefined });
 }
 
 const richestStates = new WeakMap<Recording, number>();
@@ -55,7 +55,7 @@ const CANDIDATES_MAX = 4;
 function richestKeyState(story: Story): number {
   const candidates = [...story.keySteps.keys()].toSorted((a, b) => b - a).slice(0, CANDIDATES_MAX);
   const scores = candidates.map((cursor) => {
-    const { ground, bodies } = sceneOfRun({ ...story, cursor }, TRIAL_SIZE);
+    const { ground, bodies } = diagramOfRun({ ...story, cursor }, TRIAL_SIZE);
     return [...ground, ...bodies].filter(({ tint }) => tint !== undefined).length;
   });
   return candidates[scores.indexOf(Math.max(...scores))] ?? story.run.length;

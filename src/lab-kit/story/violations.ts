@@ -1,7 +1,7 @@
 // Chooses the violation to report in a state. The headline and the picture's callout both follow this choice.
 import type { RunSetup } from "../../kernel/model";
 import type { PropertyVerdict, Recording } from "../../kernel/recording";
-import type { BoardFocus } from "../../views/scene/board/contract";
+import type { BoardFocus } from "../../views/diagram/board/contract";
 import type { Lab } from "../lab";
 import { hasAdoptedProposal, switchableRules } from "../settings";
 

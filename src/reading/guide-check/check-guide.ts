@@ -49,7 +49,7 @@ export function checkGuide(
   }
   for (const { problem, ...span } of claims)
     if (problem) problems[problem.severity === "error" ? "error" : "warn"](rangeOf(span, source), problem.message);
-  for (const { field, message } of stopProblems(session, fields, registry))
+  for (const { field, message } of lessonProblems(session, fields, registry))
     problems.error(field ? rangeOf(field, source) : { line: 0 }, message);
   return { problems: problems.all(), scope: describeScope(claims, session, papers) };
 }
@@ -73,7 +73,7 @@ function describeScope(
 }
 
 /** Finds the names in stops that the parser accepts unchecked: where to pause, and the rules of users' simulations. */
-function stopProblems(
+function lessonProblems(
   { route = [] }: Session,
   fields: readonly Field[],
   registry: LabRegistry,

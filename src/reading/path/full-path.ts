@@ -3,17 +3,17 @@
 import { shortAuthors } from "../page/citation";
 import { questionKey } from "../meeting/question-key";
 import type { BorrowedGuide, GlossaryEntry, Reading, Session } from "../session/session";
-import { scenesOfStop } from "../scenes/route-scenes";
-import type { Story } from "../scenes/scene";
-import { sceneIdOnPage } from "../scenes/story";
+import { scenesOfLesson } from "../scenes/route-scenes";
+import type { GuideScenes } from "../scenes/scene";
+import { sceneIdOnPage } from "../scenes/guide-scenes";
 import { renderReadSteps } from "./derived-plans";
 import {
   checkSuffixIn,
   type Guide,
   guideName,
   lentGuide,
-  type Lesson,
-  lessonOf,
+  type Teaching,
+  teachingOf,
   readingsWithoutChecks,
   splitDocument,
 } from "./guide";
@@ -47,26 +47,26 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
     return { own, source, lent: source && lentGuide(source) };
   });
   const main = mainReadings(session);
-  const lessons = [
-    renderLesson(lessonOf(session), renderer, main.length === 1 ? main[0]?.id : undefined),
-    ...guides.map((each) => renderLesson(borrowedLesson(each), renderer, each.own.reading.id, each.source)),
+  const teachings = [
+    renderTeaching(teachingOf(session), renderer, main.length === 1 ? main[0]?.id : undefined),
+    ...guides.map((each) => renderTeaching(borrowedTeaching(each), renderer, each.own.reading.id, each.source)),
   ];
   const readings = guides.map((each) => renderReading(each, session, renderer));
-  const stops = lessons.flatMap((lesson) => lesson.stops);
-  const textStory = storyInTexts(session, guides, readings);
+  const lessons = teachings.flatMap((teaching) => teaching.lessons);
+  const inTexts = scenesInTexts(session, guides, readings);
   const summaries = new Set(guides.map(({ lent }) => lent?.summary));
   return {
-    ...textStory,
-    scenes: [...stops.flatMap((step) => scenesOfStop(step, textStory.scenes)), ...textStory.scenes],
+    ...inTexts,
+    scenes: [...lessons.flatMap((step) => scenesOfLesson(step, inTexts.scenes)), ...inTexts.scenes],
     session: session.id,
     title: session.short ?? session.title,
     summary: session.standfirst ?? (summaries.size === 1 ? [...summaries][0] : undefined),
     ...(session.drafted && { isDraft: true }),
     steps: [
-      ...stops,
+      ...lessons,
       ...readings.flatMap(articleStep),
       ...readings.flatMap(({ steps }) => steps.filter(({ depth }) => depth !== "skip")),
-      ...lessons.flatMap(({ check }) => check),
+      ...teachings.flatMap(({ check }) => check),
       ...standardSteps(session, renderer),
       readyStep,
     ],
@@ -76,12 +76,12 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
       ...session.key,
       ...guides.flatMap(({ source, lent }) => (lent && source?.session.key) ?? []),
     ]),
-    recap: lessons.flatMap(({ recap }) => recap),
-    conclusions: lessons.flatMap(({ conclusions }) => conclusions),
+    recap: teachings.flatMap(({ recap }) => recap),
+    conclusions: teachings.flatMap(({ conclusions }) => conclusions),
     nextHtml: renderNext(session, guides, renderer),
     topics: topicsOf(session, renderer.excerpt),
     suggestions: guides.flatMap((each) => suggestionsOf(each, session)),
-    exercises: lessons.flatMap(({ exercises }) => exercises),
+    exercises: teachings.flatMap(({ exercises }) => exercises),
   };
 }
 
@@ -99,7 +99,7 @@ const articleStep = ({ id: reading, article }: PathReading): GuideStep | readonl
     : [];
 
 /** Returns the scenes and casts of the borrowed articles, and then those of the session's own text. */
-function storyInTexts(session: Session, guides: readonly Guides[], readings: readonly PathReading[]): Story {
+function scenesInTexts(session: Session, guides: readonly Guides[], readings: readonly PathReading[]): GuideScenes {
   const sources = guides.flatMap(({ source }, at) => (source && readings[at]?.article?.guide ? [source] : []));
   const borrowed = sources.flatMap((source) =>
     source.session.scenes
@@ -118,11 +118,11 @@ function renderNext({ next, meeting }: Session, guides: readonly Guides[], rende
 }
 
 /** Returns the parts that the session's own file lacks. */
-function borrowedLesson({ own, lent }: Guides): Lesson {
-  const part = <K extends keyof Lesson>(name: K): Lesson[K] | readonly [] =>
+function borrowedTeaching({ own, lent }: Guides): Teaching {
+  const part = <K extends keyof Teaching>(name: K): Teaching[K] | readonly [] =>
     lent && own[name].length === 0 ? lent[name] : [];
   return {
-    stops: part("stops"),
+    lessons: part("lessons"),
     checks: part("checks"),
     recap: part("recap"),
     conclusions: own.recap.length === 0 ? part("conclusions") : [],
@@ -131,7 +131,12 @@ function borrowedLesson({ own, lent }: Guides): Lesson {
 }
 
 /** `owner` is the id of the reading to which borrowed and untagged items belong. */
-function renderLesson(lesson: Lesson, renderer: GuideRenderer, owner: string | undefined, source?: BorrowedGuide) {
+function renderTeaching(
+  teaching: Teaching,
+  renderer: GuideRenderer,
+  owner: string | undefined,
+  source?: BorrowedGuide,
+) {
   type Item = { readonly reading?: string | undefined };
   const readingOf = (item: Item): string | undefined => (source ? owner : (item.reading ?? owner));
   const htmlOf =
@@ -139,22 +144,22 @@ function renderLesson(lesson: Lesson, renderer: GuideRenderer, owner: string | u
     (text: string): string =>
       renderer.inline(text, source ? owner : item.reading, source);
   const origin = (item: Item) => ({ reading: readingOf(item), ...(source && { isBorrowed: true }) });
-  const renderPoint = (point: Lesson["recap"][number]) => ({
+  const renderPoint = (point: Teaching["recap"][number]) => ({
     html: htmlOf(point)(point.text),
     reading: readingOf(point),
   });
   return {
-    stops: lesson.stops.map((step) => ({ ...step, ...origin(step) })),
-    check: lesson.checks.map((step) => ({
+    lessons: teaching.lessons.map((step) => ({ ...step, ...origin(step) })),
+    check: teaching.checks.map((step) => ({
       ...renderCheckStep(step, htmlOf(step), (anchor) => source && renderer.excerpt(anchor, source)),
       ...origin(step),
     })),
-    recap: lesson.recap.map(renderPoint),
-    conclusions: lesson.conclusions.map(renderPoint),
-    exercises: lesson.exercises.map((stop) => ({
-      id: stop.exercise,
-      title: stop.title ?? "Write the rule yourself",
-      reading: readingOf(stop),
+    recap: teaching.recap.map(renderPoint),
+    conclusions: teaching.conclusions.map(renderPoint),
+    exercises: teaching.exercises.map((lesson) => ({
+      id: lesson.exercise,
+      title: lesson.title ?? "Write the rule yourself",
+      reading: readingOf(lesson),
     })),
   };
 }

@@ -1,13 +1,13 @@
 // A guide is the teaching material for one paper. A session's file holds one for each reading on its path.
 import type { LabPlace } from "../route/route";
 import type { BorrowedGuide, DiscussionPoint, Reading, Session } from "../session/session";
-import { checkSteps, mainReadings, pathReadings, stopSteps } from "./steps";
+import { checkSteps, mainReadings, pathReadings, lessonSteps } from "./steps";
 
-export interface Lesson {
-  readonly stops: ReturnType<typeof stopSteps>;
+export interface Teaching {
+  readonly lessons: ReturnType<typeof lessonSteps>;
   readonly checks: ReturnType<typeof checkSteps>;
   readonly recap: readonly { readonly reading?: string | undefined; readonly text: string }[];
-  readonly conclusions: Lesson["recap"];
+  readonly conclusions: Teaching["recap"];
   /** Those of the route, and then those that the text links to. */
   readonly exercises: readonly {
     readonly exercise: string;
@@ -16,7 +16,7 @@ export interface Lesson {
   }[];
 }
 
-export interface Guide extends Lesson {
+export interface Guide extends Teaching {
   readonly reading: Reading;
   readonly summary: string | undefined;
   readonly picture: LabPlace | undefined;
@@ -24,16 +24,16 @@ export interface Guide extends Lesson {
   readonly questions: readonly DiscussionPoint[];
 }
 
-/** Returns all the lesson material in a session's file, in the order written. */
-export function lessonOf(session: Session): Lesson {
+/** Returns all the teaching material in a session's file, in the order written. */
+export function teachingOf(session: Session): Teaching {
   const { route = [], readings, check, recap = [] } = session;
   return {
-    stops: stopSteps(session),
+    lessons: lessonSteps(session),
     checks: checkSteps(check),
     recap: recap.map((text) => ({ text, reading: readings.find((each) => each.recap?.includes(text))?.id })),
     conclusions: route.filter(({ kind }) => kind === "conclude"),
     exercises: [
-      ...route.filter((stop) => stop.kind === "write"),
+      ...route.filter((lesson) => lesson.kind === "write"),
       ...session.labLinks.flatMap(({ reference, exerciseTitle: title }) =>
         title ? { exercise: reference.lab, title } : [],
       ),
@@ -43,25 +43,25 @@ export function lessonOf(session: Session): Lesson {
 
 /** Divides a session's file among its readings. An item without a `reading` serves all the main ones. */
 export function splitDocument(session: Session): readonly Guide[] {
-  const lesson = lessonOf(session);
+  const teaching = teachingOf(session);
   const runs = [
-    ...lesson.stops.map(({ stop, reading }) => ({ target: stop.target, reading })),
+    ...teaching.lessons.map(({ lesson, reading }) => ({ target: lesson.target, reading })),
     ...session.scenes.flatMap(({ cue, reading }) => (cue.kind === "run" ? { target: cue.target, reading } : [])),
   ];
   return pathReadings(session).map((reading) => {
     const isMain = mainReadings(session).includes(reading);
     const serves = (item: { readonly reading?: string | undefined }): boolean =>
       item.reading === undefined ? isMain : item.reading === reading.id;
-    const stops = lesson.stops.filter(serves);
+    const lessons = teaching.lessons.filter(serves);
     const pictured = runs.filter(({ target }) => target.lab === session.picture?.lab);
     const groups = session.groups.filter(serves).map(({ id }) => id);
     return {
       reading,
-      stops,
-      checks: lesson.checks.filter(serves),
-      recap: lesson.recap.filter(serves),
-      conclusions: lesson.conclusions.filter(serves),
-      exercises: lesson.exercises.filter(serves),
+      lessons,
+      checks: teaching.checks.filter(serves),
+      recap: teaching.recap.filter(serves),
+      conclusions: teaching.conclusions.filter(serves),
+      exercises: teaching.exercises.filter(serves),
       summary: isMain ? session.standfirst : undefined,
       picture: pictured.length === 0 || pictured.some(serves) ? session.picture : runs.find(serves)?.target,
       questions: session.points.filter(({ group, under }) => groups.includes(group) && under === undefined),

@@ -1,13 +1,13 @@
 // Turns a guide's questions into the steps of a path.
 import type { Evidence } from "../session/session";
-import type { Lesson } from "./guide";
+import type { Teaching } from "./guide";
 import type { CheckStep } from "./path";
 
 /** Renders inline Markdown. */
 type Renderer = (text: string) => string;
 
 export const renderCheckStep = (
-  { answer, evidence, section, ...step }: Lesson["checks"][number],
+  { answer, evidence, section, ...step }: Teaching["checks"][number],
   html: Renderer,
   excerpt?: (anchor: string) => string | undefined,
 ): CheckStep => ({

@@ -1,7 +1,7 @@
 // Derives the steps of a session's guided path, with their ids and minutes. Renders nothing, so the sessions tree can
 // use it.
 import { hashText } from "../hash";
-import { type RouteStop, stopKinds, type StopOption } from "../route/route";
+import { type RouteLesson, lessonKinds, type LessonOption } from "../route/route";
 import type { CheckQuestion, PlanStep, Reading, Session } from "../session/session";
 import type { GuideStep, StepOutline } from "./path";
 
@@ -36,16 +36,18 @@ function withUniqueIds<T extends { readonly id: string }>(steps: readonly T[]): 
 
 /** An author's id is prefixed unless it has the form of a default id, so it cannot name a step of another part. */
 export const lessonId = (id: string): string =>
-  stopKinds.some((each) => id.startsWith(`${each}:`)) ? id : `see:${id}`;
+  lessonKinds.some((each) => id.startsWith(`${each}:`)) ? id : `see:${id}`;
 
-const stopId = ({ id, kind, target }: RouteStop): string =>
+const routeLessonId = ({ id, kind, target }: RouteLesson): string =>
   lessonId(id ?? `${kind}:${target.lab}/${target.scenario ?? ""}`);
 
 /**
  * Gives each option the number under which a reader's choice is stored, counting from 0. Options without an id get the
  * unused numbers in order, so inserting one that has an id leaves the others' numbers as they were.
  */
-export function numberOptions(options: readonly StopOption[]): readonly (StopOption & { readonly choice: number })[] {
+export function numberOptions(
+  options: readonly LessonOption[],
+): readonly (LessonOption & { readonly choice: number })[] {
   const unused = [...options.keys()].filter((choice) => !options.some(({ id }) => id === choice + 1));
   return options.map((option) => ({
     ...option,
@@ -53,22 +55,22 @@ export function numberOptions(options: readonly StopOption[]): readonly (StopOpt
   }));
 }
 
-/** Whether a step is in the guide. Earlier releases stored the id of a route's stop as the reader's place. */
+/** Whether a step is in the guide. Earlier releases stored the id of a route's lesson as the reader's place. */
 export const isInGuide = (id = ""): boolean => /^guide(?::|$)/.test(id) || id.startsWith("see:") || lessonId(id) === id;
 
-export type StopStep = GuideStep & { readonly stop: RouteStop };
+export type LessonStep = GuideStep & { readonly lesson: RouteLesson };
 
-export function stopSteps({ route = [] }: Session): readonly StopStep[] {
-  const stops = route.filter(({ kind }) => kind !== "conclude" && kind !== "write");
+export function lessonSteps({ route = [] }: Session): readonly LessonStep[] {
+  const lessons = route.filter(({ kind }) => kind !== "conclude" && kind !== "write");
   return withUniqueIds(
-    stops.map((stop) => ({
-      id: stopId(stop),
+    lessons.map((lesson) => ({
+      id: routeLessonId(lesson),
       part: "guide",
-      minutes: shareOfMinutes(stop, stops),
+      minutes: shareOfMinutes(lesson, lessons),
       name: guideStep.name,
-      reading: stop.reading,
-      ...(stop.isAddition && { isAddition: true }),
-      stop,
+      reading: lesson.reading,
+      ...(lesson.isAddition && { isAddition: true }),
+      lesson,
     })),
   );
 }

@@ -1,37 +1,37 @@
-// Parses and validates two fields of a session's front matter: "route", the list of simulation lessons ("stops"), and
+// Parses and validates two fields of a session's front matter: "route", the list of simulation lessons, and
 // "picture", the cover image.
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import { labHref, parseLabReference, resolveLabReference, suggestReference } from "../page/destination";
 import type { FieldName, Format } from "../session/field-spec";
 import type { YamlFields } from "../session/fields";
-import type { stopFormat } from "../session/lesson-format";
+import type { lessonFormat } from "../session/lesson-format";
 import { closestMatch } from "../session/closest-match";
 import { parseReadingTag } from "../session/parse-reading-tag";
 import { replacementFixes } from "../session/problem";
 import type { LabReference, LabRegistry, PointGroup, Reading, Section } from "../session/session";
 import type { SessionFormat } from "../session/session-format";
-import { type RouteStop, type StopKind, stopKinds, type StopOption, type StopTask } from "./route";
+import { type RouteLesson, type LessonKind, lessonKinds, type LessonOption, type LessonTask } from "./route";
 
-type StopFields = YamlFields<typeof stopFormat>;
+type LessonFields = YamlFields<typeof lessonFormat>;
 
-/** Returns the valid stops. Each invalid one is reported on its line and omitted, so that it cannot block the route. */
+/** Returns the valid lessons. Each invalid one is reported on its line and omitted, so that it cannot block the route. */
 export function parseRoute(
   session: YamlFields<SessionFormat>,
   readings: readonly Reading[],
   groups: readonly PointGroup[],
   sections: readonly Section[],
   registry: LabRegistry,
-): readonly RouteStop[] {
-  const stops: RouteStop[] = [];
-  for (const fields of session.maps("route", "Stop")) {
-    const stop = parseStop(fields, stops.at(-1), sections, registry);
-    if (stop) stops.push({ ...stop, ...parseReadingTag(fields, readings), ...parseTopic(fields, groups) });
+): readonly RouteLesson[] {
+  const lessons: RouteLesson[] = [];
+  for (const fields of session.maps("route", "Lesson")) {
+    const lesson = parseLesson(fields, lessons.at(-1), sections, registry);
+    if (lesson) lessons.push({ ...lesson, ...parseReadingTag(fields, readings), ...parseTopic(fields, groups) });
   }
-  return stops;
+  return lessons;
 }
 
-function parseTopic(fields: StopFields, groups: readonly PointGroup[]): Pick<RouteStop, "topic"> {
+function parseTopic(fields: LessonFields, groups: readonly PointGroup[]): Pick<RouteLesson, "topic"> {
   const id = fields.leniently(() => fields.text("topic"));
   if (id === undefined) return {};
   const group = groups.find((each) => each.id === id);
@@ -65,23 +65,23 @@ export function parseLabReferenceField<F extends Format>(
   return undefined;
 }
 
-function parseStop(
-  fields: StopFields,
-  previous: RouteStop | undefined,
+function parseLesson(
+  fields: LessonFields,
+  previous: RouteLesson | undefined,
   sections: readonly Section[],
   registry: LabRegistry,
-): RouteStop | undefined {
-  const [kind, second] = stopKinds.filter((name) => fields.has(name));
-  if (kind === undefined) return reject(fields, undefined, `A stop needs one of ${stopKinds.join(", ")}.`);
+): RouteLesson | undefined {
+  const [kind, second] = lessonKinds.filter((name) => fields.has(name));
+  if (kind === undefined) return reject(fields, undefined, `A lesson needs one of ${lessonKinds.join(", ")}.`);
   if (second !== undefined)
-    return reject(fields, second, `This stop has both "${kind}" and "${second}". Split it into two stops.`);
+    return reject(fields, second, `This lesson has both "${kind}" and "${second}". Split it into two lessons.`);
   const text = fields.text(kind === "conclude" ? kind : "text", "required");
   const section = parseSectionField(fields, "section", sections);
   const reference =
     kind === "conclude" ? previous && { lab: previous.target.lab } : parseLabReferenceField(fields, kind, registry);
   const keepsRun = kind === "conclude" || kind === "write";
   if (keepsRun && !previous)
-    return reject(fields, kind, `A route cannot begin with "${kind}". Put a stop that opens a simulation first.`);
+    return reject(fields, kind, `A route cannot begin with "${kind}". Put a lesson that opens a simulation first.`);
   if (reference === undefined) return undefined;
   const options = parseOptions(fields, kind);
   const mismatch = keepsRun ? undefined : mismatchOf(kind, reference, options.length > 0, registry);
@@ -105,14 +105,14 @@ function parseStop(
 }
 
 /** Returns a question's options, or none if they are invalid. */
-function parseOptions(stop: StopFields, kind: StopKind): readonly StopOption[] {
-  if (!stop.has("options")) return [];
+function parseOptions(lesson: LessonFields, kind: LessonKind): readonly LessonOption[] {
+  if (!lesson.has("options")) return [];
   if (kind !== "predict" && kind !== "finding") {
-    stop.error("options", `Only "predict" and "finding" stops can have options.`);
+    lesson.error("options", `Only "predict" and "finding" lessons can have options.`);
     return [];
   }
   const ids = new Set<number>();
-  const options = stop.maps("options", "Option", "required").flatMap((option): readonly StopOption[] => {
+  const options = lesson.maps("options", "Option", "required").flatMap((option): readonly LessonOption[] => {
     const isRight = option.has("right");
     if (isRight === option.has("wrong")) {
       option.errorOnEntry(`An option needs either "right" or "wrong".`);
@@ -127,11 +127,11 @@ function parseOptions(stop: StopFields, kind: StopKind): readonly StopOption[] {
     return text === undefined ? [] : [{ ...(isUsable && { id }), text, isRight, ...(why !== undefined && { why }) }];
   });
   if (options.length > 1 && options.filter(({ isRight }) => isRight).length === 1) return options;
-  stop.error("options", `A question needs exactly one "right" option and at least one "wrong" option.`);
+  lesson.error("options", `A question needs exactly one "right" option and at least one "wrong" option.`);
   return [];
 }
 
-function reject(fields: StopFields, name: string | undefined, message: string): undefined {
+function reject(fields: LessonFields, name: string | undefined, message: string): undefined {
   if (name === undefined) fields.errorOnEntry(message);
   else fields.error(name, message);
   return undefined;
@@ -143,9 +143,9 @@ function withScenario(reference: LabReference, registry: LabRegistry): LabRefere
   return scenario === undefined ? reference : { ...reference, scenario };
 }
 
-/** Explains why a stop of this kind cannot be completed at the reference, as far as the registry can tell. */
+/** Explains why a lesson of this kind cannot be completed at the reference, as far as the registry can tell. */
 function mismatchOf(
-  kind: StopKind,
+  kind: LessonKind,
   reference: LabReference,
   hasOptions: boolean,
   registry: LabRegistry,
@@ -159,16 +159,16 @@ function mismatchOf(
   // The registry lists rules, questions and goals only for the built-in simulations.
   if (!scenario || lab.ruleIds === undefined) return undefined;
   if (kind === "predict" && !hasOptions && !scenario.hasQuestion)
-    return `The scenario "${id}" asks no question. Add "options" to this stop.`;
+    return `The scenario "${id}" asks no question. Add "options" to this lesson.`;
   return kind === "solve" && !scenario.hasGoal ? `The scenario "${id}" has no goal.` : undefined;
 }
 
 function parseTask(
-  fields: StopFields,
-  kind: StopKind,
+  fields: LessonFields,
+  kind: LessonKind,
   { lab }: LabReference,
   registry: LabRegistry,
-): StopTask | undefined {
+): LessonTask | undefined {
   switch (kind) {
     case "watch":
     case "predict":

@@ -1,14 +1,14 @@
-// A session's route: the simulation lessons ("stops") that are shown as scenes above its text, and the conclusion and
+// A session's route: the simulation lessons that are shown as scenes above its text, and the conclusion and
 // exercise for the brief.
 
-export const stopKinds = ["watch", "predict", "inject", "solve", "break", "finding", "conclude", "write"] as const;
-export type StopKind = (typeof stopKinds)[number];
+export const lessonKinds = ["watch", "predict", "inject", "solve", "break", "finding", "conclude", "write"] as const;
+export type LessonKind = (typeof lessonKinds)[number];
 
 export const routeFaults = ["crash", "drop", "duplicate", "cut"] as const;
 export type RouteFault = (typeof routeFaults)[number];
 
-/** What the user has to do at a stop. */
-export type StopTask =
+/** What the user has to do in a lesson. */
+export type LessonTask =
   | { readonly kind: "watch" | "predict" | "solve" | "finding" | "conclude" }
   | {
       readonly kind: "inject";
@@ -30,7 +30,7 @@ export interface LabPlace {
 }
 
 /** A possible answer to a prediction. */
-export interface StopOption {
+export interface LessonOption {
   /** The number that the author gave it, counting from 1. */
   readonly id?: number | undefined;
   readonly text: string;
@@ -39,24 +39,24 @@ export interface StopOption {
   readonly why?: string | undefined;
 }
 
-export type RouteStop = StopTask & {
+export type RouteLesson = LessonTask & {
   readonly id?: string | undefined;
   /** The id of the reading that it is about; absent if it serves all the assigned ones. */
   readonly reading?: string;
   readonly title?: string | undefined;
-  /** The title of the group of discussion points that the stop prepares for. */
+  /** The title of the group of discussion points that the lesson prepares for. */
   readonly topic?: string | undefined;
   readonly text: string;
   /** For "predict" and "finding": the answers to `text`. They replace the scenario's own question. */
-  readonly options?: readonly StopOption[] | undefined;
-  /** The explanation shown once the stop is complete. */
+  readonly options?: readonly LessonOption[] | undefined;
+  /** The explanation shown once the lesson is complete. */
   readonly result?: string | undefined;
   /** Where playback pauses: a key step's id, or the number of steps to play. */
   readonly until?: string | undefined;
-  /** Whether the stop was added after readers had begun the lesson. */
+  /** Whether the lesson was added after readers had begun the route. */
   readonly isAddition?: boolean;
-  /** What to open. "conclude" and "write" stops name only the previous stop's simulation, whose run stays as it is. */
+  /** What to open. "conclude" and "write" lessons name only the previous lesson's simulation, whose run stays as it is. */
   readonly target: LabPlace;
-  /** The anchor of the section of the guide that explains the stop. */
+  /** The anchor of the section of the guide that explains the lesson. */
   readonly section?: string | undefined;
 };

@@ -123,7 +123,11 @@ function impliedOpenings(blocks: readonly Block[], registry: LabRegistry): reado
 /** A switch needs a stage, so a text that has nothing else to show starts with the switch's simulation. */
 const ruleOpenings = (blocks: readonly Block[], registry: LabRegistry): readonly Opening[] =>
   blocks.flatMap((start) =>
-    switchesIn(start, registry).map(({ lab }) => ({ scene: sceneOfRun({ lab }, registry), start, source: undefined })),
+    switchesIn(start, registry).map(({ lab }) => ({
+      scene: diagramOfRun({ lab }, registry),
+      start,
+      source: undefined,
+    })),
   );
 
 /** A space-time diagram stays in the text. */
@@ -142,7 +146,7 @@ function sceneOfFence(token: Token, registry: LabRegistry): Opening["scene"] | u
     };
   const embed = isLabFence(token) ? readEmbed(token.content, 0, new Problems()) : undefined;
   if (!embed || embed.view === "space-time") return undefined;
-  return { ...sceneOfRun(embed.reference, registry), ...(embed.caption && captioned(embed.caption)) };
+  return { ...diagramOfRun(embed.reference, registry), ...(embed.caption && captioned(embed.caption)) };
 }
 
 /** An exercise has no scenarios, and opens in the editor. */
@@ -150,12 +154,12 @@ function scenesOfLinks(block: Block, registry: LabRegistry): readonly Opening["s
   return openLinksIn(block).flatMap(({ link }) => {
     const to = parseDestination(hrefOf(link));
     const isShown = to.kind === "lab" && registry.lab(to.reference.lab)?.scenarios.length;
-    return isShown ? [sceneOfRun(to.reference, registry)] : [];
+    return isShown ? [diagramOfRun(to.reference, registry)] : [];
   });
 }
 
 /** Names a run as its simulation does. */
-function sceneOfRun(target: LabReference, registry: LabRegistry): Pick<Scene, "id" | "cue" | "headline"> {
+function diagramOfRun(target: LabReference, registry: LabRegistry): Pick<Scene, "id" | "cue" | "headline"> {
   const lab = registry.lab(target.lab);
   const scenario = lab?.scenarios.find(({ id }) => id === target.scenario);
   const moment = scenario?.moments.find(({ id }) => id === target.moment);

@@ -1,16 +1,16 @@
-// Renders a stop of a session's `route` as the passages of its scenes.
+// Renders a lesson of a session's `route` as the passages of its scenes.
 import { escapeHtml, htmlAttributes } from "../markdown/escape";
 import { renderInlineMarkdown } from "../markdown/markdown";
 import type { MarkdownContext } from "../markdown/markdown-context";
 import { pathAnchor } from "../page/anchor";
-import type { RouteStop } from "../route/route";
+import type { RouteLesson } from "../route/route";
 import { renderPrediction } from "./render-prediction";
 import { sentencesOf } from "./route-scenes";
 import type { Scene } from "./scene";
 
-/** `scenes` are the stop's one or two. `nextBlock` numbers the blocks. */
-export function renderStop(
-  stop: RouteStop,
+/** `scenes` are the lesson's one or two. `nextBlock` numbers the blocks. */
+export function renderLesson(
+  lesson: RouteLesson,
   [scene, outcome]: readonly Scene[],
   context: MarkdownContext,
   nextBlock: () => number,
@@ -20,14 +20,14 @@ export function renderStop(
   const element = (tag: string, content: string, attributes: Readonly<Record<string, string | undefined>> = {}) =>
     `<${tag}${htmlAttributes({ ...attributes, "data-block": nextBlock() })}>${content}</${tag}>\n`;
   const { id, headline, prediction, switches } = scene;
-  const answers = (stop.options ?? []).map(({ text, why }) => [html(text), html(why)] as const);
+  const answers = (lesson.options ?? []).map(({ text, why }) => [html(text), html(why)] as const);
   const link = `<p class="figure-controls"><a href="#stage">Go to the picture</a></p>`;
-  const results = (stop.result ?? "").split(/\n\s*\n/).filter((text) => text.trim() !== "");
+  const results = (lesson.result ?? "").split(/\n\s*\n/).filter((text) => text.trim() !== "");
   return [
     element("h3", escapeHtml(headline), { class: "lesson-title", id: pathAnchor(id), "data-scene": id }),
-    element("p", html(stop.options ? withBoldQuestion(stop.text) : stop.text)),
+    element("p", html(lesson.options ? withBoldQuestion(lesson.text) : lesson.text)),
     `<div${htmlAttributes({ "data-cue": id })}>${link}</div>\n`,
-    prediction ? renderPrediction(prediction, answers, { block: nextBlock(), skip: faultLabel(stop) }) : "",
+    prediction ? renderPrediction(prediction, answers, { block: nextBlock(), skip: faultLabel(lesson) }) : "",
     ...switches.map(({ lab, id: rule, sentence }) => {
       const attributes = htmlAttributes({ class: "rule-sentence", "data-rule-lab": lab, "data-rule": rule });
       // The sentence may repeat one of the text's, whose notes must stay with the original.
@@ -38,10 +38,10 @@ export function renderStop(
   ].join("");
 }
 
-function faultLabel(stop: RouteStop): string | undefined {
-  if (stop.kind !== "inject") return undefined;
-  const crash = `Crash ${stop.node ?? "a server"}`;
-  return { crash, drop: "Drop the message", duplicate: "Repeat the message", cut: "Cut the link" }[stop.fault];
+function faultLabel(lesson: RouteLesson): string | undefined {
+  if (lesson.kind !== "inject") return undefined;
+  const crash = `Crash ${lesson.node ?? "a server"}`;
+  return { crash, drop: "Drop the message", duplicate: "Repeat the message", cut: "Cut the link" }[lesson.fault];
 }
 
 /** Sets the questions at the end of a text in bold, unless the author has chosen what to emphasise. */

@@ -1,4 +1,4 @@
-// The front matter fields that make up a session's lesson: its simulation steps ("stops"), reading plans and questions.
+// The front matter fields that make up a session's teaching: its lessons, reading plans and questions.
 import { routeFaults } from "../route/route";
 import type { Format } from "./field-spec";
 
@@ -28,7 +28,7 @@ const optionFormat = [
   },
 ] as const satisfies Format;
 
-export const stopFormat = [
+export const lessonFormat = [
   textField("watch", "paxos/one-president", "A scenario to play to its end."),
   textField(
     "predict",
@@ -43,11 +43,11 @@ export const stopFormat = [
   textField("solve", "paxos/goal-fewest", "A scenario whose goal the reader reaches by hand."),
   textField("break", "paxos", "A simulation in which the reader turns off the “rule” and sees a counterexample."),
   textField("finding", "parrots/size", "A finding of a chart."),
-  textField("conclude", '""', "What the stops so far have shown, in two or three sentences."),
+  textField("conclude", '""', "What the lessons so far have shown, in two or three sentences."),
   textField("write", "paxos-b3", "An exercise in which the reader implements the rule."),
-  textField("title", '""', "The stop's heading. It must not give away a prediction's answer."),
-  textField("topic", "questions", "The id of the group of discussion points that the stop prepares for."),
-  textField("text", '""', "What to do at this stop and why, in one or two sentences."),
+  textField("title", '""', "The lesson's heading. It must not give away a prediction's answer."),
+  textField("topic", "questions", "The id of the group of discussion points that the lesson prepares for."),
+  textField("text", '""', "What to do at this lesson and why, in one or two sentences."),
   {
     ...textField(
       "options",
@@ -57,15 +57,15 @@ export const stopFormat = [
     form: "maps",
     fields: optionFormat,
   },
-  textField("result", '""', "The answer in words, shown once the stop is done. Its first sentence is the headline."),
-  textField("section", '""', "The heading in the guide that explains the stop. Its first words are enough."),
+  textField("result", '""', "The answer in words, shown once the lesson is done. Its first sentence is the headline."),
+  textField("section", '""', "The heading in the guide that explains the lesson. Its first words are enough."),
   { ...textField("fault", "crash", "For “inject”: the kind of fault."), form: "choice", options: routeFaults },
   textField("node", "A", "For “inject”: the node that the fault must affect. Default: any node."),
   textField("message", "Commit", "For “inject”: the message to drop or duplicate, or the one that a crash loses."),
   textField("until", "12", "Where playback pauses: a key step, or the number of steps to play."),
   textField("rule", "B3", "For “break”: the id of the rule."),
   {
-    ...textField("added", "true", "Marks a stop added to a lesson in use. Readers who had finished stay finished."),
+    ...textField("added", "true", "Marks a lesson added to a route in use. Readers who had finished stay finished."),
     form: "flag",
   },
   readingTag,

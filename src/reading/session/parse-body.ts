@@ -16,9 +16,9 @@ import { replacementFixes, type TextRange, type Problems } from "./problem";
 import { foldedPartOpenedBy, isFoldedTitle } from "../markdown/folded-parts-plugin";
 import { countArticleWords } from "../markdown/text-sections";
 import { renderFormula } from "../markdown/formula";
-import { readStory } from "../scenes/check-scenes";
+import { readScenes } from "../scenes/check-scenes";
 import { pointsNamedIn } from "../scenes/find-scenes";
-import type { Story } from "../scenes/scene";
+import type { GuideScenes } from "../scenes/scene";
 import type {
   ArticleWords,
   PointGroup,
@@ -32,7 +32,7 @@ import type {
   Section,
 } from "./session";
 
-interface Body extends Story {
+interface Body extends GuideScenes {
   readonly points: readonly DiscussionPoint[];
   readonly leadPoints: readonly string[];
   readonly sections: readonly Section[];
@@ -83,7 +83,7 @@ export function parseBody(source: Source, registry: LabRegistry, problems: Probl
       return embed ? [embed] : [];
     }),
     ...links,
-    ...readStory({ tokens, bodyLine, readings }, registry, problems),
+    ...readScenes({ tokens, bodyLine, readings }, registry, problems),
     paperMentions: findPaperMentions(tokens),
     key,
     articleWords: countArticleWords(tokens),

@@ -1,6 +1,6 @@
 // The only entry to this folder, which keeps users' files in the older picture language working (see `picture.ts`).
 import type { NodeId } from "../../kernel/protocol";
-import type { LabPicture } from "../scene/scene";
+import type { LabPicture } from "../diagram/diagram";
 import { pictureAsBoard } from "./as-board";
 import type { Picture } from "./picture";
 import { validatePicture } from "./validate-picture";

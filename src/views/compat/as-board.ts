@@ -1,11 +1,11 @@
 // Converts a `Picture`, which lists ready-made parts, to a board.
 import type { NodeId } from "../../kernel/protocol";
 import { applyVocabulary } from "../presenter";
-import type { NodeMark } from "../scene/board/contract";
-import { draw } from "../scene/board/draw";
-import { statusDisc } from "../scene/default-board";
+import type { NodeMark } from "../diagram/board/contract";
+import { draw } from "../diagram/board/draw";
+import { statusDisc } from "../diagram/default-board";
 import type { Part, Picture } from "./picture";
-import type { ConvertedPicture, SceneSource, Underlay } from "../scene/scene";
+import type { ConvertedPicture, DiagramSource, Underlay } from "../diagram/diagram";
 import { drawShapes } from "./drawing";
 import { drawPart } from "./parts";
 
@@ -13,7 +13,7 @@ import { drawPart } from "./parts";
 export const placesNodes = (part: Part): boolean =>
   part.kind === "drawing" ? part.nodes !== undefined : part.kind !== "logs";
 
-function markOf(node: NodeId, { nodes: looks }: Picture, source: SceneSource): NodeMark {
+function markOf(node: NodeId, { nodes: looks }: Picture, source: DiagramSource): NodeMark {
   const disc = statusDisc(node, source);
   const look = looks?.[node];
   if (!look) return disc;
@@ -30,7 +30,7 @@ function markOf(node: NodeId, { nodes: looks }: Picture, source: SceneSource): N
   };
 }
 
-export function pictureAsBoard(picture: Picture, source: SceneSource): ConvertedPicture {
+export function pictureAsBoard(picture: Picture, source: DiagramSource): ConvertedPicture {
   const { nodes, asking = false } = source;
   const parts = picture.parts.some(placesNodes) ? picture.parts : [{ kind: "cluster" } as const, ...picture.parts];
   const cast = {

@@ -3,7 +3,7 @@
 import { clamp } from "../../base/numbers";
 import { plainText } from "../draw/rich-text";
 import { wrapLines, truncateText } from "../draw/text-metrics";
-import { type Canvas as BoardCanvas, reserve } from "../scene/board/canvas";
+import { type Canvas as BoardCanvas, reserve } from "../diagram/board/canvas";
 import {
   offsetMidpoint,
   rectContains,
@@ -14,7 +14,7 @@ import {
   type Point,
   type Rect,
 } from "../draw/geometry";
-import type { HitTarget } from "../scene/layout";
+import type { HitTarget } from "../diagram/layout";
 import type { Drawing, DrawnBox, DrawnDisc, DrawnLine, DrawnShape, DrawnText } from "./picture";
 import {
   arrow,
@@ -27,7 +27,7 @@ import {
   strikeThrough,
   text,
   textBounds,
-} from "../scene/shapes";
+} from "../diagram/shapes";
 
 const FONT_SIZE = 12;
 

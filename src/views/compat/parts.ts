@@ -1,9 +1,9 @@
 // Converts each kind of ready-made part in a `Picture` to the marks of a board.
 import { niceTicks } from "../draw/scales";
 import { clamp } from "../../base/numbers";
-import type { BoardArrow, BoardCapsule, GridRow, Mark, NodeMark, Pin, Stroke } from "../scene/board/contract";
-import { draw } from "../scene/board/draw";
-import { circleOf } from "../scene/default-board";
+import type { BoardArrow, BoardCapsule, GridRow, Mark, NodeMark, Pin, Stroke } from "../diagram/board/contract";
+import { draw } from "../diagram/board/draw";
+import { circleOf } from "../diagram/default-board";
 import type { Drawing, Lanes, LogRow, Logs, Part, Pipes, Places, Quorums, Remark, Ring } from "./picture";
 
 const { cell, column, grid, label, lanes, pin, plot, ring, row, stroke } = draw;

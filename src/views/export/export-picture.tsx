@@ -9,7 +9,7 @@ import { RunIndex } from "../run-index";
 import { type DiagramGrid, layOutSpaceTime } from "../space-time/space-time";
 import { SpaceTimePicture } from "../space-time/space-time-picture";
 import { rowLabelsWidth, RowLabels } from "../space-time/space-time-view";
-import { staticDiagramAltText } from "../static-diagram";
+import { spaceTimeAltText } from "../static-space-time";
 import type { RunTrace } from "../run-trace";
 import { BandedPicture, bandedSize, type Bands, stepWidth } from "./banded-picture";
 import { formatExportAltText, type ExportMetadata, formatExportSubtitle } from "./export-metadata";
@@ -50,7 +50,7 @@ export function DiagramExport(props: DiagramExportProps): JSX.Element {
   const index = new RunIndex(presenter).extend(trace);
   const context: RenderContext = { presenter, tints: index.tints };
   const cone = selected === undefined ? undefined : causalCone(trace.events, index, trace.model.nodes, selected);
-  const description = `${formatExportAltText(metadata)} ${staticDiagramAltText(trace, presenter, to, from)}`;
+  const description = `${formatExportAltText(metadata)} ${spaceTimeAltText(trace, presenter, to, from)}`;
   return (
     <BandedPicture bands={bands} description={description}>
       {(start, end) => {

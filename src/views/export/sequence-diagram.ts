@@ -11,8 +11,8 @@ import { narrate } from "../narration";
 import { formatPhrase, type Presenter } from "../presenter";
 import type { RunTrace } from "../run-trace";
 import { type Point, straightCurve } from "../draw/geometry";
-import { shapeMarks } from "../scene/shape-marks";
-import { arrow, box, crossMark, disc, line, type Shape, text, type TextShape } from "../scene/shapes";
+import { shapeMarks } from "../diagram/shape-marks";
+import { arrow, box, crossMark, disc, line, type Shape, text, type TextShape } from "../diagram/shapes";
 import { Palette } from "../tint";
 
 interface DiagramCaption {

@@ -4,10 +4,10 @@ import { useMemo } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
 import type { Presenter } from "../../views/presenter";
 import type { Study } from "../../lab-kit/charts/study";
-import { StaticScene } from "../../views/scene/shapes-view";
-import { StaticDiagram, staticDiagramAltText } from "../../views/static-diagram";
+import { StaticDiagram } from "../../views/diagram/shapes-view";
+import { StaticSpaceTime, spaceTimeAltText } from "../../views/static-space-time";
 import type { FigureTarget, LabTarget } from "../../wire/run";
-import { stillAt } from "../player/story/shot-at";
+import { stillAt } from "../player/story/keyframe-at";
 import { openTarget } from "../player/state/opening";
 import { type PlayerState, recordingOf, withStory } from "../player/state/player-state";
 import { runIndexOf } from "../player/state/selectors";
@@ -18,7 +18,7 @@ interface FigureProps {
   readonly lab: Lab | Study;
   readonly target: LabTarget;
   readonly view: FigureTarget["view"];
-  /** The height of a scene in pixels. */
+  /** The height of a diagram in pixels. */
   readonly height?: number | undefined;
   /** Replaces a protocol's own terms. */
   readonly presenter?: Presenter | undefined;
@@ -71,7 +71,7 @@ function RunStill({
   target,
   view,
   width,
-  height = SCENE_HEIGHT,
+  height = DIAGRAM_HEIGHT,
   presenter = lab.presenter,
 }: RunProps): JSX.Element {
   const state = useMemo(() => openFigure(lab, target), [lab, target]);
@@ -80,7 +80,7 @@ function RunStill({
       {/* A notice appears if a shared run can no longer be replayed in full. */}
       {state.notice !== undefined && <p class="still-notice">{state.notice.text}</p>}
       {view === "space-time" ? (
-        <StaticDiagram
+        <StaticSpaceTime
           trace={recordingOf(state)}
           presenter={presenter}
           state={state.cursor}
@@ -88,18 +88,18 @@ function RunStill({
           selected={state.selected?.kind === "event" ? state.selected.event : firstChosenEvent(target)}
         />
       ) : (
-        <SceneFigure {...{ state, presenter, width, height }} />
+        <DiagramFigure {...{ state, presenter, width, height }} />
       )}
     </>
   );
 }
 
-/** Below this width, in pixels, a scene is scaled down instead of being laid out more tightly. */
-const SCENE_WIDTH_MIN = 336;
-/** The stylesheet reserves the same height, so that the text does not move when the scene arrives. */
-const SCENE_HEIGHT = 480;
+/** Below this width, in pixels, a diagram is scaled down instead of being laid out more tightly. */
+const DIAGRAM_WIDTH_MIN = 336;
+/** The stylesheet reserves the same height, so that the text does not move when the diagram arrives. */
+const DIAGRAM_HEIGHT = 480;
 
-function SceneFigure({
+function DiagramFigure({
   state,
   presenter,
   width,
@@ -111,13 +111,13 @@ function SceneFigure({
   readonly height: number;
 }): JSX.Element {
   const recording = recordingOf(state);
-  const size = { width: Math.max(width, SCENE_WIDTH_MIN), height };
-  const scene = stillAt(state, { presenter, size });
+  const size = { width: Math.max(width, DIAGRAM_WIDTH_MIN), height };
+  const diagram = stillAt(state, { presenter, size });
   // The diagram's own description covers only the state, so start its alt text with the step that led there.
-  const step = staticDiagramAltText(recording, presenter, state.cursor, Math.max(state.cursor - 1, 0));
+  const step = spaceTimeAltText(recording, presenter, state.cursor, Math.max(state.cursor - 1, 0));
   return (
-    <StaticScene
-      scene={{ ...scene, description: `${step} ${scene.description}` }}
+    <StaticDiagram
+      diagram={{ ...diagram, description: `${step} ${diagram.description}` }}
       tints={runIndexOf(recording, presenter).extend(recording).tints}
     />
   );

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
 import { playCue } from "../../lab-kit/story/cue-run";
-import { setUpOf, takeOf } from "../../lab-kit/story/take";
+import { setUpOf, clipOf } from "../../lab-kit/story/clip";
 import type { Casts } from "../../reading/scenes/scene";
 import type { LabReference } from "../../reading/session/session";
 import { useGuideLab } from "../player/guide-lab";
@@ -11,7 +11,7 @@ import { PlayerView } from "../player/player-view";
 import { isTurn, type PlayerState } from "../player/state/player-state";
 import { enterTurn, turnFromPicture } from "../player/turn/entering";
 import { ChartScene } from "../stage/chart-scene";
-import { startTake, TakeView } from "../stage/take-view";
+import { startClip, ClipView } from "../stage/clip-view";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
@@ -52,28 +52,28 @@ function Run({ lab, target, isRevealed }: RunProps & { readonly lab: Lab }): JSX
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, {}), [lab]);
   const setUp = useMemo(() => setUpOf(played, played.to), [played]);
-  const take = useMemo(() => takeOf(played, 0, isRevealed ? played.to : setUp), [played, isRevealed]);
-  const [state, setState] = useState<PlayerState>(() => startTake(take, isRevealed));
+  const clip = useMemo(() => clipOf(played, 0, isRevealed ? played.to : setUp), [played, isRevealed]);
+  const [state, setState] = useState<PlayerState>(() => startClip(clip, isRevealed));
   const [wasRevealed] = useState(isRevealed);
   useLayoutEffect(() => {
-    const started = startTake(take, isRevealed);
+    const started = startClip(clip, isRevealed);
     setState(isRevealed && !wasRevealed && started.playing ? { ...started, cursor: setUp } : started);
-  }, [take]);
+  }, [clip]);
   const takeTurn = (): void => setState({ ...enterTurn(state, turnFromPicture(state)), playing: false });
   return isTurn(state) ? (
     <div class="stage-frame shows-turn">
       <PlayerView {...{ state, setState }} fit="inline" isSealed>
-        <Button onClick={() => setState(startTake(take, false))}>Back to the run</Button>
+        <Button onClick={() => setState(startClip(clip, false))}>Back to the run</Button>
       </PlayerView>
     </div>
   ) : (
     <div class="stage-frame shows-run">
-      <TakeView
-        {...{ take, state, setState }}
-        problem={played.problems[0] ?? (take.to === 0 ? "Before the run starts" : undefined)}
+      <ClipView
+        {...{ clip, state, setState }}
+        problem={played.problems[0] ?? (clip.to === 0 ? "Before the run starts" : undefined)}
       >
         <Button onClick={takeTurn}>Your turn</Button>
-      </TakeView>
+      </ClipView>
     </div>
   );
 }

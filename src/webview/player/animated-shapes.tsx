@@ -6,8 +6,8 @@ import { deepEqual } from "../../kernel/canonical";
 import { type Hue, themeColour } from "../../views/draw/colours";
 import { inheritedAttributes, markToSvg, type SvgNode } from "../../views/draw/marks-svg";
 import { toElement } from "../../views/draw/marks-view";
-import { hueOf, isVisible, shapeMark } from "../../views/scene/shape-marks";
-import type { Shape } from "../../views/scene/shapes";
+import { hueOf, isVisible, shapeMark } from "../../views/diagram/shape-marks";
+import type { Shape } from "../../views/diagram/shapes";
 import type { Palette } from "../../views/tint";
 import { arrangeChildren, createSvg, patchSvg } from "./svg-patch";
 

@@ -17,10 +17,10 @@ import { demonstrate, startDemonstration } from "../../lab-kit/play/show-me";
 import { challengeOf, movesOf, type Turn } from "../../lab-kit/play/turn";
 import type { Move } from "../../lab-kit/public/contract";
 import type { Presenter } from "../../views/presenter";
-import type { AvailableActions } from "../../views/scene/hit-targets-view";
+import type { AvailableActions } from "../../views/diagram/hit-targets-view";
 import type { SelectionTarget } from "../../views/selection";
 import { answersByNode, questionAt } from "./asking/asking";
-import { isTurn, lessonIn, type PlayerState, recordingOf } from "./state/player-state";
+import { isTurn, clipIn, type PlayerState, recordingOf } from "./state/player-state";
 import { picturedState } from "./story/story";
 
 /** The position at which the user may move. If `accepts` is given, only those moves are offered. */
@@ -65,12 +65,12 @@ export function turnSource(turn: Turn, isBrief = false): MoveSource {
   };
 }
 
-/** A lesson that conceals its outcome offers no move, since any would give it away. */
+/** A clip that conceals its outcome offers no move, since any would give it away. */
 export function moveSourceOf(state: PlayerState): MoveSource {
   if (isTurn(state)) return turnSource(state.mode.turn);
   const { lab, setup, cursor } = picturedState(state);
   const position = { lab, setup, cursor, run: recordingOf(state), from: cursor };
-  return lessonIn(state)?.conceals ? { ...position, accepts: () => false } : position;
+  return clipIn(state)?.conceals ? { ...position, accepts: () => false } : position;
 }
 
 function movesOn(at: MoveSource, subject: SelectionTarget): readonly Move[] {

@@ -2,13 +2,13 @@
 // is resized, so that nothing moves when the script takes over.
 import { createContext } from "preact";
 import type { Size } from "../../views/draw/geometry";
-import { fitScene } from "../../views/scene/scale";
+import { fitDiagram } from "../../views/diagram/scale";
 
 interface FirstLayout {
   readonly playerWidth: number;
   readonly pane: Size;
-  /** The size at which the scene is laid out. It is scaled to fit the pane, and centred. */
-  readonly scene: Size;
+  /** The size at which the diagram is laid out. It is scaled to fit the pane, and centred. */
+  readonly diagram: Size;
 }
 
 export const FirstLayoutContext = createContext<FirstLayout | undefined>(undefined);
@@ -17,13 +17,13 @@ export const FirstLayoutContext = createContext<FirstLayout | undefined>(undefin
 const RELATIVE_SCALE_MIN = 0.85;
 const RELATIVE_SCALE_MAX = 1.25;
 
-/** Like `fitScene`, but prefers the first layout. */
-export function fitSceneToPane(pane: Size, first: FirstLayout | undefined): ReturnType<typeof fitScene> {
-  const own = fitScene(pane);
+/** Like `fitDiagram`, but prefers the first layout. */
+export function fitDiagramToPane(pane: Size, first: FirstLayout | undefined): ReturnType<typeof fitDiagram> {
+  const own = fitDiagram(pane);
   if (first?.pane.width !== pane.width || first.pane.height !== pane.height) return own;
-  const scale = Math.min(pane.width / first.scene.width, pane.height / first.scene.height);
+  const scale = Math.min(pane.width / first.diagram.width, pane.height / first.diagram.height);
   const suits = scale >= RELATIVE_SCALE_MIN * own.scale && scale <= RELATIVE_SCALE_MAX * own.scale;
-  return suits ? { size: first.scene, scale } : own;
+  return suits ? { size: first.diagram, scale } : own;
 }
 
 /** Measures the pre-rendered poster that is on screen, if there is one. */
@@ -35,13 +35,16 @@ export function measureFirstLayout(): FirstLayout | undefined {
     box && {
       playerWidth: document.body.clientWidth,
       pane: { width: pane.clientWidth, height: pane.clientHeight },
-      scene: { width: box.width, height: box.height },
+      diagram: { width: box.width, height: box.height },
     }
   );
 }
 
 /** Returns the style that scales a stage to its pane, and centres it if it keeps the first layout. */
-export function stageStyle(pane: Size, { size, scale }: ReturnType<typeof fitScene>, first: FirstLayout | undefined) {
+export function stageStyle(pane: Size, { size, scale }: ReturnType<typeof fitDiagram>, first: FirstLayout | undefined) {
   const margin = (side: keyof Size): string => `${(pane[side] - size[side] * scale) / 2}px`;
-  return { "--scale": scale, translate: size === first?.scene ? `${margin("width")} ${margin("height")}` : undefined };
+  return {
+    "--scale": scale,
+    translate: size === first?.diagram ? `${margin("width")} ${margin("height")}` : undefined,
+  };
 }

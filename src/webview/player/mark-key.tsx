@@ -1,12 +1,12 @@
-// A line below a lesson's picture that names each kind of mark when it first appears. The newest comes first.
+// A line below a clip's picture that names each kind of mark when it first appears. The newest comes first.
 import type { JSX } from "preact";
 import type { Presenter } from "../../views/presenter";
-import type { Scene } from "../../views/scene/scene";
+import type { Diagram } from "../../views/diagram/diagram";
 
 interface MarkKind {
   readonly id: string;
   readonly name: string;
-  readonly isIn: (scene: Scene) => boolean;
+  readonly isIn: (diagram: Diagram) => boolean;
 }
 
 /** Colours mean something else in each protocol, so they are named only if the protocol says what. */
@@ -35,17 +35,17 @@ const markKinds = ({ colour, dashed }: Presenter["legend"] = {}): readonly MarkK
   },
 ];
 
-export const marksIn = (scene: Scene, { legend }: Presenter): readonly MarkKind[] =>
-  markKinds(legend).filter(({ isIn }) => isIn(scene));
+export const marksIn = (diagram: Diagram, { legend }: Presenter): readonly MarkKind[] =>
+  markKinds(legend).filter(({ isIn }) => isIn(diagram));
 
 interface MarkKeyProps {
-  readonly scene: Scene | undefined;
+  readonly diagram: Diagram | undefined;
   readonly presenter: Presenter;
 }
 
 /** Screen readers need no key, because the picture's description uses words. */
-export function MarkKey({ scene, presenter }: MarkKeyProps): JSX.Element {
-  const marks = scene ? marksIn(scene, presenter) : [];
+export function MarkKey({ diagram, presenter }: MarkKeyProps): JSX.Element {
+  const marks = diagram ? marksIn(diagram, presenter) : [];
   return (
     <p class="mark-key" aria-hidden="true">
       {marks.toReversed().map(({ id, name }) => (

@@ -15,7 +15,7 @@ import { StateView } from "../../views/state-view";
 import { Menu } from "../ui/menu";
 import { type MoveSource, movesFor } from "./clicks";
 import { type ContextMenuState, selectionTitle } from "./state/gestures";
-import { drawsWires } from "./turn/live-scene";
+import { drawsWires } from "./turn/live-diagram";
 
 interface MoveMenuProps extends ContextMenuState {
   readonly source: MoveSource;

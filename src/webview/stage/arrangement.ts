@@ -1,11 +1,11 @@
 // Decides whether the two sides of a pair fit on the stage together.
 import { sum } from "../../base/numbers";
 import type { Pair } from "../../lab-kit/story/pair";
-import { stagedShot } from "../../lab-kit/story/staged-shot";
-import { beatsOf } from "../../lab-kit/story/take";
+import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
+import { beatsOf } from "../../lab-kit/story/clip";
 import type { Size } from "../../views/draw/geometry";
-import { fitScene } from "../../views/scene/scale";
-import { sceneShapes } from "../../views/scene/scene";
+import { fitDiagram } from "../../views/diagram/scale";
+import { diagramShapes } from "../../views/diagram/diagram";
 
 export type Arrangement = "beside" | "stacked" | "single";
 
@@ -19,8 +19,8 @@ const SMALL_STAGE = { width: 450, height: 340 };
 
 export function arrange({ broken }: Pair, { width, height }: Size): Arrangement {
   const characters = (room: Size): number => {
-    const view = { presenter: broken.lab.presenter, size: fitScene(room).size };
-    const shapes = sceneShapes(stagedShot(broken, beatsOf(broken).at(-1), view));
+    const view = { presenter: broken.lab.presenter, size: fitDiagram(room).size };
+    const shapes = diagramShapes(stagedKeyframe(broken, beatsOf(broken).at(-1), view));
     return sum(shapes.map((shape) => (shape.kind === "text" ? shape.text.replaceAll(/[\s…]/g, "").length : 0)));
   };
   const room = (columns: number, rows: number): Size => ({

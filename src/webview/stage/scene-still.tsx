@@ -1,8 +1,8 @@
 // A scene's last frame as plain SVG, for the stage's drawings and wherever nothing can play.
 import type { JSX } from "preact";
 import type { Lab } from "../../lab-kit/lab";
-import { takeOfScene } from "../../lab-kit/story/guide-runs";
-import { stagedShot } from "../../lab-kit/story/staged-shot";
+import { clipOfScene } from "../../lab-kit/story/guide-runs";
+import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
 import { beatLeadingTo } from "../../lab-kit/story/story";
 import { figureWidth } from "../../reading/figures/figure";
 import { findFigure } from "../../reading/figures/index";
@@ -10,8 +10,8 @@ import type { Casts, Scene } from "../../reading/scenes/scene";
 import type { Size } from "../../views/draw/geometry";
 import { MarksView } from "../../views/draw/marks-view";
 import { RunIndex } from "../../views/run-index";
-import { fitScene } from "../../views/scene/scale";
-import { StaticScene } from "../../views/scene/shapes-view";
+import { fitDiagram } from "../../views/diagram/scale";
+import { StaticDiagram } from "../../views/diagram/shapes-view";
 import { guideLab } from "../player/code/cast-lab";
 
 export function DrawingView({ name }: { readonly name: string }): JSX.Element | null {
@@ -30,9 +30,12 @@ interface StillProps extends Size {
 
 /** Draws a protocol's run. A scene's question counts as open. */
 export function SceneStill({ lab, scene, casts, width, height }: StillProps): JSX.Element | null {
-  const take = takeOfScene(guideLab(lab, casts), [], scene, scene.prediction !== undefined);
-  if (!take) return null;
-  const { presenter } = take.lab;
-  const shot = stagedShot(take, beatLeadingTo(take, take.to), { presenter, size: fitScene({ width, height }).size });
-  return <StaticScene scene={shot} tints={new RunIndex(presenter).extend(take.run).tints} />;
+  const clip = clipOfScene(guideLab(lab, casts), [], scene, scene.prediction !== undefined);
+  if (!clip) return null;
+  const { presenter } = clip.lab;
+  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, clip.to), {
+    presenter,
+    size: fitDiagram({ width, height }).size,
+  });
+  return <StaticDiagram diagram={keyframe} tints={new RunIndex(presenter).extend(clip.run).tints} />;
 }

@@ -1,30 +1,30 @@
-// Plays the two sides of a pair as a sequence of *acts*: up to the decision, a pause, and on to the end. The reader's
+// Plays the two sides of a pair as a sequence of phases: up to the decision, a pause, and on to the end. The reader's
 // first touch of a control ends the sequence.
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Pair, Side } from "../../lab-kit/story/pair";
-import { beatsOf } from "../../lab-kit/story/take";
+import { beatsOf } from "../../lab-kit/story/clip";
 import { goTo } from "../player/state/keys";
-import { openTake } from "../player/state/opening";
+import { openClip } from "../player/state/opening";
 import type { PlayerState, SetState } from "../player/state/player-state";
 import { pause } from "../player/story/playback";
 import { play } from "../player/state/animation";
 import { prefersReducedMotion } from "../player/story/use-playback";
 import type { Arrangement } from "./arrangement";
-import { isResting } from "./take-view";
+import { isResting } from "./clip-view";
 
 export const sideNames = ["kept", "broken"] as const;
 export type SideName = (typeof sideNames)[number];
 
-interface Act {
+interface Phase {
   readonly sides: readonly SideName[];
   readonly until: "decidedAt" | "to";
 }
 
-/** How long the picture rests after an act. */
+/** How long the picture rests after a phase. */
 const HOLD_MS = 1600;
 
 /** Where there is room for one side, only the run without the rule plays: the reader has just switched it off. */
-function actsOf(isSingle: boolean): readonly Act[] {
+function phasesOf(isSingle: boolean): readonly Phase[] {
   const sides: readonly SideName[] = isSingle ? ["broken"] : sideNames;
   return [
     { sides, until: "decidedAt" },
@@ -43,22 +43,22 @@ interface Playback {
   readonly states: Readonly<Record<SideName, PlayerState>>;
   /** The side that the caption and the slider follow, and the only one on screen if there is room for one. */
   readonly lead: SideName;
-  /** The index of the current act; undefined once the sequence is over. */
-  readonly act: number | undefined;
+  /** The index of the current phase; undefined once the sequence is over. */
+  readonly phase: number | undefined;
 }
 
 function opening(pair: Pair, plays: boolean): Playback {
-  const open = (side: Side): PlayerState => ({ ...openTake(side), cursor: plays ? side.from : side.to });
-  return { states: { kept: open(pair.kept), broken: open(pair.broken) }, lead: "broken", act: plays ? 0 : undefined };
+  const open = (side: Side): PlayerState => ({ ...openClip(side), cursor: plays ? side.from : side.to });
+  return { states: { kept: open(pair.kept), broken: open(pair.broken) }, lead: "broken", phase: plays ? 0 : undefined };
 }
 
 /** Nothing plays until the arrangement is known. */
 export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
   const [playback, setPlayback] = useState(() => opening(pair, !prefersReducedMotion()));
-  const { states, act: index } = playback;
+  const { states, phase: index } = playback;
   const isSingle = arrangement === "single";
   const lead: SideName = isSingle ? playback.lead : "broken";
-  const act = arrangement && index !== undefined ? actsOf(isSingle)[index] : undefined;
+  const phase = arrangement && index !== undefined ? phasesOf(isSingle)[index] : undefined;
   type Change = (state: PlayerState, side: Side) => PlayerState;
   const update = (sides: readonly SideName[], change: Change, rest?: Partial<Playback>): void =>
     setPlayback((prev) => {
@@ -66,28 +66,30 @@ export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
       return { ...prev, ...rest, states: { ...prev.states, ...Object.fromEntries(changed) } };
     });
   useLayoutEffect(() => {
-    if (!act) return;
-    const start: Change = (state, side) => (state.cursor < side[act.until] ? play(state, side[act.until]) : state);
-    update(act.sides, start);
+    if (!phase) return;
+    const start: Change = (state, side) => (state.cursor < side[phase.until] ? play(state, side[phase.until]) : state);
+    update(phase.sides, start);
   }, [index, arrangement]);
-  const isDone = act?.sides.every((name) => states[name].cursor >= pair[name][act.until] && isResting(states[name]));
+  const isDone = phase?.sides.every(
+    (name) => states[name].cursor >= pair[name][phase.until] && isResting(states[name]),
+  );
   useEffect(() => {
     if (!isDone || index === undefined) return undefined;
-    const isLast = index === actsOf(isSingle).length - 1;
-    const timer = setTimeout(() => update([], pause, { act: isLast ? undefined : index + 1 }), isLast ? 0 : HOLD_MS);
+    const isLast = index === phasesOf(isSingle).length - 1;
+    const timer = setTimeout(() => update([], pause, { phase: isLast ? undefined : index + 1 }), isLast ? 0 : HOLD_MS);
     return () => clearTimeout(timer);
   }, [isDone, index]);
   const visible: readonly SideName[] = isSingle ? [lead] : sideNames;
-  const isPlaying = act !== undefined || visible.some((name) => states[name].playing);
+  const isPlaying = phase !== undefined || visible.some((name) => states[name].playing);
   const resume: Change = (state, side) => (state.cursor < side.to ? play(state) : state);
   /** Plays one side, from just before its decision. */
   const show = (name: SideName): void => {
     const replay: Change = (_, side) => {
       const cursor = prefersReducedMotion() ? side.to : Math.max(side.from, side.decidedAt - 1);
-      return resume({ ...openTake(side), cursor }, side);
+      return resume({ ...openClip(side), cursor }, side);
     };
     update(sideNames, (state, side) => (side === pair[name] ? replay(state, side) : pause(state)), {
-      act: undefined,
+      phase: undefined,
       lead: name,
     });
   };
@@ -101,7 +103,7 @@ export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
       (change) =>
         update([name], change),
     toggle: (): void => {
-      if (isPlaying) update(sideNames, pause, { act: undefined });
+      if (isPlaying) update(sideNames, pause, { phase: undefined });
       else if (states[lead].cursor < pair[lead].to) update(visible, resume);
       else if (lead === "kept") show(lead);
       else setPlayback(opening(pair, true));
@@ -110,7 +112,7 @@ export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
       update(
         sideNames,
         (state, side) => goTo(state, side === pair[lead] ? cursor : correspondingState(side, pair[lead], cursor)),
-        { act: undefined },
+        { phase: undefined },
       ),
     show,
   };

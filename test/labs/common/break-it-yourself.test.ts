@@ -6,7 +6,7 @@ import { searchSafety } from "../../../src/lab-kit/checks/ablation";
 import { isPossible, moveLabel } from "../../../src/lab-kit/play/moves";
 import { shownMove } from "../../../src/lab-kit/play/show-me";
 import { hasLeftRoute, hintOf, isAtRest, outlookOf } from "../../../src/lab-kit/play/turn";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { violationsUpTo } from "../../../src/lab-kit/story/violations";
 import { findLab } from "../../../src/labs/index";
 import { ruleLocators } from "../../../src/labs/rule-locators";
@@ -139,8 +139,8 @@ describe("Dynamo without overlapping quorums", () => {
 
   it("shows N and the R and W in force", () => {
     const { presenter } = end.lab;
-    const scene = sceneOfRun(start.mode.turn, { width: 700, height: 420 }, { presenter });
-    expect(JSON.stringify(scene).replaceAll("\u00a0", " ")).toMatch(/N = 3.*R = 1.*W = 2/);
+    const diagram = diagramOfRun(start.mode.turn, { width: 700, height: 420 }, { presenter });
+    expect(JSON.stringify(diagram).replaceAll("\u00a0", " ")).toMatch(/N = 3.*R = 1.*W = 2/);
   });
 });
 
@@ -187,8 +187,8 @@ describe("GFS without waiting for the old lease", () => {
 
   it("still shows the old holder as a primary, and both leases", () => {
     const { mode, lab } = states.at(-1)!;
-    const scene = sceneOfRun(mode.turn, { width: 700, height: 420 }, { presenter: lab.presenter, live: true });
-    const drawn = JSON.stringify(scene).replaceAll("\u00a0", " ");
+    const diagram = diagramOfRun(mode.turn, { width: 700, height: 420 }, { presenter: lab.presenter, live: true });
+    const drawn = JSON.stringify(diagram).replaceAll("\u00a0", " ");
     expect(["stale primary", "S1's lease", "S2's lease"].filter((words) => !drawn.includes(words))).toEqual([]);
   });
 });

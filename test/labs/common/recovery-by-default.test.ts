@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { ScriptRunner } from "../../../src/lab-kit/runs/script-runner";
 import { stallOf } from "../../../src/lab-kit/runs/stall";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { openScenario, type SetupOverrides, setupFor } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
 import { joinNarration, narrate } from "../../../src/views/narration";
@@ -48,9 +48,9 @@ it("lets a new president pass the decree that the old one left unfinished", () =
 it("marks a decree as chosen once a majority has voted, although its president has left", () => {
   const { lab, setup, run } = play("multi-paxos/standing-president", ["12:crash A"]);
   const cursor = run.events.findIndex(({ action }) => action.type === "fire");
-  const scene = JSON.stringify(sceneOfRun({ lab, setup, run, cursor }, { width: 900, height: 560 }));
-  expect(scene).toContain("chosen");
-  expect(scene).not.toContain("undecided");
+  const diagram = JSON.stringify(diagramOfRun({ lab, setup, run, cursor }, { width: 900, height: 560 }));
+  expect(diagram).toContain("chosen");
+  expect(diagram).not.toContain("undecided");
 });
 
 it("says that a restarted president has forgotten its ballot", () => {

@@ -4,15 +4,15 @@ import { ScriptRunner } from "../../../src/lab-kit/runs/script-runner";
 import { openingScenario } from "../../../src/lab-kit/story/poster";
 import { posterSvg } from "../../../src/lab-kit/story/poster-svg";
 import { formatPhrase } from "../../../src/views/presenter";
-import { timerShare } from "../../../src/views/scene/nodes";
-import { type Scene, sceneShapes } from "../../../src/views/scene/scene";
-import type { Shape } from "../../../src/views/scene/shapes";
+import { timerShare } from "../../../src/views/diagram/nodes";
+import { type Diagram, diagramShapes } from "../../../src/views/diagram/diagram";
+import type { Shape } from "../../../src/views/diagram/shapes";
 import { openAtStart } from "../../../src/webview/player/state/opening";
 import { type PlayerState, withStory } from "../../../src/webview/player/state/player-state";
 import { describePosition, headlineOf } from "../../../src/webview/player/story/headline";
 import { type FilmFrame, filmOf, secondsOf } from "../../player/film";
 import { lacksFailureMark } from "../../player/marks";
-import { defectsOf, drawerOf } from "../../unit/views/scene-defects";
+import { defectsOf, drawerOf } from "../../unit/views/diagram-defects";
 import { missingMarks } from "../drawn-board";
 import { testedLabs } from "../selection";
 import { diagramDefects } from "./diagram-defects";
@@ -31,20 +31,20 @@ const HEADLINE_STEPS = 50;
 const isPlate = ({ kind, key }: Shape): boolean =>
   kind === "box" && key.startsWith("callout") && !key.includes(" pointer");
 
-function frameDefects({ state, headline, shot, motion }: FilmFrame): readonly string[] {
+function frameDefects({ state, headline, keyframe, motion }: FilmFrame): readonly string[] {
   const { presenter } = state.lab;
   const words = formatPhrase(headline.phrase, presenter);
-  const plates = sceneShapes(shot).filter(isPlate);
-  const { travellers } = shot.wave;
+  const plates = diagramShapes(keyframe).filter(isPlate);
+  const { travellers } = keyframe.wave;
   const isNamed = travellers.some((dot) => dot.shapes("", { share: 0.5 }).names.length > 0);
-  const expired = shot.nodes.filter(({ up, timer }) => up && timer && timerShare(timer, shot.now) === 0);
+  const expired = keyframe.nodes.filter(({ up, timer }) => up && timer && timerShare(timer, keyframe.now) === 0);
   const checks = {
     "has no caption": words.trim() === "" || /undefined|NaN|\[object/.test(words),
     "is not told to screen readers": !describePosition(state, presenter).includes(words),
     "has an unnamed wave": travellers.length > 0 && !isNamed,
     "shows a timer that has run out without firing": expired.length > 0,
     "has two callouts": plates.length > 1,
-    "does not mark its violation": headline.kind === "violation" && lacksFailureMark(shot),
+    "does not mark its violation": headline.kind === "violation" && lacksFailureMark(keyframe),
     "draws nothing in motion": motion?.frame(motion.duration / 3).length === 0,
   };
   return Object.entries(checks).flatMap(([defect, isFound]) => (isFound ? [`step ${state.cursor} ${defect}`] : []));
@@ -76,14 +76,14 @@ function pictureDefects({ scenario, title, cursors, ...position }: Case, film: r
   };
   const steps = new Set(cursors);
   const beats = film.filter(({ headline: { kind } }) => kind === "beat" || kind === "key");
-  const filmed = new Map<number, Scene>(beats.map(({ state, shot }) => [state.cursor, shot]));
+  const filmed = new Map<number, Diagram>(beats.map(({ state, keyframe }) => [state.cursor, keyframe]));
   for (const cursor of steps) note(`${cursor}`, missingMarks({ ...position, cursor }));
   for (const size of position.lab.featured?.includes(title) ? [NARROW, WIDE, LOW] : [NARROW, WIDE]) {
     const drawAt = drawerOf(position, scenario, size);
     const start = drawAt(0);
     for (const cursor of steps) {
-      const scene = cursor === 0 ? start : ((size === WIDE ? filmed.get(cursor) : undefined) ?? drawAt(cursor));
-      note(`${cursor}, ${size.width} px`, defectsOf(scene, start));
+      const diagram = cursor === 0 ? start : ((size === WIDE ? filmed.get(cursor) : undefined) ?? drawAt(cursor));
+      note(`${cursor}, ${size.width} px`, defectsOf(diagram, start));
     }
   }
   return [...found.values()];

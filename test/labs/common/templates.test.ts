@@ -21,14 +21,14 @@ import { gradeExercise, describeGrade } from "../../../src/lab-kit/public/grade"
 import type { UserLab } from "../../../src/lab-kit/public/user-lab";
 import { smokeTest } from "../../../src/lab-kit/public/smoke-test";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";
 import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
 import { paperExamples, starterExample } from "../../../src/labs/examples";
 import { exercises as offered } from "../../../src/labs/exercises";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { labFrom, template } from "../../own-lab";
-import { defectsOf } from "../../unit/views/scene-defects";
+import { defectsOf } from "../../unit/views/diagram-defects";
 
 const root = join(import.meta.dirname, "../../..");
 const begun = /return todo\("[^"]*"\);/;
@@ -70,8 +70,8 @@ function gradeWith(name: string, written: string): string {
 function lastWords(text: string): readonly string[] {
   const lab = labFrom({ "own.lab.ts": text });
   const { setup, recording: run } = replayRun(lab, { lab: lab.id });
-  const scene = sceneOfRun({ lab, setup, run, cursor: run.length }, { width: 900, height: 480 });
-  return sceneShapes(scene).flatMap((shape) => (shape.kind === "text" ? shape.text : []));
+  const diagram = diagramOfRun({ lab, setup, run, cursor: run.length }, { width: 900, height: 480 });
+  return diagramShapes(diagram).flatMap((shape) => (shape.kind === "text" ? shape.text : []));
 }
 
 function pictureDefects(text: string): readonly string[] {
@@ -81,8 +81,8 @@ function pictureDefects(text: string): readonly string[] {
     const run = openScenario(lab, scenario, setup);
     run.run(scenario.steps);
     return [336, 900].flatMap((width) => {
-      const sceneAt = (cursor: number) => sceneOfRun({ lab, setup, run, cursor }, { width, height: 480 });
-      return run.worlds.flatMap((_, cursor) => defectsOf(sceneAt(cursor), sceneAt(0)));
+      const diagramAt = (cursor: number) => diagramOfRun({ lab, setup, run, cursor }, { width, height: 480 });
+      return run.worlds.flatMap((_, cursor) => defectsOf(diagramAt(cursor), diagramAt(0)));
     });
   });
   const error = lab.picture ? lab.thrown()?.message : "no picture";
@@ -286,8 +286,8 @@ describe.each(Object.entries(exercises))("exercise %s", (name, answers) => {
     const setup = modelCheckingSetup(lab);
     const { violations } = searched(lab, { setup, bounds: defaultSearchBounds, until: anyProperty });
     const run = runFromPath(lab, setup, violations[0]!.path);
-    const sceneAt = (cursor: number) => sceneOfRun({ lab, setup, run, cursor }, { width: 336, height: 480 });
-    expect(defectsOf(sceneAt(run.length), sceneAt(0))).toEqual([]);
+    const diagramAt = (cursor: number) => diagramOfRun({ lab, setup, run, cursor }, { width: 336, height: 480 });
+    expect(defectsOf(diagramAt(run.length), diagramAt(0))).toEqual([]);
     expect(lab.thrown()).toBeUndefined();
   });
 

@@ -7,7 +7,7 @@ import { packNetwork } from "../../../src/checker/encoding/pack-network";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { explore } from "../../../src/checker/search/explore";
 import { ablationRequest, modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
-import { beatShot } from "../../../src/lab-kit/story/shots";
+import { beatKeyframe } from "../../../src/lab-kit/story/keyframes";
 import { beatLeadingTo, tellRun } from "../../../src/lab-kit/story/story";
 import { lacksFailureMark } from "../../player/marks";
 import { explainViolation } from "../../../src/lab-kit/checks/explain-violation";
@@ -15,7 +15,7 @@ import type { Lab, ProtocolRule, Scenario } from "../../../src/lab-kit/lab";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { labs } from "../../../src/labs/index";
 import { searchAllStates, searchWithoutRule } from "../../searches";
-import { defectsOfRun } from "../../unit/views/scene-defects";
+import { defectsOfRun } from "../../unit/views/diagram-defects";
 import {
   challengeSection,
   counterexampleSection,
@@ -53,7 +53,7 @@ function checkWithoutRule(lab: Lab, rule: ProtocolRule): string {
   const story = tellRun({ lab, scenario: lab.scenarios[0] as Scenario, setup, run }, { hasKeySteps: false });
   const framing = { presenter: lab.presenter, size: { width: 612, height: 540 }, showsLegend: false };
   expect(
-    lacksFailureMark(beatShot(story, beatLeadingTo(story, run.length), framing)),
+    lacksFailureMark(beatKeyframe(story, beatLeadingTo(story, run.length), framing)),
     `no mark without ${rule.id}`,
   ).toBe(false);
   return counterexampleSection(lab, rule, explained);

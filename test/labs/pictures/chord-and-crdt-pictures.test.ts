@@ -1,21 +1,21 @@
 // The marks and callouts in the Chord and CRDT diagrams appear when the run warrants them, and not before.
 import { expect, test } from "vitest";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { chord, crdts } from "../../../src/labs/index";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
-function sceneAt(lab: Lab, name: string, step: number | "end") {
+function diagramAt(lab: Lab, name: string, step: number | "end") {
   const scenario = scenarioOf(lab, name);
   const run = scenarioRun(lab, scenario);
   const position = { lab, setup: setupFor(lab, scenario, {}), run, cursor: step === "end" ? run.length : step };
-  return sceneOfRun(position, { width: 560, height: 520 });
+  return diagramOfRun(position, { width: 560, height: 520 });
 }
 
-const labelsAt = (...at: Parameters<typeof sceneAt>): readonly string[] =>
-  sceneShapes(sceneAt(...at)).flatMap((shape) => (shape.kind === "text" ? [shape.text] : []));
+const labelsAt = (...at: Parameters<typeof diagramAt>): readonly string[] =>
+  diagramShapes(diagramAt(...at)).flatMap((shape) => (shape.kind === "text" ? [shape.text] : []));
 
 test("Chord numbers the hops, and names the key's owner only after the answer", () => {
   expect(labelsAt(chord, "lookup", 2)).toEqual(expect.arrayContaining(["hop 1", "46 to go", "12 to go"]));
@@ -24,14 +24,14 @@ test("Chord numbers the hops, and names the key's owner only after the answer", 
 });
 
 test("Chord claims that hops halve the distance only if they did", () => {
-  expect(sceneAt(chord, "lookup", "end").description).toContain("halves");
-  expect(sceneAt(chord, "no-fingers", "end").description).not.toContain("halves");
+  expect(diagramAt(chord, "lookup", "end").description).toContain("halves");
+  expect(diagramAt(chord, "no-fingers", "end").description).not.toContain("halves");
 });
 
 test("CRDT replicas are compared only once they have the same updates", () => {
   const signs = (step: number | "end") => labelsAt(crdts, "observed-remove", step).filter((text) => text === "=");
   expect([signs(6).length, signs("end").length]).toEqual([0, 2]);
-  expect(sceneAt(crdts, "plain-set", 6).description).not.toContain("Same updates, different results");
-  expect(sceneAt(crdts, "plain-set", 7).description).toContain("Same updates, different results");
-  expect(sceneAt(crdts, "observed-remove", 7).description).toContain("Different orders, same result");
+  expect(diagramAt(crdts, "plain-set", 6).description).not.toContain("Same updates, different results");
+  expect(diagramAt(crdts, "plain-set", 7).description).toContain("Same updates, different results");
+  expect(diagramAt(crdts, "observed-remove", 7).description).toContain("Different orders, same result");
 });

@@ -1,32 +1,32 @@
 // The key marks in each paper's diagram appear when the state warrants them, and not before.
 import { expect, test } from "vitest";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { labs } from "../../../src/labs/index";
-import { type Scene, sceneShapes } from "../../../src/views/scene/scene";
+import { type Diagram, diagramShapes } from "../../../src/views/diagram/diagram";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
 /** `path` is "lab/scenario". */
-function sceneAt(path: string, step: number | "end"): Scene {
+function diagramAt(path: string, step: number | "end"): Diagram {
   const [id, name = ""] = path.split("/");
   const lab = labs.find((one) => one.id === id);
   if (!lab) throw new Error(`There is no lab ${id}.`);
   const scenario = scenarioOf(lab, name);
   const run = scenarioRun(lab, scenario);
   const position = { lab, setup: setupFor(lab, scenario, {}), run, cursor: step === "end" ? run.length : step };
-  return sceneOfRun(position, { width: 560, height: 520 }, {});
+  return diagramOfRun(position, { width: 560, height: 520 }, {});
 }
 
 /** Returns the lines of text whose keys start with `prefix`. */
 const textAt = (path: string, step: number | "end", prefix: string): readonly string[] =>
-  sceneShapes(sceneAt(path, step)).flatMap((shape) =>
+  diagramShapes(diagramAt(path, step)).flatMap((shape) =>
     shape.kind === "text" && shape.key.startsWith(prefix) ? [shape.text] : [],
   );
 
 test("consistency marks a step back in time, and withholds its verdict on convergence", () => {
   const regression = "Ben sees a new value, and then an old one";
-  expect(sceneAt("consistency/back-in-time", 18).description).not.toContain(regression);
-  expect(sceneAt("consistency/back-in-time", 19).description).toContain(regression);
+  expect(diagramAt("consistency/back-in-time", 18).description).not.toContain(regression);
+  expect(diagramAt("consistency/back-in-time", 19).description).toContain(regression);
   expect(textAt("consistency/back-in-time", 19, "convergence")).toEqual(["The replicas have not converged yet"]);
   expect(textAt("consistency/back-in-time", "end", "convergence")).toEqual(["The replicas agree again, but too late"]);
   expect(textAt("consistency/two-systems", "end", "convergence")[0]).toMatch(/^×/);

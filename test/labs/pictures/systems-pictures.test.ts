@@ -1,10 +1,10 @@
 // The key marks in the Spanner and clocks diagrams reflect the state of the run.
 import { expect, test } from "vitest";
-import { type SceneOptions, sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { type SceneOptions, diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { type SetupOverrides, setupFor } from "../../../src/lab-kit/settings";
 import { labs } from "../../../src/labs/index";
-import { sceneShapes } from "../../../src/views/scene/scene";
-import type { Shape } from "../../../src/views/scene/shapes";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
+import type { Shape } from "../../../src/views/diagram/shapes";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
 /** Returns the picture of "lab/scenario" at a step, a key step or the end. */
@@ -20,13 +20,13 @@ function pictureAt(where: string, step: number | string, options: SceneOptions =
   );
   const cursor = typeof step === "number" ? step : step === "end" ? run.length : reached + 1;
   const setup = setupFor(lab, scenario, overrides);
-  const scene = sceneOfRun({ lab, setup, run, cursor }, { width: 560, height: 480 }, options);
-  const shapes = sceneShapes(scene);
+  const diagram = diagramOfRun({ lab, setup, run, cursor }, { width: 560, height: 480 }, options);
+  const shapes = diagramShapes(diagram);
   const keyed = (pattern: RegExp): readonly Shape[] => shapes.filter(({ key }) => pattern.test(key));
   const textOf = (shapes: readonly Shape[]): string =>
     shapes.flatMap((shape) => (shape.kind === "text" ? [shape.text] : [])).join(" | ");
   return {
-    description: scene.description,
+    description: diagram.description,
     keyed,
     labels: textOf(shapes),
   };

@@ -11,7 +11,7 @@ import { startChallenge } from "../../../src/lab-kit/play/start";
 import { advance, isAtRest, movesOf, rewind, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { missingMarks } from "../drawn-board";
 import { type Claim, falseStatements } from "./claims";
 
@@ -39,7 +39,7 @@ function replayProblems(turn: Turn): readonly string[] {
 
 /** Checks every sentence of a finished turn, and that the turn can be drawn and shared. */
 export function turnProblems(turn: Turn, claims: readonly Claim<never>[]): readonly string[] {
-  sceneOfRun(turn, { width: 832, height: 552 }, { presenter: turn.lab.presenter, live: true });
+  diagramOfRun(turn, { width: 832, height: 552 }, { presenter: turn.lab.presenter, live: true });
   for (let cursor = turn.from; cursor <= turn.length; cursor++) {
     const at = rewind(turn, cursor);
     const statements = [...falseStatements(at, claims), ...missingMarks(at, true)];

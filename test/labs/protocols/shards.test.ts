@@ -4,7 +4,7 @@ import { runToEnd } from "../../../src/base/generators";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import { startTurn } from "../../../src/lab-kit/play/start";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { findLab } from "../../../src/labs/index";
 import { fanOuts, ownerOf, repliesTo } from "../../../src/labs/protocols/shards/hashing";
 import { searchAllStates } from "../../searches";
@@ -31,10 +31,10 @@ it.each(fanOuts)("the share of slow requests at a fan-out of %i is 1 − 0.99 to
 });
 
 it("each fan-out can be clicked, although its picture has no nodes", () => {
-  const scene = sceneOfRun(
+  const diagram = diagramOfRun(
     startTurn(lab, { parameters: { mode: "tail" } }),
     { width: 612, height: 540 },
     { live: true },
   );
-  expect(scene.targets.map(({ label }) => label)).toEqual(["Ask 1 server", "Ask 10 servers", "Ask 100 servers"]);
+  expect(diagram.targets.map(({ label }) => label)).toEqual(["Ask 1 server", "Ask 10 servers", "Ask 100 servers"]);
 });

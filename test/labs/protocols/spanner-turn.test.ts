@@ -4,10 +4,10 @@ import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
 import { act, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { findLab } from "../../../src/labs";
-import { fitScene } from "../../../src/views/scene/scale";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { fitDiagram } from "../../../src/views/diagram/scale";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { labelLines } from "../drawn-board";
 
 const lab = findLab("spanner")!;
@@ -62,8 +62,8 @@ it("credits the clocks when Ben writes late enough", () => {
 });
 
 it.each([1, 3])("with %i replicas, no label beside the paper is smaller than 12 px", (machines) => {
-  const { size, scale } = fitScene({ width: 760, height: 340 });
-  const shapes = sceneShapes(sceneOfRun(afterAnn("wait", machines), size, { live: true }));
+  const { size, scale } = fitDiagram({ width: 760, height: 340 });
+  const shapes = diagramShapes(diagramOfRun(afterAnn("wait", machines), size, { live: true }));
   const sizes = shapes.flatMap((shape) => (shape.kind === "text" ? shape.size * scale : []));
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
 });

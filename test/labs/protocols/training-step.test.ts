@@ -5,9 +5,9 @@ import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import { startTurn } from "../../../src/lab-kit/play/start";
 import { act, advance, outlookOf, settle } from "../../../src/lab-kit/play/turn";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { findLab } from "../../../src/labs/index";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { searchAllStates } from "../../searches";
 
 const lab = findLab("training-step")!;
@@ -41,7 +41,7 @@ it("a crash empties the KV cache, which costs work but does not change the text"
 });
 
 it.each(["data", "tensor"])("the %s table leaves out no number in a narrow panel", (mode) => {
-  const shapes = sceneShapes(sceneOfRun(settle(begin(mode)), { width: 336, height: 480 }));
+  const shapes = diagramShapes(diagramOfRun(settle(begin(mode)), { width: 336, height: 480 }));
   const numbers = shapes.filter(
     (shape) => shape.kind === "text" && / (same|chunk) /.test(shape.key) && /^[\d.]+$/.test(shape.text),
   );

@@ -5,7 +5,7 @@ import { brokenAssumptions, excusesFor } from "../../../src/kernel/assumptions";
 import { HostileRun, unfinishedWork } from "../../../src/lab-kit/checks/survey/hostile-run";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { outlookOf, type Turn } from "../../../src/lab-kit/play/turn";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { accountText } from "../../../src/lab-kit/story/describe-state";
 import { labs } from "../../../src/labs";
 import { drawnBoard } from "../drawn-board";
@@ -18,7 +18,7 @@ function draw(turn: Turn, seed: number): void {
   const { from, cursor: last } = turn;
   for (let part = 1; part <= DRAWN_STATES && turn.lab.picture; part++)
     drawnBoard({ ...turn, cursor: from + Math.round(((last - from) * part) / DRAWN_STATES) }, true);
-  if (seed % LAID_OUT_EVERY === 0) sceneOfRun(turn, { width: 900, height: 560 }, { live: true });
+  if (seed % LAID_OUT_EVERY === 0) diagramOfRun(turn, { width: 900, height: 560 }, { live: true });
 }
 
 function problemsIn(turn: Turn): readonly string[] {

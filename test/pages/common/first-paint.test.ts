@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { prerenderOverview } from "../../../src/overview/prerender";
 import { pathNotStarted, withStepOpen } from "../../../src/reading/path/progress";
 import { readyStep } from "../../../src/reading/path/steps";
-import { storyOf } from "../../../src/reading/scenes/story";
+import { guideScenesOf } from "../../../src/reading/scenes/guide-scenes";
 import { launchBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { openBareLab } from "../bare-lab";
@@ -96,19 +96,19 @@ it("an early click reaches its node, and a button that is pressed while the scri
 
 it("every built-in guide comes with its first scene, unless that might give an answer away", () => {
   const drawn = shippedSessions.filter(({ session }) => {
-    const [first] = storyOf(session).scenes;
+    const [first] = guideScenesOf(session).scenes;
     return first?.cue.kind === "run" && !first.prediction;
   });
   expect(drawn.length).toBeGreaterThan(10);
   for (const { page, session } of drawn)
     expect
       .soft(page([], prerenderOverview(pathNotStarted, covers, timeZone)), session.id)
-      .toMatch(/story-cover.*<svg/s);
+      .toMatch(/scene-cover.*<svg/s);
 });
 
 it("a guide's first screen stays in place, and keeps the focus", async () => {
   const opened = await openOverview();
-  await opened.page.locator(".story-stage svg").first().waitFor();
+  await opened.page.locator(".guide-stage svg").first().waitFor();
   await opened.page.locator(".path-forward").focus();
   await expectNoJump(opened, ".overview :is(h1, p, button), .body > :is(h2, p):nth-child(-n + 6), .path-bar button");
   expect(await opened.page.locator(".path-forward:focus").count()).toBe(1);

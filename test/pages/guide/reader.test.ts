@@ -10,7 +10,7 @@ import { openBareLab } from "../bare-lab";
 import { eventually, unfoldDiscussion } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { groupSessions } from "../../unit/host/group-sessions";
-import { storySource } from "../../unit/reading/scenes/story-sources";
+import { storySource } from "../../unit/reading/scenes/scene-sources";
 import { painted } from "../paper-parts";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt } from "./article-parts";

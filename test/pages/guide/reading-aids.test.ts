@@ -6,7 +6,7 @@ import { eventually, unfoldDiscussion } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
-import { storySource } from "../../unit/reading/scenes/story-sources";
+import { storySource } from "../../unit/reading/scenes/scene-sources";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt } from "./article-parts";
 

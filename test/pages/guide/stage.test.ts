@@ -81,7 +81,7 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
   });
   await wear(page, "Dark Modern");
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  const stage = page.locator(".story-stage");
+  const stage = page.locator(".guide-stage");
   const headline = stage.locator(".stage-headline");
   const caption = stage.locator(".stage-caption");
   const scrollTo = (words: string) =>

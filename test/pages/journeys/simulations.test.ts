@@ -240,7 +240,7 @@ test("a workspace simulation is listed and embedded, reloads when its file chang
   expect(listed.join()).toContain("Our own commit");
 
   const reader = (await window.openSession("own")).page.mainFrame();
-  const drawn = (name: string) => reader.locator(".story-stage svg text").getByText(name, { exact: true }).first();
+  const drawn = (name: string) => reader.locator(".guide-stage svg text").getByText(name, { exact: true }).first();
   await drawn("P1").waitFor();
   expect(await reader.getByRole("alert").count()).toBe(0);
   write("labs/curious.lab.ts", commit.replace('"P1", "P2"', '"Q1", "P2"'));

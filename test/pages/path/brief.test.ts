@@ -12,7 +12,7 @@ import { complaints, runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { ledger } from "../../papers/ledger";
 import { wear } from "../../player/colours";
-import { storySource } from "../../unit/reading/scenes/story-sources";
+import { storySource } from "../../unit/reading/scenes/scene-sources";
 import { select, textIsRead } from "../paper-parts";
 import {
   openPdf,

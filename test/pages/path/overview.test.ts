@@ -19,7 +19,7 @@ test("a group's session opens on the guide that it borrows, below its own meetin
     ...options,
     intercept: { run: ({ command }) => calls.push(command) },
   });
-  await stageOf(page).locator(".stage-frame:not(.story-cover) svg").first().waitFor();
+  await stageOf(page).locator(".stage-frame:not(.scene-cover) svg").first().waitFor();
   expect.soft(await findings(page, "a group's session")).toEqual([]);
   const ids = await page.locator("#page [id]:not(svg *)").evaluateAll((all) => all.map(({ id }) => id));
   expect.soft(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);

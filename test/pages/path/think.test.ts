@@ -8,7 +8,7 @@ import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { groupFile, groupSessions } from "../../unit/host/group-sessions";
-import { storySource } from "../../unit/reading/scenes/story-sources";
+import { storySource } from "../../unit/reading/scenes/scene-sources";
 import { findings } from "../findings";
 import { slipway, slipwayAbstract } from "../../papers/slipway";
 import {

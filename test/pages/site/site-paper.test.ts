@@ -94,9 +94,9 @@ async function choose(page: Page, buffer: Buffer, button = "Read your copy here"
 test("the article becomes the viewer once a member chooses their copy, which stays with its highlights", async () => {
   const { page, hasViewer } = await open("index.html");
   for (const name of ["Prepare for the meeting", "Start the session"]) await page.getByRole("link", { name }).click();
-  await page.locator(".story-stage .stage-frame svg").first().waitFor();
+  await page.locator(".guide-stage .stage-frame svg").first().waitFor();
   await takePicture(page, "site-article");
-  const [stage, bar] = await Promise.all([".story-stage", ".path-bar"].map((part) => page.locator(part).boundingBox()));
+  const [stage, bar] = await Promise.all([".guide-stage", ".path-bar"].map((part) => page.locator(part).boundingBox()));
   expect(stage!.y + stage!.height).toBeLessThanOrEqual(bar!.y + 1);
   expect(await accessibilityOf(page)).toEqual([]);
   await openStep(page, /^The paper/);
@@ -218,7 +218,7 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   });
   const tap = (name: string | RegExp): Promise<void> => page.getByRole("button", { name }).first().tap();
   await page.getByRole("link", { name: "Prepare with the guide" }).tap();
-  await page.locator(".story-stage .stage-frame svg").first().waitFor();
+  await page.locator(".guide-stage .stage-frame svg").first().waitFor();
   await openStep(page, /^The paper/);
   await page.locator(".read-get").waitFor();
   await takePicture(page, "site-phone-article");

@@ -107,7 +107,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     await note("text=Bring a lighthouse", "Who keeps the <b>lamp</b>?");
     expect(await page.locator(".to-guide").textContent(), "a jump past the guide").not.toContain("done");
     await page.getByRole("link", { name: /^(Start|Continue) the session/ }).click();
-    await page.locator(".story-stage .stage-frame svg").first().waitFor();
+    await page.locator(".guide-stage .stage-frame svg").first().waitFor();
     await note(".borrowed > p[data-block]", "Timeouts are random.");
     await takePicture(page, "site-borrowed-article");
   });
@@ -317,8 +317,8 @@ test("the heaviest guide runs its first simulation within the transfer budget", 
     // The next scenes are fetched at the first idle moment, which would race with the count.
     window.requestIdleCallback = () => 0;
   });
-  await page.locator(".story-stage").scrollIntoViewIfNeeded();
-  await page.locator(".story-stage .stage-frame svg").first().waitFor();
+  await page.locator(".guide-stage").scrollIntoViewIfNeeded();
+  await page.locator(".guide-stage .stage-frame svg").first().waitFor();
   await takePicture(page, "site-choice");
   // Its first scene is a chart, which needs the engine.
   expectTransferWithin(570_000);
@@ -346,7 +346,7 @@ test("on a phone, a session leads from its guide to its brief, and a reload retu
     await page.locator(".session-notes").waitFor({ state: "attached" });
     await page.getByRole("button", { name: "Coffee." }).tap();
     await page.getByText("Not quite.").waitFor();
-    await page.locator(".story-stage svg.scene").first().waitFor();
+    await page.locator(".guide-stage svg.scene").first().waitFor();
     await expectUsable("prediction");
   });
 

@@ -42,7 +42,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
   test("a guide is read, answered and annotated, and all of that survives a reload", async () => {
     const address = `${preview.url}sessions/spring/own.html`;
     const isOnStage = (part: string) =>
-      page.waitFor(`//*[contains(@class, 'story-stage')]${part}//*[name()='svg'][contains(@class, 'scene')]`);
+      page.waitFor(`//*[contains(@class, 'guide-stage')]${part}//*[name()='svg'][contains(@class, 'scene')]`);
     await page.goto(address);
 
     await step("a prediction is taken, and its scene plays", async () => {

@@ -122,7 +122,7 @@ it("the terminal and the server report the same problems", async () => {
   expect(await ask("check_guide", { file })).toBe(stdout.replaceAll(file, "1-ferry.md").trim());
 });
 
-it("a stop must name a rule that the user's own simulation has", async () => {
+it("a lesson must name a rule that the user's own simulation has", async () => {
   shareFerry();
   write("labs/commit.lab.ts", readFileSync(join(root, "media/examples/simulations/two-phase-commit.lab.ts")));
   const withRule = (rule: string) => ({

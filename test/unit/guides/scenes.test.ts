@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { labelsOf, playStory, sceneLines, switchLines } from "../../../src/cli/papers/scene-text";
 import { findChallenge } from "../../../src/lab-kit/play/challenges";
-import { pairOfSwitch, runOfScene, stepsInCommon, takeOfScene } from "../../../src/lab-kit/story/guide-runs";
+import { pairOfSwitch, runOfScene, stepsInCommon, clipOfScene } from "../../../src/lab-kit/story/guide-runs";
 import { wordReplacer } from "../../../src/lab-kit/word-replacer";
-import { stopSteps } from "../../../src/reading/path/steps";
+import { lessonSteps } from "../../../src/reading/path/steps";
 import { labOf, originOfSwitch, type Scene } from "../../../src/reading/scenes/scene";
-import { storyOf } from "../../../src/reading/scenes/story";
+import { guideScenesOf } from "../../../src/reading/scenes/guide-scenes";
 import { tintHues } from "../../../src/views/draw/colours";
 import { projectRoot } from "../../editor/paths";
 import { shippedSeasons } from "../reading/session/shipped-sessions";
@@ -38,9 +38,9 @@ async function answersOf(id: string): Promise<Answers> {
 }
 
 describe.each(guides)("guide %s ", (id, session) => {
-  const story = playStory(storyOf(session));
+  const story = playStory(guideScenesOf(session));
   const { scenes, casts } = story;
-  const stops = stopSteps(session);
+  const lessons = lessonSteps(session);
   const protocolOf = (lab: string | undefined) => {
     const found = story.lab(lab);
     return found?.kind === "study" ? undefined : found;
@@ -56,13 +56,19 @@ describe.each(guides)("guide %s ", (id, session) => {
     // The charts of a route are checked with their findings.
     const claims = scenes.flatMap((scene, at) => {
       const { prediction, switches } = scene;
-      const stop = stops.find((step) => step.id === scene.id)?.stop;
+      const lesson = lessons.find((step) => step.id === scene.id)?.lesson;
       const key = prediction?.id ?? scene.id;
-      if (stop ? isChart(scene) || !(prediction || switches[0] || key in answers) : !prediction) return [];
+      if (lesson ? isChart(scene) || !(prediction || switches[0] || key in answers) : !prediction) return [];
       const outcome = prediction ? scenes[at + 1]! : scene;
       const right = prediction?.answers.find(({ isRight }) => isRight);
-      const words = [right?.text, right?.feedback, outcome.headline, stop?.result, stop?.kind === "watch" && stop.text];
-      const transcript = stop?.kind === "break" ? switchTranscript : sceneTranscript;
+      const words = [
+        right?.text,
+        right?.feedback,
+        outcome.headline,
+        lesson?.result,
+        lesson?.kind === "watch" && lesson.text,
+      ];
+      const transcript = lesson?.kind === "break" ? switchTranscript : sceneTranscript;
       return [{ key, outcome, text: words.filter(Boolean).join(" "), transcript }];
     });
     const keys = claims.map(({ key }) => key).toSorted();
@@ -137,7 +143,7 @@ describe.each(guides)("guide %s ", (id, session) => {
     const idle = scenes.flatMap((scene) => {
       const lab = protocolOf(labOf(scene.cue));
       const labels = (hide: readonly string[]): string =>
-        lab ? labelsOf(takeOfScene(lab, [], { ...scene, hide }, true)!).join() : "";
+        lab ? labelsOf(clipOfScene(lab, [], { ...scene, hide }, true)!).join() : "";
       // Hiding anything also hides the verdicts, so the comparison is with a name that matches nothing.
       return (scene.hide ?? []).filter((name) => name !== "verdicts" && labels([name]) === labels(["verdicts"]));
     });

@@ -4,15 +4,15 @@ import { articleText } from "../../../src/cli/papers/guide-article";
 import { playStory, sceneLines } from "../../../src/cli/papers/scene-text";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { takeOfScene } from "../../../src/lab-kit/story/guide-runs";
-import { stagedShot } from "../../../src/lab-kit/story/staged-shot";
+import { clipOfScene } from "../../../src/lab-kit/story/guide-runs";
+import { stagedKeyframe } from "../../../src/lab-kit/story/staged-keyframe";
 import { beatLeadingTo } from "../../../src/lab-kit/story/story";
 import { wordReplacer } from "../../../src/lab-kit/word-replacer";
 import { pathNotStarted } from "../../../src/reading/path/progress";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import { fitChartLegibly } from "../../../src/views/chart/drawing";
 import { RunIndex } from "../../../src/views/run-index";
-import { hueOf } from "../../../src/views/scene/shape-marks";
+import { hueOf } from "../../../src/views/diagram/shape-marks";
 import { brokenRules, withBrokenRule } from "../../../src/webview/path/brief/broken-rules";
 
 const source = `---
@@ -51,13 +51,13 @@ const story = playStory(session);
 function takeAt(index: number, isAsking = false) {
   const scene = story.scenes[index]!;
   const lab = story.lab(scene.cue.kind === "run" ? scene.cue.target.lab : "") as Lab;
-  return takeOfScene(lab, story.scenes, scene, isAsking)!;
+  return clipOfScene(lab, story.scenes, scene, isAsking)!;
 }
 
-function shotAt(index: number, isAsking = false) {
-  const take = takeAt(index, isAsking);
-  return stagedShot(take, beatLeadingTo(take, take.to), {
-    presenter: take.lab.presenter,
+function keyframeAt(index: number, isAsking = false) {
+  const clip = takeAt(index, isAsking);
+  return stagedKeyframe(clip, beatLeadingTo(clip, clip.to), {
+    presenter: clip.lab.presenter,
     size: { width: 450, height: 380 },
   });
 }
@@ -69,12 +69,12 @@ it("a scene plays only what the earlier ones have not shown, or else its fault",
 
 it("an open question hides a node's cells, the verdict and the captions about it, until it is answered", () => {
   const wordsAt = (isAsking: boolean): string => {
-    const { bodies, description } = shotAt(2, isAsking);
+    const { bodies, description } = keyframeAt(2, isAsking);
     return [...bodies.flatMap((shape) => (shape.kind === "text" ? shape.text : [])), description].join(" ");
   };
   expect([false, true].map((isAsking) => wordsAt(isAsking).match(/coffee voted/g)?.length)).toEqual([2, 1]);
   expect(sceneLines(story, story.scenes[2]!).join("\n")).not.toMatch(/\d\. .*Lima|chosen/);
-  expect(shotAt(2, true).description).not.toMatch(/chosen|Lima:/);
+  expect(keyframeAt(2, true).description).not.toMatch(/chosen|Lima:/);
 });
 
 describe("a cast", () => {
@@ -88,8 +88,8 @@ describe("a cast", () => {
     const huesOf = (index: number): readonly string[] => {
       const { lab, run } = takeAt(index);
       const { tints } = new RunIndex(lab.presenter).extend(run);
-      const labels = shotAt(index).bodies.filter((shape) => shape.kind === "text" && shape.text === "tea");
-      const boxes = shotAt(index).bodies.filter((shape) =>
+      const labels = keyframeAt(index).bodies.filter((shape) => shape.kind === "text" && shape.text === "tea");
+      const boxes = keyframeAt(index).bodies.filter((shape) =>
         labels.some(({ key }) => shape.tint !== undefined && shape.key.startsWith(key.replace(/( \S+){2}$/, " "))),
       );
       return boxes.map((shape) => hueOf(shape, tints));

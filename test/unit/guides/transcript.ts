@@ -1,15 +1,15 @@
 // Everything that a scene or a switch shows, as text to match against.
 import { chartLines, labelsOf, type PlayedStory } from "../../../src/cli/papers/scene-text";
-import { pairOfSwitch, takeOfScene } from "../../../src/lab-kit/story/guide-runs";
-import type { Take } from "../../../src/lab-kit/story/take";
+import { pairOfSwitch, clipOfScene } from "../../../src/lab-kit/story/guide-runs";
+import type { Clip } from "../../../src/lab-kit/story/clip";
 import { findFigure } from "../../../src/reading/figures/index";
 import { labOf, type Scene } from "../../../src/reading/scenes/scene";
 import { joinNarration, narrate } from "../../../src/views/narration";
 import { formatPhrase } from "../../../src/views/presenter";
 
 /** Returns one line for each step, with its reason, then the violated invariants and the last picture's words. */
-function takeText(take: Take, from = take.from): string {
-  const { lab, setup, run, to } = take;
+function takeText(clip: Clip, from = clip.from): string {
+  const { lab, setup, run, to } = clip;
   const { events, worlds } = run;
   const steps = events.slice(from, to).map((event) => {
     const summary = lab.summarizeStep?.(event, worlds[event.index + 1]!, worlds[event.index]!, setup);
@@ -19,7 +19,7 @@ function takeText(take: Take, from = take.from): string {
     return phrases.map((phrase) => formatPhrase(phrase, lab.presenter)).join(" ");
   });
   const violated = run.violations().flatMap(({ property, step }) => (step <= to ? [`Violated: ${property}`] : []));
-  return [...steps, ...violated, `Last picture: ${labelsOf(take).join(" ")}`].join("\n");
+  return [...steps, ...violated, `Last picture: ${labelsOf(clip).join(" ")}`].join("\n");
 }
 
 export function sceneTranscript(story: PlayedStory, scene: Scene): string {
@@ -28,7 +28,7 @@ export function sceneTranscript(story: PlayedStory, scene: Scene): string {
   const lab = story.lab(labOf(cue));
   if (!lab || cue.kind === "turn") return "";
   if (lab.kind === "study") return chartLines(lab, cue.target).join("\n");
-  return takeText(takeOfScene(lab, story.scenes, scene, false)!);
+  return takeText(clipOfScene(lab, story.scenes, scene, false)!);
 }
 
 /** Tells the whole run without the rule of a scene's first switch. */

@@ -2,11 +2,11 @@
 import { expect, it } from "vitest";
 import { formatSteps } from "../../../src/cli/run";
 import type { Scenario } from "../../../src/lab-kit/lab";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { scenarioRun } from "../../labs/scenario-run";
 import { labFrom } from "../../own-lab";
-import { defectsOfRun } from "../views/scene-defects";
+import { defectsOfRun } from "../views/diagram-defects";
 
 /** A appends x to its log and replicates it, and then B crashes. */
 function replicated(members = "") {
@@ -23,7 +23,7 @@ export default protocol({
   });
   const scenario = lab.scenarios[0] as Scenario;
   const position = { lab, setup: setupFor(lab, scenario), run: scenarioRun(lab, scenario) };
-  const shapesAt = (cursor: number) => sceneOfRun({ ...position, cursor }, { width: 800, height: 600 }).bodies;
+  const shapesAt = (cursor: number) => diagramOfRun({ ...position, cursor }, { width: 800, height: 600 }).bodies;
   return { ...position, position, shapesAt };
 }
 

@@ -4,10 +4,10 @@ import { phraseToText } from "../../../src/kernel/phrase";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import { explainViolation } from "../../../src/lab-kit/checks/explain-violation";
 import { smokeTest } from "../../../src/lab-kit/public/smoke-test";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { narrate, joinNarration } from "../../../src/views/narration";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { scenarioRun } from "../../labs/scenario-run";
 import { labFrom } from "../../own-lab";
 
@@ -132,7 +132,7 @@ describe("a drawing", () => {
       drawn(`{ kind: "box", id: "log", x: 150, y: 100, width: 50, height: 20, text: view.steps.length + " steps" },
       { kind: "arrow", id: "write", from: "A", to: "log" }`);
     const position = { lab, setup: setupFor(lab, lab.scenarios[0]!), run: firstRun(lab), cursor: 1 };
-    const [box, text, arrow] = sceneShapes(sceneOfRun(position, { width: 608, height: 204 }));
+    const [box, text, arrow] = diagramShapes(diagramOfRun(position, { width: 608, height: 204 }));
     expect([box, text, arrow]).toMatchObject([
       { x: 304, width: 100, height: 20 },
       { text: "1 steps", size: 12 },

@@ -18,8 +18,8 @@ import { sidesOf } from "../../../src/lab-kit/play/partition";
 import { startTurn } from "../../../src/lab-kit/play/start";
 import { act, isCutShort, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import { findLab } from "../../../src/labs/index";
-import { sceneShapes } from "../../../src/views/scene/scene";
-import { liveScene } from "../../../src/webview/player/turn/live-scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
+import { liveDiagram } from "../../../src/webview/player/turn/live-diagram";
 
 const raft = findLab("raft")!;
 const { presenter } = raft;
@@ -63,9 +63,9 @@ describe("a one-way cut", () => {
     expect(oneWayMoves(blocked, link)).toEqual([]);
     expect(linkMoves(blocked, link).map(({ kind }) => kind)).toEqual(["cut", "heal"]);
     const heads = (turn: Turn) =>
-      sceneShapes(liveScene(turn, turn, { size: { width: 900, height: 500 }, presenter, showsLegend: false })).filter(
-        ({ key }) => /^link .* head$/.test(key),
-      );
+      diagramShapes(
+        liveDiagram(turn, turn, { size: { width: 900, height: 500 }, presenter, showsLegend: false }),
+      ).filter(({ key }) => /^link .* head$/.test(key));
     expect([blocked, act(blocked, { kind: "cut", links: [link] })].map((turn) => heads(turn).length)).toEqual([1, 0]);
   });
 
@@ -107,8 +107,8 @@ describe("a partition", () => {
   it("is drawn as a divide if a line can part the sides, and otherwise as cut links", () => {
     const drawn = (index: number): readonly boolean[] => {
       const turn = split(cluster(), index);
-      const scene = liveScene(turn, turn, { size: { width: 700, height: 520 }, presenter, showsLegend: false });
-      return [/^divide$/, /^link /].map((pattern) => sceneShapes(scene).some(({ key }) => pattern.test(key)));
+      const diagram = liveDiagram(turn, turn, { size: { width: 700, height: 520 }, presenter, showsLegend: false });
+      return [/^divide$/, /^link /].map((pattern) => diagramShapes(diagram).some(({ key }) => pattern.test(key)));
     };
     expect([drawn(0), drawn(1)]).toEqual([
       [true, false],

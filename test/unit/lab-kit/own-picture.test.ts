@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import type { UserLab } from "../../../src/lab-kit/public/user-lab";
 import { smokeTest } from "../../../src/lab-kit/public/smoke-test";
-import { sceneOfRun } from "../../../src/lab-kit/scene-of-run";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";
-import { sceneShapes } from "../../../src/views/scene/scene";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
 import { labFrom } from "../../own-lab";
 
 /** Two nodes, of which A counts to 1. The picture is on line 3. */
@@ -24,8 +24,8 @@ function labelsAtEnd(lab: UserLab): readonly string[] {
     const setup = setupFor(lab, scenario);
     const run = openScenario(lab, scenario, setup);
     run.run(1);
-    const scene = sceneOfRun({ lab, setup, run, cursor: 1 }, { width: 560, height: 420 });
-    return sceneShapes(scene).flatMap((shape) => (shape.kind === "text" ? [shape.text] : []));
+    const diagram = diagramOfRun({ lab, setup, run, cursor: 1 }, { width: 560, height: 420 });
+    return diagramShapes(diagram).flatMap((shape) => (shape.kind === "text" ? [shape.text] : []));
   });
 }
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { playCue } from "../../../src/lab-kit/story/cue-run";
 import { pairOfSwitch } from "../../../src/lab-kit/story/guide-runs";
 import { pairOf, type Side } from "../../../src/lab-kit/story/pair";
-import { stagedShot } from "../../../src/lab-kit/story/staged-shot";
-import { beatsOf } from "../../../src/lab-kit/story/take";
+import { stagedKeyframe } from "../../../src/lab-kit/story/staged-keyframe";
+import { beatsOf } from "../../../src/lab-kit/story/clip";
 import { labFrom } from "../../own-lab";
 
 /** A sends B a payment, and repeats it until B has acknowledged it. B counts each payment once. */
@@ -95,7 +95,7 @@ describe("a pair", () => {
     for (const side of [kept, broken]) {
       expect(side.staging.decision?.mark).toBe("B count");
       for (const beat of beatsOf(side))
-        expect(stagedShot(side, beat, view).marks.some(({ key }) => key === "decision")).toBe(
+        expect(stagedKeyframe(side, beat, view).marks.some(({ key }) => key === "decision")).toBe(
           beat.to >= side.decidedAt,
         );
     }

@@ -56,7 +56,7 @@ it.each(knownPapers.map((paper, at) => ({ ...paper, entry: entries[at]! })))(
     // A citation that names no session opens this session's paper.
     expect(JSON.stringify(page)).not.toMatch(/data-paper=\\"(?!r1)[\w-]+\\"(?! data-session)/);
     const simulations = page.steps.flatMap((step) =>
-      step.part === "guide" && step.stop ? [step.stop.target.lab] : [],
+      step.part === "guide" && step.lesson ? [step.lesson.target.lab] : [],
     );
     const ofOthers = knownPapers
       .filter((other) => other.hasGuide)

@@ -1,6 +1,6 @@
 // A small sample of each component of a board (a declarative diagram), for the ping-pong protocol's nodes A, B and C.
-import type { Board } from "../../../src/views/scene/board/contract";
-import { draw } from "../../../src/views/scene/board/draw";
+import type { Board } from "../../../src/views/diagram/board/contract";
+import { draw } from "../../../src/views/diagram/board/draw";
 import type { Picture } from "../../../src/views/compat/picture";
 
 const { board, callout, cell, column, disc, grid, label, lanes, person, pin, plot } = draw;

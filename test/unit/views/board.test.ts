@@ -1,25 +1,29 @@
 // The components of a board (a declarative diagram), and the ready-made components built from them.
 import { expect, it } from "vitest";
 import type { Presenter } from "../../../src/views/presenter";
-import type { Board } from "../../../src/views/scene/board/contract";
-import { draw } from "../../../src/views/scene/board/draw";
+import type { Board } from "../../../src/views/diagram/board/contract";
+import { draw } from "../../../src/views/diagram/board/draw";
 import { rectContains, type Size } from "../../../src/views/draw/geometry";
-import { layOutScene } from "../../../src/views/scene/lay-out-scene";
+import { layOutDiagram } from "../../../src/views/diagram/lay-out-diagram";
 import { adaptParts } from "../../../src/views/compat/adapt-parts";
 import type { Picture } from "../../../src/views/compat/picture";
-import { type Scene, sceneShapes } from "../../../src/views/scene/scene";
-import type { BoxShape } from "../../../src/views/scene/shapes";
-import { composeShot } from "../../../src/views/scene/shot";
+import { type Diagram, diagramShapes } from "../../../src/views/diagram/diagram";
+import type { BoxShape } from "../../../src/views/diagram/shapes";
+import { composeKeyframe } from "../../../src/views/diagram/keyframe";
 import { readyMade, samples } from "./board-samples";
 import { nodes, play, presenter as pingPong, serve } from "./ping-pong";
-import { defectsOf } from "./scene-defects";
+import { defectsOf } from "./diagram-defects";
 
 const { board, cell, grid, label, lanes, pin, row, server } = draw;
 const presenter = pingPong as Presenter;
 const NARROW = { width: 336, height: 480 };
 const WIDE = { width: 612, height: 540 };
 
-function shotOf(picture: Picture | Board | undefined, size: Size = WIDE, { recording } = play().go(serve)): Scene {
+function keyframeOf(
+  picture: Picture | Board | undefined,
+  size: Size = WIDE,
+  { recording } = play().go(serve),
+): Diagram {
   const { last: world, schedule, events } = recording;
   const lead = events.at(-1);
   const source = {
@@ -30,28 +34,28 @@ function shotOf(picture: Picture | Board | undefined, size: Size = WIDE, { recor
     picture: picture && "parts" in picture ? adaptParts(picture, nodes) : picture,
   };
   const direction = { cast: lead && { lead, events: [lead] }, showsStrays: true, showsLegend: false };
-  return composeShot(layOutScene(source, size), direction, presenter);
+  return composeKeyframe(layOutDiagram(source, size), direction, presenter);
 }
 
-const textsOf = (scene: Scene): readonly string[] =>
-  sceneShapes(scene).flatMap((shape) => (shape.kind === "text" ? shape.text : []));
-const boxesOf = (scene: Scene, key: RegExp): readonly BoxShape[] =>
-  sceneShapes(scene).filter((shape): shape is BoxShape => shape.kind === "box" && key.test(shape.key));
+const textsOf = (diagram: Diagram): readonly string[] =>
+  diagramShapes(diagram).flatMap((shape) => (shape.kind === "text" ? shape.text : []));
+const boxesOf = (diagram: Diagram, key: RegExp): readonly BoxShape[] =>
+  diagramShapes(diagram).filter((shape): shape is BoxShape => shape.kind === "box" && key.test(shape.key));
 
 it.each(Object.entries({ ...samples, ...readyMade }))(
   "lays out the sample %s legibly, and names its messages",
   (_, picture) => {
     for (const size of [NARROW, WIDE]) {
-      const shot = shotOf(picture, size);
-      expect(defectsOf(shot, shotOf(picture, size, play()))).toEqual([]);
-      expect(textsOf(shot)).toContain("Ping 1");
-      expect([shot.nodes.length, shot.links().length, shot.dots.length]).toEqual([3, 3, 2]);
+      const keyframe = keyframeOf(picture, size);
+      expect(defectsOf(keyframe, keyframeOf(picture, size, play()))).toEqual([]);
+      expect(textsOf(keyframe)).toContain("Ping 1");
+      expect([keyframe.nodes.length, keyframe.links().length, keyframe.dots.length]).toEqual([3, 3, 2]);
     }
   },
 );
 
 it("keeps the words of the ready-made parts", () => {
-  const words = Object.values(readyMade).flatMap((picture) => textsOf(shotOf(picture)));
+  const words = Object.values(readyMade).flatMap((picture) => textsOf(keyframeOf(picture)));
   expect(words).toEqual(
     expect.arrayContaining([
       "snapshot",
@@ -67,22 +71,22 @@ it("keeps the words of the ready-made parts", () => {
 it("keeps the legend of the logs while they have a tally", () => {
   const tally = { index: 1, nodes: ["A"], text: "on A" };
   const rows = [{ node: "A", cells: [{ text: "x" }] }];
-  const shot = shotOf({ parts: [{ kind: "logs", rows, tally, legend: "Batches of one." }] });
-  expect(textsOf(shot)).toContain("Entry 1: on A · Batches of one.");
+  const keyframe = keyframeOf({ parts: [{ kind: "logs", rows, tally, legend: "Batches of one." }] });
+  expect(textsOf(keyframe)).toContain("Entry 1: on A · Batches of one.");
 });
 
 it("encloses only the members of a quorum, and lights the shared column", () => {
-  const shot = shotOf(samples["ballots"]);
-  const capsules = boxesOf(shot, /^quorum 4 capsule/);
-  const [outsider] = boxesOf(shot, /^C card/);
+  const keyframe = keyframeOf(samples["ballots"]);
+  const capsules = boxesOf(keyframe, /^quorum 4 capsule/);
+  const [outsider] = boxesOf(keyframe, /^C card/);
   expect(capsules).toHaveLength(2);
   expect(capsules.some((capsule) => rectContains(capsule, { x: outsider!.x, y: capsule.y }))).toBe(false);
-  expect(boxesOf(shot, /^quorum 1 capsule/)).toHaveLength(1);
-  expect(boxesOf(shot, /^[AB] card/).map(({ paint }) => paint)).toEqual(["absent", "plain"]);
+  expect(boxesOf(keyframe, /^quorum 1 capsule/)).toHaveLength(1);
+  expect(boxesOf(keyframe, /^[AB] card/).map(({ paint }) => paint)).toEqual(["absent", "plain"]);
 });
 
 it("draws a pip for each required vote, and a dashed capsule until all have been cast", () => {
-  const paints = (key: RegExp) => boxesOf(shotOf(samples["cards"]), key).map(({ paint }) => paint);
+  const paints = (key: RegExp) => boxesOf(keyframeOf(samples["cards"]), key).map(({ paint }) => paint);
   expect(paints(/^A votes/)).toEqual(["dashed", "solid", "solid", "slot"]);
   expect(paints(/^B votes/)).toEqual(["soft", "solid", "solid", "solid"]);
 });
@@ -92,7 +96,7 @@ it("keeps the heads of a grid in place while its rows fill up", () => {
   const withCells = (count: number) => {
     const cells = nodes.slice(0, count).map((node) => cell(`${node} vote`, { text: "a long value", size: "large" }));
     const root = grid([{ head: label("round", "Round ".repeat(count)), size: "medium", cells }], { heads });
-    return shotOf(board(root, { description: "" })).nodes.map(({ anchor }) => anchor);
+    return keyframeOf(board(root, { description: "" })).nodes.map(({ anchor }) => anchor);
   };
   expect(withCells(3)).toEqual(withCells(0));
 });
@@ -102,7 +106,7 @@ it("leaves out pins that have scrolled off the lanes, with their arrows", () => 
   const arrows = [{ id: "next", from: "event 1", to: "event 5", text: "then" }];
   const from = (start: number) =>
     textsOf(
-      shotOf(
+      keyframeOf(
         board(lanes("time", events, { heads: nodes.map((node) => server(node)), time: [start, 6] }), {
           description: "",
           arrows,
@@ -116,7 +120,9 @@ it("leaves out pins that have scrolled off the lanes, with their arrows", () => 
 it("makes a cell a button, and hides a message on request", () => {
   const click = { label: "Serve", node: "A", requests: [{ round: 2 }] };
   const root = row([...nodes.map((node) => server(node)), cell("ball", { click })]);
-  const { targets, dots } = shotOf(board(root, { description: "", message: (_, __, to) => ({ hidden: to === "C" }) }));
+  const { targets, dots } = keyframeOf(
+    board(root, { description: "", message: (_, __, to) => ({ hidden: to === "C" }) }),
+  );
   expect(targets).toMatchObject([
     { key: "ball", label: "Serve", actions: [{ type: "input", node: "A", input: { round: 2 } }] },
   ]);
@@ -127,11 +133,11 @@ it("keeps the shapes of a drawing around its nodes, and its buttons", () => {
   const click = { label: "Serve", node: "A", requests: [{ round: 2 }] };
   const placed = Object.fromEntries(nodes.map((node, at) => [node, { x: 50 + 100 * at, y: 100 }]));
   const shapes = [{ kind: "box", id: "rack", x: 150, y: 100, width: 60, height: 80, paint: "wash", click }] as const;
-  const shot = shotOf({
+  const keyframe = keyframeOf({
     parts: [{ kind: "drawing", width: 300, height: 200, nodes: placed, shapes, description: "" }],
   });
-  const [rack] = boxesOf(shot, /rack$/);
-  const [node] = boxesOf(shot, /^B body/);
+  const [rack] = boxesOf(keyframe, /rack$/);
+  const [node] = boxesOf(keyframe, /^B body/);
   expect([rack?.paint, rack?.x, rack?.y]).toEqual(["wash", expect.closeTo(node!.x), expect.closeTo(node!.y)]);
-  expect(shot.targets.map(({ key }) => key)).toEqual(["rack"]);
+  expect(keyframe.targets.map(({ key }) => key)).toEqual(["rack"]);
 });

@@ -8,7 +8,7 @@ import { layOutSpaceTime } from "../../../src/views/space-time/space-time";
 import type { RunTrace } from "../../../src/views/run-trace";
 import { SpaceTimeView } from "../../../src/views/space-time/space-time-view";
 import { fieldChanges, StateView } from "../../../src/views/state-view";
-import { StaticDiagram } from "../../../src/views/static-diagram";
+import { StaticSpaceTime } from "../../../src/views/static-space-time";
 import { highlightsOf } from "../../../src/views/selection";
 import { markerShapes, Palette } from "../../../src/views/tint";
 import { deliver, nodes, play, presenter as pingPong, serve } from "./ping-pong";
@@ -82,7 +82,7 @@ describe("PropertiesView", () => {
   });
 });
 
-describe("SpaceTimeView and StaticDiagram", () => {
+describe("SpaceTimeView and StaticSpaceTime", () => {
   const grid = { stepWidth: 40, rowHeight: 50, top: 30 };
 
   it("dims events after the playhead, and marks messages in flight at it", () => {
@@ -128,7 +128,7 @@ describe("SpaceTimeView and StaticDiagram", () => {
     const run = play().go(serve, { type: "crash", node: "C" });
     for (let round = 0; round < 30; round++) run.go({ type: "input", node: "A", input: { round } });
     const html = renderToString(
-      <StaticDiagram
+      <StaticSpaceTime
         trace={trackOf(run)}
         presenter={presenter}
         state={run.recording.length}
@@ -152,7 +152,7 @@ describe("SpaceTimeView and StaticDiagram", () => {
     const roomOf = (trace: RunTrace): number =>
       Number(
         /class="row-names" width="(\d+)"/.exec(
-          renderToString(<StaticDiagram trace={trace} presenter={presenter} state={1} width={600} />),
+          renderToString(<StaticSpaceTime trace={trace} presenter={presenter} state={1} width={600} />),
         )?.[1],
       );
     expect(roomOf(named("Geo-backoff")), "bold letters are about 7 pixels wide").toBeGreaterThan(11 * 7);
@@ -165,7 +165,7 @@ describe("SpaceTimeView and StaticDiagram", () => {
     const namesIn = (more: readonly string[]): readonly (string | undefined)[] =>
       [
         ...renderToString(
-          <StaticDiagram
+          <StaticSpaceTime
             trace={{ model: { ...model, nodes: [...model.nodes, ...more] }, events, worlds, schedules }}
             presenter={presenter}
             state={2}
@@ -182,7 +182,7 @@ describe("SpaceTimeView and StaticDiagram", () => {
     for (let round = 0; round < 12; round++) run.go({ type: "input", node: "A", input: { round } });
     for (let width = 300; width < 600; width += 20) {
       const html = renderToString(
-        <StaticDiagram trace={trackOf(run)} presenter={presenter} state={run.recording.length} width={width} />,
+        <StaticSpaceTime trace={trackOf(run)} presenter={presenter} state={run.recording.length} width={width} />,
       );
       const widths = [...html.matchAll(/<svg class="(?:row-names|space-time)[^>]*? width="([\d.]+)"/g)].map(
         ([, given]) => Number(given),
@@ -197,7 +197,7 @@ describe("SpaceTimeView and StaticDiagram", () => {
 
   it("narrates a still's steps, and shows no later step or playhead", () => {
     const run = play().go(serve, deliver(0), { type: "crash", node: "C" });
-    const html = renderToString(<StaticDiagram trace={trackOf(run)} presenter={presenter} state={2} width={600} />);
+    const html = renderToString(<StaticSpaceTime trace={trackOf(run)} presenter={presenter} state={2} width={600} />);
     expect(html).toContain("2. B receives Ping 1 from A.");
     expect(html).not.toContain("crash");
     expect(html, "nothing can be moved here, and a line at the end of the run says nothing").not.toContain("playhead");

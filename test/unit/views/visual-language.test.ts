@@ -4,69 +4,69 @@ import type { Presenter } from "../../../src/views/presenter";
 import { RunIndex } from "../../../src/views/run-index";
 import { adaptParts } from "../../../src/views/compat/adapt-parts";
 import type { Picture } from "../../../src/views/compat/picture";
-import { layOutScene } from "../../../src/views/scene/lay-out-scene";
-import { type Scene, sceneShapes } from "../../../src/views/scene/scene";
-import { text } from "../../../src/views/scene/shapes";
-import { composeShot } from "../../../src/views/scene/shot";
+import { layOutDiagram } from "../../../src/views/diagram/lay-out-diagram";
+import { type Diagram, diagramShapes } from "../../../src/views/diagram/diagram";
+import { text } from "../../../src/views/diagram/shapes";
+import { composeKeyframe } from "../../../src/views/diagram/keyframe";
 import { deliver, nodes, play, presenter as pingPong, serve } from "./ping-pong";
-import { defectsOf } from "./scene-defects";
+import { defectsOf } from "./diagram-defects";
 
 const presenter = pingPong as Presenter;
 
-function sceneAfter({ recording }: ReturnType<typeof play>, parts?: Picture): Scene {
+function diagramAfter({ recording }: ReturnType<typeof play>, parts?: Picture): Diagram {
   const { last: world, schedule } = recording;
   const picture = parts && adaptParts(parts, nodes);
-  return layOutScene({ nodes, world, schedule, picture, presenter }, { width: 336, height: 420 });
+  return layOutDiagram({ nodes, world, schedule, picture, presenter }, { width: 336, height: 420 });
 }
 
-const paintsOf = (scene: Scene, key: RegExp): readonly string[] =>
-  sceneShapes(scene).flatMap((shape) => (shape.kind !== "text" && key.test(shape.key) ? [shape.paint] : []));
+const paintsOf = (diagram: Diagram, key: RegExp): readonly string[] =>
+  diagramShapes(diagram).flatMap((shape) => (shape.kind !== "text" && key.test(shape.key) ? [shape.paint] : []));
 
 it("dims a crashed leader, crosses it out, removes its rim and describes it as down", () => {
   const picture = { nodes: { C: { leads: true, tint: "term 1" } }, parts: [] };
   const marks = /^C (body|leads|down cross)/;
-  expect(paintsOf(sceneAfter(play().go(serve), picture), marks)).toEqual(["solid", "strong"]);
-  const crashed = sceneAfter(play().go(serve, { type: "crash", node: "C" }), picture);
+  expect(paintsOf(diagramAfter(play().go(serve), picture), marks)).toEqual(["solid", "strong"]);
+  const crashed = diagramAfter(play().go(serve, { type: "crash", node: "C" }), picture);
   expect(paintsOf(crashed, marks)).toEqual(["absent", "failed", "failed"]);
   expect(crashed.description).toContain("C: down.");
 });
 
-function shotAfter(played: ReturnType<typeof play>): Scene {
+function keyframeAfter(played: ReturnType<typeof play>): Diagram {
   const [lead] = played.recording.events.slice(-1);
-  return composeShot(
-    sceneAfter(played),
+  return composeKeyframe(
+    diagramAfter(played),
     { cast: lead && { lead, events: [lead] }, showsStrays: true, showsLegend: true },
     presenter,
   );
 }
 
 it("names a message in flight on a pill, and a delivered one in plain text on its arrow", () => {
-  expect(paintsOf(shotAfter(play().go(serve)), /^wave 0 (pill|mask)/)).toHaveLength(1);
-  const delivered = shotAfter(play().go(serve, deliver(0), deliver(2)));
+  expect(paintsOf(keyframeAfter(play().go(serve)), /^wave 0 (pill|mask)/)).toHaveLength(1);
+  const delivered = keyframeAfter(play().go(serve, deliver(0), deliver(2)));
   expect(paintsOf(delivered, /^wave 2 (pill|mask)/)).toEqual(["paper"]);
 });
 
 it("keeps the name of a lost message, and crosses it out", () => {
-  const shot = shotAfter(play().go(serve, { type: "drop", packet: 0 }));
-  expect(sceneShapes(shot).find(({ key }) => key === "wave 0 text")).toMatchObject({ text: "Ping 1" });
-  expect(paintsOf(shot, /^lost 0 \d/)).toEqual(["failed", "failed"]);
+  const keyframe = keyframeAfter(play().go(serve, { type: "drop", packet: 0 }));
+  expect(diagramShapes(keyframe).find(({ key }) => key === "wave 0 text")).toMatchObject({ text: "Ping 1" });
+  expect(paintsOf(keyframe, /^lost 0 \d/)).toEqual(["failed", "failed"]);
   expect(
-    shot.dots.map(({ packet }) => packet.id),
+    keyframe.dots.map(({ packet }) => packet.id),
     "it can no longer be clicked",
   ).toEqual([1]);
 });
 
 it("collapses the messages for a crashed node into one envelope with a count", () => {
-  const scene = sceneAfter(play().go({ type: "crash", node: "B" }, serve, serve));
-  const shapes = sceneShapes(scene);
+  const diagram = diagramAfter(play().go({ type: "crash", node: "B" }, serve, serve));
+  const shapes = diagramShapes(diagram);
   expect(shapes.find(({ key }) => key === "B inbox count")).toMatchObject({ text: "2" });
-  const drawn = scene.dots.filter(({ packet }) => shapes.some(({ key }) => key === `message ${packet.id}`));
+  const drawn = diagram.dots.filter(({ packet }) => shapes.some(({ key }) => key === `message ${packet.id}`));
   expect(drawn.map(({ packet }) => packet.to)).toEqual(["C", "C"]);
 });
 
 it("draws one pip for each required vote", () => {
-  const scene = sceneAfter(play(), { nodes: { A: { count: { has: 2, needs: 3 } } }, parts: [] });
-  expect(paintsOf(scene, /^A votes \d/)).toEqual(["solid", "solid", "hollow"]);
+  const diagram = diagramAfter(play(), { nodes: { A: { count: { has: 2, needs: 3 } } }, parts: [] });
+  expect(paintsOf(diagram, /^A votes \d/)).toEqual(["solid", "solid", "hollow"]);
 });
 
 it("gives the first colours to the tints that the presenter declares", () => {
@@ -76,7 +76,7 @@ it("gives the first colours to the tints that the presenter declares", () => {
 });
 
 it("detects the defects that the layout test looks for", () => {
-  const start = sceneAfter(play());
+  const start = diagramAfter(play());
   const label = (key: string, x: number, size = 13) => text(key, { x, y: 210 }, key, { size });
   const ground = [label("one", 168), label("two", 172), label("edge", 2), label("tiny", 120, 8), label("one", NaN)];
   const moved = start.nodes.map((node) => ({ ...node, anchor: { ...node.anchor, y: node.anchor.y + 3 } }));

@@ -27,7 +27,7 @@ import {
 
 const { board, callout, cell, column, label, person, pin, plot, server } = draw;
 
-type Scene = View<BitcoinTypes>;
+type Facts = View<BitcoinTypes>;
 type Branch = "fork" | "main" | "attacker";
 
 /** Longer branches lose their oldest blocks. */
@@ -70,7 +70,7 @@ function branchesOf(blocks: readonly Block[]): ReadonlyMap<string, Branch> {
   return branches;
 }
 
-function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view: Scene): CellMark {
+function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view: Facts): CellMark {
   const { chain } = view.stateOf("Shop");
   const spends = spendsIn(chainTo(id, blocks) ?? []);
   const isSecret = id.startsWith("X") && containsBlock(view.stateOf("Attacker").secret, id);
@@ -100,7 +100,7 @@ function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view:
 }
 
 /** Says how long a branch is, and what the shop makes of it. */
-function verdict(branch: Branch, tip: Block | undefined, hasFork: boolean, view: Scene) {
+function verdict(branch: Branch, tip: Block | undefined, hasFork: boolean, view: Facts) {
   const { chain, blocks } = view.stateOf("Shop");
   const name = { main: hasFork ? "First chain" : "Honest chain", fork: "Rival chain", attacker: "Attacker's chain" }[
     branch
@@ -126,7 +126,7 @@ export function blockMarks(ids: readonly string[], trace: Trace<BitcoinTypes>): 
   return [...new Set(ids.map((id) => (blocks.some((block) => block.id === id && block.height > sunk) ? id : genesis)))];
 }
 
-function focus(blocks: readonly Block[], shown: (id: string) => string, view: Scene): BoardFocus | undefined {
+function focus(blocks: readonly Block[], shown: (id: string) => string, view: Facts): BoardFocus | undefined {
   const { chain, shipped } = view.stateOf("Shop");
   if (!view.rules.longest) return undefined;
   const { secret } = view.stateOf("Attacker");
@@ -139,7 +139,7 @@ function focus(blocks: readonly Block[], shown: (id: string) => string, view: Sc
   return { on: [shown(tipOf(chain))], title: "The shop trusts the longest chain", text };
 }
 
-export function picture(_: unknown, view: Scene): Board<BitcoinTypes["message"]> {
+export function picture(_: unknown, view: Facts): Board<BitcoinTypes["message"]> {
   const blocks = blocksOf(view);
   const all = blocksOf(view.whole);
   const branches = branchesOf(blocks);

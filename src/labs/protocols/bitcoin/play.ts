@@ -25,15 +25,15 @@ import {
   tipOf,
 } from "./state";
 
-type Scene = PlayView<BitcoinTypes>;
+type Facts = PlayView<BitcoinTypes>;
 type Request = BitcoinTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => requestMove(node, { type });
 /** Whether an attempt has ended with none of its blocks in the attacker's own chain, so that it may try again. */
 const hasFailed = ({ attack, chain }: State): boolean => attack === "over" && !chain.some(isAttackerBlock);
-const isReversed = ({ stateOf }: Scene): boolean => spendsIn(stateOf("Shop").chain)[0] === "Attacker";
+const isReversed = ({ stateOf }: Facts): boolean => spendsIn(stateOf("Shop").chain)[0] === "Attacker";
 
-function describePayment({ stateOf, settings, rules, connected }: Scene): string {
+function describePayment({ stateOf, settings, rules, connected }: Facts): string {
   const { chain, shipped } = stateOf("Shop");
   if (stateOf("Attacker").attack === "unpaid") return "The attacker has not paid the shop yet.";
   const depth = confirmations(chain);
@@ -45,17 +45,17 @@ function describePayment({ stateOf, settings, rules, connected }: Scene): string
   return depth > 0 && rules.wait ? `${status}, and the shop wants ${settings.z}.` : `${status}.`;
 }
 
-const describeMining = ({ stateOf }: Scene): string =>
+const describeMining = ({ stateOf }: Facts): string =>
   hasFailed(stateOf("Attacker")) && !stateOf("Shop").chain.some(isAttackerBlock)
     ? "None of the attacker's blocks is in the shop's chain, but it can start a new secret branch."
     : "Mining is a lottery, and you decide who wins each block.";
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   return { ...race(view), ...blockWait(view) };
 }
 
 /** The sides of a partition cannot agree until it heals (§5). Anything else waits only for the user to mine a block. */
-function blockWait({ connected, stateOf }: Scene): Partial<Outlook<Request>> {
+function blockWait({ connected, stateOf }: Facts): Partial<Outlook<Request>> {
   const [first = "", ...others] = honestNodes.filter((node) => connected(node, node));
   const isSplit = others.some(
     (node) => !connected(first, node) && tipOf(stateOf(node).chain) !== tipOf(stateOf(first).chain),
@@ -63,7 +63,7 @@ function blockWait({ connected, stateOf }: Scene): Partial<Outlook<Request>> {
   return { isUnfinished: isSplit, section: "§5" };
 }
 
-function race(view: Scene): Outlook<Request> {
+function race(view: Facts): Outlook<Request> {
   const { stateOf, rules, inFlight } = view;
   const { chain, shipped } = stateOf("Shop");
   const { secret, attack } = stateOf("Attacker");
@@ -137,7 +137,7 @@ const attacks: Readonly<Record<Request["type"], string>> = {
 
 const buyGoods = [ask("Attacker", "pay"), ask("A", "mine"), ask("B", "mine")];
 
-function nudgeToDoubleSpend({ stateOf }: Scene): Nudge<Request> {
+function nudgeToDoubleSpend({ stateOf }: Facts): Nudge<Request> {
   const { chain, shipped } = stateOf("Shop");
   const { secret, attack } = stateOf("Attacker");
   if (attack === "over") return { text: "Your blocks are out in the open. Will the others accept them?" };
@@ -150,7 +150,7 @@ function nudgeToDoubleSpend({ stateOf }: Scene): Nudge<Request> {
     : { text: "In your secret branch, you pay the coin to yourself. When would the others prefer it to theirs?" };
 }
 
-function nudgeToAbandon({ stateOf, connected }: Scene): Nudge<Request> {
+function nudgeToAbandon({ stateOf, connected }: Facts): Nudge<Request> {
   if (forkOf(stateOf("A").chain, stateOf("B").chain))
     return { text: "A and B are on different branches. What would make one of them give way?" };
   return connected("A", "B")

@@ -27,7 +27,7 @@ import {
 
 const { board, callout, cell, column, person, row, server, space } = draw;
 
-type Scene = View<ChainTypes>;
+type Facts = View<ChainTypes>;
 
 const lastSequence = (server: ChainNode) => sequenceOf(lastUpdate(server));
 const newestIn = (states: Readonly<Record<NodeId, ChainNode>>) => Math.max(...Object.values(states).map(lastSequence));
@@ -35,16 +35,16 @@ const isRead = (step: Step<ChainTypes>) => step.request?.type === "read";
 const isUpdate = (step: Step<ChainTypes>) => step.request?.type === "update";
 
 /** A live run reserves every row from the start, so that its buttons stay in place as updates arrive. */
-const rowCount = (view: Scene): number => (view.live ? 3 : clamp(view.peak(newestIn), 1, 3));
+const rowCount = (view: Facts): number => (view.live ? 3 : clamp(view.peak(newestIn), 1, 3));
 
 /** The latest updates, newest first. */
-function shownUpdates(view: Scene): readonly number[] {
+function shownUpdates(view: Facts): readonly number[] {
   const rows = rowCount(view);
   const top = Math.max(newestIn(view.states), rows);
   return Array.from({ length: rows }, (_, at) => top - at);
 }
 
-function updateCell(node: NodeId, sequence: number, view: Scene) {
+function updateCell(node: NodeId, sequence: number, view: Facts) {
   const state = view.stateOf(node);
   const crash = view.steps.findLast(({ kind, node: other }) => kind === "crash" && other === node);
   const held = (state.member ? state : crash?.before[node])?.history.find((one) => sequenceOf(one) === sequence);
@@ -69,7 +69,7 @@ function updateCell(node: NodeId, sequence: number, view: Scene) {
   return cell(id, { ...shape, text: update <= newestIn(view.states) ? "not here yet" : "", short: "", state: "empty" });
 }
 
-function roleOf(node: NodeId, view: Scene): string {
+function roleOf(node: NodeId, view: Facts): string {
   const { member, previous, next } = view.stateOf(node);
   if (view.down.includes(node)) return "down";
   if (view.stateOf(node).joining) return "joining";
@@ -77,7 +77,7 @@ function roleOf(node: NodeId, view: Scene): string {
   return previous === null ? (next === null ? "alone" : "head") : next === null ? "tail" : "middle";
 }
 
-function focusOf(view: Scene): BoardFocus | undefined {
+function focusOf(view: Facts): BoardFocus | undefined {
   const markOf = (node: NodeId, update = 0) =>
     shownUpdates(view).includes(sequenceOf(update)) ? slot(node, update) : node;
   const { step } = view;
@@ -102,17 +102,17 @@ function focusOf(view: Scene): BoardFocus | undefined {
   return { on: [markOf(step.node, updates[0])], title, text: "It keeps every update until the tail has it." };
 }
 
-const button = (label: string, prompt: string, requests: readonly object[], { live, nodes }: Scene) =>
+const button = (label: string, prompt: string, requests: readonly object[], { live, nodes }: Facts) =>
   live && { click: { label, prompt, node: nodes, requests } };
 
-const nextUpdates = (view: Scene): readonly object[] =>
+const nextUpdates = (view: Facts): readonly object[] =>
   [...new Set(view.nodes.map((node) => nextUpdate(view.stateOf(node), node, view)))].map((update) => ({
     type: "update",
     update,
   }));
 
 /** The clients on either side of the master, and the arrows of their latest update and query. */
-function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: MarkList<BoardArrow> } {
+function clientsOf(view: Facts): { readonly figures: Mark; readonly arrows: MarkList<BoardArrow> } {
   const { chain } = view.stateOf(master);
   const write = view.steps.findLast(isUpdate);
   const query = view.steps.findLast(isRead);
@@ -184,7 +184,7 @@ function clientsOf(view: Scene): { readonly figures: Mark; readonly arrows: Mark
   };
 }
 
-export function picture(_: unknown, view: Scene): Board<Message> {
+export function picture(_: unknown, view: Facts): Board<Message> {
   const updates = shownUpdates(view);
   const { chain } = view.stateOf(master);
   const clients = clientsOf(view);

@@ -29,11 +29,11 @@ import { disagreeing } from "./violations";
 
 const { board, callout, cell, column, disc, label, pin, plot, ring, stroke } = draw;
 
-type Scene = View<ChordTypes>;
+type Facts = View<ChordTypes>;
 type Rings = readonly (readonly NodeId[])[];
 
 /** Returns an identifier's place, in turns. A few nodes are spaced evenly, and keys keep their places between them. */
-function turnOf(id: number, { nodes }: Scene): number {
+function turnOf(id: number, { nodes }: Facts): number {
   if (nodes.length >= 8) return id / identifierSpaceSize;
   const next = nodes.indexOf(successorOf(id, nodes) ?? "");
   const [from = 0, to = 0] = [nodes.at(next - 1), nodes[next]].map((node) => ringIdOf(node ?? ""));
@@ -47,12 +47,12 @@ function ringTint(node: NodeId, rings: Rings): string | undefined {
 }
 
 /** Whether a node has joined during the run, and is not yet any node's successor. */
-const isNewcomer = (node: NodeId, { nodes, stateOf, steps }: Scene): boolean =>
+const isNewcomer = (node: NodeId, { nodes, stateOf, steps }: Facts): boolean =>
   stateOf(node).joined &&
   nodes.every((other) => stateOf(other).successors[0] !== node) &&
   steps.some((step) => step.node === node && step.request?.type === "join");
 
-function nodePin(node: NodeId, lookup: Lookup | undefined, rings: Rings, view: Scene): Pin {
+function nodePin(node: NodeId, lookup: Lookup | undefined, rings: Rings, view: Facts): Pin {
   const { joined, joining, successors } = view.stateOf(node);
   const isOutside = !joined && !view.down.includes(node);
   const isOwner = lookup?.found === node && !lookup.isJoin;
@@ -87,7 +87,7 @@ function distanceBars(key: number, path: readonly NodeId[]) {
 }
 
 /** Marks the key, where its lookup began, and the way that is left. */
-function keyMarks(key: number, path: readonly NodeId[], isFound: boolean, view: Scene): readonly (Pin | Stroke)[] {
+function keyMarks(key: number, path: readonly NodeId[], isFound: boolean, view: Facts): readonly (Pin | Stroke)[] {
   const turn = turnOf(key, view);
   const origins = path
     .slice(0, 1)
@@ -112,7 +112,7 @@ function keyMarks(key: number, path: readonly NodeId[], isFound: boolean, view: 
   ];
 }
 
-function answerPin(node: NodeId, rings: Rings, view: Scene): Pin {
+function answerPin(node: NodeId, rings: Rings, view: Facts): Pin {
   const { lookup } = view.stateOf(node);
   const words = { text: `${lookup?.key} is on ${lookup?.found}`, detail: `says ${node}` };
   return pin(
@@ -123,7 +123,7 @@ function answerPin(node: NodeId, rings: Rings, view: Scene): Pin {
 }
 
 /** Marks the last running node to which the query was sent, if that node has no successor left to try. */
-function deadEndPins(lookup: Lookup | undefined, view: Scene): readonly Pin[] {
+function deadEndPins(lookup: Lookup | undefined, view: Facts): readonly Pin[] {
   const hop = lookup?.found ? undefined : lookup?.hops.findLast(({ to }) => !view.down.includes(to));
   if (!hop) return [];
   const node = hop.to;
@@ -133,7 +133,7 @@ function deadEndPins(lookup: Lookup | undefined, view: Scene): readonly Pin[] {
   return [pin(turnOf(ringIdOf(node), view), 0.5, cell("dead end", { text: "dead end", shape: "pill", size: "small" }))];
 }
 
-function successorArrows(rings: Rings, view: Scene): readonly BoardArrow[] {
+function successorArrows(rings: Rings, view: Facts): readonly BoardArrow[] {
   const stranded = strandedNodes(view.states);
   return view.nodes.flatMap((from, at) => {
     const [to] = view.stateOf(from).successors;
@@ -157,7 +157,7 @@ function successorArrows(rings: Rings, view: Scene): readonly BoardArrow[] {
 }
 
 /** Shows the pointer that a stranded node lacks. */
-const missingArrows = (view: Scene): MarkList<BoardArrow> =>
+const missingArrows = (view: Facts): MarkList<BoardArrow> =>
   strandedNodes(view.states).map((from) => {
     const to =
       successorOf(
@@ -169,7 +169,7 @@ const missingArrows = (view: Scene): MarkList<BoardArrow> =>
   });
 
 /** Shows the fingers of the node under the pointer, or else those that the lookup's first or latest hop can take. */
-function fingerArrows(lookup: Lookup | undefined, view: Scene): readonly BoardArrow[] {
+function fingerArrows(lookup: Lookup | undefined, view: Facts): readonly BoardArrow[] {
   const [first] = view.whole.steps;
   const asker = view.steps.length === 0 && first?.request?.type === "lookup" ? first.node : undefined;
   const from = view.focus ?? asker ?? (lookup?.found ? undefined : lookup?.hops.at(-1)?.from);
@@ -184,7 +184,7 @@ function fingerArrows(lookup: Lookup | undefined, view: Scene): readonly BoardAr
     });
 }
 
-function hopArrows({ asker, hops, path, found }: Lookup, view: Scene): MarkList<BoardArrow> {
+function hopArrows({ asker, hops, path, found }: Lookup, view: Facts): MarkList<BoardArrow> {
   const last = path.at(-1) ?? asker;
   // An arrow along the rim would run through a node that the answer skips, such as one that has just joined.
   const isNeighbour = view.nodes[(view.nodes.indexOf(last) + 1) % view.nodes.length] === found;
@@ -208,7 +208,7 @@ function hopArrows({ asker, hops, path, found }: Lookup, view: Scene): MarkList<
   ];
 }
 
-const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Scene) =>
+const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Facts) =>
   found ===
   successorOf(
     key,
@@ -218,7 +218,7 @@ const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Scene) =>
     : label("owner", "old answer", { tone: "bad" });
 
 /** Sums up a lookup that has been answered. */
-function costOf({ key, path, found, isJoin }: Lookup, view: Scene): BoardFocus | undefined {
+function costOf({ key, path, found, isJoin }: Lookup, view: Facts): BoardFocus | undefined {
   if (found === undefined || isJoin || path.length < 3 || (view.live && view.down.length > 0)) return undefined;
   const left = path.map((node) => clockwiseDistance(ringIdOf(node), key));
   const halves = left.slice(1).every((distance, at) => 2 * distance <= (left[at] ?? 0));
@@ -233,7 +233,7 @@ function costOf({ key, path, found, isJoin }: Lookup, view: Scene): BoardFocus |
   };
 }
 
-export function picture(_: unknown, view: Scene): Board<Message> {
+export function picture(_: unknown, view: Facts): Board<Message> {
   const rings = successorCycles(view.states);
   const answers = disagreeing(rings, view);
   const latest = latestLookup(view);

@@ -29,7 +29,7 @@ import {
   toDisplayText,
 } from "./state";
 
-type Scene = PlayView<StoreTypes>;
+type Facts = PlayView<StoreTypes>;
 
 const benReads = (at: NodeId): Move<Request> => requestMove("Ben", { type: "read", at });
 
@@ -48,7 +48,7 @@ function requests(node: NodeId, run: Run<StoreTypes> & StoreWorld): readonly Req
   return node === "Ann" ? all.toSorted((a, b) => Number(a.type === "read") - Number(b.type === "read")) : all;
 }
 
-function annWrites(view: Scene): Move<Request> | undefined {
+function annWrites(view: Facts): Move<Request> | undefined {
   const request = requests("Ann", view).find(({ type }) => type === "write" || type === "take");
   return request && requestMove("Ann", request);
 }
@@ -71,7 +71,7 @@ function goesBackInTime(step: Step<StoreTypes>): boolean {
 }
 
 /** Describes a step in which a read returns an older version than its client knew of when it asked. */
-function describeRegression(step: Step<StoreTypes>, { steps }: Scene): string | undefined {
+function describeRegression(step: Step<StoreTypes>, { steps }: Facts): string | undefined {
   const read = readIn(step);
   if (!read) return undefined;
   const { node, number, earlier } = read;
@@ -83,14 +83,14 @@ function describeRegression(step: Step<StoreTypes>, { steps }: Scene): string | 
 }
 
 /** Marks a wait that has not ended by itself. With a majority, resending lost messages may end it. */
-function blockingOf(view: Scene): Partial<Outlook<Request>> {
+function blockingOf(view: Facts): Partial<Outlook<Request>> {
   if (!view.isAtRest) return {};
   const hasMajority = replicas.some((id) => reachableFrom(view, id, replicas).length >= majority(replicas));
   const settings = hasMajority && !view.settings.retries ? { retries: true } : undefined;
   return { tone: "warning", isUnfinished: true, section: "§2.4", settings };
 }
 
-function describeWait(client: NodeId, view: Scene): Outlook<Request> {
+function describeWait(client: NodeId, view: Facts): Outlook<Request> {
   const offer = repairOf(view);
   for (const { id, early, pending, copy } of replicasIn(view)) {
     if (!view.connected(client, id)) continue;
@@ -116,7 +116,7 @@ function describeWait(client: NodeId, view: Scene): Outlook<Request> {
   return { headline: `${client} is waiting for a reply.`, detail, offer };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const regression = view.recent
     .map((step) => describeRegression(step, view))
     .findLast((sentence) => sentence !== undefined);
@@ -156,7 +156,7 @@ export function situation(view: Scene): Outlook<Request> {
 const cutOffR3: Move<Request> = { kind: "isolate", node: "R3" };
 
 /** Leads up to a replica that is behind, and to Ben knowing of a newer version. `finish` asks for the last step. */
-function nudgeBen(view: Scene, finish: (stale: NodeId) => string): Nudge<Request> {
+function nudgeBen(view: Facts, finish: (stale: NodeId) => string): Nudge<Request> {
   const { arriving, played, stateOf } = view;
   const all = replicasIn(view);
   const newest = Math.max(...all.map(({ copy }) => copy.number));

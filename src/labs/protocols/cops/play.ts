@@ -27,10 +27,10 @@ import {
   visibleEntry,
 } from "./state";
 
-type Scene = PlayView<CopsTypes>;
+type Facts = PlayView<CopsTypes>;
 
 const sideOf = (node: string): string => (isInWestDatacentre(node) ? "west" : "east");
-const shown = (key: string, west: boolean, { stateOf }: Scene) => visibleEntry(stateOf(primaryFor(key, west)), key);
+const shown = (key: string, west: boolean, { stateOf }: Facts) => visibleEntry(stateOf(primaryFor(key, west)), key);
 const links = [
   ["W1", "E1"],
   ["W2", "E2"],
@@ -61,7 +61,7 @@ function requests(node: string, run: Run<CopsTypes> & Trace<CopsTypes>): readonl
   return node === "Bob" ? [...reads, ...writes] : [...writes, ...reads];
 }
 
-function describeReplication(view: Scene): Outlook<Operation> {
+function describeReplication(view: Facts): Outlook<Operation> {
   for (const node of servers)
     for (const { entry, needs } of view.stateOf(node).pending)
       return {
@@ -88,7 +88,7 @@ function describeReplication(view: Scene): Outlook<Operation> {
 }
 
 /** Lists the two ends of every unanswered call. */
-const openCalls = ({ stateOf, down }: Scene) =>
+const openCalls = ({ stateOf, down }: Facts) =>
   [...clients.filter((id) => !down.includes(id)), ...servers].flatMap((from) => {
     const { operation, reads, pending, queue } = stateOf(from);
     const west = isInWestDatacentre(from);
@@ -98,13 +98,13 @@ const openCalls = ({ stateOf, down }: Scene) =>
   });
 
 /** A call over a working link can have been lost. A crashed node stands for a whole chain of replicas (§5.2). */
-function findWait(view: Scene): Partial<Outlook<Operation>> {
+function findWait(view: Facts): Partial<Outlook<Operation>> {
   const calls = openCalls(view);
   if (calls.some(([from, to]) => !view.connected(from, to))) return { isUnfinished: true, section: "§5.2" };
   return { isUnfinished: calls.length > 0, settings: view.settings.retries ? undefined : { retries: true } };
 }
 
-export function situation(view: Scene): Outlook<Operation> {
+export function situation(view: Facts): Outlook<Operation> {
   const { stateOf, connected, recent } = view;
   for (const client of clients) {
     const { operation, reads } = stateOf(client);
@@ -151,7 +151,7 @@ export function situation(view: Scene): Outlook<Operation> {
 }
 
 /** Returns whether the latest write has reached both datacentres, and neither shows it. */
-function hasLastWriteLost(view: Scene): boolean {
+function hasLastWriteLost(view: Facts): boolean {
   const stored = view.played.flatMap(({ sent, previous }) =>
     // The answer to a retry is no new write.
     sent.flatMap(({ from, message }) =>
@@ -188,10 +188,10 @@ function label(move: Move<Operation>): string | undefined {
     : `Let ${node} read ${request.keys[0]}`;
 }
 
-const photoIn = ({ inFlight }: Scene) =>
+const photoIn = ({ inFlight }: Facts) =>
   inFlight.find(({ message }) => message.type === "PutAfter" && message.entry.key === "photo");
 
-function nudgeToOvertake(view: Scene): Nudge<Operation> {
+function nudgeToOvertake(view: Facts): Nudge<Operation> {
   const { steps, stateOf } = view;
   const photo = photoIn(view);
   if (servers.some((id) => stateOf(id).pending.some(({ entry }) => entry.key === "album")))
@@ -215,7 +215,7 @@ function nudgeToOvertake(view: Scene): Nudge<Operation> {
     : { text: "Only one datacentre has the latest photo. What would happen to an album that links to it?" };
 }
 
-const nudgeToLastLoses = ({ connected }: Scene): Nudge<Operation> =>
+const nudgeToLastLoses = ({ connected }: Facts): Nudge<Operation> =>
   links.every(([west, east]) => connected(west, east))
     ? {
         text: "Each datacentre numbers its own writes, and the highest number wins. What if they lost touch?",

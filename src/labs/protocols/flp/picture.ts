@@ -92,7 +92,7 @@ const { board, callout, cell, column, grid, label, row, server, space } = draw;
 const CELL_WIDTH = 1.6;
 const PILL = { size: "small", shape: "pill", width: 2.5 } as const;
 
-type Scene = View<FlpTypes>;
+type Facts = View<FlpTypes>;
 
 const stageCount = (states: World<FlpTypes>["states"]): number =>
   1 +
@@ -125,7 +125,7 @@ function standCell(
   stand: Stand,
   stands: readonly Stand[],
   size: "small" | "medium",
-  { rules, settings }: Scene,
+  { rules, settings }: Facts,
 ): CellMark {
   const { kind, value } = stand;
   const hasDetail = size === "medium" && kind === "Vote" && rules.equal && !waitsForBothPeers(settings);
@@ -166,7 +166,7 @@ function headOf(stage: number, stands: readonly Stand[]) {
 }
 
 /** Sums up a round that everyone has left with too few votes. */
-function tallyOf(stage: number, stands: readonly Stand[], { nodes, rules }: Scene) {
+function tallyOf(stage: number, stands: readonly Stand[], { nodes, rules }: Facts) {
   const own = stands.filter((one) => one.stage === stage && one.kind === "Vote");
   const next = stands.filter((one) => one.stage === stage + 1 && one.kind === "Preference");
   const votes = own.filter(({ value }) => value !== null).length;
@@ -176,7 +176,7 @@ function tallyOf(stage: number, stands: readonly Stand[], { nodes, rules }: Scen
 }
 
 /** Draws the two messages that raced to an abstainer, and the votes behind a decision or a change of mind. */
-function arrowsTo(stand: Stand, stands: readonly Stand[], { rules, live }: Scene): readonly BoardArrow[] {
+function arrowsTo(stand: Stand, stands: readonly Stand[], { rules, live }: Facts): readonly BoardArrow[] {
   const earlier = stands.filter(({ stage }) => stage === stand.stage - 1);
   const arrowFrom = (source: Stand): BoardArrow => ({
     id: `${idOf(source)} to ${stand.node}`,
@@ -229,7 +229,7 @@ function valencyCells(possible: readonly Value[], risks: readonly Risk[]): reado
   return [side(0), cell("open", { ...open, ...PILL }), side(1)];
 }
 
-function ruleLabel({ rules: { equal, two }, settings, live }: Scene) {
+function ruleLabel({ rules: { equal, two }, settings, live }: Facts) {
   if (equal && !two)
     return label("rule", "Rule turned off: a decision needs two votes", { short: "One vote decides", tone: "bad" });
   if (equal && waitsForBothPeers(settings))
@@ -249,7 +249,7 @@ interface Risk {
   readonly text: string;
 }
 
-export function picture(states: World<FlpTypes>["states"], view: Scene): Board<Message> {
+export function picture(states: World<FlpTypes>["states"], view: Facts): Board<Message> {
   // In play, an empty row awaits the next deliveries.
   const spare = view.live && Object.values(states).every(({ decision }) => decision === null) ? 1 : 0;
   const count = clamp(view.peak(stageCount) + spare, 3, 5);
@@ -316,7 +316,7 @@ export function picture(states: World<FlpTypes>["states"], view: Scene): Board<M
 }
 
 /** Returns the first stages of the last two rounds, if all but `absent` processes began both alike. */
-function loopIn(stands: readonly Stand[], { nodes, states }: Scene, absent = 0): readonly [number, number] | undefined {
+function loopIn(stands: readonly Stand[], { nodes, states }: Facts, absent = 0): readonly [number, number] | undefined {
   const last = stageCount(states) - 1;
   const preferenceAt = (id: string, at: number) =>
     stands.find(({ node, stage, kind }) => node === id && stage === at && kind === "Preference")?.value;
@@ -327,7 +327,7 @@ function loopIn(stands: readonly Stand[], { nodes, states }: Scene, absent = 0):
 }
 
 /** Leads to a round that repeats the one before, tentatively while one process has yet to begin the new round. */
-function loopArrow(stands: readonly Stand[], view: Scene): BoardArrow | undefined {
+function loopArrow(stands: readonly Stand[], view: Facts): BoardArrow | undefined {
   const loop = stands.some(({ kind }) => kind === "Decision") ? undefined : loopIn(stands, view, 1);
   const look = loopIn(stands, view)
     ? ({ text: "repeats", weight: "thick" } as const)

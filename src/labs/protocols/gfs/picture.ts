@@ -31,7 +31,7 @@ import {
 
 const { board, callout, cell, column, label, person, pin, plot, server, space, store, stroke } = draw;
 
-type Scene = View<GfsTypes>;
+type Facts = View<GfsTypes>;
 type Message = GfsTypes["message"];
 
 /** A longer chunk shows only its last records. */
@@ -46,18 +46,18 @@ export const markOf = (id: string, offset: number, states: States): string =>
 export const leaseOf = (id: string): string => `${id} lease`;
 /** The top of a chunkserver's card. A mark with this id is also where the node's links and messages end. */
 const portOf = (id: string) => (isChunkserver(id) ? `${id} now` : id);
-const holdsLease = (id: string, view: Scene) =>
+const holdsLease = (id: string, view: Facts) =>
   view.stateOf(id).lease !== null && view.now < (view.stateOf(id).leased?.until ?? 0);
 
-function offsetsOf(view: Scene): number[] {
+function offsetsOf(view: Facts): number[] {
   const count = Math.min(view.peak(longestChunk), maxSlots);
   return Array.from({ length: count }, (_, i) => i + Math.max(0, longestChunk(view.states) - count));
 }
 
 /** Without “Wait for the old lease”, it is the leases that fail, and version numbers would only distract from them. */
-const showsVersions = (view: Scene) => view.rules.leaseExpiry && view.stateOf("Master").version > 1;
+const showsVersions = (view: Facts) => view.rules.leaseExpiry && view.stateOf("Master").version > 1;
 
-function roleOf(id: string, view: Scene): string {
+function roleOf(id: string, view: Facts): string {
   const { version } = view.stateOf(id);
   if (view.down.includes(id)) return "down";
   if (version === 0) return "spare";
@@ -69,17 +69,17 @@ function roleOf(id: string, view: Scene): string {
 }
 
 /** The record that a replica had at an offset before its present one. */
-const overwritten = (id: string, offset: number, { steps, stateOf }: Scene) =>
+const overwritten = (id: string, offset: number, { steps, stateOf }: Facts) =>
   steps.map((step) => step.stateOf(id).chunk[offset]).findLast((one) => one && one !== stateOf(id).chunk[offset]);
 
 /** Returns whether a replica lacks a record that another has, with no order to write it on the way. */
-const hasMissed = (id: string, offset: number, view: Scene): boolean =>
+const hasMissed = (id: string, offset: number, view: Facts): boolean =>
   view.stateOf(id).version > 0 &&
   view.stateOf(id).chunk[offset] === undefined &&
   chunkserversOf(view).some((other) => view.stateOf(other).chunk[offset]) &&
   !view.inFlight.some(({ to, message }) => to === id && message.type === "Apply");
 
-function slot(id: string, offset: number, view: Scene): CellMark {
+function slot(id: string, offset: number, view: Facts): CellMark {
   const record = view.stateOf(id).chunk[offset];
   if (hasMissed(id, offset, view)) return cell(slotId(id, offset), { state: "wrong", text: "missing" });
   if (!record) return cell(slotId(id, offset), { state: "empty", text: record === null ? "padding" : "" });
@@ -93,7 +93,7 @@ function slot(id: string, offset: number, view: Scene): CellMark {
   return cell(slotId(id, offset), { text: recordName(record), detail, tint: writer, state });
 }
 
-function chunkserver(id: string, index: number, view: Scene): (Pin | Stroke)[] {
+function chunkserver(id: string, index: number, view: Facts): (Pin | Stroke)[] {
   const pitch = 0.87 / chunkserversOf(view).length;
   const left = 0.13 + index * pitch + pitch * 0.03;
   const right = 0.13 + (index + 1) * pitch - pitch * 0.03;
@@ -129,7 +129,7 @@ function chunkserver(id: string, index: number, view: Scene): (Pin | Stroke)[] {
   ];
 }
 
-function client(id: string, view: Scene): Mark {
+function client(id: string, view: Facts): Mark {
   const { attempt, offset, reader } = view.stateOf(id);
   const read = reader?.waiting
     ? "reading"
@@ -184,7 +184,7 @@ const stepsOfFigure: Partial<Record<Message["type"], Pick<BoardArrow, "badge" | 
 };
 
 /** The messages of the latest attempt that have arrived, or the latest read. A finished write keeps only its route. */
-function trail(view: Scene): BoardArrow[] {
+function trail(view: Facts): BoardArrow[] {
   const start = view.steps.findLast(({ request, timer }) => request !== undefined || timer === "retry");
   const isDone = view.steps.slice(start?.index).some(({ message }) => message?.type === "Success");
   const hasStale = chunkserversOf(view).some((id) => roleOf(id, view).startsWith("stale"));
@@ -220,7 +220,7 @@ function trail(view: Scene): BoardArrow[] {
 }
 
 /** The leases that a chunkserver has held, in true time. */
-function leasesOf(holder: string, view: Scene) {
+function leasesOf(holder: string, view: Facts) {
   const periods = [view.initial, ...view.steps, view].flatMap(({ stateOf }) => stateOf(holder).leased ?? []);
   const ends = [...new Map(periods.map(({ from, until }) => [from, until]))];
   return ends.map(([from, until], nth) => {
@@ -236,7 +236,7 @@ function lanesNeeded(states: States): number {
 }
 
 /** A time line of the leases, in runs where the primary changes. Leases that may overlap take two lanes. */
-function timeLine(view: Scene): Mark | undefined {
+function timeLine(view: Facts): Mark | undefined {
   if (view.peak(leaseHolders) < 2 && view.rules.leaseExpiry) return undefined;
   const start = Math.max(0, view.now - 3 * leaseTime);
   const end = Math.min(Math.max(view.now, view.whole.steps.at(-1)?.at ?? 0), start + 3 * leaseTime) + leaseTime;
@@ -264,7 +264,7 @@ function timeLine(view: Scene): Mark | undefined {
   return plot("leases", [cursor, ...labels, ...bars], { height: 44 * (lanes + 1) });
 }
 
-function duplicateIn(view: Scene): BoardFocus | undefined {
+function duplicateIn(view: Facts): BoardFocus | undefined {
   for (const id of chunkserversOf(view)) {
     const { chunk } = view.stateOf(id);
     const record = chunk.find((one, at) => one !== null && chunk.indexOf(one) < at);
@@ -275,7 +275,7 @@ function duplicateIn(view: Scene): BoardFocus | undefined {
   return undefined;
 }
 
-function remark(view: Scene): BoardFocus | undefined {
+function remark(view: Facts): BoardFocus | undefined {
   const { replicas, version } = view.stateOf("Master");
   const stale = chunkserversOf(view).find((id) => roleOf(id, view).startsWith("stale"));
   const misled = clientsOf(view).find((id) => stale && view.stateOf(id).reader?.result?.from === stale);
@@ -313,7 +313,7 @@ function remark(view: Scene): BoardFocus | undefined {
   };
 }
 
-export function picture(_: States, view: Scene): Board<Message> {
+export function picture(_: States, view: Facts): Board<Message> {
   const { version, primary, replicas } = view.stateOf("Master");
   const places = [[0, 0.3] as const, [0.72, 1] as const];
   const pins = [

@@ -23,18 +23,18 @@ import {
   triesOf,
 } from "./state";
 
-type Scene = PlayView<GfsTypes>;
+type Facts = PlayView<GfsTypes>;
 type Request = GfsTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => requestMove(node, { type });
-const staleReplicas = (view: Scene): readonly string[] =>
+const staleReplicas = (view: Facts): readonly string[] =>
   chunkserversOf(view).filter((id) => {
     const { version } = view.stateOf(id);
     return view.connected(id, id) && version > 0 && version < view.stateOf("Master").version;
   });
 
 /** Says how far a client's mutation has got, going by the messages that will arrive. */
-function describePhase(client: string, record: string, view: Scene): string | undefined {
+function describePhase(client: string, record: string, view: Facts): string | undefined {
   const { arriving, stateOf } = view;
   if (clientsOf(view).some((id) => id !== client && isMutating(stateOf(id)))) return undefined;
   const isSent = (...types: readonly GfsTypes["message"]["type"][]): boolean =>
@@ -47,7 +47,7 @@ function describePhase(client: string, record: string, view: Scene): string | un
   return undefined;
 }
 
-function describeWait(client: string, view: Scene): Outlook<Request> {
+function describeWait(client: string, view: Facts): Outlook<Request> {
   const { stateOf, connected, rules } = view;
   const own = stateOf(client);
   const { primary, expires, replicas, granting } = stateOf("Master");
@@ -90,7 +90,7 @@ function describeWait(client: string, view: Scene): Outlook<Request> {
   );
 }
 
-function describeReplicas(view: Scene): string {
+function describeReplicas(view: Facts): string {
   if (view.down.includes("Master"))
     return "The master keeps replica locations only in memory, and relearns them from the chunkservers when it restarts.";
   const { replicas } = view.stateOf("Master");
@@ -103,7 +103,7 @@ function describeReplicas(view: Scene): string {
 }
 
 /** Names the stale replicas that clients are still sent to or, if there are none, all that are running. */
-function describeStale(view: Scene): string | undefined {
+function describeStale(view: Facts): string | undefined {
   const stale = staleReplicas(view);
   const listed = stale.filter((id) => view.stateOf("Master").replicas.includes(id));
   const [named, effect] =
@@ -113,7 +113,7 @@ function describeStale(view: Scene): string | undefined {
 }
 
 /** Describes the operation that has just returned, if any. */
-function describeResult({ recent, stateOf }: Scene): string | undefined {
+function describeResult({ recent, stateOf }: Facts): string | undefined {
   const { node, message } =
     recent.findLast((step) => step.message?.type === "Data" || step.message?.type === "Success") ?? {};
   if (!node) return undefined;
@@ -125,7 +125,7 @@ function describeResult({ recent, stateOf }: Scene): string | undefined {
     : undefined;
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { stateOf, connected } = view;
   const busy = clientsOf(view).filter((id) => isMutating(stateOf(id)) || stateOf(id).reader?.waiting);
   const client = busy.find((id) => connected(id, id)) ?? busy[0];
@@ -141,7 +141,7 @@ export function situation(view: Scene): Outlook<Request> {
   };
 }
 
-function nudgeToDuplicate({ steps, stateOf }: Scene): Nudge<Request> {
+function nudgeToDuplicate({ steps, stateOf }: Facts): Nudge<Request> {
   const { node, message, envelope, sent = [] } = steps.at(-1) ?? {};
   if (message?.type === "Write" && sent.length > 0)
     return {
@@ -165,7 +165,7 @@ function nudgeToDuplicate({ steps, stateOf }: Scene): Nudge<Request> {
 const hasDuplicate = ({ chunk }: State): boolean =>
   chunk.some((record, at) => record !== null && chunk.indexOf(record) < at);
 
-function nudgeToRepeatEverywhere({ steps, stateOf }: Scene): Nudge<Request> {
+function nudgeToRepeatEverywhere({ steps, stateOf }: Facts): Nudge<Request> {
   const { message, sent = [] } = steps.at(-1) ?? {};
   const isRetry = ["Ann", "Bob"].some((id) => isMutating(stateOf(id)) && triesOf(stateOf(id).attempt) > 1);
   if (isRetry) return { text: "The client is trying again. Did every replica write its first attempt?" };
@@ -181,7 +181,7 @@ function nudgeToRepeatEverywhere({ steps, stateOf }: Scene): Nudge<Request> {
     : { text: "That append is over. What would make a client repeat one that had worked?", move: ask("Bob", "append") };
 }
 
-function nudgeToStale(view: Scene): Nudge<Request> {
+function nudgeToStale(view: Facts): Nudge<Request> {
   const away = chunkserversOf(view).find((id) => view.down.includes(id));
   if (!away) return { text: "A replica is stale once it has missed a write. How could one miss the next?" };
   return view.stateOf(away).version < view.stateOf("Master").version

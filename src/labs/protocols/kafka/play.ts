@@ -15,14 +15,14 @@ import {
 } from "../lab-kit";
 import { brokersOf, controller, designCitation, hasPrefix, isBelowMinIsr, type KafkaTypes, messageName } from "./state";
 
-type Scene = PlayView<KafkaTypes>;
+type Situation = PlayView<KafkaTypes>;
 type Request = KafkaTypes["request"];
 
 const section = designCitation;
 
 const produce = (node: string): Move<Request> => requestMove(node, { type: "produce" });
 
-function describeLog(leader: string, view: Scene): Outlook<Request> {
+function describeLog(leader: string, view: Situation): Outlook<Request> {
   const state = view.stateOf(leader);
   const { log, hw, fetched, proposed, partition } = state;
   const obstacles = describeObstacles(view, leader, view.nodes);
@@ -60,7 +60,7 @@ function describeLog(leader: string, view: Scene): Outlook<Request> {
   };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Situation): Outlook<Request> {
   const { stateOf, connected, nodes, down, rules } = view;
   const { leader, isr, epoch } = stateOf(controller).partition;
   const warn = (headline: string, reason: string): Outlook<Request> => ({
@@ -97,7 +97,7 @@ export function situation(view: Scene): Outlook<Request> {
 }
 
 /** Counts the copies at the moment of the commit, since brokers can lose theirs later. */
-const hasCommittedAlone = ({ nodes, played }: Scene): boolean =>
+const hasCommittedAlone = ({ nodes, played }: Situation): boolean =>
   played.some(({ node, previous, stateOf }) => {
     if (node === undefined) return false;
     const { role, log, hw } = stateOf(node);
@@ -122,7 +122,7 @@ const failOverEarly: Moves<KafkaTypes> = [
   () => ({ kind: "crash", node: "A" }),
 ];
 
-function nudgeToLoss({ steps, stateOf, down, nodes }: Scene): Nudge<Request> | undefined {
+function nudgeToLoss({ steps, stateOf, down, nodes }: Situation): Nudge<Request> | undefined {
   const { leader, epoch } = stateOf(controller).partition;
   if (leader === null || down.includes(leader))
     return { text: "The controller will elect a new leader. Will that broker have every message?" };
@@ -151,7 +151,7 @@ function nudgeToLoss({ steps, stateOf, down, nodes }: Scene): Nudge<Request> | u
   };
 }
 
-function nudgeToOneCopy({ stateOf, steps }: Scene): Nudge<Request> {
+function nudgeToOneCopy({ stateOf, steps }: Situation): Nudge<Request> {
   const waits = stateOf("A").hw === 1 && steps.at(-1)?.previous.stateOf("A").hw === 0;
   const { isr } = stateOf(controller).partition;
   return isr.length > 1

@@ -5,15 +5,15 @@ import { type LockRecipeTypes, type State, znodeName } from "./state";
 const { board, callout, cell, column, person, row, server, space } = draw;
 
 type States = Readonly<Record<string, State>>;
-type Scene = View<LockRecipeTypes>;
+type Facts = View<LockRecipeTypes>;
 
 /** Orphans make the queue longer than the list of clients. Those that do not fit are left out. */
 const maxSlots = 5;
 const created = (states: States) => states["ZK"]?.n ?? 0;
-const clientsOf = ({ nodes }: Scene) => nodes.filter((node) => node !== "ZK");
-const slotCount = (view: Scene) => Math.min(Math.max(clientsOf(view).length, view.peak(created)), maxSlots);
+const clientsOf = ({ nodes }: Facts) => nodes.filter((node) => node !== "ZK");
+const slotCount = (view: Facts) => Math.min(Math.max(clientsOf(view).length, view.peak(created)), maxSlots);
 /** The numbers of the znodes to draw. Deleted ones give way first, oldest first. */
-function shownZnodes(view: Scene): readonly number[] {
+function shownZnodes(view: Facts): readonly number[] {
   const { znodes, n: last } = view.stateOf("ZK");
   const count = slotCount(view);
   const latest = Array.from({ length: count }, (_, i) => Math.max(last, count) - i);
@@ -33,7 +33,7 @@ const roles: Readonly<Record<State["phase"], string>> = {
   expired: "timed out",
 };
 
-function slot(n: number, view: Scene): Mark {
+function slot(n: number, view: Facts): Mark {
   const { znodes, n: last } = view.stateOf("ZK");
   const id = znodeName(n);
   const znode = znodes.find((one) => one.n === n);
@@ -45,7 +45,7 @@ function slot(n: number, view: Scene): Mark {
   return cell(id, { size: "large", text: id, detail, tint: znode.owner, state: isFirst ? "final" : "pending" });
 }
 
-function client(id: string, view: Scene): Mark {
+function client(id: string, view: Facts): Mark {
   const { phase, session } = view.stateOf(id);
   const { ended, sessions } = view.stateOf("ZK");
   const icon = holdsLock(id, view) ? "padlock" : phase === "watch" && !view.down.includes(id) ? "sleep" : undefined;
@@ -54,7 +54,7 @@ function client(id: string, view: Scene): Mark {
   return person(id, { nameAt: "below", tint: id, icon, role, faint: phase === "done" || hasExpired });
 }
 
-function ties(view: Scene): BoardArrow[] {
+function ties(view: Facts): BoardArrow[] {
   const shown = view.stateOf("ZK").znodes.filter(({ n }) => shownZnodes(view).includes(n));
   return shown.flatMap(({ n, owner, watchers }): BoardArrow[] => {
     const to = znodeName(n);
@@ -77,7 +77,7 @@ export function queueJumper(view: Trace<LockRecipeTypes>) {
   return id && message?.type === "Gone" ? { id, gone: message.p } : undefined;
 }
 
-function focus(view: Scene): BoardFocus | undefined {
+function focus(view: Facts): BoardFocus | undefined {
   const { znodes } = view.stateOf("ZK");
   const holders = clientsOf(view).filter((id) => holdsLock(id, view));
   const expired = holders.find((id) => !znodes.some(({ owner }) => owner === id));
@@ -103,7 +103,7 @@ function focus(view: Scene): BoardFocus | undefined {
   };
 }
 
-export function picture(_: States, view: Scene): Board<LockRecipeTypes["message"]> {
+export function picture(_: States, view: Facts): Board<LockRecipeTypes["message"]> {
   const queue = shownZnodes(view).map((n) => slot(n, view));
   const holds = row(queue, { gap: "tight" });
   const root = column([

@@ -13,15 +13,15 @@ import {
 } from "../lab-kit";
 import { awaitedOrphan, type LockRecipeTypes, type State, znodeName } from "./state";
 
-type Scene = PlayView<LockRecipeTypes>;
+type Facts = PlayView<LockRecipeTypes>;
 type Request = LockRecipeTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => requestMove(node, { type });
 const mayLock = ({ phase }: State): boolean => phase === "idle" || phase === "done" || phase === "expired";
-const believers = ({ nodes, down, stateOf }: Scene): readonly string[] =>
+const believers = ({ nodes, down, stateOf }: Facts): readonly string[] =>
   nodes.filter((id) => stateOf(id).phase === "holding" && !down.includes(id));
 
-function describeQueue(view: Scene): Outlook<Request> {
+function describeQueue(view: Facts): Outlook<Request> {
   const { nodes, stateOf, connected } = view;
   const [first, ...behind] = stateOf("ZK").znodes;
   const stranded = nodes.filter((id) => connected(id, id) && !connected(id, "ZK"));
@@ -53,7 +53,7 @@ function describeQueue(view: Scene): Outlook<Request> {
   };
 }
 
-function describeLock(view: Scene): Outlook<Request> {
+function describeLock(view: Facts): Outlook<Request> {
   const holders = believers(view);
   const unaware = holders.find((id) => view.stateOf("ZK").ended.includes(id));
   const warning = { tone: "warning", offer: repairOf(view) } as const;
@@ -81,7 +81,7 @@ function describeLock(view: Scene): Outlook<Request> {
   };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { nodes, connected, stateOf } = view;
   const waiters = nodes.filter((id) => connected(id, id) && ["create", "list", "watch"].includes(stateOf(id).phase));
   // The ensemble would have another server, but a client that can reach none has to wait.
@@ -95,14 +95,14 @@ const joinQueue: Moves<LockRecipeTypes> = [
 ];
 
 /** Whether the latest step has completed the queue of three. */
-const hasJustQueued = ({ steps }: Scene): boolean =>
+const hasJustQueued = ({ steps }: Facts): boolean =>
   steps.findIndex(({ stateOf }) => stateOf("ZK").znodes[1]?.watchers.length === 1) === steps.length - 1;
 
 /** Whether the opening's queue has yet to form. */
-const isForming = ({ steps }: Scene): boolean =>
+const isForming = ({ steps }: Facts): boolean =>
   steps.every(({ stateOf }) => stateOf("ZK").znodes[1]?.watchers.length !== 1);
 
-function nudgeToTwoHolders(view: Scene): Nudge<Request> {
+function nudgeToTwoHolders(view: Facts): Nudge<Request> {
   const [holder] = believers(view);
   const crashed = view.down.find((id) => view.stateOf(id).phase === "holding");
   if (!view.connected("ZK", "ZK"))

@@ -13,7 +13,7 @@ import { type ChubbyTypes, clients, dayOf, formatSeconds, graceEnd, longestLease
 
 const { board, callout, cell, column, person, row, server, space, store, timeBar } = draw;
 
-type Scene = View<ChubbyTypes>;
+type Facts = View<ChubbyTypes>;
 
 /** The time bar shows at most this many milliseconds, and scrolls in a longer run. */
 const visibleMs = 60_000;
@@ -21,7 +21,7 @@ const lock = (generation: number, tint: string) => ({ icon: "padlock", badge: `$
 const write = (generation: number, client: string) => ({ ...lock(generation, client), text: `“${dayOf(generation)}”` });
 
 /** Splits the run into the periods for which `keyOf` stays the same and is defined. Each has its latest state. */
-function periods(node: string, keyOf: (state: State, isDown: boolean) => string | undefined, { steps }: Scene) {
+function periods(node: string, keyOf: (state: State, isDown: boolean) => string | undefined, { steps }: Facts) {
   const found: { key: string; from: number; ended: number | undefined; state: State }[] = [];
   for (const { at, stateOf, down } of steps) {
     const state = stateOf(node);
@@ -35,7 +35,7 @@ function periods(node: string, keyOf: (state: State, isDown: boolean) => string 
   return found;
 }
 
-function masterLane(view: Scene): BoardSpan[] {
+function masterLane(view: Facts): BoardSpan[] {
   const keyOf = (s: State, isDown: boolean) => (isDown ? "down" : s.holder ? `${s.generation}` : undefined);
   return periods("Master", keyOf, view).map(({ key, from, ended, state: { holder, generation, until } }, nth, all) => {
     const id = `lease ${nth}`;
@@ -54,7 +54,7 @@ function masterLane(view: Scene): BoardSpan[] {
   });
 }
 
-function clientLane(client: string, view: Scene): BoardSpan[] {
+function clientLane(client: string, view: Facts): BoardSpan[] {
   const keyOf = ({ phase }: State) => (phase === "holding" || phase === "jeopardy" ? phase : undefined);
   if (view.down.includes(client)) return [];
   const isDisputed = clients.every((id) => view.stateOf(id).phase === "holding");
@@ -73,7 +73,7 @@ function clientLane(client: string, view: Scene): BoardSpan[] {
 }
 
 /** The writes that have reached the file server, in order. */
-const writesOf = ({ steps }: Scene) =>
+const writesOf = ({ steps }: Facts) =>
   steps.flatMap(({ message, envelope, cited }) =>
     envelope && message?.type === "Write"
       ? { ...message, client: envelope.from, refused: cited.includes("sequencer") }
@@ -90,7 +90,7 @@ export function lateReply({ steps, stateOf, rules }: Run<ChubbyTypes> & Trace<Ch
     : undefined;
 }
 
-function focus(view: Scene): BoardFocus | undefined {
+function focus(view: Facts): BoardFocus | undefined {
   const { stateOf } = view;
   const master = stateOf("Master");
   const files = stateOf("Files");
@@ -107,7 +107,7 @@ function focus(view: Scene): BoardFocus | undefined {
   return about(holder, `${holder} is down, but keeps the lock`, `Its lease runs until ${formatSeconds(master.until)}.`);
 }
 
-function clientOf(id: string, { phase, generation }: State, { down, steps, live }: Scene): Mark {
+function clientOf(id: string, { phase, generation }: State, { down, steps, live }: Facts): Mark {
   const wrote = steps.some(({ node, sent }) => node === id && sent[0]?.message.type === "Write");
   const look = { figure: "server", tint: id } as const;
   // In free play a client is a card, at which its links and its power switch can attach.
@@ -118,10 +118,10 @@ function clientOf(id: string, { phase, generation }: State, { down, steps, live 
 }
 
 /** Whether the story is about a delayed write, from which the local leases would only distract. */
-const isAboutWrite = ({ live, whole }: Scene): boolean =>
+const isAboutWrite = ({ live, whole }: Facts): boolean =>
   !live && whole.steps.some(({ kind, envelope }) => kind === "delay" && envelope?.to === "Files");
 
-function masterOf({ epoch, holder, until }: State, view: Scene): Mark {
+function masterOf({ epoch, holder, until }: State, view: Facts): Mark {
   const lanes = [masterLane(view), ...(isAboutWrite(view) ? [] : clients.map((client) => clientLane(client, view)))];
   const longest = view.peak((all) => all["Master"]?.until ?? 0);
   const end = Math.max(longest, view.now, longestLease) + 1000;
@@ -135,7 +135,7 @@ function masterOf({ epoch, holder, until }: State, view: Scene): Mark {
   });
 }
 
-function filesOf({ generation, overwritten }: State, view: Scene): Mark {
+function filesOf({ generation, overwritten }: State, view: Facts): Mark {
   const applied = writesOf(view).filter(({ refused }) => !refused);
   const [latest, previous] = applied
     .toReversed()
@@ -148,7 +148,7 @@ function filesOf({ generation, overwritten }: State, view: Scene): Mark {
   return store("Files", { name: "File server", holds: column(cells) });
 }
 
-export function picture(_: unknown, view: Scene): Board<ChubbyTypes["message"]> {
+export function picture(_: unknown, view: Facts): Board<ChubbyTypes["message"]> {
   const { stateOf } = view;
   const writes = writesOf(view);
   const late = lateReply(view);

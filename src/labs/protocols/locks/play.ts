@@ -13,12 +13,12 @@ import {
 import { clientRequests } from "./protocol";
 import { type ChubbyTypes, clients, formatSeconds } from "./state";
 
-type Scene = PlayView<ChubbyTypes>;
+type Facts = PlayView<ChubbyTypes>;
 type Request = ChubbyTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => requestMove(node, { type });
 
-const warn = (view: Scene, headline: string, detail: string): Outlook<Request> => ({
+const warn = (view: Facts, headline: string, detail: string): Outlook<Request> => ({
   headline,
   detail,
   tone: "warning",
@@ -26,7 +26,7 @@ const warn = (view: Scene, headline: string, detail: string): Outlook<Request> =
 });
 
 /** Describes the write that has just reached the file server or, failing that, one that has outlived its lock. */
-function describeWrite(view: Scene): Outlook<Request> | undefined {
+function describeWrite(view: Facts): Outlook<Request> | undefined {
   const { envelope, message, cited, previous } = view.recent.findLast((step) => step.message?.type === "Write") ?? {};
   const { holder, generation } = view.stateOf("Master");
   if (envelope && message?.type === "Write") {
@@ -52,7 +52,7 @@ function describeWrite(view: Scene): Outlook<Request> | undefined {
   };
 }
 
-function describeHolder(client: string, view: Scene): Outlook<Request> {
+function describeHolder(client: string, view: Facts): Outlook<Request> {
   const { until, generation } = view.stateOf("Master");
   const own = view.stateOf(client);
   const lease = `The lease runs until ${formatSeconds(until)}.${describeObstacles(view, client, [client, "Master"])}`;
@@ -86,7 +86,7 @@ function describeHolder(client: string, view: Scene): Outlook<Request> {
   return { headline, detail: `Its KeepAlives renew its session. ${lease}`, tone: "good", offer: ask(client, "write") };
 }
 
-function describeLock(view: Scene): Outlook<Request> {
+function describeLock(view: Facts): Outlook<Request> {
   const { stateOf, connected, down, now } = view;
   const { holder, until } = stateOf("Master");
   const inPhase = (phase: string) => clients.find((id) => connected(id, id) && stateOf(id).phase === phase);
@@ -127,7 +127,7 @@ function describeLock(view: Scene): Outlook<Request> {
   };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { connected, stateOf, down } = view;
   const needy = down.includes("Master") ? ["asking", "jeopardy", "expired"] : ["asking", "jeopardy"];
   const isStranded = clients.some(
@@ -138,9 +138,9 @@ export function situation(view: Scene): Outlook<Request> {
     : (describeWrite(view) ?? describeLock(view));
 }
 
-const writeIn = ({ inFlight }: Scene) => inFlight.find(({ message }) => message.type === "Write");
+const writeIn = ({ inFlight }: Facts) => inFlight.find(({ message }) => message.type === "Write");
 
-function nudgeToLateWrite(view: Scene): Nudge<Request> {
+function nudgeToLateWrite(view: Facts): Nudge<Request> {
   const { stateOf, steps } = view;
   const write = writeIn(view);
   const { holder, generation } = stateOf("Master");
@@ -172,12 +172,12 @@ function nudgeToLateWrite(view: Scene): Nudge<Request> {
 }
 
 /** Lets B's turn in the opening pass without a pause. */
-const nudgeAfterFirstTurn = (view: Scene): Nudge<Request> =>
+const nudgeAfterFirstTurn = (view: Facts): Nudge<Request> =>
   view.played.some(({ node, request }) => node === "A" && request?.type === "write")
     ? nudgeToLateWrite(view)
     : { text: "Each client gets the lock from the master, writes to the file server, and gives the lock back." };
 
-function nudgeToUnfencedWrite(view: Scene): Nudge<Request> {
+function nudgeToUnfencedWrite(view: Facts): Nudge<Request> {
   const write = writeIn(view)?.message;
   if (write?.type !== "Write") return nudgeToLateWrite(view);
   if (write.sequencer >= view.stateOf("Master").generation)
@@ -189,15 +189,15 @@ function nudgeToUnfencedWrite(view: Scene): Nudge<Request> {
 
 /** Holds up A's write while the lock passes to B. */
 const handOver = [
-  (view: Scene): Move<Request> | undefined => {
+  (view: Facts): Move<Request> | undefined => {
     const write = writeIn(view);
     return write && { kind: "hold", id: write.id };
   },
   () => ask("A", "release"),
-  ({ stateOf }: Scene) => (stateOf("Master").holder ? undefined : ask("B", "acquire")),
+  ({ stateOf }: Facts) => (stateOf("Master").holder ? undefined : ask("B", "acquire")),
 ];
 
-function nudgeToGrace({ stateOf, down, steps }: Scene): Nudge<Request> {
+function nudgeToGrace({ stateOf, down, steps }: Facts): Nudge<Request> {
   if (stateOf("A").phase === "jeopardy")
     return {
       text: "A's lease has run out, but it waits for a grace period. Who could still renew it?",

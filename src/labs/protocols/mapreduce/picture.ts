@@ -16,7 +16,7 @@ import { inputSplits, isStraggler, type MapReduceTypes, pairId, range, workersOf
 
 const { board, callout, cell, column, label, pin, plot, row, server, space, store } = draw;
 
-type Scene = View<MapReduceTypes>;
+type Facts = View<MapReduceTypes>;
 /** An execution of a map or reduce task. */
 interface Execution {
   readonly task: number;
@@ -25,7 +25,7 @@ interface Execution {
 
 const reducerId = (worker: string, reduce: number) => `${worker} r${reduce}`;
 const isFailure = ({ kind }: Step<MapReduceTypes>) => kind === "crash" || kind === "pause";
-const tintOf = (word: string, view: Scene) => `r${partitionOf(word, view)}`;
+const tintOf = (word: string, view: Facts) => `r${partitionOf(word, view)}`;
 
 /** The tasks of one type that have been handed out, in order. */
 function executions(type: "Map" | "Reduce", { steps }: Trace<MapReduceTypes>): Execution[] {
@@ -37,7 +37,7 @@ function executions(type: "Map" | "Reduce", { steps }: Trace<MapReduceTypes>): E
   return [...new Map(all.map((one) => [`${one.worker} ${one.task}`, one])).values()];
 }
 
-function master(view: Scene): Pin {
+function master(view: Facts): Pin {
   const { job, tasks } = view.stateOf("Master");
   const { M, R } = view.settings;
   const cells = range(M + R).map((t) => {
@@ -59,7 +59,7 @@ function master(view: Scene): Pin {
 /** Free play has less height, so a split gives way to its pairs. */
 const liveRow = [0.29, 0.395] as const;
 
-function mapTask({ task, worker }: Execution, x: number, width: number, view: Scene): Pin[] {
+function mapTask({ task, worker }: Execution, x: number, width: number, view: Facts): Pin[] {
   const split = inputSplits[task] ?? [];
   const written = view.stateOf(worker).disk[task];
   const isLost = !written && view.steps.some(({ before }) => before[worker]?.disk[task]);
@@ -89,7 +89,7 @@ function mapTask({ task, worker }: Execution, x: number, width: number, view: Sc
 }
 
 /** A worker has room for its future map tasks, unless that would foretell who takes over after a failure. */
-function mapWorkers(view: Scene): Pin[] {
+function mapWorkers(view: Facts): Pin[] {
   const all = executions("Map", view.whole);
   const begun = executions("Map", view);
   const counts = workersOf(view).map((id) => Math.max(1, all.filter(({ worker }) => worker === id).length));
@@ -113,7 +113,7 @@ function mapWorkers(view: Scene): Pin[] {
 }
 
 /** The pairs that a reduce task has read, in one pile for each key. */
-function pilesOf({ task, worker }: Execution, view: Scene) {
+function pilesOf({ task, worker }: Execution, view: Facts) {
   const keys = [...new Set(inputSplits.slice(0, view.settings.M).flat())].sort();
   const pairs = (view.stateOf(worker).reducing[task]?.read ?? []).flatMap(({ map, at, words }) =>
     words.map((word) => ({ word, source: pairId(at, map, word) })),
@@ -124,17 +124,17 @@ function pilesOf({ task, worker }: Execution, view: Scene) {
     .map((pile) => ({ ...pile, pairs: pairs.filter(({ word }) => word.toLowerCase() === pile.key) }));
 }
 
-function reducerRole({ task, worker }: Execution, view: Scene): string {
+function reducerRole({ task, worker }: Execution, view: Facts): string {
   if (view.down.includes(worker)) return "is down";
   if (isStraggler(worker, view) && !view.stateOf(worker).reducing[task]?.finished) return "is slow";
   const first = executions("Reduce", view).find((one) => one.task === task);
   return first?.worker === worker ? `reduces r${task}` : `repeats r${task}`;
 }
 
-const slowReducers = (view: Scene): Execution[] =>
+const slowReducers = (view: Facts): Execution[] =>
   executions("Reduce", view).filter((one) => reducerRole(one, view) === "is slow");
 
-function reduceTask(execution: Execution, x: number, width: number, view: Scene): Pin[] {
+function reduceTask(execution: Execution, x: number, width: number, view: Facts): Pin[] {
   const piles = pilesOf(execution, view);
   const pitch = Math.min(width / piles.length, 0.16);
   const cells = piles.flatMap(({ id, key, pairs }, i) => {
@@ -162,7 +162,7 @@ function reduceTask(execution: Execution, x: number, width: number, view: Scene)
   ];
 }
 
-function reduceWorkers(view: Scene): Pin[] {
+function reduceWorkers(view: Facts): Pin[] {
   const all = executions("Reduce", view.whole);
   const begun = executions("Reduce", view);
   const { R } = view.settings;
@@ -179,7 +179,7 @@ function reduceWorkers(view: Scene): Pin[] {
   });
 }
 
-function output(view: Scene): Pin[] {
+function output(view: Facts): Pin[] {
   const width = 0.75 / view.settings.R;
   const files = range(view.settings.R).map((r) => {
     const text = view.stateOf("GFS").output[r]?.replaceAll(" ", ", ").replaceAll(":", " ");
@@ -196,7 +196,7 @@ function output(view: Scene): Pin[] {
   ];
 }
 
-function remark(view: Scene): BoardFocus | undefined {
+function remark(view: Facts): BoardFocus | undefined {
   const reducers = executions("Reduce", view);
   const slow = slowReducers(view)[0];
   const backup = reducers.find((one) => one.worker !== slow?.worker && one.task === slow?.task);
@@ -223,7 +223,7 @@ function remark(view: Scene): BoardFocus | undefined {
   );
 }
 
-function shuffle(view: Scene): BoardArrow[] {
+function shuffle(view: Facts): BoardArrow[] {
   // While a task is held up, the arrows of finished ones would only distract.
   const slow = slowReducers(view);
   const shown = executions("Reduce", view).filter(
@@ -250,7 +250,7 @@ function shuffle(view: Scene): BoardArrow[] {
   });
 }
 
-export function picture(_: unknown, view: Scene): Board<MapReduceTypes["message"]> {
+export function picture(_: unknown, view: Facts): Board<MapReduceTypes["message"]> {
   const pins = [master(view), ...mapWorkers(view), ...reduceWorkers(view), ...output(view)];
   const files = Object.values(view.stateOf("GFS").output);
   return board(column([plot("job", pins, { height: 440 }), callout(remark(view))], { gap: "tight" }), {

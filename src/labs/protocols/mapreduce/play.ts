@@ -13,22 +13,22 @@ import {
 import { sequentialOutputs } from "./properties";
 import { type MapReduceTypes, workersOf } from "./state";
 
-type Scene = PlayView<MapReduceTypes>;
+type Facts = PlayView<MapReduceTypes>;
 type Request = MapReduceTypes["request"];
 
 const submit = requestMove("Master", { type: "submit" });
 
-const taskName = (task: number, { settings: { M } }: Scene): string => (task < M ? `m${task}` : `r${task - M}`);
+const taskName = (task: number, { settings: { M } }: Facts): string => (task < M ? `m${task}` : `r${task - M}`);
 
 /** Returns the tasks that have run to completion more than once. */
-function repeatedTasks({ steps }: Scene): readonly string[] {
+function repeatedTasks({ steps }: Facts): readonly string[] {
   const runs = steps.flatMap(({ message }) =>
     message?.type === "Map" ? `m${message.map}` : message?.type === "Rename" ? `r${message.reduce}` : [],
   );
   return [...new Set(runs.filter((task, at) => runs.indexOf(task) < at))].sort();
 }
 
-function describeResult(view: Scene): Outlook<Request> {
+function describeResult(view: Facts): Outlook<Request> {
   const { output } = view.stateOf("GFS");
   const isRight = sequentialOutputs(view).some((files) => files.every((text, r) => output[r] === text));
   const repeated = repeatedTasks(view);
@@ -41,7 +41,7 @@ function describeResult(view: Scene): Outlook<Request> {
   };
 }
 
-function describeProgress(view: Scene): Outlook<Request> {
+function describeProgress(view: Facts): Outlook<Request> {
   const { stateOf, connected, settings, rules } = view;
   const { tasks, locations, failed } = stateOf("Master");
   const obstacles = view.nodes.map((id) => describeObstacles(view, id, view.nodes)).find(Boolean) ?? "";
@@ -95,20 +95,20 @@ function describeProgress(view: Scene): Outlook<Request> {
 }
 
 /** A job is aborted with its master, unless its output is already complete. */
-const withoutMaster = ({ stateOf, settings }: Scene): Partial<Outlook<Request>> => ({
+const withoutMaster = ({ stateOf, settings }: Facts): Partial<Outlook<Request>> => ({
   isUnfinished: Object.keys(stateOf("GFS").output).length < settings.R,
   section: "§3.3",
 });
 
 /** While GFS and a worker are left, a backup would replace a stuck task. */
-function prospectOf(view: Scene): Partial<Outlook<Request>> {
+function prospectOf(view: Facts): Partial<Outlook<Request>> {
   const { connected, down, settings, stateOf } = view;
   const isUsable = (id: string): boolean => !stateOf("Master").failed.includes(id) && connected("Master", id);
   if (down.includes("GFS") || !workersOf(view).some(isUsable)) return { isUnfinished: true, section: "§3.3" };
   return { isUnfinished: true, section: "§3.6", ...(!settings.backups && { settings: { backups: true } }) };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { job } = view.stateOf("Master");
   if (job === "done") return describeResult(view);
   if (!view.connected("Master", "Master"))
@@ -128,13 +128,13 @@ export function situation(view: Scene): Outlook<Request> {
   };
 }
 
-const isOver = ({ stateOf, inFlight }: Scene): boolean => stateOf("Master").job === "done" && inFlight.length === 0;
+const isOver = ({ stateOf, inFlight }: Facts): boolean => stateOf("Master").job === "done" && inFlight.length === 0;
 
 /** Whether the latest step has started the reduce phase. */
-const startsReducing = ({ steps }: Scene): boolean =>
+const startsReducing = ({ steps }: Facts): boolean =>
   steps.findIndex(({ sent }) => sent.some(({ message }) => message.type === "Reduce")) === steps.length - 1;
 
-function nudgeToRedo(view: Scene): Nudge<Request> {
+function nudgeToRedo(view: Facts): Nudge<Request> {
   const { job, tasks, locations } = view.stateOf("Master");
   if (job === "done") return { text: "The job is complete. Start over: when would losing a worker hurt most?" };
   const lost = locations.find(({ at }) => !view.connected("Master", at));
@@ -148,7 +148,7 @@ function nudgeToRedo(view: Scene): Nudge<Request> {
     : { text: "Each map task lists the words in one piece of text. Reduce tasks will then add them up." };
 }
 
-function nudgeToOverwrite(view: Scene): Nudge<Request> | undefined {
+function nudgeToOverwrite(view: Facts): Nudge<Request> | undefined {
   const [sleeper] = view.paused;
   if (sleeper)
     return view.stateOf("Master").failed.includes(sleeper)
@@ -166,7 +166,7 @@ function nudgeToOverwrite(view: Scene): Nudge<Request> | undefined {
     : undefined;
 }
 
-function nudgeToRepeat(view: Scene): Nudge<Request> {
+function nudgeToRepeat(view: Facts): Nudge<Request> {
   const {
     paused: [sleeper],
     down,

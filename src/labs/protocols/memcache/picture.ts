@@ -14,7 +14,7 @@ import {
 
 const { board, callout, cell, column, person, pin, plot, server, store } = draw;
 
-type Scene = View<MemcacheTypes>;
+type Facts = View<MemcacheTypes>;
 type Event = Step<MemcacheTypes>;
 
 const maxArrows = 5;
@@ -25,7 +25,7 @@ const isRefusal = ({ message, cited }: Event) => message?.type === "Set" && cite
 const isEmpty = ({ value, token, marker }: State) => !value && !token && !marker;
 
 /** Names a lease after the web server that received it. */
-function leaseName(token: number, { steps }: Scene): string {
+function leaseName(token: number, { steps }: Facts): string {
   const holders = steps
     .flatMap(({ sent }) => sent)
     .flatMap(({ to, message }) => (message.type === "Miss" && message.token === token ? [to] : []));
@@ -33,7 +33,7 @@ function leaseName(token: number, { steps }: Scene): string {
 }
 
 /** Returns the label of the arrow that a step leaves behind. Questions and acknowledgements leave none. */
-function deedOf(step: Event, view: Scene): string | undefined {
+function deedOf(step: Event, view: Facts): string | undefined {
   const { message, node = "", previous } = step;
   switch (message?.type) {
     case "Delete": {
@@ -59,13 +59,13 @@ function deedOf(step: Event, view: Scene): string | undefined {
 }
 
 /** Returns the index of the step in which a deed took effect. A value is read when the reply is sent. */
-function momentOf({ message, envelope, index }: Event, { steps }: Scene): number {
+function momentOf({ message, envelope, index }: Event, { steps }: Facts): number {
   if (message?.type !== "Row" && message?.type !== "Hit") return index;
   return steps.find(({ sent }) => sent.some(({ id }) => id === envelope?.id))?.index ?? index;
 }
 
 /** The latest steps that leave an arrow. A new episode begins when two nodes would get a second arrow. */
-function episodeOf(view: Scene): readonly Event[] {
+function episodeOf(view: Facts): readonly Event[] {
   const linkOf = ({ envelope }: Event) => [envelope?.from, envelope?.to].sort().join();
   let episode: readonly Event[] = [];
   const deeds = view.steps.filter((one) => deedOf(one, view));
@@ -76,7 +76,7 @@ function episodeOf(view: Scene): readonly Event[] {
   return episode;
 }
 
-function contentOf(id: string, episode: readonly Event[], view: Scene): Omit<CellMark, "kind" | "id"> {
+function contentOf(id: string, episode: readonly Event[], view: Facts): Omit<CellMark, "kind" | "id"> {
   const { value, marker, token } = view.stateOf(id);
   if (view.down.includes(id)) return { text: "down", state: "empty" };
   if (value) {
@@ -94,7 +94,7 @@ function contentOf(id: string, episode: readonly Event[], view: Scene): Omit<Cel
   return { text: id === "Pool" ? "no marker" : "empty", state: "empty" };
 }
 
-function webServer(id: string, view: Scene) {
+function webServer(id: string, view: Facts) {
   const { phase, seen, wrote } = view.stateOf(id);
   const isWriting = phase === "mark" || phase === "update" || phase === "delete";
   const idle = seen ? "reader" : wrote ? "writer" : "";
@@ -102,7 +102,7 @@ function webServer(id: string, view: Scene) {
   return pin(id === "Bob" ? [0, 0.17] : [0.83, 1], [0.38, 0.59], person(id, { role, nameAt: "below" }));
 }
 
-function focus(episode: readonly Event[], view: Scene): BoardFocus | undefined {
+function focus(episode: readonly Event[], view: Facts): BoardFocus | undefined {
   const db = view.stateOf("DB");
   const isBehind = ({ value }: State) => value !== null && versionOf(value) < versionOf(db.value);
   const isStale = (id: string) => isBehind(view.stateOf(id)) && !view.down.includes(id);
@@ -127,7 +127,7 @@ function focus(episode: readonly Event[], view: Scene): BoardFocus | undefined {
   return undefined;
 }
 
-export function picture(_: unknown, view: Scene): Board<MemcacheTypes["message"]> {
+export function picture(_: unknown, view: Facts): Board<MemcacheTypes["message"]> {
   const episode = episodeOf(view);
   const usesGutter = view.whole.steps.some(
     ({ node, sent }) => node === "Gutter" || sent.some(({ to }) => to === "Gutter"),

@@ -12,7 +12,7 @@ import {
 } from "../lab-kit";
 import { displayNames, isWriter, type MemcacheTypes, type State, valueName, webServers } from "./state";
 
-type Scene = PlayView<MemcacheTypes>;
+type Facts = PlayView<MemcacheTypes>;
 type Request = MemcacheTypes["request"];
 
 const ask = (node: string, type: Request["type"]): Move<Request> => requestMove(node, { type });
@@ -31,7 +31,7 @@ const activities: Readonly<Record<State["phase"], string>> = {
 };
 
 /** Says what a web server is waiting for, or what it has just read. */
-function describeActivity(id: string, { stateOf, recent, rules }: Scene): string {
+function describeActivity(id: string, { stateOf, recent, rules }: Facts): string {
   const { phase, seen } = stateOf(id);
   if (phase === "delete" && !rules.deleteOnWrite) return `${id} is storing the new value in the cache.`;
   if (phase !== "idle") return `${id} ${activities[phase]}.`;
@@ -41,12 +41,12 @@ function describeActivity(id: string, { stateOf, recent, rules }: Scene): string
     : "";
 }
 
-function describeReplay({ nodes, stateOf }: Scene): string {
+function describeReplay({ nodes, stateOf }: Facts): string {
   const [target] = nodes.flatMap((id) => stateOf(id).pending);
   return target ? `The commit log keeps its entry until ${target} has acknowledged it.` : "";
 }
 
-function describeCaches({ stateOf, down, connected, recent, rules }: Scene): Outlook<Request> {
+function describeCaches({ stateOf, down, connected, recent, rules }: Facts): Outlook<Request> {
   const cache = stateOf("Cache");
   const db = stateOf("DB");
   const holds = (id: string): boolean => !down.includes(id) && stateOf(id).value !== null;
@@ -81,13 +81,13 @@ function describeCaches({ stateOf, down, connected, recent, rules }: Scene): Out
 }
 
 /** Says whether a web server's call, or else an entry in a commit log, is unanswered. */
-function findWait(view: Scene): Partial<Outlook<Request>> {
+function findWait(view: Facts): Partial<Outlook<Request>> {
   const running = runningNodes(view).map(([, state]) => state);
   if (running.some(({ phase }) => phase !== "idle")) return { isUnfinished: true, section: "§2" };
   return { isUnfinished: running.some(({ pending }) => pending.length > 0), section: "§4.1" };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { stateOf, nodes, connected } = view;
   const busy = webServers.find((id) => stateOf(id).phase !== "idle");
   const obstacles = describeObstacles(view, busy ?? "Cache", nodes).replaceAll("DB", displayNames.DB);
@@ -105,9 +105,9 @@ export function situation(view: Scene): Outlook<Request> {
   return { ...describeCaches(view), detail: detail.trim(), offer, ...findWait(view) };
 }
 
-const fillIn = ({ inFlight }: Scene) => inFlight.find(({ to, message }) => to === "Cache" && message.type === "Set");
+const fillIn = ({ inFlight }: Facts) => inFlight.find(({ to, message }) => to === "Cache" && message.type === "Set");
 
-function nudgeToStale(view: Scene): Nudge<Request> {
+function nudgeToStale(view: Facts): Nudge<Request> {
   const { stateOf, steps, held } = view;
   const fill = fillIn(view);
   const current = stateOf("DB").value;
@@ -139,7 +139,7 @@ function nudgeToStale(view: Scene): Nudge<Request> {
       };
 }
 
-function nudgeToGutter({ stateOf, connected, steps }: Scene): Nudge<Request> {
+function nudgeToGutter({ stateOf, connected, steps }: Facts): Nudge<Request> {
   if (connected("Cache", "Cache")) return { text: "Gutter is a spare cache. What would make a reader turn to it?" };
   return stateOf("Gutter").value === null
     ? { text: "The cache is down, and Gutter is empty. Who would fill it?" }

@@ -20,13 +20,13 @@ import {
 
 const { board, callout, cell, column, person, quorum, row, server, space } = draw;
 
-type Scene = View<PbftTypes>;
+type Facts = View<PbftTypes>;
 type Phase = Vote["type"];
 
 const phases = ["Prepare", "Commit"] as const;
 
 /** The latest view that has begun. */
-const currentView = (view: Scene) =>
+const currentView = (view: Facts) =>
   Math.max(
     0,
     ...view.steps.flatMap(({ sent }) =>
@@ -35,7 +35,7 @@ const currentView = (view: Scene) =>
   );
 
 /** Returns who has voted for the accepted request. A replica discards its votes, so they are read from the run. */
-function votersAt(node: NodeId, replica: Replica, phase: Phase, view: Scene): readonly NodeId[] {
+function votersAt(node: NodeId, replica: Replica, phase: Phase, view: Facts): readonly NodeId[] {
   const { accepted, prepared } = replica;
   if (accepted === null) return [];
   const received = view.steps.flatMap(({ envelope, message }) =>
@@ -51,13 +51,13 @@ function votersAt(node: NodeId, replica: Replica, phase: Phase, view: Scene): re
 }
 
 /** Ticks the one request that has been executed, and crosses out its rival. */
-function signOf({ accepted, executed }: Replica, view: Scene) {
+function signOf({ accepted, executed }: Replica, view: Facts) {
   const [winner, rival] = new Set(honestReplicas(view).flatMap((one) => one.executed ?? []));
   if (!winner || rival || !isSigned(winner, view)) return undefined;
   return executed ? "success" : accepted && accepted !== winner ? "failure" : undefined;
 }
 
-function replicaState(node: NodeId, replica: Replica, isTop: boolean, view: Scene) {
+function replicaState(node: NodeId, replica: Replica, isTop: boolean, view: Facts) {
   const { accepted, executed } = replica;
   const needs = quorumSize(view);
   const quorums = phases.map((phase) => {
@@ -85,7 +85,7 @@ function replicaState(node: NodeId, replica: Replica, isTop: boolean, view: Scen
 }
 
 /** The liar wears one mask for each request that it has proposed, or reported as prepared. */
-function liarState(node: NodeId, { told }: ByzantineReplica, isTop: boolean, view: Scene) {
+function liarState(node: NodeId, { told }: ByzantineReplica, isTop: boolean, view: Facts) {
   const reported = view.steps.flatMap(({ request }) => (request?.type === "report" ? [request.operation] : []));
   const masks = operations.map((operation) => {
     const isTold = reported.includes(operation) || told.some((one) => one.operation === operation);
@@ -98,7 +98,7 @@ function liarState(node: NodeId, { told }: ByzantineReplica, isTop: boolean, vie
   return isTop ? row(masks) : column(masks);
 }
 
-function replicaCard(node: NodeId, view: Scene) {
+function replicaCard(node: NodeId, view: Facts) {
   const state = view.stateOf(node);
   const isTop = node === view.nodes[0];
   const leads = node === primaryOf(currentView(view), view.nodes);
@@ -128,7 +128,7 @@ function clientFigure(state: PbftNode | undefined) {
   return person(client, { name: "Client", role, tint: result ?? undefined, nameAt: "below" });
 }
 
-function focusOf(view: Scene): BoardFocus | undefined {
+function focusOf(view: Facts): BoardFocus | undefined {
   const replicas = honestReplicas(view);
   const latest = replicas.filter(({ prepared }) => prepared?.view === currentView(view));
   const agreed = operations.find((operation) => replicas.every(({ executed }) => executed === operation));
@@ -150,17 +150,17 @@ function focusOf(view: Scene): BoardFocus | undefined {
   return { on: [undecided?.id ?? view.settings.liar], title: "The liar cannot get both requests through", text };
 }
 
-const allLies = (view: Scene) =>
+const allLies = (view: Facts) =>
   Object.values(view.states).flatMap((state) => (state.role === "liar" ? state.told : []));
 
 /** What the liar has proposed in the current view. */
-const liesIn = (view: Scene) => allLies(view).filter((lie) => lie.view === currentView(view));
+const liesIn = (view: Facts) => allLies(view).filter((lie) => lie.view === currentView(view));
 
-const isInFlight = ({ to, operation }: Proposal, { inFlight }: Scene): boolean =>
+const isInFlight = ({ to, operation }: Proposal, { inFlight }: Facts): boolean =>
   inFlight.some((one) => one.to === to && one.message.type === "PrePrepare" && one.message.operation === operation);
 
 /** A vote flies into the pip that it will fill. */
-function routeOf(message: Message, from: NodeId, to: NodeId, view: Scene): BoardMessage | undefined {
+function routeOf(message: Message, from: NodeId, to: NodeId, view: Facts): BoardMessage | undefined {
   const state = view.stateOf(to);
   const isAmongBackups = ![from, to].some((id) => id === view.nodes[0] || id === client);
   if (message.type === "PrePrepare" && from === view.settings.liar)
@@ -174,7 +174,7 @@ function routeOf(message: Message, from: NodeId, to: NodeId, view: Scene): Board
   return counts ? { to: `${to} ${message.type} ${pip}` } : { quiet: true, route: isAmongBackups ? "arch" : undefined };
 }
 
-export function picture(_: unknown, view: Scene): Board<Message> {
+export function picture(_: unknown, view: Facts): Board<Message> {
   const [first, ...backups] = view.nodes.map((node) => replicaCard(node, view));
   const figure = clientFigure(view.states[client]);
   const top = row(figure ? [figure, first] : [space(), first, space()]);

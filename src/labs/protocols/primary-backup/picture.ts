@@ -27,13 +27,13 @@ import {
   type State,
 } from "./state";
 
-type Scene = View<BackupTypes>;
+type Facts = View<BackupTypes>;
 
 const { board, box, cell, column, label, person, pin, plot, row, server, store, stroke, timeBar } = draw;
 const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
 
 /** Draws what really happens to a server and, nearer to the middle, all that the arbiter observes of it. */
-function heartbeatLane(tint: NodeId, { steps, whole, now, live }: Scene): readonly (Pin | Stroke)[] {
+function heartbeatLane(tint: NodeId, { steps, whole, now, live }: Facts): readonly (Pin | Stroke)[] {
   const margin = 1700;
   const span = 9700;
   const start = Math.max((live ? now : Math.min(now, whole.steps.at(-1)?.at ?? 0)) + margin - span, 0);
@@ -62,7 +62,7 @@ function heartbeatLane(tint: NodeId, { steps, whole, now, live }: Scene): readon
   return [name, ...phases, ...beats, ...(gap > 75 ? [silence] : []), dead];
 }
 
-function heartbeatPicture(view: Scene): Board<Message> {
+function heartbeatPicture(view: Facts): Board<Message> {
   const watcher = view.settings.design === "vmware" ? "the other server" : "the arbiter";
   const title = label("Arbiter", `What ${watcher} sees`, { icon: "eye", detail: "", align: "start" });
   const corners = [0, 1, 2, 3].map((n) => [n % 3 === 0 ? 0 : 500, n < 2 ? 84 : 226] as const);
@@ -78,7 +78,7 @@ function heartbeatPicture(view: Scene): Board<Message> {
 }
 
 /** Draws each server's latest lease on a time axis that follows the run. */
-function leaseBar({ steps, now }: Scene): Mark {
+function leaseBar({ steps, now }: Facts): Mark {
   const grants = steps.flatMap(({ at, sent }) =>
     sent.flatMap(({ to, message }) => ("until" in message ? [{ tint: to, from: at, to: message.until }] : [])),
   );
@@ -95,11 +95,11 @@ function leaseBar({ steps, now }: Scene): Mark {
   return timeBar("leases", { from: Math.max(to - 2.1 * leaseMs, 0), to, now, lanes: [spans] });
 }
 
-const copyText = (list: List, epoch: number, { settings }: Scene): string =>
+const copyText = (list: List, epoch: number, { settings }: Facts): string =>
   settings.shows === "epochs" ? `epoch ${epoch}` : `${isReplaying(settings) ? "log: " : ""}${list.at(-1)}`;
 
 /** Keeps the fate of the latest copy, and of each test-and-set, on screen. */
-function lastingArrows(view: Scene): readonly BoardArrow[] {
+function lastingArrows(view: Facts): readonly BoardArrow[] {
   const { step: latest, steps, inFlight, stateOf, settings } = view;
   const sent = steps.flatMap((step) => step.sent);
   const isInFlight = (id: number): boolean => inFlight.some((one) => one.id === id);
@@ -131,7 +131,7 @@ const serverSlotCount = (states: Readonly<Record<NodeId, State>>): number =>
   );
 
 /** Draws a node's list, followed in red by the items that it should have but lacks. */
-function listOf(node: NodeId, missing: List, view: Scene): Mark {
+function listOf(node: NodeId, missing: List, view: Facts): Mark {
   const { list, saved, role } = view.stateOf(node);
   const shown = [...list, ...lacking(list, missing)];
   const cells = Array.from({ length: view.peak(node === "Ann" ? slotCount : serverSlotCount) }, (_, slot) => {
@@ -153,7 +153,7 @@ function listOf(node: NodeId, missing: List, view: Scene): Mark {
 }
 
 /** Draws the instructions with which a server's guest served the latest request. */
-function instructionsOf(node: NodeId, { stateOf }: Scene): Mark {
+function instructionsOf(node: NodeId, { stateOf }: Facts): Mark {
   const { executed = [] } = stateOf(node);
   const cells = [0, 1, 2].map((at) => {
     const text = executed[at];
@@ -166,7 +166,7 @@ function instructionsOf(node: NodeId, { stateOf }: Scene): Mark {
   });
 }
 
-function serverCard(node: NodeId, view: Scene): Mark {
+function serverCard(node: NodeId, view: Facts): Mark {
   const { down, paused, settings } = view;
   const state = view.stateOf(node);
   const isPrimary = leads(state) && !down.includes(node);
@@ -183,7 +183,7 @@ function serverCard(node: NodeId, view: Scene): Mark {
   });
 }
 
-function listPicture(view: Scene): Board<Message> {
+function listPicture(view: Facts): Board<Message> {
   const { stateOf, settings } = view;
   const { design, shows } = settings;
   const { winner, dead } = stateOf("Arbiter");
@@ -224,7 +224,7 @@ function listPicture(view: Scene): Board<Message> {
 }
 
 /** A violation is always shown on the lists. */
-export const picture = (_: unknown, view: Scene): Board<Message> =>
+export const picture = (_: unknown, view: Facts): Board<Message> =>
   view.settings.shows === "heartbeats" && view.settings.design !== "replica" && !view.violation
     ? heartbeatPicture(view)
     : listPicture(view);

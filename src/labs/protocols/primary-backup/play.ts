@@ -14,13 +14,13 @@ import {
 } from "../lab-kit";
 import { type BackupTypes, items, lacking, leads, type Request, servers, servesReads } from "./state";
 
-type Scene = PlayView<BackupTypes>;
+type Facts = PlayView<BackupTypes>;
 
 const ask = (type: Request["type"], at: NodeId): Move<Request> => requestMove("Ann", { type, at });
-const primariesOf = ({ stateOf, down }: Scene): readonly NodeId[] =>
+const primariesOf = ({ stateOf, down }: Facts): readonly NodeId[] =>
   servers.filter((node) => leads(stateOf(node)) && !down.includes(node));
 
-function withoutPrimary(view: Scene): Outlook<Request> {
+function withoutPrimary(view: Facts): Outlook<Request> {
   const { stateOf, down, settings } = view;
   const { winner, until } = stateOf("Arbiter");
   const outlook = {
@@ -51,17 +51,17 @@ function withoutPrimary(view: Scene): Outlook<Request> {
   return { ...outlook, detail: `B can take over once ${awaited}.${obstacles}`, offer };
 }
 
-const isAwaitingFlag = (node: NodeId, { stateOf, down }: Scene): boolean =>
+const isAwaitingFlag = (node: NodeId, { stateOf, down }: Facts): boolean =>
   stateOf(node).dead.length > 0 && !down.includes(node) && ["primary", "backup"].includes(stateOf(node).role ?? "");
 
-function describeFence({ settings, rules }: Scene): string {
+function describeFence({ settings, rules }: Facts): string {
   if (settings.design !== "vmware") return `B ${rules.fencing ? "refuses" : "accepts"} copies from an older epoch.`;
   return rules.testAndSet
     ? "B has set the flag on the shared disk, so A will halt when it tries to go live."
     : "Without the test-and-set, nothing chooses between them.";
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { stateOf, settings, paused } = view;
   const [primary, second] = primariesOf(view);
   if (primary === undefined) return withoutPrimary(view);
@@ -104,12 +104,12 @@ export function situation(view: Scene): Outlook<Request> {
   return { headline, detail, tone: "good", offer, isOver: role === "alone" && !offer };
 }
 
-const hasTakenOver = ({ stateOf }: Scene): boolean => stateOf("B").role === "alone";
+const hasTakenOver = ({ stateOf }: Facts): boolean => stateOf("B").role === "alone";
 
 const addFirstItem = [ask("add", "A")];
 
 /** The clock waits while only A has the user's write. */
-function nudgeToLoseWrite(view: Scene): Nudge<Request> {
+function nudgeToLoseWrite(view: Facts): Nudge<Request> {
   const { stateOf, down, played } = view;
   const [item] = lacking(stateOf("B").list, stateOf("A").list);
   const isOpening = played.filter(({ request }) => request).length < 2 && stateOf("Ann").saved.length < 2;
@@ -138,7 +138,7 @@ function nudgeToLoseWrite(view: Scene): Nudge<Request> {
       };
 }
 
-function nudgeToTwoPrimaries({ down, connected, stateOf }: Scene): Nudge<Request> {
+function nudgeToTwoPrimaries({ down, connected, stateOf }: Facts): Nudge<Request> {
   if (down.includes("B") || stateOf("A").role === "alone")
     return { text: "B is out of the pair, so it cannot take over. Start over: who should seem dead?" };
   if (down.includes("A")) return { text: "A has crashed, so it believes nothing. Could it only seem dead?" };
@@ -147,7 +147,7 @@ function nudgeToTwoPrimaries({ down, connected, stateOf }: Scene): Nudge<Request
     : { text: "The arbiter no longer hears from A. What will it do, and how would A find out?" };
 }
 
-function nudgeToOldLease(view: Scene): Nudge<Request> {
+function nudgeToOldLease(view: Facts): Nudge<Request> {
   if (!hasTakenOver(view))
     return { text: "While its lease lasts, A answers reloads without asking anyone. Could B take over meanwhile?" };
   return view.stateOf("Ann").saved.length > 1
@@ -155,7 +155,7 @@ function nudgeToOldLease(view: Scene): Nudge<Request> {
     : { text: "B has taken over, and A's lease is still running. What could A miss?", waits: true };
 }
 
-function nudgeToStall({ stateOf, inFlight, down }: Scene): Nudge<Request> {
+function nudgeToStall({ stateOf, inFlight, down }: Facts): Nudge<Request> {
   const { winner } = stateOf("Arbiter");
   if (down.length > 0) return { text: "That was a crash. Start over, and leave both servers running." };
   if (winner) return { text: `${winner} has set the flag, and can carry on. Start over: what did it need for that?` };

@@ -18,15 +18,15 @@ import { quorumSize } from "./protocol";
 import { clientOf, displayValue, newerVersion, type Operation, type RegisterTypes } from "./state";
 
 type Request = RegisterTypes["request"];
-type Scene = PlayView<RegisterTypes>;
+type Facts = PlayView<RegisterTypes>;
 
 const read = (node: NodeId): Move<Request> => requestMove(node, { type: "read" });
-const write = (node: NodeId, { stateOf }: Scene): Move<Request> =>
+const write = (node: NodeId, { stateOf }: Facts): Move<Request> =>
   requestMove(node, { type: "write", value: `${node}.${stateOf(node).nth + 1}` });
 const quoted = (value: unknown): string =>
   typeof value === "string" ? `“${displayValue(value)}”` : "an empty register";
 
-function describeOperation(id: NodeId, { kind, phase, version, heard }: Operation, view: Scene): Outlook<Request> {
+function describeOperation(id: NodeId, { kind, phase, version, heard }: Operation, view: Facts): Outlook<Request> {
   const needed = quorumSize(view);
   const client = clientOf(id);
   // Replicas with a request or reply of this phase still in flight.
@@ -56,7 +56,7 @@ function describeOperation(id: NodeId, { kind, phase, version, heard }: Operatio
       };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { nodes, stateOf, rules, paused } = view;
   const running = runningNodes(view).filter(([id]) => !paused.includes(id));
   const [id, state] =
@@ -83,7 +83,7 @@ export function situation(view: Scene): Outlook<Request> {
 }
 
 /** Whether a read has found a version that its own replica lacked, and returned it, all with the writer down. */
-const hasReadMissedValue = ({ played }: Scene): boolean =>
+const hasReadMissedValue = ({ played }: Facts): boolean =>
   played.some(({ node, previous, stateOf, down }, at) => {
     if (node === undefined) return false;
     const before = previous.stateOf(node);
@@ -100,7 +100,7 @@ const hasReadMissedValue = ({ played }: Scene): boolean =>
 const restoreR2R3: Move<Request> = { kind: "heal", links: [["R2", "R3"]] };
 
 function hold(
-  { inFlight, held }: Scene,
+  { inFlight, held }: Facts,
   type: "Ask" | "Store",
   sender: NodeId,
   receiver: NodeId,
@@ -112,7 +112,7 @@ function hold(
 }
 
 /** The clock waits at the start of each read, so that the user can choose which replica answers it. */
-function nudgeBackInTime(view: Scene): Nudge<Request> | undefined {
+function nudgeBackInTime(view: Facts): Nudge<Request> | undefined {
   const { nodes, stateOf, arriving, operations, rules } = view;
   const writer = nodes.find((id) => stateOf(id).operation?.kind === "write" && stateOf(id).operation?.phase === 2);
   if (writer === undefined)
@@ -143,7 +143,7 @@ function nudgeBackInTime(view: Scene): Nudge<Request> | undefined {
   };
 }
 
-function nudgeToMissedValue(view: Scene): Nudge<Request> {
+function nudgeToMissedValue(view: Facts): Nudge<Request> {
   const { nodes, stateOf, down } = view;
   const { value, writer } = nodes.map((id) => stateOf(id).stored).reduce(newerVersion);
   const stale = nodes.find((id) => stateOf(id).stored.value !== value);

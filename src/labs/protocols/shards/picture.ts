@@ -44,7 +44,7 @@ import {
   usualRate,
 } from "./state";
 
-type Scene = View<ShardTypes>;
+type Situation = View<ShardTypes>;
 type Items = MarkList<Pin | Stroke>;
 
 const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
@@ -59,18 +59,18 @@ const heading = (id: string, [x, y]: readonly [number, number], text: string, de
 const { cell, label, pin, ring, server, stroke } = draw;
 
 /** Returns the server at which a key is drawn. A key that is being moved is still drawn at its sender. */
-const holderOf = (key: string, { stateOf, inFlight }: Scene): NodeId | undefined =>
+const holderOf = (key: string, { stateOf, inFlight }: Situation): NodeId | undefined =>
   servers.find((node) => stateOf(node).keys.includes(key)) ??
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(key))?.from;
-const keysAt = (node: NodeId, view: Scene): Keys => allKeys.filter((key) => holderOf(key, view) === node);
+const keysAt = (node: NodeId, view: Situation): Keys => allKeys.filter((key) => holderOf(key, view) === node);
 
 /** Returns the key that the router's latest request looked up, if any. */
-function soughtKey({ steps }: Scene): string | undefined {
+function soughtKey({ steps }: Situation): string | undefined {
   const request = steps.findLast((step) => step.request)?.request;
   return request?.type === "find" ? request.key : undefined;
 }
 
-function lookupArrows(view: Scene): readonly BoardArrow[] {
+function lookupArrows(view: Situation): readonly BoardArrow[] {
   const key = soughtKey(view);
   if (key === undefined || view.live || view.settings.mode === "ring") return [];
   const owner = ownerOf(key, view.stateOf("Router").count, view.settings.mode);
@@ -78,7 +78,7 @@ function lookupArrows(view: Scene): readonly BoardArrow[] {
 }
 
 /** Colours each key by its shard or, to show how many keys move, by the server that it started on. */
-function shelfOf(node: NodeId, x: number, width: number, view: Scene): Items {
+function shelfOf(node: NodeId, x: number, width: number, view: Situation): Items {
   const { mode } = view.settings;
   const isSplit = mode === "split";
   const sought = soughtKey(view);
@@ -112,7 +112,7 @@ function shelfOf(node: NodeId, x: number, width: number, view: Scene): Items {
   return [draw.box(x, top, width, 271 - top, shelf), draw.box(x, 276, width, 32, name), ...chips];
 }
 
-function shelfPicture(view: Scene): Items {
+function shelfPicture(view: Situation): Items {
   const { mode } = view.settings;
   const { count } = view.stateOf("Router");
   const shown = servers.slice(0, grownCount(mode));
@@ -151,7 +151,7 @@ function walkFrom(key: string, count: number): Items {
 }
 
 /** Draws the ring, and beside it the number of keys that each server holds. */
-function ringPicture(view: Scene): Items {
+function ringPicture(view: Situation): Items {
   const { count } = view.stateOf("Router");
   const members = servers.slice(0, count).map((tint) => ({ tint, keys: keysAt(tint, view) }));
   const isPlaced = members.some(({ keys }) => keys.length > 0);
@@ -201,7 +201,7 @@ const heightOf = (rate: number): number => rate * 1.25;
 const levelOf = (rate: number): number => 256 - heightOf(rate);
 
 /** Draws each server's load as a stack with one block for each key. */
-function loadPicture({ stateOf, inFlight }: Scene): Items {
+function loadPicture({ stateOf, inFlight }: Situation): Items {
   const stacks = servers.flatMap((node, at): Items => {
     const [arriving] = inFlight.flatMap(({ to, message }) =>
       to === node && message.type === "Traffic" ? message : [],
@@ -258,7 +258,7 @@ function callsOf(fanOut: number, middle: number): Items {
 }
 
 /** Draws a panel for each fan-out that has been tried: one request above a square for each request of the sample. */
-function tailPicture({ stateOf, steps }: Scene): Items {
+function tailPicture({ stateOf, steps }: Situation): Items {
   const tried = steps.flatMap(({ request }) => (request?.type === "fan out" ? request.fanOut : []));
   return fanOuts.flatMap((fanOut, at): Items => {
     const left = 8 + at * 172;
@@ -290,7 +290,7 @@ function tailPicture({ stateOf, steps }: Scene): Items {
 
 const drawings = { split: shelfPicture, modulo: shelfPicture, ring: ringPicture, hot: loadPicture, tail: tailPicture };
 
-function describe({ stateOf, settings: { mode } }: Scene): string {
+function describe({ stateOf, settings: { mode } }: Situation): string {
   const { count, samples } = stateOf("Router");
   const slow = samples.map(({ fanOut, latencies }) => `${slowCount(latencies)}% at a fan-out of ${fanOut}`);
   if (mode === "tail") return slow.length > 0 ? `Slow requests: ${joinList(slow)}.` : "No request has been sampled.";
@@ -301,10 +301,10 @@ function describe({ stateOf, settings: { mode } }: Scene): string {
   return `${mode === "hot" ? "Queued requests" : "Keys"}: ${joinList(facts)}.`;
 }
 
-const hasShelves = ({ settings: { mode } }: Scene): boolean => drawings[mode] === shelfPicture;
+const hasShelves = ({ settings: { mode } }: Situation): boolean => drawings[mode] === shelfPicture;
 
 /** Only free play draws messages, and only the two that race: a lookup, and the move of the example's key. */
-function lookOf(message: Message, to: NodeId, view: Scene): BoardMessage {
+function lookOf(message: Message, to: NodeId, view: Situation): BoardMessage {
   if (!view.live || !hasShelves(view)) return { hidden: true };
   if (message.type === "Get") return { to: `${to} shelf` };
   return message.type === "Move" && message.keys.includes(hotKey)
@@ -312,14 +312,14 @@ function lookOf(message: Message, to: NodeId, view: Scene): BoardMessage {
     : { hidden: true };
 }
 
-function missedLookup(view: Scene): BoardFocus | undefined {
+function missedLookup(view: Situation): BoardFocus | undefined {
   const { message, node = "" } = view.step ?? {};
   return view.live && hasShelves(view) && message?.type === "Get" && !view.stateOf(node).lookup?.isFound
     ? { on: [`${node} shelf`], title: `${message.key} is not here` }
     : undefined;
 }
 
-export function picture(_: unknown, view: Scene): Board<Message> {
+export function picture(_: unknown, view: Situation): Board<Message> {
   const { mode } = view.settings;
   const drawn = mode === "ring" ? view.stateOf("Router").count : grownCount(mode);
   return draw.board(draw.plot(mode, drawings[mode](view), frame), {

@@ -16,7 +16,7 @@ import { fanOuts, sampleSize, slowCount } from "./hashing";
 import { misplacedKeys } from "./properties";
 import { allKeys, capacity, grownCount, hotKey, type Request, serverName, servers, type ShardTypes } from "./state";
 
-type Scene = PlayView<ShardTypes>;
+type Situation = PlayView<ShardTypes>;
 
 const ask = (request: Request): Move<Request> => requestMove("Router", request);
 const grow = ask({ type: "grow" });
@@ -24,7 +24,7 @@ const findHotKey = ask({ type: "find", key: hotKey });
 const evenTraffic = ask({ type: "traffic", isSkewed: false });
 const skewedTraffic = ask({ type: "traffic", isSkewed: true });
 
-function ofFanOut({ stateOf }: Scene): Outlook<Request> {
+function ofFanOut({ stateOf }: Situation): Outlook<Request> {
   const { samples } = stateOf("Router");
   const latest = samples.at(-1);
   const next = fanOuts.find((one) => samples.every(({ fanOut }) => fanOut !== one));
@@ -35,7 +35,7 @@ function ofFanOut({ stateOf }: Scene): Outlook<Request> {
   return { headline, detail: "A request is as slow as the slowest server that it asks.", offer, isOver: !offer };
 }
 
-function ofTraffic({ stateOf }: Scene, canGrow: boolean): Outlook<Request> {
+function ofTraffic({ stateOf }: Situation, canGrow: boolean): Outlook<Request> {
   const behind = servers.filter((node) => stateOf(node).queued > 0);
   if (behind.length === 0) return { headline: "No request is waiting.", tone: "good", offer: skewedTraffic };
   const waits = behind.map((node) => `${stateOf(node).queued / capacity} s at ${serverName(node)}`);
@@ -47,7 +47,7 @@ function ofTraffic({ stateOf }: Scene, canGrow: boolean): Outlook<Request> {
   };
 }
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Situation): Outlook<Request> {
   const { stateOf, settings, inFlight, recent } = view;
   const { count, isLoaded } = stateOf("Router");
   const members = ["Router", ...servers.slice(0, settings.mode === "tail" ? 0 : count)];
@@ -88,11 +88,11 @@ export function situation(view: Scene): Outlook<Request> {
   };
 }
 
-const hasGrown = ({ stateOf, settings }: Scene): boolean => stateOf("Router").count === grownCount(settings.mode);
-const moveOfHotKey = ({ inFlight }: Scene) =>
+const hasGrown = ({ stateOf, settings }: Situation): boolean => stateOf("Router").count === grownCount(settings.mode);
+const moveOfHotKey = ({ inFlight }: Situation) =>
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(hotKey));
 
-function nudgeToMiss(view: Scene): Nudge<Request> {
+function nudgeToMiss(view: Situation): Nudge<Request> {
   if (!hasGrown(view))
     return { text: "The router computes where a key is from the number of servers. What if that changes?", move: grow };
   const moving = moveOfHotKey(view);
@@ -107,12 +107,12 @@ function nudgeToMiss(view: Scene): Nudge<Request> {
   };
 }
 
-function holdHotKey(view: Scene): Move<Request> | undefined {
+function holdHotKey(view: Situation): Move<Request> | undefined {
   const moving = moveOfHotKey(view);
   return moving && { kind: "hold", id: moving.id };
 }
 
-const nudgeToOverload = (view: Scene): Nudge<Request> =>
+const nudgeToOverload = (view: Situation): Nudge<Request> =>
   hasGrown(view)
     ? { text: `Five servers now share the keys. Which of them has ${hotKey}'s, and what would test it?` }
     : { text: `${hotKey}'s post has gone viral. Will one more server take the strain?`, move: grow };

@@ -37,20 +37,20 @@ const pitches = { logs: 0, stages: 0.1, shuffle: 0.26, pagerank: 0.17 };
 const halfHeight = 0.029;
 
 /** Returns whether a story collects only B of Figure 5, so that A and B can fill the picture. */
-function isCloseUp({ live, settings, whole }: Scene): boolean {
+function isCloseUp({ live, settings, whole }: Facts): boolean {
   if (live || settings.program !== "stages") return false;
   const targets = whole.steps.flatMap(({ request }) => (request?.type === "collect" ? request.rdd : []));
   return targets.length > 0 && targets.every((name) => name === "B");
 }
 
-function shownRdds(view: Scene): readonly (readonly [string, Rdd])[] {
+function shownRdds(view: Facts): readonly (readonly [string, Rdd])[] {
   const all = Object.entries(programOf(view).rdds);
   return isCloseUp(view)
     ? all.slice(0, 2).map(([name, rdd], i) => [name, { ...rdd, at: [0.42, 0.45 + 0.38 * i] }])
     : all;
 }
 
-function lookOf(partition: string, { holders, computing, lost }: Partitions, view: Scene): Partial<CellMark> {
+function lookOf(partition: string, { holders, computing, lost }: Partitions, view: Facts): Partial<CellMark> {
   const { checkpoints, results, job, lost: givenUp } = view.stateOf("Driver");
   const holder = holders.get(partition);
   const worker = computing.get(partition);
@@ -68,7 +68,7 @@ function lookOf(partition: string, { holders, computing, lost }: Partitions, vie
   return rdd.via ? { state: "empty" } : { state: "context", text: "on disk", short: "file" };
 }
 
-function rddPins(name: string, rdd: Rdd, partitions: Partitions, view: Scene): Pin[] {
+function rddPins(name: string, rdd: Rdd, partitions: Partitions, view: Facts): Pin[] {
   const [x, y] = rdd.at ?? [0.5, 0.5];
   const pitch = isCloseUp(view) ? 0.22 : pitches[view.settings.program];
   const left = x - (rdd.partitions * pitch) / 2;
@@ -106,7 +106,7 @@ function rddPins(name: string, rdd: Rdd, partitions: Partitions, view: Scene): P
   ];
 }
 
-function dependencies(partition: string, { needed, computing, lost }: Partitions, view: Scene): BoardArrow[] {
+function dependencies(partition: string, { needed, computing, lost }: Partitions, view: Facts): BoardArrow[] {
   const narrow = narrowParent(partition, view);
   // Every iteration of PageRank also joins the links, which its label says without a line across the others.
   const isImplied = rddNameOf(narrow ?? "") === "links" && wideParents(partition, view).length > 0;
@@ -122,7 +122,7 @@ function dependencies(partition: string, { needed, computing, lost }: Partitions
   }));
 }
 
-function notes(view: Scene): Pin[] {
+function notes(view: Facts): Pin[] {
   const { reads, writes } = hdfsTraffic(view.steps);
   if (view.settings.program === "pagerank")
     return [
@@ -138,7 +138,7 @@ function notes(view: Scene): Pin[] {
   ];
 }
 
-export function picture(_: unknown, view: Scene): Board<SparkTypes["message"]> {
+export function picture(_: unknown, view: Facts): Board<SparkTypes["message"]> {
   const partitions = classifyPartitions(view);
   const stored = [...partitions.holders].map(([partition, worker]) => `${partition} on ${worker}`);
   const description = `Stored partitions: ${joinList(stored) || "none"}. Lost: ${joinList(partitions.lost) || "none"}.`;
@@ -194,7 +194,7 @@ export function hdfsTraffic(steps: readonly Step<SparkTypes>[]): { readonly read
 
 // Where each partition is, for the pictures: stored, being computed, lost or still needed.
 
-type Scene = View<SparkTypes>;
+type Facts = View<SparkTypes>;
 type PlayedRun = Run<SparkTypes> & Trace<SparkTypes>;
 
 /** What is known about the partitions, by name. */
@@ -234,7 +234,7 @@ export function classifyPartitions(view: PlayedRun): Partitions {
   return { holders, computing, lost, needed, remade };
 }
 
-function workerRole(id: string, view: Scene): string {
+function workerRole(id: string, view: Facts): string {
   if (view.down.includes(id)) return "down";
   if (view.stateOf("Driver").lost.includes(id)) return "presumed dead";
   const isWiped = view.steps.some(({ down }) => down.includes(id)) && Object.keys(view.stateOf(id).stored).length === 0;
@@ -242,7 +242,7 @@ function workerRole(id: string, view: Scene): string {
 }
 
 /** `markOf` gives the mark of a stored partition. */
-function focusOf({ remade }: Partitions, view: Scene, markOf: (partition: string) => string): BoardFocus | undefined {
+function focusOf({ remade }: Partitions, view: Facts, markOf: (partition: string) => string): BoardFocus | undefined {
   const [partition, worker] = [...remade].at(-1) ?? [];
   if (!partition || !view.rules.lineage) return undefined;
   const text = `Spark kept its recipe (the lineage), so ${worker} just makes it again.`;
@@ -285,7 +285,7 @@ function logBlock(index: number, count: number): (Pin | Stroke)[] {
   return [pin(across, [0.13, 0.24], block), stroke(`lines.${index}`, [[sum(across) / 2, 0.24]])];
 }
 
-function copy(worker: string, index: number, view: Scene): CellMark {
+function copy(worker: string, index: number, view: Facts): CellMark {
   const name = `errors.${index}`;
   const held = view.stateOf(worker).stored[name];
   const earlier = view.steps.findLast(({ before }) => before[worker]?.stored[name])?.before[worker]?.stored[name];
@@ -298,7 +298,7 @@ function copy(worker: string, index: number, view: Scene): CellMark {
 }
 
 /** Every worker has the same room, so that the layout does not foretell which of them takes over. */
-function memory(workers: readonly string[], view: Scene): (Pin | Stroke)[] {
+function memory(workers: readonly string[], view: Facts): (Pin | Stroke)[] {
   const rows = Math.max(2, ...workers.map((id) => blocksOf(id, view.whole).length));
   const pitch = 1 / workers.length;
   const height = 0.2 / rows;
@@ -318,7 +318,7 @@ function memory(workers: readonly string[], view: Scene): (Pin | Stroke)[] {
   });
 }
 
-function driver(count: number, view: Scene): Pin[] {
+function driver(count: number, view: Facts): Pin[] {
   const { target, results, job } = view.stateOf("Driver");
   const requests = programOf(view).targets.map((rdd) => ({ type: "collect", rdd }));
   const cells = Array.from({ length: count }, (_, i) => {
@@ -340,7 +340,7 @@ function driver(count: number, view: Scene): Pin[] {
 }
 
 /** Where each worker's partitions came from, and where their results went. */
-function flows(workers: readonly string[], { computing, remade }: Partitions, view: Scene): BoardArrow[] {
+function flows(workers: readonly string[], { computing, remade }: Partitions, view: Facts): BoardArrow[] {
   const { target, results, where } = view.stateOf("Driver");
   const faint = { route: "flow", state: "context", weight: "thin" } as const;
   return workers.flatMap((worker) =>
@@ -362,7 +362,7 @@ function flows(workers: readonly string[], { computing, remade }: Partitions, vi
   );
 }
 
-function logPicture(partitions: Partitions, description: string, view: Scene): Board<SparkTypes["message"]> {
+function logPicture(partitions: Partitions, description: string, view: Facts): Board<SparkTypes["message"]> {
   const workers = view.nodes.slice(1);
   const count = partitionsOf("lines", view).length;
   const items = [

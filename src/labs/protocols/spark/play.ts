@@ -16,13 +16,13 @@ import { narrowParent, programOf, rddOf } from "./lineage";
 import { isResultCorrect } from "./properties";
 import { hdfs, type SparkTypes } from "./state";
 
-type Scene = PlayView<SparkTypes>;
+type Facts = PlayView<SparkTypes>;
 type Request = SparkTypes["request"];
 
 const collect = (rdd: string): Move<Request> => requestMove("Driver", { type: "collect", rdd });
 
 /** Returns the stored partitions that the latest query has had to compute again. */
-function rebuilt({ steps }: Scene): readonly string[] {
+function rebuilt({ steps }: Facts): readonly string[] {
   const start = steps.findLastIndex(({ kind }) => kind === "request");
   const seen = new Set<string>();
   const again = new Set<string>();
@@ -36,7 +36,7 @@ function rebuilt({ steps }: Scene): readonly string[] {
   return [...again].sort();
 }
 
-function describeRecovery(partition: string, view: Scene): string {
+function describeRecovery(partition: string, view: Facts): string {
   if (!view.rules.lineage) return "Without its lineage, it cannot be rebuilt.";
   const { wide } = rddOf(partition, view);
   return wide
@@ -44,7 +44,7 @@ function describeRecovery(partition: string, view: Scene): string {
     : `If a query needs it, it can be rebuilt from ${narrowParent(partition, view) ?? "one block of the input"} alone.`;
 }
 
-function describeJob(view: Scene): Outlook<Request> {
+function describeJob(view: Facts): Outlook<Request> {
   const { stateOf, connected, nodes } = view;
   const { job, target, where, lost } = stateOf("Driver");
   if (job === "failed")
@@ -102,13 +102,13 @@ function describeJob(view: Scene): Outlook<Request> {
   };
 }
 
-export const situation = (view: Scene): Outlook<Request> => ({
+export const situation = (view: Facts): Outlook<Request> => ({
   ...describeJob(view),
   isUnfinished: view.stateOf("Driver").job === "running" || !view.connected("Driver", "Driver"),
   section: "§5.1",
 });
 
-function nudgeToNarrow(view: Scene): Nudge<Request> {
+function nudgeToNarrow(view: Facts): Nudge<Request> {
   const { down, stateOf } = view;
   if (stateOf("Driver").job === "running")
     return down.length > 0
@@ -124,7 +124,7 @@ function nudgeToNarrow(view: Scene): Nudge<Request> {
 const partitionCount = (worker: string, { stateOf }: Snapshot<SparkTypes>): number =>
   Object.keys(stateOf(worker).stored).length;
 
-function nudgeToDouble(view: Scene): Nudge<Request> {
+function nudgeToDouble(view: Facts): Nudge<Request> {
   if (view.stateOf("Driver").job === "running") return nudgeToNarrow(view);
   if (view.nodes.some((id) => partitionCount(id, view) > 1)) return { text: "Which worker has the most to lose now?" };
   if (view.down.length > 1) return { text: "Separate crashes do not count. Where would a lost partition be rebuilt?" };

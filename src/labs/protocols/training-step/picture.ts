@@ -37,7 +37,7 @@ import {
   workersIn,
 } from "./state";
 
-type Scene = View<TrainingTypes>;
+type Facts = View<TrainingTypes>;
 type Items = MarkList<Pin>;
 type Look = Omit<CellMark, "kind" | "id">;
 type Point = readonly [x: number, y: number];
@@ -70,7 +70,7 @@ const chunkLooks = ({ chunks }: State): readonly Look[] =>
   });
 
 /** Returns whether a GPU has nothing to receive, because one has stopped or a number is overdue. */
-function isWaiting(node: NodeId, { stateOf, down, paused, inFlight, steps, now }: Scene): boolean {
+function isWaiting(node: NodeId, { stateOf, down, paused, inFlight, steps, now }: Facts): boolean {
   const stopped = [...down, ...paused];
   const overdue = inFlight.filter(({ id }) =>
     steps.some(({ at, sent }) => at + hopMs < now && sent.some((one) => one.id === id)),
@@ -80,7 +80,7 @@ function isWaiting(node: NodeId, { stateOf, down, paused, inFlight, steps, now }
   return isBlocked && stateOf(node).isExchanging && !stopped.includes(node);
 }
 
-function tableRow(node: NodeId, rank: number, view: Scene): Items {
+function tableRow(node: NodeId, rank: number, view: Facts): Items {
   const { stateOf, settings, live } = view;
   const state = stateOf(node);
   const y = 52 + rank * 66;
@@ -106,7 +106,7 @@ function tableRow(node: NodeId, rank: number, view: Scene): Items {
 }
 
 /** Draws one row per GPU. What is the same on every GPU is grey, and what is split has the GPU's colour. */
-function tablePicture(view: Scene): Items {
+function tablePicture(view: Facts): Items {
   const states = gpus.map((node) => view.stateOf(node));
   const isExchanged = states.every(({ received }) => received === roundsIn(view.settings.mode));
   const isSumming = view.live && states.some(({ received }) => received > 0);
@@ -127,7 +127,7 @@ function tablePicture(view: Scene): Items {
 }
 
 /** Draws the ring. The stack above each number has a slice for every GPU that has contributed to it. */
-function ringPicture({ stateOf }: Scene): Items {
+function ringPicture({ stateOf }: Facts): Items {
   const cards = gpus.flatMap((node, at) => {
     const x = at === 0 || at === 3 ? 0 : 304;
     const y = at < 2 ? 0 : 188;
@@ -167,7 +167,7 @@ const usualLength = (parts: number): number => (2 * (parts + gpuCount - 1) * sta
  * names stand for the GPUs.
  */
 function timeline(
-  { steps, stateOf }: Scene,
+  { steps, stateOf }: Facts,
   nth: number,
   [top, pitch]: readonly [number, number],
   hasNodes: boolean,
@@ -213,7 +213,7 @@ const legend = (y: number): Items => [
   note("backward", [376, y], "■ backward", orange),
 ];
 
-function layersPicture(view: Scene): Items {
+function layersPicture(view: Facts): Items {
   const each = layerCount / gpuCount;
   const cards = gpus.map((node, rank) => {
     const [pass] = view.stateOf(node).queue;
@@ -232,7 +232,7 @@ function layersPicture(view: Scene): Items {
 }
 
 /** In free play, the ways to cut the second batch take the place of its timeline until one is chosen. */
-function splits({ live, stateOf }: Scene): Items {
+function splits({ live, stateOf }: Facts): Items {
   const { started, completed } = stateOf(gpu(0));
   if (!live || started !== 1 || completed !== 1) return [];
   return [2, 4, 8].flatMap((microbatches, at) => {
@@ -247,7 +247,7 @@ function splits({ live, stateOf }: Scene): Items {
   });
 }
 
-const pipelinePicture = (view: Scene): Items => [
+const pipelinePicture = (view: Facts): Items => [
   ...splits(view),
   ...timeline(view, 0, [28, 28], true),
   ...timeline(view, 1, [176, 28], false),
@@ -255,7 +255,7 @@ const pipelinePicture = (view: Scene): Items => [
 ];
 
 /** Draws one row for each generated token: the entries that were computed for it, and those that were reused. */
-function cachePicture({ stateOf }: Scene): Items {
+function cachePicture({ stateOf }: Facts): Items {
   return workersIn("cache").flatMap((node, at): Items => {
     const { tokens, work } = stateOf(node);
     const top = 30 + at * 160;
@@ -296,7 +296,7 @@ function describe(state: State, mode: Mode): string {
   return pass ? `is on a ${pass.isBackward ? "backward" : "forward"} pass` : "is idle";
 }
 
-function lookOf(message: Message, from: NodeId, to: NodeId, { settings: { mode }, live }: Scene): BoardMessage {
+function lookOf(message: Message, from: NodeId, to: NodeId, { settings: { mode }, live }: Facts): BoardMessage {
   if (message.type !== "Chunk" || (mode === "data" && !live)) return { hidden: true };
   const look = { tint: tintOf(message.chunk) };
   if (mode === "ring") return look;
@@ -304,7 +304,7 @@ function lookOf(message: Message, from: NodeId, to: NodeId, { settings: { mode }
   return { ...look, from: `${from} chunk ${message.index}`, to: `${to} chunk ${message.index}`, hidden: to === gpu(0) };
 }
 
-export function picture(_: unknown, view: Scene): Board<Message> {
+export function picture(_: unknown, view: Facts): Board<Message> {
   const { mode } = view.settings;
   const workers = workersIn(mode);
   const links = gpus.map((from, rank): BoardArrow => ({

@@ -27,13 +27,13 @@ import {
   workersIn,
 } from "./state";
 
-type Scene = PlayView<TrainingTypes>;
+type Facts = PlayView<TrainingTypes>;
 
 const ask = (request: Request): Move<Request> => requestMove(gpu(0), request);
 const start = ask({ type: "start" });
 const train = (microbatches: number): Move<Request> => ask({ type: "batch", microbatches });
 
-function outcomeOf({ settings: { mode }, stateOf, steps }: Scene): Outlook<Request> {
+function outcomeOf({ settings: { mode }, stateOf, steps }: Facts): Outlook<Request> {
   const first = stateOf(gpu(0));
   if (isPipelined(mode)) {
     const { took, idle } = timingOf(steps, first.completed - 1);
@@ -56,7 +56,7 @@ function outcomeOf({ settings: { mode }, stateOf, steps }: Scene): Outlook<Reque
 }
 
 /** Counts a pipeline's finished passes. Free play stops if the headline stays the same for several passes. */
-function progressOf({ steps, stateOf }: Scene): string {
+function progressOf({ steps, stateOf }: Facts): string {
   const latest = steps.slice(steps.findLastIndex(({ request }) => request));
   const request = latest[0]?.request;
   if (request?.type !== "batch")
@@ -74,9 +74,9 @@ function progressOf({ steps, stateOf }: Scene): string {
     : `The ${direction} pass is over for ${done} of ${request.microbatches} microbatches.`;
 }
 
-const isStuck = ({ arriving }: Scene): boolean => arriving.length === 0;
+const isStuck = ({ arriving }: Facts): boolean => arriving.length === 0;
 
-export function situation(view: Scene): Outlook<Request> {
+export function situation(view: Facts): Outlook<Request> {
   const { stateOf } = view;
   const { mode } = view.settings;
   const { started } = stateOf(gpu(0));
@@ -115,14 +115,14 @@ export function situation(view: Scene): Outlook<Request> {
   };
 }
 
-const updatedIn = ({ stateOf }: Scene): readonly string[] => gpus.filter((node) => stateOf(node).completed > 0);
+const updatedIn = ({ stateOf }: Facts): readonly string[] => gpus.filter((node) => stateOf(node).completed > 0);
 
 /** A ring on its own has no model to update, so its step ends with the sums. */
-const summedIn = ({ stateOf, settings }: Scene): readonly string[] =>
+const summedIn = ({ stateOf, settings }: Facts): readonly string[] =>
   gpus.filter((node) => stateOf(node).received === roundsIn(settings.mode));
 
 /** Asks about the two goals of a data-parallel step. The clock waits when the sums begin, and halfway through them. */
-function nudgeInStep(view: Scene, questions: { readonly halfway: string; readonly stuck: string }): Nudge<Request> {
+function nudgeInStep(view: Facts, questions: { readonly halfway: string; readonly stuck: string }): Nudge<Request> {
   const { stateOf, down, paused, held } = view;
   const rounds = gpus.map((node) => stateOf(node).received);
   if (stateOf(gpu(0)).started === 0)
@@ -146,7 +146,7 @@ const holdAtGpu2: Strategy<TrainingTypes> = ({ inFlight }) => {
   return chunk && { kind: "hold", id: chunk.id };
 };
 
-const nudgeToFill = ({ stateOf }: Scene): Nudge<Request> => ({
+const nudgeToFill = ({ stateOf }: Facts): Nudge<Request> => ({
   text:
     stateOf(gpu(0)).started > 1
       ? "Each GPU hands on a piece and starts the next. When do they still have to wait?"

@@ -26,7 +26,7 @@ import {
 
 const { board, callout, cell, column, grid, label, person, row, server, space } = draw;
 
-type Scene = View<ZabTypes>;
+type Facts = View<ZabTypes>;
 type States = Readonly<Record<NodeId, Server>>;
 type Band = "old" | "new";
 
@@ -35,11 +35,11 @@ const balanceOf = ({ balance }: Transaction) => euros(balance);
 const isSame = (a: History, b: History) => a.length === b.length && a.every((one, at) => hasSameZxid(one, b[at]));
 
 /** Returns the epoch of the lower band: the latest that has begun in this run, or else the next. */
-const newEpochIn = (states: States, { settings }: Scene) =>
+const newEpochIn = (states: States, { settings }: Facts) =>
   Math.max(settings.histories === "empty" ? 1 : 3, ...Object.values(states).map(({ accepted }) => accepted));
 
 /** Returns a server's history before it accepted the new epoch, or since. */
-function historyIn(band: Band, node: NodeId, view: Scene): History {
+function historyIn(band: Band, node: NodeId, view: Facts): History {
   const { accepted, history } = view.stateOf(node);
   const epoch = newEpochIn(view.states, view);
   if (accepted < epoch) return band === "old" ? history : [];
@@ -47,7 +47,7 @@ function historyIn(band: Band, node: NodeId, view: Scene): History {
   return view.steps.find(({ stateOf }) => stateOf(node).accepted === epoch)?.before[node]?.history ?? [];
 }
 
-function leaderIn(view: Scene) {
+function leaderIn(view: Facts) {
   const leaders = view.nodes.flatMap((node) => {
     const { leads } = view.stateOf(node);
     return leads && leads.phase > 0 ? [{ node, ...leads }] : [];
@@ -56,7 +56,7 @@ function leaderIn(view: Scene) {
 }
 
 /** Returns the follower whose history the leader took in place of its own, until later transactions scroll it away. */
-function adoptionIn(view: Scene) {
+function adoptionIn(view: Facts) {
   const leader = leaderIn(view);
   const step = leader && view.steps.find(({ stateOf }) => stateOf(leader.node).accepted === leader.epoch);
   if (leader?.epoch !== newEpochIn(view.states, view) || step?.envelope?.message.type !== "ACK-E") return undefined;
@@ -78,7 +78,7 @@ function adoptionIn(view: Scene) {
   };
 }
 
-function focusOf(view: Scene): BoardFocus | undefined {
+function focusOf(view: Facts): BoardFocus | undefined {
   const adoption = view.rules.epoch && view.rules.whole && view.rules.promise && adoptionIn(view);
   if (!adoption) return undefined;
   const title = adoption.isLater
@@ -88,7 +88,7 @@ function focusOf(view: Scene): BoardFocus | undefined {
 }
 
 /** Draws the last `count` positions of the histories in one band. */
-function bandRows(band: Band, count: number, size: "small" | "medium", head: string, view: Scene): GridRow[] {
+function bandRows(band: Band, count: number, size: "small" | "medium", head: string, view: Facts): GridRow[] {
   const first = Math.max(count, ...view.nodes.map((node) => historyIn(band, node, view).length)) - count;
   const committed = Object.values(view.states).flatMap(({ delivered }) => delivered);
   return Array.from({ length: count }, (_, at) => ({
@@ -124,7 +124,7 @@ function bandRows(band: Band, count: number, size: "small" | "medium", head: str
 const LOG_ROWS = 3;
 
 /** Draws the end of each server's log. The first row of a longer log counts the entries that are left out. */
-function logRows({ nodes, stateOf, states }: Scene): GridRow[] {
+function logRows({ nodes, stateOf, states }: Facts): GridRow[] {
   const committed = Object.values(states).flatMap(({ delivered }) => delivered);
   return Array.from({ length: LOG_ROWS }, (_, at) => ({
     size: "small",
@@ -148,7 +148,7 @@ function logRows({ nodes, stateOf, states }: Scene): GridRow[] {
 }
 
 /** Draws the histories before and after the latest change of epoch. */
-function recoveryRows(view: Scene): readonly (GridRow | Mark)[] {
+function recoveryRows(view: Facts): readonly (GridRow | Mark)[] {
   const hasPast = view.peak((all) => newEpochIn(all, view)) > 1;
   const longest = view.peak((all) =>
     Math.max(...Object.values(all).map((one) => (one.accepted < newEpochIn(all, view) ? 0 : one.history.length))),
@@ -162,7 +162,7 @@ function recoveryRows(view: Scene): readonly (GridRow | Mark)[] {
 }
 
 /** Compares an old history with the others and, once the leader has chosen, says why it won or lost. */
-function verdictOn(node: NodeId, view: Scene) {
+function verdictOn(node: NodeId, view: Facts) {
   const id = `${node} verdict`;
   const adoption = adoptionIn(view);
   const last = historyIn("old", node, view).at(-1);
@@ -193,7 +193,7 @@ function verdictOn(node: NodeId, view: Scene) {
 }
 
 /** Traces each slot of a history that the leader pieced together to a server that held its transaction. */
-function slotSources(view: Scene): readonly BoardArrow[] {
+function slotSources(view: Facts): readonly BoardArrow[] {
   const leader = leaderIn(view)?.node;
   const isScrolled = view.nodes.some(
     (node) => historyIn("old", node, view).length > 2 || historyIn("new", node, view).length > 2,
@@ -217,7 +217,7 @@ function slotSources(view: Scene): readonly BoardArrow[] {
   });
 }
 
-export function picture(states: States, view: Scene): Board<Message> {
+export function picture(states: States, view: Facts): Board<Message> {
   const leader = leaderIn(view);
   const adoption = view.live ? undefined : adoptionIn(view);
   const told =

@@ -18,7 +18,7 @@ import { withStory } from "../../player/state/player-state";
 import { presenterWithVocabulary } from "../../player/state/selectors";
 import { headlineOf } from "../../player/story/headline";
 import { guidePair, switchFor } from "../../stage/guide-pair";
-import { linkToTake } from "../../stage/take-link";
+import { linkToClip } from "../../stage/clip-link";
 import { guessOn, proposalKey } from "../proposals/guesses";
 import { brokenRules, referencesIn } from "./broken-rules";
 
@@ -100,7 +100,7 @@ function failureIn(lab: Lab, run: LabTarget, presenter: Presenter): SeenFailure 
 }
 
 const failureOfPair = (pair: Pair | undefined): SeenFailure | undefined =>
-  pair && { harm: pair.harm.headline, run: linkToTake(pair.broken) };
+  pair && { harm: pair.harm.headline, run: linkToClip(pair.broken) };
 
 async function withProtocols<T extends ProposalReference>(references: readonly T[], casts: Casts) {
   const labs = await Promise.all(references.map(({ lab }) => loadGuideLab(lab, casts).catch(() => undefined)));

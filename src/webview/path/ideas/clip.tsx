@@ -3,9 +3,9 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { clamp } from "../../../base/numbers";
 import { posterCursor } from "../../../lab-kit/story/poster";
-import { posterShot } from "../../../lab-kit/story/shots";
+import { posterKeyframe } from "../../../lab-kit/story/keyframes";
 import type { IdeaClip } from "../../../reading/ideas/idea";
-import { StaticScene } from "../../../views/scene/shapes-view";
+import { StaticDiagram } from "../../../views/diagram/shapes-view";
 import { loadLab } from "../../player/code/lab-code";
 import { recordingOf } from "../../player/state/player-state";
 import { runIndexOf } from "../../player/state/selectors";
@@ -31,14 +31,14 @@ export function Poster({ clip }: { readonly clip: LoadedClip | undefined }): JSX
     const recording = recordingOf(run);
     const { presenter } = run.lab;
     const cursor = clamp(posterCursor(story), run.cursor, end);
-    const scene = posterShot(story, cursor, {
+    const diagram = posterKeyframe(story, cursor, {
       presenter,
       size: posterSize,
       showsLegend: false,
       asking: false,
       asked: undefined,
     });
-    return <StaticScene scene={scene} tints={runIndexOf(recording, presenter).extend(recording).tints} />;
+    return <StaticDiagram diagram={diagram} tints={runIndexOf(recording, presenter).extend(recording).tints} />;
   }, [clip]);
   return <div class="idea-poster">{picture}</div>;
 }

@@ -11,11 +11,11 @@ import { type GuessStore, nextProposal, proposalTitle } from "../../player/propo
 import { rulesInPlay } from "../../player/rules-in-play";
 import { TitleMenu } from "../../player/run-menu";
 import { runForLink } from "../../player/share/share";
-import { openTake } from "../../player/state/opening";
+import { openClip } from "../../player/state/opening";
 import type { PlayerState } from "../../player/state/player-state";
 import { yourTurn } from "../../player/turn/entering";
 import { guidePair, switchFor } from "../../stage/guide-pair";
-import { linkToTake } from "../../stage/take-link";
+import { linkToClip } from "../../stage/clip-link";
 import { PairView } from "../../stage/pair-view";
 import { Button, IconButton } from "../../ui/button";
 import type { MenuItem } from "../../ui/menu";
@@ -48,13 +48,13 @@ export function BesidePair({ pair, playing, play, items, guesses, update, report
   const { target } = playing;
   const title = `Without ${ruleName(rule.id, lab.presenter)}`;
   useEffect(() => {
-    const seen = { harm: harm.headline, run: linkToTake(broken) };
+    const seen = { harm: harm.headline, run: linkToClip(broken) };
     update((before) => withBrokenRule(before, { lab: lab.id, id: rule.id, seen }));
   }, []);
   const onMove = (state: PlayerState): void =>
     report?.({ rules: rulesInPlay(state), isFree: true, hasProposal: false, isIdle: false, ownTurn: undefined });
   const takeTurn = (): void => {
-    const opened = openTake(broken);
+    const opened = openClip(broken);
     // Under a title of its own, the run counts as a counterexample, which the reader is challenged to cause.
     const branches = opened.branches.map((branch) => ({ ...branch, title }));
     const state = yourTurn({ ...opened, branches, length: broken.to, cursor: broken.to });

@@ -4,10 +4,10 @@ import { useEffect, useState } from "preact/hooks";
 import { errorMessage } from "../../../base/errors";
 import { MenuButton } from "../../ui/menu";
 import type { PlayerState, StateProps } from "../state/player-state";
-import { type ExportFormat, type ShareFormat, shareOrExport, type SceneExportFormat, type SharePort } from "./share";
+import { type ExportFormat, type ShareFormat, shareOrExport, type DiagramExportFormat, type SharePort } from "./share";
 
 interface Item {
-  readonly what: ShareFormat | ExportFormat | SceneExportFormat;
+  readonly what: ShareFormat | ExportFormat | DiagramExportFormat;
   readonly group: "run" | "export";
   readonly title: string;
   readonly small?: string;

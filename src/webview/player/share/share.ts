@@ -7,7 +7,7 @@ import { traceJson } from "../../../views/export/export-json";
 import { verdictsOf } from "../../../views/verdicts";
 import { ComparisonPicture, type ComparisonProps, comparisonSize } from "../../../views/export/export-comparison";
 import { diagramExportSize, exportedStepRange, DiagramExport } from "../../../views/export/export-picture";
-import { ScenePicture, scenePictureSize, exportedSceneSize } from "../../../views/export/export-scene";
+import { DiagramPicture, diagramPictureSize, exportedDiagramSize } from "../../../views/export/export-diagram";
 import type { Size } from "../../../views/draw/geometry";
 import { type ExportMetadata, settingLabels } from "../../../views/export/export-metadata";
 import { shivizExpression, shivizLog } from "../../../views/export/export-shiviz";
@@ -17,7 +17,7 @@ import { comparedRunOf, comparedRunState } from "../compare/comparing";
 import { comparisonOf, runIndexOf, presenterWithVocabulary } from "../state/selectors";
 import { type Branch, type PlayerState, recordingOf, isTurn, turnIn } from "../state/player-state";
 import type { NotesPort } from "../linked-notes";
-import { stillAt } from "../story/shot-at";
+import { stillAt } from "../story/keyframe-at";
 import { enabledLayers } from "../layer-switches";
 import { svgToPng, renderToSvg } from "./draw-picture";
 import { saveTurn } from "../../../lab-kit/play/saved-turn";
@@ -26,8 +26,8 @@ import { moveLabel } from "../../../lab-kit/play/moves";
 
 export type ShareFormat = "link" | "fence" | "file";
 export type ExportFormat = "svg" | "png" | "json" | "shiviz";
-/** The scene at the current step. Plain "svg" and "png" export the space-time diagram. */
-export type SceneExportFormat = "scene svg" | "scene png";
+/** The diagram at the current step. Plain "svg" and "png" export the space-time diagram. */
+export type DiagramExportFormat = "scene svg" | "scene png";
 
 /**
  * The extension's clipboard, dialog and file operations. Each returns a status message, which is empty if the user
@@ -53,7 +53,7 @@ export const runForLink = (state: PlayerState): SharedRun => toWire(shortRun(dis
 
 export async function shareOrExport(
   state: PlayerState,
-  what: ShareFormat | ExportFormat | SceneExportFormat,
+  what: ShareFormat | ExportFormat | DiagramExportFormat,
   port: SharePort,
 ): Promise<string> {
   switch (what) {
@@ -63,9 +63,9 @@ export async function shareOrExport(
     case "file":
       return (await port.share({ how: what, run: toWire(withBranches(state)), title: exportFileName(state) })).said;
     case "scene svg":
-      return sendScene(state, "svg", port);
+      return sendDiagram(state, "svg", port);
     case "scene png":
-      return sendScene(state, "png", port);
+      return sendDiagram(state, "png", port);
     case "svg":
     case "png":
     case "json":
@@ -84,11 +84,14 @@ async function sendExport(state: PlayerState, kind: ExportFormat, port: SharePor
   ).said;
 }
 
-async function sendScene(state: PlayerState, kind: "svg" | "png", port: SharePort): Promise<string> {
+async function sendDiagram(state: PlayerState, kind: "svg" | "png", port: SharePort): Promise<string> {
   const recording = recordingOf(state);
   const metadata = exportMetadataOf(state);
-  const picture: JSX.Element = h(ScenePicture, {
-    scene: stillAt(state, { presenter: presenterWithVocabulary(state.lab, state.vocabulary), size: exportedSceneSize }),
+  const picture: JSX.Element = h(DiagramPicture, {
+    diagram: stillAt(state, {
+      presenter: presenterWithVocabulary(state.lab, state.vocabulary),
+      size: exportedDiagramSize,
+    }),
     tints: runIndexOf(recording, state.lab.presenter).extend(recording).tints,
     title: metadata.title,
     source: [`step ${state.cursor} of ${state.length}`, ...settingLabels({ ...metadata, axis: "physical" })].join(
@@ -96,7 +99,7 @@ async function sendScene(state: PlayerState, kind: "svg" | "png", port: SharePor
     ),
   });
   const svg = renderToSvg(picture);
-  const data = kind === "svg" ? svg : await svgToPng(svg, scenePictureSize);
+  const data = kind === "svg" ? svg : await svgToPng(svg, diagramPictureSize);
   return (await port.exportAs({ kind, data, name: `${exportFileName(state)}-step-${state.cursor}` })).said;
 }
 

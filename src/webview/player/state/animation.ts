@@ -1,6 +1,6 @@
 // Animates moves of the cursor (the current position in the run). The cursor jumps to its target immediately, so that
 // no other code waits for an animation. Only the drawing lags behind.
-import { BEAT_EVENTS_MAX } from "../../../views/scene/beats";
+import { BEAT_EVENTS_MAX } from "../../../views/diagram/beats";
 import { type PlayerState, pastPoster } from "./player-state";
 
 /** Returns the beat (the steps under one caption) being animated. Any other cursor move ends the animation. */

@@ -2,7 +2,7 @@
 // list or menu.
 import { useEffect, useRef } from "preact/hooks";
 import { endComparison, swapComparedRuns, toggleComparison } from "../compare/comparing";
-import { pause, playToNextStop, stepBack, stepOn } from "../story/playback";
+import { pause, playToNextPause, stepBack, stepOn } from "../story/playback";
 import { play } from "./animation";
 import { prefersReducedMotion } from "../story/use-playback";
 import { toggleSelection } from "./gestures";
@@ -98,7 +98,7 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
   const { mode } = state;
   switch (command) {
     case "toggle":
-      if (mode.kind === "lesson" && state.cursor === mode.end) return play(seek(state, mode.start));
+      if (mode.kind === "clip" && state.cursor === mode.end) return play(seek(state, mode.start));
       // Pausing lets the current animation finish, so the diagram never stops between two states.
       return state.playing ? pause(state) : play(state);
     case "step":
@@ -110,7 +110,7 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
     case "end":
       return pause(seek(state, state.length));
     case "next moment":
-      return playToNextStop(state, prefersReducedMotion());
+      return playToNextPause(state, prefersReducedMotion());
     case "previous moment":
       return goToPreviousMoment(state);
     case "select event":
@@ -120,7 +120,7 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
       if (state.selected && (state.compared || state.tab === "")) return { ...state, selected: undefined };
       return state.compared ? endComparison(state) : { ...state, tab: "" };
     case "compare":
-      return mode.kind === "lesson" ? state : toggleComparison(state);
+      return mode.kind === "clip" ? state : toggleComparison(state);
     case "swap":
       return swapComparedRuns(state);
   }

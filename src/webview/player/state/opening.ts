@@ -10,7 +10,7 @@ import { replayRun } from "../../../lab-kit/runs/replay";
 import { openScenario, type SetupOverrides, setupFor, findScenario } from "../../../lab-kit/settings";
 import { play } from "./animation";
 import { openingScenario } from "../../../lab-kit/story/poster";
-import type { Take } from "../../../lab-kit/story/take";
+import type { Clip } from "../../../lab-kit/story/clip";
 import type { LabTarget } from "../../../wire/run";
 import { prepared } from "./work";
 import { setQuestionsEnabled } from "../asking/asking";
@@ -92,9 +92,9 @@ export function openAtStart(lab: Lab, scenario: Scenario, overrides: SetupOverri
 export const openRun = (lab: Lab, target: LabTarget): PlayerState => prepared(openTarget(lab, target));
 
 /** Opens a player on a stretch of a run, paused at its start. */
-export function openTake(take: Take): PlayerState {
-  const { lab, scenario, setup, run, from, to } = take;
-  const mode = { kind: "lesson", start: from, end: to, conceals: false, story: take } as const;
+export function openClip(clip: Clip): PlayerState {
+  const { lab, scenario, setup, run, from, to } = clip;
+  const mode = { kind: "clip", start: from, end: to, conceals: false, story: clip } as const;
   return { ...atStart(lab, scenario, setup, run, undefined), mode, cursor: from };
 }
 

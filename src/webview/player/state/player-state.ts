@@ -5,7 +5,7 @@ import type { Lab, LabProposal, Scenario } from "../../../lab-kit/lab";
 import type { ScriptRunner } from "../../../lab-kit/runs/script-runner";
 import type { UnknownFields } from "../../../lab-kit/runs/run";
 import type { AxisId } from "../../../views/space-time/time-axis";
-import type { Beat } from "../../../views/scene/beats";
+import type { Beat } from "../../../views/diagram/beats";
 import type { SelectionTarget } from "../../../views/selection";
 import type { Story } from "../../../lab-kit/story/story";
 import type { Turn } from "../../../lab-kit/play/turn";
@@ -88,8 +88,8 @@ interface StoryMode {
 }
 
 /** The page around the player decides how far the run plays, and supplies the questions and results. */
-interface LessonMode {
-  readonly kind: "lesson";
+interface ClipMode {
+  readonly kind: "clip";
   /** The state from which Replay starts. */
   readonly start: number;
   /** The last state that the user may reach. */
@@ -116,7 +116,7 @@ interface TurnMode {
 /** What the panel beside or under the picture can show. */
 export type Side = "rules" | "journal" | "settings";
 
-type Mode = StoryMode | LessonMode | TurnMode;
+type Mode = StoryMode | ClipMode | TurnMode;
 
 export interface PlayerState {
   readonly lab: Lab;
@@ -206,10 +206,10 @@ export const isInspecting = (state: PlayerState): boolean => hidesPicture(state)
 export const plainStory: StoryMode = { kind: "story", poster: false, asking: false, answers: new Map() };
 
 export const storyIn = ({ mode }: PlayerState): StoryMode | undefined => (mode.kind === "story" ? mode : undefined);
-export const lessonIn = ({ mode }: PlayerState): LessonMode | undefined => (mode.kind === "lesson" ? mode : undefined);
+export const clipIn = ({ mode }: PlayerState): ClipMode | undefined => (mode.kind === "clip" ? mode : undefined);
 export const turnIn = ({ mode }: PlayerState): Turn | undefined => (mode.kind === "turn" ? mode.turn : undefined);
 
-/** Changes a story. Leaves a lesson or a turn as it is. */
+/** Changes a story. Leaves a clip or a turn as it is. */
 export const withStory = (state: PlayerState, changes: Partial<Omit<StoryMode, "kind">>): PlayerState =>
   state.mode.kind === "story" ? { ...state, mode: { ...state.mode, ...changes } } : state;
 

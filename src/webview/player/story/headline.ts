@@ -8,13 +8,13 @@ import { violationAt } from "../../../lab-kit/story/subjects";
 import { relationPhrase } from "../../../views/causal-phrase";
 import { formatPhrase, type Presenter } from "../../../views/presenter";
 import type { PropertyReport } from "../../../views/property-reports";
-import type { Beat } from "../../../views/scene/beats";
+import type { Beat } from "../../../views/diagram/beats";
 import { type AnsweredQuestion, answeredQuestionAt, predictionsOf } from "../asking/asking";
 import { explanationAtCursor } from "../explanation";
 import type { CaptionKind } from "../frame/frame";
 import { animationOf } from "../state/animation";
 import { rootBranchTitle } from "../state/moments";
-import { type FoundRun, type PlayerState, recordingOf, lessonIn, storyIn } from "../state/player-state";
+import { type FoundRun, type PlayerState, recordingOf, clipIn, storyIn } from "../state/player-state";
 import { runIndexOf } from "../state/selectors";
 import { beatAtCursor, comingPause, modifiedRunTitle, pauseAtCursor, showsPoster, storyOf } from "./story";
 import { isScripted } from "../state/scripted";
@@ -80,8 +80,8 @@ const describeFound = ({ text, aside }: FoundRun): string => (aside === undefine
 
 export function beatHeadline(state: PlayerState, beat: Beat, presenter: Presenter): Headline {
   const { headline, detail, reason, section, keyTitle } = captionOf(storyOf(state), beat, presenter);
-  const lesson = lessonIn(state);
-  if (lesson?.conceals && state.cursor === lesson.end) return { kind: "beat", phrase: headline, reason: [] };
+  const clip = clipIn(state);
+  if (clip?.conceals && state.cursor === clip.end) return { kind: "beat", phrase: headline, reason: [] };
   const isKey = keyTitle !== undefined;
   const heading = { kind: isKey ? "key" : "beat", phrase: headline, keyTitle } as const;
   const label = isKey || beat.summary === undefined ? undefined : "Meanwhile";
@@ -136,14 +136,14 @@ const lowerFirst = (title: string): string =>
 function openingHeadline(state: PlayerState, presenter: Presenter): Headline {
   const { scenario, setup } = state;
   const found = storyIn(state)?.found;
-  const lesson = lessonIn(state);
+  const clip = clipIn(state);
   if (found) return plain("opening", `${rootBranchTitle(state)}.`, found.isDeadEnd ? "" : describeFound(found));
-  // A lesson's page has enough space to show the whole hint.
-  if (scenario.goal) return plain("opening", scenario.goal.title, lesson ? "" : scenario.goal.hint);
-  if (lesson?.conceals) return plain("opening", "This is how the run starts.");
+  // A clip's page has enough space to show the whole hint.
+  if (scenario.goal) return plain("opening", scenario.goal.title, clip ? "" : scenario.goal.hint);
+  if (clip?.conceals) return plain("opening", "This is how the run starts.");
   const title = modifiedRunTitle(state, presenter);
   if (isScripted(state)) {
-    if (lesson) return plain("opening", scenarioQuestion(scenario));
+    if (clip) return plain("opening", scenarioQuestion(scenario));
     // The text describes what is about to happen, not the first state. The title screen has already asked the question.
     const opening = {
       ...fromSentences("opening", scenario.watch.replace(`${scenario.question} `, "")),

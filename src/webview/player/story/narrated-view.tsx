@@ -1,11 +1,11 @@
-// The player in a story or a lesson: the picture and its caption. A move on the picture hands the run to the user.
+// The player in a story or a clip: the picture and its caption. A move on the picture hands the run to the user.
 import type { JSX } from "preact";
 import type { Move } from "../../../lab-kit/public/contract";
 import { moveSourceOf } from "../clicks";
 import { PictureArea, type ViewProps } from "../pictures";
 import { useRevealedState } from "../player-hooks";
 import type { Playhead } from "../playhead";
-import { ScenePane } from "../scene-pane";
+import { DiagramPane } from "../diagram-pane";
 import { hidesPicture } from "../state/player-state";
 import { Toasts } from "../toasts";
 import { MoveButtons } from "../turn/move-buttons";
@@ -34,7 +34,7 @@ export function NarratedView(props: NarratedProps): JSX.Element {
   return (
     <>
       <PictureArea {...props} state={useRevealedState(state)}>
-        <ScenePane {...props} />
+        <DiagramPane {...props} />
         {presenter.alone && <MoveButtons position={moveSourceOf(state)} {...{ presenter, take }} />}
       </PictureArea>
       <Toasts {...props} />

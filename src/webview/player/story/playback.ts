@@ -5,14 +5,14 @@ import { clamp } from "../../../base/numbers";
 import { explainViolation } from "../../../lab-kit/checks/explain-violation";
 import { readingMsOf } from "../../../lab-kit/story/caption";
 import { beatAt, beatLeadingTo } from "../../../lab-kit/story/story";
-import { beatsBefore } from "../../../lab-kit/story/take";
-import { BEAT_EVENTS_MAX } from "../../../views/scene/beats";
+import { beatsBefore } from "../../../lab-kit/story/clip";
+import { BEAT_EVENTS_MAX } from "../../../views/diagram/beats";
 import { isAtStoryEnd } from "../conclusion";
 import { animateMove, animationOf, finishAnimation, play } from "../state/animation";
 import { isRunOver, nextSeededStep, seek, stepForward } from "../state/moves";
-import { isInspecting, type PlayerState, recordingOf, lessonIn, pastPoster, storyIn } from "../state/player-state";
+import { isInspecting, type PlayerState, recordingOf, clipIn, pastPoster, storyIn } from "../state/player-state";
 import { headlineOf } from "./headline";
-import { beatAtCursor, comingPause, nextStop, showsPoster, skippedTail, storyOf } from "./story";
+import { beatAtCursor, comingPause, nextPause, showsPoster, skippedTail, storyOf } from "./story";
 
 /** A guide's stage has no opening caption to read. */
 const STAGED_OPENING_MS = 800;
@@ -27,12 +27,12 @@ export function openingMs(state: PlayerState): number {
 
 export const pause = (state: PlayerState): PlayerState => ({ ...state, playing: false, until: undefined });
 
-/** Makes the run a lesson that ends at state `until`, and starts playing towards that state. */
+/** Makes the run a clip that ends at state `until`, and starts playing towards that state. */
 export function playUpTo(state: PlayerState, until: number, conceals: boolean): PlayerState {
   const end = Math.min(until, state.length);
   const start = state.cursor < end ? state.cursor : 0;
-  const lesson: PlayerState = { ...state, mode: { kind: "lesson", start, end, conceals }, notice: undefined };
-  return state.cursor < end ? play(lesson) : pause(seek(lesson, end));
+  const clip: PlayerState = { ...state, mode: { kind: "clip", start, end, conceals }, notice: undefined };
+  return state.cursor < end ? play(clip) : pause(seek(clip, end));
 }
 
 /** Plays the run again from its start. */
@@ -52,9 +52,9 @@ export function playBeat(state: PlayerState): PlayerState {
   const animated = { ...pastPoster(next), told, animation: { ...told, isPaced: state.playing } };
   const stopsAtViolation = state.until === undefined && storyOf(next).violations.includes(next.cursor);
   const stops =
-    next.cursor >= Math.min(state.until ?? Infinity, lessonIn(state)?.end ?? Infinity) ||
+    next.cursor >= Math.min(state.until ?? Infinity, clipIn(state)?.end ?? Infinity) ||
     comingPause(next) !== undefined ||
-    (!lessonIn(state) && (stopsAtViolation || isAtStoryEnd(next))) ||
+    (!clipIn(state) && (stopsAtViolation || isAtStoryEnd(next))) ||
     isRunOver(next);
   return stops ? pause(animated) : animated;
 }
@@ -91,10 +91,10 @@ export function hasNext(state: PlayerState): boolean {
 /**
  * Plays to the next key step, violation or end of the run. Jumps there if `jumps` is set or the run is already playing.
  */
-export function playToNextStop(state: PlayerState, jumps: boolean): PlayerState {
+export function playToNextPause(state: PlayerState, jumps: boolean): PlayerState {
   if (isAboutToPause(state)) return finishAnimation(state);
   if (!hasNext(state)) return state;
-  const stop = nextStop(state);
+  const stop = nextPause(state);
   if (state.playing || (jumps && stop > state.cursor)) return pause(finishAnimation(seek(state, stop)));
   return play(state, stop > state.cursor ? stop : undefined);
 }
@@ -110,7 +110,7 @@ export function stepBack(state: PlayerState): PlayerState {
   const { cursor } = state;
   if (isInspecting(state)) return pause(seek(state, cursor - 1));
   const tail = skippedTail(state);
-  const beat = lessonIn(state) ? beatLeadingTo(storyOf(state), cursor) : beatAtCursor(state);
+  const beat = clipIn(state) ? beatLeadingTo(storyOf(state), cursor) : beatAtCursor(state);
   return pause(seek(state, cursor > tail.from && cursor <= tail.to ? tail.from : (beat?.from ?? 0)));
 }
 

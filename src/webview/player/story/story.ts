@@ -3,7 +3,7 @@
 import { memoize } from "../../../base/maps";
 import { beatLeadingTo, routineTailStart, type Story, tellRun } from "../../../lab-kit/story/story";
 import { type Presenter, ruleName } from "../../../views/presenter";
-import type { Beat } from "../../../views/scene/beats";
+import type { Beat } from "../../../views/diagram/beats";
 import { type PredictionQuestion, questionAt } from "../asking/asking";
 import { conclusionOf } from "../conclusion";
 import { knownVerdicts } from "../search/worker-verdicts";
@@ -14,7 +14,7 @@ import {
   isInspecting,
   type PlayerState,
   recordingOf,
-  lessonIn,
+  clipIn,
   storyIn,
   withStory,
 } from "../state/player-state";
@@ -26,7 +26,7 @@ import type { Outlook } from "../../../lab-kit/public/contract";
 
 export const storyOf = memoize((state: PlayerState): Story => {
   const { lab, scenario, setup, current } = state;
-  const supplied = lessonIn(state)?.story;
+  const supplied = clipIn(state)?.story;
   if (supplied) return supplied;
   const run = recordingOf(state);
   const chosen = (state.userSteps ?? []).flatMap(({ branch, index }) => (branch === current ? [index] : []));
@@ -37,7 +37,7 @@ export const storyOf = memoize((state: PlayerState): Story => {
       hasKeySteps: scripted >= 0,
       abridgedUpTo: isInspecting(state) ? 0 : Math.min(scripted, ...chosen),
       // Each step that the user chose gets its own beat.
-      stops: [...chosen, ...chosen.map((event) => event + 1), lessonIn(state)?.end ?? scenario.steps],
+      stops: [...chosen, ...chosen.map((event) => event + 1), clipIn(state)?.end ?? scenario.steps],
       verdicts: knownVerdicts(run),
     },
   );
@@ -52,7 +52,7 @@ export function beatAtCursor(state: PlayerState): Beat | undefined {
 }
 
 /** Returns the state at which Next stops: the next key step or violation, or else the end. */
-export function nextStop(state: PlayerState): number {
+export function nextPause(state: PlayerState): number {
   const { keySteps, violations } = storyOf(state);
   return Math.min(state.length, ...[...keySteps.keys(), ...violations].filter((stop) => stop > state.cursor));
 }
@@ -71,7 +71,7 @@ type Pause =
   | { readonly kind: "dead end"; readonly found: FoundRun }
   | { readonly kind: "outcome"; readonly outlook: Outlook };
 
-/** Returns the pause that follows the current beat. A lesson has no pauses, because its page supplies them. */
+/** Returns the pause that follows the current beat. A clip has no pauses, because its page supplies them. */
 export function comingPause(state: PlayerState): Pause | undefined {
   const { mode, cursor, length } = state;
   if (mode.kind !== "story") return undefined;
@@ -95,7 +95,7 @@ function outcomeOf(state: PlayerState): Outlook | undefined {
   return isRunOver(state) || cursor === scenario.steps ? accountOf(state) : undefined;
 }
 
-/** Says what matters at the cursor of a story or a lesson. */
+/** Says what matters at the cursor of a story or a clip. */
 function accountOf(state: PlayerState): StateAccount {
   const { lab, scenario, setup, cursor, length } = state;
   const run = recordingOf(state);

@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import type { Rect } from "../../../views/draw/geometry";
 import { Icon } from "../../../views/icon";
 import type { RenderContext } from "../../../views/phrase-view";
-import { hueOf } from "../../../views/scene/shape-marks";
+import { hueOf } from "../../../views/diagram/shape-marks";
 import type { LiveMessage } from "./live-layout";
 import type { Touch } from "./use-touch";
 

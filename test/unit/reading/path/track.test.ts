@@ -15,7 +15,7 @@ import { progressEntries } from "../../../../src/reading/path/progress-changes";
 import { type KnownPdfs, trackOf } from "../../../../src/reading/path/track";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { changedRecords, readProgress } from "../../../../src/wire/progress-records";
-import { routeSource, storySource } from "../scenes/story-sources";
+import { routeSource, storySource } from "../scenes/scene-sources";
 
 const [story, routed] = [storySource, routeSource].map((source) => parseSession(source, "1.md", knownLabs).session);
 const plan = ["read:island/1", "read:island/2.1", "read:island/7"];

@@ -6,7 +6,8 @@ const head = ["---", "id: s1", "number: 1", "title: T", "when: soon", "readings:
 const body = ["---", "## The idea", "", "It is **α**, because of B3.", "", "## Later", "", "Other words."];
 const first = '  - { watch: paxos, text: "Look." }';
 
-const parse = (...stops: readonly string[]) => parseSession([...head, ...stops, ...body].join("\n"), "1.md", knownLabs);
+const parse = (...lessons: readonly string[]) =>
+  parseSession([...head, ...lessons, ...body].join("\n"), "1.md", knownLabs);
 
 describe("a route in the front matter", () => {
   it("resolves scenarios and sections, and keeps the run open for the conclusion and the exercise", () => {
@@ -31,7 +32,7 @@ describe("a route in the front matter", () => {
     ]);
   });
 
-  it("reads a stop's title, options and result, and the step at which to ask", () => {
+  it("reads a lesson's title, options and result, and the step at which to ask", () => {
     const { session, problems } = parse(
       "  - { predict: paxos/goal-fewest#3, title: T, text: Q, result: R, options: [{ wrong: a, why: b }, { right: c }] }",
     );
@@ -52,8 +53,8 @@ describe("a route in the front matter", () => {
   });
 
   it.each([
-    ["text: x", "A stop needs one of"],
-    ["watch: paxos, break: paxos, text: x", "Split it into two stops"],
+    ["text: x", "A lesson needs one of"],
+    ["watch: paxos, break: paxos, text: x", "Split it into two lessons"],
     ["watch: paxos", 'has no "text"'],
     ["watch: paxos/one-presidant, text: x", 'has no scenario "one-presidant"'],
     ["watch: parrots, text: x", "is a chart"],
@@ -63,8 +64,8 @@ describe("a route in the front matter", () => {
     ["inject: paxos, fault: fire, text: x", "must be one of crash"],
     ["break: paxos, rule: B4, text: x", 'has no rule "B4"'],
     ["write: paxos, text: x", "not an exercise"],
-  ])("omits the stop { %s } and reports it on its line", (stop, message) => {
-    const { session, problems } = parse(first, `  - { ${stop} }`);
+  ])("omits the lesson { %s } and reports it on its line", (lesson, message) => {
+    const { session, problems } = parse(first, `  - { ${lesson} }`);
     expect(problems).toMatchObject([{ line: head.length + 1, message: expect.stringContaining(message) as string }]);
     expect(session.route).toHaveLength(1);
   });
@@ -75,8 +76,8 @@ describe("a route in the front matter", () => {
     ["watch: paxos, text: x, options: [{ right: a }, { wrong: b }]", "can have options"],
     ["predict: paxos/b3-bites, text: x, options: [{ wrong: a }, { wrong: b }]", 'exactly one "right"'],
     ["predict: paxos/b3-bites, text: x, options: [{ right: a }, { wrong: b }, { why: c }]", "needs either"],
-  ])("reports { %s }", (stop, message) => {
-    expect(parse(`  - { ${stop} }`).problems).toMatchObject([
+  ])("reports { %s }", (lesson, message) => {
+    expect(parse(`  - { ${lesson} }`).problems).toMatchObject([
       { line: head.length, message: expect.stringContaining(message) as string },
     ]);
   });

@@ -10,11 +10,11 @@ import { composePage } from "../../../../src/reading/path/compose-page";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { pathNotStarted } from "../../../../src/reading/path/progress";
 import { isRemark } from "../../../../src/reading/path/topics";
-import { sceneNearLesson, storyOf } from "../../../../src/reading/scenes/story";
+import { sceneNearLesson, guideScenesOf } from "../../../../src/reading/scenes/guide-scenes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import type { BorrowedGuide, Session } from "../../../../src/reading/session/session";
 import { groupFile, groupSessions } from "../../host/group-sessions";
-import { challenge, routeSource, sourceWith, storySource, twoArticlesSource } from "./story-sources";
+import { challenge, routeSource, sourceWith, storySource, twoArticlesSource } from "./scene-sources";
 
 function read(source: string) {
   const { session, problems } = parseSession(source, "1.md", knownLabs);
@@ -30,7 +30,7 @@ const textOf = (session: Session): string => pageWords(pageOf(session)).text;
 
 describe("a guide with cues", () => {
   const { session, problems, season } = story;
-  const { scenes, casts } = storyOf(session);
+  const { scenes, casts } = guideScenesOf(session);
 
   it("has a scene for each cue, with its options, prediction and switches", () => {
     expect(problems).toEqual([]);
@@ -61,7 +61,7 @@ describe("a guide with cues", () => {
     const html = pageOf(session);
     expect(marked(html)).toEqual(scenes.map(({ id }) => id));
     expect(html).toMatch(/<h2[^>]*data-scene="figure:island"/);
-    expect(html).toMatch(/class="story-stage[^]*An island[^]*<svg/);
+    expect(html).toMatch(/class="guide-stage[^]*An island[^]*<svg/);
   });
 
   it("keeps answers and the cast out of the text that is searched and annotated", () => {
@@ -78,7 +78,7 @@ describe("a guide with cues", () => {
     expect(html).toContain(
       "<li>Coffee.</li><li>Tea.</li></ol><p><b>Answer:</b> Tea. It may have been <em>chosen</em>.",
     );
-    expect(html).not.toMatch(/<button|story-stage/);
+    expect(html).not.toMatch(/<button|guide-stage/);
   });
 
   it("is exported as Markdown without our own syntax", () => {
@@ -135,7 +135,7 @@ it.each([
 
 describe("a guide in the last release's syntax", () => {
   const { session, problems } = read(routeSource);
-  const { scenes } = storyOf(session);
+  const { scenes } = guideScenesOf(session);
 
   it("turns its stops into scenes above the text, and leaves the rest to the brief", () => {
     expect(problems).toEqual([]);

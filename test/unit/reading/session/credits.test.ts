@@ -33,9 +33,9 @@ it("links only to a web address", () => {
   expect(problems.map(({ severity }) => severity)).toEqual(["warning"]);
 });
 
-it("labels a stop with its topic, and keeps a stop whose topic is unknown", () => {
-  const stop = (topic: string): string => `{ watch: paxos/one-leader, text: T, topic: ${topic} }`;
-  const { session, problems } = parse(`${both}\nroute: [${stop("a")}, ${stop("c")}]`);
+it("labels a lesson with its topic, and keeps a lesson whose topic is unknown", () => {
+  const lesson = (topic: string): string => `{ watch: paxos/one-leader, text: T, topic: ${topic} }`;
+  const { session, problems } = parse(`${both}\nroute: [${lesson("a")}, ${lesson("c")}]`);
   expect(session.route?.map(({ topic }) => topic)).toEqual(["Safety", undefined]);
   expect(problems.map(({ message }) => message)).toEqual(['There is no group "c" in this session.']);
 });

@@ -9,7 +9,7 @@ import { applyCommand } from "../../../../src/webview/player/state/keys";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { endingOf } from "../../../../src/webview/player/story/ending";
 import { playUpTo } from "../../../../src/webview/player/story/playback";
-import { shotAt } from "../../../../src/webview/player/story/shot-at";
+import { keyframeAt } from "../../../../src/webview/player/story/keyframe-at";
 import { storyOf } from "../../../../src/webview/player/story/story";
 
 const raft = findLab("raft")!;
@@ -31,8 +31,8 @@ it("names a mark only once the picture has it", () => {
   const options = { presenter: raft.presenter, size: { width: 700, height: 420 }, showsLegend: false };
   const named = ["one-command", "split-vote"].map((scenario) => {
     const run = open(scenario);
-    const shots = Array.from({ length: Math.min(run.length, 16) }, (_, at) => shotAt(seek(run, at), options));
-    return shots.map((shot) => marksIn(shot, raft.presenter).map(({ id }) => id));
+    const keyframes = Array.from({ length: Math.min(run.length, 16) }, (_, at) => keyframeAt(seek(run, at), options));
+    return keyframes.map((keyframe) => marksIn(keyframe, raft.presenter).map(({ id }) => id));
   });
   expect(named[0]?.[0]).not.toContain("votes");
   expect(new Set(named.flat(2))).toEqual(new Set(["timer", "leader", "votes", "inbox", "pending", "tint"]));
@@ -42,10 +42,12 @@ it("says what colours stand for in the protocol on screen, or nothing", () => {
   const { legend: _, ...silent } = raft.presenter;
   const run = open("split-vote");
   const options = { presenter: raft.presenter, size: { width: 700, height: 420 }, showsLegend: false };
-  const shots = Array.from({ length: Math.min(run.length, 16) }, (__, at) => shotAt(seek(run, at), options));
+  const keyframes = Array.from({ length: Math.min(run.length, 16) }, (__, at) => keyframeAt(seek(run, at), options));
   const colours = [raft.presenter, silent].map((presenter) => [
     ...new Set(
-      shots.flatMap((shot) => marksIn(shot, presenter).flatMap(({ id, name }) => (id === "tint" ? name : []))),
+      keyframes.flatMap((keyframe) =>
+        marksIn(keyframe, presenter).flatMap(({ id, name }) => (id === "tint" ? name : [])),
+      ),
     ),
   ]);
   expect(colours).toEqual([["One colour for each term"], []]);

@@ -4,9 +4,9 @@ import { describe, expect, it } from "vitest";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import { paxos, raft } from "../../../../src/labs/index";
 import { formatPhrase } from "../../../../src/views/presenter";
-import { sceneShapes } from "../../../../src/views/scene/scene";
-import type { ArcShape } from "../../../../src/views/scene/shapes";
-import { tween } from "../../../../src/views/scene/tween";
+import { diagramShapes } from "../../../../src/views/diagram/diagram";
+import type { ArcShape } from "../../../../src/views/diagram/shapes";
+import { tween } from "../../../../src/views/diagram/tween";
 import { finishAnimation, play } from "../../../../src/webview/player/state/animation";
 import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import { seek } from "../../../../src/webview/player/state/moves";
@@ -16,13 +16,13 @@ import { headlineOf } from "../../../../src/webview/player/story/headline";
 import {
   hasNext,
   playBeat,
-  playToNextStop,
+  playToNextPause,
   stepBack,
   stepOn,
   playUpTo,
 } from "../../../../src/webview/player/story/playback";
-import { shotAt } from "../../../../src/webview/player/story/shot-at";
-import { nextStop } from "../../../../src/webview/player/story/story";
+import { keyframeAt } from "../../../../src/webview/player/story/keyframe-at";
+import { nextPause } from "../../../../src/webview/player/story/story";
 import { filmOf } from "../../../player/film";
 
 const size = { width: 612, height: 540 };
@@ -65,7 +65,7 @@ describe("beats", () => {
   it("ends every motion on the frame that a jump shows", () => {
     const moving = filmOf(start(raft as Lab, "first-election"), size).filter(({ motion }) => motion);
     expect(moving.length).toBeGreaterThan(4);
-    for (const { motion, shot } of moving) expect(motion?.frame(motion.duration)).toEqual(sceneShapes(shot));
+    for (const { motion, keyframe } of moving) expect(motion?.frame(motion.duration)).toEqual(diagramShapes(keyframe));
   });
 
   it("draws a frame the same whichever frames came before it, and reuses the shapes that stand still", () => {
@@ -92,30 +92,30 @@ describe("beats", () => {
     const state = { ...rest, scenario: { ...scenario, moments: last } };
     const lapse = stepOn(state);
     expect(formatPhrase(headlineOf(lapse, state.lab.presenter).phrase, state.lab.presenter)).toBe("The ballot runs.");
-    expect(stepOn(lapse).cursor).toBe(nextStop(state));
+    expect(stepOn(lapse).cursor).toBe(nextPause(state));
     expect(playBeat(play({ ...state, picture: "history" })).cursor).toBe(1);
   });
 });
 
 it("names the message that a question is about", () => {
   const asked = seek(openTarget(paxos as Lab, { lab: "paxos", scenario: "b3-bites" }), 99);
-  const { wave } = shotAt(asked, { presenter: asked.lab.presenter, size, showsLegend: false });
+  const { wave } = keyframeAt(asked, { presenter: asked.lab.presenter, size, showsLegend: false });
   expect([kindOf(asked), wave.hasArrived]).toEqual(["question", false]);
   expect(wave.travellers.map(({ packet }) => packet)).toEqual([recordingOf(asked).events[asked.cursor]?.packet]);
 });
 
 describe("Next", () => {
   it("plays to the next key step, and jumps there on a second press", () => {
-    const playing = playToNextStop(synod(1), false);
+    const playing = playToNextPause(synod(1), false);
     expect([playing.playing, playing.cursor]).toEqual([true, 1]);
-    expect(playOut(playing).cursor).toBe(nextStop(synod(1)));
-    expect(playToNextStop(playing, false)).toMatchObject({ playing: false, cursor: nextStop(synod(1)) });
+    expect(playOut(playing).cursor).toBe(nextPause(synod(1)));
+    expect(playToNextPause(playing, false)).toMatchObject({ playing: false, cursor: nextPause(synod(1)) });
   });
 
   it("leaves the conclusion on screen however often it is pressed", () => {
     const end = playOut(play(synod()));
     expect([kindOf(end), hasNext(end)]).toEqual(["conclusion", false]);
-    expect(playToNextStop(end, false)).toBe(end);
+    expect(playToNextPause(end, false)).toBe(end);
   });
 });
 
@@ -133,7 +133,7 @@ describe("a guided run", () => {
   const answer = openTarget(paxos as Lab, { lab: "paxos", scenario: "b3-bites", moment: "b3-bites" });
   const { cursor, lab } = answer;
   const hasCallout = (state: PlayerState): boolean =>
-    sceneShapes(shotAt(state, { presenter: lab.presenter, size, showsLegend: false })).some(
+    diagramShapes(keyframeAt(state, { presenter: lab.presenter, size, showsLegend: false })).some(
       (shape) =>
         shape.key.startsWith("callout") || (shape.kind === "text" && shape.role === "callout" && shape.text !== ""),
     );

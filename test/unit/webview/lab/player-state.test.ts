@@ -11,7 +11,7 @@ import { followLink, openTarget, restartScenario } from "../../../../src/webview
 import { goToMoment, goToPreviousMoment, seek, stepForward } from "../../../../src/webview/player/state/moves";
 import { type PlayerState, recordingOf, withStory } from "../../../../src/webview/player/state/player-state";
 import { showSearchPath } from "../../../../src/webview/player/search/searches";
-import { playToNextStop } from "../../../../src/webview/player/story/playback";
+import { playToNextPause } from "../../../../src/webview/player/story/playback";
 import { yourTurn } from "../../../../src/webview/player/turn/entering";
 
 const lab = paxos as Lab;
@@ -98,8 +98,8 @@ describe("stepping and seeking", () => {
   });
 
   it("visits the moments in run order", () => {
-    const first = playToNextStop(b3(), true);
-    const second = playToNextStop(first, true);
+    const first = playToNextPause(b3(), true);
+    const second = playToNextPause(first, true);
     expect(second.cursor).toBeGreaterThan(first.cursor);
     expect(goToPreviousMoment(second).cursor).toBe(first.cursor);
     expect(goToPreviousMoment(first)).toBe(first);

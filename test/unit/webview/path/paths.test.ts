@@ -4,31 +4,31 @@ import { expect, it } from "vitest";
 import { isExercise } from "../../../../src/labs/exercises";
 import { runToEnd } from "../../../../src/base/generators";
 import { searchSafety } from "../../../../src/lab-kit/checks/ablation";
-import { runOfScene, takeOfScene } from "../../../../src/lab-kit/story/guide-runs";
+import { runOfScene, clipOfScene } from "../../../../src/lab-kit/story/guide-runs";
 import { findLab } from "../../../../src/labs/index";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { currentStep, minutesLeft, pathNotStarted, withStepDone } from "../../../../src/reading/path/progress";
-import { mainReadings, type StopStep, stopSteps } from "../../../../src/reading/path/steps";
-import { scenesOfStop } from "../../../../src/reading/scenes/route-scenes";
+import { mainReadings, type LessonStep, lessonSteps } from "../../../../src/reading/path/steps";
+import { scenesOfLesson } from "../../../../src/reading/scenes/route-scenes";
 import { pathToGoal } from "../../../../src/webview/player/search/solve-goal";
 import { reachabilityRequest } from "../../../../src/webview/player/search/searches";
 import { shippedSeasons } from "../../reading/session/shipped-sessions";
 
-function expectCompletable(step: StopStep): void {
-  const { id, stop } = step;
-  const { options = [], target } = stop;
-  if (stop.kind === "predict" || options.length > 0) {
+function expectCompletable(step: LessonStep): void {
+  const { id, lesson } = step;
+  const { options = [], target } = lesson;
+  if (lesson.kind === "predict" || options.length > 0) {
     expect(options.map(({ isRight }) => isRight).toSorted(), id).toEqual([false, false, true]);
     expect(
       options.filter(({ why }) => !why),
       id,
     ).toEqual([]);
   }
-  if (stop.kind === "inject" || stop.kind === "break")
-    expect(stop.result, `${id} has its answer in words`).toBeDefined();
+  if (lesson.kind === "inject" || lesson.kind === "break")
+    expect(lesson.result, `${id} has its answer in words`).toBeDefined();
   const lab = findLab(target.lab);
-  if (!lab || stop.kind === "finding") return;
-  if (stop.kind === "solve") {
+  if (!lab || lesson.kind === "finding") return;
+  if (lesson.kind === "solve") {
     const { setup, scenario } = runOfScene(lab, { cue: { kind: "run", target } })!;
     const found = scenario.goal && runToEnd(searchSafety(lab, reachabilityRequest(setup, scenario.goal.property)));
     return void expect(
@@ -36,8 +36,8 @@ function expectCompletable(step: StopStep): void {
       `${id} has a solution`,
     ).toBeDefined();
   }
-  const scenes = scenesOfStop(step, []);
-  const { from, to } = takeOfScene(lab, scenes, scenes.at(-1)!, false)!;
+  const scenes = scenesOfLesson(step, []);
+  const { from, to } = clipOfScene(lab, scenes, scenes.at(-1)!, false)!;
   expect(
     scenes.flatMap((scene) => runOfScene(lab, scene)?.problems),
     id,
@@ -50,7 +50,7 @@ it.each(shippedSeasons.flatMap(({ season }) => season.sessions))(
   (session) => {
     const { steps, exercises, recap } = outlineOf(session);
     expect([...new Set(steps.map(({ part }) => part))]).toEqual(["guide", "read", "check", "ready"]);
-    for (const step of stopSteps(session)) expectCompletable(step);
+    for (const step of lessonSteps(session)) expectCompletable(step);
     let progress = pathNotStarted;
     for (const step of steps.slice(0, -1)) {
       // Two papers may share the step of one article.

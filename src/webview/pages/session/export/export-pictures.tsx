@@ -2,12 +2,12 @@
 // specifies them, at a fixed width, regardless of what the user has changed on the page.
 import { render } from "preact";
 import { sum } from "../../../../base/numbers";
-import type { Story } from "../../../../reading/scenes/scene";
+import type { GuideScenes } from "../../../../reading/scenes/scene";
 import type { FigureTarget } from "../../../../wire/run";
 import { isLabRenderable, loadLab } from "../../../player/code/lab-code";
 import { figureViewOf, labTargetOf } from "../../../platform/clicks";
 import { ExportedFigure } from "../../../figures/figure-parts";
-import { stillOfCue } from "../../../story/draw-stage";
+import { stillOfCue } from "../../../scenes/draw-stage";
 
 /** In pixels: the width of a figure, and the height of the legend below a diagram. */
 const figureWidth = 640;
@@ -19,7 +19,7 @@ interface ExportedPicture {
   readonly svg: string;
 }
 
-export async function exportPictures(page: Element, story: Story): Promise<ExportedPicture[]> {
+export async function exportPictures(page: Element, story: GuideScenes): Promise<ExportedPicture[]> {
   const figures = [...page.querySelectorAll<HTMLElement>("figure.lab[data-lab]:not(.borrowed *)")].flatMap((figure) => {
     const target = labTargetOf(figure);
     const view = figureViewOf(figure);

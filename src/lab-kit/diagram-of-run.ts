@@ -1,0 +1,58 @@
+// Lays out one state of a run as a *diagram*: a diagram made of positioned shapes. The panel, figures, exports and the
+// CLI all start here.
+import { readClock } from "../kernel/clocks";
+import type { RunSetup } from "../kernel/model";
+import type { NodeId } from "../kernel/protocol";
+import type { Recording } from "../kernel/recording";
+import type { Size } from "../views/draw/geometry";
+import { layOutDiagram } from "../views/diagram/lay-out-diagram";
+import type { Diagram, DiagramSource } from "../views/diagram/diagram";
+import type { Lab } from "./lab";
+import { hasAdoptedProposal } from "./settings";
+import { violationCallout } from "./story/violations";
+
+export interface RunPosition {
+  readonly lab: Lab;
+  readonly setup: RunSetup;
+  readonly run: Recording;
+  /** The number of steps taken; 0 is the initial state. */
+  readonly cursor: number;
+}
+
+export interface SceneOptions extends Partial<Pick<DiagramSource, "presenter" | "asking" | "asked">> {
+  /** The node that the user is pointing at. Defaults to the node that an unanswered prediction question is about. */
+  readonly focus?: NodeId | undefined;
+  /** Whether the diagram is drawn for free play. */
+  readonly live?: boolean;
+}
+
+/** Returns what to draw after `cursor` steps. Throws if the run is shorter than that. */
+export function diagramSourceOf(position: RunPosition, options: SceneOptions = {}): DiagramSource {
+  const { lab, setup, run, cursor } = position;
+  const world = run.worlds[cursor];
+  const schedule = run.schedules[cursor];
+  if (!world || !schedule) throw new Error(`There is no state ${cursor}.`);
+  const { focus = options.asked, presenter = lab.presenter, live = false, ...question } = options;
+  const event = run.events[cursor - 1];
+  const { now } = schedule;
+  const clocks = Object.fromEntries(
+    Object.entries(schedule.clocks).map(([node, clock]) => [node, readClock(clock, now)]),
+  );
+  const violation = violationCallout(position);
+  return {
+    ...question,
+    nodes: run.model.nodes,
+    world,
+    schedule,
+    presenter,
+    live,
+    picture: lab.picture?.(world, { run, cursor, event, now, clocks, focus, live, violation }, setup),
+    connected: lab.links?.(setup, world),
+    violation,
+    // A picture's callouts explain the paper's protocol.
+    hidesCallout: hasAdoptedProposal(lab, setup),
+  };
+}
+
+export const diagramOfRun = (position: RunPosition, size: Size, options: SceneOptions = {}): Diagram =>
+  layOutDiagram(diagramSourceOf(position, options), size);

@@ -1,0 +1,123 @@
+// Finds where two runs part, when one has a rule and the other does not.
+import { clamp } from "../../base/numbers";
+import { deepEqual } from "../../kernel/canonical";
+import type { TraceEvent } from "../../kernel/trace";
+import { formatPhrase } from "../../views/presenter";
+import type { CellMark, LabelMark, Mark } from "../../views/diagram/board/contract";
+import { draw, present } from "../../views/diagram/board/draw";
+import { allMarks } from "../../views/diagram/board/tree";
+import { diagramSourceOf } from "../diagram-of-run";
+import { stepSummaryOf } from "./step-summary";
+import type { ScenarioRun } from "./story";
+
+/** Something about one step of a run, by the step's index. */
+type Aspect = (played: ScenarioRun, index: number) => unknown;
+
+/** What the other nodes and the clients can observe. */
+const behaviour: Aspect = ({ run }, index) => {
+  const { action, node, packet, sent = [], recorded } = run.events[index] ?? {};
+  return [action?.type, node, packet?.from, sent.map(({ to, message }) => [to, message]), recorded];
+};
+
+const memory: Aspect = ({ run }, index) => run.worlds[index + 1]?.nodes;
+
+const caption: Aspect = (played, index) => {
+  const event = played.run.events[index];
+  const { presenter } = played.lab;
+  return event && formatPhrase(stepSummaryOf(played, event, presenter).phrase, presenter);
+};
+
+const differs = (one: ScenarioRun, other: ScenarioRun, aspect: Aspect) => (index: number) =>
+  !deepEqual(aspect(one, index), aspect(other, index));
+
+const indicesUpTo = (length: number): readonly number[] => [...Array(length).keys()];
+
+/** Returns the first state in which the runs differ in any way, or the one after the end of the shorter run. */
+export function divergenceOf(one: ScenarioRun, other: ScenarioRun): number {
+  const steps = indicesUpTo(Math.min(one.run.length, other.run.length));
+  const acts = differs(one, other, behaviour);
+  const remembers = differs(one, other, memory);
+  return (steps.find((index) => acts(index) || remembers(index)) ?? steps.length) + 1;
+}
+
+/** Returns the first state after a step that another node could tell apart, or Infinity. */
+export const firstNoticed = (one: ScenarioRun, other: ScenarioRun): number =>
+  (indicesUpTo(other.run.length).find(differs(one, other, behaviour)) ?? Infinity) + 1;
+
+function startsDifferently(one: ScenarioRun, other: ScenarioRun): boolean {
+  const pictureOf = (played: ScenarioRun): string | undefined =>
+    JSON.stringify(diagramSourceOf({ ...played, cursor: 0 }).picture, (key, value: unknown) =>
+      key === "focus" || key === "description" ? undefined : value,
+    );
+  return !deepEqual(one.run.worlds[0]?.nodes, other.run.worlds[0]?.nodes) && pictureOf(one) !== pictureOf(other);
+}
+
+const cites = (event: TraceEvent | undefined, rule: string): boolean =>
+  event?.cited?.includes(rule) === true ||
+  (event?.explanations ?? []).some(
+    (reason) => reason.rule === rule || reason.phrase.some((part) => part.kind === "rule" && part.rule === rule),
+  );
+
+interface Question {
+  readonly rule: string;
+  /** The last state to consider. */
+  readonly limit: number;
+  /** Whether a text names the decision. If not, the captions of the two steps must tell them apart. */
+  readonly isNamed: boolean;
+}
+
+/**
+ * Returns the state after the decision: the last step that cites the rule and goes differently, up to the first that
+ * another node could notice. Earlier differences are private, like a promise that a node forgets in a crash. Returns 0
+ * if the rule shapes the system before its first step.
+ */
+export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, isNamed }: Question): number {
+  if (startsDifferently(one, other)) return 0;
+  const steps = indicesUpTo(limit);
+  const acts = differs(one, other, behaviour);
+  const reads = differs(one, other, caption);
+  const noticed = steps.find(acts);
+  const isCited = (index: number): boolean => [one, other].some(({ run }) => cites(run.events[index], rule));
+  const before = steps.slice(0, (noticed ?? limit) + 1);
+  const decided =
+    before.findLast((index) => isCited(index) && (index === noticed || reads(index))) ?? before.find(reads) ?? noticed;
+  const told = decided === undefined || isNamed ? decided : (steps.slice(decided).find(reads) ?? decided);
+  return told === undefined ? Math.min(divergenceOf(one, other), limit) : told + 1;
+}
+
+/** A tableau's timestamps and events can show a decision, as cells do. */
+const withItemsAsCells = (mark: Mark): readonly Mark[] =>
+  mark.kind !== "tableau"
+    ? [mark]
+    : present(mark.timeline?.items).flatMap((item) =>
+        (item.kind === "pole" && !item.isPending) || (item.kind === "event" && item.sign)
+          ? draw.cell(item.id, { text: item.text })
+          : [],
+      );
+
+/** Returns the cells and labels that a state's picture shows, by id. */
+export function valuesAt(played: ScenarioRun, cursor: number): ReadonlyMap<string, CellMark | LabelMark> {
+  const { picture } = diagramSourceOf({ ...played, cursor });
+  const marks = picture && typeof picture !== "function" ? allMarks(picture.root) : [];
+  const values = marks.flatMap(withItemsAsCells).filter((mark) => mark.kind === "cell" || mark.kind === "label");
+  const shown = values.filter((mark) => mark.kind === "label" || mark.state !== "unused");
+  return new Map(shown.map((mark) => [mark.id, { ...mark, text: mark.text ?? "" }]));
+}
+
+/**
+ * Returns the id of the mark that best shows how two runs differ in a state. It prefers one that the last step has
+ * changed, one that both pictures have, a cell to a label, and other words to another look.
+ */
+export function decidingMark(one: ScenarioRun, other: ScenarioRun, state: number): string | undefined {
+  const both = (cursor: number) => [one, other].map((played) => valuesAt(played, clamp(cursor, 0, played.run.length)));
+  const now = both(state);
+  const before = both(state - 1);
+  const scores = [...new Set(now.flatMap((values) => [...values.keys()]))].map((id) => {
+    const [here, there] = now.map((values) => values.get(id));
+    const isNew = now.some((values, side) => !deepEqual(values.get(id), before[side]?.get(id)));
+    const merits = [isNew, here && there, (here ?? there)?.kind === "cell", here?.text !== there?.text];
+    return { id, score: deepEqual(here, there) ? 0 : 1 + merits.filter(Boolean).length + Number(isNew) };
+  });
+  const best = Math.max(1, ...scores.map(({ score }) => score));
+  return scores.find(({ score }) => score === best)?.id;
+}

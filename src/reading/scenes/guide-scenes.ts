@@ -1,0 +1,40 @@
+// Gathers the scenes of a session's file, and finds them again by the ids of earlier lessons.
+import { pathAnchor } from "../page/anchor";
+import type { Path } from "../path/path";
+import { lessonSteps } from "../path/steps";
+import type { Session } from "../session/session";
+import { scenesOfLesson } from "./route-scenes";
+import { labOf, type Scene, type GuideScenes } from "./scene";
+
+/** Returns the scenes of a session's own route and text, in the order in which they are shown. */
+export const guideScenesOf = (session: Session): GuideScenes => ({
+  scenes: [...lessonSteps(session).flatMap((step) => scenesOfLesson(step, session.scenes)), ...session.scenes],
+  casts: session.casts,
+});
+
+/** Returns the id that a scene of a guide's text has on the page. `guide` is set if the text is borrowed. */
+export const sceneIdOnPage = (id: string, guide: string | undefined): string => (guide ? `${guide} ${id}` : id);
+
+/** Returns the scenes for the stage. A session that has none shows its picture, as a scene without a passage. */
+export const stagedScenes = ({
+  scenes,
+  picture,
+  title,
+}: Pick<Path, "scenes" | "picture" | "title">): readonly Scene[] =>
+  scenes.length > 0 || !picture
+    ? scenes
+    : [{ id: "picture", cue: { kind: "run", target: picture }, headline: title, switches: [] }];
+
+/**
+ * Returns the scene that is nearest to a lesson, given the lesson's anchor: the one that has its id, or else the first
+ * with its scenario, or else the first with its simulation.
+ */
+export function sceneNearLesson(scenes: readonly Scene[], anchor: string): Scene | undefined {
+  const subject = anchor.replace(/^section-step-[a-z]+-/, "");
+  const isAbout = (name: string | undefined): boolean => name !== undefined && `${subject}-`.startsWith(`${name}-`);
+  return (
+    scenes.find(({ id, prediction }) => pathAnchor(prediction?.id ?? id) === anchor) ??
+    scenes.find(({ cue }) => cue.kind === "run" && isAbout(`${cue.target.lab}-${cue.target.scenario}`)) ??
+    scenes.find(({ cue }) => isAbout(labOf(cue)))
+  );
+}

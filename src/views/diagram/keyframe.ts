@@ -1,0 +1,134 @@
+// A *keyframe* is the diagram of a state (a `Diagram`), adapted to illustrate one *beat*: a group of steps under one caption.
+// It labels the beat's messages (the *wave*), dims the others (*strays*), hides the diagram's own captions, and
+// highlights a key step or a violation. A keyframe is still a `Diagram`, so any view can draw it.
+import type { Packet } from "../../kernel/world";
+import type { Presenter } from "../presenter";
+import type { BeatRoles } from "./beats";
+import { joinWaveShapes, type MessageDot, restingPose, travellerShapes } from "./pose";
+import type { Diagram } from "./diagram";
+import { crossMark, disc, type Shape } from "./shapes";
+import type { Cues, Focus, Wave } from "./staging";
+
+interface Direction {
+  /** The beat's events. Omitted at the start and at the end of a run, where no step is being narrated. */
+  readonly cast?: BeatRoles | undefined;
+  readonly focus?: Focus | undefined;
+  /** The ids of messages to label instead of the beat's own, such as the one that a question is about. */
+  readonly labelled?: readonly number[];
+  /** Whether messages outside the beat are drawn, as small dots. */
+  readonly showsStrays: boolean;
+  readonly showsLegend: boolean;
+  /** Whether the picture may show the callout that it declares. Defaults to true. */
+  readonly showsOwnCallout?: boolean;
+  /** Which of the beat's messages to hide, for an uncluttered diagram. They stay if any of them carries a value. */
+  readonly omits?: "arrived" | "all" | undefined;
+}
+
+export interface Keyframe extends Diagram {
+  readonly cast: BeatRoles | undefined;
+  readonly wave: Wave;
+  /** The shapes of `label` that do not belong to the wave: rings, the callout, and the crosses on lost messages. */
+  readonly marks: readonly Shape[];
+}
+
+export function composeKeyframe(diagram: Diagram, direction: Direction, presenter: Presenter): Keyframe {
+  const { cast, focus, showsStrays, showsLegend, showsOwnCallout = true } = direction;
+  const isShown = { summary: false, legend: showsLegend, callout: showsOwnCallout };
+  const ground = diagram.ground.filter((shape) => shape.kind !== "text" || !shape.role || isShown[shape.role]);
+  const labelled = diagram.dots.filter(({ packet }) => direction.labelled?.includes(packet.id)).map(released);
+  const told =
+    labelled.length > 0
+      ? { wave: labelled, hasArrived: false }
+      : withoutOmitted(waveOf(cast, focus, diagram, presenter), direction.omits);
+  const others = diagram.dots
+    .filter((dot) => showsStrays || isStuck(dot, diagram) || isVisibleValue(dot))
+    .filter(({ packet }) => !told.wave.some((dot) => dot.packet.id === packet.id));
+  const { wave, strays, callout } = diagram.stage({ ...told, strays: others, focus, showsOwnCallout });
+  const { paths, bodies, names } = joinWaveShapes(
+    wave.travellers.map((dot) => travellerShapes(dot, restingPose(dot, wave.hasArrived))),
+  );
+  const emptyInboxes = diagram.inboxes.filter(
+    ({ node }) => !strays.some((dot) => dot.inInbox && dot.packet.to === node),
+  );
+  const nodeBodies = diagram.bodies.filter(
+    ({ key }) => !emptyInboxes.some(({ node }) => key.startsWith(`${node} inbox`)),
+  );
+  const crosses = isLoss(cast) ? wave.travellers.flatMap(lossShapes) : [];
+  const marks = [...crosses, ...callout];
+  const inFlight = wave.hasArrived || isLoss(cast) ? [] : wave.travellers;
+  return {
+    ...diagram,
+    ground,
+    bodies: nodeBodies,
+    // The wave draws its own messages. They stay in `dots`, invisibly, so that they can be clicked.
+    dots: [...strays, ...inFlight.map((dot) => ({ ...dot, opacity: 0 }))],
+    trail: paths,
+    label: [...bodies, ...names, ...marks],
+    cast,
+    wave,
+    marks,
+  };
+}
+
+export const isLoss = (cast: BeatRoles | undefined): boolean => cast?.lead.action.type === "drop";
+
+/**
+ * Returns the messages that the beat's caption is about. Usually those are the ones that it sends. If it sends none, or
+ * if a delivery is highlighted, they are the ones that it received. A violation is about a state, so it has none.
+ */
+function waveOf(
+  cast: BeatRoles | undefined,
+  focus: Focus | undefined,
+  diagram: Diagram,
+  presenter: Presenter,
+): Pick<Cues, "wave" | "hasArrived"> {
+  if (!cast || focus?.tone === "violation") return { wave: [], hasArrived: false };
+  const termOf = ({ message }: Packet<unknown>): string => presenter.message(message).term;
+  const [first] = cast.lead.sent;
+  const sent = cast.events.flatMap((event) => event.sent).filter((one) => first && termOf(one) === termOf(first));
+  // Show a blocked message leaving its sender, with its label, before it is shown as waiting.
+  const leaving = diagram.dots.filter(({ packet }) => sent.some(({ id }) => id === packet.id)).map(released);
+  if (leaving.length > 0 && !(focus && cast.lead.action.type === "deliver"))
+    return { wave: leaving, hasArrived: false };
+  return { wave: endingDots(cast, diagram), hasArrived: !isLoss(cast) };
+}
+
+/**
+ * Applies `omits`. An empty wave never counts as arrived, so that the animation still draws the deliveries and fades
+ * them.
+ */
+function withoutOmitted(told: Pick<Cues, "wave" | "hasArrived">, omits: Direction["omits"]): typeof told {
+  const isOmitted = omits === "all" || (omits === "arrived" && told.hasArrived);
+  return isOmitted && !told.wave.some(({ carriesValue }) => carriesValue) ? { wave: [], hasArrived: false } : told;
+}
+
+/** Draws a blocked message on its path, as if it were not blocked. */
+const released = (dot: MessageDot): MessageDot => ({ ...dot, held: false, inInbox: false });
+
+/** Returns a dot for each message that the beat delivered or lost. */
+export const endingDots = ({ events }: BeatRoles, { dotOf }: Diagram): readonly MessageDot[] =>
+  events.flatMap(({ action: { type }, packet }) =>
+    (type === "deliver" || type === "drop") && packet ? (dotOf(packet) ?? []) : [],
+  );
+
+/** Puts a red cross on the corner of a lost message. */
+function lossShapes({ packet, rect: { x, y, width, height } }: MessageDot): readonly Shape[] {
+  const key = `lost ${packet.id}`;
+  const at = { x: x + width / 2 - 2, y: y - height / 2 + 2 };
+  return [disc(key, at, 10, { paint: "paper" }), ...crossMark(key, at, 5.5)];
+}
+
+/**
+ * Whether a message is waiting at a cut link or a paused node. Such a message explains the run, so it is never hidden.
+ */
+const isStuck = ({ packet, held, inInbox }: MessageDot, { nodes }: Diagram): boolean =>
+  held && (!inInbox || nodes.some(({ node, paused }) => node === packet.to && paused === true));
+
+/** Whether a message carries a value, such as a slow write, and is still travelling. It is never hidden either. */
+export const isVisibleValue = ({ carriesValue, inInbox }: MessageDot): boolean => carriesValue && !inInbox;
+
+/** Returns the diagram's own one-sentence summary of the state, or "" if it has none. A keyframe does not draw it. */
+export const summaryOf = ({ ground }: Diagram): string =>
+  ground
+    .flatMap((shape) => (shape.kind === "text" && shape.bold && shape.role === "summary" ? [shape.text] : []))
+    .join(" ");

@@ -1,0 +1,110 @@
+// Gives a message's label a *track*: a stretch of its route along which it covers nothing. The label waits at the start
+// of its track, travels with the message, and waits again at the end, so that it never jumps or collides.
+import { clamp } from "../../../base/numbers";
+import { inflateRect, lerp, type Point, type Rect, type Size } from "../../draw/geometry";
+import { boundsOf } from "../board/rects";
+import { lengthOf, pointOnRoute, type Route } from "../board/router";
+import { isFree, nearestFree, type Space, spaceAround } from "./free-space";
+
+export interface Track {
+  readonly route: Route;
+  readonly size: Size;
+  /** Shares of the route. */
+  readonly start: number;
+  readonly end: number;
+  /** The label's displacement from the route. */
+  readonly offset: Point;
+}
+
+/** The distance between tested positions, and the margin that covers the positions between them. */
+const SAMPLE_STEP = 6;
+const MARGIN = 2;
+const FIRST_SHARE = 0.1;
+const LAST_SHARE = 0.9;
+const BEYOND_CUT = 0.85;
+const ARROWHEAD = 10;
+
+export function labelRectAt({ route, size, start, end, offset }: Track, share: number): Rect {
+  const { x, y } = pointOnRoute(route, clamp(share, start, end));
+  return { ...size, x: x + offset.x, y: y + offset.y };
+}
+
+function samplesOf(route: Route, start: number, end: number): readonly number[] {
+  const count = Math.ceil((lengthOf(route) * (end - start)) / SAMPLE_STEP);
+  return Array.from({ length: count + 1 }, (_, at) => lerp(start, end, count === 0 ? 0 : at / count));
+}
+
+/** Returns rectangles that cover the label wherever it is on its track. */
+export const sweptBy = (track: Track): readonly Rect[] =>
+  samplesOf(track.route, track.start, track.end).map((share) => inflateRect(labelRectAt(track, share), MARGIN / 2));
+
+/** Returns the first and last index of the longest run of true values, preferring the middle. */
+function longestRun(flags: readonly boolean[], lengthMax: number): readonly [number, number] | undefined {
+  const middle = (flags.length - 1) / 2;
+  let best: { readonly run: readonly [number, number]; readonly score: number } | undefined;
+  let first = 0;
+  for (const [last, isSet] of flags.entries()) {
+    first = isSet ? Math.max(first, last - lengthMax) : last + 1;
+    const score = last - first - Math.abs((first + last) / 2 - middle) / flags.length;
+    if (isSet && (!best || score > best.score)) best = { run: [first, last], score };
+  }
+  return best?.run;
+}
+
+interface TrackRequest extends Pick<Track, "route" | "size"> {
+  /** The share of the route at which the message stops. */
+  readonly stopsAt: number;
+  /** The longest track, in pixels. Short tracks leave room for more labels. */
+  readonly lengthMax: number;
+  /** Whether to do without a label rather than place it far from its route. */
+  readonly isOptional: boolean;
+}
+
+/** Returns a track of no length, in a queue before the end of a route, or undefined if that is full. */
+export function findStopAtEnd(route: Route, size: Size, space: Space): Track | undefined {
+  const { y } = pointOnRoute(route, 1);
+  const side = Math.sign(pointOnRoute(route, LAST_SHARE).y - y) || -1;
+  return [0.5, 1.5, 2.5]
+    .map((row) => ({
+      route,
+      size,
+      start: 1,
+      end: 1,
+      offset: { x: 0, y: side * (row * (size.height + 2 * MARGIN) + ARROWHEAD) },
+    }))
+    .find((track) => isFree(inflateRect(labelRectAt(track, 1), MARGIN), space, true));
+}
+
+/** Prefers the route itself, then a lane beside it, then the nearest free spot. Undefined if the diagram is full. */
+export function findTrack(request: TrackRequest, whole: Space): Track | undefined {
+  const { route, size, stopsAt, lengthMax, isOptional } = request;
+  // Beyond a cut, a label would suggest that its message had got through.
+  const beyond = stopsAt < 1 ? samplesOf(route, BEYOND_CUT, 1) : [];
+  const space = {
+    ...whole,
+    taken: [...whole.taken, ...beyond.map((share) => ({ ...size, ...pointOnRoute(route, share) }))],
+  };
+  const shares = samplesOf(route, FIRST_SHARE, Math.min(stopsAt, LAST_SHARE));
+  const rects = shares.map((share) => inflateRect({ ...size, ...pointOnRoute(route, share) }, MARGIN));
+  const across = size.width / 2 + 10;
+  const down = size.height + 2 * MARGIN;
+  const near = spaceAround(inflateRect(boundsOf(rects), Math.max(across, down)), space);
+  const offsets = [
+    [0, 0],
+    [0, -down],
+    [0, down],
+    [across, 0],
+    [-across, 0],
+  ] as const;
+  for (const isStrict of [true, false])
+    for (const [x, y] of isOptional ? offsets.slice(0, isStrict ? 3 : 1) : offsets) {
+      const flags = rects.map((rect) => isFree({ ...rect, x: rect.x + x, y: rect.y + y }, near, isStrict));
+      const run = longestRun(flags, Math.floor(lengthMax / SAMPLE_STEP));
+      if (run) return { route, size, start: shares[run[0]] ?? 0, end: shares[run[1]] ?? 0, offset: { x, y } };
+    }
+  if (isOptional) return undefined;
+  const share = Math.min(stopsAt, 0.5);
+  const point = pointOnRoute(route, share);
+  const spot = nearestFree(inflateRect({ ...point, ...size }, MARGIN), point, space);
+  return spot && { route, size, start: share, end: share, offset: { x: spot.x - point.x, y: spot.y - point.y } };
+}

@@ -1,4 +1,5 @@
 // Finds Git merge conflict markers in a file, and hides the second side of each conflict.
+import { fencedLines, readIntendedBlocks, splitIntoLines } from "./markdown/block-model";
 
 interface Conflict {
   /** The 0-based line numbers of the markers. `base` exists only in the diff3 conflict style. */
@@ -8,7 +9,6 @@ interface Conflict {
   readonly last: number;
 }
 
-const fencePattern = /^ {0,3}(`{3,}|~{3,})/;
 const oursMarker = /^<{7}( |$)/;
 const baseMarker = /^\|{7}( |$)/;
 const separatorMarker = /^={7}$/;
@@ -19,11 +19,10 @@ export function findMergeConflicts(text: string): readonly Conflict[] {
   if (!text.includes("<<<<<<<")) return [];
   const found: Conflict[] = [];
   let at: Partial<Conflict> = {};
-  let open = "";
-  for (const [index, line] of text.split(/\r?\n/).entries()) {
-    const mark = fencePattern.exec(line)?.[1];
-    if (mark !== undefined) open = open === "" ? mark : mark.startsWith(open) ? "" : open;
-    if (open !== "") continue;
+  const fenced = fencedLines(readIntendedBlocks(text));
+  for (const [index, line] of splitIntoLines(text).entries()) {
+    // Git ignores fences, so a conflict that starts outside one may end inside it.
+    if (at.first === undefined && fenced.has(index)) continue;
     const { first, middle: half } = at;
     if (first === undefined) {
       if (oursMarker.test(line)) at = { first: index };

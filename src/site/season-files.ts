@@ -1,6 +1,7 @@
 // The files beside a season's sessions. One is published only if a page asks for it and it lies in the season's folder.
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
+import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";
@@ -114,5 +115,3 @@ export class SeasonFiles {
     return { path };
   }
 }
-
-const withoutFrontMatter = (markdown: string): string => markdown.replace(/^---\r?\n[^]*?\n---\r?\n/, "");

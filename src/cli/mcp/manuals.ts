@@ -1,4 +1,6 @@
 // The manuals for authors, which `find` points to and `read` returns one section at a time.
+import { type Heading, readBlocks, splitIntoLines } from "../../reading/markdown/block-model";
+
 export const simulationManual = "write-your-own-simulation";
 export const sessionManual = "write-a-session";
 export const kitReference = "lab-kit";
@@ -24,15 +26,17 @@ export const findManuals = (question: string): readonly string[] =>
 
 /** Returns a section of a manual or, without `partId`, its introduction and the list of sections. */
 export function readManual(markdown: string, partId: string | undefined): string {
-  // Code blocks are matched too, so that the headings in an example are skipped.
-  const headings = [...markdown.matchAll(/^(`{3,})[^]*?^\1$|^#{2,3} (.+)/gm)].filter(([, fence]) => !fence);
-  const parts = headings.map(({ 2: title = "", index }, at) => ({
+  const lines = splitIntoLines(markdown);
+  const headings = readBlocks(markdown).filter(
+    (block): block is Heading => block.kind === "heading" && (block.level === 2 || block.level === 3),
+  );
+  const parts = headings.map(({ text: title, start }, at) => ({
     id: title.toLowerCase().match(/\w+/g)?.join("-"),
     title,
-    text: markdown.slice(index, headings[at + 1]?.index),
+    text: lines.slice(start, headings[at + 1]?.start).join("\n"),
   }));
   if (partId === undefined)
-    return markdown.slice(0, headings[0]?.index) + parts.map(({ id, title }) => `${id}: ${title}`).join("\n");
+    return [...lines.slice(0, headings[0]?.start), ...parts.map(({ id, title }) => `${id}: ${title}`)].join("\n");
   const part = parts.find(({ id }) => id === partId);
   if (!part) throw new Error(`The guide has no part "${partId}"; it has ${parts.map(({ id }) => id).join(", ")}.`);
   return part.text.trim();

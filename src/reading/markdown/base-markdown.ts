@@ -1,6 +1,8 @@
 // The Markdown dialect shared by sessions and notes: CommonMark without HTML, plus our links, figures and formulas and
 // some common extensions.
 import Markdown, { type MarkdownIt } from "markdown-it";
+import { maxNesting } from "./block-model";
+import { commentsPlugin } from "./comments-plugin";
 import { embedsPlugin } from "./embeds-plugin";
 import { figuresPlugin } from "./figures-plugin";
 import { lenientSyntaxPlugin } from "./lenient-syntax-plugin";
@@ -8,9 +10,6 @@ import { linksPlugin } from "./links-plugin";
 import { mathsPlugin } from "./maths-plugin";
 import { paperLocationsPlugin } from "./paper-locations-plugin";
 import { tablesPlugin } from "./tables-plugin";
-
-/** Deeper content is dropped, along with the rest of its block. Each list level counts twice. */
-const maxNesting = 100;
 
 /** `breaks` renders every newline as a line break. */
 export function createBaseMarkdown({ breaks }: { readonly breaks: boolean }): MarkdownIt {
@@ -21,5 +20,6 @@ export function createBaseMarkdown({ breaks }: { readonly breaks: boolean }): Ma
     .use(mathsPlugin)
     .use(paperLocationsPlugin)
     .use(tablesPlugin)
+    .use(commentsPlugin)
     .use(lenientSyntaxPlugin);
 }

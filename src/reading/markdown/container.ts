@@ -15,7 +15,8 @@ export interface MarkdownContainer {
 const openingFence = /^:{3,}[ \t]*([^\s:]+)[ \t]*(.*?)[ \t]*:*$/;
 const closingFence = /^:{3,}[ \t]*$/;
 const sectionHeading = /^##[ \t]/;
-const codeFence = /^(`{3,}|~{3,})(.*)$/;
+
+const withoutContainersKey = "without containers";
 
 export const foldedContainerName = "more";
 
@@ -23,7 +24,7 @@ export function containerAt(state: StateBlock, start: number, end: number): Mark
   if (state.blkIndent > 0 || (state.sCount[start] ?? 0) >= 4 || state.src[lineStart(state, start)] !== ":")
     return undefined;
   const [, name, rest = ""] = openingFence.exec(lineText(state, start)) ?? [];
-  if (name === undefined) return undefined;
+  if (name === undefined || state.env[withoutContainersKey]) return undefined;
   const inside = (state.parentType as string) === "container";
   if (state.level > 0 && !(inside && name === foldedContainerName)) return undefined;
   return { name, rest, start, ...findEnd(state, start, end) };
@@ -52,24 +53,44 @@ export function pushContainer(
 
 /** Finds the closing line, skipping code blocks and any folded part nested in a point. */
 function findEnd(state: StateBlock, start: number, end: number): Pick<MarkdownContainer, "end" | "closed"> {
-  let fence = "";
+  const isFenced = fenceTest(state, start + 1, end);
   let depth = 0;
   for (let line = start + 1; line < end; line++) {
-    if ((state.sCount[line] ?? 0) >= 4 && fence === "") continue;
-    const first = state.src[lineStart(state, line)] ?? "";
-    if (!":#`~".includes(first)) continue;
+    if ((state.sCount[line] ?? 0) >= 4 || !":#".includes(state.src.charAt(lineStart(state, line)))) continue;
     const text = lineText(state, line);
-    const [, marks = "", info = ""] = codeFence.exec(text) ?? [];
-    if (fence !== "") {
-      if (marks.startsWith(fence) && info.trim() === "") fence = "";
-    } else if (marks !== "") fence = marks;
-    else if (closingFence.test(text)) {
+    const name = openingFence.exec(text)?.[1];
+    const closes = closingFence.test(text);
+    if (!(closes || name !== undefined || sectionHeading.test(text)) || isFenced(line)) continue;
+    if (closes) {
       if (depth-- === 0) return { end: line, closed: true };
-    } else if (openingFence.exec(text)?.[1] === foldedContainerName && !isFolded(state, start)) depth++;
-    else if (openingFence.test(text) || sectionHeading.test(text)) return { end: line, closed: false };
+    } else if (name === foldedContainerName && !isFolded(state, start)) depth++;
+    else return { end: line, closed: false };
   }
   return { end, closed: false };
 }
+
+/**
+ * Returns a test of whether a line lies in a code fence, to be called with ascending lines. It tokenises the text from
+ * `first` as if there were no containers, in windows that double so that the total cost is linear.
+ */
+function fenceTest(state: StateBlock, first: number, end: number): (line: number) => boolean {
+  let parsedEnd = first;
+  let fenced = new Set<number>();
+  return (line) => {
+    if (line >= parsedEnd) {
+      parsedEnd = Math.min(end, Math.max(line + 1, 2 * parsedEnd - first));
+      const text = state.getLines(first, parsedEnd, 0, true);
+      const tokens: Token[] = [];
+      if (text.includes("```") || text.includes("~~~"))
+        state.md.block.parse(text, state.md, { [withoutContainersKey]: true }, tokens);
+      fenced = new Set(tokens.flatMap(({ type, map }) => (type === "fence" && map ? range(map[0], map[1]) : [])));
+    }
+    return fenced.has(line - first);
+  };
+}
+
+const range = (start: number, end: number): readonly number[] =>
+  Array.from({ length: end - start }, (_, at) => start + at);
 
 function isFolded(state: StateBlock, line: number): boolean {
   return openingFence.exec(lineText(state, line))?.[1] === foldedContainerName;

@@ -1,15 +1,12 @@
-// Syntax that authors expect from GitHub: bare URLs, HTML comments, line breaks, superscripts and subscripts, task
-// lists and callouts. Also converts dashes, without turning an enumeration's "(c)" into a copyright sign.
-import type { MarkdownIt, StateBlock, StateCore, StateInline, Token } from "markdown-it";
+// Syntax that authors expect from GitHub: bare URLs, line breaks, superscripts and subscripts, task lists and
+// callouts. Also converts dashes, without turning an enumeration's "(c)" into a copyright sign.
+import type { MarkdownIt, StateCore, StateInline, Token } from "markdown-it";
 import { upperFirst } from "../../base/text";
-import { lineStart } from "./container";
 
 export function lenientSyntaxPlugin(md: MarkdownIt): void {
   md.set({ linkify: true });
   md.linkify.set({ fuzzyLink: false, fuzzyEmail: false, fuzzyIP: false });
   for (const schema of ["ftp:", "//", "mailto:"]) md.linkify.add(schema, null);
-  md.block.ruler.before("paragraph", "comment", commentBlock, { alt: ["paragraph", "blockquote", "list"] });
-  md.inline.ruler.before("autolink", "comment", skipComment);
   md.inline.ruler.before("autolink", "plain-tags", plainTags);
   md.core.ruler.at("replacements", replaceDashes);
   md.core.ruler.push("boxes-and-callouts", convertTasksAndCallouts);
@@ -18,27 +15,6 @@ export function lenientSyntaxPlugin(md: MarkdownIt): void {
 }
 
 const tagOf = (token: Token | undefined): string => (token?.tag === "sub" ? "sub" : "sup");
-
-/** Parses a comment that occupies whole lines. */
-function commentBlock(state: StateBlock, start: number, end: number, silent: boolean): boolean {
-  const from = lineStart(state, start);
-  if (!state.src.startsWith("<!--", from)) return false;
-  const close = state.src.indexOf("-->", from + 4);
-  let last = start;
-  while (last < end && (state.eMarks[last] ?? 0) < close + 3) last++;
-  // If text follows on the closing line, this is an inline comment.
-  if (close < 0 || last >= end || state.src.slice(close + 3, state.eMarks[last]).trim() !== "") return false;
-  if (!silent) state.line = last + 1;
-  return true;
-}
-
-function skipComment(state: StateInline): boolean {
-  if (!state.src.startsWith("<!--", state.pos)) return false;
-  const close = state.src.indexOf("-->", state.pos + 4);
-  if (close < 0 || close + 3 > state.posMax) return false;
-  state.pos = close + 3;
-  return true;
-}
 
 /** Accepts only `<br>`, and `<sup>` and `<sub>` around text, all without attributes. */
 function plainTags(state: StateInline, silent: boolean): boolean {

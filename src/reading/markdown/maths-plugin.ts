@@ -1,13 +1,13 @@
 // Formulas in Markdown: inline `$…$`, display `$$` on separate lines, GitHub's and GitLab's "$`…`$" and `math` fence,
 // and TeX's `\(…\)`. A dollar sign is literal if it is escaped or has a space on its inner side.
-import type { MarkdownIt, StateBlock, StateInline, Token } from "markdown-it";
-import { lineText } from "./container";
+import type { MarkdownIt, StateInline, Token } from "markdown-it";
+import { displayMathsPlugin } from "./display-maths-plugin";
 import { htmlAttributes, escapeHtml } from "./escape";
 import { renderFormula } from "./formula";
 
 export function mathsPlugin(md: MarkdownIt): void {
   md.inline.ruler.before("escape", "formula", parseInlineMaths);
-  md.block.ruler.before("fence", "formula", parseDisplayMaths, { alt: ["paragraph", "blockquote", "list"] });
+  md.use(displayMathsPlugin);
   md.core.ruler.push("formula-fences", ({ tokens }) => {
     for (const token of tokens) {
       if (token.type === "fence" && token.info.trim() === "math")
@@ -71,25 +71,3 @@ function endOf(src: string, from: number, max: number): number | undefined {
   }
   return undefined;
 }
-
-function parseDisplayMaths(state: StateBlock, start: number, end: number, silent: boolean): boolean {
-  if ((state.sCount[start] ?? 0) - state.blkIndent >= 4 || !lineOf(state, start).startsWith("$$")) return false;
-  const first = lineOf(state, start).slice(2);
-  let last = start;
-  const lines = [first];
-  while (!lines.at(-1)?.endsWith("$$")) {
-    if (++last >= end || lineOf(state, last) === "") return false;
-    lines.push(lineOf(state, last));
-  }
-  const content = lines.join("\n").slice(0, -2).trim();
-  if (content === "") return false;
-  if (silent) return true;
-  const token = state.push("formula_block", "math", 0);
-  token.block = true;
-  token.content = content;
-  token.map = [start, last + 1];
-  state.line = last + 1;
-  return true;
-}
-
-const lineOf = (state: StateBlock, line: number): string => lineText(state, line).trimEnd();

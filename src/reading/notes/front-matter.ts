@@ -1,15 +1,19 @@
 // The paper's details at the top of a notes file, as the YAML properties that Obsidian and Foam read. Each is one line.
 // A line that the user has changed or deleted stays as they left it.
 import { collapseWhitespace } from "../../base/text";
+import { findFrontMatter } from "../markdown/front-matter";
 import type { Reading } from "../session/session";
 
 /** Whole lines, by their key. */
 export type Properties = Readonly<Record<string, string>>;
 
-const frontMatterPattern = /^\uFEFF?---[ \t]*\r?\n(?:(?=[^\s:][^:\n]*:|#)[^]*?\n)??---[ \t]*(?:\r?\n|$)/;
-
 /** Returns the front matter with which a text starts, including both fences. Empty if it has none. */
-export const frontMatterIn = (text: string): string => frontMatterPattern.exec(text)?.[0] ?? "";
+export function frontMatterIn(text: string): string {
+  const { opening = "", yaml = "", bodyOffset = 0 } = findFrontMatter(text) ?? {};
+  // A notes file needs no front matter, so it may just as well start with prose between two rules.
+  const isYaml = /^\uFEFF?-/.test(opening) && /^(?:$|[^\s:][^:\n]*:|#)/.test(yaml);
+  return isYaml ? text.slice(0, bodyOffset) : "";
+}
 
 /** Returns the part of a title before its subtitle. */
 export const mainTitle = (title: string): string => title.split(/:\s/)[0] ?? title;

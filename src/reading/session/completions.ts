@@ -1,4 +1,6 @@
 // Completions and hovers for session files: fields, their values, link ids, discussion points and simulation figures.
+import { allBlocks, type Fence, readBlocks } from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
 import { currentFigureNames } from "../figures/names";
 import { ellipsise } from "../../base/text";
 import { knownRules, labHref } from "../page/destination";
@@ -61,20 +63,23 @@ function keyOf(line: string): string | undefined {
 }
 
 function inFrontMatter({ lines, line }: CursorContext): boolean {
-  if (!/^---\s*$/.test(lines[0] ?? "") || line === 0) return false;
-  const end = lines.findIndex((text, at) => at > 0 && /^---\s*$/.test(text));
-  return end < 0 || line < end;
+  // The front matter may still lack its closing line, so the cursor's line stands in for it.
+  return findFrontMatter([...lines.slice(0, line), "---"].join("\n"))?.bodyLine === line + 1 && lines[line] !== "---";
+}
+
+/** Returns the fence whose content holds the cursor. Its lines are those of the file. */
+function enclosingFence({ lines, line }: CursorContext): Fence | undefined {
+  const bodyLine = findFrontMatter(lines.join("\n"))?.bodyLine ?? 0;
+  const above = lines.slice(0, line).fill("", 0, bodyLine);
+  // Only the indentation of the cursor's line matters, and a blank line would not show that the fence is still open.
+  const blocks = readBlocks([...above, (lines[line] ?? "").replace(/[^\s>].*|$/, "x")].join("\n"));
+  return allBlocks(blocks).find((block): block is Fence => block.kind === "fence" && block.end > line);
 }
 
 /** Returns the fields of the enclosing fence: none for ordinary code, and undefined outside a fence. */
-function fenceAt({ lines, line }: CursorContext): readonly FieldSpec[] | undefined {
-  let fence: string | undefined;
-  for (const text of lines.slice(0, line)) {
-    const [, mark, info] = /^\s*(`{3,}|~{3,})\s*(\S*)/.exec(text) ?? [];
-    if (fence === undefined && mark !== undefined) fence = `${mark}${info ?? ""}`;
-    else if (fence !== undefined && mark !== undefined && info === "" && fence.startsWith(mark)) fence = undefined;
-  }
-  switch (/^(?:`+|~+)(\S+)$/.exec(fence ?? "")?.[1]) {
+function fenceAt(context: CursorContext): readonly FieldSpec[] | undefined {
+  const fence = enclosingFence(context);
+  switch (fence?.info) {
     case "lab":
       return embedFieldSpecs;
     case "figure":
@@ -159,7 +164,8 @@ function inFence(format: readonly FieldSpec[], context: CursorContext, before: s
   const [, key, typed = ""] = /^\s*([\w-]+)\s*:\s*(.*)$/.exec(before) ?? [];
   const from = before.length - typed.length;
   const valueOf = (name: string): string => {
-    for (let at = context.line - 1; !/^\s*(`{3,}|~{3,})/.test(context.lines[at] ?? "```"); at--) {
+    const opening = enclosingFence(context)?.start ?? context.line;
+    for (let at = context.line - 1; at > opening; at--) {
       const value = new RegExp(`^\\s*${name}\\s*:\\s*(\\S+)`).exec(context.lines[at] ?? "")?.[1];
       if (value !== undefined) return value;
     }

@@ -1,6 +1,7 @@
 // Edits one field of a file's front matter. Other fields and the body stay byte for byte as they are, and so do the
 // field's own comments.
 import { type Document, isMap, isNode, isScalar, type Pair, parseDocument, Scalar } from "yaml";
+import { findFrontMatter } from "../markdown/front-matter";
 
 export type TextEdit = (text: string) => string;
 
@@ -9,8 +10,6 @@ export interface FileChange {
   readonly name: string;
   readonly change: TextEdit;
 }
-
-const frontMatterPattern = /^(\uFEFF?\s*---[ \t]*\r?\n)((?:[^\n]*\n)*?)(?=---[ \t]*(?:\r?\n|$))/;
 
 /** Reads every scalar as a string, so that a value such as 007 is written back as it was. */
 const parse = (yaml: string): Document => parseDocument(yaml, { schema: "failsafe" });
@@ -23,7 +22,7 @@ const findPair = (map: unknown, name: unknown): Pair | undefined =>
 
 /** Replaces the lines of a top-level field, which are empty if it is missing. Throws if the YAML is invalid. */
 function replaceLines(text: string, field: string, replace: TextEdit): string {
-  const [, opening, yaml = ""] = frontMatterPattern.exec(text) ?? [];
+  const { opening, yaml = "" } = findFrontMatter(text) ?? {};
   const { contents, errors } = parse(yaml);
   const pair = findPair(contents, field);
   const ranges = [pair?.key, pair?.value].flatMap((node) => (isNode(node) && node.range ? [node.range] : []));

@@ -1,5 +1,7 @@
 // Computes the edits that add a discussion question or a simulation figure to a session's source, and the placeholder
 // to select afterwards.
+import { fencedLines, readBlocks } from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
 import { parsePointId, pointIdPrefix } from "./point-header";
 import type { LineEdit } from "./problem";
 import type { PointGroup, Session } from "./session";
@@ -80,9 +82,9 @@ export function groupDeclarationEdits(
   session: Session | undefined,
   { id, title }: NamedGroup = session?.groups[0] ?? firstGroup,
 ): readonly LineEdit[] {
-  const end = lines.findIndex((text, at) => at > 0 && /^---\s*$/.test(text));
+  const end = (findFrontMatter(lines.join("\n"))?.bodyLine ?? 0) - 1;
   const groups = session?.groups ?? [];
-  if (!/^\uFEFF?---\s*$/.test(lines[0] ?? "") || end < 0 || groups.some((group) => group.id === id)) return [];
+  if (end < 0 || groups.some((group) => group.id === id)) return [];
   const item = (indent: string): string => `${indent}- id: ${id}\n${indent}  title: ${title}`;
   const line = lines.findIndex((each, at) => at < end && /^groups\s*:/.test(each));
   if (line < 0) return [{ line: end, from: 0, to: 0, text: `groups:\n${item("  ")}\n` }];
@@ -112,15 +114,9 @@ function sectionAt(
 
 /** Returns the next blank line or container terminator, ignoring those inside code blocks. */
 function endOfBlock(lines: readonly string[], from: number, line: number): number {
-  let fence = "";
-  for (let at = from; at < lines.length; at++) {
-    const text = lines[at] ?? "";
-    if (fence === "" && at >= line && /^(?:\s*|:{3,}\s*)$/.test(text)) return at;
-    const [, mark = "", info = ""] = /^ {0,3}(`{3,}|~{3,})(.*)$/.exec(text) ?? [];
-    if (fence === "") fence = mark;
-    else if (mark.startsWith(fence) && info.trim() === "") fence = "";
-  }
-  return lines.length;
+  const fenced = fencedLines(readBlocks(lines.slice(from).join("\n")));
+  const end = lines.findIndex((text, at) => at >= line && !fenced.has(at - from) && /^(?::{3,})?\s*$/.test(text));
+  return end < 0 ? lines.length : end;
 }
 
 /** Inserts a block after the last text above a line, with a blank line on each side. */

@@ -33,9 +33,13 @@ describe("the gzipped size of what the editor loads", () => {
   });
 });
 
-it("the host's services leave the Markdown parser to the bundle that is loaded on demand", () => {
-  const parsesMarkdown = (file: string) => readFileSync(join(projectRoot, file), "utf8").includes("/markdown-it.js");
-  expect(["dist/create-services.js", "dist/typesetting.js"].filter(parsesMarkdown)).toEqual(["dist/typesetting.js"]);
+it("the pages load the Markdown parser only on demand", () => {
+  const hasParser = (file: string) => readFileSync(join(projectRoot, file), "utf8").includes("reference_definition");
+  const files = ["reader", "read-it", "think", "paper", "site"].flatMap((name) =>
+    withImports(`dist/webview/${name}.js`),
+  );
+  expect(files.filter(hasParser)).toEqual([]);
+  expect(hasParser("dist/libraries/markdown-it.js")).toBe(true);
 });
 
 it("a session's script is at most 5 files, and a paper adds at most 6, because the editor relays each request", () => {

@@ -76,7 +76,7 @@ describe.each(guides)("guide %s ", (id, session) => {
     for (const { key, outcome, text, transcript } of claims) {
       const { says, shows, never } = answers[key]!;
       const shown = transcript(story, outcome);
-      expect.soft(shows.length > 0 && (says.length > 0 || stops.length > 0), `${key} needs evidence`).toBe(true);
+      expect.soft(shows.length > 0 && (says.length > 0 || lessons.length > 0), `${key} needs evidence`).toBe(true);
       for (const words of says) expect.soft(text.replaceAll("’", "'"), key).toContain(words.replaceAll("’", "'"));
       const [narration = ""] = shown.split("\nLast picture: ");
       const pattern = new RegExp(shows.map(({ source }) => source).join("[^]*"));
@@ -88,7 +88,7 @@ describe.each(guides)("guide %s ", (id, session) => {
     }
   });
 
-  if (stops.length > 0) return;
+  if (lessons.length > 0) return;
 
   it("names only moments that occur, and turns that exist", () => {
     const problems = scenes.flatMap((scene) => {

@@ -55,7 +55,7 @@ const tests = [...read("test"), ...read("scripts")];
 const entries = [
   "src/host/extension.ts",
   "src/host/platform/lazy.web.ts",
-  ...["main", "papers/pdf-thread", "mcp/no-formulas"].map((name) => `src/cli/${name}.ts`),
+  ...["main", "bundled-labs", "papers/pdf-thread", "mcp/no-formulas"].map((name) => `src/cli/${name}.ts`),
   "src/webview/pages/session/main.tsx",
   "src/webview/pages/session/first-page.ts",
   "src/webview/pages/simulation/main.tsx",

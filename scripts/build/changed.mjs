@@ -1,5 +1,6 @@
 // Records what each bundle in dist/ was built from, so that a quick build can skip the bundles that are up to date.
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// esbuild's own cache lasts only as long as its process, so it serves `--watch`, but not a script that builds once.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { root } from "../project.mjs";
 import { hashOf } from "./cache.mjs";
@@ -12,38 +13,38 @@ function hashOfFile(path) {
   return fileHashes.get(path);
 }
 
-const pluginData = new WeakMap();
+/** A change to the build itself may change any bundle, and so may a new version of a package. */
+const toolFiles = [
+  ...readdirSync(join(root, "scripts/build")).map((name) => join(root, "scripts/build", name)),
+  join(root, "package-lock.json"),
+];
 
-/** Declares the data from which a plugin generates code, which no input file would reveal. Returns the plugin. */
-export function dependingOn(data, plugin) {
-  pluginData.set(plugin, hashOf(JSON.stringify(data)));
-  return plugin;
-}
-
-const keyOf = ({ plugins = [], ...options }) =>
-  hashOf(JSON.stringify([options, plugins.map((plugin) => [plugin.name, pluginData.get(plugin)])]));
+const nameOf = ({ outfile, entryPoints }) => outfile ?? JSON.stringify(entryPoints);
+const keyOf = (options) => hashOf(JSON.stringify([options, toolFiles.map(hashOfFile)]));
 
 const hashOfInputs = (inputs) => hashOf(inputs.map(hashOfFile).join());
 
 /** Call this when dist/ is emptied. */
 export const forgetBundles = () => rmSync(recordFile, { force: true });
 
-/** Calls `build` for each entry, or with `onlyChanged` for those whose options or inputs differ from last time. */
-export async function buildEntries(entries, build, onlyChanged) {
-  const before = onlyChanged && existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
-  const isCurrent = (entry) => entry !== undefined && entry.hash === hashOfInputs(entry.inputs);
-  const keyed = entries.map((entry) => ({ entry, key: keyOf(entry) }));
-  const record = Object.fromEntries(keyed.flatMap(({ key }) => (isCurrent(before[key]) ? [[key, before[key]]] : [])));
-  const rebuild = async ({ entry, key }) => {
-    const metafile = await build(entry);
+/** Calls `build` for each bundle, or with `onlyChanged` for those whose options or inputs differ from last time. */
+export async function buildBundles(bundles, build, onlyChanged) {
+  const records = existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
+  const isCurrent = (options) => {
+    const record = records[nameOf(options)];
+    return record?.key === keyOf(options) && record.hash === hashOfInputs(record.inputs);
+  };
+  const rebuild = async (options) => {
+    delete records[nameOf(options)];
+    const metafile = await build(options);
     const inputs = Object.keys(metafile.inputs).filter((path) => !path.includes("node_modules"));
-    record[key] = { inputs, hash: hashOfInputs(inputs) };
+    records[nameOf(options)] = { key: keyOf(options), inputs, hash: hashOfInputs(inputs) };
     return metafile;
   };
   try {
-    return await Promise.all(keyed.filter(({ key }) => !record[key]).map(rebuild));
+    return await Promise.all(bundles.filter((options) => !(onlyChanged && isCurrent(options))).map(rebuild));
   } finally {
     mkdirSync(dirname(recordFile), { recursive: true });
-    writeFileSync(recordFile, JSON.stringify(record));
+    writeFileSync(recordFile, JSON.stringify(records));
   }
 }

@@ -1,9 +1,9 @@
-// Keeps large dependencies from shipping more than once, or at all if they are never used, and speeds one up.
-import { readFileSync } from "node:fs";
+// Keeps large dependencies from shipping more than once, or at all if they are never used.
+import { descriptionsFile } from "./descriptions.mjs";
 
 /** The modules that several bundles of the host and the terminal need, keyed by their name in dist/libraries. */
 export const libraries = {
-  descriptions: "./src/labs/descriptions.ts",
+  descriptions: descriptionsFile,
   htmlparser2: "htmlparser2",
   ical: "ical.js",
   "markdown-it": "markdown-it",
@@ -23,7 +23,10 @@ export const librariesPlugin = {
   },
 };
 
-/** Makes a bundle import the editor's API once. Otherwise esbuild copies all its members for every module. */
+/**
+ * Makes a bundle import the editor's API once. esbuild has no option to merge the imports of an external module, and
+ * copies all of the API's members for each file that imports it.
+ */
 export const singleEditorImportPlugin = {
   name: "single import of vscode",
   setup({ onResolve, onLoad }) {
@@ -34,32 +37,20 @@ export const singleEditorImportPlugin = {
   },
 };
 
-/** pdf-lib includes the metrics of fourteen fonts, for setting text. An exported PDF gains only annotations. */
+/**
+ * pdf-lib includes the metrics of fourteen fonts, for setting text, and has no build without them. An exported PDF
+ * gains only annotations, so they are left empty.
+ */
 export const withoutFontMetricsPlugin = {
   name: "without font metrics",
-  setup({ onLoad }) {
-    onLoad({ filter: /standard-fonts.*[\\/][A-Z][\w-]+\.compressed\.json$/ }, () => ({
-      contents: '""',
-      loader: "json",
-    }));
-  },
-};
-
-/** The start of a call that initialises a class field, up to its value. */
-const fieldDefinition = /_defineProperty\(\s*this,\s*(?:\/\*[^]*?\*\/\s*)?"(\w+)",/g;
-
-/**
- * markdown-it's release initialises every field of every token through one helper, which V8 cannot optimise. None of
- * its classes has a setter, so a plain assignment is equivalent.
- */
-export const plainFieldsPlugin = {
-  name: "markdown-it's fields",
-  setup({ onLoad }) {
-    onLoad({ filter: /markdown-it\.mjs$/ }, ({ path }) => {
-      const source = readFileSync(path, "utf8");
-      const contents = source.replaceAll(fieldDefinition, "(this.$1 =");
-      if (contents === source) throw new Error("markdown-it has changed. Update or remove plainFieldsPlugin.");
-      return { contents };
+  setup({ onLoad, onEnd }) {
+    let hasMatched = false;
+    onLoad({ filter: /standard-fonts.*[\\/][A-Z][\w-]+\.compressed\.json$/ }, () => {
+      hasMatched = true;
+      return { contents: '""', loader: "json" };
+    });
+    onEnd(() => {
+      if (!hasMatched) throw new Error("pdf-lib has moved its font metrics. Update withoutFontMetricsPlugin.");
     });
   },
 };

@@ -1,19 +1,22 @@
 // The parts of pdf.js that ship: its library, some of its styles, and the resources that it loads.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
+import { parse } from "postcss";
 
 export const pdfLibrary = "pdfjs-dist/legacy/build/pdf.mjs";
 
 /** The viewer, the other pages and the terminal load pdf.js from one file, instead of bundling a copy each. */
+export const sharedPdfLibrary = { filter: /\/build\/pdf\.mjs$/, path: "./pdf-library.js" };
+
 export const sharedPdfLibraryPlugin = {
   name: "shared pdf.js",
   setup({ onResolve }) {
-    onResolve({ filter: /\/build\/pdf\.mjs$/ }, () => ({ path: "./pdf-library.js", external: true }));
+    onResolve({ filter: sharedPdfLibrary.filter }, () => ({ path: sharedPdfLibrary.path, external: true }));
   },
 };
 
 /** The classes and ids of the pages and their text and annotation layers. */
-const pageParts = /\.(pdfViewer|textLayer|annotationLayer)|^\[data-main-rotation/;
+const pageParts = [/\.pdfViewer/, /\.textLayer/, /\.annotationLayer/, /^\[data-main-rotation/];
 const editorParts = /Editor|editToolbar|CommentButton|PresentationMode/;
 
 /**
@@ -24,28 +27,32 @@ export const pageStylesOnlyPlugin = {
   name: "pdf.js's page styles",
   setup({ onLoad }) {
     onLoad({ filter: /pdf_viewer\.css$/ }, ({ path }) => ({
-      contents: pageRules(readFileSync(path, "utf8").replaceAll(/\/\*[^]*?\*\//g, "")),
+      contents: pageRules(readFileSync(path, "utf8")),
       loader: "css",
     }));
   },
 };
 
+function isPageRule(rule) {
+  if (rule.selector === ":root") return rule.some(({ prop }) => prop === "--page-margin");
+  return pageParts.some((part) => part.test(rule.selector)) && !editorParts.test(rule.selector);
+}
+
+/** Removes all but the page rules from a style sheet or an at-rule. */
+function prune(container) {
+  container.each((node) => {
+    if (node.type === "atrule") prune(node);
+    const isKept = node.type === "rule" ? isPageRule(node) : node.nodes?.length > 0;
+    if (!isKept) node.remove();
+  });
+}
+
 function pageRules(css) {
-  const kept = [];
-  let depth = 0;
-  let start = 0;
-  let open = 0;
-  for (const { 0: brace, index } of css.matchAll(/[{}]/g)) {
-    if (brace === "{" && depth++ === 0) open = index;
-    if (brace === "{" || --depth > 0) continue;
-    const head = css.slice(start, open).trim();
-    const body = css.slice(open + 1, index);
-    const isUsed = head === ":root" ? body.includes("--page-margin") : pageParts.test(head) && !editorParts.test(head);
-    const inner = head.startsWith("@") ? pageRules(body) : isUsed && body;
-    if (inner) kept.push(`${head}{${inner}}`);
-    start = index + 1;
-  }
-  return kept.join("\n");
+  const sheet = parse(css);
+  prune(sheet);
+  const missing = [/^:root$/, ...pageParts].find((part) => !sheet.some(({ selector = "" }) => part.test(selector)));
+  if (missing) throw new Error(`pdf.js's style sheet no longer has a rule for ${missing}. Update pageParts.`);
+  return sheet.toString();
 }
 
 /** The character maps for legacy encodings that ISO 32000-1 does not list. */

@@ -66,8 +66,7 @@ export async function writePosters(redrawAll) {
   const posters = {};
   mkdirSync(join(root, "dist/posters"), { recursive: true });
   for (const id of readdirSync(join(root, "dist/webview/labs")).flatMap((name) => /^(.*)\.js$/.exec(name)?.[1] ?? [])) {
-    // The positions of the engine's exports change all the time.
-    const code = String(read(`dist/webview/labs/${id}.js`)).replaceAll(/\.at\(\d+\)/g, "");
+    const code = read(`dist/webview/labs/${id}.js`);
     const drawn = await cached("posters/svg", [...tools, code], async () => {
       drawers ??= (await importTypeScript("scripts/build/draw-posters.ts")).posterDrawers;
       return JSON.stringify(drawers.get(id)());

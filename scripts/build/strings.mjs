@@ -14,6 +14,7 @@ export function writeL10nBundle() {
 
 /**
  * Returns the strings passed to `l10n.t`. VS Code looks translations up by the English text, so each must be a literal.
+ * Any other call throws, which is why this does not use `@vscode/l10n-dev`: a query for literals would skip that call.
  */
 export function localisableStrings(source, name) {
   const strings = [...source.matchAll(/l10n\.t\(\s*"((?:[^"\\]|\\.)*)"/g)].map(([, text]) => JSON.parse(`"${text}"`));

@@ -1,5 +1,5 @@
-// The names and titles that the host and the pages need to list simulations and to check links. The build evaluates
-// this module and replaces it with its data, so that no simulation's code is loaded before the simulation is opened.
+// The names and titles that the host and the pages need to list simulations and to check links. Bundles import a stored
+// copy (`scripts/build/descriptions.mjs`), so that no simulation's code is loaded before the simulation is opened.
 import { describeLab, type LabDescription } from "./describe-lab";
 import { labs, studies } from "./index";
 import type { Lab, ProtocolRule } from "../lab-kit/lab";

@@ -1,6 +1,6 @@
 import { chooseBySeed, simulate } from "../../src/kernel/step-choosers";
 import type { Lab } from "../../src/lab-kit/lab";
-import { logicalClocks as clocksLab } from "../../src/labs/index";
+import { clocks as clocksLab } from "../../src/labs/index";
 import { evaluateMeasure } from "../../src/lab-kit/sweeps/evaluate-measure";
 import { openScenario, setupFor } from "../../src/lab-kit/settings";
 import type { Figure } from "./figure";

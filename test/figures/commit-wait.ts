@@ -1,4 +1,4 @@
-import { benchmarkSettings, commitWaitStudy as study, publishedLatencies } from "../../src/labs/charts/commit-wait/lab";
+import study, { benchmarkSettings, publishedLatencies } from "../../src/labs/charts/commit-wait/lab";
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
 import { evaluateStudy } from "../evaluate-study";
 import type { Figure } from "./figure";

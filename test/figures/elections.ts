@@ -1,4 +1,4 @@
-import { electionTimeStudy as study } from "../../src/labs/charts/elections/lab";
+import study from "../../src/labs/charts/elections/lab";
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
 import { evaluateStudy } from "../evaluate-study";
 import type { Figure } from "./figure";

@@ -1,4 +1,4 @@
-import { emergentConsensusStudy as study } from "../../src/labs/charts/emergent-consensus/lab";
+import study from "../../src/labs/charts/emergent-consensus/lab";
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
 import { evaluateStudy } from "../evaluate-study";
 import type { Figure } from "./figure";

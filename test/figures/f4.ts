@@ -1,6 +1,6 @@
-import { durabilityStudy } from "../../src/labs/charts/durability/lab";
+import durabilityStudy from "../../src/labs/charts/durability/lab";
 import { percentMissingAtLeast, type Settings as Durability } from "../../src/labs/charts/durability/model";
-import { cellFailuresStudy } from "../../src/labs/charts/cell-failures/lab";
+import cellFailuresStudy from "../../src/labs/charts/cell-failures/lab";
 import { f4 as f4Lab } from "../../src/labs/index";
 import type { Lab } from "../../src/lab-kit/lab";
 import type { StudySettings } from "../../src/lab-kit/charts/study";

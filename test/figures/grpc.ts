@@ -1,6 +1,6 @@
 import { chooseBySeed, simulate } from "../../src/kernel/step-choosers";
 import { grpc as grpcLab } from "../../src/labs/index";
-import { grpcRetriesStudy } from "../../src/labs/charts/grpc/retries";
+import grpcRetriesStudy from "../../src/labs/charts/grpc/grpc-retries.lab";
 import type { GrpcNode } from "../../src/labs/protocols/grpc/state";
 import { encodeField } from "../../src/labs/charts/grpc/protobuf";
 import type { Lab } from "../../src/lab-kit/lab";

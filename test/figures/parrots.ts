@@ -1,7 +1,7 @@
-import { ngramModelStudy as study } from "../../src/labs/charts/parrots/lab";
+import study from "../../src/labs/charts/parrots/lab";
 import type { StudySettings } from "../../src/lab-kit/charts/study";
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
-import { memorisationStudy } from "../../src/labs/charts/training-data/lab";
+import memorisationStudy from "../../src/labs/charts/training-data/lab";
 import { evaluateStudy } from "../evaluate-study";
 import type { Figure } from "./figure";
 

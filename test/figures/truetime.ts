@@ -1,5 +1,5 @@
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
-import { trueTimeStudy as study } from "../../src/labs/charts/truetime/lab";
+import study from "../../src/labs/charts/truetime/lab";
 import { evaluateStudy } from "../evaluate-study";
 import type { Figure } from "./figure";
 

@@ -6,7 +6,7 @@ import { chooseBySeed, simulate } from "../../src/kernel/step-choosers";
 import { keyedRandom, uniformIndex, randomPurpose } from "../../src/kernel/random";
 import { Recording } from "../../src/kernel/recording";
 import type { PlannedAction } from "../../src/kernel/timing";
-import { logicalClocks } from "../../src/labs/index";
+import { clocks as logicalClocks } from "../../src/labs/index";
 import type { ClocksNode, EventProperty as Claim, Message, Request } from "../../src/labs/protocols/clocks/state";
 import { precedes, type Stamp, type TotalOrder } from "../../src/labs/protocols/clocks/total-order";
 import { setupFor } from "../../src/lab-kit/settings";

@@ -8,7 +8,7 @@ import type { ParameterValue } from "../../src/kernel/model";
 import { keyedRandom, uniformIndex, randomPurpose } from "../../src/kernel/random";
 import { Recording } from "../../src/kernel/recording";
 import type { PlannedAction } from "../../src/kernel/timing";
-import { logicalClocks } from "../../src/labs/index";
+import { clocks as logicalClocks } from "../../src/labs/index";
 import type { ClocksNode, Message, Request } from "../../src/labs/protocols/clocks/state";
 import { validateSetup, setupFor } from "../../src/lab-kit/settings";
 

@@ -1,7 +1,7 @@
 // The commit-wait chart: the latencies that its guide quotes, and the wait that the reader drags.
 import { expect, it } from "vitest";
 import { resolveStudySettings, sampleStudy } from "../../../src/lab-kit/charts/evaluate-study";
-import { commitWaitStudy } from "../../../src/labs/charts/commit-wait/lab";
+import commitWaitStudy from "../../../src/labs/charts/commit-wait/lab";
 import { findTextProblems } from "../../unit/views/text-problems";
 import { openPicture } from "./drawn-picture";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { resolveStudySettings } from "../../../src/lab-kit/charts/evaluate-study";
-import { durabilityStudy } from "../../../src/labs/charts/durability/lab";
+import durabilityStudy from "../../../src/labs/charts/durability/lab";
 import { evaluateStudy } from "../../evaluate-study";
 
 const lifetimes = [100, 120, 150, 200, 300, 500, 1000, 10_000];

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { sum } from "../../../src/base/numbers";
 import type { Storm } from "../../../src/labs/charts/grpc/retries-picture";
-import { schemaEvolutionStudy as protobuf } from "../../../src/labs/charts/grpc/schema-evolution";
+import protobuf from "../../../src/labs/charts/grpc/protobuf.lab";
 import { evaluateStudy } from "../../evaluate-study";
 import { findTextProblems } from "../../unit/views/text-problems";
 import { openPicture } from "./drawn-picture";

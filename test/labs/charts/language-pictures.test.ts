@@ -7,13 +7,13 @@ import { textSources } from "../../../src/labs/charts/language-model/text-source
 import { terminalWords } from "../../../src/labs/charts/language-model/grammar";
 import type { Completions } from "../../../src/labs/charts/parrots/completions";
 import { builtInCorpus } from "../../../src/labs/charts/parrots/corpora";
-import { ngramModelStudy as parrots } from "../../../src/labs/charts/parrots/lab";
+import parrots from "../../../src/labs/charts/parrots/lab";
 import { joinWords, sentenceOf } from "../../../src/labs/charts/parrots/stitching";
 import type { Stitching } from "../../../src/labs/charts/parrots/stitched-picture";
 import { articleOne, type Language } from "../../../src/labs/charts/tokens/texts";
 import { cutIntoTiles } from "../../../src/labs/charts/tokens/tiles";
 import { type TokenizerId, tokenizers, tokenLengths } from "../../../src/labs/charts/tokens/tokenizers";
-import { abuseDetectionStudy as toxicity } from "../../../src/labs/charts/toxicity/lab";
+import toxicity from "../../../src/labs/charts/toxicity/lab";
 import type { Blocking } from "../../../src/labs/charts/toxicity/picture";
 import { evaluateStudy } from "../../evaluate-study";
 import { findTextProblems } from "../../unit/views/text-problems";

@@ -1,6 +1,6 @@
 // Checks the protobuf encoding against the examples in its guide.
 import { expect, it } from "vitest";
-import { schemaEvolutionStudy } from "../../../src/labs/charts/grpc/schema-evolution";
+import schemaEvolutionStudy from "../../../src/labs/charts/grpc/protobuf.lab";
 import { decodeField, encodeField, type FieldType, parseWireFields } from "../../../src/labs/charts/grpc/protobuf";
 import { resolveStudySettings } from "../../../src/lab-kit/charts/evaluate-study";
 import { openPicture } from "./drawn-picture";

@@ -15,7 +15,7 @@ import {
   livenessModel,
   searchLabLiveness,
 } from "../../../src/lab-kit/checks/liveness";
-import { findLab, flp, logicalClocks, paxos, raft, transactionCommit } from "../../../src/labs/index";
+import { findLab, flp, clocks as logicalClocks, paxos, raft, transactionCommit } from "../../../src/labs/index";
 import { grpc } from "../../../src/labs/index";
 import { runToEnd } from "../../../src/base/generators";
 import { editedCopy } from "../edited-copy";

@@ -2,7 +2,7 @@
 // →, and the bold arrow adds the causality of phone calls.
 import { describe, expect, it } from "vitest";
 import { happenedBefore } from "../../../src/kernel/trace";
-import { logicalClocks } from "../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../src/labs/index";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { describeRelation } from "../../../src/views/causal";

@@ -10,7 +10,7 @@ import {
   type ObservedProcess,
   type Request,
 } from "../../../src/labs/protocols/clocks/state";
-import { logicalClocks } from "../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../src/labs/index";
 import { cue } from "../../../src/lab-kit/public/kit-cues";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { publicTrace } from "../public-trace";

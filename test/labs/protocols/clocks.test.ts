@@ -5,7 +5,7 @@ import { phraseToText } from "../../../src/kernel/phrase";
 import { happenedBefore as tracedBefore } from "../../../src/kernel/trace";
 import { type ClocksTypes, eventsOf, happenedBefore, resourceHolders } from "../../../src/labs/protocols/clocks/state";
 import { precedes, type Stamp, type TotalOrder } from "../../../src/labs/protocols/clocks/total-order";
-import { logicalClocks } from "../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../src/labs/index";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { cue } from "../../../src/lab-kit/public/kit-cues";
 import { publicTrace } from "../public-trace";

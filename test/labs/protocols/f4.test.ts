@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
-import { durabilityStudy } from "../../../src/labs/charts/durability/lab";
+import durabilityStudy from "../../../src/labs/charts/durability/lab";
 import { f4 } from "../../../src/labs/index";
 import {
   collectBlock,

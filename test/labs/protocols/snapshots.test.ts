@@ -4,7 +4,7 @@ import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import type { World } from "../../../src/kernel/world";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { distributedSnapshots } from "../../../src/labs/index";
+import { snapshots as distributedSnapshots } from "../../../src/labs/index";
 import type { Message, Process } from "../../../src/labs/protocols/snapshots/state";
 import { searchAllStates } from "../../searches";
 import { channelsOf, reachable } from "../../oracles/reachable";

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { describe, expect, it, vi } from "vitest";
 import { runCommandLine } from "../../../src/cli/command-line";
 import { wrapWithHangingIndent } from "../../../src/cli/hanging-indent";
-import { logicalClocks } from "../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../src/labs/index";
 import { shortestCounterexample } from "../../labs/transcript";
 
 const program = join(import.meta.dirname, "../../../dist/cli.js");

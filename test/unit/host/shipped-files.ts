@@ -1,7 +1,10 @@
 // Helpers for tests that inspect dist/. They fail, rather than skip, if the project has not been built.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
+
+const script: string = "../../../scripts/build/lazy.mjs";
+const { lazyModules, lazyInNode } = await import(script);
 
 export const projectRoot = join(import.meta.dirname, "../../..");
 
@@ -23,11 +26,6 @@ export function withImports(script: string): readonly string[] {
 
 /** Returns the bundles of the host's lazily imported modules, such as "dist/finding.js", their loader and libraries. */
 export function lazyFiles(): readonly string[] {
-  const script = readFileSync(join(projectRoot, "scripts/build.mjs"), "utf8");
-  const named = (list: string): readonly string[] => {
-    const [, names = ""] = new RegExp(`^const ${list} = \\[([^\\]]*)\\]`, "m").exec(script) ?? [];
-    return [...names.matchAll(/\/([\w-]+)\.tsx?"/g)].map((match) => match[1] ?? "");
-  };
-  const bundles = ["lazy", ...named("lazyModules"), ...named("lazyInNode")].map((name) => `dist/${name}.js`);
+  const bundles = ["lazy.ts", ...lazyModules, ...lazyInNode].map((path) => `dist/${basename(path, ".ts")}.js`);
   return [...bundles, ...readdirSync(join(projectRoot, "dist/libraries")).map((name) => `dist/libraries/${name}`)];
 }

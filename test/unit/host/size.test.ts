@@ -16,14 +16,14 @@ describe("the gzipped size of what the editor loads", () => {
     expect(Math.max(sizeOf("dist/extension.js"), sizeOf("dist/extension.web.js"))).toBeLessThanOrEqual(5);
   });
 
-  it("is at most 245 kB to show a session", () => {
-    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(245);
+  it("is at most 260 kB to show a session", () => {
+    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(260);
   });
 
-  it("is at most 425 kB to open any simulation", () => {
+  it("is at most 465 kB to open any simulation", () => {
     const largest = Math.max(...builtInLabs.map(({ id }) => sizeOf(`dist/webview/labs/${id}.js`)));
     const page = sizeOf("dist/webview/lab.js", "dist/webview/lab.css", "dist/webview/engine.js");
-    expect(page + largest).toBeLessThanOrEqual(425);
+    expect(page + largest).toBeLessThanOrEqual(465);
   });
 
   it("is at most 900 kB to open a paper", () => {

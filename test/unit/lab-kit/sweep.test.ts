@@ -1,7 +1,7 @@
 // Parameter sweeps: samples match individual runs, shards merge into the full sweep, and invalid files are rejected.
 import { describe, expect, it } from "vitest";
 import { chooseBySeed, simulate } from "../../../src/kernel/step-choosers";
-import { logicalClocks, paxos } from "../../../src/labs/index";
+import { clocks as logicalClocks, paxos } from "../../../src/labs/index";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { evaluateMeasure } from "../../../src/lab-kit/sweeps/evaluate-measure";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";

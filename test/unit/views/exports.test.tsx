@@ -2,7 +2,7 @@
 import { renderToString } from "preact-render-to-string";
 import { describe, expect, it } from "vitest";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { logicalClocks, paxos } from "../../../src/labs/index";
+import { clocks as logicalClocks, paxos } from "../../../src/labs/index";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { traceJson } from "../../../src/views/export/export-json";
 import { verdictsOf } from "../../../src/views/verdicts";

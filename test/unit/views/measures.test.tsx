@@ -1,6 +1,6 @@
 import { renderToString } from "preact-render-to-string";
 import { describe, expect, it } from "vitest";
-import { logicalClocks } from "../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../src/labs/index";
 import { evaluateMeasure } from "../../../src/lab-kit/sweeps/evaluate-measure";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { MeasuresPicture } from "../../../src/views/export/export-measures";

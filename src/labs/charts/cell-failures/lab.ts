@@ -64,7 +64,7 @@ const published: Readonly<Record<Settings["what"], Readonly<Record<number, numbe
 
 const y = { title: "Unavailable data" };
 
-export const cellFailuresStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "cell-failures",
   partOf: "cell-years",
   csvHeaders: cellFailuresCsvHeaders,

@@ -26,7 +26,7 @@ const measure = (
   scale: "linear" | "log" = "linear",
 ): StudyMeasure<Settings> => ({ title, unit, scale, of: lifetimeMeasure(of) });
 
-export const cellLifetimeStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "cell-years",
   featured: ["decade", "batch", "groups", "racks", "urgent"],
   csvHeaders: cellYearsCsvHeaders,

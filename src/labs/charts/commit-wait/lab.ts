@@ -62,7 +62,7 @@ function latencyTable(settings: Settings, seed: number): Exhibit {
   };
 }
 
-export const commitWaitStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "commit-wait",
   featured: ["two-waits", "sweep", "window", "hot-row", "distance"],
   csvHeaders: commitWaitCsvHeaders,

@@ -21,7 +21,7 @@ const table = (): Exhibit => ({
   ]),
 });
 
-export const doubleSpendingStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "double-spending",
   title: "Double-spending",
   session: "bitcoin",

@@ -23,7 +23,7 @@ const publishedFigure =
     figures[scheme];
 const f4Citation = "Muralidhar et al., “f4: Facebook’s Warm BLOB Storage System”, OSDI 2014";
 
-export const durabilityStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "durability",
   featured: ["cheaper", "together", "racks", "elsewhere", "keys"],
   csvHeaders: durabilityCsvHeaders,

@@ -21,7 +21,7 @@ function downtimeAtRank(rank: number, settings: Settings, choose: Choose): numbe
 
 const spreads = [0, 1, 2, 3, 5, 7, 10, 15, 25, 35, 50, 75, 100];
 
-export const electionTimeStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "elections",
   csvHeaders: electionsCsvHeaders,
   title: "Leader election time",

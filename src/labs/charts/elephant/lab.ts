@@ -17,7 +17,7 @@ const kept = (settings: Settings, choose: Choose): number => {
   return (100 * versions.filter((_, index) => isRetained(versions, index, settings, now)).length) / versions.length;
 };
 
-export const versionRetentionStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "elephant",
   csvHeaders: elephantCsvHeaders,
   title: "File version retention",

@@ -27,7 +27,7 @@ const cachedRun = memoizeRun((settings: Settings, seed: number) => {
 const runResult = (settings: Settings, seed: number): ReturnType<typeof cachedRun> =>
   cachedRun({ ...settings, energy: 0 }, seed);
 
-export const emergentConsensusStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "emergent-consensus",
   featured: ["tipping", "logarithm", "cost", "beta", "liars"],
   csvHeaders: emergentConsensusCsvHeaders,

@@ -70,7 +70,7 @@ const measuredRate = (1e6 * trace.anomalies) / trace.reads;
 const lags = [0, 0.25, 0.5, 1, 2, 3, 4];
 const y = { title: "Stale results" };
 
-export const anomalyRateStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "existential",
   featured: ["rare", "merged", "sticky", "whole"],
   csvHeaders: existentialCsvHeaders,

@@ -5,7 +5,7 @@ import { causesPicture, countersPicture, twoClocksPicture } from "./album-pictur
 import { events, related, relationOf } from "./figure";
 import { figurePicture } from "./picture";
 
-export const happenedBeforeStudy = defineStudy<{ readonly event: string }>({
+export default defineStudy<{ readonly event: string }>({
   id: "happened-before",
   title: "Happened before",
   session: "s4",

@@ -6,7 +6,7 @@ import { inContextCsvHeaders } from "../csv-headers";
 import { promptPicture } from "./picture";
 import { accuracy, type Settings } from "./prompts";
 
-export const inContextLearningStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "in-context",
   csvHeaders: inContextCsvHeaders,
   title: "In-context learning",

@@ -67,7 +67,7 @@ const german = { language: "german" } as const;
 const english = { language: "english" } as const;
 const y = { title: "Surprise at new text, compared with an unlimited model" };
 
-export const lowResourceLanguagesStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "languages",
   partOf: "tokens",
   csvHeaders: languagesCsvHeaders,

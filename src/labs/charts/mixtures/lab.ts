@@ -55,7 +55,7 @@ function combinedPerplexity({ weight, way, raised, recipes }: Settings): number 
 const weights = [0, 1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100];
 const y = { title: "Surprise at new text (perplexity; lower is better)" };
 
-export const modelMixtureStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "mixtures",
   partOf: "parrots",
   csvHeaders: mixturesCsvHeaders,

@@ -64,7 +64,7 @@ function ofText(text: string) {
   });
 }
 
-export const ngramModelStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   ...sharedMetadata,
   parameters,
   findings,

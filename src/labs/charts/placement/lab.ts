@@ -82,7 +82,7 @@ function loadCurves({ days }: Settings): readonly Exhibit[] {
   ];
 }
 
-export const storageTieringStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "placement",
   featured: ["overload", "cooling", "ordinary", "features", "new-type"],
   csvHeaders: placementCsvHeaders,

@@ -66,7 +66,7 @@ function recovery({ gone, speed, life, order }: Settings): { readonly lost: numb
 const prioritised = { order: "urgent" } as const;
 const inTurn = { order: "turn" } as const;
 
-export const rebuildOrderStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "rebuild-order",
   partOf: "cell-years",
   csvHeaders: rebuildOrderCsvHeaders,

@@ -35,7 +35,7 @@ const measure = (
   },
 });
 
-export const rumourMongeringStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "rumours",
   csvHeaders: rumoursCsvHeaders,
   title: "Rumour mongering",

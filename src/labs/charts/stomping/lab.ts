@@ -19,7 +19,7 @@ function gini(values: readonly number[]): number {
 
 const regionOptions = cloudRegions.map(({ name }) => ({ value: name, title: name }));
 
-export const conflictResolutionStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "stomping",
   featured: ["survivors", "inequality", "coin", "luck"],
   csvHeaders: stompingCsvHeaders,

@@ -10,7 +10,7 @@ const tokenizerIds = Object.keys(tokenizers) as readonly TokenizerId[];
 
 const tokens = ({ language, tokenizer }: Settings): number => tokenLengths(tokenizer, language).length;
 
-export const tokenCostStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "tokens",
   csvHeaders: tokensCsvHeaders,
   title: "Token costs by language",

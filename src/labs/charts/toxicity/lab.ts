@@ -61,7 +61,7 @@ function exhibits({ confusion }: Settings): readonly Exhibit[] {
   ];
 }
 
-export const abuseDetectionStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "toxicity",
   featured: ["blocked", "pages", "scorers", "labels", "rare"],
   csvHeaders: toxicityCsvHeaders,

@@ -10,7 +10,7 @@ import { copiedPassagePicture } from "./picture";
 
 const options = englishSources.map((value) => ({ value, title: textSources[value].title }));
 
-export const memorisationStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "training-data",
   partOf: "parrots",
   csvHeaders: trainingDataCsvHeaders,

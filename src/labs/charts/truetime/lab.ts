@@ -18,7 +18,7 @@ const publishedValue = (figure: string, value: number): PublishedStudyValue<Sett
 const options = <T>(all: Readonly<Record<string, T>>, title: (one: T) => string) =>
   Object.entries(all).map(([value, one]) => ({ value, title: title(one) }));
 
-export const trueTimeStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "truetime",
   csvHeaders: truetimeCsvHeaders,
   title: "TrueTime",

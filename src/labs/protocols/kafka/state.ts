@@ -56,7 +56,7 @@ export interface State {
 }
 
 /** A follower's question, which the answer repeats: its current epoch, and its log's last epoch and length. */
-interface EpochQuery {
+export interface EpochQuery {
   readonly epoch: number;
   readonly last: number;
   readonly length: number;

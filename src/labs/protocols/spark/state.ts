@@ -5,7 +5,7 @@ import type { Context } from "../lab-kit";
 export type Records = readonly number[];
 type ByPartition<T> = Readonly<Record<string, T>>;
 
-interface Task {
+export interface Task {
   readonly partition: string;
   /** Whether the output goes to the driver. Otherwise it stays on the worker, for a shuffle. */
   readonly result: boolean;

@@ -1,4 +1,5 @@
 // Loads a simulation's code, which is a separate file, when the simulation is opened.
+import type { LabBundle } from "../../../labs/bundle";
 import { scenarioIds, studyParts } from "../../../labs/descriptions";
 import type { Lab } from "../../../lab-kit/lab";
 import type { UserLab } from "../../../lab-kit/public/user-lab";
@@ -14,7 +15,7 @@ import { toTrialProblem } from "./trial-problem";
 import type { WorkHandler } from "./worker-messages";
 
 /**
- * The code that simulations share: their imports, the worker's entry points and the runtime for workspace simulations.
+ * The code that simulations share: the kits, the worker's entry points and the runtime for workspace simulations.
  */
 type Engine = typeof EngineModule;
 
@@ -26,7 +27,7 @@ interface EngineFile {
   readonly default: () => Engine;
 }
 interface LabFile {
-  readonly default: (engine: Engine) => { readonly lab: Lab | Study };
+  readonly default: LabBundle;
 }
 
 const loaded = new Map<string, Promise<Lab | Study>>();
@@ -100,7 +101,7 @@ const loadWorkspaceLab = async (id: string): Promise<Lab> =>
 
 async function load(id: string): Promise<Lab | Study> {
   const [[shared, file], parts] = await Promise.all([filesOf(id), Promise.all((studyParts[id] ?? []).map(loadLab))]);
-  const { lab } = file.default(await engineFrom(shared));
+  const lab = (await engineFrom(shared)).runBundle(file.default);
   return lab.kind === "study"
     ? withParts(
         lab,
@@ -132,7 +133,7 @@ export async function loadWorkerSource(id: string): Promise<string> {
     return workerScript(code, String(shared), "engine.serveUserLab");
   }
   const [shared, lab] = await filesOf(id);
-  return `const engine = (${shared.default})(); engine.serveLab((${lab.default})(engine).lab);`;
+  return `const engine = (${shared.default})(); engine.serveLab(engine.runBundle(${lab.default}));`;
 }
 
 async function filesOf(id: string): Promise<readonly [EngineFile, LabFile]> {

@@ -1,5 +1,5 @@
-// The worker's entry points for all simulations, and the runtime for workspace simulations. The build bundles this with
-// the code that simulations share.
+// The worker's entry points for all simulations, and the runtime for workspace simulations. This is the entry point
+// of engine.js.
 import type { Lab } from "../../../lab-kit/lab";
 import { loadUserLab, type CompiledScript } from "../../../lab-kit/public/kit";
 import type { UserLab } from "../../../lab-kit/public/user-lab";
@@ -9,6 +9,7 @@ import { protocolWorkHandler } from "../search/protocol-work";
 import { runAndReportTrial } from "./trial-worker";
 import { type WorkHandler, serveWork } from "./worker-messages";
 
+export { runBundle } from "../../../labs/bundle";
 export { asCopyOf, likelyOriginal } from "../../../lab-kit/copies";
 
 /** Creates a workspace simulation whose functions are aborted if they take too long, for use while the user waits. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { logicalClocks, labs, paxos } from "../../../../src/labs/index";
+import { clocks as logicalClocks, labs, paxos } from "../../../../src/labs/index";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import { searchSafety as searchFor, ablationRequest } from "../../../../src/lab-kit/checks/ablation";
 import { describeDivergence, describeAffectedNodes } from "../../../../src/views/compare/divergence";

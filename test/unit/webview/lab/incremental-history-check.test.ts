@@ -1,7 +1,7 @@
 // Checking a long history incrementally gives the same verdicts as checking all of it at once.
 import { describe, expect, it } from "vitest";
 import { historyEvents } from "../../../../src/kernel/client-history";
-import { consistencyLab } from "../../../../src/labs/index";
+import { consistency as consistencyLab } from "../../../../src/labs/index";
 import { setupFor } from "../../../../src/lab-kit/settings";
 import { workerVerdictsOf } from "../../../../src/webview/player/search/worker-verdicts";
 import { IncrementalHistoryChecker } from "../../../../src/webview/player/search/incremental-history-checker";

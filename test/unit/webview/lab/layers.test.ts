@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { logicalClocks } from "../../../../src/labs/index";
+import { clocks as logicalClocks } from "../../../../src/labs/index";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import { enabledLayers, toggleLayer } from "../../../../src/webview/player/layer-switches";
 import { followLink, switchScenario, openTarget, restartScenario } from "../../../../src/webview/player/state/opening";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { logicalClocks, paxos } from "../../../../src/labs/index";
+import { clocks as logicalClocks, paxos } from "../../../../src/labs/index";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import {
   submitAnswer,

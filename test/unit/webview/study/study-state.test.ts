@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { readChart } from "../../../../src/lab-kit/charts/finding-chart";
 import { sampleCurves } from "../../../../src/lab-kit/charts/study-curves";
-import { durabilityStudy } from "../../../../src/labs/charts/durability/lab";
+import durabilityStudy from "../../../../src/labs/charts/durability/lab";
 import { studies } from "../../../../src/labs/index";
 import type { ExhibitOf } from "../../../../src/views/exhibits/exhibit";
 import {

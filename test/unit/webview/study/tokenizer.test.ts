@@ -1,6 +1,6 @@
 // A user's sentence is tokenised in the same way as the simulation's table, without losing any text.
 import { describe, expect, it } from "vitest";
-import { tokenCostStudy } from "../../../../src/labs/charts/tokens/lab";
+import tokenCostStudy from "../../../../src/labs/charts/tokens/lab";
 import { splitIntoTokens } from "../../../../src/webview/chart/tokenizer";
 
 const count = (text: string): number => splitIntoTokens(text).reduce((sum, { tokens }) => sum + tokens, 0);

@@ -2,7 +2,7 @@
 import { render } from "preact";
 import { act } from "preact/test-utils";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { grpcFramesStudy as study } from "../../../../src/labs/charts/grpc/frames-study";
+import study from "../../../../src/labs/charts/grpc/grpc-real.lab";
 import { computeAhead } from "../../../../src/webview/chart/first-results";
 import { withMove } from "../../../../src/webview/chart/picture-moves";
 import { openingTaskOf, openStudy, scopeOf, type StudyState } from "../../../../src/webview/chart/study-state";

@@ -52,7 +52,7 @@ const libraries: Exhibit = {
   ],
 };
 
-export const grpcFramesStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "grpc-real",
   featured: ["unary", "both", "deadline", "retry", "libraries"],
   csvHeaders: grpcRealCsvHeaders,

@@ -4,7 +4,7 @@ import { traceCheckingCsvHeaders } from "../csv-headers";
 import { anomaliesIn, type Settings } from "./histories";
 import { historyPicture } from "./history-picture";
 
-export const traceCheckingStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "trace-checking",
   partOf: "existential",
   csvHeaders: traceCheckingCsvHeaders,

@@ -10,7 +10,7 @@ const tailLatency = ({ took }: Outcome): number =>
 const tail = { title: "Time for the slowest calls (99th percentile)" };
 const delays = [0, 5, 10, 20, 30, 50, 75, 100, 150, 200];
 
-export const grpcHedgingStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "grpc-hedging",
   csvHeaders: grpcHedgingCsvHeaders,
   title: "Request hedging",

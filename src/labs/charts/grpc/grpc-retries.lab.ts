@@ -7,7 +7,7 @@ import { type RetrySettings, simulateCalls } from "./retry-calls";
 
 const callCount = 1000;
 
-export const grpcRetriesStudy = defineStudy<RetrySettings>({
+export default defineStudy<RetrySettings>({
   id: "grpc-retries",
   csvHeaders: grpcRetriesCsvHeaders,
   title: "Retry throttling",

@@ -6,7 +6,7 @@ import { callChainPicture } from "./call-chain-picture";
 import { checkoutPicture, paymentDeadlinePicture, paymentUnder } from "./payment-deadline";
 import { grpcDeadlinesCsvHeaders } from "../csv-headers";
 
-export const grpcDeadlinesStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "grpc-deadlines",
   csvHeaders: grpcDeadlinesCsvHeaders,
   title: "Deadline propagation",

@@ -10,7 +10,7 @@ const countMisread = (settings: Settings): number =>
 
 const onTheWire = { picture: wirePicture, controls: ["change", "amount"] } as const;
 
-export const schemaEvolutionStudy = defineStudy<Settings>({
+export default defineStudy<Settings>({
   id: "protobuf",
   featured: ["reused", "renamed", "deleted", "retyped"],
   csvHeaders: protobufCsvHeaders,

@@ -1,0 +1,262 @@
+// Lists every bundle, as options for esbuild.
+import { basename, resolve } from "node:path";
+import { build } from "esbuild";
+import { descriptionsPlugin } from "./descriptions.mjs";
+import { guideParser } from "./guides.mjs";
+import { bundledLabsPlugin, labBundles } from "./labs.mjs";
+import {
+  lazyInSharedPlugin,
+  lazyInWebPlugin,
+  lazyModules,
+  lazyPlugin,
+  loadedBeside,
+  sharedWithTerminal,
+} from "./lazy.mjs";
+import { libraries, librariesPlugin, singleEditorImportPlugin, withoutFontMetricsPlugin } from "./libraries.mjs";
+import { pageStylesOnlyPlugin, pdfLibrary, sharedPdfLibraryPlugin } from "./pdfjs.mjs";
+import { sessionPages } from "./session-pages.mjs";
+import { themesPlugin } from "./themes.mjs";
+
+const isWatching = process.argv.includes("--watch");
+const dev = isWatching || process.argv.includes("--dev");
+
+/** The options of every bundle, unless it overrides them. */
+export const defaults = {
+  bundle: true,
+  minify: !dev,
+  sourcemap: dev ? "linked" : false,
+  target: "es2022",
+  // Licences are collected in one file instead (see build/notices.mjs).
+  legalComments: "none",
+  metafile: true,
+  logLevel: "warning",
+  jsx: "automatic",
+  jsxImportSource: "preact",
+  mainFields: ["module", "main"],
+};
+const node = { platform: "node", format: "cjs", external: ["vscode"], target: "node20" };
+const page = { platform: "browser", format: "iife" };
+const withFonts = { loader: { ".woff2": "file" }, assetNames: "[name]" };
+const script = {
+  platform: "node",
+  format: "esm",
+  target: "node20",
+  packages: "external",
+  minify: false,
+  sourcemap: "inline",
+};
+
+const hostInNode = { ...node, plugins: [lazyPlugin, descriptionsPlugin], supported: { "dynamic-import": false } };
+const hostInWeb = { ...page, format: "cjs", external: ["vscode"], plugins: [lazyInWebPlugin, descriptionsPlugin] };
+
+/** What the inlined workers were built from, for the licence notices. */
+export const workerMetafiles = [];
+
+/** Inlines a worker's bundle as a string, because a webview can only start a worker from a blob. */
+const bundled = {
+  name: "bundled",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^bundled:/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, `${path.slice(8)}.ts`),
+      namespace: "bundled",
+    }));
+    onLoad({ filter: /.*/, namespace: "bundled" }, async ({ path }) => {
+      const {
+        outputFiles: [script],
+        metafile,
+      } = await build({
+        ...defaults,
+        ...page,
+        entryPoints: [path],
+        write: false,
+        sourcemap: dev && "inline",
+      });
+      if (!isWatching) workerMetafiles.push(metafile);
+      return {
+        contents: script.text,
+        loader: "text",
+        watchFiles: Object.keys(metafile.inputs).map((file) => resolve(file)),
+      };
+    });
+  },
+};
+
+/** papaparse needs Node's `stream` only when it is given a stream, so that module stays external. */
+const lazyEntry = (module) => ({
+  entryPoints: [module],
+  outfile: `dist/${basename(module, ".ts")}.js`,
+  ...page,
+  format: "cjs",
+  external: ["vscode", "stream"],
+  plugins: [lazyPlugin, lazyInSharedPlugin, librariesPlugin, singleEditorImportPlugin],
+  supported: { "dynamic-import": false },
+});
+
+/** The pages that both the editor's panels and a published website load. */
+const pages = [
+  sessionPages,
+  {
+    entryPoints: { "site-search": "src/webview/site/search.ts", "pdf-library": pdfLibrary },
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+  },
+  // Loaded when the user first types a sentence to tokenise.
+  {
+    entryPoints: ["src/webview/chart/tokenizer.ts"],
+    outfile: "dist/webview/tokenizer.js",
+    ...page,
+    format: "esm",
+    charset: "utf8",
+  },
+  ...labBundles,
+  { entryPoints: ["src/webview/pages/session/reader.css"], outfile: "dist/webview/reader.css", ...withFonts },
+  { entryPoints: ["src/webview/pages/simulation/lab.css"], outfile: "dist/webview/lab.css", ...withFonts },
+  { entryPoints: ["src/webview/site/site.css"], outfile: "dist/webview/site.css", plugins: [themesPlugin] },
+  // These read a PDF without showing it.
+  {
+    entryPoints: {
+      "pdf-tools": "src/webview/pdf/pdf-tools.ts",
+      // The terminal runs this one in Node.
+      "pdf-thread": "src/cli/papers/pdf-thread.ts",
+    },
+    external: ["node:*"],
+    outdir: "dist/webview",
+    chunkNames: "pdf-shared-[hash]",
+    splitting: true,
+    ...page,
+    format: "esm",
+    plugins: [descriptionsPlugin, sharedPdfLibraryPlugin],
+  },
+  // Imported on demand by the pages that open or export a PDF.
+  {
+    entryPoints: ["src/webview/pdf/pdf-worker-source.ts"],
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+    plugins: [bundled],
+  },
+  {
+    entryPoints: ["src/webview/pdf/export/annotated-pdf.ts"],
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+    plugins: [descriptionsPlugin, withoutFontMetricsPlugin],
+  },
+  // We use none of the images in pdf.js's style sheet.
+  {
+    entryPoints: { paper: "src/webview/path/read/read-paper.css" },
+    outdir: "dist/webview",
+    loader: { ".svg": "empty", ".gif": "empty" },
+    plugins: [pageStylesOnlyPlugin],
+  },
+];
+
+/** The npm package's bundles. */
+export const terminal = [
+  {
+    entryPoints: ["src/cli/main.ts"],
+    outfile: "dist/cli.js",
+    ...node,
+    plugins: [loadedBeside("compiler/compiling", "site/publishing"), bundledLabsPlugin, librariesPlugin],
+    supported: { "dynamic-import": false },
+    // The CLI prints formulas as source text, so it needs no renderer.
+    alias: { temml: resolve("src/cli/mcp/no-formulas.ts") },
+    banner: { js: "#!/usr/bin/env node" },
+  },
+  ...sharedWithTerminal.map(lazyEntry),
+  { entryPoints: libraries, outdir: "dist/libraries", ...page, format: "cjs" },
+  {
+    entryPoints: ["src/site/publishing.ts"],
+    outfile: "dist/publishing.js",
+    ...node,
+    plugins: [loadedBeside("compiler/compiling", "reading/typesetting"), librariesPlugin],
+    supported: { "dynamic-import": false },
+  },
+  { ...guideParser, ...node, plugins: [descriptionsPlugin] },
+  ...pages,
+];
+
+/** The extension's bundles, which include the npm package's. */
+export const product = [
+  { entryPoints: ["src/host/extension.ts"], outfile: "dist/extension.js", ...hostInNode },
+  {
+    entryPoints: ["src/host/extension.ts"],
+    outfile: "dist/extension.web.js",
+    ...hostInWeb,
+    plugins: [lazyPlugin, ...hostInWeb.plugins],
+  },
+  { entryPoints: ["src/host/platform/lazy.ts"], outfile: "dist/lazy.js", ...hostInNode },
+  ...lazyModules.filter((module) => !sharedWithTerminal.includes(module)).map(lazyEntry),
+  {
+    entryPoints: ["src/host/node/real-programs/start-program.ts"],
+    outfile: "dist/start-program.js",
+    ...node,
+    // grpc-js needs proto-loader only for .proto files, which we do not use. Node's own streams replace hpack.js's
+    // polyfill.
+    external: ["@grpc/proto-loader"],
+    alias: { "readable-stream": "node:stream" },
+  },
+  { entryPoints: ["src/host/node/watching/watch-subfolders.ts"], outfile: "dist/watch-subfolders.js", ...node },
+  // The editor's copy of the simulation page is one file, because the workbench relays each request, which is slow.
+  {
+    entryPoints: ["src/webview/pages/simulation/main.tsx"],
+    outfile: "dist/webview/lab.js",
+    ...page,
+    format: "esm",
+    plugins: [descriptionsPlugin],
+  },
+  // For the same reason this has its own copy of the viewer, instead of sharing chunks with the session's page.
+  {
+    entryPoints: ["src/webview/pages/session/first-page.ts"],
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+    plugins: [sharedPdfLibraryPlugin],
+  },
+  { entryPoints: ["src/webview/pages/history/main.tsx"], outfile: "dist/webview/history.js", ...page },
+  {
+    entryPoints: ["src/webview/pages/planner/main.tsx"],
+    outfile: "dist/webview/planner.js",
+    ...page,
+    format: "esm",
+    external: ["stream"],
+  },
+  { entryPoints: ["src/webview/pages/identify/main.ts"], outfile: "dist/webview/identify.js", ...page },
+  { entryPoints: ["src/webview/ui/base.css"], outfile: "dist/webview/identify.css" },
+  {
+    entryPoints: ["src/webview/pages/session/export/export.css"],
+    outfile: "dist/webview/export.css",
+    loader: { ".woff2": "empty" },
+  },
+  { entryPoints: ["src/webview/pages/session/export/picture.css"], outfile: "dist/webview/picture.css" },
+  { entryPoints: ["src/webview/pages/start/start.css"], outfile: "dist/webview/start.css" },
+  { entryPoints: ["src/webview/pages/history/history.css"], outfile: "dist/webview/history.css" },
+  { entryPoints: ["src/webview/pages/questions/main.tsx"], outfile: "dist/webview/questions.js", ...page },
+  { entryPoints: ["src/webview/pages/questions/questions.css"], outfile: "dist/webview/questions.css" },
+  { entryPoints: ["src/webview/pages/library/main.tsx"], outfile: "dist/webview/library.js", ...page },
+  { entryPoints: ["src/webview/pages/library/library.css"], outfile: "dist/webview/library.css" },
+  { entryPoints: ["src/webview/pages/planner/planner.css"], outfile: "dist/webview/planner.css" },
+  ...terminal,
+];
+
+/** The programs that start an editor and test the extension in it. */
+export const tests = [
+  {
+    entryPoints: ["test/editor/code.ts"],
+    outfile: "out/editor/code.mjs",
+    ...script,
+    banner: { js: "#!/usr/bin/env node" },
+  },
+  { entryPoints: ["test/editor/install.ts"], outfile: "out/editor/install.mjs", ...script },
+  { entryPoints: ["test/editor/open.ts"], outfile: "out/editor/open.mjs", ...script },
+  { entryPoints: ["test/editor/run-host.ts"], outfile: "out/editor/run-host.mjs", ...script },
+  {
+    entryPoints: ["test/host/index.ts"],
+    outfile: "out/host/index.js",
+    ...node,
+    minify: false,
+    external: ["vscode", "mocha"],
+  },
+  { entryPoints: ["test/web/index.ts"], outfile: "out/web/index.js", ...hostInWeb, minify: false },
+];

@@ -1,0 +1,113 @@
+// Bundles the session's page, its parts that load later, and the website's pages, which share most of their code.
+//
+// The editor relays each request through a service worker, the workbench and the file service, which costs about as
+// much as another 100 kB of script. esbuild makes a chunk for every set of entry points that share a module, and cannot
+// merge them, so Rolldown builds these pages. Only `--watch`, where requests do not matter, leaves them to esbuild.
+import { relative, resolve } from "node:path";
+import { build } from "rolldown";
+import { root } from "../project.mjs";
+import { descriptionsFilter, descriptionsPlugin, resolveDescriptions } from "./descriptions.mjs";
+import { sharedPdfLibrary, sharedPdfLibraryPlugin } from "./pdfjs.mjs";
+
+/** The scripts with which a page starts. */
+const pages = {
+  reader: "src/webview/pages/session/main.tsx",
+  "site-lab": "src/webview/pages/simulation/main.tsx",
+  site: "src/webview/site/main.ts",
+};
+
+/** What the session's page imports later. */
+const parts = {
+  players: "src/webview/figures/players.tsx",
+  stage: "src/webview/stage/stage-view.tsx",
+  "read-it": "src/webview/path/read/read-it.tsx",
+  think: "src/webview/path/lazy-think.ts",
+  meeting: "src/webview/meeting/meeting-view.tsx",
+  paper: "src/webview/pdf/paper-controller.tsx",
+};
+
+export const sessionPages = {
+  entryPoints: { ...pages, ...parts },
+  outdir: "dist/webview",
+  chunkNames: "shared-[hash]",
+  splitting: true,
+  format: "esm",
+  plugins: [descriptionsPlugin, sharedPdfLibraryPlugin],
+};
+
+/** Returns the modules that an entry point imports statically, directly or not. */
+function modulesOf(entryPoint, graph) {
+  const modules = new Set([resolve(root, entryPoint)]);
+  for (const id of modules) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) modules.add(imported);
+  return modules;
+}
+
+/**
+ * Names the chunk for a module that these entry points need. A module's imports have at least the same users, so the
+ * chunks cannot import each other in a cycle.
+ */
+function chunkFor(users) {
+  const pagesUsing = Object.keys(pages).filter((page) => users.includes(page));
+  // The little that the website's script shares with the parts is not worth a request.
+  if (pagesUsing.join() === "site") return "reader,site";
+  if (pagesUsing.length > 0) return pagesUsing.join();
+  return ["players", "stage"].find((part) => users.includes(part)) ?? "other parts";
+}
+
+/** Returns a group for Rolldown's `codeSplitting`. A module with only one user stays in that entry point's file. */
+function sharedGroup() {
+  let entries;
+  const name = (id, graph) => {
+    entries ??= Object.entries(sessionPages.entryPoints).map(([entry, file]) => ({
+      entry,
+      modules: modulesOf(file, graph),
+    }));
+    const users = entries.filter(({ modules }) => modules.has(id)).map(({ entry }) => entry);
+    return users.length > 1 ? chunkFor(users) : null;
+  };
+  return { name, debugName: "shared" };
+}
+
+const rolldownPlugins = [
+  { name: "descriptions", resolveId: { filter: { id: descriptionsFilter }, handler: resolveDescriptions } },
+  {
+    name: "shared pdf.js",
+    resolveId: {
+      filter: { id: sharedPdfLibrary.filter },
+      handler: () => ({ id: sharedPdfLibrary.path, external: true }),
+    },
+  },
+];
+
+/** Takes esbuild's options, and returns as much of esbuild's metafile as the rest of the build reads. */
+export async function buildSessionPages({ entryPoints, outdir, minify, sourcemap, target, mainFields }) {
+  const loaded = new Set();
+  const { output } = await build({
+    cwd: root,
+    input: entryPoints,
+    platform: "browser",
+    resolve: { mainFields },
+    transform: { target },
+    preserveEntrySignatures: "allow-extension",
+    plugins: [...rolldownPlugins, { name: "inputs", moduleParsed: ({ id }) => void loaded.add(id) }],
+    checks: { pluginTimings: false },
+    output: {
+      dir: outdir,
+      chunkFileNames: "shared-[hash].js",
+      hashCharacters: "base36",
+      codeSplitting: { includeDependenciesRecursively: false, groups: [sharedGroup()] },
+      minify,
+      sourcemap: Boolean(sourcemap),
+      comments: false,
+    },
+  });
+  const pathOf = (id) => relative(root, id).replaceAll("\\", "/");
+  const inputsOf = ({ modules = {} }) =>
+    Object.fromEntries(
+      Object.entries(modules).map(([id, module]) => [pathOf(id), { bytesInOutput: module.renderedLength }]),
+    );
+  return {
+    inputs: Object.fromEntries([...loaded].map((id) => [pathOf(id), {}])),
+    outputs: Object.fromEntries(output.map((chunk) => [chunk.fileName, { inputs: inputsOf(chunk) }])),
+  };
+}

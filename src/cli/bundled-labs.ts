@@ -1,0 +1,48 @@
+// Takes the place of labs/index.ts in the built terminal program. It loads the pages' bundles, so that each simulation
+// ships once, and only when one is needed, because loading them all would double the time that most commands take.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { runInThisContext } from "node:vm";
+import { getOrInsert } from "../base/maps";
+import type { Study } from "../lab-kit/charts/study";
+import { withParts } from "../lab-kit/charts/study-parts";
+import type { Lab } from "../lab-kit/lab";
+import { type LabBundle, runBundle } from "../labs/bundle";
+import { labDescriptions, studyParts } from "../labs/descriptions";
+
+const exportPrefix = "export default ";
+
+/**
+ * A bundle is an ES module that exports one function. `import()` would make every look-up asynchronous, and an editor
+ * may run this program on a Node that cannot `require` an ES module, so the function is evaluated as a script.
+ */
+function readBundle(id: string): LabBundle {
+  const filename = join(__dirname, "webview/labs", `${id}.js`);
+  const source = readFileSync(filename, "utf8");
+  if (!source.startsWith(exportPrefix)) throw new Error(`${filename} is not a simulation's bundle.`);
+  return runInThisContext(`"use strict"; (${source.slice(exportPrefix.length)})`, { filename }) as LabBundle;
+}
+
+const loadedLabs = new Map<string, Lab>();
+const loadLab = (id: string): Lab => getOrInsert(loadedLabs, id, () => runBundle(readBundle(id)) as Lab);
+
+const loadedStudies = new Map<string, Study>();
+const loadStudy = (id: string): Study =>
+  getOrInsert(loadedStudies, id, () =>
+    withParts(runBundle(readBundle(id)) as Study, (studyParts[id] ?? []).map(loadStudy)),
+  );
+
+/** Returns an array that loads each element when it is read. */
+function lazyArray<T>(ids: readonly string[], load: (id: string) => T): readonly T[] {
+  const array: T[] = [];
+  for (const [index, id] of ids.entries())
+    Object.defineProperty(array, index, { enumerable: true, get: () => load(id) });
+  return array;
+}
+
+const labIds = labDescriptions.filter(({ kind }) => kind === "lab").map(({ id }) => id);
+const studyIds = labDescriptions.filter(({ kind }) => kind === "study").map(({ id }) => id);
+
+export const labs = lazyArray(labIds, loadLab);
+export const studies = lazyArray(studyIds, loadStudy);
+export const findLab = (id: string): Lab | undefined => (labIds.includes(id) ? loadLab(id) : undefined);

@@ -106,7 +106,7 @@ function SeasonShelf({ site, source }: { readonly site: SiteContent; readonly so
       <p class="eyebrow">{[group, title].filter(Boolean).join(" · ")}</p>
       <h1>{withCurlyQuotes(question)}</h1>
       <h2 class="site-lead">
-        {upperFirst(spellNumber(source.sessions.length))} evenings, each with a guide that you can play.
+        {upperFirst(spellNumber(source.sessions.length))} meetings, each with a guide that you can play.
       </h2>
       <ol class="site-posters">
         {source.sessions.map((session) => (

@@ -68,11 +68,10 @@ function outgrowsPayment(branch: Chain, { states, settings }: Snapshot<BitcoinTy
   );
 }
 
-/** The paper makes both unlikely, not impossible. */
+/** These are limits of the model, and cite no section: the paper makes both events unlikely, not impossible. */
 export const assumptions: Required<Definition<BitcoinTypes>>["assumptions"] = {
   majority: {
     that: "the attacker cannot overtake z confirmations",
-    section: "§11",
     excludes: ["request"],
     invariants: ["paid"],
     when: (_, run) => {

@@ -99,7 +99,7 @@ function describeReplay({ state, written }: Activity, { settings }: Config): str
 function describeRestart({ state }: Activity, { settings }: Config): string {
   if (state.memory.length === 0) return "The engine restarts, with nothing in memory.";
   if (settings.design === "checkpoint") return "On restart, the engine loads the checkpoint.";
-  return `On restart, the engine loads the data file${state.log.length > 0 ? ", which is out of date" : ""}.`;
+  return `On restart, the engine loads the data file${state.log.length > 0 ? ", which is stale" : ""}.`;
 }
 
 export function caption(activity: Activity, run: Config): string | undefined {

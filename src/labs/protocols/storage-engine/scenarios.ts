@@ -46,7 +46,7 @@ export const scenarios: Readonly<Record<string, Scenario<StorageTypes>>> = {
   "write-ahead-log": {
     title: "Write-ahead logging",
     question: "How does a write survive a power cut?",
-    premise: "Ann's changes go into memory, which a power cut wipes. The data file on disk is out of date.",
+    premise: "Ann's changes go into memory, which a power cut wipes. The data file on disk is stale.",
     watch: "Ann hears “saved” only after the log has reached the disk.",
     ...scripted("log", write, log, write, log, write, ...powerCut),
     poster: "recovered",

@@ -129,7 +129,7 @@ export const packages: Readonly<Record<string, readonly RegExp[]>> = {
     /^zod\/mini$/,
     /^gpt-tokenizer\//,
   ],
-  cli: [/^node:/, /^@modelcontextprotocol\/server/, /^zod$/, /^pdfjs-dist\//],
+  cli: [/^node:/, /^@modelcontextprotocol\/server/, /^zod$/, /^pdfjs-dist\//, /^@resvg\/resvg-wasm$/],
 };
 
 export const pure = [

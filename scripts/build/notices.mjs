@@ -23,6 +23,10 @@ function licenceText(folder) {
   if (files.length > 0) return files.map(read).join("\n\n");
   const readme = names.find((name) => /^readme/i.test(name));
   const section = readme && /^#+ *licen[cs]e\s+([^]*copyright[^]*)/im.exec(read(readme))?.[1];
+  // The Mozilla Public License asks only that recipients are told where to find it and the source.
+  const { license, repository } = JSON.parse(read("package.json"));
+  if (!section && license === "MPL-2.0")
+    return `Unmodified, under the Mozilla Public License (https://www.mozilla.org/MPL/2.0/). The source is at ${repository}.`;
   if (!section) throw new Error(`${folder} is bundled, but has no licence text.`);
   return section;
 }

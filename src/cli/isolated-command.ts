@@ -2,11 +2,15 @@
 import { readFileSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { smokeTest } from "../lab-kit/public/smoke-test";
+import type { UserLab } from "../lab-kit/public/user-lab";
 import { workersMax } from "./arguments";
 import { runCommandLine } from "./command-line";
 import { loadUserFile, type UserFile } from "./user-lab";
-import { toolCommand } from "./run-isolated";
+import type { ProofsRequest } from "./proofs/proofread";
+import { proofsCommand, toolCommand } from "./run-isolated";
 import { runWatchdog } from "./watchdog";
+
+type Received = Pick<UserFile, "code" | "savedRun"> & { readonly input?: unknown };
 
 /**
  * Runs a command on the compiled simulation that arrives on standard input, and returns the exit code. The simulation
@@ -14,17 +18,20 @@ import { runWatchdog } from "./watchdog";
  */
 export async function runIsolatedCommand([path = "", ...args]: readonly string[]): Promise<number> {
   const beats = new Int32Array(new SharedArrayBuffer(4 * (workersMax + 1)));
-  const input = JSON.parse(readFileSync(0, "utf8")) as Pick<UserFile, "code" | "savedRun">;
-  const file: UserFile = { ...input, path, beats };
+  const { input, ...compiled } = JSON.parse(readFileSync(0, "utf8")) as Received;
+  const file: UserFile = { ...compiled, path, beats };
   // Start the watchdog from source text: loading the whole program in a thread would take as long as the command.
   const watchdogSource = `(${runWatchdog.toString()})(require("node:worker_threads").workerData)`;
   new Worker(watchdogSource, { eval: true, workerData: { path, beats } }).unref();
+  let lab: UserLab;
   try {
-    smokeTest(loadUserFile(file, 0));
+    lab = loadUserFile(file, 0);
+    smokeTest(lab);
   } catch (error) {
     console.error((error as Error).message);
     return 2;
   }
   if (args[0] === toolCommand) return (await import("./mcp/file-tools")).runFileTool(path, JSON.parse(args[1] ?? ""));
+  if (args[0] === proofsCommand) return (await import("./proofs/proofread")).printProofs(lab, input as ProofsRequest);
   return runCommandLine(args);
 }

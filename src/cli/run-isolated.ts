@@ -15,6 +15,9 @@ export const isolatedModeArgument = "apart";
 /** The command with which the MCP server calls a tool in such a process. It is followed by the call as JSON. */
 export const toolCommand = "mcp-tool";
 
+/** The command that plays a guide's scenes in such a process. Its request is the `input`. */
+export const proofsCommand = "guide-proofs";
+
 /**
  * The subprocess adds this to its command's exit code. A crash, or a kill on Windows, exits with 1, which would
  * otherwise read as "violated".
@@ -34,6 +37,8 @@ interface IsolationOptions {
   readonly out?: boolean;
   readonly error?: boolean;
   readonly savedRun?: SavedRun | undefined;
+  /** Data that is too long for an argument. */
+  readonly input?: unknown;
   /** Kills the process. */
   readonly signal?: AbortSignal;
 }
@@ -53,7 +58,7 @@ export async function runIsolated(
     child.once("close", resolve);
   });
   // The process may exit before it has read all its input.
-  child.stdin?.on("error", () => {}).end(JSON.stringify({ code, savedRun: options.savedRun }));
+  child.stdin?.on("error", () => {}).end(JSON.stringify({ code, savedRun: options.savedRun, input: options.input }));
   const [status, out, error] = await Promise.all([exited, textOfStream(child.stdout), textOfStream(child.stderr)]);
   return {
     code: status !== null && status >= exitCodeOffset && status < 256 ? status - exitCodeOffset : 2,

@@ -16,6 +16,8 @@ interface GuideFile extends ParsedSession {
   readonly folder: string;
   readonly source: string;
   readonly registry: LabRegistry;
+  /** The path of each of the group's own simulations, by id. */
+  readonly labFiles: ReadonlyMap<string, string>;
 }
 
 /** Refuses any file that is not a session, because a report quotes from the file, which might hold notes. */
@@ -38,7 +40,8 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
     throw new Error(
       `There is no session at ${path}. A session is a Markdown file with front matter, in sessions/SEASON/.`,
     );
-  return { ...parsed, folder, source: file.source, registry };
+  const labFiles = new Map(labs.map(({ folder: own, description: { id } }) => [id, join(own, `${id}.lab.ts`)]));
+  return { ...parsed, folder, source: file.source, registry, labFiles };
 }
 
 /** Prefers the reading's own file, because two editions have the same title. */
@@ -50,10 +53,15 @@ export const sharedCopyOf = (
   shared.find(({ pdf }) => reading.file !== undefined && isSamePath(pdf, resolve(folder, reading.file))) ??
   shared.find(({ title }) => title === reading.title || isSamePaper({ title }, reading));
 
-/** The result includes the parser's problems. */
-export function checkGuideFile(guide: GuideFile, papers: ReadonlyMap<string, SourcePaper>): GuideCheck {
+/** The result includes the parser's problems, and any that were found in the guide's runs. */
+export function checkGuideFile(
+  guide: GuideFile,
+  papers: ReadonlyMap<string, SourcePaper>,
+  inRuns: readonly Problem[] = [],
+): GuideCheck {
   const { problems, scope } = checkGuide(guide.source, guide.session, papers, guide.registry);
-  return { scope, problems: [...guide.problems, ...problems].toSorted((one, other) => one.line - other.line) };
+  const all = [...guide.problems, ...problems, ...inRuns];
+  return { scope, problems: all.toSorted((one, other) => one.line - other.line) };
 }
 
 export const formatProblem = (path: string, { line, from = 0, severity, message }: Problem): string =>

@@ -12,7 +12,7 @@ import { readPdf } from "./read-pdf";
 import { SharedPapers } from "./shared-papers";
 
 export async function guideCommand(values: OptionValues, [path]: readonly string[]): Promise<number> {
-  const { pdf = [], article, json } = values;
+  const { pdf = [], article, json, proofs: folder, only } = values;
   if (path === undefined) throw new UsageError(`Name a session file.\n${commandUsage("guide")}`);
   const guide = await readGuideFile(path);
   if (article) {
@@ -22,6 +22,10 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     console.log(articleText(guide.session, guide.source, guide.registry));
     return 0;
   }
+  const { problemsIn, proofread } = await import("../proofs/proofread");
+  const drawn = only ? "all" : "first and last";
+  const proofs = await proofread(guide, { only, frames: folder === undefined ? "last" : drawn });
+  if (folder !== undefined) console.error(await (await import("../proofs/write-proofs")).writeProofs(proofs, folder));
   const given = new Map(pdf.map((option) => parsePdfOption(option, guide.session)));
   const shared = new SharedPapers();
   const papers = new Map<string, SourcePaper>();
@@ -31,7 +35,7 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     const content = file === undefined ? sharedCopyOf(reading, guide, shared.all())?.content : await readPdf(file);
     if (content) papers.set(reading.id, new SourcePaper(content));
   }
-  const check = checkGuideFile(guide, papers);
+  const check = checkGuideFile(guide, papers, problemsIn(proofs));
   const summary = summariseCheck(check);
   if (json) {
     const problems = check.problems.map(({ line, from = 0, severity, message }) => ({
@@ -44,7 +48,7 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   } else {
     console.log([...check.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
   }
-  if (papers.size === 0) throw new UsageError("Name the paper's file with --pdf.");
+  if (papers.size === 0 && folder === undefined) throw new UsageError("Name the paper's file with --pdf.");
   return check.problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 

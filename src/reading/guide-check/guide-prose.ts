@@ -122,6 +122,8 @@ const sourcedFootnotes = (body: string): ReadonlySet<string> =>
 function withoutMarkup(markdown: string, sourced: ReadonlySet<string>): Pick<Passage, "text" | "links" | "footnotes"> {
   const links: Passage["links"][number][] = [];
   const text = markdown
+    // A cue is written as a block quote, but its headline is the guide's own.
+    .replace(/^>(?= *\[.*\]\((?:lab|turn|figure):.*\)\s*$)/s, " ")
     .replaceAll(/\[\^[^\]\s]+\]:?|^\d+\. /g, blank)
     .replaceAll(/\[([^[\]]*)\]\(((?:[^()]|\([^()]*\))*)\)/g, (_, label: string, href: string, at: number) => {
       // A rule's sentence is checked like any other prose.

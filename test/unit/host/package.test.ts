@@ -32,7 +32,7 @@ const allowed = [
   /^dist\/(lab-kit\.d\.ts|(parsed-guides|simulation-sources)\.json)$/,
   /^dist\/webview\/noto-sans-\w+\.woff2$/,
   /^dist\/webview\/(package\.json|pdf-thread\.js)$/,
-  /^dist\/ThirdPartyNotices\.txt$/,
+  /^dist\/(ThirdPartyNotices\.txt|resvg\.wasm)$/,
   /^dist\/first-paint\/(covers\.json|[\w-]+\.html)$/,
   /^dist\/posters\/(posters\.json|[\w-]+\.png)$/,
   /^media\/examples\/histories\/[\w-]+\.(edn|json|log)$/,
@@ -85,6 +85,7 @@ describe("the .vsix package", () => {
       "dist/first-paint/covers.json",
       "dist/first-paint/raft.html",
       "dist/lab-kit.d.ts",
+      "dist/resvg.wasm",
       "dist/parsed-guides.json",
       "dist/simulation-sources.json",
       "dist/write-your-own-simulation.md",
@@ -137,12 +138,12 @@ describe("the .vsix package", () => {
     expect(readFileSync(join(projectRoot, `dist/${name}.md`), "utf8")).not.toMatch(/\.md[#)]|!\[|\]\(\.\./);
   });
 
-  it("is at most 8.5 MB", () => {
+  it("is at most 9.5 MB", () => {
     // A zip entry has a local header, a data descriptor and a directory record. The first and last hold its name.
     const entryBytes = (file: string): number =>
       deflateRawSync(readFileSync(join(projectRoot, file))).length + 30 + 16 + 46 + 2 * `extension/${file}`.length;
     const manifestBytes = 5000;
     const files = packed.filter((file) => statSync(join(projectRoot, file)).isFile());
-    expect(files.reduce((sum, file) => sum + entryBytes(file), manifestBytes)).toBeLessThanOrEqual(8_500_000);
+    expect(files.reduce((sum, file) => sum + entryBytes(file), manifestBytes)).toBeLessThanOrEqual(9_500_000);
   });
 });

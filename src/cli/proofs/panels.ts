@@ -1,0 +1,114 @@
+// Draws what a guide's stage shows as still *panels*, with the stage's own layout and captions.
+import { runToEnd } from "../../base/generators";
+import { resolveStudySettings } from "../../lab-kit/charts/evaluate-study";
+import { chartSeedCount, type Study, type StudyFinding, type StudySettings } from "../../lab-kit/charts/study";
+import { drawResult, openingTask, pictureDrawing } from "../../lab-kit/charts/study-drawing";
+import { studyOfFinding } from "../../lab-kit/charts/study-parts";
+import { framesOf } from "../../lab-kit/charts/study-picture";
+import { runStudyTask } from "../../lab-kit/charts/study-task";
+import { beatsOf, type Clip, lineOf } from "../../lab-kit/story/clip";
+import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
+import { beatLeadingTo } from "../../lab-kit/story/story";
+import { violationAt } from "../../lab-kit/story/subjects";
+import { figureWidth, type StaticFigure } from "../../reading/figures/figure";
+import type { LabReference } from "../../reading/session/session";
+import { type Drawing, fitChartLegibly } from "../../views/chart/drawing";
+import { diagramShapes } from "../../views/diagram/diagram";
+import { fitDiagram } from "../../views/diagram/scale";
+import { shapeMarks } from "../../views/diagram/shape-marks";
+import { group, type Marks } from "../../views/draw/marks";
+import { plainText } from "../../views/draw/rich-text";
+import { formatPhrase } from "../../views/presenter";
+import { RunIndex } from "../../views/run-index";
+
+/** The picture's size beside a text on a small laptop, in pixels. */
+export const pictureSize = { width: 450, height: 380 } as const;
+
+export interface Panel {
+  /** When the reader sees it, such as "With the rule". */
+  readonly label: string;
+  /** Fills `pictureSize`. */
+  readonly marks: Marks;
+  /** The captions that lead up to the picture. */
+  readonly lines: readonly string[];
+}
+
+/** The frames of an animation to draw. */
+export type Frames = "last" | "first and last" | "all";
+
+function chooseFrames<T>(all: readonly T[], frames: Frames): readonly T[] {
+  if (frames === "all" || all.length <= 1) return all;
+  return frames === "last" ? all.slice(-1) : [...all.slice(0, 1), ...all.slice(-1)];
+}
+
+export function clipPicture(clip: Clip, state = clip.to): Marks {
+  const { presenter } = clip.lab;
+  const { size, scale } = fitDiagram(pictureSize);
+  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, state), { presenter, size });
+  return group(shapeMarks(diagramShapes(keyframe), new RunIndex(presenter).extend(clip.run).tints), { scale });
+}
+
+/** The last panel has every caption, and an earlier one only its own. */
+export function clipPanels(clip: Clip, label: string, frames: Frames): readonly Panel[] {
+  const { presenter } = clip.lab;
+  const steps = beatsOf(clip).map((beat, at) => {
+    const violation = clip.staging.hidden ? undefined : violationAt(clip, beat.to, presenter)?.violation;
+    const mark = beat.to === clip.staging.decision?.at ? " (the decision)" : "";
+    const lines = [
+      `${at + 1}. ${lineOf(clip, beat) || "(hidden)"}${mark}`,
+      ...(violation ? [`   Violated: ${formatPhrase(violation, presenter)}`] : []),
+    ];
+    return { number: at + 1, state: beat.to, lines };
+  });
+  const earlier = chooseFrames(steps, frames).slice(0, -1);
+  return [
+    ...earlier.map(({ number, state, lines }) => ({ label: `Step ${number}`, marks: clipPicture(clip, state), lines })),
+    { label, marks: clipPicture(clip), lines: steps.flatMap(({ lines }) => lines) },
+  ];
+}
+
+export interface OpenFinding {
+  readonly study: Study;
+  readonly finding: StudyFinding;
+  readonly settings: StudySettings;
+}
+
+export function openFinding(host: Study, { scenario, run }: LabReference): OpenFinding {
+  const study = studyOfFinding(host, scenario);
+  const finding = study.findings.find(({ id }) => id === scenario) ?? study.findings[0];
+  if (!finding) throw new Error(`${study.title} has no findings.`);
+  const parameters = run?.["parameters"] as StudySettings | undefined;
+  return { study, finding, settings: resolveStudySettings(study, { ...finding.at, ...parameters }) };
+}
+
+const charts = new Map<string, readonly Drawing[]>();
+
+/** Returns each frame of a chart. Only a picture that is played move by move has several. */
+export function chartFrames({ study, finding, settings }: OpenFinding): readonly Drawing[] {
+  const key = JSON.stringify([study.id, finding.id, settings]);
+  const known = charts.get(key);
+  if (known) return known;
+  const { picture } = finding;
+  const earlier = picture?.next ? framesOf(picture, settings).map((data) => pictureDrawing(picture, data)) : [];
+  const task = openingTask(study, finding, settings, { seeds: chartSeedCount(study) });
+  const all = [...earlier.slice(0, -1), drawResult(study, finding, settings, runToEnd(runStudyTask(study, task)))];
+  charts.set(key, all);
+  return all;
+}
+
+export function chartPanels(drawings: readonly Drawing[], label: string, frames: Frames): readonly Panel[] {
+  const captionOf = ({ headline, next }: Drawing, at: number): string =>
+    `${at + 1}. ${plainText(headline)}${next ? ` [${next.label}]` : ""}`;
+  return chooseFrames([...drawings.entries()], frames).map(([at, drawing]) => {
+    const { size, scale } = fitChartLegibly(pictureSize, drawing.isPicture === true);
+    const marks = group(drawing.draw({ ...size, progress: 1 }), { scale });
+    return at === drawings.length - 1
+      ? { label, marks, lines: drawings.map(captionOf) }
+      : { label: `Step ${at + 1}`, marks, lines: [captionOf(drawing, at)] };
+  });
+}
+
+export function figurePanel(figure: StaticFigure, label: string): Panel {
+  const scale = Math.min(pictureSize.width / figureWidth, pictureSize.height / figure.height);
+  return { label, marks: group(figure.draw(), { scale }), lines: [`Drawing: ${figure.altText}`] };
+}

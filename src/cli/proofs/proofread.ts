@@ -1,0 +1,109 @@
+// Proofreads a guide against its own runs. A group's own simulation is code, so its subjects are played in the isolated
+// process (`isolated-command.ts`).
+import { errorMessage } from "../../base/errors";
+import { guideScenesOf } from "../../reading/scenes/guide-scenes";
+import type { GuideScenes } from "../../reading/scenes/scene";
+import type { Problem } from "../../reading/session/problem";
+import type { LabRegistry, Session } from "../../reading/session/session";
+import type { UserLab } from "../../lab-kit/public/user-lab";
+import { UsageError } from "../arguments";
+import { proofsCommand, runIsolated } from "../run-isolated";
+import { withUserPath } from "../user-lab";
+import type { Frames } from "./panels";
+import { playGuide, type Proof, proofOf } from "./proof";
+import { type Subject, subjectsOf } from "./subjects";
+
+export interface Proofs {
+  readonly title: string;
+  readonly rows: readonly (Subject & Proof)[];
+}
+
+interface Guide {
+  readonly session: Session;
+  readonly source: string;
+  readonly registry: LabRegistry;
+  /** The path of each of the group's own simulations, by id. */
+  readonly labFiles: ReadonlyMap<string, string>;
+}
+
+interface Options {
+  readonly frames: Frames;
+  /** Keeps the subjects that have one of these in their id, or that start on one of these lines. */
+  readonly only?: readonly string[] | undefined;
+  /** Ends the processes that run the group's own simulations. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The input of the isolated process. */
+export interface ProofsRequest {
+  readonly guide: GuideScenes;
+  /** The id under which the guide knows the simulation. */
+  readonly lab: string;
+  readonly subjects: readonly Subject[];
+  readonly frames: Frames;
+}
+
+export async function proofread({ session, source, registry, labFiles }: Guide, options: Options): Promise<Proofs> {
+  const { frames, only = [], signal } = options;
+  const subjects = select(subjectsOf(session, source, registry), only);
+  const guide = guideScenesOf(session);
+  const proofs = new Map<Subject, Proof | undefined>();
+  for (const [lab, path] of labFiles) {
+    const own = subjects.filter((subject) => subject.lab === lab);
+    const results = own.length > 0 ? await proofsOfFile(path, { guide, lab, subjects: own, frames }, signal) : [];
+    for (const [at, subject] of own.entries()) proofs.set(subject, results[at]);
+  }
+  const played = playGuide(guide);
+  const rows = subjects.map((subject) => ({
+    ...subject,
+    ...(proofs.get(subject) ?? proofOf(played, subject, frames)),
+  }));
+  return { title: session.title, rows };
+}
+
+function select(subjects: readonly Subject[], only: readonly string[]): readonly Subject[] {
+  const matches = ({ id, line }: Subject, words: string): boolean => {
+    const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(words) ?? [];
+    return first === undefined ? id.includes(words) : Number(first) <= line + 1 && line + 1 <= Number(last);
+  };
+  const unknown = only.find((words) => !subjects.some((subject) => matches(subject, words)));
+  if (unknown !== undefined)
+    throw new UsageError(`No scene, switch, link or question has "${unknown}" in its link, or starts on those lines.`);
+  return subjects.filter((subject) => only.length === 0 || only.some((words) => matches(subject, words)));
+}
+
+/** A simulation that does not load is reported once, at its first subject. */
+async function proofsOfFile(path: string, request: ProofsRequest, signal?: AbortSignal): Promise<readonly Proof[]> {
+  const failure = (message: string): readonly Proof[] => [
+    { panels: [], notes: [], faults: [{ severity: "error", message }] },
+  ];
+  try {
+    const options = { out: true, error: true, input: request, ...(signal && { signal }) };
+    const { code, out, error } = await runIsolated([proofsCommand], path, options);
+    // The simulation may have logged something before the result.
+    return code === 0 ? (JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as Proof[]) : failure(error.trim());
+  } catch (error) {
+    if (signal?.aborted) throw error;
+    return failure(errorMessage(error));
+  }
+}
+
+/** Runs in the isolated process. Prints the proofs as one line of JSON, and returns the exit code. */
+export function printProofs(own: UserLab, { guide, lab, subjects, frames }: ProofsRequest): number {
+  const played = playGuide(guide, { ...own, id: lab });
+  let hasThrown = false;
+  const proofs = subjects.map((subject): Proof => {
+    const proof = proofOf(played, subject, frames);
+    // After an error in the user's code, a default picture is drawn instead.
+    const thrown = hasThrown ? undefined : own.thrown();
+    if (!thrown) return proof;
+    hasThrown = true;
+    const message = errorMessage(withUserPath(own.id, thrown));
+    return { ...proof, faults: [...proof.faults, { severity: "error", message }] };
+  });
+  console.log(`\n${JSON.stringify(proofs)}`);
+  return 0;
+}
+
+export const problemsIn = ({ rows }: Proofs): readonly Problem[] =>
+  rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line })));

@@ -1,0 +1,49 @@
+// Converts SVG to PNG without a browser, in the fonts of this computer.
+import { readdirSync, readFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { basename, join } from "node:path";
+import { initWasm, Resvg } from "@resvg/resvg-wasm";
+
+const fontFolders = [
+  "/usr/share/fonts",
+  "/usr/local/share/fonts",
+  join(homedir(), ".local/share/fonts"),
+  "/System/Library/Fonts",
+  join(process.env["WINDIR"] ?? "C:\\Windows", "Fonts"),
+];
+
+/** The faces that `text-metrics.ts` measures, regular and bold, under their file names on Linux, macOS and Windows. */
+const sansFonts = /^(?:LiberationSans-(?:Regular|Bold)|Arial(?: Bold|bd)?)\.ttf$/i;
+const otherFonts =
+  /^(?:Liberation(?:Serif|Mono)-(?:Regular|Bold)|(?:Times New Roman|Courier New)(?: Bold)?|(?:times|cour)(?:bd)?)\.ttf$/i;
+/** These supply the symbols that the others lack. */
+const symbolFonts = /^(?:DejaVuSans(?:-Bold)?|Apple Symbols|ZapfDingbats|seguisym)\.ttf$/i;
+
+function filesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
+  } catch {
+    return [];
+  }
+}
+
+async function start(): Promise<readonly Uint8Array[]> {
+  const files = fontFolders.flatMap(filesIn);
+  const named = (pattern: RegExp): readonly string[] => files.filter((path) => pattern.test(basename(path)));
+  if (named(sansFonts).length === 0)
+    throw new Error("The sheets need the font Arial or Liberation Sans. On Debian, install fonts-liberation.");
+  await initWasm(readFileSync(join(__dirname, "resvg.wasm")));
+  return [sansFonts, otherFonts, symbolFonts].flatMap(named).map((path) => readFileSync(path));
+}
+
+let fonts: Promise<readonly Uint8Array[]> | undefined;
+
+export async function rasterise(svg: string): Promise<Uint8Array> {
+  const fontBuffers = [...(await (fonts ??= start()))];
+  const renderer = new Resvg(svg, { font: { fontBuffers } });
+  const image = renderer.render();
+  const png = image.asPng();
+  image.free();
+  renderer.free();
+  return png;
+}

@@ -15,7 +15,9 @@ import { type RouteLesson, type LessonKind, lessonKinds, type LessonOption, type
 
 type LessonFields = YamlFields<typeof lessonFormat>;
 
-/** Returns the valid lessons. Each invalid one is reported on its line and omitted, so that it cannot block the route. */
+/**
+ * Returns the valid lessons. Each invalid one is reported on its line and omitted, so that it cannot block the route.
+ */
 export function parseRoute(
   session: YamlFields<SessionFormat>,
   readings: readonly Reading[],

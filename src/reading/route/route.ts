@@ -55,7 +55,9 @@ export type RouteLesson = LessonTask & {
   readonly until?: string | undefined;
   /** Whether the lesson was added after readers had begun the route. */
   readonly isAddition?: boolean;
-  /** What to open. "conclude" and "write" lessons name only the previous lesson's simulation, whose run stays as it is. */
+  /**
+   * What to open. "conclude" and "write" lessons name only the previous lesson's simulation, whose run stays as it is.
+   */
   readonly target: LabPlace;
   /** The anchor of the section of the guide that explains the lesson. */
   readonly section?: string | undefined;

@@ -1,6 +1,6 @@
 // Animates one *beat* (a group of steps under one caption) as a pure function from time to shapes. Its first and last
-// frames are the diagrams (*keyframes*) before and after the beat. The messages that the beat is about are its *wave*, and
-// all others are *strays*.
+// frames are the diagrams (*keyframes*) before and after the beat. The messages that the beat is about are its *wave*,
+// and all others are *strays*.
 //
 // Every beat has the same three phases, so the viewer learns the rhythm:
 //   1. The cause arrives: messages reach their receivers, or a timer runs out.

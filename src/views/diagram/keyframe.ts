@@ -1,6 +1,6 @@
-// A *keyframe* is the diagram of a state (a `Diagram`), adapted to illustrate one *beat*: a group of steps under one caption.
-// It labels the beat's messages (the *wave*), dims the others (*strays*), hides the diagram's own captions, and
-// highlights a key step or a violation. A keyframe is still a `Diagram`, so any view can draw it.
+// A *keyframe* is the diagram of a state (a `Diagram`), adapted to illustrate one *beat*: a group of steps under one
+// caption. It labels the beat's messages (the *wave*), dims the others (*strays*), hides the diagram's own captions,
+// and highlights a key step or a violation. A keyframe is still a `Diagram`, so any view can draw it.
 import type { Packet } from "../../kernel/world";
 import type { Presenter } from "../presenter";
 import type { BeatRoles } from "./beats";

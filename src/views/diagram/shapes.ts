@@ -1,5 +1,5 @@
-// Shapes are the parts of a diagram that can be animated. Each is drawn as one mark. Animation matches shapes by key, so
-// a key must name the thing drawn ("S2 cell 3") and stay the same from step to step.
+// Shapes are the parts of a diagram that can be animated. Each is drawn as one mark. Animation matches shapes by key,
+// so a key must name the thing drawn ("S2 cell 3") and stay the same from step to step.
 import { type Curve, type Point, type Rect, straightCurve } from "../draw/geometry";
 import type { Colour } from "../draw/colours";
 import type { MarkStyle } from "../draw/marks";

@@ -1,5 +1,5 @@
-// The interface between `composeKeyframe`, which chooses the messages and the callout to show for a step (`Cues`), and the
-// diagram's layout, which positions them (`Staging`).
+// The interface between `composeKeyframe`, which chooses the messages and the callout to show for a step (`Cues`), and
+// the diagram's layout, which positions them (`Staging`).
 import type { NodeId } from "../../kernel/protocol";
 import type { Subjects } from "./board/contract";
 import type { MessageDot } from "./pose";

@@ -3,8 +3,7 @@ import { clamp } from "../../base/numbers";
 import { deepEqual } from "../../kernel/canonical";
 import type { TraceEvent } from "../../kernel/trace";
 import { formatPhrase } from "../../views/presenter";
-import type { CellMark, LabelMark, Mark } from "../../views/diagram/board/contract";
-import { draw, present } from "../../views/diagram/board/draw";
+import type { CellMark, LabelMark } from "../../views/diagram/board/contract";
 import { allMarks } from "../../views/diagram/board/tree";
 import { diagramSourceOf } from "../diagram-of-run";
 import { stepSummaryOf } from "./step-summary";
@@ -85,21 +84,11 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
   return told === undefined ? Math.min(divergenceOf(one, other), limit) : told + 1;
 }
 
-/** A tableau's timestamps and events can show a decision, as cells do. */
-const withItemsAsCells = (mark: Mark): readonly Mark[] =>
-  mark.kind !== "tableau"
-    ? [mark]
-    : present(mark.timeline?.items).flatMap((item) =>
-        (item.kind === "pole" && !item.isPending) || (item.kind === "event" && item.sign)
-          ? draw.cell(item.id, { text: item.text })
-          : [],
-      );
-
 /** Returns the cells and labels that a state's picture shows, by id. */
 export function valuesAt(played: ScenarioRun, cursor: number): ReadonlyMap<string, CellMark | LabelMark> {
   const { picture } = diagramSourceOf({ ...played, cursor });
   const marks = picture && typeof picture !== "function" ? allMarks(picture.root) : [];
-  const values = marks.flatMap(withItemsAsCells).filter((mark) => mark.kind === "cell" || mark.kind === "label");
+  const values = marks.filter((mark) => mark.kind === "cell" || mark.kind === "label");
   const shown = values.filter((mark) => mark.kind === "label" || mark.state !== "unused");
   return new Map(shown.map((mark) => [mark.id, { ...mark, text: mark.text ?? "" }]));
 }

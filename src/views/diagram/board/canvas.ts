@@ -51,6 +51,22 @@ export interface Canvas {
   say(words: string | undefined): string;
 }
 
+export const blankCanvas = (m: Metrics, stage: Size): Canvas => ({
+  m,
+  stage,
+  ground: [],
+  bodies: [],
+  subjects: new Map(),
+  obstacles: [],
+  occupied: [],
+  arrowRoutes: new Map(),
+  deferred: [],
+  faulty: [],
+  isDown: () => false,
+  isPaused: () => false,
+  say: (words = "") => words,
+});
+
 /** What a mark inherits from those around it. */
 export interface Surroundings extends Pick<Subject, "routing" | "orbit"> {
   /** The node that holds the mark, if any. */

@@ -1,6 +1,7 @@
 import type { Board, BoardFocus, CalloutMark, CellMark, Extent, GridMark, GridRow, GroupMark } from "./contract";
 import type { LabelMark, LanesMark, Mark, MarkContent, MarkList, NodeMark, Pin, PlotMark } from "./contract";
-import type { QuorumMark, RingMark, Stroke, TableauMark, TimeBarMark } from "./contract";
+import type { FolderMark, MessageMark, PhoneMark, PhotoMark, SignMark, StatementMark } from "./contract";
+import type { QuorumMark, RingMark, Stroke, TimeBarMark } from "./contract";
 
 /** A server with a log, for `draw.replicas`. */
 export interface Replica extends Omit<NodeMark, "kind" | "holds"> {
@@ -30,9 +31,13 @@ export interface Draw {
   /** Marks that are not pinned are spaced evenly on the ring. */
   ring(id: string, items: MarkList<Mark | Pin | Stroke>, options?: MarkOptions<RingMark, "id" | "items">): RingMark;
   lanes(id: string, items: MarkList<Pin | Stroke>, options: MarkOptions<LanesMark, "id" | "items">): LanesMark;
-  /** Shows what is at stake. It should be the root of its board. */
-  tableau(id: string, options: MarkOptions<TableauMark>): TableauMark;
-  pin(x: number | Extent, y: number | Extent, mark: Mark): Pin;
+  phone(id: string, options: MarkOptions<PhoneMark>): PhoneMark;
+  message(id: string, options: MarkOptions<MessageMark>): MessageMark;
+  photo(id: string, options: MarkOptions<PhotoMark>): PhotoMark;
+  folder(id: string, options: MarkOptions<FolderMark>): FolderMark;
+  statement(id: string, options: MarkOptions<StatementMark>): StatementMark;
+  sign(id: string, options?: MarkOptions<SignMark>): SignMark;
+  pin(x: number | Extent, y: number | Extent, mark: Mark, edge?: Pin["edge"]): Pin;
   /** Pins a mark to a rectangle, given by its smallest coordinates and its size. */
   box(x: number, y: number, width: number, height: number, mark: Mark): Pin;
   stroke(id: string, points: Stroke["points"], options?: MarkOptions<Stroke, "id" | "points">): Stroke;

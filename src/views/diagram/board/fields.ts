@@ -6,7 +6,7 @@ import { type Box, lerp, type Point, type Rect, straightCurve } from "../../draw
 import { textBox } from "../../draw/marks";
 import { arrow, line, pill, type Shape, text } from "../shapes";
 import { arrowShapes, occupyRoute, routeShape } from "./arrows";
-import { type Canvas, isClear, type LineStyle, reserve, type Surroundings } from "./canvas";
+import { type Canvas, isClear, lineBehindText, type LineStyle, reserve, type Surroundings } from "./canvas";
 import type { LanesMark, PlotMark, Stroke } from "./contract";
 import { smoothRoute } from "./curves";
 import type { Projection } from "./field-layout";
@@ -71,7 +71,7 @@ function drawLanes(mark: LanesMark, children: readonly Placed[], { area, at }: P
   const { id, time, down, now } = mark;
   for (const [lane, { mark: head, rect }] of children.slice(0, mark.heads.length).entries()) {
     const start = down ? { x: rect.x, y: bottom(rect) } : { x: right(rect), y: rect.y };
-    if (!mark.cards || head.kind === "person" || head.kind === "label")
+    if (head.kind !== "space" && (!mark.cards || head.kind === "person" || head.kind === "label"))
       canvas.ground.push(
         line(`${id} lane ${lane}`, start, at(time[1], lane), { paint: "faint", weight: m.stroke * 1.2 }),
       );
@@ -83,7 +83,8 @@ function drawLanes(mark: LanesMark, children: readonly Placed[], { area, at }: P
   const axis: Axis = down
     ? { side: "left", edge: left(area), ticks, gap: 4 }
     : { side: "top", edge: top(area), ticks, gap: m.small * 0.4 };
-  labelAxis(`${id} tick`, axis, (when) => at(when, 0)[down ? "y" : "x"], canvas);
+  // The ticks give way to any cell that is pinned among them.
+  canvas.deferred.push(() => labelAxis(`${id} tick`, axis, (when) => at(when, 0)[down ? "y" : "x"], canvas));
 }
 
 /** Returns the points of a stroke in pixels. A smooth stroke in a ring is interpolated before it is projected. */
@@ -143,7 +144,11 @@ function drawStroke(
   };
   // The lanes' cards are drawn later, and would hide a stroke in the background layer.
   const layer = field.kind === "lanes" && field.cards ? canvas.bodies : canvas.ground;
-  layer.push(...strokeShapes(stroke, route, look, field.kind === "ring" ? projection.area : undefined));
+  const [from, to] = route;
+  if (stroke.over && from && to) {
+    const stem = fromEdges(from.x - 1, from.y, from.x + 1, to.y);
+    canvas.deferred.push(() => canvas.bodies.push(...lineBehindText(`${stroke.id} stroke`, stem, look, canvas)));
+  } else layer.push(...strokeShapes(stroke, route, look, field.kind === "ring" ? projection.area : undefined));
   const a = route[Math.floor((route.length - 1) / 2)];
   const b = route[Math.floor(route.length / 2)];
   if (!a || !b) return;

@@ -11,16 +11,19 @@ interface Layer {
   /** The width of an outline. Without it, the layer is filled. */
   readonly weight?: number;
   readonly opacity?: number;
+  /** Whether it is drawn only on a large icon without a badge. */
+  readonly isDetail?: boolean;
 }
 
+const keyhole = { d: "M0 2.2a1 1 0 1 0 .01 0zM0 4v4", paint: "inverse", weight: 2, isDetail: true } as const;
 const lockBody = { d: "M-7-3h14a3 3 0 0 1 3 3v9a3 3 0 0 1-3 3h-14a3 3 0 0 1-3-3v-9a3 3 0 0 1 3-3z" };
 const frame = "M-16-12h32a1 1 0 0 1 1 1v22a1 1 0 0 1-1 1h-32a1 1 0 0 1-1-1v-22a1 1 0 0 1 1-1z";
 
 const icons: Readonly<Record<IconName, readonly Layer[]>> = {
   person: [{ d: "M0-12a5.6 5.6 0 1 0 .01 0zM-10.3 12a10.3 10.3 0 0 1 20.6 0z" }],
   server: [{ d: "M-12-10h24v8h-24zM-12 2h24v8h-24zM-7.5-6h.6M-7.5 6h.6", weight: 2 }],
-  padlock: [{ d: "M-5.5-3v-3a5.5 5.5 0 0 1 11 0v3", weight: 2.6 }, lockBody],
-  "open padlock": [{ d: "M-5.5-3v-5.5a5.5 5.5 0 0 1 10.8-1.5", weight: 2.6 }, lockBody],
+  padlock: [{ d: "M-5.5-3v-3a5.5 5.5 0 0 1 11 0v3", weight: 2.6 }, lockBody, keyhole],
+  "open padlock": [{ d: "M-5.5-3v-5.5a5.5 5.5 0 0 1 10.8-1.5", weight: 2.6 }, lockBody, keyhole],
   crown: [{ d: "M-12 9l-2.5-16 8.5 6 6-10 6 10 8.5-6-2.5 16z" }],
   mask: [
     { d: "M-10-10q10 4 20 0v9q0 10-10 13q-10-3-10-13z" },
@@ -83,7 +86,8 @@ export function iconShapes(
   { ink, tint, badge, opacity = 1 }: IconStyle,
 ): readonly Shape[] {
   const scale = height / 24;
-  const layers = icons[name].map(({ d, paint, weight, opacity: own = 1 }, index): PathShape => {
+  const shown = icons[name].filter(({ isDetail }) => !isDetail || (badge === undefined && scale >= 1));
+  const layers = shown.map(({ d, paint, weight, opacity: own = 1 }, index): PathShape => {
     const look = {
       // On a solid background the icon has the page's background colour, so its cut-outs take the tint.
       paint: paint === "inverse" && ink === "inverse" ? "line" : (paint ?? (weight ? outlines : fills)[ink]),

@@ -23,6 +23,8 @@ export interface Placed<M extends Mark = Mark> {
   readonly projection?: Projection;
 }
 
+export const allPlaced = (placed: Placed): readonly Placed[] => [placed, ...placed.children.flatMap(allPlaced)];
+
 interface BoardLayout {
   readonly root: Placed;
   readonly metrics: Metrics;
@@ -51,7 +53,7 @@ export function layOutBoard(root: Mark, stage: Size, isLive = false): BoardLayou
   const needsGutters = !allMarks(root).some((mark) => isField(mark) || mark.kind === "grid");
   const gutter = needsGutters ? (isNarrow ? narrowMetrics : roomyMetrics).gutter : isNarrow ? 5 : EDGE;
   // A plot that fills the whole board supplies its own margins.
-  const [across, down] = root.kind === "plot" || root.kind === "tableau" ? [4, 2] : [gutter, EDGE];
+  const [across, down] = root.kind === "plot" ? [4, 2] : [gutter, EDGE];
   const room = { width: stage.width - 2 * across, height: stage.height - 2 * down };
   const zoomFor = (mark: Mark, m = roomyMetrics, squeeze = 0): number => {
     const { width, height } = measure(mark, m);

@@ -1,16 +1,16 @@
 // Draws the elements (*marks*) of a diagram that has been laid out.
 import type { Rect } from "../../draw/geometry";
-import { drawTableau } from "../props/tableau";
-import { box, textBounds } from "../shapes";
-import { type Canvas, drawCondition, edgesOf, reserve, type Surroundings } from "./canvas";
+import { box } from "../shapes";
+import { type Canvas, edgesOf, reserve, type Surroundings } from "./canvas";
 import { drawCell, drawTimeBar } from "./cells";
-import type { GroupMark, TableauMark } from "./contract";
+import type { GroupMark } from "./contract";
 import { drawField } from "./fields";
 import { drawLabel } from "./labels";
 import type { Placed } from "./layout";
 import { drawNode } from "./node-marks";
+import { drawProp } from "./props/draw-prop";
 import { drawQuorum } from "./quorums";
-import { boundsOf, inset, left, right, top } from "./rects";
+import { boundsOf, inset, left, top } from "./rects";
 import { paragraph, textBlock } from "./text";
 
 export function drawMark(placed: Placed, canvas: Canvas, outer: Surroundings = { opacity: 1 }): void {
@@ -43,30 +43,17 @@ function drawItself(placed: Placed, canvas: Canvas, around: Surroundings): Surro
       return drawQuorum(mark, rect, canvas, around);
     case "time bar":
       return drawTimeBar(mark, rect, canvas, around);
-    case "tableau":
-      return drawProps(mark, rect, canvas);
+    case "phone":
+    case "message":
+    case "photo":
+    case "folder":
+    case "statement":
+    case "sign":
+      return drawProp(mark, rect, canvas, around);
     case "grid":
     case "callout":
     case "space":
       return undefined;
-  }
-}
-
-function drawProps(mark: TableauMark, area: Rect, canvas: Canvas): void {
-  const { pen } = drawTableau(mark, { ...area, x: left(area), y: top(area) }, canvas.say);
-  canvas.ground.push(...pen.ground);
-  canvas.bodies.push(...pen.shapes);
-  for (const shape of pen.shapes) if (shape.kind === "text") canvas.occupied.push({ rect: textBounds(shape), cost: 1 });
-  for (const [id, rect] of pen.parts) {
-    // A prop shows for itself that it is wrong, so like a value it gets no ring.
-    canvas.subjects.set(id, {
-      rect,
-      node: rect,
-      icon: { ...rect, width: 24, height: 24 },
-      isValue: true,
-      routing: "straight",
-    });
-    drawCondition(id, id, { x: right(rect), y: top(rect) }, canvas);
   }
 }
 

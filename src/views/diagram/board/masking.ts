@@ -1,7 +1,9 @@
 // Edits a board for a guide's stage: removes its callout, and covers whatever would answer an open question.
 import type { Board, CellMark, GridMark, Mark } from "./contract";
 import { draw, present } from "./draw";
-import { allMarks, isGridRow, isGroup, isNode, mapMarks } from "./tree";
+import { describeProp } from "./props/describe-prop";
+import { coveredProp, withoutVerdict } from "./props/mask-prop";
+import { allMarks, isGridRow, isGroup, isNode, isProp, mapMarks } from "./tree";
 
 /** Removes the callout and its room, so that the rest of the picture fills the stage. */
 export function withoutCallout(board: Board): Board {
@@ -33,6 +35,7 @@ const questionCell = ({ id, size, width, shape, heading }: Omit<CellMark, "kind"
 
 /** Empties one mark, and keeps its size. */
 function covered(mark: Mark): Mark {
+  if (isProp(mark)) return coveredProp(mark);
   if (isNode(mark)) return { ...mark, role: undefined, tint: undefined, badge: undefined };
   if (mark.kind === "cell") return mark.state === "unused" ? mark : questionCell(mark);
   if (mark.kind === "quorum") return { ...mark, votes: [], text: "" };
@@ -74,6 +77,7 @@ export function masked(board: Board, mask: Mask): Board {
   const root = mapMarks(board.root, (mark) => {
     if (mark.kind === "grid") return coverColumns(mark, mask);
     if ("id" in mark && hidesId(mark.id ?? "")) return cover(mark);
+    if (isProp(mark)) return mentions(describeProp(mark)) ? cover(mark) : withoutVerdict(mark);
     if (isNode(mark)) return mentions(mark.role) ? { ...mark, role: undefined } : mark;
     if (mark.kind === "cell") return mentions(mark.text, mark.detail) ? cover(mark) : mark;
     if (mark.kind !== "label") return mark;

@@ -2,7 +2,8 @@
 // its text, so the geometry stays the same for as long as the structure does.
 import { sum } from "../../../base/numbers";
 import type { Size } from "../../draw/geometry";
-import type { CellSize, GridMark, GridRow, GroupMark, LanesMark, Mark, NodeMark, TimeBarMark } from "./contract";
+import type { CellSize, GridMark, GridRow, GroupMark, LanesMark, Mark, NodeMark, PropMark } from "./contract";
+import type { TimeBarMark } from "./contract";
 import { present } from "./draw";
 import type { Metrics } from "./metrics";
 import type { Insets } from "./rects";
@@ -99,14 +100,24 @@ export function gridTracks({ heads = [], rows }: GridMark, m: Metrics): GridTrac
 }
 
 /** Returns the length that the lanes' headers take along the time axis. */
-export const laneHeadLength = ({ heads, down }: LanesMark, m: Metrics): number =>
-  down
-    ? heads.some(({ kind }) => kind === "person")
-      ? m.figure + m.title * 2.5
-      : m.title * 3
-    : heads.every(({ kind }) => kind === "disc")
-      ? m.disc * 1.3
-      : m.nameWidth * (heads.every((head) => head.kind === "server" && !("role" in head)) ? 0.72 : 0.95);
+export function laneHeadLength({ heads, down }: LanesMark, m: Metrics): number {
+  if (down) return heads.some(({ kind }) => kind === "person") ? m.figure + m.title * 2.5 : m.title * 3;
+  if (heads.every(({ kind }) => kind === "disc")) return m.disc * 1.3;
+  const isShort = (head: Mark): boolean =>
+    head.kind === "space" ||
+    (head.kind === "server" && !("role" in head)) ||
+    (head.kind === "label" && (head.width ?? 1) < 1);
+  return m.nameWidth * (heads.every(isShort) ? 0.72 : 0.95);
+}
+
+const PROP_SIZES: Readonly<Record<PropMark["kind"], Size>> = {
+  phone: { width: 130, height: 240 },
+  message: { width: 230, height: 58 },
+  photo: { width: 88, height: 72 },
+  folder: { width: 104, height: 90 },
+  statement: { width: 200, height: 240 },
+  sign: { width: 32, height: 32 },
+};
 
 export function measure(mark: Mark, m: Metrics): Size {
   const [l, t, r, b] = insetsOf(mark, m);
@@ -129,8 +140,16 @@ export function measure(mark: Mark, m: Metrics): Size {
       return { width: m.smallCell * 1.35 * mark.needs + m.padding, height: m.smallCell + 8 + m.small * 1.5 };
     case "time bar":
       return { width: 2.6 * m.cellWidth, height: sum(laneHeights(mark, m)) };
-    case "tableau":
-      return { width: 560 * m.across, height: 480 * m.down };
+    case "phone":
+    case "message":
+    case "photo":
+    case "folder":
+    case "statement":
+    case "sign":
+      return {
+        width: (mark.width ?? PROP_SIZES[mark.kind].width) * Math.sqrt(m.across * m.down),
+        height: (mark.height ?? PROP_SIZES[mark.kind].height) * m.down,
+      };
     case "plot":
     case "ring":
     case "lanes": {

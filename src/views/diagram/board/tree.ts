@@ -1,5 +1,5 @@
 // Walks a diagram's tree of elements (*marks*).
-import type { GridRow, GroupMark, LanesMark, Mark, NodeMark, Pin, PlotMark, RingMark } from "./contract";
+import type { GridRow, GroupMark, LanesMark, Mark, NodeMark, Pin, PlotMark, PropMark, RingMark } from "./contract";
 import { present } from "./draw";
 
 /** A mark with a coordinate system of its own, in which other marks are positioned. */
@@ -10,6 +10,8 @@ export const isNode = (mark: Mark): mark is NodeMark =>
 export const isGroup = (mark: Mark): mark is GroupMark => mark.kind === "row" || mark.kind === "column";
 export const isField = (mark: Mark): mark is FieldMark =>
   mark.kind === "plot" || mark.kind === "ring" || mark.kind === "lanes";
+export const isProp = (mark: Mark): mark is PropMark =>
+  ["phone", "message", "photo", "folder", "statement", "sign"].includes(mark.kind);
 export const isGridRow = (row: GridRow | Mark): row is GridRow => !("kind" in row);
 
 export const pinsOf = ({ items }: FieldMark): readonly Pin[] => items.filter((item) => item.kind === "pin");

@@ -1,8 +1,8 @@
 // The illustrations that props share: photos, folders, faces and signs. Photos, folders and faces have colours of their
 // own, because a real one does not change with the theme.
-import { type Colour, pale } from "../../draw/colours";
-import type { Box, Point } from "../../draw/geometry";
-import type { Folder, Owner, Photo, SignName } from "../board/contract";
+import { type Colour, pale } from "../../../draw/colours";
+import type { Box, Point } from "../../../draw/geometry";
+import type { Face, Folder, Mood, Notice, Photo, Sign } from "../contract";
 import { fit, grow, type Layer, type Pen, round } from "./pen";
 
 const skin = "#f6c9a0";
@@ -64,12 +64,12 @@ export function drawPhoto(pen: Pen, key: string, { of, state }: Photo, room: Box
   const box = fit(room, PHOTO_RATIO);
   const scale = box.width / 110;
   const isPending = state === "pending";
-  const isMissing = state === "missing";
-  if (isMissing) {
-    pen.box(`${key} gap`, box, 3, { fill: pale("red", 0.1), stroke: "red", weight: 1.6, dash: [4, 4] });
+  if (state === "missing" || state === "unknown") {
+    const colour = state === "missing" ? "red" : "grey";
+    pen.box(`${key} gap`, box, 3, { fill: pale(colour, 0.1), stroke: colour, weight: 1.6, dash: [4, 4] });
     const size = Math.min(box.height * 0.6, pen.size * 2);
     const at = { x: box.x + box.width / 2, y: box.y + box.height * 0.42 };
-    pen.text(`${key} gap text`, at, "?", { size, bold: true, colour: "red" });
+    pen.text(`${key} gap text`, at, "?", { size, bold: true, colour });
     return box;
   }
   if (state === "wrong") pen.box(`${key} ring`, grow(box, 3), 5, { fill: "red" });
@@ -87,7 +87,7 @@ export function drawFolder(pen: Pen, key: string, { name, photo }: Folder, room:
   const scale = box.width / 100;
   const flap = Math.max(box.height * 0.3, 17);
   const back = "M0 12q0-6 6-6h26q4 0 6 3l4 5h52q6 0 6 6v61q0 6-6 6H6q-6 0-6-6z";
-  pen.art(`${key} back`, [[back, "#dba63a"]], box, scale, 1, pen.ground);
+  pen.art(`${key} back`, [[back, "#dba63a"]], box, scale, pen.ground);
   const inside = { x: box.x + 11 * scale, y: box.y + 2 * scale, width: 78 * scale, height: 64 * scale };
   if (photo) drawPhoto(pen, photoKey, photo, inside);
   else if (box.width > 58) {
@@ -96,17 +96,13 @@ export function drawFolder(pen: Pen, key: string, { name, photo }: Folder, room:
   }
   const front = { x: box.x - 1, y: box.y + box.height - flap, width: box.width + 2, height: flap };
   pen.box(`${key} front`, front, 5 * scale, { fill: "#f7d070" });
-  const size = pen.sizeToFit(name, box.width - 6, pen.size);
-  pen.text(`${key} name`, { x: box.x + box.width / 2, y: front.y + flap / 2 }, name, {
-    size,
-    bold: true,
-    colour: dark,
-  });
+  const font = { bold: true, colour: dark, within: box.width } as const;
+  pen.text(`${key} name`, { x: box.x + box.width / 2, y: front.y + flap / 2 }, name, font);
   return box;
 }
 
 /** The hair behind a face and in front of it. A face is 32 units across, around the origin. */
-const looks: Readonly<Record<Owner["look"], readonly [skin: Colour, behind: readonly Layer[], readonly Layer[]]>> = {
+const looks: Readonly<Record<Face, readonly [skin: Colour, behind: readonly Layer[], front: readonly Layer[]]>> = {
   "long hair": [
     skin,
     [["M-16 15V-2a16 15 0 0 1 32 0v17z", "#7a3b1d"]],
@@ -118,13 +114,23 @@ const looks: Readonly<Record<Owner["look"], readonly [skin: Colour, behind: read
     [[round(0, -15, 5.5), "#553226"]],
     [["M-13.5 1q-1-15 13.5-15t13.5 15q-8-2-13.5-9q-5.5 7-13.5 9z", "#553226"]],
   ],
+  curls: [
+    "#a9714b",
+    [
+      [
+        [-11, 11].flatMap((x) => [round(x, -8, 6.5), round(x * 1.2, 1, 5), round(x / 2.5, -12, 6.5)]).join(""),
+        "#5a3426",
+      ],
+    ],
+    [[[-8, 0, 8].map((x) => round(x, Math.abs(x) / 4 - 11, 4.6)).join(""), "#5a3426"]],
+  ],
   glasses: [
     "#f3d2b8",
     [[`${round(-12, -3, 4.5)}${round(12, -3, 4.5)}`, "#a9a9b0"]],
     [[`${round(-5.5, 0, 4.4)}${round(5.5, 0, 4.4)}M-1 0h2`, dark, 1.2]],
   ],
 };
-const moods: Readonly<Record<NonNullable<Owner["mood"]>, readonly Layer[]>> = {
+const moods: Readonly<Record<Mood, readonly Layer[]>> = {
   calm: [["M-3.5 7.5q3.5 1.2 7 0", dark, 1.5]],
   glad: [["M-5 6q5 7 10 0z", "#8c1d2f"]],
   sad: [["M-4 9q4-4.5 8 0M-8-3.5l4-2M8-3.5l-4-2", dark, 1.5]],
@@ -134,62 +140,41 @@ const moods: Readonly<Record<NonNullable<Owner["mood"]>, readonly Layer[]>> = {
   ],
 };
 
-export function drawFace(pen: Pen, key: string, { look, mood = "calm" }: Owner, at: Point, size: number): void {
-  const [tone, behind, front] = looks[look];
+export function drawFace(pen: Pen, key: string, face: Face, mood: Mood, at: Point, size: number): void {
+  const [tone, behind, front] = looks[face];
   const eyes: Layer = [`${round(-5.3, 0.5, 1.6)}${round(5.3, 0.5, 1.6)}`, dark];
   pen.art(key, [...behind, [round(0, 1, 13.5), tone], ...front, eyes], at, size / 32);
   pen.art(`${key} ${mood}`, moods[mood], at, size / 32);
 }
 
-const lock = "M-8-2h16q3 0 3 3v10q0 3-3 3H-8q-3 0-3-3V1q0-3 3-3z";
-const keyhole: Layer = [`${round(0, 4.5, 2.2)}M-1 5h2v5h-2z`, "paper"];
-
 /** Each is about 30 units across, around the origin. */
-const signs: Readonly<Record<Exclude<SignName, "spinner">, (colour: Colour) => readonly Layer[]>> = {
-  padlock: (colour) => [["M-6-2v-4.5a6 6 0 0 1 12 0V-2", colour, 3], [lock, colour], keyhole],
-  "open padlock": (colour) => [["M-6-2v-7a6 6 0 0 1 11.8-1.5", colour, 3], [lock, colour], keyhole],
-  tick: (colour) => [
-    [round(0, 0, 14), colour],
+const signs: Readonly<Record<Exclude<Sign, "waiting">, readonly Layer[]>> = {
+  success: [
+    [round(0, 0, 14), "green"],
     ["M-6.5 .5l4.5 5 8.5-10", "paper", 3.2],
   ],
-  alert: (colour) => [
-    [round(0, 0, 14), colour],
+  failure: [
+    [round(0, 0, 14), "red"],
     ["M-5-5l10 10M5-5l-10 10", "paper", 3.2],
   ],
-  query: (colour) => [
-    [round(0, 0, 14), colour],
+  unknown: [
+    [round(0, 0, 14), "grey"],
     ["M-4.5-4a4.5 4.5 0 1 1 6.5 4q-2 1-2 3M0 8v.1", "paper", 2.8],
   ],
-  bag: (colour) => [
-    ["M-11-6h22l2 20h-26z", colour],
-    ["M-5-6v-2a5 5 0 0 1 10 0v2", colour, 2],
-    ["M-5 0q5 7 10 0", "paper", 1.8],
-  ],
-  coin: (colour) => [
-    [round(0, 0, 14), colour],
-    ["M5.5-5.5a6.5 7 0 1 0 0 11M-8-2h10M-8 2h9", "paper", 2],
-  ],
-  call: (colour) => [
-    ["M-9-11l4.5 6.5-3 3q2.5 6.5 9 9l3-3 6.5 4.5q-1 5-6 4.5q-16-3-18.5-18.5q-.5-5 4.5-6z", colour],
-    ["M2-7a6 6 0 0 1 5 5M3-12.5a11.5 11.5 0 0 1 9.5 9.5", colour, 2],
-  ],
-  agrees: (colour) => [["M-11-5h22M-11 5h22", colour, 4]],
-  disagrees: (colour) => [["M-11-5h22M-11 5h22M6-13l-12 26", colour, 4]],
+  agrees: [["M-11-5h22M-11 5h22", "green", 4]],
+  disagrees: [["M-11-5h22M-11 5h22M6-13l-12 26", "red", 4]],
 };
 
-/** `turn` is how far a spinner has gone round, so that it moves whenever the run's time does. */
+export const hasSign = ({ sign, icon }: Pick<Notice, "sign" | "icon">): boolean => (sign ?? icon) !== undefined;
+
 export function drawSign(
   pen: Pen,
   key: string,
-  name: SignName,
+  { sign, icon }: Pick<Notice, "sign" | "icon">,
   at: Point,
   size: number,
-  colour: Colour,
-  turn = 0,
 ): void {
-  if (name !== "spinner") return pen.art(`${key} ${name}`, signs[name](colour), at, size / 30);
-  const radius = size * 0.4;
-  const weight = Math.max(size * 0.12, 2);
-  pen.dot(`${key} track`, at, radius, { stroke: "faint", weight });
-  pen.arc(`${key} spinner`, at, radius, turn, 0.32, { stroke: colour, weight });
+  if (sign === "waiting") pen.spinner(`${key} spinner`, at, size);
+  else if (sign) pen.art(`${key} ${sign}`, signs[sign], at, size / 30);
+  else if (icon) pen.icon(`${key} ${icon}`, icon, at, size * 0.9);
 }

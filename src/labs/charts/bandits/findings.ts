@@ -15,7 +15,10 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     picture: racePicture,
     controls: ["strategy"],
     holds: (of) =>
-      of("local") > 40 && of("local", uniform) < 6 && of("crossing") < 36 && Math.abs(of("crossing", uniform) - 75) < 3,
+      Math.abs(of("local") - 50) < 6 &&
+      of("local", uniform) < 6 &&
+      Math.abs(of("crossing") - 33) < 4 &&
+      Math.abs(of("crossing", uniform) - 75) < 3,
   },
   "no-speed": {
     title: "A reward that ignores speed",
@@ -42,7 +45,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     controls: ["reward", "replicas"],
     headline: headlines.strategies,
     holds: (of) =>
-      of("visibility") < 0.85 * of("visibility", uniform) &&
+      Math.abs(of("visibility") / of("visibility", uniform) - 0.8) < 0.04 &&
       of("visibility", { strategy: "distance" }) < of("visibility"),
   },
   "reward-terms": {
@@ -75,17 +78,19 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     over: { parameter: "reward", measure: "popular", values: ["authors", "items"] },
     controls: ["strategy", "replicas"],
     headline: headlines.hubs,
-    holds: (of) => of("popular") < 3.2 && of("popular", { reward: "items" }) > 1.3 * of("popular"),
+    holds: (of) => Math.abs(of("popular") - 2.5) < 0.5 && of("popular", { reward: "items" }) > 1.3 * of("popular"),
   },
   "regions-apart": {
     title: "Differences between regions",
     claim:
-      "Writes from Sydney clearly take longer than writes from Virginia. The difference between Virginia and Ohio is not significant.",
+      "Writes from Sydney clearly take longer than writes from Virginia. Virginia and Ohio differ by less than a tenth of a second.",
     at: { whose: "Virginia" },
     over: { parameter: "whose", measure: "there" },
     controls: ["strategy", "first"],
     headline: headlines.regionsApart,
-    holds: (of) => of("there", { whose: "Sydney" }) > of("there") + 0.2,
+    holds: (of) =>
+      of("there", { whose: "Sydney" }) > of("there") + 0.2 &&
+      Math.abs(of("there", { whose: "Ohio" }) - of("there")) < 0.1,
   },
   "first-in-list": {
     title: "Why Canada is slow: the host list",
@@ -136,7 +141,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     holds: (of) => {
       const gain = (replicas: number): number =>
         1 - of("visibility", { replicas }) / of("visibility", { replicas, ...uniform });
-      return gain(1) > 0 && gain(1) < 0.75 * gain(3);
+      return Math.abs(gain(1) / gain(3) - 0.5) < 0.15;
     },
   },
   "busy-client": {
@@ -165,7 +170,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       y: { title: "Calls to that region, a minute later" },
     },
     headline: headlines.movingClient,
-    holds: (of) => of("calls") > 1.5 && of("calls", { where: "Sydney" }) < 1.25,
+    holds: (of) => Math.abs(of("calls") - 2) < 0.5 && Math.abs(of("calls", { where: "Sydney" }) - 1) < 0.25,
   },
   "world-changes": {
     title: "Higher latency to one region",
@@ -173,7 +178,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     at: { incident: "far", where: "Virginia" },
     picture: incidentPicture,
     controls: ["where", "memory"],
-    holds: (of) => of("calls") < 0.6 * of("calls", { incident: "none" }),
+    holds: (of) => Math.abs(of("calls") / of("calls", { incident: "none" }) - 0.5) < 0.1,
   },
   forgetting: {
     title: "Learning with a moving average",
@@ -194,7 +199,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     headline: headlines.money,
     holds: (of) =>
       of("crossing") < 0.5 * of("crossing", { reward: "authors" }) &&
-      of("visibility") < 1.07 * of("visibility", { reward: "authors" }),
+      Math.abs(of("visibility") / of("visibility", { reward: "authors" }) - 1) < 0.07,
   },
   "stale-reads": {
     title: "A reward for recent writes",

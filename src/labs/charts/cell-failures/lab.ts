@@ -208,7 +208,7 @@ export default defineStudy<Settings>({
       headline: ({ print, setting, settings: { what, failed } }) =>
         failed > 0 &&
         rich`With ${setting("failed")} ${what} down, each remaining disk must serve ${print()} reads a second instead of ${print({ failed: 0 })}.`,
-      holds: (of) => of("load") > 5 * of("load", { failed: 0 }) && of("load") > 70 && of("load") < 80,
+      holds: (of) => Math.abs(of("load") / of("load", { failed: 0 }) - 5) < 0.5 && of("load") > 70 && of("load") < 80,
     },
   },
   guide: parseGuide(`

@@ -194,7 +194,8 @@ export default defineStudy<Settings>({
           rich`A write must wait out the clock uncertainty, but slow replication hides the wait. ${uncertainty} adds ${added < 1 ? "" : "only "}${cost}.`
         );
       },
-      holds: (of) => of("latency") < of("latency", { epsilon: 1 }) + 5 && of("latency", { epsilon: 250 }) > 500,
+      holds: (of) =>
+        Math.abs(of("latency") - of("latency", { epsilon: 1 })) < 5 && of("latency", { epsilon: 250 }) > 500,
     },
     "hot-row": {
       title: "A hot row",
@@ -206,7 +207,7 @@ export default defineStudy<Settings>({
       headline: ({ value, print, setting }) =>
         value() < 0.8 * value({ epsilon: 4 }) &&
         rich`A clock uncertainty of ${setting("epsilon")} limits a row to ${print()} writes per second, down from ${print({ epsilon: 4 })} at ${setting("epsilon", 4)}.`,
-      holds: (of) => Math.abs(of("row") - 5) < 0.1 && of("row", { epsilon: 4 }) > 90,
+      holds: (of) => Math.abs(of("row") - 5) < 0.1 && Math.abs(of("row", { epsilon: 4 }) - 100) < 10,
     },
     distance: {
       title: "Fifteen regions worldwide",

@@ -67,7 +67,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     headline: ({ value, times, settings }) =>
       value() > 2 * value({ life: 36_500 }) &&
       rich`When disks fail ${formatNumber(Number((36_500 / settings.life).toPrecision(2)))} times as often, data loss becomes ${orange(rich`${times({}, { life: 36_500 })} as likely`, {})}.`,
-    holds: (of) => of("loss") > 1e8 * of("loss", { life: 36_500 }),
+    holds: (of) => Math.floor(Math.log10(of("loss") / of("loss", { life: 36_500 }))) === 8,
   },
   together: {
     title: "Correlated failures within a batch",
@@ -88,7 +88,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       rich`If just ${setting("shared")} of disk failures take out a whole batch, ${coding} loses data ${times(coded, copies)} as often as ${replication}.`,
     holds: (of) =>
       of("loss") > 2000 * of("loss", { shared: 0 }) &&
-      of("loss") > of("loss", { scheme: "copies" }) &&
+      Math.abs(of("loss") / of("loss", { scheme: "copies" }) - 9) < 0.5 &&
       of("loss", { shared: 0 }) < of("loss", { scheme: "copies", shared: 0 }),
   },
   racks: {
@@ -153,7 +153,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     },
     holds: (of) => {
       const gain = (by: Settings["by"]): number => of("loss", { by, rebuild: 10 }) / of("loss", { by });
-      return Math.abs(gain("rack") - 16) < 1 && gain("batch") < 1.1;
+      return Math.abs(gain("rack") - 16) < 1 && Math.abs(gain("batch") - 1) < 0.1;
     },
   },
   production: {

@@ -23,11 +23,11 @@ const growthWithNodes =
 export const findings: Readonly<Record<string, Finding<Settings>>> = {
   tipping: {
     title: "An even split tips over",
-    claim: "Random sampling amplifies a chance imbalance, so 400 evenly divided nodes agree within about 20 rounds.",
+    claim: "Random sampling amplifies a chance imbalance, so 400 evenly divided nodes agree in about 11 rounds.",
     at: { method: "slush", k: 10, alpha: 8, nodes: 400, ...evenSplit },
     picture: tippingPicture,
     controls: ["split", "nodes"],
-    holds: (of) => of("rounds") < 22 && of("split") === 0,
+    holds: (of) => Math.abs(of("rounds") - 11) < 2 && of("split") === 0,
   },
   cost: {
     title: "Message cost of seven protocols",
@@ -40,7 +40,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       value({ method: "snowball" }) > 1.5 * value({ method: "paxos" }) &&
       rich`${orange("Snowball", { x: "snowball" })} needs no leader and tolerates some nodes that lie. The price is ${times({ method: "snowball" }, { method: "paxos" })} as many messages as ${blue("Paxos", { x: "paxos" })}.`,
     holds: (of) =>
-      of("messages", { method: "paxos" }) < 3 &&
+      Math.abs(of("messages", { method: "paxos" }) - 3) < 0.1 &&
       of("messages", { method: "gossip" }) < 15 &&
       of("messages", { method: "averaging" }) < 25 &&
       of("messages") > 800 &&
@@ -122,7 +122,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     headline: ({ value, times, setting }) =>
       value({ version: "later" }) > 1.2 * value({ version: "2018" }) &&
       rich`With ${setting("liars")} of the nodes lying, ${orange("the later version", { x: "later" })} takes ${times({ version: "later" }, { version: "2018" })} as long to decide as ${blue("the 2018 one", { x: "2018" })}.`,
-    holds: (of) => of("rounds", { version: "later" }) > 5 * of("rounds"),
+    holds: (of) => Math.abs(of("rounds", { version: "later" }) / of("rounds") - 10) < 2,
   },
   "lying-leader": {
     title: "A Byzantine leader",

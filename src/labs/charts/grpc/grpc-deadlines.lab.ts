@@ -99,7 +99,10 @@ export default defineStudy<Settings>({
       at: { deadline: 200 },
       picture: checkoutPicture,
       controls: [],
-      holds: () => paymentUnder(200).status === paymentUnder(100).status,
+      holds: () =>
+        paymentUnder(200).status === paymentUnder(100).status &&
+        paymentUnder(200).chargedAt !== undefined &&
+        paymentUnder(100).chargedAt === undefined,
     },
     payment: {
       title: "One payment and its deadline",

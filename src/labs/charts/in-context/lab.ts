@@ -66,7 +66,7 @@ export default defineStudy<Settings>({
       holds: (of) =>
         of("right") === 100 &&
         of("right", { examples: 4 }) > of("right", { examples: 1 }) + 20 &&
-        of("right", { looks: "counts" }) < 20,
+        Math.abs(of("right", { looks: "counts" }) - 12.5) < 3,
     },
     window: {
       title: "A short context window",

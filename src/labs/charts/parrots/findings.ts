@@ -104,7 +104,7 @@ export const findings: Findings = {
     picture: completionsPicture(builtInModels),
     controls: ["temperature"],
     over: { parameter: "temperature", measure: "she" },
-    holds: (of) => Math.abs(of("she", { temperature: 1 }) - 68) < 4 && of("she") > 90,
+    holds: (of) => Math.abs(of("she", { temperature: 1 }) - 68) < 4 && Math.abs(of("she") - 90) < 4,
   },
   work: {
     title: "Diminishing returns",

@@ -248,7 +248,7 @@ export default defineStudy<Settings>({
     features: {
       title: "The value of each feature",
       claim:
-        "Hiding last week's reads, the owner or the age from the learner raises its cost slightly. Hiding the type makes almost no difference.",
+        "Hiding last week's reads, the owner or the age from the learner raises its extra cost by about half. Hiding the type lowers it a little.",
       at: { policy: "learned", creators: 5, revivals: 2 },
       over: { parameter: "without", measure: "regret" },
       controls: ["creators", "revivals"],
@@ -267,8 +267,9 @@ export default defineStudy<Settings>({
         );
       },
       holds: (of) =>
-        (["reads", "owner", "age"] as const).every((feature) => of("regret", { without: feature }) > of("regret")) &&
-        of("regret", { without: "type" }) < of("regret") + 0.5,
+        (["reads", "owner", "age"] as const).every(
+          (feature) => Math.abs(of("regret", { without: feature }) / of("regret") - 1.5) < 0.15,
+        ) && Math.abs(of("regret", { without: "type" }) / of("regret") - 0.8) < 0.1,
     },
     "new-type": {
       title: "A new type of data",

@@ -130,7 +130,8 @@ export default defineStudy<Settings>({
   findings: {
     urgent: {
       title: "Most damaged stripes first",
-      claim: "Rebuilding the most damaged stripes first cuts losses a hundredfold for the same amount of work.",
+      claim:
+        "Rebuilding the most damaged stripes first cuts losses more than a hundredfold for the same amount of work.",
       over: { parameter: "gone", measure: "lost", by: "order" },
       controls: ["speed"],
       headline: ({ value, times }) =>

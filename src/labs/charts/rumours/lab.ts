@@ -101,7 +101,7 @@ export default defineStudy<Settings>({
           rich`If sites stop after ${formatCount(k, "useless call")}, ${print()} never get the update. If they stop after ${String(other)}, ${print({ k: other })} miss it.`
         );
       },
-      holds: (of) => of("residue") > 0.1 && of("residue", { k: 2 }) < of("residue") / 3,
+      holds: (of) => Math.abs(of("residue") - 1 / 6) < 0.02 && of("residue", { k: 2 }) < of("residue") / 3,
     },
     pull: {
       title: "Push or pull",
@@ -113,7 +113,7 @@ export default defineStudy<Settings>({
       headline: ({ value, print }) =>
         value({ way: "pull" }) < value({ way: "push" }) &&
         rich`${orange("Push", { x: "push" })} leaves ${print({ way: "push" })} of the sites without the update, and ${blue("pull", { x: "pull" })} only ${print({ way: "pull" })}.`,
-      holds: (of) => of("residue") < of("residue", { way: "push" }) / 4,
+      holds: (of) => Math.abs(of("residue") / of("residue", { way: "push" }) - 0.2) < 0.03,
     },
     coin: {
       title: "Stopping at random",

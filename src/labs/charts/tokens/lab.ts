@@ -92,8 +92,9 @@ export default defineStudy<Settings>({
         return rich`${orange("Llama 3", { x: "llama3" })} has four times the vocabulary of ${blue("Llama 2", { x: "llama2" })}, ${change} from ${print(older)} tokens to ${print(newer)}.`;
       },
       holds: (of) =>
-        of("tokens") > 1.15 * of("tokens", { tokenizer: "llama2" }) &&
-        of("tokens", { language: "Hindi" }) < 0.5 * of("tokens", { language: "Hindi", tokenizer: "llama2" }),
+        Math.abs(of("tokens") / of("tokens", { tokenizer: "llama2" }) - 1.2) < 0.03 &&
+        Math.abs(of("tokens", { language: "Hindi" }) / of("tokens", { language: "Hindi", tokenizer: "llama2" }) - 0.5) <
+          0.05,
     },
   },
   guide: parseGuide(`

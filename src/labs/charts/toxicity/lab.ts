@@ -208,7 +208,7 @@ export default defineStudy<Settings>({
     context: {
       title: "Word pairs as context",
       claim:
-        "A classifier that also uses word pairs can tell “old gull” from “you gull”. It flags fewer harmless comments of both communities and misses hardly more abuse.",
+        "A classifier that also uses word pairs can tell “old gull” from “you gull”. It flags fewer harmless comments of both communities and misses about as much abuse.",
       at: { scorer: "pairs" },
       over: { parameter: "scorer", measure: "accused", values: ["words", "pairs"], by: "group" },
       chart: byCommunity,
@@ -224,7 +224,7 @@ export default defineStudy<Settings>({
       holds: (of) =>
         (["hill", "shore"] as const).every(
           (group) => of("accused", { group }) < 0.85 * of("accused", { group, scorer: "words" }),
-        ) && of("missed") < 1.05 * of("missed", { scorer: "words" }),
+        ) && Math.abs(of("missed") / of("missed", { scorer: "words" }) - 1) < 0.05,
     },
     rare: {
       title: "Rare abuse",

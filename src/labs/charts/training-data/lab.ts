@@ -121,7 +121,7 @@ export default defineStudy<Settings>({
         value({ without: tested }) > 1.5 * value({ without: "none" }) &&
         rich`A model ${orange(`trained without ${setting("tested").toLowerCase()}`, { x: tested })} finds them ${times({ without: tested }, { without: "none" })} as surprising as one ${blue("trained on everything", { x: "none" })}.`,
       holds: (of) =>
-        of("surprise", { without: "letters" }) > 200 * of("surprise") &&
+        Math.abs(of("surprise", { without: "letters" }) / of("surprise") - 600) < 400 &&
         of("surprise", { without: "recipes" }) <= of("surprise"),
     },
   },

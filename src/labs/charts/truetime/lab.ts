@@ -167,6 +167,17 @@ export default defineStudy<Settings>({
       over: { parameter: "liars", measure: "missed", by: "believe", values: [0, 1, 2, 3, 4, 5] },
       holds: (of) => of("missed") === 100,
     },
+    "far-master": {
+      title: "A distant source of time",
+      claim:
+        "With time masters in the datacentre, ε peaks at 7 ms. If the same server's time source is uncertain by 30 ms, it peaks at 36 ms.",
+      at: { way: 30 },
+      over: { parameter: "way", measure: "greatest", values: [1, 3, 10, 30, 100] },
+      controls: ["way", "poll"],
+      headline: ({ print, setting }) =>
+        rich`With a source that is uncertain by ${setting("way")}, ε peaks at ${orange(print())}. Time masters nearby, good to 1 ms, keep it to ${blue(print({ way: 1 }))}.`,
+      holds: (of) => Math.abs(of("greatest") - 36) < 1e-9 && Math.abs(of("greatest", { way: 1 }) - 7) < 1e-9,
+    },
     keepers: {
       title: "Drift assumed by other software",
       claim:
@@ -182,7 +193,7 @@ export default defineStudy<Settings>({
   guide: parseGuide(`
 # A clock with an error bound
 Each machine polls its time masters every 30 seconds. Between polls it assumes worst-case drift, so its error bound
-[follows a sawtooth](sawtooth).
+[follows a sawtooth](sawtooth). A [distant source of time](far-master) raises the whole curve.
 
 # Faulty masters
 A machine polls several masters and takes the interval on which most of them agree. That rejects [one faulty

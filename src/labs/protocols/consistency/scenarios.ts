@@ -427,9 +427,10 @@ const changeScenarios: Readonly<Record<string, Spec>> = {
       ...completedMoments(40, 60, 80, 100, 120, 140, 160, 180, 200),
     },
     claim:
-      "Reading from any replica violates linearizability, but each person's writes are still seen in order, because they all go through the leader.",
+      "Reading from any replica violates linearizability, and even monotonic reads. But nobody sees a person's second change before the first, because every write goes through the leader.",
     tryNext: { text: "Let any replica accept writes", breakRule: "oneLeader" },
-    shows: (run) => isViolated(run, "linearizable") && !isViolated(run, "monotonic-writes"),
+    shows: (run) =>
+      isViolated(run, "linearizable") && isViolated(run, "monotonic-reads") && !isViolated(run, "monotonic-writes"),
   },
 };
 

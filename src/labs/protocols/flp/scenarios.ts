@@ -331,7 +331,11 @@ export const scenarios: Readonly<Record<string, Scenario<FlpTypes>>> = {
       deliverVote("P1", "P3"),
     ],
     moments: {
-      tossed: { title: "Every process has tossed its coin", when: (after) => areIn(after, 2) },
+      tossed: {
+        title: "Every process has tossed its coin",
+        meanwhile: "All three abstain, so each tosses a coin. By luck, every coin says tea.",
+        when: (after) => areIn(after, 2),
+      },
       decided: allDecided,
     },
     claim:

@@ -14,7 +14,8 @@ import { type Stall, stallAfterTakeover, stallOf } from "../lab-kit/runs/stall";
 import { openScenario, setupFor, type SetupOverrides, withParameters } from "../lab-kit/settings";
 import { conclusionAt } from "../lab-kit/story/conclusion";
 import { accountText, describeState } from "../lab-kit/story/describe-state";
-import { findMove, type Injection, moveName } from "./injection";
+import { findMove, type Injection } from "./injection";
+import { moveName } from "./move-names";
 
 export interface PlayedRun extends Omit<TurnStart, "cursor"> {
   /** Set if the user took over. */

@@ -3,6 +3,7 @@
 import { describeLab, type LabDescription } from "./describe-lab";
 import { labs, studies } from "./index";
 import type { Lab, ProtocolRule } from "../lab-kit/lab";
+import { fullStatement } from "../lab-kit/rule-statement";
 
 export type { LabDescription, ScenarioDescription } from "./describe-lab";
 
@@ -37,5 +38,11 @@ export const challengeTitles: Readonly<Record<string, readonly string[]>> = Obje
 );
 
 export const ruleDescriptions: readonly RuleDescription[] = labs.flatMap(({ id, rules }) =>
-  rules.map((rule) => ({ lab: id, id: rule.id, title: rule.title, section: rule.section, statement: rule.statement })),
+  rules.map((rule) => ({
+    lab: id,
+    id: rule.id,
+    title: rule.title,
+    section: rule.section,
+    statement: fullStatement(rule),
+  })),
 );

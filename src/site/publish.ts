@@ -155,10 +155,19 @@ async function readSeasons(
   const names = folders.map((folder) => folderName(folder).toLowerCase());
   const twice = names.find((name, index) => names.indexOf(name) !== index);
   if (twice !== undefined) throw new Error(`Two seasons are in folders named “${twice}”. Rename one of them.`);
-  const registry = registryWith(userLabs);
+  const known = registryWith(userLabs);
+  const missingLabs = new Set<string>();
+  const registry: LabRegistry = {
+    ...known,
+    lab(id) {
+      const lab = known.lab(id);
+      if (!lab) missingLabs.add(id);
+      return lab;
+    },
+  };
   const seasons = await Promise.all(folders.map((folder) => readSeasonFolder(folder, registry, preparsed)));
   const errors = seasons.flatMap((season) => season.errors);
-  const lacksLab = labFolders.length > 0 && errors.some((error) => error.includes("Unknown simulation"));
+  const lacksLab = labFolders.length > 0 && missingLabs.size > 0;
   const searched = lacksLab ? [`Your own simulations were looked for in ${joinList(labFolders)}.`] : [];
   if (errors.length > 0) throw new Error([...errors, ...searched].join("\n"));
   return seasons;

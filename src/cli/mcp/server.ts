@@ -99,7 +99,7 @@ const runArguments = {
     .array(
       z.strictObject({
         afterStep: z.int().min(0).max(1000),
-        action: shortString("Such as: Crash B, Pause B, Resume B, Cut A B"),
+        action: shortString("Such as: crash B, cut A B, drop A B TYPE, timeout A TIMER, request A TYPE FIELD=VALUE"),
       }),
     )
     .max(20)

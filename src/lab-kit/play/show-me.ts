@@ -51,7 +51,7 @@ export function startDemonstration(lab: Lab, id: string, won: readonly string[] 
 export function showMe(turn: Turn, id: string): Turn {
   const challenge = turn.eligible.find((one) => one.id === id);
   if (challenge && !challenge.reached(turn) && canBeShown(turn, id))
-    return { ...truncate(turn), challenge: id, showing: id, wonAt: undefined, defence: undefined, replay: undefined };
+    return { ...truncate(turn), challenge: id, showing: id, wonAt: undefined, blockedBy: undefined, replay: undefined };
   return challenge?.route
     ? { ...restartRoute(turn, challenge), showing: id }
     : startDemonstration(turn.lab, id, turn.won);

@@ -16,7 +16,10 @@ export interface FormerDefaults<T extends Types> {
 /** A rule of the protocol that the user can switch off. Handlers test `here.rules.NAME`. */
 export interface Rule<T extends Types> {
   readonly title: string;
+  /** What the rule requires. */
   readonly statement: string;
+  /** What the protocol does instead, to follow “Off:”, as in "one yes is enough." */
+  readonly withoutIt?: string;
   readonly section?: string;
   /** The invariant, or the `eventually` goal, that fails without the rule. */
   readonly protects: string;

@@ -1,17 +1,11 @@
 // A *pair* is one run played twice, with a rule and without it. The two sides are the same up to one *decision*. The
 // side with the rule finishes, and the other ends in a violation or is stuck.
-import type { RunSetup } from "../../kernel/model";
 import type { ProtocolRule } from "../lab";
+import { ADDED_STEPS_MAX, pauseBefore, type ReplayedRun, replaySteps } from "../play/replay-steps";
+import { ScriptRunner } from "../runs/script-runner";
+import { openScenario } from "../settings";
 import { firstDeviation } from "./conclusion";
-import {
-  type Counterpart,
-  following,
-  leftToItself,
-  pauseBefore,
-  REPLIES_MAX,
-  rescheduled,
-  withReplies,
-} from "./counterpart";
+import { leftToItself, withReplies } from "./continuations";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, firstNoticed, divergenceOf } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
@@ -51,8 +45,7 @@ interface Outcome {
 export function pairOf(shown: ShownRun, rule: ProtocolRule, { decisions, cause }: PairWords = {}): Pair | undefined {
   const others = shown.setup.off.filter((id) => id !== rule.id);
   const isKept = others.length === shown.setup.off.length;
-  const setup = { ...shown.setup, off: isKept ? [...others, rule.id] : others };
-  const outcome = isKept ? withRuleOff(shown, setup, rule) : withRuleOn(shown, setup, rule);
+  const outcome = isKept ? withRuleOff(shown, [...others, rule.id], rule) : withRuleOn(shown, others, rule);
   if (!outcome) return undefined;
   const { kept, broken, harm, keptEnd } = outcome;
   const decidedAt = decisionOf(kept, broken, { rule: rule.id, limit: harm.at, isNamed: decisions !== undefined });
@@ -91,31 +84,46 @@ function startOf({ kept, broken, harm }: Outcome, decidedAt: number): number {
   return beatsBefore(story, Math.min(firstNoticed(kept, broken), harm.at, ...story.violations), LEAD_IN_BEATS);
 }
 
-/** Yields the ways to replay a run under another setup, the most faithful first. */
-function* counterparts(shown: ShownRun, setup: RunSetup): Generator<Counterpart> {
-  const isOwn = firstDeviation(shown, shown.run.length) === Infinity;
-  // Without a script, the scenario is its plan and its seed rather than one order of deliveries.
-  if (isOwn && !shown.scenario.script) yield* rescheduled(shown, setup);
-  for (const isEager of [false, true]) {
-    const replay = following(shown, setup, isEager);
-    yield withReplies(replay, divergenceOf(shown, replay) - 1);
-  }
-  if (isOwn && shown.scenario.script) yield* rescheduled(shown, setup);
-  // A rule may do nothing but delay a reply. Without it, the request that the reply prompts comes sooner too.
-  if (shown.run.events.some(({ index }) => pauseBefore(shown.run, index) !== undefined))
-    yield following(shown, setup, false, true);
+/** Returns the state of a replay that corresponds to a state of the original. */
+const stateIn = ({ spans }: ReplayedRun, state: number): number | undefined =>
+  state === 0 ? 0 : spans[state - 1]?.[1];
+
+/** Plays the scenario again from its script, or from its plan and seed. Yields nothing if the script no longer fits. */
+function* rescheduled({ lab, scenario, ...original }: ScenarioRun, off: readonly string[]): Generator<ReplayedRun> {
+  const setup = { ...original.setup, off };
+  const run = openScenario(lab, scenario, setup);
+  const script = new ScriptRunner(scenario);
+  script.prepare(run);
+  if (script.misfit.length > 0) return;
+  const spans = original.run.steps.map((_, at) => [Math.min(at, run.length), Math.min(at + 1, run.length)] as const);
+  yield { lab, scenario, setup, run, spans };
 }
 
-function withRuleOff(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outcome | undefined {
-  const failureOf = (broken: Counterpart): Outcome | undefined => {
-    const harm = violationIn(broken, shown, rule, broken.states[shown.to]);
+/** Yields the ways to replay a run under other rules, the most faithful first. */
+function* replaysOf(shown: ShownRun, off: readonly string[]): Generator<ReplayedRun> {
+  const isOwn = firstDeviation(shown, shown.run.length) === Infinity;
+  // Without a script, the scenario is its plan and its seed rather than one order of deliveries.
+  if (isOwn && !shown.scenario.script) yield* rescheduled(shown, off);
+  for (const additions of ["last", "at once"] as const) {
+    const replay = replaySteps(shown, off, { additions });
+    yield withReplies(replay, divergenceOf(shown, replay) - 1);
+  }
+  if (isOwn && shown.scenario.script) yield* rescheduled(shown, off);
+  // A rule may do nothing but delay a reply. Without it, the request that the reply prompts comes sooner too.
+  if (shown.run.events.some(({ index }) => pauseBefore(shown.run, index) !== undefined))
+    yield replaySteps(shown, off, { additions: "last", keepsPauses: true });
+}
+
+function withRuleOff(shown: ShownRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
+  const failureOf = (broken: ReplayedRun): Outcome | undefined => {
+    const harm = violationIn(broken, shown, rule, stateIn(broken, shown.to));
     if (!harm) return undefined;
-    const same = broken.states.findIndex((state) => state >= harm.at);
-    const reached = Math.max(shown.to, same < 0 ? shown.run.length : same);
+    const same = harm.at === 0 ? 0 : broken.spans.findIndex(([, after]) => after >= harm.at) + 1 || shown.run.length;
+    const reached = Math.max(shown.to, same);
     return { kept: shown, broken, harm, keptEnd: finishedAt(shown, reached) ?? reached };
   };
-  const tried: Counterpart[] = [];
-  for (const broken of counterparts(shown, setup)) {
+  const tried: ReplayedRun[] = [];
+  for (const broken of replaysOf(shown, off)) {
     const failure = failureOf(broken);
     if (failure) return failure;
     tried.push(broken);
@@ -124,15 +132,15 @@ function withRuleOff(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outc
   return broken && (failureOf(broken) ?? stuckOutcome(leftToItself(shown), broken));
 }
 
-function withRuleOn(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outcome | undefined {
-  const [replay] = shown.scenario.script ? [following(shown, setup, true)] : counterparts(shown, setup);
+function withRuleOn(shown: ShownRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
+  const [replay] = shown.scenario.script ? [replaySteps(shown, off, { additions: "at once" })] : replaysOf(shown, off);
   if (!replay) return undefined;
   const settled = withReplies(replay, divergenceOf(shown, replay) - 1);
   const kept = leftToItself(settled);
   const outcomeOf = (broken: ScenarioRun): Outcome | undefined => {
     const harm = violationIn(broken, kept, rule, shown.to);
     if (!harm) return undefined;
-    const same = replay.states[harm.at];
+    const same = stateIn(replay, harm.at);
     const reached = shown.scenario.script ? lastReply(settled, replay) : (same ?? replay.run.length);
     // A run that never finishes stops where the other went wrong, so that the two endings can be compared.
     return { kept, broken, harm, keptEnd: finishedAt(kept, reached) ?? same ?? reached };
@@ -143,7 +151,7 @@ function withRuleOn(shown: ShownRun, setup: RunSetup, rule: ProtocolRule): Outco
 
 /** Replies that never end are routine traffic, such as heartbeats. */
 const lastReply = ({ run }: ScenarioRun, replay: ScenarioRun): number =>
-  run.length - replay.run.length >= REPLIES_MAX ? replay.run.length : run.length;
+  run.length - replay.run.length >= ADDED_STEPS_MAX ? replay.run.length : run.length;
 
 function stuckOutcome(kept: ScenarioRun, broken: ScenarioRun): Outcome | undefined {
   const stall = stallIn(broken, kept, divergenceOf(kept, broken));

@@ -45,15 +45,21 @@ export const placeNamedIn = (question: string): string | undefined => placeOf(pl
 export const openPrefix = /^(?:still )?open:/i;
 export const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
 
-/** "@mei Why?" and "Mei: Why?" name the asker. "Question: Why?" does not. */
-const askedLine =
-  /^(?:@(\S{1,80}?)[:,]?\s+|(?!(?:Question|Note|Aside|Also|Idea):)(\p{Lu}\p{Ll}{1,30}):\s+)?(.*[\p{L}\p{N}].*[?？])$/u;
+const questionPattern = /[\p{L}\p{N}].*[?？]$/u;
+
+/** "@mei Why?" names the asker. So does "Mei Lin: Why?" if she is a member, but "Problem: Why?" does not. */
+function splitAsker(line: string, members: readonly string[]): { readonly text: string; readonly by: string } {
+  const member = members.find((name) => line.toLowerCase().startsWith(`${name.toLowerCase()}: `));
+  if (member !== undefined) return { text: line.slice(member.length + 1).trim(), by: member };
+  const [, by, text] = /^@(\S{1,80}?)[:,]?\s+(.*)$/u.exec(line) ?? [];
+  return by === undefined || text === undefined ? { text: line, by: "" } : { text, by };
+}
 
 /** Longer text would not fit in a heading. */
 const questionLengthMax = 600;
 
-/** `isCounting` is set during a show of hands. */
-export function parseLine(typed: string, isCounting = false): TypedLine {
+/** `isCounting` is set during a show of hands. `members` are the people who are known to have asked a question. */
+export function parseLine(typed: string, isCounting = false, members: readonly string[] = []): TypedLine {
   const text = typed.trim();
   const place = placeOf(placeAlone.exec(text));
   if (text === "") return { kind: "empty" };
@@ -61,11 +67,10 @@ export function parseLine(typed: string, isCounting = false): TypedLine {
   if (text.startsWith("/")) return { kind: "find", query: text.slice(1).trim() };
   if (isCounting && /^\d{1,3}([\s,]+\d{1,3}){2}$/.test(text))
     return { kind: "count", hands: text.split(/[\s,]+/).map(Number) };
-  const [, handle, name, question] = askedLine.exec(text) ?? [];
+  const asked = splitAsker(text, members);
   const isMinute = openPrefix.test(text) || actionPrefix.test(text) || hasPrivateTag(text);
-  return isMinute || question === undefined || question.length > questionLengthMax
-    ? { kind: "minutes", text }
-    : { kind: "question", text: question, by: handle ?? name ?? "" };
+  const isQuestion = asked.text.length <= questionLengthMax && !text.includes("\n") && questionPattern.test(asked.text);
+  return isQuestion && !isMinute ? { kind: "question", ...asked } : { kind: "minutes", text };
 }
 
 /** Appends each line of `typed` as a list item. */

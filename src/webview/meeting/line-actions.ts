@@ -11,7 +11,8 @@ export function lineOf(meeting: Meeting) {
   const { drafts, minutes, stop, isOverview } = meeting;
   const draft = drafts.get("question", emptyLine.key) ?? emptyLine;
   const isCounting = stop.question?.hands !== undefined && !isOverview && !meeting.view.isRevealed;
-  const typed = parseLine(draft.text, isCounting);
+  const members = meeting.stops.flatMap(({ question }) => question?.by ?? []);
+  const typed = parseLine(draft.text, isCounting, members);
   const filedUnder = isOverview ? recapStop : stop;
   const type = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);

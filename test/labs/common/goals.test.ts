@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { runToEnd } from "../../../src/base/generators";
 import { firstChallenge } from "../../../src/lab-kit/play/challenges";
-import { findDefence, isGuarded, rulesBehindWin } from "../../../src/lab-kit/play/defence";
+import { findBlockingRule, isGuarded, rulesBehindWin } from "../../../src/lab-kit/play/blocking-rule";
+import { replayTurn } from "../../../src/lab-kit/play/replay-turn";
 import { openChallenge } from "../../../src/lab-kit/play/open-challenge";
 import { canBeShown } from "../../../src/lab-kit/play/show-me";
 import { startChallenge } from "../../../src/lab-kit/play/start";
@@ -13,6 +14,7 @@ import { coveringProblems, fillOf, layoutsOf, namingProblems, panes } from "../p
 import { journalLines, solve } from "../play/problems";
 import { randomSession } from "../play/random-session";
 import { testedLabs } from "../selection";
+import { inexactReplays } from "./inexact-replays";
 
 const SEEDS = Number(process.env["PLAY_SESSIONS"] ?? 2);
 const STATES_MAX = 12;
@@ -46,15 +48,17 @@ function verdictProblems(turn: Turn): readonly string[] {
         )
         .map((rule) => `The win is credited to the absence of ${rule}, but does not need it.`),
     ];
-  const defence = runToEnd(findDefence(turn));
-  if (!defence) return [];
+  const blockedBy = runToEnd(findBlockingRule(turn));
+  if (!blockedBy) return [];
   const problems = {
-    "the same moves do not win without it": replayed(turn, [...off, defence.rule]).wonAt === undefined,
+    "the same moves do not win without it": replayed(turn, [...off, blockedBy.rule]).wonAt === undefined,
     "the attempt is neither impossible nor lost": !isGuarded(turn) && failureOf(turn) === undefined,
     "“Show me” can still win from there":
-      defence.at >= latestMove(turn)!.cursor && canBeShown(rewind(turn, defence.at), turn.challenge!),
+      blockedBy.at >= latestMove(turn)!.cursor && canBeShown(rewind(turn, blockedBy.at), turn.challenge!),
   };
-  return Object.entries(problems).flatMap(([text, holds]) => (holds ? `${defence.rule} is blamed, but ${text}.` : []));
+  return Object.entries(problems).flatMap(([text, holds]) =>
+    holds ? `${blockedBy.rule} is blamed, but ${text}.` : [],
+  );
 }
 
 describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:", (_, lab) => {
@@ -85,13 +89,18 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:
     expect([...new Set(layouts.flatMap((layout, at) => namingProblems(layout, states[at]!)))]).toEqual([]);
   });
 
-  it("give true verdicts on the solution and on random attempts", () => {
+  it("replay exactly and give true verdicts, for the solution and for random attempts", () => {
     for (const { id } of lab.play.challenges) {
       const random = Array.from({ length: SEEDS }, (_unused, seed) =>
         randomSession(lab, seed, startChallenge(lab, id)),
       );
-      for (const turn of [solve(lab, id), ...random])
-        expect(verdictProblems(turn), [id, ...journalLines(turn)].join("\n")).toEqual([]);
+      for (const turn of [solve(lab, id), ...random]) {
+        const journal = [id, ...journalLines(turn)].join("\n");
+        const steps = turn.run.steps.slice(0, turn.cursor);
+        expect(runToEnd(replayTurn(turn, turn.setup.off)).run.steps, journal).toEqual(steps);
+        expect(inexactReplays(turn, turn.cursor), journal).toEqual([]);
+        expect(verdictProblems(turn), journal).toEqual([]);
+      }
     }
   });
 });

@@ -38,7 +38,9 @@ describe.each(testedLabs)("$id", ({ id, rules }) => {
     expect(text).toMatch(/«/);
     // Folding a switch inside a callback or a fallback leaves code that nobody would write.
     expect(text).not.toMatch(/=> (true|false)\)|undefined \?\?/);
-    const shared = stemsOf(`${rule.title} ${rule.statement}`).filter((stem) => stemsOf(text).includes(stem));
+    const shared = stemsOf(`${rule.title} ${rule.statement} ${rule.withoutIt ?? ""}`).filter((stem) =>
+      stemsOf(text).includes(stem),
+    );
     expect(shared.length, `The comment should use the rule's words:\n${text}`).toBeGreaterThanOrEqual(2);
     expect(excerptText(functions.flat())).not.toMatch(/\bwhy\.|\brules[.[]/);
   });

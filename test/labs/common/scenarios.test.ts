@@ -17,6 +17,7 @@ import { missingMarks } from "../drawn-board";
 import { testedLabs } from "../selection";
 import { diagramDefects } from "./diagram-defects";
 import { asWritten, type Case, variedCases } from "./drawn-cases";
+import { inexactReplays } from "./inexact-replays";
 
 /** The low panel is the picture beside a paper in a window of 1000×700. */
 const NARROW = { width: 336, height: 480 } as const;
@@ -99,6 +100,7 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
     expect.soft(film.flatMap(frameDefects), "frames").toEqual([]);
     expect.soft(headlineDefects(start), "headlines").toEqual([]);
     expect.soft(pictureDefects(written, film), "pictures").toEqual([]);
+    expect.soft(inexactReplays(written), "replays with no rule changed").toEqual([]);
     // The pictures cover only the start of a long run, but the diagram covers all of it.
     new ScriptRunner(scenario).prepare(written.run);
     expect.soft(diagramDefects(lab, written.run), "space-time diagram").toEqual([]);

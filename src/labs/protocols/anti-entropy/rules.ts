@@ -44,8 +44,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<AntiEntropyTypes>>> 
     section: "entropy.go, § AntiEntropy",
     protects: "patient",
     settings: { drops: 1 },
-    statement:
-      "A replica first connects to its peer, and abandons the session after a timeout. Off: it sends its request directly and waits indefinitely.",
+    statement: "A replica first connects to its peer, and abandons the session after a timeout.",
+    withoutIt: "it sends its request directly and waits indefinitely.",
     cause: causes.dial,
   },
   alike: {
@@ -53,7 +53,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<AntiEntropyTypes>>> 
     section: "entry.go, § Greater",
     protects: "shared",
     statement:
-      "When two versions have the same counter, every replica prefers the one whose writer has the higher Precedence ID. Off: each replica keeps its own.",
+      "When two versions have the same counter, every replica prefers the one whose writer has the higher Precedence ID.",
+    withoutIt: "each replica keeps its own.",
     cause: causes.alike,
   },
   later: {
@@ -61,15 +62,16 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<AntiEntropyTypes>>> 
     section: "entropy.go, § PutEntry",
     protects: "forward",
     settings: { writes: 2 },
-    statement: "A replica replaces a value only with a later version. Off: it accepts whatever arrives.",
+    statement: "A replica replaces a value only with a later version.",
+    withoutIt: "it accepts whatever arrives.",
     cause: causes.later,
   },
   push: {
     title: "Send what the peer asks for",
     section: "entropy.go, § Push",
     protects: "shared",
-    statement:
-      "If the peer is behind, it requests the newer values and the initiator pushes them. Off: values flow only to the initiator.",
+    statement: "If the peer is behind, it requests the newer values and the initiator pushes them.",
+    withoutIt: "values flow only to the initiator.",
     cause: causes.push,
   },
   ...proposals,

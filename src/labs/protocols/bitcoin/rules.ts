@@ -10,7 +10,8 @@ const attackersBlocks = ({ stateOf }: Snapshot<BitcoinTypes>) =>
 export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Rule<BitcoinTypes>>> = {
   work: {
     title: "Require proof-of-work",
-    statement: "Nodes check the proof-of-work of every block. Off: blocks cost nothing to make.",
+    statement: "Nodes check the proof-of-work of every block.",
+    withoutIt: "blocks cost nothing to make.",
     section: "§4",
     protects: "paid",
     cause: (run) =>
@@ -19,7 +20,8 @@ export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Ru
   wait: {
     title: "Wait for z confirmations",
     statement:
-      "The shop hands over the goods once the payment is z blocks deep, counting its own block. The paper's text waits for one more. Off: as soon as it is in a block.",
+      "The shop hands over the goods once the payment is z blocks deep, counting its own block. The paper's text waits for one more.",
+    withoutIt: "as soon as it is in a block.",
     section: "§11",
     protects: "paid",
     cause: (run) =>
@@ -27,7 +29,8 @@ export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Ru
   },
   unspent: {
     title: "Reject coins that are already spent",
-    statement: "Nodes accept a block only if its transactions are not already spent. Off: proof-of-work is enough.",
+    statement: "Nodes accept a block only if its transactions are not already spent.",
+    withoutIt: "proof-of-work is enough.",
     section: "§5",
     protects: "once",
     cause: (run) => {
@@ -39,7 +42,8 @@ export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Ru
   },
   longest: {
     title: "Switch to the longest chain",
-    statement: "A node switches to a branch that has become longer. Off: it stays on the branch that it saw first.",
+    statement: "A node switches to a branch that has become longer.",
+    withoutIt: "it stays on the branch that it saw first.",
     section: "§5",
     protects: "caughtUp",
     cause: (run) => {

@@ -168,7 +168,7 @@ function nudgeToStaleRead(view: ChainView): Nudge<Request> | undefined {
   const tail = rest.at(-1);
   if (head === undefined) return undefined;
   if (tail === undefined)
-    return { text: `${head} is alone, so it cannot be out of step. Start over with a longer chain.` };
+    return { text: `${head} is alone, so it cannot be out of step. Start over with a longer chain.`, restart: true };
   if (!hasUsersUpdate(view) && view.inFlight.length > 0 && view.down.length === 0)
     return { text: `An update enters at the head, ${head}, and is passed down the chain to the tail, ${tail}.` };
   if (stateOf(head).history.length === stateOf(tail).history.length)
@@ -217,7 +217,10 @@ function nudgeToLoss(view: ChainView): Nudge<Request> | undefined {
   if (!hasUsersUpdate(view) || exposedUpdates(view).length === 0)
     return view.stateOf(master).chain.length > 2
       ? { text: "Send an update. For how long is it on two servers, and not yet safe?", move: sendUpdate(view) }
-      : { text: "With fewer than three servers, the second copy is the tail's. Start over with a longer chain." };
+      : {
+          text: "With fewer than three servers, the second copy is the tail's. Start over with a longer chain.",
+          restart: true,
+        };
   return view.down.length === 0
     ? { text: "Two servers have the update. Which crashes would the chain repair, and which not?", waits: true }
     : { text: "Left alone, the survivors will pass on what they have. Who has it?", waits: true };

@@ -74,7 +74,8 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
     protects: "oneCopy",
     cause: causes.tailReplies,
     settings: { crashes: 0 },
-    statement: "A client gets its reply only once the update has reached the tail. Off: the head replies immediately.",
+    statement: "A client gets its reply only once the update has reached the tail.",
+    withoutIt: "the head replies immediately.",
   },
   tailReads: {
     title: "Only the tail serves queries",
@@ -82,15 +83,16 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
     protects: "oneCopy",
     cause: causes.tailReads,
     settings: { crashes: 0 },
-    statement: "Every query goes to the tail. Off: any server answers from its own replica.",
+    statement: "Every query goes to the tail.",
+    withoutIt: "any server answers from its own replica.",
   },
   missing: {
     title: "Missing updates are sent first",
     section: "§3.1",
     protects: "oneCopy",
     cause: causes.missing,
-    statement:
-      "A server first sends a new successor the updates that it has missed. Off: only new updates are forwarded.",
+    statement: "A server first sends a new successor the updates that it has missed.",
+    withoutIt: "only new updates are forwarded.",
   },
   crashed: {
     title: "Only crashed servers are removed",
@@ -98,8 +100,8 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
     protects: "oneCopy",
     cause: causes.crashed,
     settings: { crashes: 0 },
-    statement:
-      "Servers are fail-stop, so the master never mistakes a live server for a dead one. Off: the master can remove a server that is still running.",
+    statement: "Servers are fail-stop, so the master never mistakes a live server for a dead one.",
+    withoutIt: "the master can remove a server that is still running.",
   },
   ...proposals,
 };

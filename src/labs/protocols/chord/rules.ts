@@ -9,7 +9,8 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
     section: "§IV.E.3",
     protects: "successor",
     cause: causes.list,
-    statement: "Each node keeps a successor list of the next two nodes. Off: it knows only its immediate successor.",
+    statement: "Each node keeps a successor list of the next two nodes.",
+    withoutIt: "it knows only its immediate successor.",
     settings: { joins: 0 },
   },
   first: {
@@ -17,8 +18,8 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
     section: "§IV.E.1, corrected by Zave",
     protects: "one",
     cause: causes.first,
-    statement:
-      "The initial ring has more nodes than a successor list has entries. Off, as in the paper: it may be smaller, and here has two nodes.",
+    statement: "The initial ring has more nodes than a successor list has entries.",
+    withoutIt: "as in the paper, it may be smaller, and here has two nodes.",
     settings: { joins: 0, timeouts: 1, crashes: 0 },
   },
   order: {
@@ -26,7 +27,7 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
     section: "§IV.E.1",
     protects: "successor",
     cause: causes.order,
-    statement:
-      "No node points to a newcomer until the newcomer has found its successor. Off: its predecessor adopts it immediately.",
+    statement: "No node points to a newcomer until the newcomer has found its successor.",
+    withoutIt: "its predecessor adopts it immediately.",
   },
 };

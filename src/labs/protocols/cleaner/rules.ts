@@ -10,8 +10,8 @@ export const rules: Readonly<Record<Rules, Rule<CleanerTypes>>> = {
     section: "§3.5",
     protects: "undo",
     settings: { policy: "safe" },
-    statement:
-      "Whatever you replace stays available for a week, however old it was. Off: the week starts when a version is saved.",
+    statement: "Whatever you replace stays available for a week, however old it was.",
+    withoutIt: "the week starts when a version is saved.",
   },
   newest: {
     cause: ({ stateOf }) => causes.newest(stateOf(system)),
@@ -19,8 +19,8 @@ export const rules: Readonly<Record<Rules, Rule<CleanerTypes>>> = {
     section: "§3.6",
     applies: ({ policy }) => policy === "landmarks",
     protects: "landmark",
-    statement:
-      "Of several versions saved within a minute, only the last one is kept after a month. Off: the first one is kept.",
+    statement: "Of several versions saved within a minute, only the last one is kept after a month.",
+    withoutIt: "the first one is kept.",
   },
   gaps: {
     cause: ({ stateOf }) => causes.gaps(stateOf(system)),
@@ -28,8 +28,8 @@ export const rules: Readonly<Record<Rules, Rule<CleanerTypes>>> = {
     section: "§3.6",
     applies: ({ policy }) => policy === "landmarks",
     protects: "honest",
-    statement:
-      "The history shows where a version has been removed. Off: it looks as if that version had never existed.",
+    statement: "The history shows where a version has been removed.",
+    withoutIt: "it looks as if that version had never existed.",
   },
   group: {
     cause: ({ stateOf }) => causes.group(stateOf(system)),
@@ -37,7 +37,7 @@ export const rules: Readonly<Record<Rules, Rule<CleanerTypes>>> = {
     section: "§3.6",
     applies: ({ policy }) => policy === "landmarks",
     protects: "together",
-    statement:
-      "A version is kept if it was current when a kept version of the other file was saved. Off: each file is cleaned independently.",
+    statement: "A version is kept if it was current when a kept version of the other file was saved.",
+    withoutIt: "each file is cleaned independently.",
   },
 };

@@ -11,8 +11,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: `${paperSections.clocks}, IR1`,
     protects: "clock-condition",
     settings: { ...withoutResource, processes: 2, events: 2 },
-    statement:
-      "A process increments its clock between any two of its events. Off: only a received message can advance the clock.",
+    statement: "A process increments its clock between any two of its events.",
+    withoutIt: "only a received message can advance the clock.",
     cause: causes.IR1,
   },
   IR2: {
@@ -20,8 +20,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: `${paperSections.clocks}, IR2`,
     protects: "clock-condition",
     settings: { ...withoutResource, processes: 2, headStart: 4 },
-    statement:
-      "A message carries its sender's timestamp, and the receiver advances its own clock past it. Off: the receiver ignores the timestamp.",
+    statement: "A message carries its sender's timestamp, and the receiver advances its own clock past it.",
+    withoutIt: "the receiver ignores the timestamp.",
     cause: causes.IR2,
   },
   merge: {
@@ -29,8 +29,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: "later than the paper, beside § Logical Clocks",
     protects: "vectors",
     settings: { ...withoutResource, processes: 2 },
-    statement:
-      "A receiver takes the element-wise maximum of the two vectors and increments its own entry. Off: it only increments its own entry.",
+    statement: "A receiver takes the element-wise maximum of the two vectors and increments its own entry.",
+    withoutIt: "it only increments its own entry.",
     cause: causes.merge,
   },
   "tie-break": {
@@ -38,8 +38,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: paperSections.order,
     protects: "total-order",
     settings: { ...withoutResource, processes: 2 },
-    statement:
-      "An agreed order of the processes decides between events with equal timestamps. Off: such events are unordered.",
+    statement: "An agreed order of the processes decides between events with equal timestamps.",
+    withoutIt: "such events are unordered.",
     cause: causes["tie-break"],
   },
   fifo: {
@@ -47,8 +47,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: paperSections.order,
     protects: "exclusion",
     settings: { processes: 2 },
-    statement:
-      "Channels are FIFO: messages between two processes arrive in the order sent. Off: they can overtake each other.",
+    statement: "Channels are FIFO: messages between two processes arrive in the order sent.",
+    withoutIt: "they can overtake each other.",
     cause: causes.fifo,
   },
   arrival: {
@@ -56,7 +56,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: paperSections.order,
     protects: "exclusion",
     settings: { processes: 2 },
-    statement: "Every message is eventually delivered. Off: up to two messages can be lost.",
+    statement: "Every message is eventually delivered.",
+    withoutIt: "up to two messages can be lost.",
     cause: causes.arrival,
   },
   acknowledge: {
@@ -64,7 +65,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: `${paperSections.order}, rule 2`,
     protects: "progress",
     settings: { processes: 2 },
-    statement: "A process replies to each request with a timestamped acknowledgment. Off: it sends no reply.",
+    statement: "A process replies to each request with a timestamped acknowledgment.",
+    withoutIt: "it sends no reply.",
     cause: causes.acknowledge,
   },
   "rule-5ii": {
@@ -73,8 +75,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     protects: "exclusion",
     settings: { processes: 2 },
     statement:
-      "A process takes the resource only after receiving a later-timestamped message from every other process. " +
-      "Off: being first in its own queue is enough.",
+      "A process takes the resource only after receiving a later-timestamped message from every other process.",
+    withoutIt: "being first in its own queue is enough.",
     cause: causes["rule-5ii"],
   },
   "by-hand": {
@@ -82,8 +84,8 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     section: paperSections.anomaly,
     protects: "no-anomaly",
     settings: { processes: 2, calls: 1 },
-    statement:
-      "The caller tells the friend the request's timestamp, and the friend's request gets a later one. Off: the call carries no timestamp.",
+    statement: "The caller tells the friend the request's timestamp, and the friend's request gets a later one.",
+    withoutIt: "the call carries no timestamp.",
     cause: causes["by-hand"],
   },
 };

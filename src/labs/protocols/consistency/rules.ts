@@ -9,8 +9,8 @@ export const rules: Readonly<Record<StoreTypes["rule"], Rule<StoreTypes>>> = {
     section: "§3.1",
     protects: "linearizable",
     settings: { story: "seat" },
-    statement:
-      "Every write goes through the leader. Off: the nearest replica accepts it, and the highest version wins.",
+    statement: "Every write goes through the leader.",
+    withoutIt: "the nearest replica accepts it, and the highest version wins.",
     cause: causes.oneLeader,
   },
   majority: {
@@ -18,8 +18,8 @@ export const rules: Readonly<Record<StoreTypes["rule"], Rule<StoreTypes>>> = {
     section: "§2.2",
     protects: "read-your-writes",
     settings: { reads: "quorum", operations: 2, nodes: 4 },
-    statement:
-      "A write is acknowledged only once two of the three replicas have it. Off: it is acknowledged immediately.",
+    statement: "A write is acknowledged only once two of the three replicas have it.",
+    withoutIt: "it is acknowledged immediately.",
     cause: causes.majority,
   },
   carryNumber: {

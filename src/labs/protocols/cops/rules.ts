@@ -6,7 +6,8 @@ import { type CopsTypes, formatVersion, isInWestDatacentre, primaryFor, visibleE
 export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   depCheck: {
     title: "Commit dependencies first",
-    statement: "A node commits a remote write only after the writes that it depends on. Off: as soon as it arrives.",
+    statement: "A node commits a remote write only after the writes that it depends on.",
+    withoutIt: "as soon as it arrives.",
     section: "§4.4",
     protects: "causal",
     settings: { workload: "photo" },
@@ -19,8 +20,8 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   },
   exactVersion: {
     title: "Wait for the exact version",
-    statement:
-      "A dependency check (dep_check) blocks until the very version that it names has been written. Off: any higher version of the key will do.",
+    statement: "A dependency check (dep_check) blocks until the very version that it names has been written.",
+    withoutIt: "any higher version of the key will do.",
     section: "§4.4",
     protects: "causal",
     settings: { workload: "chain" },
@@ -34,7 +35,8 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   },
   lastWriter: {
     title: "The last writer wins",
-    statement: "The highest version of a key is the visible one. Off: the version that was committed last.",
+    statement: "The highest version of a key is the visible one.",
+    withoutIt: "the version that was committed last.",
     section: "§4.4",
     protects: "convergent",
     settings: { workload: "conflict" },
@@ -43,7 +45,8 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   },
   secondRound: {
     title: "Give a get transaction a second round",
-    statement: "The client fetches the versions that its first results depend on. Off: it returns the first results.",
+    statement: "The client fetches the versions that its first results depend on.",
+    withoutIt: "it returns the first results.",
     section: "§4.6",
     protects: "snapshot",
     settings: { workload: "acl" },

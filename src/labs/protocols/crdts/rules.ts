@@ -11,8 +11,8 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     applies: ({ type }) => isSetType(type),
     protects: "same",
     cause: causes.tags,
-    statement:
-      "Every addition has a unique tag, and a removal deletes only the tags that its author has seen. Off: a removal deletes every tag.",
+    statement: "Every addition has a unique tag, and a removal deletes only the tags that its author has seen.",
+    withoutIt: "a removal deletes every tag.",
   },
   causal: {
     title: "Operations arrive in causal order",
@@ -21,7 +21,8 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     protects: "same",
     cause: causes.causal,
     statement:
-      "A replica buffers an operation until it has applied everything that the author had seen. That suffices for every type in the paper, though some need less. Off: operations are applied on arrival.",
+      "A replica buffers an operation until it has applied everything that the author had seen. That suffices for every type in the paper, though some need less.",
+    withoutIt: "operations are applied on arrival.",
   },
   tombstones: {
     title: "A 2P-Set remembers what was removed",
@@ -30,7 +31,8 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     protects: "same",
     cause: causes.tombstones,
     settings: { type: "2p-set" },
-    statement: "A 2P-Set keeps a tombstone for every removed element. Off: a removal leaves no trace.",
+    statement: "A 2P-Set keeps a tombstone for every removed element.",
+    withoutIt: "a removal leaves no trace.",
   },
   own: {
     title: "Each replica has its own count",
@@ -39,7 +41,8 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     protects: "counted",
     cause: causes.own,
     settings: { type: "counter" },
-    statement: "A counter's value is the sum of one count per replica. Off: all replicas increment one shared count.",
+    statement: "A counter's value is the sum of one count per replica.",
+    withoutIt: "all replicas increment one shared count.",
   },
   merge: {
     title: "Merging takes the maximum",
@@ -48,7 +51,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
     protects: "counted",
     cause: causes.merge,
     settings: { type: "counter" },
-    statement:
-      "Taking the maximum of each count is idempotent, so a state can safely arrive twice. Off: merging sums the counts.",
+    statement: "Taking the maximum of each count is idempotent, so a state can safely arrive twice.",
+    withoutIt: "merging sums the counts.",
   },
 };

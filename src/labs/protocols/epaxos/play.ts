@@ -230,7 +230,10 @@ function nudgeToTwoOrders(view: EPaxosView): Nudge<Request> | undefined {
   const outsider = nodes.findLast((id) => stateOf(id).log.every(({ name }) => name !== first.name));
   if (second && first.on !== second.on) return { text: "These writes are to different keys. Does their order matter?" };
   if (outsider === undefined)
-    return { text: `Every replica has heard of ${titleOf(first.name)}. Start over: who was the last to know?` };
+    return {
+      text: `Every replica has heard of ${titleOf(first.name)}. Start over: who was the last to know?`,
+      restart: true,
+    };
   if (isArriving(outsider))
     return {
       text: second

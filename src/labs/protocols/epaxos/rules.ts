@@ -8,23 +8,24 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
     title: "Fast quorums overlap",
     section: "§4.3",
     protects: "order",
-    statement:
-      "Any two fast quorums share a replica, which sees both commands. Off: fast quorums are one replica smaller.",
+    statement: "Any two fast quorums share a replica, which sees both commands.",
+    withoutIt: "fast quorums are one replica smaller.",
     cause: causes.fastQuorum,
   },
   union: {
     title: "Take the union of dependencies",
     section: "§4.3.1",
     protects: "order",
-    statement:
-      "A command depends on every conflicting command that any replica in its quorum knows of. Off: only on those that its own leader knows of.",
+    statement: "A command depends on every conflicting command that any replica in its quorum knows of.",
+    withoutIt: "only on those that its own leader knows of.",
     cause: causes.union,
   },
   order: {
     title: "Execute dependencies first",
     section: "§4.3.2",
     protects: "order",
-    statement: "A command is executed after the commands that it depends on. Off: as soon as it is committed.",
+    statement: "A command is executed after the commands that it depends on.",
+    withoutIt: "as soon as it is committed.",
     cause: causes.order,
   },
   twoBallots: {
@@ -32,8 +33,8 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
     section: "§4.6, Figure 3, corrected by Sutra (2019)",
     protects: "stays",
     settings: { ballotMax: 5 },
-    statement:
-      "A replica remembers the last ballot it joined and, separately, the ballot of its last vote. Off: one number stands for both.",
+    statement: "A replica remembers the last ballot it joined and, separately, the ballot of its last vote.",
+    withoutIt: "one number stands for both.",
     cause: causes.twoBallots,
   },
 };

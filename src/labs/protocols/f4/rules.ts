@@ -42,8 +42,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     section: "§5.5",
     protects: "local",
     settings: { failures: 1 },
-    statement:
-      "No two blocks of a stripe share a rack. f4 only attempts this, and corrects violations later. Off: each rack holds two.",
+    statement: "No two blocks of a stripe share a rack. f4 only attempts this, and corrects violations later.",
+    withoutIt: "each rack holds two.",
     cause: causes.distinctRacks,
   },
   anyTen: {
@@ -51,15 +51,16 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     section: "§5.3",
     protects: "local",
     settings: { failures: 1 },
-    statement:
-      "With a Reed–Solomon (10, 4) code, any ten blocks can reconstruct a lost one. Off: the parity blocks are plain copies of the last data blocks.",
+    statement: "With a Reed–Solomon (10, 4) code, any ten blocks can reconstruct a lost one.",
+    withoutIt: "the parity blocks are plain copies of the last data blocks.",
     cause: causes.anyTen,
   },
   thirdDatacentre: {
     title: "The XOR is kept in a third datacentre",
     section: "§5.4",
     protects: "remote",
-    statement: "The XOR of two volumes is stored in a datacentre that holds neither. Off: it is stored with volume A.",
+    statement: "The XOR of two volumes is stored in a datacentre that holds neither.",
+    withoutIt: "it is stored with volume A.",
     cause: causes.thirdDatacentre,
   },
   keysLikeData: {
@@ -67,7 +68,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     section: "§5.3, our addition",
     protects: "keys",
     settings: { failures: 1 },
-    statement: "The key store has several replicas that fail independently. Off: only one replica holds the keys.",
+    statement: "The key store has several replicas that fail independently.",
+    withoutIt: "only one replica holds the keys.",
     cause: causes.keysLikeData,
   },
   onlyTheBytes: {
@@ -75,8 +77,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     section: "§5.3",
     protects: "lean",
     settings: { failures: 1, crashes: 0 },
-    statement:
-      "To recover a photo, only the bytes at its position are read from each block. Off: whole blocks are read.",
+    statement: "To recover a photo, only the bytes at its position are read from each block.",
+    withoutIt: "whole blocks are read.",
     cause: causes.onlyTheBytes,
   },
   everyCopy: {
@@ -84,8 +86,8 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     section: "§5.3, our addition",
     protects: "deleted",
     settings: { operations: 2, crashes: 0 },
-    statement:
-      "A photo counts as deleted only once every replica has destroyed its key. Off: the first confirmation is enough.",
+    statement: "A photo counts as deleted only once every replica has destroyed its key.",
+    withoutIt: "the first confirmation is enough.",
     cause: causes.everyCopy,
   },
   ...proposals,

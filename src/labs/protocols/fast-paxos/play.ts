@@ -175,7 +175,7 @@ function nudgeToSplit(view: FastView): Nudge<Request> {
   const needed = quorumSize(1, view);
   const waits = votesInRound(view, 1).length >= 2;
   if (decidingTally(view))
-    return { text: "That is the shortcut working. Start over: when was the outcome still open?" };
+    return { text: "That is the shortcut working. Start over: when was the outcome still open?", restart: true };
   if (!hasProposed("Ann") || (!waits && !hasProposed("Bob")))
     return { text: "Ann asks the voters directly, and each votes for the first proposal that reaches it." };
   if (!isTeaWinning(view))

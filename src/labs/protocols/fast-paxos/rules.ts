@@ -9,7 +9,8 @@ export const rules: Readonly<Record<Rules, Rule<FastPaxos>>> = {
     section: "§3.1",
     protects: "agreement",
     statement:
-      "Any two fast quorums and any classic quorum have a voter in common, so five voters need four matching votes. Off: a majority is enough.",
+      "Any two fast quorums and any classic quorum have a voter in common, so five voters need four matching votes.",
+    withoutIt: "a majority is enough.",
     cause: causes.fastQuorum,
   },
   oneVote: {
@@ -24,8 +25,8 @@ export const rules: Readonly<Record<Rules, Rule<FastPaxos>>> = {
     section: "§3.1",
     protects: "stays",
     settings: { acceptors: 4 },
-    statement:
-      "If there are votes for several values, the next round must propose the one that may have been chosen. Off: it proposes any of them.",
+    statement: "If there are votes for several values, the next round must propose the one that may have been chosen.",
+    withoutIt: "it proposes any of them.",
     cause: causes.choice,
   },
 };

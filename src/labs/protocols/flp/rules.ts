@@ -9,8 +9,8 @@ export const rules: Readonly<Record<Rules, Rule<FlpTypes>>> = {
     section: "Ben-Or (1983); not in this paper",
     protects: "agreement",
     settings: { rounds: 2, crashes: 0 },
-    statement:
-      "A process votes for a value only if two processes prefer it, and otherwise abstains. Off: it always votes for its own preference.",
+    statement: "A process votes for a value only if two processes prefer it, and otherwise abstains.",
+    withoutIt: "it always votes for its own preference.",
     cause: causes.equal,
   },
   two: {
@@ -18,7 +18,8 @@ export const rules: Readonly<Record<Rules, Rule<FlpTypes>>> = {
     section: "Ben-Or (1983); not in this paper",
     protects: "agreement",
     settings: { rounds: 2, crashes: 0 },
-    statement: "A process decides only if two processes vote for the same value. Off: one vote is enough.",
+    statement: "A process decides only if two processes vote for the same value.",
+    withoutIt: "one vote is enough.",
     cause: causes.two,
   },
 };

@@ -69,7 +69,8 @@ const proposals: Readonly<Record<Proposals, Rule<GfsTypes>>> = {
 export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
   serialOrder: {
     title: "Apply in serial number order",
-    statement: "Secondaries follow the primary's order. Off: they apply mutations as they arrive.",
+    statement: "Secondaries follow the primary's order.",
+    withoutIt: "they apply mutations as they arrive.",
     section: "§3.1",
     protects: "consistent",
     settings: { nodes: 5, mutation: "write", attempts: 1, crashes: 0 },
@@ -78,7 +79,8 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
   },
   allReplicas: {
     title: "Success needs every replica",
-    statement: "The primary waits for all secondaries. Off: it replies as soon as it has applied the mutation.",
+    statement: "The primary waits for all secondaries.",
+    withoutIt: "it replies as soon as it has applied the mutation.",
     section: "§3.1",
     protects: "defined",
     cause: (run) =>
@@ -86,7 +88,8 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
   },
   staleDetection: {
     title: "Detect stale replicas",
-    statement: "The master ignores a replica with an old version number. Off: it lists every replica that reports.",
+    statement: "The master ignores a replica with an old version number.",
+    withoutIt: "it lists every replica that reports.",
     section: "§4.5",
     protects: "defined",
     cause: (run) => {
@@ -98,7 +101,8 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
   },
   leaseExpiry: {
     title: "Wait for the old lease",
-    statement: "The master grants a lease only after the old one expires. Off: it does so when a client retries.",
+    statement: "The master grants a lease only after the old one expires.",
+    withoutIt: "it does so when a client retries.",
     section: "§3.1",
     protects: "onePrimary",
     settings: { crashes: 0 },

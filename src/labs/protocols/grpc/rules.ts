@@ -8,8 +8,8 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     title: "The server recognises a retry",
     section: "our own rule, based on § “Core concepts”",
     protects: "once",
-    statement:
-      "Every attempt at a payment carries the same ID, so the server charges the card only once. Off: the server cannot recognise a duplicate.",
+    statement: "Every attempt at a payment carries the same ID, so the server charges the card only once.",
+    withoutIt: "the server cannot recognise a duplicate.",
     cause: causes.number,
   },
   commit: {
@@ -17,7 +17,8 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     section: "§ A6, “When Retries are Valid”",
     protects: "twice",
     settings: { kind: "server" },
-    statement: "A failed call is retried only if no response headers have arrived. Off: it is retried regardless.",
+    statement: "A failed call is retried only if no response headers have arrived.",
+    withoutIt: "it is retried regardless.",
     cause: causes.commit,
   },
   first: {
@@ -25,8 +26,8 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     section: "§ A6, “Hedging Policy”",
     protects: "twice",
     settings: { kind: "server", hedge: 100 },
-    statement:
-      "As soon as a response begins on one stream, the client cancels the others. Off: it accepts responses on all of them.",
+    statement: "As soon as a response begins on one stream, the client cancels the others.",
+    withoutIt: "it accepts responses on all of them.",
     cause: causes.first,
   },
   throttle: {
@@ -34,7 +35,8 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     section: "§ A6, “Throttling Retry Attempts and Hedged RPCs”",
     protects: "load",
     settings: { tokens: 2 },
-    statement: "A client stops retrying when failures have used up half of its tokens. Off: it keeps retrying.",
+    statement: "A client stops retrying when failures have used up half of its tokens.",
+    withoutIt: "it keeps retrying.",
     cause: causes.throttle,
   },
   last: {
@@ -42,16 +44,16 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     section: "§ HTTP/2, 6.8",
     protects: "work",
     settings: { leaves: true },
-    statement:
-      "After GOAWAY, a client resends only the calls that the server never started. Off: it resends every open call.",
+    statement: "After GOAWAY, a client resends only the calls that the server never started.",
+    withoutIt: "it resends every open call.",
     cause: causes.last,
   },
   status: {
     title: "The first outcome is final",
     section: "§ Core concepts",
     protects: "ends",
-    statement:
-      "A call ends with whichever comes first: the server's status, the deadline or a cancellation. Off: a later status is reported too.",
+    statement: "A call ends with whichever comes first: the server's status, the deadline or a cancellation.",
+    withoutIt: "a later status is reported too.",
     cause: causes.status,
   },
   window: {
@@ -59,14 +61,16 @@ export const rules: Readonly<Record<Rules, Rule<GrpcTypes>>> = {
     section: "§ HTTP/2, flow control",
     protects: "room",
     settings: { kind: "client" },
-    statement: "A sender waits when the receiver's window is full. Off: it sends everything at once.",
+    statement: "A sender waits when the receiver's window is full.",
+    withoutIt: "it sends everything at once.",
     cause: causes.window,
   },
   oneDeadline: {
     title: "One deadline covers all attempts",
     section: "§ A6, “Maximum Number of Retries”",
     protects: "punctual",
-    statement: "The library's retries share their call's deadline. Off: every attempt starts the countdown again.",
+    statement: "The library's retries share their call's deadline.",
+    withoutIt: "every attempt starts the countdown again.",
     cause: causes.oneDeadline,
   },
 };

@@ -12,7 +12,8 @@ const lossCause = (sentence: (committer: string, leader: string) => string) => (
 export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   allInSync: {
     title: "A commit waits for all in-sync replicas",
-    statement: "The high watermark covers what every in-sync replica has. Off: it covers what the leader has.",
+    statement: "The high watermark covers what every in-sync replica has.",
+    withoutIt: "it covers what the leader has.",
     section: "§2",
     protects: "durable",
     cause: lossCause(
@@ -22,7 +23,8 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   },
   recorded: {
     title: "Record a dropped replica in ZooKeeper first",
-    statement: "The leader waits for a slow follower until its removal is recorded. Off: it stops waiting at once.",
+    statement: "The leader waits for a slow follower until its removal is recorded.",
+    withoutIt: "it stops waiting at once.",
     section: designCitation,
     protects: "durable",
     cause: lossCause(
@@ -32,7 +34,8 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   },
   clean: {
     title: "Elect only an in-sync replica",
-    statement: "If no in-sync replica is alive, the partition waits. Off: any live replica is elected.",
+    statement: "If no in-sync replica is alive, the partition waits.",
+    withoutIt: "any live replica is elected.",
     section: designCitation,
     protects: "durable",
     cause: lossCause(
@@ -42,7 +45,8 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   },
   epochs: {
     title: "Followers truncate by leader epoch",
-    statement: "A follower asks the leader where its last epoch ends. Off: it truncates to its own high watermark.",
+    statement: "A follower asks the leader where its last epoch ends.",
+    withoutIt: "it truncates to its own high watermark.",
     section: kip101,
     protects: "durable",
     cause: lossCause(
@@ -52,8 +56,8 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
   },
   foundEpoch: {
     title: "The leader names the epoch that it found",
-    statement:
-      "A follower whose last epoch the leader never saw truncates further and asks again. Off: it uses the offset alone.",
+    statement: "A follower whose last epoch the leader never saw truncates further and asks again.",
+    withoutIt: "it uses the offset alone.",
     section: "KIP-279, § Motivation",
     protects: "identical",
     settings: { nodes: 4, crashes: 0, expiries: 2, lags: 0 },

@@ -8,7 +8,8 @@ export const rules: Readonly<Record<Rules, Rule<Ledger>>> = {
     title: "Chain the hashes",
     section: "§3",
     protects: "evident",
-    statement: "Each hash covers its own entry and the hash before it. Off: it covers only its own entry.",
+    statement: "Each hash covers its own entry and the hash before it.",
+    withoutIt: "it covers only its own entry.",
     cause: (run) =>
       phrase`Entry 2 was changed at ${nodeList(alteredIn(run))}. Each hash covered only its own entry, and the last entry was the same everywhere, so the last hashes matched and nobody noticed.`,
   },
@@ -16,7 +17,8 @@ export const rules: Readonly<Record<Rules, Rule<Ledger>>> = {
     title: "Compare the last hashes",
     section: "our addition, based on §3",
     protects: "evident",
-    statement: "Replicas compare their last hashes with each other. Off: each trusts its own copy.",
+    statement: "Replicas compare their last hashes with each other.",
+    withoutIt: "each trusts its own copy.",
     cause: (run) =>
       phrase`Entry 2 was changed at ${nodeList(alteredIn(run))}. Every replica looked only at its own copy, so nobody saw that the copies differed.`,
   },

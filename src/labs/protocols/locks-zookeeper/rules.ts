@@ -6,7 +6,8 @@ import { type LockRecipeTypes, type Proposals, recipesCitation } from "./state";
 export const rules: Readonly<Record<"recheck" | "guid", Rule<LockRecipeTypes>>> = {
   recheck: {
     title: "Check again after a watch event",
-    statement: "When its predecessor is gone, a client lists the children again (line 6). Off: it takes the lock.",
+    statement: "When its predecessor is gone, a client lists the children again (line 6).",
+    withoutIt: "it takes the lock.",
     section: "ZooKeeper §2.4",
     protects: "exclusive",
     cause: ({ steps }) => {
@@ -19,8 +20,8 @@ export const rules: Readonly<Record<"recheck" | "guid", Rule<LockRecipeTypes>>> 
   },
   guid: {
     title: "Look for your GUID before creating again",
-    statement:
-      "A client names its znode with a GUID, and looks for that name if the reply is lost. Off: it just repeats the create.",
+    statement: "A client names its znode with a GUID, and looks for that name if the reply is lost.",
+    withoutIt: "it just repeats the create.",
     section: recipesCitation,
     protects: "noOrphan",
     settings: { nodes: 3, heartbeats: 1, timeouts: 0, drops: 1 },

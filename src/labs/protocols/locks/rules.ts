@@ -9,7 +9,8 @@ const inLockOrder = ({ stateOf }: Trace<ChubbyTypes>) =>
 export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
   conservative: {
     title: "The client's lease is conservative",
-    statement: "A client allows for the time that the reply was in flight. Off: it counts from the reply's arrival.",
+    statement: "A client allows for the time that the reply was in flight.",
+    withoutIt: "it counts from the reply's arrival.",
     section: "§2.8",
     protects: "exclusive",
     settings: { crashes: 0 },
@@ -20,8 +21,8 @@ export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
   },
   extend: {
     title: "A new master honours old leases",
-    statement:
-      "A new master extends each lease to the most that its predecessor may have granted. Off: it treats them as over.",
+    statement: "A new master extends each lease to the most that its predecessor may have granted.",
+    withoutIt: "it treats them as over.",
     section: "§2.9",
     protects: "exclusive",
     settings: { writes: false },
@@ -32,8 +33,8 @@ export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
   },
   sequencer: {
     title: "The file server checks the sequencer",
-    statement:
-      "The file server rejects a sequencer older than the latest that it has seen. Off: it accepts every write.",
+    statement: "The file server rejects a sequencer older than the latest that it has seen.",
+    withoutIt: "it accepts every write.",
     section: "§2.4",
     protects: "ordered",
     settings: { crashes: 0 },

@@ -136,7 +136,8 @@ const startsReducing = ({ steps }: Facts): boolean =>
 
 function nudgeToRedo(view: Facts): Nudge<Request> {
   const { job, tasks, locations } = view.stateOf("Master");
-  if (job === "done") return { text: "The job is complete. Start over: when would losing a worker hurt most?" };
+  if (job === "done")
+    return { text: "The job is complete. Start over: when would losing a worker hurt most?", restart: true };
   const lost = locations.find(({ at }) => !view.connected("Master", at));
   if (lost)
     return { text: `The master still counts m${lost.map} as done. What will it do when ${lost.at} stops answering?` };
@@ -184,7 +185,7 @@ function nudgeToRepeat(view: Facts): Nudge<Request> {
   if (view.played.some(({ kind }) => kind === "resume"))
     return { text: "The sleeper carries on where it stopped. What will become of its work?" };
   if (job === "done" && down.length === 0)
-    return { text: "The counts are right. Start over: how could one task get done twice?" };
+    return { text: "The counts are right. Start over: how could one task get done twice?", restart: true };
   const move = { kind: "pause", node: "W2" } as const;
   if (down.length > 0)
     return { text: "A crashed worker never finishes its task. What else would look like a crash to the master?" };

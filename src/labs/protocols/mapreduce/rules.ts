@@ -14,7 +14,8 @@ const sendersOf = (type: MapReduceTypes["message"]["type"], { steps }: Trace<Map
 export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, Rule<MapReduceTypes>>> = {
   redoMaps: {
     title: "Re-execute completed map tasks",
-    statement: "When a worker fails, its completed map tasks become idle. Off: only its tasks in progress do.",
+    statement: "When a worker fails, its completed map tasks become idle.",
+    withoutIt: "only its tasks in progress do.",
     section: "§3.3",
     protects: "available",
     settings: { backups: false },
@@ -27,8 +28,8 @@ export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, 
   },
   firstCompletion: {
     title: "Ignore a second completion",
-    statement:
-      "The master ignores a second completion of a map task. Off: it records both, and reduce tasks read both.",
+    statement: "The master ignores a second completion of a map task.",
+    withoutIt: "it records both, and reduce tasks read both.",
     section: "§3.3",
     protects: "eachFile",
     cause: (run) =>
@@ -36,7 +37,8 @@ export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, 
   },
   atomicRename: {
     title: "Commit by atomic rename",
-    statement: "A reduce task renames a private file. Off: every execution appends to the final file.",
+    statement: "A reduce task renames a private file.",
+    withoutIt: "every execution appends to the final file.",
     section: "§3.3",
     protects: "eachFile",
     cause: (run) =>
@@ -44,7 +46,8 @@ export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, 
   },
   deterministic: {
     title: "Map is deterministic",
-    statement: "Every execution of a map task emits the same pairs. Off: it has two possible outcomes.",
+    statement: "Every execution of a map task emits the same pairs.",
+    withoutIt: "it has two possible outcomes.",
     section: "§3.3",
     protects: "allFiles",
     settings: { R: 2, crashes: 0 },

@@ -79,7 +79,8 @@ const proposals: Readonly<Record<Proposals, Rule<MemcacheTypes>>> = {
 export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>> = {
   leases: {
     title: "A set needs a valid lease",
-    statement: "A delete invalidates the lease token, and a set with that token is refused. Off: every set is stored.",
+    statement: "A delete invalidates the lease token, and a set with that token is refused.",
+    withoutIt: "every set is stored.",
     section: "§3.2.1",
     protects: "fresh",
     settings: { crashes: 0, writerReads: false },
@@ -92,7 +93,8 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
   },
   tokenRate: {
     title: "One token every 10 seconds",
-    statement: "Other clients that miss are told to wait. Off: all of them get the token.",
+    statement: "Other clients that miss are told to wait.",
+    withoutIt: "all of them get the token.",
     section: "§3.2.1",
     protects: "noHerd",
     cause: () =>
@@ -100,7 +102,8 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
   },
   mcsqueal: {
     title: "Invalidate from the commit log",
-    statement: "The database sends deletes and replays lost ones. Off: only the web server sends one.",
+    statement: "The database sends deletes and replays lost ones.",
+    withoutIt: "only the web server sends one.",
     section: "§4.1",
     protects: "fresh",
     cause: ({ steps }) =>
@@ -110,7 +113,8 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
   },
   remoteMarker: {
     title: "Remote markers",
-    statement: "While a marker is present, a miss goes to the master region. Off: it goes to the local replica.",
+    statement: "While a marker is present, a miss goes to the master region.",
+    withoutIt: "it goes to the local replica.",
     section: "§5",
     protects: "ownWrite",
     settings: { nodes: 7, crashes: 0 },

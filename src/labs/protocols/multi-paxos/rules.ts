@@ -11,8 +11,8 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
     title: "Finish entries that may have passed",
     section: "§3.1",
     protects: "agree",
-    statement:
-      "For each number, a new leader proposes the entry of the latest reported vote. Off: it proposes a no-op instead.",
+    statement: "For each number, a new leader proposes the entry of the latest reported vote.",
+    withoutIt: "it proposes a no-op instead.",
     settings: plainNames,
     cause: causes.latestVote,
   },
@@ -30,8 +30,8 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
     section: "§3.3.2",
     protects: "prefix",
     settings: { ...plainNames, writes: 2 },
-    statement:
-      "An entry is executed only after all lower-numbered entries. Off: it is executed as soon as it has passed.",
+    statement: "An entry is executed only after all lower-numbered entries.",
+    withoutIt: "it is executed as soon as it has passed.",
     cause: causes.order,
   },
   lease: {
@@ -40,8 +40,8 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
     applies: ({ reading }) => reading === "lease",
     protects: "alone",
     settings: { ...plainNames, reading: "lease" },
-    statement:
-      "The leader's lease runs from when it asked for votes, and each voter's from when it voted. Off: the leader's runs from when the votes arrive.",
+    statement: "The leader's lease runs from when it asked for votes, and each voter's from when it voted.",
+    withoutIt: "the leader's runs from when the votes arrive.",
     cause: causes.lease,
   },
 };

@@ -44,7 +44,8 @@ export default protocol<OneCopyTypes>({
   rules: {
     session: {
       title: "Wait for the session",
-      statement: "A replica answers Cat only once it has every write that she has seen. Off: it answers at once.",
+      statement: "A replica answers Cat only once it has every write that she has seen.",
+      withoutIt: "it answers at once.",
       applies: ({ workload, reads }) => workload === "session" && reads === "local",
       protects: "monotonic",
       settings: { workload: "session", reads: "local" },
@@ -52,7 +53,8 @@ export default protocol<OneCopyTypes>({
     },
     confirm: {
       title: "Check with London first",
-      statement: "Sydney checks with London before it answers a read. Off: it answers from its own replica.",
+      statement: "Sydney checks with London before it answers a read.",
+      withoutIt: "it answers from its own replica.",
       applies: ({ workload }) => workload === "partition",
       protects: "linearizable",
       settings: { workload: "partition" },

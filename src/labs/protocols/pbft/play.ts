@@ -174,7 +174,10 @@ function nudgeToLie(view: PbftView): Nudge<Request> | undefined {
   const honest = honestReplicas(view);
   if (liar.role !== "liar") return undefined;
   if (honest.every(({ executed }) => executed))
-    return { text: "Every honest replica has made the same payment. Start over: when could you have lied?" };
+    return {
+      text: "Every honest replica has made the same payment. Start over: when could you have lied?",
+      restart: true,
+    };
   const impatient = honest.filter((one) => one.view > 0).map(({ id }) => id);
   if (impatient.length > 0)
     return {

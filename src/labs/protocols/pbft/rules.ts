@@ -11,7 +11,8 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
     cause: causes.quorum,
     settings: { liar: "R0", views: 0 },
     statement:
-      "Each phase needs matching votes from three of the four replicas, so any two quorums share a correct replica. Off: two votes are enough.",
+      "Each phase needs matching votes from three of the four replicas, so any two quorums share a correct replica.",
+    withoutIt: "two votes are enough.",
   },
   once: {
     title: "Accept one request per sequence number",
@@ -19,32 +20,32 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
     protects: "prepared",
     cause: causes.once,
     settings: { liar: "R0", views: 0 },
-    statement:
-      "Within a view, a backup accepts only one pre-prepare for each sequence number. Off: it accepts a conflicting one too.",
+    statement: "Within a view, a backup accepts only one pre-prepare for each sequence number.",
+    withoutIt: "it accepts a conflicting one too.",
   },
   commit: {
     title: "Execute after the commit phase",
     section: "§4.2",
     protects: "agreement",
     cause: causes.commit,
-    statement:
-      "A replica executes a request only once it knows that a quorum has prepared it. Off: it executes as soon as the request is prepared locally.",
+    statement: "A replica executes a request only once it knows that a quorum has prepared it.",
+    withoutIt: "it executes as soon as the request is prepared locally.",
   },
   carry: {
     title: "Re-propose prepared requests",
     section: "§4.4",
     protects: "agreement",
     cause: causes.carry,
-    statement:
-      "A new primary must re-propose a prepared request, because some replica may have executed it. Off: it ignores what the other replicas report.",
+    statement: "A new primary must re-propose a prepared request, because some replica may have executed it.",
+    withoutIt: "it ignores what the other replicas report.",
   },
   proof: {
     title: "View changes carry proof",
     section: "§4.4",
     protects: "agreement",
     cause: causes.proof,
-    statement:
-      "A replica that reports a prepared request must include the signed messages that prove it. Off: the new primary believes every report.",
+    statement: "A replica that reports a prepared request must include the signed messages that prove it.",
+    withoutIt: "the new primary believes every report.",
   },
   replies: {
     title: "The client waits for matching replies",
@@ -52,8 +53,8 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
     protects: "result",
     cause: causes.replies,
     settings: { clients: "one", views: 0 },
-    statement:
-      "At most one replica is faulty, so two matching replies include a correct one. Off: the client accepts the first reply.",
+    statement: "At most one replica is faulty, so two matching replies include a correct one.",
+    withoutIt: "the client accepts the first reply.",
   },
   signature: {
     title: "Verify the client's signature",
@@ -61,7 +62,8 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
     protects: "requested",
     cause: causes.signature,
     settings: { liar: "R0", clients: "one", views: 0 },
-    statement: "A backup accepts a pre-prepare only if a client has signed the request. Off: it accepts any request.",
+    statement: "A backup accepts a pre-prepare only if a client has signed the request.",
+    withoutIt: "it accepts any request.",
   },
 };
 

@@ -9,8 +9,8 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
     section: `${paperSection}, IR1′ and IR2′`,
     protects: "order",
     settings: { calls: 0 },
-    statement:
-      "Clocks are only ever set forward. Off: a process adopts the time in every message, even from a clock that is behind.",
+    statement: "Clocks are only ever set forward.",
+    withoutIt: "a process adopts the time in every message, even from a clock that is behind.",
     cause: causes["never-back"],
   },
   forward: {
@@ -18,8 +18,8 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
     section: `${paperSection}, IR2′`,
     protects: "order",
     settings: { calls: 0 },
-    statement:
-      "If a message proves that the receiver's clock is slow, the clock is set forward. Off: messages never change a clock.",
+    statement: "If a message proves that the receiver's clock is slow, the clock is set forward.",
+    withoutIt: "messages never change a clock.",
     cause: causes.forward,
   },
   strong: {
@@ -27,8 +27,8 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
     section: `${paperSection}, ε/(1 − κ) ≤ μ`,
     protects: "no-anomaly",
     settings: { messages: 0 },
-    statement:
-      "A telephone call takes at least as long as the maximum skew between two clocks. Off: it is as fast as any message.",
+    statement: "A telephone call takes at least as long as the maximum skew between two clocks.",
+    withoutIt: "it is as fast as any message.",
     cause: causes.strong,
   },
 };

@@ -115,7 +115,10 @@ function nudgeToLoseWrite(view: Facts): Nudge<Request> {
   const isOpening = played.filter(({ request }) => request).length < 2 && stateOf("Ann").saved.length < 2;
   if (down.includes("A") || hasTakenOver(view))
     return item === undefined
-      ? { text: "B has everything that A had, so a failover loses nothing. Start over: when would it lack something?" }
+      ? {
+          text: "B has everything that A had, so a failover loses nothing. Start over: when would it lack something?",
+          restart: true,
+        }
       : {
           text: `B lacks the ${item}, but was Ann ever told that it was saved? What would have given A time to tell her?`,
         };
@@ -131,7 +134,7 @@ function nudgeToLoseWrite(view: Facts): Nudge<Request> {
     };
   }
   return stateOf("B").list.length === items.length
-    ? { text: "Both servers have every item now. Start over: when was there only one copy?" }
+    ? { text: "Both servers have every item now. Start over: when was there only one copy?", restart: true }
     : {
         text: "Both servers have the whole list. Is there ever a moment when only one of them does?",
         move: ask("add", "A"),
@@ -140,7 +143,7 @@ function nudgeToLoseWrite(view: Facts): Nudge<Request> {
 
 function nudgeToTwoPrimaries({ down, connected, stateOf }: Facts): Nudge<Request> {
   if (down.includes("B") || stateOf("A").role === "alone")
-    return { text: "B is out of the pair, so it cannot take over. Start over: who should seem dead?" };
+    return { text: "B is out of the pair, so it cannot take over. Start over: who should seem dead?", restart: true };
   if (down.includes("A")) return { text: "A has crashed, so it believes nothing. Could it only seem dead?" };
   return connected("A", "Arbiter")
     ? { text: "The arbiter promotes B when A's heartbeats stop. Does that prove that A has stopped?" }
@@ -157,8 +160,12 @@ function nudgeToOldLease(view: Facts): Nudge<Request> {
 
 function nudgeToStall({ stateOf, inFlight, down }: Facts): Nudge<Request> {
   const { winner } = stateOf("Arbiter");
-  if (down.length > 0) return { text: "That was a crash. Start over, and leave both servers running." };
-  if (winner) return { text: `${winner} has set the flag, and can carry on. Start over: what did it need for that?` };
+  if (down.length > 0) return { text: "That was a crash. Start over, and leave both servers running.", restart: true };
+  if (winner)
+    return {
+      text: `${winner} has set the flag, and can carry on. Start over: what did it need for that?`,
+      restart: true,
+    };
   return inFlight.some(({ message }) => message.type === "TestAndSet")
     ? { text: "One of them is about to carry on alone. What is it waiting for?" }
     : { text: "A needs B's acknowledgements, or else permission to do without them. Who gives that?" };

@@ -5,21 +5,24 @@ import { type BackupTypes, hasInterrupts } from "./state";
 export const rules: Readonly<Record<BackupTypes["rule"], Rule<BackupTypes>>> = {
   output: {
     title: "Wait for the backup (the Output Rule)",
-    statement: "The primary holds its reply until the backup has the write. Off: it replies at once.",
+    statement: "The primary holds its reply until the backup has the write.",
+    withoutIt: "it replies at once.",
     applies: ({ design }) => design !== "replica",
     protects: "durable",
     cause: () => "A replied before B had the write. B then took over without it.",
   },
   fencing: {
     title: "Refuse older epochs",
-    statement: "A promoted backup refuses copies from the old primary. Off: it accepts them.",
+    statement: "A promoted backup refuses copies from the old primary.",
+    withoutIt: "it accepts them.",
     applies: ({ design }) => design === "arbiter" || design === "lease",
     protects: "durable",
     cause: () => "A did not know that it had been replaced, and sent B its list. B overwrote a newer write with it.",
   },
   lease: {
     title: "Wait for the lease to expire",
-    statement: "The backup takes over only after the primary's lease has expired. Off: it takes over at once.",
+    statement: "The backup takes over only after the primary's lease has expired.",
+    withoutIt: "it takes over at once.",
     applies: ({ design }) => design === "lease",
     protects: "fresh",
     settings: { design: "lease", crashes: 0 },
@@ -27,7 +30,8 @@ export const rules: Readonly<Record<BackupTypes["rule"], Rule<BackupTypes>>> = {
   },
   session: {
     title: "Read your writes",
-    statement: "The follower holds a read until it has all of the reader's writes. Off: it answers at once.",
+    statement: "The follower holds a read until it has all of the reader's writes.",
+    withoutIt: "it answers at once.",
     applies: ({ design }) => design === "replica",
     protects: "fresh",
     settings: { design: "replica" },
@@ -35,8 +39,8 @@ export const rules: Readonly<Record<BackupTypes["rule"], Rule<BackupTypes>>> = {
   },
   exact: {
     title: "Replay interrupts at the same instruction",
-    statement:
-      "The backup delivers each interrupt at the same instruction as the primary did. Off: as soon as it hears of it.",
+    statement: "The backup delivers each interrupt at the same instruction as the primary did.",
+    withoutIt: "as soon as it hears of it.",
     applies: hasInterrupts,
     protects: "durable",
     settings: { design: "vmware", interrupts: true },
@@ -44,8 +48,8 @@ export const rules: Readonly<Record<BackupTypes["rule"], Rule<BackupTypes>>> = {
   },
   testAndSet: {
     title: "Only one server goes live",
-    statement:
-      "To carry on alone, a server must be the first to set a flag on the shared disk. Off: a timeout is enough.",
+    statement: "To carry on alone, a server must be the first to set a flag on the shared disk.",
+    withoutIt: "a timeout is enough.",
     applies: ({ design }) => design === "vmware",
     protects: "single",
     settings: { design: "vmware" },

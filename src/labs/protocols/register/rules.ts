@@ -10,8 +10,8 @@ export const rules: Readonly<Record<RegisterTypes["rule"], Rule<RegisterTypes>>>
     protects: "linearizable",
     settings: { nodes: 4 },
     cause: explainDisjointQuorums,
-    statement:
-      "Each phase waits for a majority of the replicas, so any two quorums overlap. Off: half of the replicas are enough.",
+    statement: "Each phase waits for a majority of the replicas, so any two quorums overlap.",
+    withoutIt: "half of the replicas are enough.",
   },
   writeBack: {
     title: "Readers write back",

@@ -9,22 +9,23 @@ export const rules: Readonly<Record<Rules, Rule<RolloutTypes>>> = {
     title: "Reserve the numbers of deleted fields",
     section: sections.reserved,
     protects: "meaning",
-    statement: "The number of a deleted field is never reused. Off: the next new field takes it.",
+    statement: "The number of a deleted field is never reused.",
+    withoutIt: "the next new field takes it.",
   },
   unknown: {
     cause: ({ stateOf }) => causes.unknown(stateOf(system)),
     title: "Keep unknown fields",
     section: sections.unknown,
     protects: "kept",
-    statement:
-      "A program that changes a message keeps the fields it does not know. Off: it saves only the fields it knows.",
+    statement: "A program that changes a message keeps the fields it does not know.",
+    withoutIt: "it saves only the fields it knows.",
   },
   optional: {
     cause: ({ stateOf }) => causes.optional(stateOf(system)),
     title: "No field is required",
     section: sections.optional,
     protects: "readable",
-    statement:
-      "A program accepts messages in which a field is missing. Off: it rejects them, as with “required” in proto2.",
+    statement: "A program accepts messages in which a field is missing.",
+    withoutIt: "it rejects them, as with “required” in proto2.",
   },
 };

@@ -5,7 +5,8 @@ import type { ShardTypes } from "./state";
 export const rules: NonNullable<Definition<ShardTypes>["rules"]> = {
   rebalance: {
     title: "Move keys when servers join",
-    statement: "Each server hands over the keys that now belong elsewhere. Off: it keeps them.",
+    statement: "Each server hands over the keys that now belong elsewhere.",
+    withoutIt: "it keeps them.",
     applies: ({ mode }) => mode !== "tail",
     protects: "placed",
     cause: () =>

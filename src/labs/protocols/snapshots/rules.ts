@@ -8,16 +8,16 @@ export const rules: Readonly<Record<Rules, Rule<SnapshotTypes>>> = {
     title: "Channels are FIFO",
     section: "§2",
     protects: "total",
-    statement:
-      "A channel delivers messages in the order in which they were sent. Off: a marker can overtake earlier messages.",
+    statement: "A channel delivers messages in the order in which they were sent.",
+    withoutIt: "a marker can overtake earlier messages.",
     cause: causes.order,
   },
   first: {
     title: "The marker goes first",
     section: "§3.2",
     protects: "total",
-    statement:
-      "After recording its state, a process sends its markers before any other message. Off: other messages can go first.",
+    statement: "After recording its state, a process sends its markers before any other message.",
+    withoutIt: "other messages can go first.",
     cause: causes.first,
   },
   underWay: {
@@ -25,7 +25,8 @@ export const rules: Readonly<Record<Rules, Rule<SnapshotTypes>>> = {
     section: "§3.2",
     protects: "total",
     statement:
-      "After recording its state, a process records each incoming channel until that channel's marker arrives. Off: only process states are recorded.",
+      "After recording its state, a process records each incoming channel until that channel's marker arrives.",
+    withoutIt: "only process states are recorded.",
     cause: causes.underWay,
   },
 };

@@ -9,9 +9,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§4.1.2",
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
-    statement:
-      "The Start rule: a commit timestamp is at least TT.now().latest at the time of the request. Off: leaders " +
-      "take the start of the interval, TT.now().earliest.",
+    statement: "The Start rule: a commit timestamp is at least TT.now().latest at the time of the request.",
+    withoutIt: "leaders " + "take the start of the interval, TT.now().earliest.",
     cause: causes.start,
   },
   wait: {
@@ -19,9 +18,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§4.1.2",
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
-    statement:
-      "A transaction becomes visible only after its timestamp has certainly passed. Off: the coordinator replies " +
-      "as soon as the transaction is replicated.",
+    statement: "A transaction becomes visible only after its timestamp has certainly passed.",
+    withoutIt: "the coordinator replies " + "as soon as the transaction is replicated.",
     cause: causes.wait,
   },
   monotonic: {
@@ -29,8 +27,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§4.1.2",
     protects: "order",
     settings: { reads: 0 },
-    statement:
-      "Every prepare or commit timestamp that a leader assigns is later than those it has assigned before. Off: it may assign an earlier one.",
+    statement: "Every prepare or commit timestamp that a leader assigns is later than those it has assigned before.",
+    withoutIt: "it may assign an earlier one.",
     cause: causes.monotonic,
   },
   locks: {
@@ -38,8 +36,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§4.1.2",
     protects: "lost",
     settings: { writes: 0, reads: 0, updates: 1 },
-    statement:
-      "A read-write transaction locks each row that it reads until it commits or aborts. Off: it reads without locks.",
+    statement: "A read-write transaction locks each row that it reads until it commits or aborts.",
+    withoutIt: "it reads without locks.",
     cause: causes.locks,
   },
   older: {
@@ -48,7 +46,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     protects: "stuck",
     settings: { writes: 0, reads: 0, updates: 1 },
     statement:
-      "An older transaction aborts a younger one that holds a lock it needs, whereas a younger transaction waits. Off: both wait.",
+      "An older transaction aborts a younger one that holds a lock it needs, whereas a younger transaction waits.",
+    withoutIt: "both wait.",
     cause: causes.older,
   },
   leases: {
@@ -56,16 +55,16 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§4.1.1, Appendix A",
     protects: "disjoint",
     settings: { machines: 3, groups: 1, writes: 0, reads: 0, bids: 1, lease: 4 },
-    statement:
-      "A replica that has granted a lease vote grants no other until that vote has certainly expired. Off: it votes for any newer candidate.",
+    statement: "A replica that has granted a lease vote grants no other until that vote has certainly expired.",
+    withoutIt: "it votes for any newer candidate.",
     cause: causes.leases,
   },
   safe: {
     title: "Reads wait for prepared transactions",
     section: "§4.1.3",
     protects: "snapshot",
-    statement:
-      "A replica serves a read only once its safe time has reached the read's timestamp. Off: it ignores prepared transactions.",
+    statement: "A replica serves a read only once its safe time has reached the read's timestamp.",
+    withoutIt: "it ignores prepared transactions.",
     cause: causes.safe,
   },
   bound: {
@@ -73,7 +72,8 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     section: "§3",
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
-    statement: "No clock is off by more than ε. Off: every clock is off by 2ε.",
+    statement: "No clock is off by more than ε.",
+    withoutIt: "every clock is off by 2ε.",
     cause: causes.bound,
   },
 };

@@ -8,7 +8,8 @@ const tasksIn = ({ steps }: Trace<SparkTypes>) =>
 export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
   lineage: {
     title: "Recompute from lineage",
-    statement: "The driver resubmits tasks for lost partitions. Off: it does not know how they were derived.",
+    statement: "The driver resubmits tasks for lost partitions.",
+    withoutIt: "it does not know how they were derived.",
     section: "§5.1",
     protects: "survives",
     settings: { program: "logs", actions: 2 },
@@ -19,7 +20,8 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
   },
   allParents: {
     title: "A wide dependency needs every parent partition",
-    statement: "A task waits for all partitions of a wide parent. Off: it starts with those that exist.",
+    statement: "A task waits for all partitions of a wide parent.",
+    withoutIt: "it starts with those that exist.",
     section: "§4",
     protects: "sameResult",
     cause: (run) => {
@@ -31,7 +33,8 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
   },
   deterministic: {
     title: "Transformations are deterministic",
-    statement: "A sample stores a random seed for each partition. Off: each execution draws a new one.",
+    statement: "A sample stores a random seed for each partition.",
+    withoutIt: "each execution draws a new one.",
     section: "§4",
     protects: "sameResult",
     settings: { crashes: 0 },
@@ -47,7 +50,8 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
   },
   readOnly: {
     title: "RDDs are read-only",
-    statement: "A transformation creates a new partition. Off: it overwrites its parent in memory.",
+    statement: "A transformation creates a new partition.",
+    withoutIt: "it overwrites its parent in memory.",
     section: "§2.1",
     protects: "sameResult",
     settings: { program: "logs", actions: 2, crashes: 0 },

@@ -5,7 +5,8 @@ import type { StorageTypes } from "./state";
 export const rules: Readonly<Record<StorageTypes["rule"], Rule<StorageTypes>>> = {
   flush: {
     title: "Flush the log before replying",
-    statement: "A write is acknowledged only once its log record is on disk. Off: it is acknowledged at once.",
+    statement: "A write is acknowledged only once its log record is on disk.",
+    withoutIt: "it is acknowledged at once.",
     applies: ({ design }) => design !== "bloom",
     protects: "durable",
     cause: () =>

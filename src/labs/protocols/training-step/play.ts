@@ -128,9 +128,9 @@ function nudgeInStep(view: Facts, questions: { readonly halfway: string; readonl
   if (stateOf(gpu(0)).started === 0)
     return { text: "Each GPU will learn from its own example. What do they need from each other?", move: start };
   if ([updatedIn(view), summedIn(view)].some(({ length }) => length === gpus.length))
-    return { text: "That is one whole step. Start over: when did each GPU depend on the others?" };
+    return { text: "That is one whole step. Start over: when did each GPU depend on the others?", restart: true };
   if (down.length + paused.length + held.length > 0)
-    return { text: isStuck(view) ? questions.stuck : "How far can the others get?" };
+    return isStuck(view) ? { text: questions.stuck, restart: true } : { text: "How far can the others get?" };
   if (rounds.includes(0))
     return { text: "Each GPU learns from its own example, and works out a gradient: a correction to the model." };
   return rounds.some((round) => round < 3)

@@ -135,7 +135,10 @@ const askAtLastVote =
 function nudgeToFreeze(view: CommitView): Nudge<Request> | undefined {
   if (view.down.includes("A")) return { text: "The others will soon time out. May they decide for themselves?" };
   if (firstDecision(view))
-    return { text: "A has decided, and whoever hears that unlocks. Start over: when was everybody stuck?" };
+    return {
+      text: "A has decided, and whoever hears that unlocks. Start over: when was everybody stuck?",
+      restart: true,
+    };
   if (view.down.length > 0)
     return { text: "The coordinator is still running. Does it need everybody in order to decide?" };
   return inState(view, "working").length > 0 || view.played.at(-1)?.message?.type !== "Prepare"

@@ -10,7 +10,8 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
     applies: ({ protocol }) => protocol === "two-phase",
     protects: "agreement",
     cause: causes.all,
-    statement: "The coordinator commits only if every participant is prepared. Off: two votes are enough.",
+    statement: "The coordinator commits only if every participant is prepared.",
+    withoutIt: "two votes are enough.",
   },
   wait: {
     title: "A prepared participant waits",
@@ -18,16 +19,16 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
     applies: ({ protocol }) => protocol === "two-phase",
     protects: "agreement",
     cause: causes.wait,
-    statement:
-      "A prepared participant waits for the decision, however long that takes. Off: it aborts when it times out.",
+    statement: "A prepared participant waits for the decision, however long that takes.",
+    withoutIt: "it aborts when it times out.",
   },
   disk: {
     title: "Persist the decision",
     section: "§3.1",
     protects: "agreement",
     cause: causes.disk,
-    statement:
-      "The coordinator writes its decision to stable storage before announcing it. Off: a crash erases the decision.",
+    statement: "The coordinator writes its decision to stable storage before announcing it.",
+    withoutIt: "a crash erases the decision.",
   },
   keep: {
     title: "A new leader keeps reported votes",
@@ -37,7 +38,8 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
     cause: causes.keep,
     settings: { protocol: "paxos", ballotMax: 1 },
     statement:
-      "In Paxos Commit, a new leader re-proposes the votes that acceptors report, because they may already have been chosen. Off: it proposes Aborted for everyone.",
+      "In Paxos Commit, a new leader re-proposes the votes that acceptors report, because they may already have been chosen.",
+    withoutIt: "it proposes Aborted for everyone.",
   },
 };
 

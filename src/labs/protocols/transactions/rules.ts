@@ -5,7 +5,8 @@ import type { TransactionTypes } from "./state";
 export const rules: Readonly<Record<TransactionTypes["rule"], Rule<TransactionTypes>>> = {
   validate: {
     title: "Validate reads at commit",
-    statement: "An optimistic transaction aborts if a row that it read has changed. Off: snapshot isolation.",
+    statement: "An optimistic transaction aborts if a row that it read has changed.",
+    withoutIt: "snapshot isolation.",
     applies: ({ control }) => control === "optimistic",
     protects: "serializable",
     settings: { control: "optimistic" },
@@ -14,7 +15,8 @@ export const rules: Readonly<Record<TransactionTypes["rule"], Rule<TransactionTy
   },
   hold: {
     title: "Hold locks until commit",
-    statement: "A transaction keeps every lock to the end. Off: a lock lasts for one statement.",
+    statement: "A transaction keeps every lock to the end.",
+    withoutIt: "a lock lasts for one statement.",
     applies: ({ control }) => control === "locking",
     protects: "serializable",
     settings: { control: "locking" },

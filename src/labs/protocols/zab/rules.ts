@@ -11,7 +11,8 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
     cause: causes.epoch,
     settings: { histories: "figure 1" },
     statement:
-      "A new leader adopts the history of the server that accepted the latest epoch, and uses length only to break a tie. Off: the longest history wins.",
+      "A new leader adopts the history of the server that accepted the latest epoch, and uses length only to break a tie.",
+    withoutIt: "the longest history wins.",
   },
   whole: {
     title: "Adopt one history whole",
@@ -19,8 +20,8 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
     protects: "order",
     cause: causes.whole,
     settings: { histories: "figure 1" },
-    statement:
-      "A new leader takes all its transactions from one history, because each builds on the one before. Off: it takes the newest transaction in each slot, as in Paxos.",
+    statement: "A new leader takes all its transactions from one history, because each builds on the one before.",
+    withoutIt: "it takes the newest transaction in each slot, as in Paxos.",
   },
   promise: {
     title: "Ignore earlier epochs",
@@ -28,8 +29,8 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
     protects: "kept",
     cause: causes.promise,
     settings: { leaders: 2, choices: 2 },
-    statement:
-      "A server that has promised to follow a new epoch accepts nothing from earlier leaders. Off: it keeps accepting their proposals.",
+    statement: "A server that has promised to follow a new epoch accepts nothing from earlier leaders.",
+    withoutIt: "it keeps accepting their proposals.",
   },
   sync: {
     title: "Synchronise before broadcasting",
@@ -38,6 +39,7 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
     cause: causes.sync,
     settings: { histories: "figure 1" },
     statement:
-      "A leader proposes nothing new until a quorum has accepted its initial history and it has delivered that history. Off: it accepts payments immediately.",
+      "A leader proposes nothing new until a quorum has accepted its initial history and it has delivered that history.",
+    withoutIt: "it accepts payments immediately.",
   },
 };

@@ -123,7 +123,10 @@ function nudgeToTwoMasters(view: PlayView<DataTypes>): Nudge<Request> {
     return { text: "Ben can create /master only once Ann's is gone. Must her own server know that it has gone?" };
   return ownsMaster(annsServer, view)
     ? { text: `The leader has ended Ann's session, and ${annsServer} has not heard. Who could take her place?` }
-    : { text: `${annsServer} has heard of the expiry too. Start over: what could have kept the news from it?` };
+    : {
+        text: `${annsServer} has heard of the expiry too. Start over: what could have kept the news from it?`,
+        restart: true,
+      };
 }
 
 export const play: FreePlay<DataTypes> = {

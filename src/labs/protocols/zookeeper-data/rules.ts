@@ -5,7 +5,8 @@ import type { DataTypes } from "./state";
 export const rules: Readonly<Record<DataTypes["rule"], Rule<DataTypes>>> = {
   sync: {
     title: "Sync goes through the leader",
-    statement: "A server holds back a read until its sync has returned from the leader. Off: it answers immediately.",
+    statement: "A server holds back a read until its sync has returned from the leader.",
+    withoutIt: "it answers immediately.",
     section: "§4.4",
     protects: "fresh",
     cause: () =>
@@ -13,7 +14,8 @@ export const rules: Readonly<Record<DataTypes["rule"], Rule<DataTypes>>> = {
   },
   session: {
     title: "An expired session cannot write",
-    statement: "The leader refuses writes from a session that it has expired. Off: it accepts them.",
+    statement: "The leader refuses writes from a session that it has expired.",
+    withoutIt: "it accepts them.",
     section: "§4.4",
     protects: "final",
     cause: () =>

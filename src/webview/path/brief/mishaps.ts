@@ -78,7 +78,7 @@ export async function loadMishaps({ scenes, casts }: Path, progress: PathProgres
       const presenter = presenterWithVocabulary(lab, progress.vocabulary);
       // The guide's own switch stands in for what an earlier version did not store.
       const placed = switchFor(scenes, lab, id);
-      const own = applyVocabulary(rule.statement.replace(/\s*\bOff[:,] .*/s, "") || rule.title, presenter);
+      const own = applyVocabulary(rule.statement || rule.title, presenter);
       const statement = seen?.sentence ?? (placed?.rule.decisions ? placed.rule.sentence : own);
       const failure = run ? failureIn(lab, run, presenter) : (seen ?? failureOfPair(guidePair(lab, scenes, placed)));
       return { key: `${lab.id}/${id}`, lab, rule, presenter, statement, ownRun: run, failure };

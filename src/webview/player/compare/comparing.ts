@@ -1,7 +1,7 @@
 // Compares the current run with another branch, or with the run from before a change of settings.
 import type { RunSetup } from "../../../kernel/model";
 import type { Recording } from "../../../kernel/recording";
-import { replayUnderRules } from "../../../lab-kit/runs/rules-on";
+import { replaySteps } from "../../../lab-kit/play/replay-steps";
 import { ruleName } from "../../../views/presenter";
 import { switchBranch, branchTitle, withBranchRun } from "../state/branching";
 import { seek } from "../state/moves";
@@ -48,7 +48,7 @@ export const compareWithReplacedRun = (state: PlayerState): PlayerState =>
 
 /** Returns a state that replays the steps of `run` with every rule on, as far as they are possible. */
 export function replayWithRulesOn(state: PlayerState, setup: RunSetup, run: Recording): PlayerState {
-  const same = replayUnderRules(state.lab, state.scenario, setup, run);
+  const same = replaySteps({ lab: state.lab, scenario: state.scenario, setup, run }, [], { additions: "at once" }).run;
   return {
     ...undoSnapshot(state),
     setup: { ...setup, off: [] },

@@ -165,7 +165,6 @@ export function showSearchPath(
     current: 0,
     cursor: run.length,
     told: undefined,
-    userSteps: undefined,
     notice: undefined,
     tab: "",
     side: undefined,

@@ -1,65 +1,9 @@
-// Acting at an earlier step forks the run. Branches form a tree, and each shares a prefix with its parent.
-import { canonicalJson } from "../../../kernel/canonical";
-import { phraseToText } from "../../../kernel/phrase";
-import type { NetAction } from "../../../kernel/world";
-import { type NetStep, type Recording, RunError } from "../../../kernel/recording";
-import { actionTime } from "../../../kernel/timing";
+// The branches of a run that was opened from a file or a link. They form a tree, and each shares a prefix with its
+// parent.
+import type { NetStep, Recording } from "../../../kernel/recording";
 import { replayBranch } from "../../../lab-kit/runs/replay";
-import { commandPhrase } from "../../../views/narration";
 import { comparisonOf } from "./selectors";
-import { type Branch, type PlayerState, recordingOf } from "./player-state";
-
-/**
- * Applies the user's action, forking unless the player is at the end of the run. A stale menu may offer an action that
- * is no longer possible; that only produces a notice.
- */
-export function applyUserAction(state: PlayerState, action: NetAction<unknown>): PlayerState {
-  try {
-    const next = appendAction(state, action);
-    return { ...next, userSteps: [...(state.userSteps ?? []), { branch: next.current, index: state.cursor }] };
-  } catch (error) {
-    if (!(error instanceof RunError)) throw error;
-    return { ...state, playing: false, notice: { text: "This action is not possible at the current step." } };
-  }
-}
-
-function appendAction(state: PlayerState, action: NetAction<unknown>): PlayerState {
-  const recording = recordingOf(state);
-  const schedule = recording.schedules[state.cursor];
-  const next = recording.steps[state.cursor];
-  if (!schedule) throw new Error(`There is no state ${state.cursor}.`);
-  const paused = { ...state, length: recording.length, playing: false, notice: undefined, work: undefined };
-  if (next && canonicalJson(next.action) === canonicalJson(action)) return { ...paused, cursor: state.cursor + 1 };
-  const step = { action, at: actionTime(schedule, action) };
-  if (state.cursor === recording.length) {
-    recording.append(step);
-    return { ...paused, length: recording.length, cursor: recording.length };
-  }
-  const fork = recording.fork(state.cursor);
-  fork.append(step);
-  const id = Math.max(...state.branches.map((branch) => branch.id)) + 1;
-  const { presenter } = state.lab;
-  const world = recording.worlds[state.cursor];
-  const order = world
-    ? phraseToText(commandPhrase(action, world, presenter), (name) => presenter.word(name))
-    : "Other action";
-  const branch: Branch = {
-    id,
-    parent: state.current,
-    at: state.cursor,
-    title: `${order}, after step ${state.cursor}`,
-    steps: [],
-  };
-  return {
-    ...paused,
-    branches: [...state.branches, branch],
-    current: id,
-    recordings: new Map([...state.recordings, [id, fork]]),
-    length: fork.length,
-    cursor: fork.length,
-    selected: undefined,
-  };
-}
+import { type PlayerState, recordingOf } from "./player-state";
 
 export const branchTitle = (state: PlayerState, id: number): string =>
   state.branches.find((branch) => branch.id === id)?.title ?? "";

@@ -196,7 +196,6 @@ const rewindForScenario = (state: PlayerState, { scenario }: LabTarget): PlayerS
         ...setQuestionsEnabled(state, state.scenario.predictions !== undefined),
         cursor: 0,
         selected: undefined,
-        userSteps: undefined,
         told: undefined,
       };
 

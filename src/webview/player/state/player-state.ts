@@ -156,8 +156,6 @@ export interface PlayerState {
   /** The previous run, for comparison, such as the one from before a change of settings. */
   readonly replaced: PlayerState | undefined;
   readonly compared?: ComparisonTarget | undefined;
-  /** The steps that the user chose by hand since the run was opened. */
-  readonly userSteps?: readonly { readonly branch: number; readonly index: number }[] | undefined;
   /** Unknown fields from the run's file, preserved for saving. */
   readonly unknownFields?: UnknownFields | undefined;
   readonly work?: BackgroundWork | undefined;

@@ -25,19 +25,17 @@ import { posterCursor } from "../../../lab-kit/story/poster";
 import type { Outlook } from "../../../lab-kit/public/contract";
 
 export const storyOf = memoize((state: PlayerState): Story => {
-  const { lab, scenario, setup, current } = state;
+  const { lab, scenario, setup } = state;
   const supplied = clipIn(state)?.story;
   if (supplied) return supplied;
   const run = recordingOf(state);
-  const chosen = (state.userSteps ?? []).flatMap(({ branch, index }) => (branch === current ? [index] : []));
   const scripted = scriptedSteps(state);
   const story = tellRun(
     { lab, scenario, setup, run },
     {
       hasKeySteps: scripted >= 0,
-      abridgedUpTo: isInspecting(state) ? 0 : Math.min(scripted, ...chosen),
-      // Each step that the user chose gets its own beat.
-      stops: [...chosen, ...chosen.map((event) => event + 1), clipIn(state)?.end ?? scenario.steps],
+      abridgedUpTo: isInspecting(state) ? 0 : scripted,
+      stops: [clipIn(state)?.end ?? scenario.steps],
       verdicts: knownVerdicts(run),
     },
   );

@@ -189,8 +189,8 @@ describe("the bottom line", () => {
     ["p 7", { kind: "jump", place: "p. 7" }],
     ["/lease", { kind: "find", query: "lease" }],
     ["@Mei Why not?", { kind: "question", text: "Why not?", by: "Mei" }],
-    ["Mei: why not?", { kind: "question", text: "why not?", by: "Mei" }],
-    ["Question: why not?", { kind: "question", text: "Question: why not?", by: "" }],
+    ["mei lin: why not?", { kind: "question", text: "why not?", by: "Mei Lin" }],
+    ["Problem: why not?", { kind: "question", text: "Problem: why not?", by: "" }],
     ["Open: is a majority enough?", { kind: "minutes" }],
     ["Still open: why?", { kind: "minutes" }],
     ["To do: ask Mei why not?", { kind: "minutes" }],
@@ -200,7 +200,7 @@ describe("the bottom line", () => {
     ["fig 3 is unfair", { kind: "minutes" }],
     ["#private was that wrong?", { kind: "minutes" }],
     ["4 2 1", { kind: "minutes" }],
-  ])("reads %j", (text, expected) => expect(parseLine(text)).toMatchObject(expected));
+  ])("reads %j", (text, expected) => expect(parseLine(text, false, ["Mei Lin"])).toMatchObject(expected));
 
   it.each([
     ["Why, in section 5.2?", "§5.2"],

@@ -1,7 +1,6 @@
 // Long-running work proceeds in slices, can be cancelled, and gives the same result as doing it all at once.
 import { describe, expect, it } from "vitest";
 import type { Lab } from "../../../../src/lab-kit/lab";
-import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import { openTarget, restartScenario } from "../../../../src/webview/player/state/opening";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { type PlayerState, recordingOf, INITIAL_STEPS } from "../../../../src/webview/player/state/player-state";
@@ -75,23 +74,12 @@ describe("preparing a long run", () => {
     const told = seek(long(2_600), INITIAL_STEPS);
     advanceBackgroundWork(told, 100);
     expect(cancelBackgroundWork(told).length).toBe(INITIAL_STEPS + 100);
-    const next = recordingOf(told).steps[INITIAL_STEPS];
-    if (!next) throw new Error("Nothing was appended.");
-    expect(applyUserAction(told, next.action)).toMatchObject({
-      cursor: INITIAL_STEPS + 1,
-      length: INITIAL_STEPS + 100,
-    });
     expect(visibleTrace(told).events).toHaveLength(INITIAL_STEPS);
     expect(visibleTrace(advanceBackgroundWork(told, 0)).events).toHaveLength(INITIAL_STEPS + 100);
   });
 
-  it("stops on a fork, and starts again on a restart", () => {
+  it("starts again on a restart", () => {
     const there = seek(long(2_600), 10);
-    const crash = recordingOf(there)
-      .model.enabled(recordingOf(there).worlds[10] as never)
-      .find(({ type }) => type === "crash");
-    if (!crash) throw new Error("No node can crash.");
-    expect(applyUserAction(there, crash).work).toBeUndefined();
     expect(restartScenario(there, { seed: 2 }, "").work).toMatchObject({ to: 2_600 });
   });
 });

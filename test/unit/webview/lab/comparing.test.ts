@@ -3,28 +3,31 @@
 import { describe, expect, it } from "vitest";
 import { traceHash } from "../../../../src/kernel/recording";
 import type { Lab } from "../../../../src/lab-kit/lab";
-import { paxos } from "../../../../src/labs/index";
-import { applyUserAction, switchBranch } from "../../../../src/webview/player/state/branching";
+import { paxos, raft } from "../../../../src/labs/index";
+import { switchBranch } from "../../../../src/webview/player/state/branching";
 import {
   compareWithReplacedRun,
   compareWith,
+  compareWithRulesOn,
   comparedRunOf,
   swapComparedRuns,
   titleByDifference,
   toggleComparison,
 } from "../../../../src/webview/player/compare/comparing";
+import { comparisonOf } from "../../../../src/webview/player/state/selectors";
 import { openTarget, restartScenario } from "../../../../src/webview/player/state/opening";
 import { seek, stepForward } from "../../../../src/webview/player/state/moves";
 import { type PlayerState, recordingOf, withStory } from "../../../../src/webview/player/state/player-state";
 import { fromSavedLab, toSavedLab } from "../../../../src/webview/player/state/saved-state";
 import { savedLabSchema } from "../../../../src/wire/run";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 const b3 = (): PlayerState => withStory(openTarget(lab, { lab: "paxos", scenario: "b3-bites" }), { asking: false });
 
 /** A branch on which A crashes after step 5, followed by three more steps. */
 const forked = (): PlayerState =>
-  stepForward(stepForward(stepForward(applyUserAction(seek(b3(), 5), { type: "crash", node: "A" }))));
+  stepForward(stepForward(stepForward(withSavedBranch(seek(b3(), 5), { type: "crash", node: "A" }))));
 
 const hashes = (state: PlayerState): readonly string[] =>
   [recordingOf(state), comparedRunOf(state)?.recording].map((run) => (run ? traceHash(run) : ""));
@@ -62,7 +65,7 @@ describe("comparing with a branch", () => {
 
   it("continues the comparison after a new fork or a switch to the compared branch", () => {
     const on = toggleComparison(forked());
-    const again = applyUserAction(seek(on, 6), { type: "restart", node: "A" });
+    const again = withSavedBranch(seek(on, 6), { type: "restart", node: "A" });
     expect([again.current, again.compared]).toEqual([2, { kind: "branch", id: 0 }]);
     expect(switchBranch(on, 0).compared).toEqual({ kind: "branch", id: 1 });
   });
@@ -107,4 +110,10 @@ describe("comparing with the run before a settings change", () => {
       "The other run of the comparison could not be restored. The scenario “gone” no longer exists.",
     );
   });
+});
+
+it("“Same run with the rule on” keeps a late message late, so that the runs part where the rule acts", () => {
+  const state = compareWithRulesOn(openTarget(raft as Lab, { lab: "raft", scenario: "late-heartbeat" }));
+  const { shared } = comparisonOf(recordingOf(state), comparedRunOf(state)!.recording, state.lab.presenter);
+  expect(shared).toBe(8);
 });

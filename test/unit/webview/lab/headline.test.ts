@@ -9,7 +9,6 @@ import { hasNext } from "../../../../src/webview/player/story/playback";
 import { modifiedRunTitle } from "../../../../src/webview/player/story/story";
 import { submitAnswer } from "../../../../src/webview/player/asking/asking";
 import { explanationAtCursor, explanationsOf } from "../../../../src/webview/player/explanation";
-import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import {
   compareWithNearestRun,
   compareWithRulesOn,
@@ -21,6 +20,7 @@ import { openTarget, restartScenario } from "../../../../src/webview/player/stat
 import { type PlayerState, recordingOf, withStory, storyIn } from "../../../../src/webview/player/state/player-state";
 import { comparisonOf } from "../../../../src/webview/player/state/selectors";
 import { panelSearchBounds, showRuleCounterexample } from "../../../../src/webview/player/search/searches";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 const said = (state: PlayerState): string =>
@@ -185,7 +185,7 @@ describe("primary button at the end of a run", () => {
 
   it("offers to continue a run that was forked at its last step, until the run is complete", () => {
     const before = seek(end("without-b3"), end("without-b3").length - 1);
-    const forked = applyUserAction(before, { type: "crash", node: "A" });
+    const forked = withSavedBranch(before, { type: "crash", node: "A" });
     expect([forked.length, forked.branches.length, hasNext(forked)]).toEqual([before.length, 2, true]);
     expect(recordingOf(forked).length, "only looking adds no step").toBe(forked.length);
     let state = forked;

@@ -8,7 +8,6 @@ import { diagramShapes } from "../../../../src/views/diagram/diagram";
 import type { ArcShape } from "../../../../src/views/diagram/shapes";
 import { tween } from "../../../../src/views/diagram/tween";
 import { finishAnimation, play } from "../../../../src/webview/player/state/animation";
-import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { openFirstView, openTarget } from "../../../../src/webview/player/state/opening";
 import { type PlayerState, recordingOf } from "../../../../src/webview/player/state/player-state";
@@ -24,6 +23,7 @@ import {
 import { keyframeAt } from "../../../../src/webview/player/story/keyframe-at";
 import { nextPause } from "../../../../src/webview/player/story/story";
 import { filmOf } from "../../../player/film";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const size = { width: 612, height: 540 };
 const start = (lab: Lab, scenario: string, step = 0): PlayerState => openTarget(lab, { lab: lab.id, scenario, step });
@@ -120,7 +120,7 @@ describe("Next", () => {
 });
 
 it("ends a changed run with an outcome that is computed from its state", () => {
-  const crashed = ["B", "Γ", "Δ"].reduce((state, node) => applyUserAction(state, { type: "crash", node }), synod(1));
+  const crashed = ["B", "Γ", "Δ"].reduce((state, node) => withSavedBranch(state, { type: "crash", node }), synod(1));
   const end = playOut(play(crashed));
   const { label, phrase } = headlineOf(end, end.lab.presenter);
   expect([label, formatPhrase(phrase, end.lab.presenter)]).toEqual([

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { runToEnd } from "../../../../src/base/generators";
 import { firstChallenge } from "../../../../src/lab-kit/play/challenges";
-import { findDefence, forecastOf } from "../../../../src/lab-kit/play/defence";
+import { findBlockingRule, forecastOf } from "../../../../src/lab-kit/play/blocking-rule";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
@@ -40,8 +40,8 @@ function make(state: TurnState, label: string): TurnState {
   const move = moves.find((one) => moveLabel(before, one) === label);
   expect(move, moves.map((one) => moveLabel(before, one)).join("; ")).toBeDefined();
   const next = update(state, { kind: "move", move: move! });
-  const defence = runToEnd(findDefence(next.mode.turn));
-  return defence ? update(next, { kind: "foiled", after: latestMove(next.mode.turn)!, defence }) : next;
+  const blockedBy = runToEnd(findBlockingRule(next.mode.turn));
+  return blockedBy ? update(next, { kind: "foiled", after: latestMove(next.mode.turn)!, blockedBy }) : next;
 }
 
 const play = (state: TurnState, ...moves: readonly string[]): TurnState =>

@@ -5,7 +5,7 @@ import { paxos } from "../../../../src/labs/index";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import { firstMatchingSteps } from "../../../../src/lab-kit/story/step-search";
 import { momentIndices } from "../../../../src/webview/player/state/moments";
-import { applyUserAction, branchSteps, switchBranch } from "../../../../src/webview/player/state/branching";
+import { branchSteps, switchBranch } from "../../../../src/webview/player/state/branching";
 import { toggleSelection } from "../../../../src/webview/player/state/gestures";
 import { followLink, openTarget, restartScenario } from "../../../../src/webview/player/state/opening";
 import { goToMoment, goToPreviousMoment, seek, stepForward } from "../../../../src/webview/player/state/moves";
@@ -13,6 +13,7 @@ import { type PlayerState, recordingOf, withStory } from "../../../../src/webvie
 import { showSearchPath } from "../../../../src/webview/player/search/searches";
 import { playToNextPause } from "../../../../src/webview/player/story/playback";
 import { yourTurn } from "../../../../src/webview/player/turn/entering";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 const b3 = (): PlayerState => withStory(openTarget(lab, { lab: "paxos", scenario: "b3-bites" }), { asking: false });
@@ -84,7 +85,7 @@ describe("stepping and seeking", () => {
 
   it("extends a branch with a seeded step at its end", () => {
     const state = b3();
-    const forked = applyUserAction(seek(state, 4), other(seek(state, 4)));
+    const forked = withSavedBranch(seek(state, 4), other(seek(state, 4)));
     const on = stepForward(forked);
     expect(on.cursor).toBe(forked.length + 1);
     expect(on.length).toBe(forked.length + 1);
@@ -124,55 +125,10 @@ describe("firstMatchingSteps", () => {
   });
 });
 
-describe("applyUserAction", () => {
-  it("forks at an earlier step, and leaves the original branch unchanged", () => {
-    const before = seek(b3(), 5);
-    const steps = JSON.stringify(branchSteps(before, 0));
-    const after = applyUserAction(before, other(before));
-    expect(after.branches.map(({ id, parent, at }) => [id, parent, at])).toEqual([
-      [0, null, 0],
-      [1, 0, 5],
-    ]);
-    expect(after.branches[1]?.title).toMatch(/, after step 5$/);
-    expect(after.cursor).toBe(6);
-    expect(JSON.stringify(branchSteps(after, 0))).toBe(steps);
-    expect(JSON.stringify(branchSteps(after, 1).slice(0, 5))).toBe(JSON.stringify(branchSteps(after, 0).slice(0, 5)));
-  });
-
-  it("appends at the end of a run without forking", () => {
-    const end = seek(b3(), Infinity);
-    const after = applyUserAction(seek(end, end.length), other(seek(end, end.length)));
-    expect(after.branches).toHaveLength(1);
-    expect(after.length).toBe(end.length + 1);
-  });
-
-  it("rejects an action that is not enabled, with a notice", () => {
-    const state = b3();
-    const gone: NetAction<unknown> = { type: "deliver", packet: 0 };
-    for (const cursor of [0, state.length]) {
-      const after = applyUserAction({ ...state, cursor }, gone);
-      expect(after).toMatchObject({
-        cursor,
-        length: state.length,
-        current: state.current,
-        notice: { text: "This action is not possible at the current step." },
-      });
-      expect(after.branches).toBe(state.branches);
-      expect(recordingOf(after).length).toBe(state.length);
-    }
-  });
-
-  it("steps forward without forking if the action is the run's next step", () => {
-    const state = seek(b3(), 3);
-    const next = recordingOf(state).steps[3];
-    const after = applyUserAction(state, next?.action as NetAction<unknown>);
-    expect(after.branches).toHaveLength(1);
-    expect(after.cursor).toBe(4);
-  });
-
-  it("forks from a fork, and restores each branch on switching back", () => {
-    const one = applyUserAction(seek(b3(), 5), other(seek(b3(), 5)));
-    const two = applyUserAction(seek(one, 2), other(seek(one, 2)));
+describe("a saved run with branches", () => {
+  it("may fork from a fork, and restores each branch on switching back", () => {
+    const one = withSavedBranch(seek(b3(), 5), other(seek(b3(), 5)));
+    const two = withSavedBranch(seek(one, 2), other(seek(one, 2)));
     expect(two.branches.map(({ parent }) => parent)).toEqual([null, 0, 1]);
     const home = switchBranch(two, 0);
     expect(home.length).toBe(b3().length);
@@ -185,7 +141,7 @@ describe("following a link in an open player", () => {
   const link = { lab: "paxos", scenario: "b3-bites", moment: "b3-bites" };
 
   it("goes to the moment on the scenario's own branch, and keeps the user's branches", () => {
-    const visited = followLink(applyUserAction(seek(b3(), 2), other(seek(b3(), 2))), link);
+    const visited = followLink(withSavedBranch(seek(b3(), 2), other(seek(b3(), 2))), link);
     expect(visited.current).toBe(0);
     expect(visited.selected?.kind).toBe("event");
     expect(visited.branches).toHaveLength(2);
@@ -237,7 +193,7 @@ describe("following a link from a different run", () => {
 });
 
 it("offers to undo a turn that leaves the run's other branches behind", () => {
-  const forked = applyUserAction(seek(b3(), 3), { type: "crash", node: "B" });
+  const forked = withSavedBranch(seek(b3(), 3), { type: "crash", node: "B" });
   expect(yourTurn(forked).notice?.undo?.branches).toHaveLength(2);
   expect(yourTurn(seek(b3(), 3)).notice).toBeUndefined();
 });

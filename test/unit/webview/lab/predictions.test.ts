@@ -8,10 +8,10 @@ import {
   questionAt,
   answeredQuestionAt,
 } from "../../../../src/webview/player/asking/asking";
-import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import { openTarget, restartScenario } from "../../../../src/webview/player/state/opening";
 import { goToMoment, seek, stepForward } from "../../../../src/webview/player/state/moves";
 import { type PlayerState, recordingOf } from "../../../../src/webview/player/state/player-state";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 const b3 = (): PlayerState => openTarget(lab, { lab: "paxos", scenario: "b3-bites" });
@@ -63,7 +63,7 @@ describe("prediction questions", () => {
       .model.enabled(recordingOf(before).worlds[3] as never)
       .find((action) => JSON.stringify(action) !== next);
     if (!other) throw new Error("Nothing else can be done.");
-    const away = applyUserAction(before, other);
+    const away = withSavedBranch(before, other);
     expect(revealableSteps(away, recordingOf(away))).toBe(away.length);
   });
 

@@ -2,12 +2,13 @@ import { describe, expect, it } from "vitest";
 import type { NetAction } from "../../../../src/kernel/world";
 import { paxos } from "../../../../src/labs/index";
 import type { Lab } from "../../../../src/lab-kit/lab";
-import { applyUserAction, switchBranch } from "../../../../src/webview/player/state/branching";
+import { switchBranch } from "../../../../src/webview/player/state/branching";
 import { openTarget } from "../../../../src/webview/player/state/opening";
 import { seek, stepForward } from "../../../../src/webview/player/state/moves";
 import { type PlayerState, recordingOf, withStory } from "../../../../src/webview/player/state/player-state";
 import { fromSavedLab, toSavedLab } from "../../../../src/webview/player/state/saved-state";
 import { savedLabSchema } from "../../../../src/wire/run";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 const b3 = (): PlayerState => withStory(openTarget(lab, { lab: "paxos", scenario: "b3-bites" }), { asking: false });
@@ -24,7 +25,7 @@ function other(state: PlayerState): NetAction<unknown> {
 
 describe("saved player state", () => {
   const forked = (): PlayerState => {
-    const one = applyUserAction(seek(b3(), 5), other(seek(b3(), 5)));
+    const one = withSavedBranch(seek(b3(), 5), other(seek(b3(), 5)));
     return seek({ ...stepForward(one), tab: "branches" }, 4);
   };
 

@@ -4,7 +4,7 @@ import { traceHash } from "../../../../src/kernel/recording";
 import type { SafetyResult } from "../../../../src/lab-kit/checks/ablation";
 import type { Lab } from "../../../../src/lab-kit/lab";
 import { antiEntropy, paxos, physicalClocks } from "../../../../src/labs/index";
-import { applyUserAction, branchSteps, switchBranch } from "../../../../src/webview/player/state/branching";
+import { branchSteps, switchBranch } from "../../../../src/webview/player/state/branching";
 import { parseCssColour } from "../../../../src/webview/player/share/draw-picture";
 import { followLink, openTarget } from "../../../../src/webview/player/state/opening";
 import { seek, stepForward } from "../../../../src/webview/player/state/moves";
@@ -14,12 +14,13 @@ import { shareOrExport, linkCaption, type SharePort } from "../../../../src/webv
 import { fromSavedLab, toSavedLab } from "../../../../src/webview/player/state/saved-state";
 import type { LabTarget } from "../../../../src/wire/run";
 import { readRunFile, writeRunFile } from "../../../../src/wire/run-text";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const lab = paxos as Lab;
 
 /** A user's branch on which A crashes after step 5, followed by three more steps. */
 function own(): PlayerState {
-  const left = applyUserAction(seek(openTarget(lab, { lab: "paxos", scenario: "b3-bites" }), 5), {
+  const left = withSavedBranch(seek(openTarget(lab, { lab: "paxos", scenario: "b3-bites" }), 5), {
     type: "crash",
     node: "A",
   });
@@ -104,7 +105,7 @@ describe("run files with branches", () => {
    */
   function tree(): PlayerState {
     const first = own();
-    return seek(switchBranch(applyUserAction(seek(first, 6), { type: "restart", node: "A" }), 1), 8);
+    return seek(switchBranch(withSavedBranch(seek(first, 6), { type: "restart", node: "A" }), 1), 8);
   }
 
   async function fileOf(state: PlayerState): Promise<string> {
@@ -147,7 +148,7 @@ describe("run files with branches", () => {
     );
     const opened = openFile(text);
     expect(opened.notice?.text).toBe(
-      "Branch “Restart A, after step 6”: Step 7 is not possible here: there is no node Q. Only the first 6 steps are kept.",
+      "Branch “Another action, after step 6”: Step 7 is not possible here: there is no node Q. Only the first 6 steps are kept.",
     );
     expect(runs(opened).slice(0, 2)).toEqual(runs(tree()).slice(0, 2));
     expect(await fileOf(opened)).toBe(text);
@@ -163,7 +164,7 @@ describe("run files with branches", () => {
     const grown = (state: PlayerState): PlayerState =>
       Array.from({ length: 600 - state.length }).reduce<PlayerState>(stepForward, seek(state, state.length));
     const fork = (state: PlayerState, at: number): PlayerState =>
-      grown(applyUserAction(seek(state, at), { type: "crash", node: "Canada" }));
+      grown(withSavedBranch(seek(state, at), { type: "crash", node: "Canada" }));
     const state = fork(fork(grown(openTarget(long, { lab: long.id, scenario: "line" })), 500), 450);
     const { heard, port } = listening();
     await shareOrExport(state, "file", port);
@@ -197,7 +198,7 @@ describe("run files with branches", () => {
   it("preserves unknown fields on saving", async () => {
     const text = (await fileOf(tree())).replace('"version": 1,', '"version": 1, "remark": {"by": ["M."]},');
     const opened = openFile(text.replace('"id": 2,', '"id": 2, "colour": "red",'));
-    const saved = await fileOf(fromSavedLab(lab, toSavedLab(applyUserAction(opened, { type: "restart", node: "A" }))));
+    const saved = await fileOf(fromSavedLab(lab, toSavedLab(withSavedBranch(opened, { type: "restart", node: "A" }))));
     expect(JSON.parse(saved)).toMatchObject({
       remark: { by: ["M."] },
       branches: [{ id: 0 }, { id: 1 }, { id: 2, colour: "red" }, { id: 3 }],
@@ -214,13 +215,13 @@ describe("run files with branches", () => {
     [
       "a branch without its parent",
       (text: string) => text.replace('"parent": 1', '"parent": 7'),
-      /^Branch “Restart A, after step 6” cannot be opened: /,
+      /^Branch “Another action, after step 6” cannot be opened: /,
       2,
     ],
     [
       "a fork after its parent's end",
       (text: string) => text.replace('"at": 6', '"at": 600'),
-      /^Branch “Restart A, after step 6” cannot be opened: /,
+      /^Branch “Another action, after step 6” cannot be opened: /,
       2,
     ],
   ])("opens the remaining branches and shows a notice, given %s", async (_, damage, said, count) => {
@@ -231,10 +232,10 @@ describe("run files with branches", () => {
   });
 });
 
-it("linkCaption names a fork by the action that started it", () => {
+it("linkCaption names a branch by its title", () => {
   const start = seek(openTarget(lab, { lab: "paxos", scenario: "one-president" }), 3);
-  expect(linkCaption(applyUserAction(start, { type: "crash", node: "A" }))).toBe(
-    "Paxos: the Synod: One president passes a decree. Crash A, after step 3",
+  expect(linkCaption(withSavedBranch(start, { type: "crash", node: "A" }))).toBe(
+    "Paxos: the Synod: One president passes a decree. Another action, after step 3",
   );
   expect(linkCaption(start)).toBe("Paxos: the Synod: One president passes a decree, at step 3");
 });

@@ -7,7 +7,6 @@ import type { Move } from "../../../../src/lab-kit/public/contract";
 import { findLab, labs } from "../../../../src/labs/index";
 import { formatPhrase } from "../../../../src/views/presenter";
 import { runForLink } from "../../../../src/webview/player/share/share";
-import { applyUserAction } from "../../../../src/webview/player/state/branching";
 import { applyCommand } from "../../../../src/webview/player/state/keys";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { followLink, openFirstView, openTarget } from "../../../../src/webview/player/state/opening";
@@ -23,6 +22,7 @@ import { picturedState, storyOf } from "../../../../src/webview/player/story/sto
 import { actOnStory, yourTurn } from "../../../../src/webview/player/turn/entering";
 import { update } from "../../../../src/webview/player/turn/state";
 import { savedLabSchema } from "../../../../src/wire/run";
+import { withSavedBranch } from "../../../player/saved-branch";
 
 const raft = findLab("raft")!;
 const poster = (lab: Lab = raft): PlayerState => openFirstView(lab, { lab: lab.id });
@@ -148,7 +148,7 @@ describe("scripted text", () => {
 
   it("stays up to the step at which a shared run leaves the scenario", () => {
     const [first = 0] = [...storyOf(poster()).keySteps.keys()].toSorted((a, b) => a - b);
-    const forked = applyUserAction({ ...poster(), cursor: first }, { type: "crash", node: "S3" });
+    const forked = withSavedBranch({ ...poster(), cursor: first }, { type: "crash", node: "S3" });
     const run = recordingOf(forked);
     while (run.length < 60) run.append(run.choose()!);
     expect([...storyOf(openTarget(raft, runForLink(forked))).keySteps.keys()]).toEqual([first]);

@@ -3,14 +3,14 @@ import { runToEnd } from "../../base/generators";
 import { deepEqual } from "../../kernel/canonical";
 import type { Recording } from "../../kernel/recording";
 import { rulesInUse } from "../settings";
-import { type Counterfactual, findWin, repeatSteps } from "./counterfactual";
+import { findWin, type ReplayedTurn, replayTurn } from "./replay-turn";
 import { worldAt } from "./lab-play";
 import { nextStep } from "./next-step";
 import { canBeShown } from "./show-me";
 import {
   advance,
   challengeOf,
-  type Defence,
+  type BlockingRule,
   failureOf,
   isAtRest,
   movesOf,
@@ -71,7 +71,7 @@ function endOfWait({ steps, worlds }: Recording, index: number): number {
  * Returns the state after the last step before the win that cites the rule and sends something else without it. A rule
  * that only makes a node wait shows when the wait ends.
  */
-function decisiveState(turn: Turn, other: Counterfactual, rule: string, wonAt: number): number {
+function decisiveState(turn: Turn, other: ReplayedTurn, rule: string, wonAt: number): number {
   const { run, cursor } = turn;
   // The rule may also have acted during the opening.
   const from = movesOf(turn)[0]?.before ?? turn.from;
@@ -93,7 +93,7 @@ function decisiveState(turn: Turn, other: Counterfactual, rule: string, wonAt: n
  * make the goal impossible, or the challenge reports the attempt as lost and “Show me” cannot save it. Yields after
  * each step.
  */
-export function* findDefence(turn: Turn): Generator<void, Defence | undefined> {
+export function* findBlockingRule(turn: Turn): Generator<void, BlockingRule | undefined> {
   let end = rehearsalOf(rewind(turn, turn.length));
   const goal = challengeOf(end);
   const latest = movesOf(end).at(-1);
@@ -109,7 +109,7 @@ export function* findDefence(turn: Turn): Generator<void, Defence | undefined> {
   const rules = rulesInUse(lab, setup).map(({ id }) => id);
   for (const rule of new Set([...(goal.guards ?? []), ...rules])) {
     if (setup.off.includes(rule)) continue;
-    const other = yield* repeatSteps(end, [...setup.off, rule]);
+    const other = yield* replayTurn(end, [...setup.off, rule]);
     // Most rules play no part in an attempt. One that orders messages changes no state, only what can arrive next.
     const isUnchanged = other.cursor === end.cursor && deepEqual(other.run.last, worldAt(end));
     if (isUnchanged && (nextStep(end) || !nextStep(other))) continue;
@@ -125,7 +125,7 @@ export function rulesBehindWin(turn: Turn): readonly string[] {
   const won = rewind(turn, wonAt);
   const winsWith = (rule: string): boolean => {
     const restored = setup.off.filter((id) => id !== rule);
-    return runToEnd(findWin(won, runToEnd(repeatSteps(won, restored)))) !== undefined;
+    return runToEnd(findWin(won, runToEnd(replayTurn(won, restored)))) !== undefined;
   };
   return lab.rules.map(({ id }) => id).filter((id) => setup.off.includes(id) && !winsWith(id));
 }

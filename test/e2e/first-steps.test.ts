@@ -51,7 +51,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   const rule = reader.locator(".body").getByRole("switch").first();
   await rule.click();
   await stageOf(reader).getByRole("button", { name: "In code" }).click();
-  await stageOf(reader).locator("del").first().waitFor();
+  await stageOf(reader).locator("pre mark").first().waitFor();
   await shot("crossed-out");
   await expectSideBySide(reader);
   await rule.click();

@@ -1,11 +1,13 @@
 // Compiles a simulation and the files that it imports into one script, stripping types and instrumenting loops and
 // calls. Nothing is run here. Line numbers are preserved, so that errors can be mapped back to the source.
 import { transform } from "sucrase";
+import type { ProtocolSource } from "../public/rule-source";
 import { SourceError, type SourceFile } from "../public/source-error";
 import { instrumentWithCounters } from "./counters";
 import { type Import, importsOf } from "./imports";
 import { checkRestrictions } from "./restrictions";
-import { tokenizeSource } from "./tokens";
+import { findRuleCode } from "./rule-code";
+import { type TokenizedSource, tokenizeSource } from "./tokens";
 
 export interface CompiledSimulation {
   /**
@@ -36,6 +38,7 @@ const labKitPath = "lab-kit.ts";
  */
 export function* compileSimulation(entry: string): Generator<string, CompiledSimulation, string | undefined> {
   const files = new Map<string, CompiledFile>();
+  const sources = new Map<string, TokenizedSource>();
   let length = 0;
   function* load(
     candidates: readonly string[],
@@ -51,7 +54,8 @@ export function* compileSimulation(entry: string): Generator<string, CompiledSim
           `A simulation has at most ${filesMax} files and ${lengthMax / 1000} kB of text.`,
           position,
         );
-      const { code, imports } = compileFile(path, text);
+      const { code, imports, source } = compileFile(path, text);
+      if (source) sources.set(path, source);
       const file: CompiledFile = { path, code, imports: {} };
       files.set(path, file);
       for (const each of imports) file.imports[each.name] = yield* load(each.candidates, each.position);
@@ -60,10 +64,17 @@ export function* compileSimulation(entry: string): Generator<string, CompiledSim
     throw new SourceError(`There is no file “${candidates[0]}” in the folder of the simulation.`, position);
   }
   yield* load([entry]);
-  return { code: linkModules(entry, [...files.values()]), paths: [...files.keys()] };
+  return { code: linkModules(entry, [...files.values()], { rules: findRuleCode(sources) }), paths: [...files.keys()] };
 }
 
-function compileFile(path: string, text: string): { readonly code: string; readonly imports: readonly Import[] } {
+interface Compilation {
+  readonly code: string;
+  readonly imports: readonly Import[];
+  /** Undefined for a file without code. */
+  readonly source?: TokenizedSource;
+}
+
+function compileFile(path: string, text: string): Compilation {
   if (path.endsWith(".d.ts")) return { code: "", imports: [] };
   if (path.endsWith(".json")) return { code: jsonModule(path, text), imports: [] };
   const source = tokenizeSource(path, text);
@@ -73,7 +84,7 @@ function compileFile(path: string, text: string): { readonly code: string; reado
     disableESTransforms: true,
     filePath: path,
   });
-  return { code, imports: importsOf(path, source) };
+  return { code, imports: importsOf(path, source), source };
 }
 
 /** The data is the default export, and an object's fields are also named exports. */
@@ -87,7 +98,7 @@ function jsonModule(path: string, text: string): string {
 }
 
 /** Joins the files into one expression. The module loader fits on its first line. */
-function linkModules(entry: string, files: readonly CompiledFile[]): string {
+function linkModules(entry: string, files: readonly CompiledFile[], source: ProtocolSource): string {
   let from = 2;
   const table = files.map(({ path, code }): SourceFile => {
     const lines = code.split("\n").length;
@@ -95,7 +106,7 @@ function linkModules(entry: string, files: readonly CompiledFile[]): string {
     return { path, from: from - lines - 1, lines };
   });
   return [
-    `(surround) => { const { kit, $loop, $each, $call, Math, Date, RegExp } = surround(${JSON.stringify(table)}), loaded = {}; ` +
+    `(surround) => { const { kit, $loop, $each, $call, Math, Date, RegExp } = surround(${JSON.stringify(table)}, ${JSON.stringify(source)}), loaded = {}; ` +
       `const load = (path) => { if (path === "${labKitPath}") return kit; if (!loaded[path]) { ` +
       "const [imports, run] = files[path]; run(loaded[path] = {}, (name) => load(imports[name])); } return loaded[path]; }; " +
       "const files = {",

@@ -1,11 +1,12 @@
 // Loads a built-in simulation, which is written against the same contract as a user's file.
-import type { Lab, RuleSource } from "../lab";
+import type { Lab } from "../lab";
 import type { ProposalResults } from "../check-results";
 import { withResult } from "../proposal-result";
 import type { AnyDefinition } from "./any-types";
 import type { CallGuard } from "./call-guard";
 import type { Definition, RequestOf, Types } from "./contract";
 import { labFromDefinition } from "./definition-lab";
+import { type ProtocolSource, withRuleSources } from "./rule-source";
 
 /**
  * Built-in code runs unguarded, for speed and so that its exceptions fail tests. A test also compiles each built-in
@@ -18,10 +19,6 @@ const directCalls: CallGuard = {
   make: (_, call) => call(),
   attempt: (call) => call(),
 };
-
-export interface ProtocolSource extends Pick<RuleSource, "wholeAlgorithm"> {
-  readonly rules: Readonly<Record<string, RuleSource>>;
-}
 
 type LabOf<T extends Types> = Lab<T["state"], T["message"], RequestOf<T>>;
 
@@ -37,11 +34,7 @@ export function builtInLab<T extends Types>(
 ): LabOf<T> {
   const lab = labFromDefinition(definition as unknown as AnyDefinition, id, directCalls, {}) as LabOf<T>;
   return {
-    ...lab,
-    rules: lab.rules.map((one) => {
-      const own = source.rules[one.id];
-      return { ...one, source: own && { ...own, wholeAlgorithm: source.wholeAlgorithm } };
-    }),
+    ...withRuleSources(lab, source),
     proposals: lab.proposals.map((one) => withResult(one, results[one.id])),
   };
 }

@@ -8,6 +8,7 @@ import { labFromDefinition } from "./definition-lab";
 import { DeterministicDate, deterministicMath, rejectDynamicRegExp } from "./globals";
 import * as functions from "./kit-functions";
 import type { UserCodeObservations, UserLab } from "./user-lab";
+import { type ProtocolSource, withRuleSources } from "./rule-source";
 import { SourceError, type SourceFile } from "./source-error";
 
 /** The names that a compiled file expects in its scope (`lab-kit/compiler/compile.ts`). */
@@ -21,18 +22,18 @@ interface ScriptScope {
   readonly RegExp: typeof rejectDynamicRegExp;
 }
 
-/** A compiled file. It requests its scope and returns its default export. */
-export type CompiledScript = (scopeFor: (files: readonly SourceFile[]) => ScriptScope) => unknown;
+/** A compiled file. It requests its scope, giving its files and its rules' code, and returns its default export. */
+export type CompiledScript = (scopeFor: (files: readonly SourceFile[], source: ProtocolSource) => ScriptScope) => unknown;
 
 /** Throws a `SourceError` if the file is invalid. */
 export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog): UserLab {
   const calls = new UserCodeGuard(watch);
   const defined = new Set<unknown>();
-  const protocol = (definition: AnyDefinition): Contract.Simulation => {
+  const protocol = (definition: AnyDefinition, source: ProtocolSource): Contract.Simulation => {
     validateDefinition(definition);
     const observations: UserCodeObservations = { responseSites: new WeakMap() };
     const lab: UserLab = {
-      ...labFromDefinition(definition, id, calls, observations),
+      ...withRuleSources(labFromDefinition(definition, id, calls, observations), source),
       thrown: () => calls.thrown,
       goalError: () => observations.goalError,
       readClock: () => observations.readClock === true,
@@ -42,10 +43,11 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
     return lab;
   };
   const exported = calls.run(() =>
-    script((files) => {
+    script((files, source) => {
       calls.files = files;
+      const define = (definition: AnyDefinition): Contract.Simulation => protocol(definition, source);
       return {
-        kit: { ...functions, protocol: protocol as typeof Contract.protocol },
+        kit: { ...functions, protocol: define as typeof Contract.protocol },
         $loop: calls.loop,
         $each: calls.each,
         $call: calls.call,

@@ -1,4 +1,4 @@
-// Splits a line of TypeScript into tokens to colour. Excerpts have no block comments or multi-line strings.
+// Splits a line of TypeScript into tokens to colour. Each comment is on one line, and starts with `//`.
 
 interface CodeToken {
   readonly text: string;

@@ -2,12 +2,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { ProtocolSource } from "../../../src/lab-kit/public/built-in";
+import { findRuleCode } from "../../../src/lab-kit/compiler/rule-code";
+import { tokenizeSource } from "../../../src/lab-kit/compiler/tokens";
 import { projectRoot } from "../../editor/paths";
 import { testedLabs } from "../selection";
-
-const script: string = "../../../scripts/build/rule-excerpts.mjs";
-const { excerptsOf, excerptText } = await import(script);
 
 /** Returns the first letters of each word that is long enough to name something. */
 const stemsOf = (text: string): string[] =>
@@ -18,6 +16,7 @@ const optional = ["settings", "reasons", "properties", "violations", "rules", "n
 
 describe.each(testedLabs)("$id", ({ id, rules }) => {
   const folder = join(projectRoot, "src/labs/protocols", id);
+  const handlers = readFileSync(join(folder, "protocol.ts"), "utf8");
 
   it("has the common files, and at most one more for an algorithm of its own", () => {
     const names = readdirSync(folder).map((name) => name.replace(/\.ts$/, ""));
@@ -26,22 +25,19 @@ describe.each(testedLabs)("$id", ({ id, rules }) => {
   });
 
   it("leaves the handlers' sentences to reasons.ts", () => {
-    expect(readFileSync(join(folder, "protocol.ts"), "utf8").match(/\.(explain|cite)\(.*|phrase`.*/g)).toBeNull();
+    expect(handlers.match(/\.(explain|cite)\(.*|phrase`.*/g)).toBeNull();
   });
 
-  it.for(rules)("shows $id as one short, commented excerpt", async (rule) => {
-    const source: ProtocolSource = await excerptsOf(id);
-    const { excerpt = [], functions = [] } = source.rules[rule.id] ?? {};
-    const text: string = excerptText(excerpt);
+  it.for(rules)("shows $id as one short, commented excerpt", (rule) => {
+    const { excerpt = [] } =
+      findRuleCode(new Map([["protocol.ts", tokenizeSource("protocol.ts", handlers)]]))[rule.id] ?? {};
+    const text = excerpt.map((line) => line.text).join("\n");
     expect(text).toMatch(/^\/\/ /);
-    expect(excerpt.length, text).toBeLessThanOrEqual(12);
-    expect(text).toMatch(/«/);
-    // Folding a switch inside a callback or a fallback leaves code that nobody would write.
-    expect(text).not.toMatch(/=> (true|false)\)|undefined \?\?/);
+    expect(excerpt.length, text).toBeLessThanOrEqual(10);
+    expect(text, "Move the narration out of the rule's paragraph.").not.toMatch(/\bwhy\./);
     const shared = stemsOf(`${rule.title} ${rule.statement} ${rule.withoutIt ?? ""}`).filter((stem) =>
       stemsOf(text).includes(stem),
     );
     expect(shared.length, `The comment should use the rule's words:\n${text}`).toBeGreaterThanOrEqual(2);
-    expect(excerptText(functions.flat())).not.toMatch(/\bwhy\.|\brules[.[]/);
   });
 });

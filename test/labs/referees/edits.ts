@@ -97,7 +97,7 @@ export const edits: readonly Edit[] = [
     lab: "paxos",
     breaks: "validity",
     bug: "a leader that invents a value",
-    replace: ["(latest?.decree ?? wish)", '"ω"'],
+    replace: ["latestValue ?? wish", '"ω"'],
   },
   {
     lab: "f4",

@@ -115,8 +115,12 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     await stage.getByRole("button", { name: /^With the rule/ }).press("Enter");
     await caption.getByText("juice is chosen again").waitFor();
     await stage.getByRole("button", { name: "In code" }).click();
-    await stage.locator(".rule-code del").first().waitFor();
-    await stage.getByRole("button", { name: "In code" }).click();
+    const code = await stage.locator(".rule-code", { has: page.locator("pre mark") }).boundingBox();
+    const picture = await stage.locator(".stage-picture").first().boundingBox();
+    expect(picture!.height).toBeGreaterThan(100);
+    expect(code!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
+    await stage.getByRole("button", { name: "Hide code" }).click();
+    await stage.locator(".rule-code").waitFor({ state: "detached" });
   });
 
   await step("a wide stage shows both sides at once", async () => {

@@ -100,29 +100,24 @@ test("a rule is found, crossed out and replaced by another", async () => {
     await page.getByRole("button", { name: "Close the simulation" }).click();
     await eventually(() => page.locator(".sheets").evaluate((all) => all.scrollWidth - all.clientWidth)).toBe(0);
   });
-  await step(
-    "a crossed-out sentence has its code under the paper, struck through too, but not beside a proposal",
-    async () => {
-      await page.setViewportSize({ width: 1392, height: 810 });
-      await chooseRule(page);
-      await page.keyboard.press("Space");
-      const code = page.locator(".read-stage .rule-code");
-      await page.getByRole("button", { name: "In code" }).click();
-      expect(await code.locator("del").allTextContents()).toContain(
-        "if (!isLogUpToDate(last, server, here)) return server;",
-      );
-      await page.getByRole("slider").press("End");
-      const optionsNow = async () => (await options(page)).getByRole("button").allTextContents();
-      const usual = await optionsNow();
-      await page.keyboard.press("Escape");
-      await page.getByRole("button", { name: "Would this work?" }).click();
-      await code.waitFor({ state: "detached" });
-      expect(await optionsNow()).toEqual(usual);
-      await page.keyboard.press("Escape");
-      await page.getByRole("button", { name: "Back to the run" }).click();
-      await code.waitFor();
-    },
-  );
+  await step("a crossed-out sentence has its code under the paper, but not beside a proposal", async () => {
+    await page.setViewportSize({ width: 1392, height: 810 });
+    await chooseRule(page);
+    await page.keyboard.press("Space");
+    const code = page.locator(".read-stage .rule-code");
+    await page.getByRole("button", { name: "In code" }).click();
+    expect(await code.locator("pre mark").allTextContents()).toEqual(["here.rules.upToDate"]);
+    await page.getByRole("slider").press("End");
+    const optionsNow = async () => (await options(page)).getByRole("button").allTextContents();
+    const usual = await optionsNow();
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Would this work?" }).click();
+    await code.waitFor({ state: "detached" });
+    expect(await optionsNow()).toEqual(usual);
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Back to the run" }).click();
+    await code.waitFor();
+  });
   await step("the title leads to the rules, and Escape closes them and leaves the simulation open", async () => {
     await page.getByRole("button", { name: /^Run: Without/ }).click();
     const picture = () => page.locator(".player > .pictures").evaluate((one) => one.clientHeight);

@@ -4,7 +4,7 @@ import { eventually, sidePanel } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
 import { startEditor } from "../joined";
 
-test("a rule shows its lines, strikes them through when it is off, and opens a copy", async () => {
+test("a rule shows its lines, with its condition marked, and opens a copy", async () => {
   const editor = await startEditor({
     folder: "/club",
     files: { "/club/README.md": "" },
@@ -17,11 +17,8 @@ test("a rule shows its lines, strikes them through when it is off, and opens a c
   const rule = page.locator('[data-rule="oneVote"]');
   await rule.getByText("One vote per term").click();
   await rule.getByText("In code").click();
-  expect((await rule.locator("mark").allTextContents()).join(" ")).toContain("server.votedFor === null");
-  expect(await rule.locator("pre").innerText()).not.toMatch(/why\.|rules\./);
-  await rule.getByRole("switch").click();
-  await rule.locator("del", { hasText: "server.votedFor === null" }).waitFor();
-  expect(await rule.locator("mark").count()).toBe(0);
+  expect(await rule.locator("pre mark").allTextContents()).toEqual(["here.rules.oneVote"]);
+  expect(await rule.locator("pre").innerText()).toContain("if (here.rules.oneVote && votedFor !== null");
   await takePicture(page, "rule in code");
 
   await rule.getByRole("button", { name: "Show in context" }).click();

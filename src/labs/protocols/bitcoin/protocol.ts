@@ -35,15 +35,16 @@ function prefers(other: Chain, chain: Chain, isNew: boolean, { rules }: Here): b
   if (!rules.mostWork || !forkOf(other, chain)) return outranks(other, chain, rules);
   // Of two branches of equal length, keep the one that arrived first.
   const winsTie = !rules.firstSeen && isNew && other.length === chain.length;
-  // §5: a node switches to another branch as soon as that is longer than its own chain. Without the rule, it never
-  // does.
-  return rules.longest && (other.length > chain.length || winsTie);
+  if (winsTie) return rules.longest;
+  // [longest] §5: a node switches to another branch as soon as that is longer than its own chain. Without the rule, it
+  // never does.
+  return rules.longest && other.length > chain.length;
 }
 
 /** Stores blocks, and moves to the longest valid chain. A chain of equal length does not displace the current one. */
 function receiveBlocks(s: State, received: Chain, here: Here): State {
   const { self, rules, settings } = here;
-  // §4: a node accepts a block only if it carries a valid proof-of-work.
+  // [work] §4: a node accepts a block only if it carries a valid proof-of-work.
   const proven = rules.work ? received.filter((block) => block.hasWork) : received;
 
   if (proven.length < received.length) why.rejectsUnproven(here);

@@ -78,12 +78,14 @@ function forward(server: ChainNode, here: Here): ChainNode {
 
 const pendingUpdates = ({ sent, waiting }: ChainNode): readonly number[] => [...sent, ...waiting];
 
-/** Only the tail, the server with no next one, answers reads. Under two of the proposals, other servers do too. */
-const mayRead = (server: ChainNode, { rules }: Run<ChainTypes>): boolean =>
-  server.next === null ||
-  !rules.tailReads ||
-  !rules.tailKnowsFirst ||
-  (!rules.tailAlone && pendingUpdates(server).length === 0);
+function mayRead(server: ChainNode, { rules }: Run<ChainTypes>): boolean {
+  // Under two of the proposals, other servers than the tail answer too.
+  if (!rules.tailKnowsFirst) return true;
+  if (!rules.tailAlone && pendingUpdates(server).length === 0) return true;
+  // Only the tail, the server with no next one, answers a query. Without the rule, any server does.
+  const isTail = server.next === null;
+  return rules.tailReads ? isTail : true;
+}
 
 /** Answers a query from the server's own replica. */
 function read(server: ChainNode, here: Here): ChainNode {
@@ -213,11 +215,11 @@ export const handlers: Handlers<ChainTypes> = {
     const { nodes, settings, rules } = run;
     const { member, previous, reads, chain } = state;
     if (self === master) {
-      // The master removes a server only when it has really crashed. Without the rule, it may also remove one that is
-      // alive, and that server is not told.
-      const removableAlive = rules.crashed ? [] : chain;
-
-      return chain.length < nodes.length ? [] : removableAlive.map((server) => ({ type: "remove", server }) as const);
+      if (chain.length < nodes.length) return [];
+      // The master removes a server only when it has really crashed, so it is never offered this move. Without the
+      // rule, it may remove any server in the chain, even a live one, and that server is not told.
+      if (rules.crashed) return [];
+      return chain.map((server) => ({ type: "remove", server }) as const);
     }
     if (!member) return !state.joining && (state.life ?? 0) < settings.rejoins ? [{ type: "rejoin" }] : [];
     const mayUpdate = previous === null && sequenceOf(lastUpdate(state)) < settings.updates;

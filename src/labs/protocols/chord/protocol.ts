@@ -18,9 +18,12 @@ import {
 const truncateSuccessors = (successors: readonly NodeId[], { rules }: Run<ChordTypes>): readonly NodeId[] =>
   successors.slice(0, rules.list ? SUCCESSOR_LIST_LENGTH : 1);
 
-/** The initial ring has more nodes than a successor list has entries. Without the rule, it has only two. */
-export const initialRing = ({ nodes, rules }: Run<ChordTypes>): readonly NodeId[] =>
-  rules.first ? nodes.filter((id) => id !== joiningNode) : [0, nodes.length >> 1].flatMap((at) => nodes[at] ?? []);
+export function initialRing({ nodes, rules }: Run<ChordTypes>): readonly NodeId[] {
+  const twoOpposite = [0, nodes.length >> 1].flatMap((at) => nodes[at] ?? []);
+  // The initial ring has more nodes than a successor list has entries: all but the one that joins later. Without the
+  // rule, it has only two.
+  return rules.first ? nodes.filter((id) => id !== joiningNode) : twoOpposite;
+}
 
 // §IV.D, Figure 5: find_successor and closest_preceding_node, with retries around failures (§IV.E.3).
 
@@ -63,10 +66,10 @@ function findSuccessor(state: ChordNode, { id, asker }: Query, here: Here, tried
   const isNewcomer = id === ringIdOf(asker);
   if (here.rules.order || !isNewcomer) why.answers(id, asker, successor, here);
   else why.adoptsEarly(asker, here);
-  // No node points to a newcomer before the newcomer has found its own successor. Without the rule, the node that
-  // answers the newcomer's lookup makes it its successor at once.
-  const pointsToAsker = here.rules.order ? false : isNewcomer;
-  return pointsToAsker ? withSuccessor(state, asker, successors, here) : state;
+  // [order] No node points to a newcomer before the newcomer has found its own successor. Without the rule, the node
+  // that answers the newcomer's lookup makes it its successor at once.
+  if (!here.rules.order && isNewcomer) return withSuccessor(state, asker, successors, here);
+  return state;
 }
 
 const withSuccessor = (state: ChordNode, first: NodeId, rest: readonly NodeId[], here: Here): ChordNode => ({

@@ -30,9 +30,11 @@ export function isRetained(
   const { made, replaced } = versions[index] ?? { made: 0, replaced: 0 };
   if (replaced === Infinity || policy === "all") return true;
   if (policy === "one") return false;
-  // §3.5: the undo period starts when a version is replaced, not when it was made.
-  if (now - (rules.successor ? replaced : made) < interval) return true;
-  // §3.6: a version is compared with its successor, so that the last of a burst is the one that is kept.
+  // §3.5: a version is kept for the undo period (interval), which starts when it is replaced, not when it was made.
+  const undoStart = rules.successor ? replaced : made;
+  if (now - undoStart < interval) return true;
+  // §3.6: a version is dropped if its neighbour was saved at nearly the same time. That neighbour is the next version,
+  // so the last of a burst is the one that is kept. Without the rule, it is the previous one, so the first is kept.
   const neighbour = versions[rules.newest ? index + 1 : index - 1];
   // The window within which versions count as one grows in proportion to their age.
   return (
@@ -92,8 +94,10 @@ const neededByGroup = (before: State, after: Pick<State, FileName>): readonly Ve
 export function versionShownAt(history: FileHistory, at: number, { rules }: Pick<Config, "rules">): number | "freed" {
   const version = versionIndexAt(history, at);
   if (!history[version]?.freed) return version;
-  // The history marks the gap, instead of showing the last surviving version in its place.
-  return rules.gaps ? "freed" : history.findLastIndex(({ freed }, earlier) => earlier < version && !freed);
+  // This version has been removed (freed). The history shows that gap. Without the rule, it shows the last surviving
+  // version in its place.
+  if (rules.gaps) return "freed";
+  return history.findLastIndex(({ freed }, earlier) => earlier < version && !freed);
 }
 
 export function showsTrueVersionAt(history: FileHistory, at: number, config: Pick<Config, "rules">): boolean {

@@ -70,21 +70,23 @@ function sendStamped(
     : { ...process, told: told.map((last, at) => (to.includes(here.nodes[at] ?? "") ? clock : last)) };
 }
 
-/** The total order ⇒: by timestamp, with ties broken by an agreed order of the processes. */
-export const totalOrderOf = ({ rules, settings, nodes }: Run<ClocksTypes>): TotalOrder => ({
-  ties: rules["tie-break"] ? settings.ties : "none",
-  processes: nodes.length,
-});
+/** The total order ⇒. */
+export function totalOrderOf({ rules, settings, nodes }: Run<ClocksTypes>): TotalOrder {
+  const agreedOrder = settings.ties;
+  // Events are ordered by timestamp, and an agreed order of the processes breaks a tie. Without the rule, nothing does,
+  // so events with equal timestamps are unordered.
+  return { ties: rules["tie-break"] ? agreedOrder : "none", processes: nodes.length };
+}
 
 // “Ordering the Events Totally”: the five rules of mutual exclusion.
 
 /** Rule 1: queues a timestamped request and sends it to every other process. */
-function sendRequest(context: EventContext, before: Process, above?: number): Process {
+function sendRequest(context: EventContext, before: Process, { laterThan }: { laterThan?: number } = {}): Process {
   const process = tick(
     context,
     { ...before, left: { ...before.left, requests: before.left.requests - 1 } },
     undefined,
-    above,
+    laterThan,
   );
   const own: Stamp = { clock: process.clock, process: context.self };
   why.requests(own, context.here);
@@ -109,8 +111,9 @@ function acknowledge(context: EventContext, process: Process, peerRequest: Stamp
   const queued = { ...process, queue: sortStamps([...process.queue, peerRequest]) };
   why.acknowledges(process, needed, lastSent, here);
   const to = nodes[peerRequest.process];
-  // Rule 2: a timestamped acknowledgment goes back to the requester.
-  if (rules.acknowledge && needed && to !== undefined) return sendStamped(context, queued, [to], "acknowledgment");
+  if (!needed || to === undefined) return queued;
+  // Rule 2: a process that has queued a request sends a timestamped acknowledgment back to the requester.
+  if (rules.acknowledge) return sendStamped(context, queued, [to], "acknowledgment");
   return queued;
 }
 
@@ -159,11 +162,16 @@ function tryGrant({ here, self }: EventContext, process: Process): Process {
   // By ⇒, an equal timestamp that loses the tie is later.
   const hasSentLater = (at: number): boolean =>
     at === self || precedes(order, own, { clock: heard[at] ?? -1, process: at });
-  // Rule 5(ii): a process waits for the resource until every other process has sent a message with a later timestamp.
-  const silent = here.rules["rule-5ii"] ? here.nodes.filter((_, at) => !hasSentLater(at)) : [];
+  const silent = here.nodes.filter((_, at) => !hasSentLater(at));
+  const isFirstInQueue = ahead.length + unordered.length === 0;
   why.compares(own, queue, self, here);
-  if (ahead.length + unordered.length + silent.length > 0) {
-    why.waits(own, ahead, unordered, silent, here);
+  // [rule-5ii] Rule 5(ii): being first in its own queue is not enough. A process takes the resource only after every
+  // other process has sent it a message with a later timestamp than its request, so that none is silent.
+  const hasHeardFromAll = silent.length === 0;
+  const mayTake = here.rules["rule-5ii"] ? isFirstInQueue && hasHeardFromAll : isFirstInQueue;
+
+  if (!mayTake) {
+    why.waits(own, ahead, unordered, here.rules["rule-5ii"] ? silent : [], here);
     return process;
   }
   why.takes(own, here);
@@ -195,8 +203,8 @@ function receiveCall(context: EventContext, process: Process, { request: peerReq
   why.answersCall(peerRequest, named, here);
   // [by-hand] The caller passes on her timestamp, and the friend's request gets a later one. Without the rule, only his
   // own counter decides.
-  const laterThan = here.rules["by-hand"] ? callersTimestamp : undefined;
-  return sendRequest(context, process, laterThan);
+  if (here.rules["by-hand"]) return sendRequest(context, process, { laterThan: callersTimestamp });
+  return sendRequest(context, process);
 }
 
 // Initial states and dispatch.

@@ -58,8 +58,11 @@ function recipients(
   nth: number,
   { self, settings: { reads }, rules }: Here,
 ): readonly NodeId[] {
-  // Every write goes to the leader, R1. Without the rule, it goes to the nearest replica.
-  if (kind !== "read" || reads === "log") return [rules.oneLeader ? replicas[0] : nearbyReplica(self)];
+  if (kind !== "read" || reads === "log") {
+    const [leader] = replicas;
+    // Every write goes to the leader. Without the rule, it goes to the nearest replica.
+    return [rules.oneLeader ? leader : nearbyReplica(self)];
+  }
   switch (reads) {
     case "leader":
       return [replicas[0]];
@@ -84,11 +87,11 @@ function onRequest(state: StoreNode, request: Request, here: Here): StoreNode {
   const nth = state.nth + 1;
   const input: Value = request.type === "read" ? null : request.type === "take" ? [null, request.value] : request.value;
   const latestSeen = reads === "session" ? state.seen : 0;
-  // §3.3.4: a read quotes the latest version that its client has seen, and the replica waits until it has that version.
-  const after = rules.carryNumber ? latestSeen : 0;
-  const message: Message =
-    request.type === "read" && reads !== "log" ? { type: "Read", nth, after } : { type: "Decide", nth, wish: request };
+  // §3.3.4: a read carries the latest version that its client has seen, and the replica waits until it has that
+  // version. Without the rule, it carries 0, which any replica has.
+  const read: Message = { type: "Read", nth, after: rules.carryNumber ? latestSeen : 0 };
 
+  const message: Message = request.type === "read" && reads !== "log" ? read : { type: "Decide", nth, wish: request };
   const chosen = request.type === "read" ? request.at : undefined;
   for (const to of chosen ? [chosen] : recipients(request.type, nth, here)) here.send(to, message);
   here.invoke(request.type === "take" ? "cas" : request.type, input, stories[story].object, self);

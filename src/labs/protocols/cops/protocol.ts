@@ -193,11 +193,12 @@ export const handlers: Handlers<CopsTypes> = {
       const results = sortByVersion([...s.results.filter(({ key }) => key !== entry.key), entry]);
       if (reads.length > 0) return { ...s, reads, results };
       const isFirstRound = asked === 0;
-      // If one result depends on a newer version of another, a second round fetches that version.
+      // If one result depends on a newer version of another, a second round fetches that version. Without the rule, the
+      // client returns the first results.
       const toRefetch = here.rules.secondRound && isFirstRound ? versionsToRefetch(results) : [];
-
       const next = { ...s, reads: toRefetch, results };
       if (toRefetch.length === 0) return completeOperation(next, results, here);
+
       why.refetches(here);
       sendOperation(next, here);
       return updateRetryTimer(next, here);

@@ -144,15 +144,16 @@ function choosePath(replica: Replica, task: LeaderTask, here: Here): Replica {
     seq: Math.max(...all.map(({ seq }) => seq)),
     after: sortedUnique(all.flatMap(({ after }) => after)),
   };
-  // A command's dependencies are the union of those that the quorum reported, not only those that its leader knows of.
-  const content = here.rules.union ? union : ownAnswer;
+  // A command's dependencies are the union of those that the quorum reported. Without the rule, the leader uses only
+  // its own answer.
+  const dependencies = here.rules.union ? union : ownAnswer;
 
   if (ballot === 0 && !isWidened && others.every((one) => isSame(one, first))) {
     why.takesFastPath(all.length, here);
-    return commitCommand(replica, { name, ballot }, content, here);
+    return commitCommand(replica, { name, ballot }, dependencies, here);
   }
   why.takesSlowPath(task, here);
-  return startAcceptPhase(replica, { name, ballot }, content, here);
+  return startAcceptPhase(replica, { name, ballot }, dependencies, here);
 }
 
 /** §4.3.1, phase 2: the Paxos-Accept phase for a command and its attributes. */
@@ -186,7 +187,8 @@ function learnCommit(replica: Replica, { name, ballot }: CommandBallot, content:
     ...newEntry({ name, ballot }, content, "committed"),
     ballot: Math.max(entry.ballot, ballot),
   });
-  // §4.3.2: a command is executed after the commands that it depends on, not as soon as it is committed.
+  // §4.3.2: a command is executed after the commands that it depends on, which `executionOrder` works out. Without the
+  // rule, it joins the executed commands (done) as soon as it is committed.
   const done = here.rules.order ? executionOrder(next) : [...next.done, name];
 
   const missing = content.after.filter((other) => !done.includes(other));

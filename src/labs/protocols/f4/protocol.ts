@@ -335,7 +335,8 @@ export function startDecode(
 ): F4Node {
   const wholeBlock = { block: requestedRange.block, from: 0, length: blockLength };
   const isRebuild = here.self === nodeIds.rebuilder;
-  // To recover a photo, only the bytes at its position are read from each block. A rebuild requests a whole block.
+  // To recover a photo, only the bytes at its position are read from each block. Without the rule, whole blocks are.
+  // (The rebuilder always gets the range that it requests.)
   const range = here.rules.onlyTheBytes || isRebuild ? requestedRange : wholeBlock;
 
   const { data } = here.settings;
@@ -440,9 +441,12 @@ export function storeRebuiltBlock(cell: Cell, { nth, volume, block, bytes }: Mes
 
 // §5.4: geo-replication by XOR.
 
-/** §5.4: the XOR is kept in a third datacentre, X. Without the rule, it shares datacentre A with one of its volumes. */
-const xorCell = ({ rules }: Pick<Config, "rules">): NodeId =>
-  !rules.thirdDatacentre ? nodeIds.a : rules.apartFromBuddy ? nodeIds.x : nodeIds.b;
+function xorCell({ rules }: Pick<Config, "rules">): NodeId {
+  if (rules.thirdDatacentre && !rules.apartFromBuddy) return nodeIds.b;
+  // [thirdDatacentre] §5.4: the XOR of two volumes is stored in a third datacentre, X. Without the rule, it shares
+  // datacentre A with one of them.
+  return rules.thirdDatacentre ? nodeIds.x : nodeIds.a;
+}
 
 /** Returns the cell that stores a volume, and that cell's backoff node. */
 export const volumeLocation = (

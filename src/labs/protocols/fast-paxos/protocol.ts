@@ -63,8 +63,9 @@ function selectValue(reports: readonly VoteReport[], config: Config): Selection 
   const values = [...new Set(votes.filter(({ round }) => round === latest).map((vote) => vote.value))].sort();
   const votesAgainst = (one: string): number =>
     reports.filter(({ vote }) => vote?.round !== latest || vote.value !== one).length;
+  // Of the values voted for in the latest round, propose the one that may have been chosen, because too few acceptors
+  // are known to be against it. If there is none, any of the values is safe.
   const possible = values.filter((one) => votesAgainst(one) <= config.nodes.length - quorumSize(latest, config));
-  // Propose the value that may have been chosen in the latest round. If there is none, any of the values is safe.
   const value = config.rules.choice ? (possible[0] ?? values[0]) : values[0];
 
   return value === undefined ? undefined : { value, latest, values, possible };

@@ -63,6 +63,7 @@ function countVotes(process: Process, received: readonly (Value | null)[], here:
     here.broadcast({ type: "Decision", value: decision });
     return decide(process, decision, here);
   }
+
   const preference = valueWithCount(votes, 1) ?? (here.settings.assumptions === "coin" ? here.choose(binaryValues) : 0);
   return enterPhase({ ...process, preference, phase: "Preference", vote: null, round: process.round + 1 }, here);
 }

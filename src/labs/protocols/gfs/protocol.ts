@@ -168,11 +168,12 @@ export const handlers: Handlers<GfsTypes> = {
     FindLease: (s, { attempt }, client, here) => {
       const isRetry = triesOf(attempt) > 1;
       // The master grants a new lease only after the old one has expired. Without the rule, a client's retry is enough.
-      const leased = here.now < s.expires && (here.rules.leaseExpiry || !isRetry);
+      const hasExpired = here.now >= s.expires;
+      const mayGrant = here.rules.leaseExpiry ? hasExpired : hasExpired || isRetry;
       // After the first lease, the expiry decides whether the master may grant another.
-      if (s.granting === null && s.expires > 0 && (!leased || isRetry)) why.weighsLease(here);
+      if (s.granting === null && s.expires > 0 && (mayGrant || isRetry)) why.weighsLease(here);
 
-      if (s.granting === null && leased) {
+      if (s.granting === null && !mayGrant) {
         if (s.primary !== null) sendLease(s, { client, attempt }, here);
         return;
       }

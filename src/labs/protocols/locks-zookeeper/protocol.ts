@@ -80,8 +80,9 @@ export const handlers: Handlers<LockRecipeTypes> = {
       if (!renewSession(s, from, here)) return;
       const own = s.znodes.find(({ owner }) => owner === from);
       if (own) why.findsOwnZnode(from, here);
-      // A repeated create first looks for the client's own znode, which carries its GUID, instead of adding another.
-      const n = own && here.rules.guid ? own.n : s.n + 1;
+      // A repeated create first looks for the client's own znode, which carries its GUID, and returns that znode's
+      // number (n). Without the rule, it adds another znode, with the next number.
+      const n = here.rules.guid && own ? own.n : s.n + 1;
 
       here.send(from, { type: "Created", n, ...sessionTag(session) });
       return n <= s.n ? s : { ...s, n, znodes: [...s.znodes, { n, owner: from, watchers: [] }] };
@@ -114,10 +115,11 @@ export const handlers: Handlers<LockRecipeTypes> = {
     Gone: (s, { p }, _, here) => {
       if (s.phase !== "watch" || p !== s.p) return;
       const knowsItIsNext = !here.rules.alwaysList && s.isNext;
-      if (here.rules.recheck && !knowsItIsNext) why.checksAgain(p, here);
-      // Line 6: a client that is woken lists the znodes again, to see whether its own is the lowest. Without the rule,
-      // it takes the lock straight away.
-      const phase = here.rules.recheck && !knowsItIsNext ? "list" : "holding";
+      if (knowsItIsNext) return sendCurrentCall({ ...s, phase: "holding", p: 0 }, here);
+      if (here.rules.recheck) why.checksAgain(p, here);
+      // [recheck] Line 6: a client whose predecessor is gone lists the znodes again, to see whether its own is the
+      // lowest. Without the rule, it takes the lock straight away.
+      const phase = here.rules.recheck ? "list" : "holding";
       return sendCurrentCall({ ...s, phase, p: 0 }, here);
     },
     Expired: (s, { session }, _, here) =>

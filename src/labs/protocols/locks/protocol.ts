@@ -158,11 +158,12 @@ export const handlers: Handlers<ChubbyTypes> = {
     },
     /** §2.4: the file server checks the sequencer. */
     Write: (s, { sequencer }, _, here) => {
-      // The file server rejects a write whose sequencer is older than the latest that it has seen, its `generation`.
-      const isStale = sequencer < s.generation;
-      if (!isStale) return { ...s, generation: sequencer };
-      if (here.rules.sequencer) why.rejectsWrite(s, here);
-      return here.rules.sequencer ? s : { ...s, overwritten: true };
+      const latestSeen = s.generation;
+      if (sequencer < latestSeen && here.rules.sequencer) why.rejectsWrite(s, here);
+      // [sequencer] The file server rejects a write whose sequencer is older than the latest that it has seen, and
+      // leaves its state (s) unchanged. Without the rule, that stale write overwrites the file.
+      if (sequencer < latestSeen) return here.rules.sequencer ? s : { ...s, overwritten: true };
+      return { ...s, generation: sequencer };
     },
   },
   /** §2.8: the master ends a session whose lease has run out. A client goes into jeopardy for the grace period. */

@@ -60,6 +60,16 @@ function schedulePhase(state: State, phase: readonly number[], here: Here, backu
   return { ...state, tasks };
 }
 
+const renameToFinalFile = (state: State, reduce: number, text: string): State => ({
+  ...state,
+  output: { ...state.output, [reduce]: text },
+});
+
+function appendToFinalFile(state: State, reduce: number, text: string): State {
+  const existing = state.output[reduce];
+  return { ...state, output: { ...state.output, [reduce]: existing ? `${existing} ${text}` : text } };
+}
+
 /** A reduce task reads one region of each map task, wherever that task ran. */
 const hasReadRegion = ({ read }: ReduceAttempt, { map, at }: RegionLocation, here: Here) =>
   read.some((one) => one.map === map && (here.rules.firstCompletion || one.at === at));
@@ -91,9 +101,10 @@ function commitReduceOutput(state: State, reduce: number, here: Here): State {
 function resetWorkerTasks(state: State, worker: string, here: Here): State {
   const isReducing = state.tasks.slice(here.settings.M).some(({ on, completed }) => completed || on.length > 0);
   const redoes = here.rules.redoLate || !isReducing;
-  // A failed worker's map output is on its own disk. The master forgets those locations, so that even completed map
-  // tasks run again.
-  const locations = here.rules.redoMaps && redoes ? state.locations.filter(({ at }) => at !== worker) : state.locations;
+  const elsewhere = redoes ? state.locations.filter(({ at }) => at !== worker) : state.locations;
+  // A failed worker's map output is on its own disk. The master keeps only the locations of output that lies elsewhere,
+  // so even the worker's completed map tasks become idle and run again. Without the rule, it keeps them all.
+  const locations = here.rules.redoMaps ? elsewhere : state.locations;
 
   if (locations.some(({ at }) => at === worker)) why.keepsMaps(worker, here);
   if (locations.length < state.locations.length) why.redoesMaps(worker, here);
@@ -150,8 +161,10 @@ export const handlers: Handlers<MapReduceTypes> = {
       const task = state.tasks[map] ?? idleTask;
       // The task may have been reset in the meantime.
       if (!task.completed && !task.on.includes(from)) return;
-      // [firstCompletion] The master ignores a second completion of a map task.
-      if (task.completed && here.rules.firstCompletion && here.rules.keepFirst) {
+      const isSecondCompletion = task.completed && here.rules.keepFirst;
+      // [firstCompletion] The master ignores a second completion of a map task. Without the rule, it goes on to record
+      // both.
+      if (here.rules.firstCompletion && isSecondCompletion) {
         why.ignoresCompletion(here);
         return;
       }
@@ -198,15 +211,13 @@ export const handlers: Handlers<MapReduceTypes> = {
       return advanceReduce(state, reduce, { ...task, read: [...task.read, { map, at, words }] }, here);
     },
     /** Step 6 and §3.3: the output is committed by an atomic rename in GFS. */
-    Rename: (state, { reduce, text }, from, here) => {
+    Rename: (state, { reduce, text: privateFile }, from, here) => {
       here.send(from, { type: "Renamed", reduce });
       why.renames(here);
-      const existing = state.output[reduce];
-      // A reduce task's private file is atomically renamed to the final name, replacing any file there. Without the
-      // rule, its text is appended to that file.
-      const file = here.rules.atomicRename || !existing ? text : `${existing} ${text}`;
-
-      return { ...state, output: { ...state.output, [reduce]: file } };
+      // A reduce task writes a private file, and then renames it, which replaces any final file in one atomic step.
+      // Without the rule, every execution appends to the final file.
+      if (here.rules.atomicRename) return renameToFinalFile(state, reduce, privateFile);
+      return appendToFinalFile(state, reduce, privateFile);
     },
     Renamed: (_, { reduce }, __, here) => {
       // A reduce task is reported only once its output file is in place.

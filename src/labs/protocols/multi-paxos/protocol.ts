@@ -1,6 +1,7 @@
 // The parliament (Multi-Paxos) of Lamport, "The Part-Time Parliament", TOCS 1998, §3: a sequence of Synod instances
 // that share one NextBallot. Steps are numbered as in §2.3. A citizen's decree sets or reads the law, and the olive-day
 // decree is a no-op.
+// The paper's priests and presidents are servers and leaders here, as in the guides. A decree is a value.
 import { type Handlers, majority, type NodeId, type Run } from "../lab-kit";
 import { why } from "./reasons";
 import {
@@ -21,60 +22,60 @@ import {
   type Vote,
 } from "./state";
 
-/** Returns whether the priest has granted an unexpired lease to someone other than `president`. */
-function isBound({ ledger: { lease } }: Priest, president: NodeId, here: Here): boolean {
-  if (lease === null || lease.president === president || here.now >= lease.until) return false;
+/** Returns whether the server has granted an unexpired lease to someone other than `leader`. */
+function isBound({ ledger: { lease } }: Priest, leader: NodeId, here: Here): boolean {
+  if (lease === null || lease.president === leader || here.now >= lease.until) return false;
   why.isBound(lease, here);
   return true;
 }
 
-/** Promises a ballot, and abandons the priest's own ballot if that is lower. */
-const promiseBallot = (priest: Priest, number: number): Priest => ({
-  ...priest,
-  ledger: { ...priest.ledger, nextBal: number },
-  reign: priest.reign && priest.reign.ballot < number ? null : priest.reign,
+/** Promises a ballot, and abandons the server's own ballot if that is lower. */
+const promiseBallot = (server: Priest, number: number): Priest => ({
+  ...server,
+  ledger: { ...server.ledger, nextBal: number },
+  reign: server.reign && server.reign.ballot < number ? null : server.reign,
 });
 
-function reject(priest: Priest, to: NodeId, here: Here): Priest {
-  const { nextBal } = priest.ledger;
+function reject(server: Priest, to: NodeId, here: Here): Priest {
+  const { nextBal } = server.ledger;
   here.send(to, { type: "HigherBallot", nextBal });
   why.rejects(nextBal, here);
-  return priest;
+  return server;
 }
 
-const maySeekPresidency = (priest: Priest, self: NodeId, run: Run<Parliament>): boolean =>
-  run.nodes.indexOf(self) < run.settings.presidents && nextBallotNumber(priest, self, run) <= run.settings.ballotMax;
+const maySeekPresidency = (server: Priest, self: NodeId, run: Run<Parliament>): boolean =>
+  run.nodes.indexOf(self) < run.settings.presidents && nextBallotNumber(server, self, run) <= run.settings.ballotMax;
 
-/** Opens a ballot, or asks for pre-votes first. Does nothing while another president's lease lasts. */
-function seekPresidency(priest: Priest, here: Here): Priest {
-  if (isBound(priest, here.self, here)) return priest;
-  if (!here.settings.preVote) return standForPresidency(priest, here);
+/** Opens a ballot, or asks for pre-votes first. Does nothing while another leader's lease lasts. */
+function seekPresidency(server: Priest, here: Here): Priest {
+  if (isBound(server, here.self, here)) return server;
+  if (!here.settings.preVote) return standForPresidency(server, here);
   here.broadcast({ type: "PreVote" });
   why.asksForPreVotes(here);
-  return { ...priest, backers: [here.self] };
+  return { ...server, backers: [here.self] };
 }
 
 /** §3.1, step 1 for all decrees at once: opens a ballot with a single NextBallot. */
-function standForPresidency(priest: Priest, here: Here): Priest {
-  const ballot = nextBallotNumber(priest, here.self, here);
-  const { votes, passed } = priest.ledger;
+function standForPresidency(server: Priest, here: Here): Priest {
+  const ballot = nextBallotNumber(server, here.self, here);
+  const { votes, passed } = server.ledger;
   // Ask about every decree beyond the gap-free prefix of the ledger.
-  const after = here.rules.askAboutGaps ? gapFreeLength(priest.ledger) : (passed.at(-1)?.number ?? 0);
+  const after = here.rules.askAboutGaps ? gapFreeLength(server.ledger) : (passed.at(-1)?.number ?? 0);
   here.broadcast({ type: "NextBallot", ballot, after });
-  why.stands(priest, after, here);
+  why.stands(server, after, here);
   const answered = [{ from: here.self, votes, passed }];
   return {
-    ...priest,
+    ...server,
     backers: null,
-    ledger: { ...priest.ledger, nextBal: ballot, lastTried: ballot },
+    ledger: { ...server.ledger, nextBal: ballot, lastTried: ballot },
     reign: { ballot, answered, polls: [], from: 0, since: 0, leaseUntil: 0, untold: [] },
   };
 }
 
 /** §3.1: takes office after a majority has promised. Re-proposes whatever may have passed, and fills the gaps. */
-function takeOffice(priest: Priest, reports: NonNullable<Presidency["answered"]>, here: Here): Priest {
+function takeOffice(server: Priest, reports: NonNullable<Presidency["answered"]>, here: Here): Priest {
   const informed = recordDecrees(
-    priest,
+    server,
     reports.flatMap(({ passed }) => passed),
     here,
   );
@@ -86,58 +87,57 @@ function takeOffice(priest: Priest, reports: NonNullable<Presidency["answered"]>
     open.filter((vote) => vote.number === number).toSorted((a, b) => b.ballot - a.ballot)[0];
   const highest = Math.max(0, ...[...ledger.passed, ...open].map(({ number }) => number));
   const numbers = Array.from({ length: highest }, (_, at) => at + 1).filter(isOpen);
-  const bound = numbers.filter((number) => latest(number));
+  const reported = numbers.filter((number) => latest(number));
   const gaps = numbers.filter((number) => !latest(number));
-  let president: Priest = { ...informed, reign: { ...reign, answered: null, from: highest, since: here.now } };
-  // [gaps] A new leader proposes again in every position that has a reported vote (bound), and fills each gap between
-  // them with a no-op.
-  const unfinished = here.rules.gaps ? [...bound, ...gaps] : bound;
-
-  for (const number of unfinished) {
-    // B3: in each position (number), a new leader proposes the command (decree) of the latest reported vote again, or a
-    // no-op if there is none.
-    const decree = here.rules.latestVote ? (latest(number)?.decree ?? noOp) : noOp;
-    president = proposeDecree(president, number, decree, here);
+  let leader: Priest = { ...informed, reign: { ...reign, answered: null, from: highest, since: here.now } };
+  // [gaps] A new leader proposes again in every position that has a reported vote, and fills each gap between them with
+  // a no-op. Without the rule, the gaps stay open.
+  const toPropose = here.rules.gaps ? [...reported, ...gaps] : reported;
+  for (const number of toPropose) {
+    // B3: in each position, it proposes the command of the latest reported vote, or a no-op if there is none.
+    const command = here.rules.latestVote ? (latest(number)?.decree ?? noOp) : noOp;
+    leader = proposeDecree(leader, number, command, here);
   }
-  why.takesOffice(bound, gaps, here);
-  // Announce the passed decrees that the president may just have learnt, because other priests may lack them too.
-  const passed = ledger.passed.slice(gapFreeLength(priest.ledger));
+  why.takesOffice(reported, gaps, here);
+  // Announce the passed decrees that the leader may just have learnt, because other servers may lack them too.
+  const passed = ledger.passed.slice(gapFreeLength(server.ledger));
   if (here.settings.takeover && passed.length > 0) here.broadcast({ type: "Success", passed });
-  return president;
+  return leader;
 }
 
 const withVote = (votes: readonly Vote[], vote: Vote): readonly Vote[] =>
   sortByNumber([...votes.filter(({ number }) => number !== vote.number), vote]);
 
-/** Step 3: proposes a decree in the current ballot, and casts the president's own vote. */
-function proposeDecree(priest: Priest, number: number, decree: Decree, here: Here): Priest {
-  const { ledger, reign } = priest;
-  if (!reign) return priest;
+/** Step 3: proposes a decree in the current ballot, and casts the leader's own vote. */
+function proposeDecree(server: Priest, number: number, decree: Decree, here: Here): Priest {
+  const { ledger, reign } = server;
+  if (!reign) return server;
   here.broadcast({ type: "BeginBallot", ballot: reign.ballot, number, decree, passed: reign.untold });
   return {
-    ...priest,
+    ...server,
     ledger: { ...ledger, votes: withVote(ledger.votes, { number, ballot: reign.ballot, decree }) },
     reign: { ...reign, polls: [...reign.polls, { number, decree, voters: [here.self], at: here.now }], untold: [] },
   };
 }
 
 /** Step 5: once a majority has voted, records the decree, announces it and renews the lease. */
-function passDecree(priest: Priest, poll: Poll, here: Here): Priest {
-  const { reign } = priest;
-  if (!reign) return priest;
+function passDecree(server: Priest, poll: Poll, here: Here): Priest {
+  const { reign } = server;
+  if (!reign) return server;
   const { number, decree, at: requestedAt } = poll;
   // The leader counts its lease from when it requested the votes, so it stops trusting the lease before the voters stop
   // honouring it. Without the rule, it counts from now.
   const leaseStart = here.rules.lease ? requestedAt : here.now;
+  const leaseEnd = leaseStart + leaseDuration;
 
-  const leaseUntil = here.settings.reading === "lease" ? Math.max(reign.leaseUntil, leaseStart + leaseDuration) : 0;
+  const leaseUntil = here.settings.reading === "lease" ? Math.max(reign.leaseUntil, leaseEnd) : 0;
   const decrees = [{ number, decree }];
-  const president: Priest = {
-    ...priest,
+  const leader: Priest = {
+    ...server,
     ledger:
       leaseUntil === 0
-        ? priest.ledger
-        : { ...priest.ledger, lease: { president: here.self, ballot: reign.ballot, until: leaseUntil } },
+        ? server.ledger
+        : { ...server.ledger, lease: { president: here.self, ballot: reign.ballot, until: leaseUntil } },
     reign: {
       ...reign,
       leaseUntil,
@@ -145,7 +145,7 @@ function passDecree(priest: Priest, poll: Poll, here: Here): Priest {
       untold: here.settings.riding ? [...reign.untold, ...decrees] : [],
     },
   };
-  const next = recordDecrees(president, decrees, here);
+  const next = recordDecrees(leader, decrees, here);
   if (!here.settings.riding) announce(poll, here);
   why.passes(poll, here);
   if (leaseUntil > 0) why.holdsLease(leaseUntil, here);
@@ -161,43 +161,44 @@ function announce({ number, decree, voters }: Poll, here: Here): void {
 }
 
 /** Step 6: records passed decrees, and executes the gap-free prefix of the ledger. */
-function recordDecrees(priest: Priest, decrees: readonly PassedDecree[], here: Here): Priest {
-  const { ledger, reign } = priest;
-  // Several priests may report the same decree.
+function recordDecrees(server: Priest, decrees: readonly PassedDecree[], here: Here): Priest {
+  const { ledger, reign } = server;
+  // Several servers may report the same decree.
   const fresh = decrees.filter(
     ({ number }, at) => ![...ledger.passed, ...decrees.slice(0, at)].some((known) => known.number === number),
   );
-  if (fresh.length === 0) return priest;
+  if (fresh.length === 0) return server;
   const passed = sortByNumber([...ledger.passed, ...fresh]);
-  const gapFree = passed.filter(({ number }, at) => number === at + 1).map(({ decree }) => decree);
   const justPassed = fresh.map(({ decree }) => decree);
-  // §3.3.2: an entry (decree) is executed only after all lower-numbered ones, not as soon as it has passed.
-  const done = here.rules.order ? gapFree : [...priest.done, ...justPassed];
+  // §3.3.2: an entry (decree) is executed only after all lower-numbered ones, so execution stops at the first gap in
+  // the log. Without the rule, it is executed as soon as it has passed.
+  const upToFirstGap = passed.filter(({ number }, at) => number === at + 1).map(({ decree }) => decree);
+  const done = here.rules.order ? upToFirstGap : [...server.done, ...justPassed];
   why.executes(passed, fresh, here);
-  // Only the president that received a request replies to it, and only while in office.
+  // Only the leader that received a request replies to it, and only while in office.
   for (const [at, decree] of done.entries())
-    if (reign && at >= priest.done.length && decree.for?.startsWith(`${here.self}.`))
+    if (reign && at >= server.done.length && decree.for?.startsWith(`${here.self}.`))
       here.respond(decree.set === null ? listOf(done.slice(0, at + 1)) : null, decree.for);
   const votes = ledger.votes.filter(({ number }) => !fresh.some((one) => one.number === number));
-  return { ...priest, ledger: { ...ledger, passed, votes }, done };
+  return { ...server, ledger: { ...ledger, passed, votes }, done };
 }
 
 /** §3.3.4: passes a law or answers a read. Each request comes from a citizen of its own. */
-function serveCitizen(priest: Priest, law: string | null, here: Here): Priest {
-  const { ledger, reign } = priest;
-  const citizen = `${here.self}.${priest.asked + 1}`;
-  const counted = { ...priest, asked: priest.asked + 1 };
+function serveCitizen(server: Priest, law: string | null, here: Here): Priest {
+  const { ledger, reign } = server;
+  const citizen = `${here.self}.${server.asked + 1}`;
+  const counted = { ...server, asked: server.asked + 1 };
   here.invoke(law === null ? "read" : "append", law && itemOf(law), "", citizen);
   const hasLease = here.settings.reading === "lease" && reign !== null && here.now < reign.leaseUntil;
-  // Being in office does not entitle a president to answer a read from its own ledger.
+  // Being in office does not entitle a leader to answer a read from its own ledger.
   const trustsOffice = !here.rules.electedReads && reign?.answered === null;
   if (law === null && trustsOffice) {
-    here.respond(listOf(priest.done), citizen);
+    here.respond(listOf(server.done), citizen);
     why.readsUnchecked(here);
     return counted;
   }
   if (law === null && (hasLease || here.settings.reading === "any")) {
-    here.respond(listOf(priest.done), citizen);
+    here.respond(listOf(server.done), citizen);
     why.readsLedger(hasLease ? reign.leaseUntil : undefined, here);
     return counted;
   }
@@ -212,21 +213,21 @@ const hasUnfinishedWork = ({ ledger, reign, vacated = -1 }: Priest): boolean =>
   gapFreeLength(ledger) < ledger.passed.length ||
   Boolean(reign?.answered);
 
-/** §2.4: restarts the takeover timer if the president is missing or a decree is unfinished, and stops it otherwise. */
-function resetTakeoverTimer(priest: Priest, here: Here): Priest {
-  if (!here.settings.takeover) return priest;
+/** §2.4: restarts the takeover timer if the leader is missing or a decree is unfinished, and stops it otherwise. */
+function resetTakeoverTimer(server: Priest, here: Here): Priest {
+  if (!here.settings.takeover) return server;
   // The timeout is randomised, and longer than both a lease and a round trip between any two cities.
-  if (hasUnfinishedWork(priest) && maySeekPresidency(priest, here.self, here)) here.setTimer("takeover", 400, 800);
+  if (hasUnfinishedWork(server) && maySeekPresidency(server, here.self, here)) here.setTimer("takeover", 400, 800);
   else here.clearTimer("takeover");
-  return priest;
+  return server;
 }
 
-type MessageHandler<M> = (priest: Priest, message: M, from: NodeId, here: Here) => Priest;
+type MessageHandler<M> = (server: Priest, message: M, from: NodeId, here: Here) => Priest;
 
 const withTakeoverTimer =
   <M>(handle: MessageHandler<M>): MessageHandler<M> =>
-  (priest, message, from, here) =>
-    resetTakeoverTimer(handle(priest, message, from, here), here);
+  (server, message, from, here) =>
+    resetTakeoverTimer(handle(server, message, from, here), here);
 
 export const handlers: Handlers<Parliament> = {
   init: () => ({
@@ -244,13 +245,13 @@ export const handlers: Handlers<Parliament> = {
   }),
   // §2.3: a crash erases the volatile state (the paper's “slip of paper”), and with it the presidency.
   volatile: ["reign", "backers", "heardAt"],
-  requests: (priest, self, run) => {
+  requests: (server, self, run) => {
     const { settings } = run;
-    const { reign, asked, done } = priest;
+    const { reign, asked, done } = server;
     const presides = reign !== null && reign.answered === null;
     const mayRead = settings.reads > 0 && (settings.reading === "any" || (presides && done.length >= reign.from));
     return [
-      ...(!presides && maySeekPresidency(priest, self, run) ? [{ type: "preside" } as const] : []),
+      ...(!presides && maySeekPresidency(server, self, run) ? [{ type: "preside" } as const] : []),
       ...(presides && asked < settings.writes ? [{ type: "pass", law: `${self}${asked + 1}` } as const] : []),
       ...(mayRead && asked < settings.writes + settings.reads ? [{ type: "read" } as const] : []),
     ];
@@ -260,20 +261,20 @@ export const handlers: Handlers<Parliament> = {
       ? nodes.filter((id) => id !== self).map((to) => ({ to, message: { type: "Absent", ballot: reign.ballot } }))
       : [],
   onStart: resetTakeoverTimer,
-  onRequest: (priest, request, here) =>
+  onRequest: (server, request, here) =>
     resetTakeoverTimer(
       request.type === "preside"
-        ? seekPresidency(priest, here)
-        : serveCitizen(priest, request.type === "pass" ? request.law : null, here),
+        ? seekPresidency(server, here)
+        : serveCitizen(server, request.type === "pass" ? request.law : null, here),
       here,
     ),
-  onTimer: (priest, _, here) => resetTakeoverTimer(seekPresidency(priest, here), here),
+  onTimer: (server, _, here) => resetTakeoverTimer(seekPresidency(server, here), here),
   onMessage: {
     /** Step 2 (§3.1): promises the ballot for all decrees, and reports its votes and the decrees that it lacks. */
-    NextBallot: withTakeoverTimer((priest, { ballot, after }, from, here) => {
-      const { nextBal, votes, passed } = priest.ledger;
-      if (ballot < nextBal) return reject(priest, from, here);
-      if (isBound(priest, from, here)) return priest;
+    NextBallot: withTakeoverTimer((server, { ballot, after }, from, here) => {
+      const { nextBal, votes, passed } = server.ledger;
+      if (ballot < nextBal) return reject(server, from, here);
+      if (isBound(server, from, here)) return server;
       const isRequested = ({ number }: PassedDecree): boolean => number > after;
       const lacks = Array.from({ length: after }, (_, at) => at + 1).filter(
         (number) => !passed.some((one) => one.number === number),
@@ -286,23 +287,23 @@ export const handlers: Handlers<Parliament> = {
         lacks,
       });
       if (lacks.length > 0) why.asksForMissed(lacks, here);
-      return promiseBallot(priest, ballot);
+      return promiseBallot(server, ballot);
     }),
-    /** §3.1: sends the priest the decrees that it lacks, and takes office once a majority has promised. */
-    LastVotes: withTakeoverTimer((priest, { ballot, votes, passed, lacks }, from, here) => {
-      const { reign, ledger } = priest;
-      if (reign?.ballot !== ballot) return priest;
+    /** §3.1: sends the server the decrees that it lacks, and takes office once a majority has promised. */
+    LastVotes: withTakeoverTimer((server, { ballot, votes, passed, lacks }, from, here) => {
+      const { reign, ledger } = server;
+      if (reign?.ballot !== ballot) return server;
       const missed = ledger.passed.filter((one) => lacks.includes(one.number));
       if (missed.length > 0) here.send(from, { type: "Success", passed: missed });
-      if (!reign.answered || reign.answered.some((one) => one.from === from)) return priest;
+      if (!reign.answered || reign.answered.some((one) => one.from === from)) return server;
       const answered = [...reign.answered, { from, votes, passed }];
       return answered.length < majority(here.nodes)
-        ? { ...priest, reign: { ...reign, answered } }
-        : takeOffice(priest, answered, here);
+        ? { ...server, reign: { ...reign, answered } }
+        : takeOffice(server, answered, here);
     }),
     /** Step 4: votes, unless a higher ballot was promised. */
-    BeginBallot: withTakeoverTimer((priest, { ballot, number, decree, passed }, from, here) => {
-      const informed = recordDecrees(priest, passed, here);
+    BeginBallot: withTakeoverTimer((server, { ballot, number, decree, passed }, from, here) => {
+      const informed = recordDecrees(server, passed, here);
       const { ledger } = informed;
       if (ballot < ledger.nextBal) return reject(informed, from, here);
       here.send(from, { type: "Voted", ballot, number });
@@ -313,44 +314,44 @@ export const handlers: Handlers<Parliament> = {
       const heardAt = here.settings.preVote ? here.now : null;
       return promiseBallot({ ...informed, heardAt, ledger: { ...ledger, lease, votes } }, ballot);
     }),
-    Voted: withTakeoverTimer((priest, { ballot, number }, from, here) => {
-      const { reign } = priest;
+    Voted: withTakeoverTimer((server, { ballot, number }, from, here) => {
+      const { reign } = server;
       const poll = reign?.polls.find((one) => one.number === number);
-      if (!reign || !poll || reign.ballot !== ballot || poll.voters.includes(from)) return priest;
+      if (!reign || !poll || reign.ballot !== ballot || poll.voters.includes(from)) return server;
       const counted = { ...poll, voters: here.nodes.filter((id) => id === from || poll.voters.includes(id)) };
       return counted.voters.length >= majority(here.nodes)
-        ? passDecree(priest, counted, here)
-        : { ...priest, reign: { ...reign, polls: reign.polls.map((one) => (one.number === number ? counted : one)) } };
+        ? passDecree(server, counted, here)
+        : { ...server, reign: { ...reign, polls: reign.polls.map((one) => (one.number === number ? counted : one)) } };
     }),
-    Success: withTakeoverTimer((priest, { passed }, _, here) => recordDecrees(priest, passed, here)),
-    Passed: withTakeoverTimer((priest, { number }, _, here) =>
+    Success: withTakeoverTimer((server, { passed }, _, here) => recordDecrees(server, passed, here)),
+    Passed: withTakeoverTimer((server, { number }, _, here) =>
       recordDecrees(
-        priest,
-        priest.ledger.votes.flatMap((vote) => (vote.number === number ? { number, decree: vote.decree } : [])),
+        server,
+        server.ledger.votes.flatMap((vote) => (vote.number === number ? { number, decree: vote.decree } : [])),
         here,
       ),
     ),
-    /** §2.4: the failure detector reports that a president has left. */
-    Absent: withTakeoverTimer((priest, { ballot }, _, here) => {
+    /** §2.4: the failure detector reports that a leader has left. */
+    Absent: withTakeoverTimer((server, { ballot }, _, here) => {
       why.seesVacancy(here);
-      return { ...priest, vacated: Math.max(ballot, priest.vacated ?? 0) };
+      return { ...server, vacated: Math.max(ballot, server.vacated ?? 0) };
     }),
-    /** Pre-Vote is not in the paper. A priest that still hears from a president refuses to help depose it. */
+    /** Pre-Vote is not in the paper. A server that still hears from a leader refuses to help depose it. */
     PreVote: ({ reign, heardAt }, _, from, here) => {
       const hasPresident = reign !== null || (heardAt !== null && here.now < heardAt + leaseDuration);
       if (!hasPresident) return here.send(from, { type: "PreVoteOK" });
       why.deniesPreVote(reign, here);
     },
-    PreVoteOK: withTakeoverTimer((priest, _, from, here) => {
-      if (priest.backers === null || priest.backers.includes(from)) return priest;
-      const backers = here.nodes.filter((id) => id === from || priest.backers?.includes(id));
-      return backers.length < majority(here.nodes) ? { ...priest, backers } : standForPresidency(priest, here);
+    PreVoteOK: withTakeoverTimer((server, _, from, here) => {
+      if (server.backers === null || server.backers.includes(from)) return server;
+      const backers = here.nodes.filter((id) => id === from || server.backers?.includes(id));
+      return backers.length < majority(here.nodes) ? { ...server, backers } : standForPresidency(server, here);
     }),
-    HigherBallot: withTakeoverTimer((priest, { nextBal }, _, here) => {
-      const { reign, ledger } = priest;
-      if (reign === null || nextBal <= reign.ballot) return priest;
+    HigherBallot: withTakeoverTimer((server, { nextBal }, _, here) => {
+      const { reign, ledger } = server;
+      if (reign === null || nextBal <= reign.ballot) return server;
       why.isOutbid(nextBal, here);
-      return { ...priest, reign: null, ledger: { ...ledger, lastTried: Math.max(ledger.lastTried, nextBal) } };
+      return { ...server, reign: null, ledger: { ...ledger, lastTried: Math.max(ledger.lastTried, nextBal) } };
     }),
   },
 };

@@ -163,7 +163,8 @@ function prepareAndExecute(replica: Replica, here: Here): Replica {
 function execute(replica: Replica, operation: Operation, here: Here): Replica {
   const { rules, settings } = here;
   if (replica.executed !== null) return replica;
-  // committed-local: a replica executes a request only once a quorum has sent matching commits.
+  // A replica executes a request only once a quorum has sent matching commits (the paper's committed-local). Until
+  // then, it returns here without executing.
   const voters = supporters(replica, "Commit", here);
   if (rules.commit && voters.length < quorumSize(here)) return replica;
 

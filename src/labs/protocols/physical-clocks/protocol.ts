@@ -46,11 +46,14 @@ function synchronise(process: Process, message: Message, from: NodeId, here: Her
   else if (isBehind) why.setsForward(message, earliestArrival, localTime, here);
   else if (here.rules["never-back"]) why.keepsClock(here);
   else why.setsBack(from, earliestArrival, here);
-  // [forward] A clock that is behind the earliest time at which the message can have arrived jumps forward to that
-  // time.
-  if (here.rules.forward && isBehind) return set(earliestArrival);
-  // Any other clock is left alone, because a clock is never set back. Without the rule, it adopts the message's time.
-  return here.rules["never-back"] || !here.rules.forward ? stampEvent(process, here, message) : set(earliestArrival);
+  const leaveAlone = (): Process => stampEvent(process, here, message);
+  // [forward] A clock that is behind the earliest time at which the message can have arrived is set forward to that
+  // time. Without the rule, messages never change a clock.
+  if (!here.rules.forward) return leaveAlone();
+  if (isBehind) return set(earliestArrival);
+  // [never-back] This clock is not behind the message's time, and a clock is never set back. Without the rule, it
+  // adopts that time anyway.
+  return here.rules["never-back"] ? leaveAlone() : set(earliestArrival);
 }
 
 /** Returns the shortest safe duration of a call, ε / (1 − κ), as measured by a crystal that may run fast. */

@@ -56,9 +56,9 @@ function replay(state: State, list: List, loggedAt: number | undefined, here: He
     why.replays(list, here);
     return { ...state, list };
   }
-  // The backup delivers each interrupt at the same instruction as the primary did, not as soon as it hears of it.
-  const interruptAt = here.rules.exact ? loggedAt : 0;
-  const executed = runGuest(interruptAt);
+  // The backup runs the same program, and delivers the interrupt at the instruction where the primary logged it.
+  // Without the rule, it delivers the interrupt as soon as it hears of it, before the first instruction.
+  const executed = here.rules.exact ? runGuest({ interruptAt: loggedAt }) : runGuest({ interruptAt: 0 });
 
   const isAdded = executed.includes("add");
   why.replaysInterrupt(list, isAdded, here);
@@ -119,13 +119,13 @@ export const handlers: Handlers<BackupTypes> = {
       const hasBackup = state.role === "primary";
       const hasBackupToWaitFor = hasBackup && here.settings.design !== "replica";
       // The Output Rule (§2.2): the primary holds back its reply until the backup has acknowledged the write.
-      const holdsReply = here.rules.output ? hasBackupToWaitFor : false;
+      const holdsReply = here.rules.output && hasBackupToWaitFor;
       const next = holdsReply ? { ...state, list } : acknowledge({ ...state, list }, list, here);
 
       const interrupt = hasInterrupts(here.settings) && { interruptAt: primaryInterruptAt };
       if (hasBackup) here.send("B", { type: "Copy", list, epoch: state.epoch, ...interrupt });
       why.storesWrite(item, holdsReply, hasBackup, here);
-      return interrupt ? { ...next, executed: runGuest(interrupt.interruptAt) } : next;
+      return interrupt ? { ...next, executed: runGuest(interrupt) } : next;
     },
     Copy: (state, { list, epoch, interruptAt }, from, here) => {
       if (state.role === "halted") {

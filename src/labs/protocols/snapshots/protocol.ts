@@ -24,10 +24,12 @@ function record(process: Process, done: readonly NodeId[], here: Here): Process 
     recorded: process.state,
     open: here.peers.filter((id) => !done.includes(id)),
   };
+  if (!here.rules.markAtOnce) return { ...recorded, owed: here.peers };
+  const outgoing = here.rules.markSender ? here.peers : recorded.open;
   // Having recorded its state, a process sends a marker on each outgoing channel, ahead of any further message. Without
   // the rule, it owes the markers, and may send them later.
-  if (!here.rules.first || !here.rules.markAtOnce) return { ...recorded, owed: here.peers };
-  for (const to of here.rules.markSender ? here.peers : recorded.open) here.send(to, markerOf(process));
+  if (!here.rules.first) return { ...recorded, owed: here.peers };
+  for (const to of outgoing) here.send(to, markerOf(process));
   return recorded;
 }
 
@@ -49,9 +51,9 @@ function receiveMessage(process: Process, content: string, from: NodeId, here: H
   const next = { ...process, state: stateAfterReceiving(behaviour, process.state, content) };
   if (!process.open.includes(from)) return next;
   why.catches(from, here);
-  const underWay = [...process.underWay, { from, content }];
   // The process has recorded its state, but this channel's marker has not arrived. The message was therefore in flight,
   // and is recorded as part of the channel's state.
+  const underWay = [...process.underWay, { from, content }];
   return here.rules.underWay ? { ...next, underWay } : next;
 }
 

@@ -285,9 +285,11 @@ function assignTimestamp(
   const start = rules.start ? latest : earliest;
   // The commit timestamp is at least the participant's prepare timestamp.
   const prepared = rules.afterPrepare ? preparedAt : 0;
-  // [monotonic] A commit timestamp is later than any timestamp that this leader has assigned, the last being `passed`.
-  const next = rules.monotonic ? replica.log.passed + 1 : 0;
-  const at = maxTimestamp(1, start, prepared, next);
+  // [monotonic] A commit timestamp (at) is the latest of several lower bounds. One of them keeps it later than any
+  // timestamp that this leader has assigned.
+  const lastAssigned = replica.log.passed;
+  const afterEarlierOnes = rules.monotonic ? lastAssigned + 1 : 0;
+  const at = maxTimestamp(1, start, prepared, afterEarlierOnes);
 
   if (!holdsLease(replica, self, at)) {
     here.respond(null, task.id);
@@ -335,6 +337,7 @@ function advanceCommit(replica: SpannerReplica, here: Here, hasWaited = false): 
     return commit(replica, task, at, here);
   }
   here.setTimer("commit wait", timeUntilPast(at, earliest));
+
   why.waits(at, earliest, here);
   return here.rules.hideInWait ? replica : serveWaitingReads(replica, here);
 }
@@ -540,21 +543,21 @@ function serveWaitingReads(before: SpannerReplica, here: Here): SpannerReplica {
   for (const read of before.waiting) {
     const unapplied = replica.log.entries.find(({ applied, at }) => !applied && at <= read.at);
     const exposed = unapplied === exposedWrite(replica, here) ? unapplied : undefined;
-    const open = exposed ? undefined : unapplied;
-    // A server answers a read only when no write at or before its timestamp can still arrive: its safe time has reached
-    // that timestamp (passed). A prepared but undecided write (open) holds the safe time back, so the read waits.
-    const blocker = here.rules.safe ? open : undefined;
-    const passed = blocker ? undefined : advanceSafeTime(replica, read.at, here.self);
+    const undecidedWrite = exposed ? undefined : unapplied;
+    // A server answers a read only once its safe time has reached the read's timestamp. A write that is prepared at or
+    // before that timestamp, but still undecided, holds the safe time back, so the read waits.
+    const mustWait = here.rules.safe && undecidedWrite !== undefined;
+    const passed = mustWait ? undefined : advanceSafeTime(replica, read.at, here.self);
 
     if (passed) {
-      why.serves(read, open, exposed, here);
+      why.serves(read, undecidedWrite, exposed, here);
       const at = exposed?.at ?? visibleVersionAt(replica, read.at);
       if (read.reader !== here.self) here.send(read.reader, { type: "found", id: read.id, at });
       replica = read.reader === here.self ? collectRead(passed, groupOf(here.self), read.id, at, here) : passed;
       continue;
     }
     replica = { ...replica, waiting: [...replica.waiting, read] };
-    if (open) why.blocksRead(read, open, here);
+    if (undecidedWrite) why.blocksRead(read, undecidedWrite, here);
     else if (replica.vote.to !== here.self) here.send(replica.vote.to, { type: "pass", at: read.at });
   }
   return replica;

@@ -66,10 +66,9 @@ function forgetWorker(state: State, worker: string, here: Here): State {
   if (heldData && here.rules.lineage) why.recovers(here);
   const where = omitWhere(state.where, (_, at) => at === worker);
   const running = omitWhere(state.running, (w) => w === worker);
-  // §5.1: the driver forgets where the lost partitions were, so the scheduler recomputes them from their lineage.
-  // Without the rule, losing data fails the job.
-  const fails = here.rules.lineage ? false : heldData;
-  if (fails) return { ...state, job: "failed" };
+  // [lineage] §5.1: the driver forgets where the lost partitions were, so the scheduler recomputes them from their
+  // lineage. Without the rule, losing data fails the job.
+  if (heldData && !here.rules.lineage) return { ...state, job: "failed" };
   return { ...state, where, running };
 }
 

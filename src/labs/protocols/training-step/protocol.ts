@@ -43,8 +43,8 @@ function compute(state: State, here: Here): State {
       ? gpus.map((_, at) => (at === rank ? { value: dot(row, state.vector), from: [rank] } : null))
       : gradientOf(state.vector, rank).map((value) => ({ value, from: [rank] }));
   // The GPUs exchange and sum their gradients before any update. Without the all-reduce, each applies its own at once.
-  const nextStep = mode === "data" && !here.rules.allReduce ? "Finish" : "Exchange";
-  here.send(here.self, { type: nextStep });
+  const skipsExchange = mode === "data" && !here.rules.allReduce;
+  here.send(here.self, { type: skipsExchange ? "Finish" : "Exchange" });
 
   return { ...state, started: 1, chunks };
 }

@@ -51,11 +51,11 @@ function attempt(state: State, who: Who, run: Config): Attempt {
   const read = before.read.map((old, row) => (reads.includes(row) && state.rows[row]?.findLast(isVisible)) || old);
   const written = writes?.(valuesOf(read)) ?? {};
   const draft = before.draft.map((old, row) => written[row] ?? old);
-  const needed = draft.map((value, row) => (value !== null ? "exclusive" : read[row] ? "shared" : null));
+  const locksOnUsedRows = draft.map((value, row) => (value !== null ? "exclusive" : read[row] ? "shared" : null));
   const isLocking = run.settings.control === "locking";
   // Two-phase locking: a transaction holds a lock on every row that it has used, until it ends. Without the rule, it
   // keeps none after a statement.
-  const locks = isLocking && run.rules.hold ? needed : [];
+  const locks = isLocking && run.rules.hold ? locksOnUsedRows : [];
 
   const theirs = state[other(who)].locks;
   return {
@@ -82,6 +82,7 @@ function commit(state: State, who: Who, run: Config): State {
   const isChecked = (row: number): boolean => written.includes(row) || (run.rules.validate && wasRead(row));
   const changed = newestVersions(state).flatMap(({ at }, row) => (at > start && isChecked(row) ? row : []));
   if (usesSnapshots(run) && changed.length > 0) return abort(state, who, changed);
+
   const at = state.clock + Math.min(written.length, 1);
   const rows = state.rows.map((versions, row) => {
     const value = draft[row] ?? null;

@@ -9,7 +9,7 @@ function propose(s: State, request: Txn, here: Here): State {
   const isTaken = request.op === "create" && treeOf(s.log).master !== null;
   const isExpired = request.op === "write" && isClosed(s.log);
   if (isExpired && here.rules.session) why.refusesWrite(here);
-  // Once the leader has expired a session, it turns that session's writes into errors.
+  // [session] Once the leader has expired a session, it turns that session's writes into errors.
   const isError = isTaken || (here.rules.session && isExpired);
   const txn: Txn = isError ? { ...request, isError } : request;
 

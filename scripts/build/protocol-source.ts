@@ -1,0 +1,29 @@
+// Reads what “In code” shows for a built-in protocol, with the same function that compiles a user's file.
+import { existsSync, readFileSync } from "node:fs";
+import { findRuleCode } from "../../src/lab-kit/compiler/rule-code";
+import { tokenizeSource } from "../../src/lab-kit/compiler/tokens";
+import type { CodeLine } from "../../src/lab-kit/lab";
+import type { ProtocolSource } from "../../src/lab-kit/public/rule-source";
+
+/** Returns the handlers of a one-file version, which lie between its first heading and “The simulation”. */
+function handlersIn(path: string): readonly CodeLine[] {
+  const text = readFileSync(path, "utf8");
+  const end = text.indexOf("// ————— The simulation");
+  if (end < 0) throw new Error(`${path} needs the heading “The simulation” after its handlers.`);
+  const handlers = text.slice(text.indexOf("// —————"), end).trimEnd();
+  return handlers.split("\n").map((line) => ({ text: line }));
+}
+
+export function protocolSource(id: string): ProtocolSource {
+  const path = `src/labs/protocols/${id}/protocol.ts`;
+  const rules = findRuleCode(new Map([[path, tokenizeSource(path, readFileSync(path, "utf8"))]]));
+  const oneFile = `media/examples/simulations/short-${id}.lab.ts`;
+  return existsSync(oneFile) ? { rules, wholeAlgorithm: handlersIn(oneFile) } : { rules };
+}
+
+/** Prints lines as text, with «» around what is marked. */
+export function excerptText(lines: readonly CodeLine[]): string {
+  const withMarks = ({ text, marks = [] }: CodeLine): string =>
+    marks.reduceRight((line, [from, to]) => `${line.slice(0, from)}«${line.slice(from, to)}»${line.slice(to)}`, text);
+  return lines.map(withMarks).join("\n");
+}

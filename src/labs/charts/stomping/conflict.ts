@@ -1,4 +1,4 @@
-// Resolves concurrent writes to one key from several regions, by the rules that real libraries use.
+// Resolves concurrent writes to one key from several regions, by one of ten rules.
 import { type Choose, cloudRegions, roundTripsMs } from "../chart-kit";
 
 export const conflictRules = {

@@ -1,9 +1,8 @@
-// Which of several concurrent writes is “stomped”, under the rule in “Anti-Entropy Bandits”, Lamport's footnote and the
-// rules of current libraries.
+// Which of several concurrent writes is “stomped”, under the rule in “Anti-Entropy Bandits”, Lamport's footnote and
+// other common rules.
 import { blue, orange, rich, choiceOptions, cloudRegions, defineStudy, parseGuide } from "../chart-kit";
 import { stompingCsvHeaders } from "../csv-headers";
 import { conflictRules, replicaNumberings } from "./conflict";
-import { libraryRulesTable } from "./libraries";
 import { writesPicture } from "./picture";
 import { type Settings, shareKept, tallyOf } from "./tally";
 
@@ -27,7 +26,7 @@ export default defineStudy<Settings>({
   session: "s5",
   paper: "Bengfort et al., “Anti-Entropy Bandits for Geo-Replicated Consistency”, ICDCS 2018",
   summary:
-    "When several replicas write the same key at once, one write “stomps” the others. Which one survives under the rules of the paper, of Lamport and of current libraries?",
+    "When several replicas write the same key at once, one write “stomps” the others. Which one survives under the paper's rule, Lamport's and eight others?",
   simplifications: [
     "Each write is sent directly to all other regions and takes half of the measured round-trip time.",
     "No region writes again before all regions have received the writes.",
@@ -179,7 +178,6 @@ export default defineStudy<Settings>({
         ),
     },
   },
-  exhibits: () => [libraryRulesTable],
   guide: parseGuide(`
 # Which write survives?
 When two regions write the same key concurrently, every replica must discard the same value. The paper's rule breaks

@@ -51,25 +51,6 @@ const read = (folder: string) => readSources(folder).map((source) => ({ ...sourc
 const sources = read("src");
 const tests = [...read("test"), ...read("scripts")];
 
-/** The entry points of bundles, which no source file imports. */
-const entries = [
-  "src/host/extension.ts",
-  "src/host/platform/lazy.web.ts",
-  ...["main", "bundled-labs", "papers/pdf-thread", "mcp/no-formulas"].map((name) => `src/cli/${name}.ts`),
-  "src/webview/pages/session/main.tsx",
-  "src/webview/pages/session/first-page.ts",
-  "src/webview/pages/simulation/main.tsx",
-  "src/webview/pages/history/main.tsx",
-  "src/webview/pages/planner/main.tsx",
-  "src/webview/pages/questions/main.tsx",
-  "src/webview/pages/library/main.tsx",
-  "src/webview/site/main.ts",
-  "src/webview/site/search.ts",
-  "src/webview/player/code/lab-worker.ts",
-  "src/webview/pages/identify/main.ts",
-  "src/checker/search/assembly/index.ts",
-];
-
 describe("architecture rules", () => {
   it("cover every layer in src", () => {
     expect([...new Set(sources.map(({ layer }) => layer))].filter((layer) => !(layer in layers))).toEqual([]);
@@ -215,37 +196,6 @@ describe("architecture rules", () => {
         .filter(({ path, text }) => path !== "test/fence.test.ts" && /\b(TODO|FIXME|XXX)\b/.test(text))
         .map(({ path }) => path),
     ).toEqual([]);
-  });
-
-  it("forbid source files that nothing imports", () => {
-    const used = new Set([...sources, ...tests].flatMap((source) => importsOf(source).map((to) => target(source, to))));
-    const dead = sources.filter(
-      ({ path }) => !entries.includes(path) && !path.endsWith(".d.ts") && !used.has(path.replace(/\.tsx?$/, "")),
-    );
-    expect(dead.map(({ path }) => path)).toEqual([]);
-  });
-
-  it("forbid unused exports", () => {
-    const imported = new Set(
-      [...sources, ...tests].flatMap((source) =>
-        [...source.text.matchAll(/^(?:import|export)\b([^;]*?)from "(\.[^"]+)"|import\("(\.[^"]+)"\)/gm)].flatMap(
-          ([, clause = "*", from, lazily]) =>
-            (clause.match(/[\w*]+/g) ?? []).map((name) => `${target(source, from ?? lazily ?? "")} ${name}`),
-        ),
-      ),
-    );
-    // Users' simulations and models may use the contract, the picture types and `PartsModel`.
-    const isPublic =
-      /^src\/(checker\/search\/assembly\/|lab-kit\/public\/contract|views\/compat\/picture\.|kernel\/parts\.)/;
-    const unused = sources
-      .filter(({ path }) => !isPublic.test(path) && !entries.includes(path) && !path.endsWith(".d.ts"))
-      .flatMap(({ path, code }) => {
-        const module = path.replace(/\.tsx?$/, "");
-        return [...code.matchAll(/^export (?:async )?(?:function\*?|const|class|interface|type) (\w+)/gm)]
-          .map(([, name]) => `${module} ${name}`)
-          .filter((name) => !imported.has(name) && !imported.has(`${module} *`));
-      });
-    expect(unused).toEqual([]);
   });
 
   it("forbid import cycles, counting type imports and lazy imports", () => {

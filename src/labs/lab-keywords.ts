@@ -1,6 +1,6 @@
 // Search keywords for each simulation, beyond the words of its title and summary.
 
-const keywords: Readonly<Record<string, readonly string[]>> = {
+export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   paxos: ["consensus", "quorum", "majority", "leader election", "proposer", "acceptor"],
   "multi-paxos": [
     "Multi-Paxos",
@@ -88,7 +88,4 @@ const keywords: Readonly<Record<string, readonly string[]>> = {
   protobuf: ["Protocol Buffers", "serialization", "backward compatibility"],
 };
 
-export const keywordsOf = (lab: string): readonly string[] => keywords[lab] ?? [];
-
-/** The ids that have keywords. A test checks that each names a simulation. */
-export const labsWithKeywords = Object.keys(keywords);
+export const keywordsOf = (lab: string): readonly string[] => labKeywords[lab] ?? [];

@@ -16,7 +16,7 @@ export function* explore<S, A>(
   return search.result();
 }
 
-/** Runs a search to its end. For tests, benchmarks and small models. */
+/** Runs a search to its end. For small models. */
 export function exploreAll<S, A>(
   packed: PackedModel<S, A>,
   options: Partial<ExploreOptions> = {},

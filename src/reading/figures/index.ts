@@ -69,7 +69,7 @@ import {
   testModesFigure,
 } from "./paxos-live";
 import { paxosCostsFigure } from "./paxos-costs";
-import { type FigureName, currentFigureNames, formerFigureNames } from "./names";
+import type { FigureName, formerFigureNames } from "./names";
 import { temperatureFigure } from "./temperature";
 import { figureWidth, type StaticFigure } from "./figure";
 import { visibilityLatencyFigure } from "./visibility";
@@ -161,9 +161,6 @@ export const figures: Readonly<Record<FigureName, StaticFigure>> = {
 const formerFigures: Readonly<Record<(typeof formerFigureNames)[number], StaticFigure>> = {
   "commit-wait": commitWaitFigure,
 };
-
-/** Every valid figure name, including aliases. */
-export const figureNames: readonly string[] = [...currentFigureNames, ...formerFigureNames];
 
 export function findFigure(name: string): StaticFigure | undefined {
   const all: Readonly<Record<string, StaticFigure>> = { ...formerFigures, ...figures };

@@ -12,7 +12,7 @@ import {
   scenarioRows,
   sessionRows,
 } from "../../../src/host/library/session-picks";
-import { keywordsOf, labsWithKeywords } from "../../../src/labs/lab-keywords";
+import { keywordsOf, labKeywords } from "../../../src/labs/lab-keywords";
 import { labQuestions } from "../../../src/labs/lab-questions";
 import { simulationsByTopic } from "../../../src/reading/library-topics";
 import { knownPapers } from "../../../src/reading/papers/known-papers";
@@ -155,9 +155,9 @@ describe("simulation keywords", () => {
   });
 
   it("exist for every listed simulation, and only for simulations that exist", () => {
-    expect(labsWithKeywords).toEqual(expect.arrayContaining(rows.map(({ value }) => value.id)));
+    expect(Object.keys(labKeywords)).toEqual(expect.arrayContaining(rows.map(({ value }) => value.id)));
     const ids = builtInLabs.map((lab) => lab.id);
-    expect(ids).toEqual(expect.arrayContaining([...labsWithKeywords, ...Object.keys(labQuestions)]));
+    expect(ids).toEqual(expect.arrayContaining([...Object.keys(labKeywords), ...Object.keys(labQuestions)]));
   });
 });
 

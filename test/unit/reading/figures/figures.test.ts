@@ -9,8 +9,8 @@ import {
   sessionsUntilOvertaken,
   movingAverageAfter,
 } from "../../../../src/reading/figures/learning-rate";
-import { figureNames, figures, figureSvg } from "../../../../src/reading/figures/index";
-import { currentFigureNames } from "../../../../src/reading/figures/names";
+import { figures, figureSvg } from "../../../../src/reading/figures/index";
+import { currentFigureNames, formerFigureNames } from "../../../../src/reading/figures/names";
 import { groupBShareAfter } from "../../../../src/reading/figures/filtering-bias";
 import { lamportTimestamps, mutexEvents } from "../../../../src/reading/figures/queues";
 import { daysUntilWarm, blobKinds } from "../../../../src/reading/figures/request-age";
@@ -104,7 +104,7 @@ describe("figures in a session", () => {
     return { session, problems, html: renderPage(summer.season, session, problems, known) };
   };
 
-  it.each(figureNames)(
+  it.each([...currentFigureNames, ...formerFigureNames])(
     "renders %s with a full text alternative, as a safe standalone SVG without invalid numbers",
     (name) => {
       const svg = figureSvg(name);

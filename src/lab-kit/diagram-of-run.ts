@@ -1,4 +1,4 @@
-// Lays out one state of a run as a *diagram*: a diagram made of positioned shapes. The panel, figures, exports and the
+// Lays out one state of a run as a *diagram*: a picture made of positioned shapes. The panel, figures, exports and the
 // CLI all start here.
 import { readClock } from "../kernel/clocks";
 import type { RunSetup } from "../kernel/model";

@@ -47,7 +47,7 @@ export const lessonFormat = [
   textField("write", "paxos-b3", "An exercise in which the reader implements the rule."),
   textField("title", '""', "The lesson's heading. It must not give away a prediction's answer."),
   textField("topic", "questions", "The id of the group of discussion points that the lesson prepares for."),
-  textField("text", '""', "What to do at this lesson and why, in one or two sentences."),
+  textField("text", '""', "What to do in this lesson and why, in one or two sentences."),
   {
     ...textField(
       "options",

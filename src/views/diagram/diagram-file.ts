@@ -1,4 +1,4 @@
-// Writes a diagram (a *diagram*) as a self-contained SVG document.
+// Writes a diagram as a self-contained SVG document.
 import type { Size } from "../draw/geometry";
 import { group, text } from "../draw/marks";
 import { type FileOptions, marksToFile, svgMargin } from "../draw/svg-file";

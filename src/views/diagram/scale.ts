@@ -1,4 +1,4 @@
-// Fits a diagram (a *diagram*) to the available space.
+// Fits a diagram to the available space.
 import type { Size } from "../draw/geometry";
 
 /** The smallest size at which a diagram is laid out. Less space scales it down, so that its parts do not collide. */

@@ -2,8 +2,10 @@
 import type { Finding } from "../chart-kit";
 import { headlines } from "./headlines";
 import { incidentPicture } from "./incident-picture";
-import { heldRacePicture, racePicture } from "./picture";
+import { practicePicture } from "./practice-picture";
+import { heldRacePicture, racePicture } from "./race-picture";
 import type { Settings } from "./settings";
+import { spreadPicture } from "./spread-picture";
 
 const uniform = { strategy: "uniform" } as const;
 
@@ -19,6 +21,21 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       of("local", uniform) < 6 &&
       Math.abs(of("crossing") - 33) < 4 &&
       Math.abs(of("crossing", uniform) - 75) < 3,
+  },
+  "one-write": {
+    title: "One write spreads by gossip",
+    claim: "With random peers, a write takes more than two seconds to reach all 45 replicas.",
+    at: { ...uniform, learning: 1 },
+    picture: spreadPicture,
+    controls: [],
+    holds: (of) => of("visibility") > 2 && of("visibility") < 3,
+  },
+  practice: {
+    title: "The links that pay grow thick",
+    claim: "As the replicas practise, more and more of their calls stay within a region.",
+    picture: practicePicture,
+    controls: [],
+    holds: (of) => of("local") > 4 * of("local", uniform),
   },
   "no-speed": {
     title: "A reward that ignores speed",

@@ -12,6 +12,7 @@ it.each([
   ["s1", "parrots/who-pays", "an estimated 552", /552 tonnes of CO₂[^]*Maldives/],
   ["s3", "placement/cooling", "After about three months", /warm: about 19/],
   ["s3", "durability/line", "12 and 18", /^6$[^]*^12$[^]*^18$[^]*^24$/m],
+  ["s5", "bandits/one-write", "only eleven do", /11 of 45 replicas know/],
   ["s5", "bandits/neighbours", "three calls in four leave their continent", /75\s% of calls leave/],
   ["s5", "bandits/neighbours", "only about one in three does", /3[1-5]\s% of calls leave/],
   ["s5", "bandits/neighbours", "1.8 seconds instead of 2.3", /1\.8\ss instead of 2\.3\ss/],

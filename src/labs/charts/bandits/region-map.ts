@@ -1,0 +1,154 @@
+// The world map on which this chart's pictures are drawn: its regions with their replicas, and the routes between them.
+import * as kit from "../chart-kit";
+import type { Link } from "./race";
+
+export const wholeWorld: kit.MapBounds = { west: -140, east: 168, south: -46, north: 66 };
+
+/** Crowded regions are drawn a few degrees from their cities, so that their replicas do not overlap. */
+const displaced: Readonly<Record<string, readonly [latitude: number, longitude: number]>> = {
+  Oregon: [46, -120],
+  California: [36, -120],
+  Ohio: [41, -88],
+  Virginia: [36, -78],
+  Canada: [47, -73],
+  Ireland: [52, -12],
+  London: [55, -1],
+  Paris: [46, 0],
+  Frankfurt: [50, 11],
+  Seoul: [38, 126],
+};
+
+type Side = "above" | "below" | "left" | "right";
+
+/** The side of a region on which its name goes, if that is not below. */
+const nameSides: Readonly<Record<string, Side>> = {
+  Oregon: "above",
+  Ohio: "left",
+  Canada: "above",
+  Ireland: "left",
+  London: "above",
+  Frankfurt: "right",
+  Seoul: "above",
+};
+
+export interface RegionMap extends kit.WorldMap {
+  readonly box: kit.Box;
+  /** The radius of a region's disc. */
+  readonly radius: number;
+  /** By index into `cloudRegions`. */
+  readonly centreOf: (region: number) => kit.Point;
+}
+
+export function regionMap(box: kit.Box, bounds = wholeWorld): RegionMap {
+  const map = kit.worldMap(box, bounds);
+  const centreOf = (region: number): kit.Point => {
+    const { name = "", latitude = 0, longitude = 0 } = kit.cloudRegions[region] ?? {};
+    const [north, east] = displaced[name] ?? [latitude, longitude];
+    return map.locate({ latitude: north, longitude: east });
+  };
+  return { ...map, box, centreOf, radius: kit.clamp(4.6 * map.perDegree, 2, 13) };
+}
+
+export const crossesContinents = (from: number, to: number): boolean =>
+  kit.cloudRegions[from]?.continent !== kit.cloudRegions[to]?.continent;
+
+/** Returns the control point of a curve that bows to the north, as a great circle does. */
+function bendOf(from: kit.Point, to: kit.Point): kit.Point {
+  const bend = from.x < to.x ? 0.18 : -0.18;
+  return { x: (from.x + to.x) / 2 + bend * (to.y - from.y), y: (from.y + to.y) / 2 - bend * (to.x - from.x) };
+}
+
+const coordinates = ({ x, y }: kit.Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+
+/** Returns the path data of the curve between two places. */
+export const arc = (from: kit.Point, to: kit.Point): string =>
+  `M${coordinates(from)}Q${coordinates(bendOf(from, to))} ${coordinates(to)}`;
+
+/** Returns the point that lies a share of the way along `arc`. */
+export function alongArc(from: kit.Point, to: kit.Point, share: number): kit.Point {
+  const bend = bendOf(from, to);
+  return kit.lerpPoint(kit.lerpPoint(from, bend, share), kit.lerpPoint(bend, to, share), share);
+}
+
+/** Draws the shorter way round the world between two regions. It may leave by one edge and return by the other. */
+export function route(map: RegionMap, from: number, to: number, style: kit.MarkStyle): kit.Mark {
+  const start = map.centreOf(from);
+  const end = map.centreOf(to);
+  const equator = 360 * map.perDegree;
+  if (Math.abs(end.x - start.x) <= equator / 2) return kit.path(arc(start, end), style);
+  const turn = Math.sign(end.x - start.x) * equator;
+  return kit.path(arc(start, { ...end, x: end.x - turn }) + arc({ ...start, x: start.x + turn }, end), style);
+}
+
+/** Draws each link as thick as its share of all calls. Calls within a region make a ring around it. */
+export function linkMarks(map: RegionMap, links: readonly Link[]): kit.Marks {
+  const marks = links
+    .toSorted((one, other) => one.share - other.share)
+    .map(({ from, to, share }) => {
+      const weight = Math.max(105 * map.perDegree * share, 0.4);
+      if (from === to) return kit.circle(map.centreOf(from), map.radius + weight, { fill: "blue", opacity: 0.75 });
+      if (!crossesContinents(from, to)) return route(map, from, to, { stroke: "blue", weight, opacity: 0.85 });
+      return route(map, from, to, { stroke: "orange", weight, opacity: kit.clamp(36 * share, 0.22, 0.6) });
+    });
+  return kit.group(marks, { clip: map.box });
+}
+
+/** A replica, which is filled once it has the write. */
+interface Dot {
+  readonly region: number;
+  readonly isFilled: boolean;
+}
+
+const regionsOf = (dots: readonly Dot[]): readonly number[] => [...new Set(dots.map(({ region }) => region))];
+
+/** Draws each region as a disc that holds its replicas. */
+export function replicaMarks(map: RegionMap, dots: readonly Dot[], fill: kit.Colour): kit.Marks {
+  return regionsOf(dots).map((region) => {
+    const centre = map.centreOf(region);
+    const own = dots.filter((dot) => dot.region === region);
+    const reach = own.length === 1 ? 0 : 0.5 * map.radius;
+    const replicas = own.map(({ isFilled }, nth) => {
+      const angle = (2 * Math.PI * nth) / own.length;
+      const at = { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
+      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? fill : kit.pale("ink", 0.2) });
+    });
+    return [kit.circle(centre, map.radius, { fill: "paper", stroke: "muted" }), replicas];
+  });
+}
+
+/** Names the regions, clear of their rings. */
+export function nameMarks(map: RegionMap, dots: readonly Dot[], clearance = 0): kit.Marks {
+  const font = { size: 12, halo: true } as const;
+  const regions = regionsOf(dots);
+  const labels = regions.map((region) => {
+    const name = kit.cloudRegions[region]?.name ?? "";
+    const { x, y } = map.centreOf(region);
+    const reach = map.radius + clearance;
+    const margin = kit.measureText(name, font) / 2 + 2;
+    const middle = kit.clamp(x, map.box.x + margin, map.box.x + map.box.width - margin);
+    const places: Readonly<Record<Side, kit.TextMark>> = {
+      above: kit.text({ x: middle, y: y - reach - 8 }, name, { ...font, align: "middle" }),
+      below: kit.text({ x: middle, y: y + reach + 8 }, name, { ...font, align: "middle" }),
+      left: kit.text({ x: x - reach - 4, y }, name, { ...font, align: "end" }),
+      right: kit.text({ x: x + reach + 4, y }, name, font),
+    };
+    const close = kit.text({ x: x - map.radius - 4, y }, name, { ...font, align: "end" });
+    return [places[nameSides[name] ?? "below"], places.left, places.right, places.below, places.above, close];
+  });
+  const discs = regions.map((region) => {
+    const { x, y } = map.centreOf(region);
+    const half = 0.7 * map.radius;
+    return { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
+  });
+  return kit.labelsThatFit(labels, map.box, discs);
+}
+
+/** Draws who calls whom on a map with named regions. */
+export function callMap(map: RegionMap, links: readonly Link[], dots: readonly Dot[]): kit.Marks {
+  return [
+    map.marks,
+    linkMarks(map, links),
+    replicaMarks(map, dots, "bright"),
+    nameMarks(map, dots, 2.5 * map.perDegree),
+  ];
+}

@@ -1,0 +1,77 @@
+// What the pictures of Tokyo share: their data, the call that is being animated, and the tag that shows its reward.
+import {
+  fontSizes,
+  lerp,
+  type Marks,
+  measureText,
+  type PictureView,
+  type Point,
+  polygon,
+  rect,
+  text,
+} from "../chart-kit";
+import type { Call } from "./simulation";
+import { countCalls } from "./tokyo";
+import type { Rivals } from "./tokyo-game";
+
+export interface Tokyo {
+  readonly calls: readonly Call[];
+  /** Whether the caption is about the last call, which is then animated and marked. */
+  readonly isAboutLast: boolean;
+  /** Set in the reader's game, which hides the peers' names until `rivals` are shown. `order` lists the arms by row. */
+  readonly game?: {
+    readonly order: readonly number[];
+    readonly news: readonly number[];
+    readonly rivals: Rivals | undefined;
+  };
+  /** The number of calls that the history has room for. */
+  readonly length?: number;
+  /** Set once the link next door is slow. */
+  readonly isSlow?: boolean;
+  /** The same run with a moving average. */
+  readonly forgetful?: readonly Call[] | undefined;
+}
+
+export type View = PictureView<Tokyo>;
+
+export const score = (reward: number): string => reward.toFixed(2);
+export const total = (reward: number): string => reward.toFixed(1);
+export const milliseconds = (time: number): string => `${Math.round(time)} ms`;
+
+/** A link is as thick as its share of this many of the latest calls. */
+const RECENT_CALLS = 12;
+
+export const linkWeight = (calls: readonly Call[], arm: number): number =>
+  1.2 + (9 * countCalls(calls.slice(-RECENT_CALLS), arm)) / RECENT_CALLS;
+
+interface Instant {
+  readonly done: readonly Call[];
+  /** The call in progress, and its own progress from 0 to 1. */
+  readonly call?: Call | undefined;
+  readonly at: number;
+}
+
+/** Returns the calls that the animation has reached. It skims those before the last, which it plays in full. */
+export function instantOf({ calls, isAboutLast }: Tokyo, { previous, progress }: View): Instant {
+  const from = Math.min(previous?.calls.length ?? calls.length, calls.length);
+  const last = isAboutLast ? calls.length - 1 : calls.length;
+  let skimming = 0;
+  if (from < last) skimming = isAboutLast ? 0.3 : 1;
+  if (progress < skimming) return { done: calls.slice(0, Math.floor(lerp(from, last, progress / skimming))), at: 1 };
+  const at = from === calls.length || skimming === 1 ? 1 : (progress - skimming) / (1 - skimming);
+  return { done: calls.slice(0, last), call: calls[last], at };
+}
+
+/** A tag that points at the place on a bar's scale where the call's reward lies. */
+export function drawReward({ isRandom, reward }: Call, { x, y }: Point, view: View): Marks {
+  const font = { size: fontSizes(view).small, bold: true, colour: "paper" } as const;
+  const words = `${isRandom ? "random call:" : "reward"} ${score(reward)}`;
+  const width = measureText(words, font) + 14;
+  const left = Math.min(x - width / 2, view.width - width);
+  const tip = [-6, 6, 0].map((dx) => ({ x: x + dx, y: y - (dx === 0 ? 10 : 18) }));
+  return [
+    rect({ x: left, y: y - 38, width, height: 21 }, { fill: "bright", radius: 5 }),
+    polygon(tip, { fill: "bright" }),
+    text({ x: left + 7, y: y - 27 }, words, font),
+  ];
+}

@@ -1,0 +1,34 @@
+// The customers of a guide's story. Each has a phone that follows the order at the local replica.
+import { draw, type Face, type GridRow, type NodeId, type Notice, type PhoneMark, type View } from "../lab-kit";
+import { findUnsharedEntry } from "./properties";
+import { type AntiEntropyTypes, type Entry, valueName } from "./state";
+
+type GossipView = View<AntiEntropyTypes>;
+
+const faces: readonly Face[] = ["curls", "bun", "short hair"];
+
+/** Returns the latest write that a replica has confirmed to its own customer. */
+function lastOrderAt(node: NodeId, key: string, { steps }: GossipView): Entry | undefined {
+  const write = steps.findLast((step) => step.node === node && step.request?.type === "write");
+  return write?.states[node]?.entries[key];
+}
+
+function phoneOf(node: NodeId, key: string, view: GossipView): PhoneMark {
+  const held = view.stateOf(node).entries[key];
+  const ordered = lastOrderAt(node, key, view);
+  // Losing a tie is the protocol's price, and only saddens the customer. The other two mishaps violate its properties.
+  const isStomped = ordered !== undefined && held?.count === ordered.count && held.value !== ordered.value;
+  const isUndone = ordered !== undefined && (held?.count ?? 0) < ordered.count;
+  const isLeftOut = findUnsharedEntry(view.states, view)?.peer === node;
+  const wrong = isUndone || isLeftOut;
+  const screen: Notice = held ? { text: valueName(held.value), icon: "cart", wrong } : { text: "no order", wrong };
+  const status = { text: ordered ? `ordered ${valueName(ordered.value)}` : "", wrong: isUndone };
+  const face = faces[view.nodes.indexOf(node) % faces.length];
+  const owner = { face, mood: wrong || isStomped ? "sad" : "calm", tint: held?.value } as const;
+  return draw.phone(`${node} customer`, { ...owner, screen, status, wrong, height: 190 });
+}
+
+export const customerRow = (key: string, view: GossipView): GridRow => ({
+  head: draw.label("customers", "Customer", { tone: "strong" }),
+  cells: view.nodes.map((node) => phoneOf(node, key, view)),
+});

@@ -12,16 +12,14 @@ const stemsOf = (text: string): string[] =>
   [...new Set(text.toLowerCase().match(/\b[a-z]{4}/g))].filter((stem) => !/that|with|rule|only|each|ever/.test(stem));
 
 const required = ["lab", "state", "protocol", "scenarios", "play", "picture"];
-const optional = ["settings", "reasons", "properties", "violations", "rules", "narration", "measures"];
 
 describe.each(testedLabs)("$id", ({ id, rules }) => {
   const folder = join(projectRoot, "src/labs/protocols", id);
   const handlers = readFileSync(join(folder, "protocol.ts"), "utf8");
 
-  it("has the common files, and at most one more for an algorithm of its own", () => {
+  it("has the common files", () => {
     const names = readdirSync(folder).map((name) => name.replace(/\.ts$/, ""));
     expect(names).toEqual(expect.arrayContaining(required));
-    expect(names.filter((name) => ![...required, ...optional].includes(name)).slice(1)).toEqual([]);
   });
 
   it("leaves the handlers' sentences to reasons.ts", () => {

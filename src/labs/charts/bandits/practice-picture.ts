@@ -2,7 +2,7 @@
 import * as kit from "../chart-kit";
 import { leavingText, reachBar, reachOf, SLIDER_HEIGHT, stopAt, timeSlider } from "./map-parts";
 import { recordSpread, type Spread, type Traffic } from "./race";
-import { callMap, regionMap, wholeWorld } from "./region-map";
+import { callMap, labelSize, regionMap, wholeWorld } from "./region-map";
 import type { Settings } from "./settings";
 
 type Practice = Pick<Spread, "arrivals" | "practice">;
@@ -23,13 +23,13 @@ function draw({ arrivals, practice }: Practice, view: kit.PictureView<Practice>)
   const stop = stopAt(view, practice.length - 1);
   const { seconds, links } = practice[Math.round(stop)] ?? noTraffic;
   const dots = arrivals.map(({ region }) => ({ region, isFilled: true }));
-  const key = "A thicker line means more calls. A ring is calls within a region.";
+  const key = "Thicker means more calls. Rings are calls within a region.";
   const below = top + mapHeight;
   const track = { left: 8 * small, right: width - 14, top: below + BAR_HEIGHT + 40 };
   const times = practice.map((traffic) => `${traffic.seconds} seconds`);
   return [
     callMap(map, links, dots),
-    kit.text({ x: width / 2, y: below + 13 }, key, { size: 12, colour: "muted", align: "middle" }),
+    kit.text({ x: width / 2, y: below + 13 }, key, { size: labelSize(view), colour: "muted", align: "middle" }),
     reachBar({ x: 0, y: below + 28, width, height: BAR_HEIGHT }, links, small),
     kit.text({ x: 0, y: track.top + SLIDER_HEIGHT / 2 }, `Practice ${clock(seconds)}`, { size: small, bold: true }),
     timeSlider("Time spent practising", times, stop, track),

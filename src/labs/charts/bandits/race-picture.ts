@@ -2,7 +2,7 @@
 import * as kit from "../chart-kit";
 import { formatSeconds, leavingText, reachOf, SLIDER_HEIGHT, stopAt, timeSlider } from "./map-parts";
 import { hasArrived, lastArrival, recordSpread, type Spread, spreadAtRandom } from "./race";
-import { callMap, linkMarks, regionMap, replicaMarks, wholeWorld } from "./region-map";
+import { callMap, labelSize, linkMarks, regionMap, replicaMarks, wholeWorld } from "./region-map";
 import type { Settings } from "./settings";
 
 interface Race {
@@ -41,34 +41,50 @@ const SLIDER_STEPS = 24;
 const dotsAt = ({ arrivals }: Spread, now: number) =>
   arrivals.map((arrival) => ({ region: arrival.region, isFilled: hasArrived(arrival, now) }));
 
+const shortLeavingText = ({ links }: Spread): string => `${kit.wholePercent(reachOf(links).crossing)} of calls leave`;
+
 /** Writes a map's title and its share of long calls along its southern edge, where there are no regions. */
 function mapTitle(box: kit.Box, title: string, spread: Spread, view: kit.Size): kit.Marks {
   const { small, large } = kit.fontSizes(view);
-  const centre = box.x + box.width * 0.58;
+  const centre = box.x + box.width * 0.6;
   const foot = box.y + box.height - small / 2 - 5;
   const style = { bold: true, halo: true, align: "middle" } as const;
   return [
-    kit.text({ x: centre, y: foot - large - 2 }, title, { ...style, size: large }),
-    kit.text({ x: centre, y: foot }, leavingText(spread.links), { ...style, size: small, colour: "orange" }),
+    kit.text({ x: centre, y: foot - large - 2 }, title, { ...style, size: box.width < 400 ? small : large }),
+    kit.text({ x: centre, y: foot }, box.width < 400 ? shortLeavingText(spread) : leavingText(spread.links), {
+      ...style,
+      size: small,
+      colour: "orange",
+    }),
   ];
 }
 
 /** Draws the random world in miniature, for comparison. */
-function baselineMap(box: kit.Box, random: Spread, now: number): kit.Marks {
+function baselineMap(box: kit.Box, random: Spread, now: number, view: kit.Size): kit.Marks {
   const map = regionMap({ ...box, y: box.y + 16, height: box.height - 32 });
-  const crossing = `${kit.wholePercent(reachOf(random.links).crossing)} leave`;
   return [
-    kit.text({ x: box.x, y: box.y + 7 }, RANDOM, { size: 12, bold: true }),
+    kit.text({ x: box.x, y: box.y + 7 }, RANDOM, { size: labelSize(view), bold: true }),
     map.marks,
     linkMarks(map, random.links),
     replicaMarks(map, dotsAt(random, now), "bright"),
-    kit.text({ x: box.x, y: box.y + box.height - 7 }, crossing, { size: 12, bold: true, colour: "orange" }),
+    kit.text({ x: box.x, y: box.y + box.height - 7 }, shortLeavingText(random), {
+      size: labelSize(view),
+      bold: true,
+      colour: "orange",
+    }),
   ];
 }
 
 /** One runner of the race: a bar that grows with time, with a notch for each replica that the write has reached. */
-function runner(box: kit.Box, title: string, spread: Spread | undefined, now: number, end: number): kit.Marks {
-  const font = { size: kit.fontSizes({ ...box, width: box.width * 1.5 }).small, bold: true };
+function runner(
+  box: kit.Box,
+  title: string,
+  spread: Spread | undefined,
+  now: number,
+  end: number,
+  size: number,
+): kit.Marks {
+  const font = { size, bold: true };
   const xOf = kit.linearScale(0, end, box.x, box.x + box.width);
   const bar = { x: box.x, y: box.y + 18, height: kit.clamp(box.height - 24, 10, 22) };
   const track = kit.rect({ ...bar, width: box.width }, { fill: kit.pale("ink", 0.06), radius: 3 });
@@ -78,7 +94,11 @@ function runner(box: kit.Box, title: string, spread: Spread | undefined, now: nu
   const elapsed = Math.min(now, lastArrival(spread.arrivals));
   const reached = spread.arrivals.filter((arrival) => hasArrived(arrival, now));
   const notches = reached.map(({ seconds }) => ({ x: xOf(seconds ?? 0), y: bar.y + bar.height / 2 }));
-  const watch = `${reached.length} of ${spread.arrivals.length} in ${formatSeconds(elapsed)}`;
+  const wordings = [
+    `${reached.length} of ${spread.arrivals.length} in ${formatSeconds(elapsed)}`,
+    formatSeconds(elapsed),
+  ];
+  const watch = kit.firstFitting(wordings, box.width - kit.measureText(title, font) - 8, font);
   return [
     name,
     track,
@@ -90,6 +110,7 @@ function runner(box: kit.Box, title: string, spread: Spread | undefined, now: nu
 
 function draw({ title, random, chosen }: Race, view: kit.PictureView<Race>): kit.Marks {
   const { width, height } = view;
+  const { small } = kit.fontSizes(view);
   const belowHeight = kit.clamp(height * 0.3, 96, 130);
   const mapHeight = Math.min(height - belowHeight - 8, 1.12 * kit.mapHeight(width, wholeWorld));
   const top = (height - mapHeight - belowHeight - 8) / 2;
@@ -107,9 +128,9 @@ function draw({ title, random, chosen }: Race, view: kit.PictureView<Race>): kit
   return [
     callMap(map, shown.links, dotsAt(shown, now)),
     mapTitle(map.box, chosen ? title : RANDOM, shown, view),
-    chosen && baselineMap({ x: 0, y: below, width: insetWidth, height: belowHeight }, random, now),
-    runner(lane, RANDOM, random, now, end),
-    runner({ ...lane, y: below + lane.height }, title, chosen, now, end),
+    chosen && baselineMap({ x: 0, y: below, width: insetWidth, height: belowHeight }, random, now, view),
+    runner(lane, RANDOM, random, now, end, small),
+    runner({ ...lane, y: below + lane.height }, title, chosen, now, end, small),
     chosen && timeSlider("Time since the write", times, stop, track),
   ];
 }

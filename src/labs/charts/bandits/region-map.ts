@@ -116,9 +116,12 @@ export function replicaMarks(map: RegionMap, dots: readonly Dot[], fill: kit.Col
   });
 }
 
+/** The smallest legible font size in a picture of this width. */
+export const labelSize = (picture: Pick<kit.Size, "width">): number => (kit.isNarrow(picture) ? 12 : 13);
+
 /** Names the regions, clear of their rings. */
 export function nameMarks(map: RegionMap, dots: readonly Dot[], clearance = 0): kit.Marks {
-  const font = { size: 12, halo: true } as const;
+  const font = { size: labelSize(map.box), halo: true } as const;
   const regions = regionsOf(dots);
   const labels = regions.map((region) => {
     const name = kit.cloudRegions[region]?.name ?? "";

@@ -1,15 +1,5 @@
-// What the pictures of Tokyo share: their data, the call that is being animated, and the tag that shows its reward.
-import {
-  fontSizes,
-  lerp,
-  type Marks,
-  measureText,
-  type PictureView,
-  type Point,
-  polygon,
-  rect,
-  text,
-} from "../chart-kit";
+// What the pictures of Tokyo share: their data, and the call that is being animated.
+import { lerp, type PictureView } from "../chart-kit";
 import type { Call } from "./simulation";
 import { countCalls } from "./tokyo";
 import type { Rivals } from "./tokyo-game";
@@ -60,18 +50,4 @@ export function instantOf({ calls, isAboutLast }: Tokyo, { previous, progress }:
   if (progress < skimming) return { done: calls.slice(0, Math.floor(lerp(from, last, progress / skimming))), at: 1 };
   const at = from === calls.length || skimming === 1 ? 1 : (progress - skimming) / (1 - skimming);
   return { done: calls.slice(0, last), call: calls[last], at };
-}
-
-/** A tag that points at the place on a bar's scale where the call's reward lies. */
-export function drawReward({ isRandom, reward }: Call, { x, y }: Point, view: View): Marks {
-  const font = { size: fontSizes(view).small, bold: true, colour: "paper" } as const;
-  const words = `${isRandom ? "random call:" : "reward"} ${score(reward)}`;
-  const width = measureText(words, font) + 14;
-  const left = Math.min(x - width / 2, view.width - width);
-  const tip = [-6, 6, 0].map((dx) => ({ x: x + dx, y: y - (dx === 0 ? 10 : 18) }));
-  return [
-    rect({ x: left, y: y - 38, width, height: 21 }, { fill: "bright", radius: 5 }),
-    polygon(tip, { fill: "bright" }),
-    text({ x: left + 7, y: y - 27 }, words, font),
-  ];
 }

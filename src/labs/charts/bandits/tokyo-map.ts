@@ -1,10 +1,10 @@
 // Draws Tokyo and its peers on a map centred on the Pacific. Each peer has a card with its average reward, and the
 // link to it thickens as Tokyo calls it.
 import * as kit from "../chart-kit";
-import { arc, alongArc } from "./region-map";
+import { alongArc, arc, labelSize } from "./region-map";
 import { regionIndex } from "./settings";
 import { favouriteOf, nextDoor, peers, slowRoundTrip } from "./tokyo";
-import { drawReward, instantOf, linkWeight, milliseconds, score, type Tokyo, type View } from "./tokyo-frame";
+import { instantOf, linkWeight, milliseconds, score, type Tokyo, type View } from "./tokyo-frame";
 
 const pacific: kit.MapBounds = { west: -20, east: 306, south: -46, north: 66 };
 
@@ -41,6 +41,20 @@ const nearestIn = (box: kit.Box, { x, y }: kit.Point): kit.Point => ({
   y: kit.clamp(y, box.y + 4, box.y + box.height - 4),
 });
 
+/** Points at the place on a bar's scale where the latest reward lies. */
+function rewardPointer(bar: kit.Box, reward: number): kit.Mark {
+  const x = bar.x + bar.width * reward;
+  const tip = bar.y + bar.height - 5;
+  return kit.polygon(
+    [
+      { x, y: tip },
+      { x: x - 6, y: tip + 10 },
+      { x: x + 6, y: tip + 10 },
+    ],
+    { fill: "bright", stroke: "paper" },
+  );
+}
+
 export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks {
   const { marks, locate } = kit.worldMap(box, pacific);
   const placeOf = (region: string): kit.Point => locate(kit.cloudRegions[regionIndex(region)] ?? offshore);
@@ -59,10 +73,12 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
     const value = kit.lerp(before, current?.estimates[arm] ?? before, kit.phase(at, 0.7, 1));
     const card = cardBox(name, end, box, view);
     const bar = { x: card.x + 6, y: card.y + card.height / 2, width: card.width - 12, height: card.height / 2 - 5 };
+    const isLowest = card.y + card.height + 20 > box.y + box.height;
+    const favouriteAt = { x: card.x + card.width / 2, y: isLowest ? card.y - 9 : card.y + card.height + 10 };
     const inBar = { x: bar.x + 5, y: bar.y + bar.height / 2 };
     const titleY = card.y + card.height / 4 + 1;
     const time = isSlow ? slowRoundTrip : latest?.roundTrip;
-    const timeStyle = { size: 12, align: "end", bold: isSlow, colour: isSlow ? "red" : "muted" } as const;
+    const timeStyle = { size: labelSize(view), align: "end", bold: isSlow, colour: isSlow ? "red" : "muted" } as const;
     const usual = latest || current ? hue : kit.pale("ink", 0.3);
     return {
       link: kit.path(arc(hub, end), { stroke: isSlow ? "red" : usual, weight: linkWeight(seen, arm) }),
@@ -70,15 +86,21 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
         kit.line(end, nearestIn(card, end), { stroke: "muted", dash: [2, 2] }),
         kit.circle(end, 6, { fill: hue, stroke: "paper", weight: 1.5 }),
         current && at < 0.4 && kit.circle(alongArc(hub, end, 1 - Math.abs(1 - at / 0.2)), 8, { fill: hue }),
-        kit.rect(card, { fill: "paper", stroke: hue, weight: arm === favourite ? 3 : 1, radius: 6 }),
+        kit.rect(card, {
+          fill: current ? kit.pale(hue, 0.14) : "paper",
+          stroke: hue,
+          weight: arm === favourite ? 3 : 1,
+          radius: 6,
+        }),
         kit.text({ x: bar.x, y: titleY }, name, { size: small, bold: true }),
         time !== undefined && kit.text({ x: bar.x + bar.width, y: titleY }, milliseconds(time), timeStyle),
         kit.rect(bar, { fill: kit.pale("ink", 0.08), radius: 3 }),
         value > 0 && kit.rect({ ...bar, width: bar.width * value }, { fill: hue, radius: 3 }),
-        value > 0.3 && kit.text(inBar, score(value), { size: 12, bold: true, colour: "paper" }),
-        !latest && kit.text(inBar, "not tried yet", { size: 12, colour: "muted" }),
+        current && at > 0.4 && rewardPointer(bar, current.reward),
+        value > 0.3 && kit.text(inBar, score(value), { size: labelSize(view), bold: true, colour: "paper" }),
+        !latest && kit.text(inBar, "not tried yet", { size: labelSize(view), colour: "muted" }),
         arm === favourite &&
-          kit.text({ x: card.x + card.width / 2, y: card.y + card.height + 10 }, "favourite", {
+          kit.text(favouriteAt, "favourite", {
             size: small,
             bold: true,
             colour: hue,
@@ -86,7 +108,6 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
             align: "middle",
           }),
       ],
-      tag: current && at > 0.4 && drawReward(current, { x: bar.x + bar.width * current.reward, y: card.y + 10 }, view),
     };
   });
   const keyAt = { x: box.x + 8, y: box.y + box.height - 12 };
@@ -99,7 +120,10 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
     parts.map(({ peer }) => peer),
     kit.circle(hub, 9, { fill: "bright", stroke: "paper", weight: 1.5 }),
     kit.text({ x: hub.x + 2, y: hub.y - 24 }, "Tokyo", { size: large, bold: true, halo: true }),
-    kit.text(keyAt, "Bars: average reward", { size: 12, colour: "muted", halo: true }),
-    parts.map(({ tag }) => tag),
+    kit.text(keyAt, call ? "Bar: average. ▲ This call." : "Bar: average reward", {
+      size: labelSize(view),
+      colour: "muted",
+      halo: true,
+    }),
   ];
 }

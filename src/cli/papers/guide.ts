@@ -1,4 +1,4 @@
-// `guide`: checks a guide against its papers, or prints its article.
+// `guide`: checks a guide against its papers and its own runs, and writes its proofs or prints its article.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
@@ -7,6 +7,9 @@ import type { Session } from "../../reading/session/session";
 import { UsageError } from "../arguments";
 import { commandUsage } from "../help";
 import type { OptionValues } from "../options";
+import { articleText } from "../proofs/article-text";
+import { proofread } from "../proofs/proofread";
+import { writeProofs } from "../proofs/write-proofs";
 import { checkGuideFile, formatProblem, readGuideFile, sharedCopyOf } from "./guide-file";
 import { readPdf } from "./read-pdf";
 import { SharedPapers } from "./shared-papers";
@@ -16,16 +19,14 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   if (path === undefined) throw new UsageError(`Name a session file.\n${commandUsage("guide")}`);
   const guide = await readGuideFile(path);
   if (article) {
-    if (json || pdf.length > 0)
-      throw new UsageError("--article prints the text, so it takes neither --pdf nor --json.");
-    const { articleText } = await import("./guide-article");
-    console.log(articleText(guide.session, guide.source, guide.registry));
+    if (json || pdf.length > 0 || folder !== undefined || only)
+      throw new UsageError("--article prints the text, so it takes no other option.");
+    console.log(articleText(guide.session, await proofread(guide, { frames: "last" })));
     return 0;
   }
-  const { problemsIn, proofread } = await import("../proofs/proofread");
   const drawn = only ? "all" : "first and last";
-  const proofs = await proofread(guide, { only, frames: folder === undefined ? "last" : drawn });
-  if (folder !== undefined) console.error(await (await import("../proofs/write-proofs")).writeProofs(proofs, folder));
+  const proofs = await proofread(guide, { only, frames: folder === undefined ? "none" : drawn });
+  if (folder !== undefined) console.error(await writeProofs(proofs, folder));
   const given = new Map(pdf.map((option) => parsePdfOption(option, guide.session)));
   const shared = new SharedPapers();
   const papers = new Map<string, SourcePaper>();
@@ -35,7 +36,7 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     const content = file === undefined ? sharedCopyOf(reading, guide, shared.all())?.content : await readPdf(file);
     if (content) papers.set(reading.id, new SourcePaper(content));
   }
-  const check = checkGuideFile(guide, papers, problemsIn(proofs));
+  const check = checkGuideFile(guide, papers, proofs.problems);
   const summary = summariseCheck(check);
   if (json) {
     const problems = check.problems.map(({ line, from = 0, severity, message }) => ({

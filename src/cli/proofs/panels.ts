@@ -1,5 +1,6 @@
 // Draws what a guide's stage shows as still *panels*, with the stage's own layout and captions.
 import { runToEnd } from "../../base/generators";
+import { memoize } from "../../base/maps";
 import { resolveStudySettings } from "../../lab-kit/charts/evaluate-study";
 import { chartSeedCount, type Study, type StudyFinding, type StudySettings } from "../../lab-kit/charts/study";
 import { drawResult, openingTask, pictureDrawing } from "../../lab-kit/charts/study-drawing";
@@ -16,34 +17,29 @@ import { type Drawing, fitChartLegibly } from "../../views/chart/drawing";
 import { diagramShapes } from "../../views/diagram/diagram";
 import { fitDiagram } from "../../views/diagram/scale";
 import { shapeMarks } from "../../views/diagram/shape-marks";
+import type { Size } from "../../views/draw/geometry";
 import { group, type Marks } from "../../views/draw/marks";
 import { plainText } from "../../views/draw/rich-text";
 import { formatPhrase } from "../../views/presenter";
 import { RunIndex } from "../../views/run-index";
+import type { Frames, Panel } from "./proof";
 
 /** The picture's size beside a text on a small laptop, in pixels. */
 export const pictureSize = { width: 450, height: 380 } as const;
 
-export interface Panel {
-  /** When the reader sees it, such as "With the rule". */
-  readonly label: string;
-  /** Fills `pictureSize`. */
-  readonly marks: Marks;
-  /** The captions that lead up to the picture. */
-  readonly lines: readonly string[];
-}
-
-/** The frames of an animation to draw. */
-export type Frames = "last" | "first and last" | "all";
-
 function chooseFrames<T>(all: readonly T[], frames: Frames): readonly T[] {
   if (frames === "all" || all.length <= 1) return all;
-  return frames === "last" ? all.slice(-1) : [...all.slice(0, 1), ...all.slice(-1)];
+  return frames === "first and last" ? [...all.slice(0, 1), ...all.slice(-1)] : all.slice(-1);
 }
 
-export function clipPicture(clip: Clip, state = clip.to): Marks {
+const lastPictureOf = memoize((clip: Clip): Marks => drawClip(clip, clip.to, pictureSize));
+
+export const clipPicture = (clip: Clip, state = clip.to, space: Size = pictureSize): Marks =>
+  state === clip.to && space === pictureSize ? lastPictureOf(clip) : drawClip(clip, state, space);
+
+function drawClip(clip: Clip, state: number, space: Size): Marks {
   const { presenter } = clip.lab;
-  const { size, scale } = fitDiagram(pictureSize);
+  const { size, scale } = fitDiagram(space);
   const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, state), { presenter, size });
   return group(shapeMarks(diagramShapes(keyframe), new RunIndex(presenter).extend(clip.run).tints), { scale });
 }

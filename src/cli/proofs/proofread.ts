@@ -9,16 +9,19 @@ import type { UserLab } from "../../lab-kit/public/user-lab";
 import { UsageError } from "../arguments";
 import { proofsCommand, runIsolated } from "../run-isolated";
 import { withUserPath } from "../user-lab";
-import type { Frames } from "./panels";
-import { playGuide, type Proof, proofOf } from "./proof";
+import { castProblems } from "./cast-faults";
+import { emptyProof, error, type Frames, type Proof } from "./proof";
+import { playGuide, proofOf } from "./proof-of";
 import { type Subject, subjectsOf } from "./subjects";
 
 export interface Proofs {
   readonly title: string;
   readonly rows: readonly (Subject & Proof)[];
+  /** The faults of the rows, and those of the guide as a whole. */
+  readonly problems: readonly Problem[];
 }
 
-interface Guide {
+export interface Guide {
   readonly session: Session;
   readonly source: string;
   readonly registry: LabRegistry;
@@ -45,20 +48,25 @@ export interface ProofsRequest {
 
 export async function proofread({ session, source, registry, labFiles }: Guide, options: Options): Promise<Proofs> {
   const { frames, only = [], signal } = options;
-  const subjects = select(subjectsOf(session, source, registry), only);
+  const { subjects: all, problems: unclaimed } = subjectsOf(session, source, registry);
+  const subjects = select(all, only);
   const guide = guideScenesOf(session);
-  const proofs = new Map<Subject, Proof | undefined>();
+  const proofs = new Map<Subject, Proof>();
   for (const [lab, path] of labFiles) {
     const own = subjects.filter((subject) => subject.lab === lab);
     const results = own.length > 0 ? await proofsOfFile(path, { guide, lab, subjects: own, frames }, signal) : [];
-    for (const [at, subject] of own.entries()) proofs.set(subject, results[at]);
+    for (const [at, subject] of own.entries()) proofs.set(subject, results[at] ?? emptyProof);
   }
   const played = playGuide(guide);
   const rows = subjects.map((subject) => ({
     ...subject,
     ...(proofs.get(subject) ?? proofOf(played, subject, frames)),
   }));
-  return { title: session.title, rows };
+  const problems = [
+    ...rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line }))),
+    ...(only.length === 0 ? [...castProblems(session, rows), ...unclaimed] : []),
+  ];
+  return { title: session.title, rows, problems };
 }
 
 function select(subjects: readonly Subject[], only: readonly string[]): readonly Subject[] {
@@ -74,17 +82,15 @@ function select(subjects: readonly Subject[], only: readonly string[]): readonly
 
 /** A simulation that does not load is reported once, at its first subject. */
 async function proofsOfFile(path: string, request: ProofsRequest, signal?: AbortSignal): Promise<readonly Proof[]> {
-  const failure = (message: string): readonly Proof[] => [
-    { panels: [], notes: [], faults: [{ severity: "error", message }] },
-  ];
+  const failure = (message: string): readonly Proof[] => [{ ...emptyProof, faults: [error(message)] }];
   try {
     const options = { out: true, error: true, input: request, ...(signal && { signal }) };
-    const { code, out, error } = await runIsolated([proofsCommand], path, options);
+    const { code, out, error: printed } = await runIsolated([proofsCommand], path, options);
     // The simulation may have logged something before the result.
-    return code === 0 ? (JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as Proof[]) : failure(error.trim());
-  } catch (error) {
-    if (signal?.aborted) throw error;
-    return failure(errorMessage(error));
+    return code === 0 ? (JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as Proof[]) : failure(printed.trim());
+  } catch (thrown) {
+    if (signal?.aborted) throw thrown;
+    return failure(errorMessage(thrown));
   }
 }
 
@@ -99,11 +105,8 @@ export function printProofs(own: UserLab, { guide, lab, subjects, frames }: Proo
     if (!thrown) return proof;
     hasThrown = true;
     const message = errorMessage(withUserPath(own.id, thrown));
-    return { ...proof, faults: [...proof.faults, { severity: "error", message }] };
+    return { ...proof, faults: [...proof.faults, error(message)] };
   });
   console.log(`\n${JSON.stringify(proofs)}`);
   return 0;
 }
-
-export const problemsIn = ({ rows }: Proofs): readonly Problem[] =>
-  rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line })));

@@ -2,7 +2,8 @@
 import { upperFirst } from "../../base/text";
 import { group, line, type Marks, paragraph, rect, type TextStyle } from "../../views/draw/marks";
 import { marksToFile } from "../../views/draw/svg-file";
-import { type Panel, pictureSize } from "./panels";
+import { pictureSize } from "./panels";
+import type { Panel } from "./proof";
 import type { Proofs } from "./proofread";
 
 const margin = 16;

@@ -1,10 +1,11 @@
 // A meeting's agenda, as the overview, the meeting view and the website all show it.
 import { memoize, uniqueBy } from "../../base/maps";
+import { labHref } from "../page/destination";
 import { outlineOf } from "../path/outline";
+import type { QuestionRun } from "../scenes/scene";
 import { proposalsTitle } from "../session/parse-check";
 import { guideAuthor } from "../session/point-header";
-import type { TextRange } from "../session/problem";
-import type { Credit, DiscussionPoint, LabReference, Session } from "../session/session";
+import type { Credit, DiscussionPoint, Session } from "../session/session";
 import type { Minutes, MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
 
@@ -31,7 +32,7 @@ export interface AgendaQuestion extends QuestionParts {
   /** The id of the reading that it is about; absent if it serves them all. */
   readonly reading?: string | undefined;
   /** The run that shows the question. */
-  readonly lab?: LabReference | undefined;
+  readonly run?: QuestionRun | undefined;
   /** For a question of a paper's guide: the guide's name, and the id of the point there. */
   readonly guide?: { readonly name: string; readonly point: string };
   /** For a show of hands: the simulation whose proposals are judged, and those that readers have already met. */
@@ -65,27 +66,22 @@ export interface Agenda {
 
 export const bodyLines = memoize(({ body }: Session): readonly string[] => body.split(/\r\n?|\n/));
 
-/**
- * Returns the run that shows a question: the one that it embeds, invites to or else links to first. An invitation to
- * "a related case" shows some other situation, which would mislead under the question's heading.
- */
-export function runOfPoint(session: Session, point: DiscussionPoint): LabReference | undefined {
-  const { embeds, labLinks, bodyLine } = session;
-  const isInPoint = ({ line }: TextRange): boolean => line >= point.line && line < point.end;
-  const links = labLinks.filter(isInPoint);
-  const lines = bodyLines(session);
-  const has = ({ line }: TextRange, words: string): boolean => lines[line - bodyLine]?.includes(words) ?? false;
-  const invitations = links.filter((link) => has(link, "[Try it"));
-  const link = (invitations.length > 0 ? invitations : links).find((each) => !has(each, "[Try it on a related case"));
-  return (embeds.find(isInPoint) ?? link)?.reference;
+/** Earlier releases had no "wait", and kept a run off the shared screen if its link began with these words. */
+const relatedCase = "[Try it on a related case";
+
+/** Returns the run that a meeting shows with a question. */
+export function runOfPoint(session: Session, { run, line, end }: DiscussionPoint): QuestionRun | undefined {
+  const lines = bodyLines(session).slice(line - session.bodyLine, end - session.bodyLine);
+  const href = run && `(${labHref(run.target)})`;
+  return lines.some((text) => href && text.includes(relatedCase) && text.includes(href)) ? undefined : run;
 }
 
 function ownQuestions(session: Session): readonly AgendaQuestion[] {
   return session.points.map((point) => {
     const { id, group, text, by, under } = point;
-    const lab = runOfPoint(session, point);
+    const run = runOfPoint(session, point);
     const { credit, reading } = session.groups.find((each) => each.id === group) ?? {};
-    return { id, text, by, under, lab, reading, ...(by === undefined && credit && { credit }) };
+    return { id, text, by, under, run, reading, ...(by === undefined && credit && { credit }) };
   });
 }
 
@@ -94,9 +90,9 @@ export function agendaQuestions(session: Session): readonly AgendaQuestion[] {
   const lent = (session.borrowed ?? []).flatMap((guide) => ownQuestions(guide.session));
   const outline = outlineOf(session);
   const suggested = outline.suggestions.map(({ id, text, guide, reading }): AgendaQuestion => {
-    const lab = lent.find((question) => question.id === id)?.lab;
+    const run = lent.find((question) => question.id === id)?.run;
     // The prefix keeps a guide's ids apart from the session's own.
-    return { id: `guide.${id}`, text, by: guideAuthor, lab, reading, guide: { name: guide, point: id } };
+    return { id: `guide.${id}`, text, by: guideAuthor, run, reading, guide: { name: guide, point: id } };
   });
   const own = ownQuestions(session);
   const seen = new Set(own.map(({ text }) => questionKey(text)));

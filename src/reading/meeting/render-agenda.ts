@@ -46,7 +46,7 @@ export function agendaOf(
       const title = registry.lab(id)?.title;
       return title === undefined ? [] : [{ id, title }];
     }),
-    charts: [...new Set([...labs, ...questions.flatMap(({ lab }) => lab?.lab ?? [])])].filter(
+    charts: [...new Set([...labs, ...questions.flatMap(({ run }) => run?.target.lab ?? [])])].filter(
       (id) => registry.lab(id)?.kind === "study",
     ),
     next: next && { title: next.title, day: dayOf(next), presenter: next.presenter },
@@ -70,7 +70,7 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
       source === session ? id === question.id : questionKey(text) === questionKey(question.text),
     );
     if (!point) continue;
-    return { ...question, lab: question.lab ?? runOfPoint(source, point), ...partsOf(point, source, registry) };
+    return { ...question, run: question.run ?? runOfPoint(source, point), ...partsOf(point, source, registry) };
   }
   return question;
 }
@@ -90,7 +90,7 @@ function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry
     .map((block) => block.trim())
     .filter((block) => block !== "" && !omittedBlock.test(block))
     // Links into the season cannot be resolved here, and would be marked as broken.
-    .map((block) => block.replace(/\[([^\]]+)\]\((?!https?:)[a-z]+:[^)]*\)/g, "$1"));
+    .map((block) => block.replace(/\[([^\]]+)\]\((?!https?:)[a-z]+:(?:"[^"]*"|[^)"])*\)/g, "$1"));
   const context = { groups: [], registry, home: () => undefined };
   const unlinked = (html: string): string => html.replace(/<\/?a\b[^>]*>| data-block="\d+"/g, "").trim();
   const isFromMember = point.by === undefined ? point.group === "members" : point.by !== guideAuthor;

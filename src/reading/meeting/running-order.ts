@@ -8,6 +8,7 @@ import { canonicalFloatName } from "../papers/reference";
 import { isEvaluation } from "../papers/suggested-plan";
 import { standardQuestions } from "../path/steps";
 import { guideAuthor } from "../session/point-header";
+import type { QuestionRun } from "../scenes/scene";
 import type { LabReference } from "../session/session";
 import type { AgendaQuestion } from "./agenda";
 import { highlightsOf } from "./highlights";
@@ -32,7 +33,7 @@ export interface Stop extends MinutedQuestion {
   readonly heading: string;
   readonly question?: AgendaQuestion;
   readonly spot?: Spot | undefined;
-  readonly run?: LabReference | undefined;
+  readonly run?: QuestionRun | undefined;
 }
 
 export interface Material {
@@ -55,9 +56,10 @@ export const recapStop: Stop = {
 };
 
 /** Only a figure or a table has a run. A section is about too many things. */
-export function runOfPlace({ runs }: Pick<Material, "runs">, place: string): LabReference | undefined {
+export function runOfPlace({ runs }: Pick<Material, "runs">, place: string): QuestionRun | undefined {
   const name = canonicalFloatName(place);
-  return name === undefined ? undefined : runs.find((run) => canonicalFloatName(run.place) === name)?.target;
+  const found = name === undefined ? undefined : runs.find((run) => canonicalFloatName(run.place) === name);
+  return found && { target: found.target };
 }
 
 const headingLengthMax = 150;
@@ -119,7 +121,7 @@ export function editionWarning(note: string | undefined, figure: string | undefi
 }
 
 function questionStop(material: Material, question: AgendaQuestion): Stop {
-  const { id, text, by, credit, passage, lab, hands, reading = material.reading } = question;
+  const { id, text, by, credit, passage, run, hands, reading = material.reading } = question;
   const isOnPaper = reading === material.reading;
   const paper = isOnPaper ? material.paper : undefined;
   const place = isOnPaper ? placeNamedIn(text) : undefined;
@@ -144,7 +146,7 @@ function questionStop(material: Material, question: AgendaQuestion): Stop {
     kind: isMember ? "member" : "guide",
     label: hands ? "A show of hands" : isMember ? asker : source,
     spot: named?.figure || passage === undefined ? named : quoted,
-    run: lab ?? (place === undefined ? undefined : runOfPlace(material, place)),
+    run: run ?? (place === undefined ? undefined : runOfPlace(material, place)),
   };
 }
 
@@ -213,7 +215,9 @@ export interface View {
 export function viewsOf({ question, spot, run }: Stop, charts: readonly string[]): readonly View[] {
   const subject = { shows: "subject", isRevealed: false } as const;
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];
-  const waits = question !== undefined && !charts.includes(run.lab);
+  // The run of a written answer would give it away. Any other run can wait at its set-up.
+  const hasSetUp = question?.answerHtml === undefined && !charts.includes(run.target.lab);
+  const waits = question !== undefined && (run.waits === true || hasSetUp);
   return [
     ...(!waits || (spot ?? question.passage ?? question.contextHtml) ? [subject] : []),
     ...(waits ? [{ shows: "run", isRevealed: false } as const] : []),

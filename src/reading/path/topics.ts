@@ -17,13 +17,13 @@ export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session,
   // Answers are rendered on demand, because the first one parses its whole guide.
   const answers = new Map(
     lent.flatMap(({ topic, source }) =>
-      topic.questions.map(({ id, text }) => [questionKey(text), () => excerpt(id, source)]),
+      topic.questions.map(({ id, text, run }) => [questionKey(text), () => ({ html: excerpt(id, source), run })]),
     ),
   );
   const asked = new Set(points.map(({ text }) => questionKey(text)));
   // A question that was adopted from a guide keeps that guide's answer.
-  const toQuestion = ({ id, text, by }: DiscussionPoint): GroupQuestion =>
-    by === guideAuthor ? { id, text, html: answers.get(questionKey(text))?.() } : { id, text, by };
+  const toQuestion = ({ id, text, by, run }: DiscussionPoint): GroupQuestion =>
+    by === guideAuthor ? { id, text, run, ...answers.get(questionKey(text))?.() } : { id, text, by, run };
   const topics: readonly Topic[] = [
     { title: "From members", source: "members", questions: points.filter(isFromMember).map(toQuestion) },
     ...withLead(
@@ -38,7 +38,7 @@ export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session,
       title: points.length > 0 ? `From the guide: ${topic.title}` : topic.title,
       questions: topic.questions
         .filter(({ text }) => !asked.has(questionKey(text)))
-        .map(({ id, text }) => ({ id, text, html: excerpt(id, source) })),
+        .map(({ id, text, run }) => ({ id, text, run, html: excerpt(id, source) })),
     })),
   ];
   return topics.filter(({ questions }) => questions.length > 0);

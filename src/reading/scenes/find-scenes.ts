@@ -16,8 +16,8 @@ import { cueProblem, parseDestination, ruleProblem } from "../page/destination";
 import { lessonId } from "../path/steps";
 import { Problems } from "../session/problem";
 import type { LabReference, LabRegistry } from "../session/session";
-import type { Prediction, Scene, Switch } from "./scene";
-import { parseCue, parsePredictionIds, parseSceneOptions, parseSwitchTitle } from "./scene-syntax";
+import type { Prediction, Scene, SceneOptions, Switch } from "./scene";
+import { parseCue, parseOptionsIfAny, parsePredictionIds, parseSceneOptions, parseSwitchTitle } from "./scene-syntax";
 
 /** The tokens of one top-level block. */
 export type Block = readonly [Token, ...Token[]];
@@ -102,7 +102,9 @@ function writtenOpenings(blocks: readonly Block[], report: Report): readonly Ope
     const before = blocks[at - 1];
     const cue = link && parseCue(hrefOf(link));
     if (!cue) return [];
-    const options = parseSceneOptions(titleOf(link), (message) => report(message, lineOf(block)));
+    const { waits, ...options } = parseSceneOptions(titleOf(link), (message) => report(message, lineOf(block)));
+    if (waits)
+      report(`"wait" is only for a question's link. To make a figure wait, link to its step #0.`, lineOf(block));
     const scene = { id: hrefOf(link), cue, headline: plainText(block[2]?.children ?? []), ...options };
     return { scene, start: isHeading(before) ? before : block, source: block };
   });
@@ -228,6 +230,11 @@ function readPrediction(list: Block, scene: Pick<Scene, "id" | "headline">, repo
   const items = itemsOf(list);
   const comment = String(list[0].meta?.["id"] ?? "");
   const { id, numbers } = parsePredictionIds(comment, items.length, (message) => report(message, lineOf(list) - 1));
+  const claimsOf = (item: Token | undefined): Pick<SceneOptions, "claims"> => {
+    const [, text = ""] = /<!--([^]*?)-->/.exec(item?.content ?? "") ?? [];
+    const claims = parseOptionsIfAny(text, (message) => report(message, item?.map?.[0] ?? 0))?.claims;
+    return claims ? { claims } : {};
+  };
   return {
     id: lessonId(id ?? `predict:${scene.id.replace(/^lab:/, "")}`),
     question: scene.headline,
@@ -236,6 +243,7 @@ function readPrediction(list: Block, scene: Pick<Scene, "id" | "headline">, repo
       text: plainText(answer),
       feedback: plainText(feedback),
       isRight: items.findIndex(isTicked) === at,
+      ...claimsOf(items[at]),
     })),
   };
 }

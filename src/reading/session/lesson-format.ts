@@ -104,6 +104,11 @@ export const checkFormat = [
   },
   textField("figure", '"Figure 3"', "A figure or table of the paper to show beside the question."),
   textField("lab", "paxos/one-president#chosen", "A simulation to show beside the question."),
+  textField(
+    "play",
+    '"wait; fault: crash A"',
+    "How “lab” plays, as in a link's title. Default: wait. Without “wait”, it appears only with the answer.",
+  ),
   textField("caption", '""', "What the table, figure or simulation shows, and its source."),
   textField("section", '""', "The heading in the guide that explains the answer. Its first words are enough."),
   readingTag,

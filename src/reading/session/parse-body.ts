@@ -71,23 +71,39 @@ export function parseBody(source: Source, registry: LabRegistry, problems: Probl
   checkFoldedParts(tokens, bodyLine, problems);
   for (const token of tokens.filter(isFigureFence))
     parseFigureFence(token.content, bodyLine + (token.map?.[0] ?? 0), problems);
-  const points = collectPoints(tokens, bodyLine, groups, problems);
+  const embeds = tokens.filter(isLabFence).flatMap((token) => {
+    const embed = readEmbed(token.content, bodyLine + (token.map?.[0] ?? 0), problems);
+    if (embed) checkEmbed(embed, registry, problems);
+    return embed ? [embed] : [];
+  });
+  const points = collectPoints(tokens, bodyLine, groups, problems).map((point) =>
+    withRun(point, embeds, links.labLinks),
+  );
   return {
     points,
     leadPoints: pointsNamedIn(tokens).filter((id) => points.some((point) => point.id === id)),
     sections: collectSections(tokens, bodyLine),
-    embeds: tokens.filter(isLabFence).flatMap((token) => {
-      const line = bodyLine + (token.map?.[0] ?? 0);
-      const embed = readEmbed(token.content, line, problems);
-      if (embed) checkEmbed(embed, registry, problems);
-      return embed ? [embed] : [];
-    }),
+    embeds,
     ...links,
     ...readScenes({ tokens, bodyLine, readings }, registry, problems),
     paperMentions: findPaperMentions(tokens),
     key,
     articleWords: countArticleWords(tokens),
   };
+}
+
+/** A point's run is the link that waits, or else its figure, its first link that stands alone, or its first link. */
+function withRun(point: DiscussionPoint, embeds: readonly LabEmbed[], all: readonly LabLink[]): DiscussionPoint {
+  const isInPoint = ({ line }: TextRange): boolean => line >= point.line && line < point.end;
+  const links = all.filter(isInPoint);
+  const candidates: readonly Pick<LabLink, "reference" | "options">[] = [
+    ...links.filter(({ options }) => options?.waits),
+    ...embeds.filter(isInPoint),
+    ...links.filter(({ standsAlone }) => standsAlone),
+    ...links,
+  ];
+  const [first] = candidates;
+  return first ? { ...point, run: { ...first.options, target: first.reference } } : point;
 }
 
 /** Reports malformed formulas, footnotes, and `lab` or `figure` fences. */

@@ -1,5 +1,6 @@
 // Parses and validates "check": a lesson's questions, each with the evidence shown beside it, or its proposals.
 import { parseLabReferenceField, parseSectionField } from "../route/parse-route";
+import { parseSceneOptions } from "../scenes/scene-syntax";
 import type { YamlFields } from "./fields";
 import type { checkFormat } from "./lesson-format";
 import { parseReadingTag } from "./parse-reading-tag";
@@ -75,7 +76,8 @@ function parseEvidence(fields: CheckFields, registry: LabRegistry): Evidence | u
       return parseFigure(fields);
     case "lab": {
       const target = parseLabReferenceField(fields, name, registry);
-      return target && { kind: "simulation", target };
+      const options = parseSceneOptions(fields.text("play") ?? "wait", (message) => fields.warn("play", message));
+      return target && { kind: "simulation", target, ...options };
     }
   }
 }

@@ -90,7 +90,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
-  if (run) return <RunStage key={JSON.stringify(run)} target={run} {...{ casts, isRevealed, warning }} />;
+  if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;
   const { passage = stop.spot?.text, contextHtml } = stop.question ?? {};

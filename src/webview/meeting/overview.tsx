@@ -51,7 +51,10 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
         <div class="flex-row">
           <PaperChoice meeting={meeting} />
           {agenda.labs.map(({ id, title }) => (
-            <Button key={id} onClick={() => open(current.id, { detour: { label: title, run: { lab: id } } })}>
+            <Button
+              key={id}
+              onClick={() => open(current.id, { detour: { label: title, run: { target: { lab: id } } } })}
+            >
               <Icon name="simulation" /> {title}
             </Button>
           ))}

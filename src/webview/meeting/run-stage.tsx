@@ -4,8 +4,7 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
 import { playCue } from "../../lab-kit/story/cue-run";
 import { setUpOf, clipOf } from "../../lab-kit/story/clip";
-import type { Casts } from "../../reading/scenes/scene";
-import type { LabReference } from "../../reading/session/session";
+import { type Casts, type QuestionRun, sceneOfRun } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { PlayerView } from "../player/player-view";
 import { isTurn, type PlayerState } from "../player/state/player-state";
@@ -17,7 +16,7 @@ import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
 
 interface RunProps {
-  readonly target: LabReference;
+  readonly run: QuestionRun;
   readonly isRevealed: boolean;
 }
 
@@ -27,10 +26,11 @@ const frameSize = { width: 560, height: 370 };
 type StageProps = RunProps & { readonly casts: Casts; readonly warning: string | undefined };
 
 export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element {
-  const { target } = props;
+  const { run, isRevealed } = props;
+  const { target } = run;
   const { lab, error } = useGuideLab(target.lab, casts);
   const [frame, { width, height }] = useSize<HTMLDivElement>(frameSize);
-  const scene = { id: "", cue: { kind: "run", target }, headline: "", switches: [] } as const;
+  const showing = { id: 0, scene: sceneOfRun(run), plays: true, isAsking: !isRevealed };
   return (
     <div
       class="meeting-run"
@@ -39,7 +39,7 @@ export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element 
     >
       <Alert kind="problem" text={error} />
       {lab?.kind === "study" ? (
-        <ChartScene study={lab} target={target} scenes={[]} showing={{ id: 0, scene, plays: true, isAsking: false }} />
+        <ChartScene key={isRevealed} study={lab} target={target} scenes={[]} showing={showing} />
       ) : (
         lab && <Run lab={lab} {...props} />
       )}
@@ -48,11 +48,14 @@ export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element 
   );
 }
 
-function Run({ lab, target, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
+function Run({ lab, run: { target, ...options }, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
-  const played = useMemo(() => playCue(lab, { ...run, ...place }, {}), [lab]);
-  const setUp = useMemo(() => setUpOf(played, played.to), [played]);
-  const clip = useMemo(() => clipOf(played, 0, isRevealed ? played.to : setUp), [played, isRevealed]);
+  const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
+  const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
+  const clip = useMemo(
+    () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden: options.hide ?? [] })),
+    [played, isRevealed],
+  );
   const [state, setState] = useState<PlayerState>(() => startClip(clip, isRevealed));
   const [wasRevealed] = useState(isRevealed);
   useLayoutEffect(() => {

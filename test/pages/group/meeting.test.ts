@@ -32,7 +32,7 @@ It can vote twice.
 
 *What about your backups?*
 
-[Try it](lab:raft/disk-lost#two-leaders)
+[Try it](lab:raft/disk-lost#3 "wait; until: two-leaders")
 :::
 `);
 const note: Note = {

@@ -1,7 +1,10 @@
 // What the stage makes of a scene: its cast, what it hides, where it starts, and the article that the terminal prints.
 import { describe, expect, it } from "vitest";
-import { articleText } from "../../../src/cli/papers/guide-article";
-import { playStory, sceneLines } from "../../../src/cli/papers/scene-text";
+import { articleText } from "../../../src/cli/proofs/article-text";
+import { clipPanels } from "../../../src/cli/proofs/panels";
+import { playGuide } from "../../../src/cli/proofs/proof-of";
+import { proofread } from "../../../src/cli/proofs/proofread";
+import { labelsIn } from "../../../src/cli/proofs/transcript";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { clipOfScene } from "../../../src/lab-kit/story/guide-runs";
@@ -46,13 +49,17 @@ colours: tea = yellow, coffee = pink
 > [A crash](lab:paxos/leader-leaves#proposed "fault: crash Lima; until: 0")
 `;
 const { session } = parseSession(source, "1-own.md", knownLabs);
-const story = playStory(session);
+const story = playGuide(session);
 
 function takeAt(index: number, isAsking = false) {
   const scene = story.scenes[index]!;
   const lab = story.lab(scene.cue.kind === "run" ? scene.cue.target.lab : "") as Lab;
   return clipOfScene(lab, story.scenes, scene, isAsking)!;
 }
+
+/** Returns a scene's captions, followed by the words in its last picture. */
+const linesAt = (index: number, isAsking = false): readonly string[] =>
+  clipPanels(takeAt(index, isAsking), "", "last").flatMap(({ lines, marks }) => [...lines, labelsIn(marks).join(" ")]);
 
 function keyframeAt(index: number, isAsking = false) {
   const clip = takeAt(index, isAsking);
@@ -64,7 +71,7 @@ function keyframeAt(index: number, isAsking = false) {
 
 it("a scene plays only what the earlier ones have not shown, or else its fault", () => {
   expect([takeAt(0).from, takeAt(1).from]).toEqual([0, takeAt(0).to]);
-  expect(sceneLines(story, story.scenes[4]!).slice(0, -1)).toEqual(["1. Lima crashes."]);
+  expect(linesAt(4).slice(0, -1)).toEqual(["1. Lima crashes."]);
 });
 
 it("an open question hides a node's cells, the verdict and the captions about it, until it is answered", () => {
@@ -73,13 +80,13 @@ it("an open question hides a node's cells, the verdict and the captions about it
     return [...bodies.flatMap((shape) => (shape.kind === "text" ? shape.text : [])), description].join(" ");
   };
   expect([false, true].map((isAsking) => wordsAt(isAsking).match(/coffee voted/g)?.length)).toEqual([2, 1]);
-  expect(sceneLines(story, story.scenes[2]!).join("\n")).not.toMatch(/\d\. .*Lima|chosen/);
+  expect(linesAt(2, true).join("\n")).not.toMatch(/\d\. .*Lima|chosen/);
   expect(keyframeAt(2, true).description).not.toMatch(/chosen|Lima:/);
 });
 
 describe("a cast", () => {
   it("renames nodes and values in captions and pictures", () => {
-    const text = sceneLines(story, story.scenes[3]!).join("\n");
+    const text = linesAt(3).join("\n");
     expect(text).toMatch(/Oslo.*coffee/);
     expect(text).not.toMatch(/\b(milk|eggs|B|C)\b/);
   });
@@ -107,10 +114,11 @@ describe("a cast", () => {
   });
 });
 
-it("the printed article has each scene and both sides of a switch in place, and then the simplifications", () => {
+it("the printed article has each scene and both sides of a switch in place, and then the simplifications", async () => {
   const parts = ["┌ Tea is chosen", "┌ Then Rome tries", "With the rule: Tea", "Without it: Coffee"];
   const rest = ["Harm: Both tea and coffee", "Cause: Rome ignored Lima.", "- [x] Coffee.", "┌ A list", "” simplifies"];
-  const text = articleText(session, source, knownLabs);
+  const guide = { session, source, registry: knownLabs, labFiles: new Map() };
+  const text = articleText(session, await proofread(guide, { frames: "last" }));
   const offsets = [...parts, ...rest].map((part) => text.indexOf(part));
   expect(offsets).not.toContain(-1);
   expect(offsets).toEqual(offsets.toSorted((a, b) => a - b));

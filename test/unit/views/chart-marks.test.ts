@@ -32,7 +32,7 @@ it("finds texts that are too small, clipped, overlapping or not a value, after t
   ];
   expect(findTextProblems(marks, { width: 600, height: 400 })).toEqual([
     "“shrunk” is 6.5 px high",
-    "“moved” leaves the chart",
+    "“moved” leaves the picture",
     "“covering” overlaps “fine”",
     "“NaN ms” is not a value",
   ]);

@@ -1,7 +1,8 @@
 // Finds illegible text in a chart or a figure.
 import { isNarrow } from "../../../src/views/chart/chart-view";
+import { findIllegibleText } from "../../../src/views/chart/illegible-text";
 import { placeMarks } from "../../../src/views/chart/placed-marks";
-import { type Box, boxesOverlap, type Size } from "../../../src/views/draw/geometry";
+import type { Size } from "../../../src/views/draw/geometry";
 import type { Marks } from "../../../src/views/draw/marks";
 
 /**
@@ -10,21 +11,6 @@ import type { Marks } from "../../../src/views/draw/marks";
  */
 export function findTextProblems(marks: Marks, size: Size, smallestFont = isNarrow(size) ? 12 : 13): readonly string[] {
   const texts = placeMarks(marks).filter((mark) => mark.kind === "text");
-  const shrink = ({ x, y, width, height }: Box): Box => ({
-    x: x + 0.5,
-    y: y + 0.5,
-    width: width - 1,
-    height: height - 1,
-  });
-  return texts.flatMap((one, at) => {
-    const { x, y, width, height } = shrink(one);
-    const isInside = x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height;
-    const other = texts.slice(0, at).find((earlier) => boxesOverlap(shrink(earlier), shrink(one)));
-    return [
-      ...(one.size < smallestFont - 0.01 ? [`is ${one.size} px high`] : []),
-      ...(isInside ? [] : ["leaves the chart"]),
-      ...(other ? [`overlaps “${other.text}”`] : []),
-      ...(/NaN|undefined|Infinity|\[object/.test(one.text) ? ["is not a value"] : []),
-    ].map((problem) => `“${one.text}” ${problem}`);
-  });
+  const small = texts.filter((one) => one.size < smallestFont - 0.01);
+  return [...small.map((one) => `“${one.text}” is ${one.size} px high`), ...findIllegibleText(marks, size)];
 }

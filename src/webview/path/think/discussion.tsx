@@ -1,6 +1,6 @@
 // The group's questions. Each unfolds with a box for the reader's view, and then the guide's answer.
 import type { ComponentChildren, JSX } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { CreditNote } from "../../../overview/credit-note";
 import { escapeProse } from "../../../reading/markdown/escape";
 import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
@@ -18,6 +18,8 @@ import { QuestionCard, QuestionRow, RemarkCard } from "./question-card";
 interface Props extends StepProps<PathStep> {
   readonly open: GroupQuestion | undefined;
   readonly exhibit: ComponentChildren;
+  /** Reports whether the open question's answer is on screen. One that has no answer counts as answered. */
+  readonly setAnswered: (isAnswered: boolean) => void;
 }
 
 /** An agenda of up to this many questions is listed in full. */
@@ -107,15 +109,17 @@ function OpenPoint({
     point: isOwn ? question.id : undefined,
     linkedNote: viewNoteOf(props.host.notes.state.notes, question)?.id,
   });
-  const { shortHtml, moreHtml, simulation } = useMemo(() => answerTo(question), [question]);
+  const { shortHtml, moreHtml } = useMemo(() => answerTo(question), [question]);
   const [isAsked, setAsked] = useState(false);
   const { note, text, isDraft } = state.answer;
-  const below = simulation && props.exhibit;
   const html = escapeProse(question.text);
   // A view that the reader wrote on a remark earlier stays theirs to edit.
   const [hasView] = useState(note !== undefined || text !== "");
-  if (isRemark(question) && !hasView) return <RemarkCard {...{ html, shortHtml, moreHtml, below }} />;
-  const isAnswered = isAsked || (text.trim() !== "" && !isDraft);
+  const isComment = isRemark(question) && !hasView;
+  const isAnswered = isAsked || isComment || shortHtml === "" || (text.trim() !== "" && !isDraft);
+  useLayoutEffect(() => props.setAnswered(isAnswered), [isAnswered]);
+  const below = question.run && (isAnswered || question.run.waits) && props.exhibit;
+  if (isComment) return <RemarkCard {...{ html, shortHtml, moreHtml, below }} />;
   const context = (
     <>
       {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}

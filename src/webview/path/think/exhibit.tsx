@@ -1,16 +1,17 @@
 // What is shown beside the open question: its table, figure or simulation, or else the session's picture.
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CheckStep, GroupQuestion, PathStep } from "../../../reading/path/path";
-import type { Casts } from "../../../reading/scenes/scene";
+import { type Casts, type QuestionRun, sceneOfRun } from "../../../reading/scenes/scene";
 import type { Evidence } from "../../../reading/session/session";
-import type { LabTarget } from "../../../wire/run";
 import { StudyPage } from "../../chart/study-page";
 import { useGuideLab } from "../../player/guide-lab";
+import { ChartScene } from "../../stage/chart-scene";
+import { RunScene } from "../../stage/run-scene";
 import { Alert } from "../../ui/alert";
 import { Cover } from "../../figures/cover";
 import { answerTo } from "../guide-excerpt";
-import { Run } from "../read/section-run";
+import { titleOf } from "../read/section-run";
 import { type PathHost, rendered, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { NamedFigure, StandardExtracts } from "./paper-exhibit";
@@ -32,13 +33,17 @@ export function CheckExhibit(props: StepProps<CheckStep>): JSX.Element | null {
           {caption}
         </div>
       );
-    case "simulation":
+    case "simulation": {
+      const isAnswered = props.progress.done.includes(id);
+      if (!isAnswered && !evidence.waits) return null;
       return (
         <div class="think-exhibit">
-          <Simulation key={id} title="Try it" target={evidence.target} host={props.host} casts={props.path.casts} />
-          {caption}
+          <Simulation key={id} run={evidence} isAnswered={isAnswered} host={props.host} casts={props.path.casts}>
+            {caption}
+          </Simulation>
         </div>
       );
+    }
     case "figure":
       return (
         <div class="think-exhibit">
@@ -68,46 +73,59 @@ const EvidenceTable = ({ header, rows }: Extract<Evidence, { kind: "table" }>): 
   </div>
 );
 
-export function PointExhibit({
-  question,
-  ...props
-}: StepProps<PathStep> & { readonly question: GroupQuestion }): JSX.Element {
+interface PointProps extends StepProps<PathStep> {
+  readonly question: GroupQuestion;
+  readonly isAnswered: boolean;
+}
+
+export function PointExhibit({ question, isAnswered, ...props }: PointProps): JSX.Element {
   const { path, host } = props;
-  const { simulation, invitation = "Try it" } = useMemo(() => answerTo(question), [question]);
-  if (!simulation)
+  const { run } = question;
+  const { invitation } = useMemo(() => answerTo(question), [question]);
+  if (!run || !(isAnswered || run.waits))
     return (
       <SessionPicture {...props} reading={path.topics.find(({ questions }) => questions.includes(question))?.reading} />
     );
   return (
     <div class="think-exhibit">
-      <Simulation key={question.id} title={invitation} target={simulation} host={host} casts={path.casts} />
+      <Simulation key={question.id} title={invitation} casts={path.casts} {...{ run, isAnswered, host }} />
     </div>
   );
 }
 
 interface SimulationProps {
-  readonly title: string;
-  readonly target: LabTarget;
+  /** Shown only with the answer. Defaults to the scenario's title. */
+  readonly title?: string | undefined;
+  readonly run: QuestionRun;
+  readonly isAnswered: boolean;
   readonly host: PathHost;
   readonly casts: Casts;
+  /** The caption. That of a run which waits describes only that moment. */
+  readonly children?: ComponentChildren;
 }
 
-function Simulation({ title, target, host, casts }: SimulationProps): JSX.Element {
+function Simulation({ title, run, isAnswered, host, casts, children }: SimulationProps): JSX.Element {
+  const { target } = run;
   const { lab, error } = useGuideLab(target.lab, casts);
+  const scene = useMemo(() => sceneOfRun(run), []);
+  const showing = { id: 0, scene, plays: isAnswered, isAsking: !isAnswered };
+  const hasPlayedOn = isAnswered && run.waits && lab?.kind !== "study";
+  const answerTitle = title ?? (hasPlayedOn ? "What happens next" : titleOf(lab, target));
+  const picture = (): JSX.Element | undefined => {
+    if (lab?.kind !== "study")
+      return lab && <RunScene key={isAnswered} scenes={[]} openLab={host.openLab} {...{ lab, showing }} />;
+    if (isAnswered) return <StudyPage study={lab} target={target} compact isStop />;
+    return <ChartScene study={lab} scenes={[]} {...{ target, showing }} />;
+  };
   return (
     <>
       <p class="flex-row spread">
-        <span class="path-label">{title}</span>
-        {lab?.kind === "study" && <TextAction onClick={() => host.openLab(target)}>Explore</TextAction>}
+        <span class="path-label">{isAnswered ? answerTitle : "The situation"}</span>
+        {isAnswered && lab?.kind === "study" && <TextAction onClick={() => host.openLab(target)}>Explore</TextAction>}
       </p>
       <Alert kind="banner" text={error} />
-      <div class="think-player">
-        {lab?.kind === "study" ? (
-          <StudyPage study={lab} target={target} compact isStop />
-        ) : (
-          lab && <Run {...{ lab, target, host }} />
-        )}
-      </div>
+      <div class="think-player">{picture()}</div>
+      {!hasPlayedOn && children}
     </>
   );
 }

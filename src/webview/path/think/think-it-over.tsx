@@ -1,5 +1,6 @@
 // "Think it over": the checks, and the group's questions. One question is open at a time.
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import { plural, spellNumber, upperFirst } from "../../../base/text";
 import type { CheckStep, DiscussStep } from "../../../reading/path/path";
 import { unfinishedSteps, withStepOpen } from "../../../reading/path/progress";
@@ -22,11 +23,12 @@ export function ThinkItOver(props: StepProps<CheckStep | DiscussStep>): JSX.Elem
   const checks = path.steps.filter((each) => each.part === "check");
   const questions = path.topics.flatMap((topic) => topic.questions);
   const question = questions.find(({ id }) => id === openQuestion) ?? questions[0];
+  const [answered, setAnswered] = useState<string>();
   const exhibit =
     step.part === "check" ? (
       <CheckExhibit {...props} step={step} />
     ) : (
-      question && <PointExhibit {...props} question={question} />
+      question && <PointExhibit {...props} question={question} isAnswered={answered === question.id} />
     );
   const isWide = width >= breakpoints.column;
   const unfinished = unfinishedSteps(checks, progress);
@@ -80,7 +82,12 @@ export function ThinkItOver(props: StepProps<CheckStep | DiscussStep>): JSX.Elem
                 {`Open two or three that interest you. The rest can wait${path.meeting === undefined ? "" : " for the meeting"}.`}
               </p>
             </div>
-            <Discussion {...props} open={question} exhibit={!isWide && exhibit} />
+            <Discussion
+              {...props}
+              open={question}
+              exhibit={!isWide && exhibit}
+              setAnswered={(isAnswered) => setAnswered(isAnswered ? question?.id : undefined)}
+            />
           </>
         )}
         <Glossary words={path.words} isOpen={false} />

@@ -29,9 +29,9 @@ const read = (text: PaperText): ReadPaper => ({
   labels: inferPageLabels(text, undefined),
 });
 const paper = read(await textOf(slipway(2)));
-const run = { lab: "raft", scenario: "figure-8" };
+const run = { target: { lab: "raft", scenario: "figure-8" } };
 const orderOf = (questions: readonly AgendaQuestion[], more: Partial<Material> = {}) =>
-  runningOrder({ questions, paper, reading: "p", runs: [{ place: "Figure 2", target: run }], askedAt: {}, ...more });
+  runningOrder({ questions, paper, reading: "p", runs: [{ place: "Figure 2", ...run }], askedAt: {}, ...more });
 const labelsOf = (...input: Parameters<typeof orderOf>) => orderOf(...input).map(({ label }) => label);
 const asked = (by: string, text: string, passage?: string): AgendaQuestion => ({ id: by, by, text, passage });
 const quotation = "Each shard is a Raft group [2], so the seal is just one more entry in its log.";
@@ -40,7 +40,7 @@ const fromGuide: AgendaQuestion = {
   by: "guide",
   text: "What can go wrong?",
   answerHtml: "Much",
-  lab: run,
+  run,
 };
 
 /** A page with a heading, some prose and a caption for each of `figures`. */
@@ -162,7 +162,7 @@ describe("the running order", () => {
     expect(stepForward(figure, [], { step: 0 })?.label).toBe("Run it");
     const { detour } = detourTo({ paper, runs: [] }, { kind: "jump", place: "Figure 1" });
     expect(stageAt(stop, [], { step: 1, detour }).spot?.figure?.name).toBe("Figure 1");
-    expect(stageAt(stop, [], stepBack({ step: 1, detour })!).run).toBe(run);
+    expect(stageAt(stop, [], stepBack({ step: 1, detour })!).run).toEqual(run);
   });
 
   it("warns of another edition only for the figure that differs", () => {
@@ -171,12 +171,16 @@ describe("the running order", () => {
     expect(editionWarning(note, "Figure 1")).toBeUndefined();
   });
 
-  it("reveals last, and shows a chart only then", () => {
-    const stop = orderOf([fromGuide]).find(({ id }) => id === fromGuide.id)!;
-    const views = (charts: string[]) => viewsOf(stop, charts).map(({ shows, isRevealed }) => `${shows} ${isRevealed}`);
-    expect([views([]), views(["raft"])]).toEqual([
-      ["run false", "run true"],
-      ["subject false", "run true"],
+  it.each([
+    ["an answer's run", fromGuide, [], "subject"],
+    ["a run that waits", { ...fromGuide, run: { ...run, waits: true } }, [], "run"],
+    ["a member's run", { ...asked("A", "Why?"), run }, [], "run"],
+    ["a member's chart", { ...asked("A", "Why?"), run }, ["raft"], "subject"],
+  ] as const)("reveals %s last", (_, question, charts, first) => {
+    const stop = orderOf([question]).find(({ id }) => id === question.id)!;
+    expect(viewsOf(stop, charts)).toEqual([
+      { shows: first, isRevealed: false },
+      { shows: "run", isRevealed: true },
     ]);
   });
 });
@@ -274,7 +278,7 @@ Why?
   ])("gives a question with %j the run %s", (links, scenario) => {
     const file = { fileName: "1-s.md", source: source.replace(/^\[Try it.*/m, links) };
     const { season: club } = readSeason(undefined, "club", [file], knownLabs);
-    expect(agendaOf(club, club.sessions[0]!, knownLabs, true).questions[0]?.lab?.scenario).toBe(scenario);
+    expect(agendaOf(club, club.sessions[0]!, knownLabs, true).questions[0]?.run?.target.scenario).toBe(scenario);
   });
 
   it.each([

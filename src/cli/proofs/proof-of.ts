@@ -1,0 +1,71 @@
+// Plays one subject of a guide, and returns its proof.
+import { errorMessage } from "../../base/errors";
+import { getOrInsert, uniqueBy } from "../../base/maps";
+import type { Study } from "../../lab-kit/charts/study";
+import type { Lab } from "../../lab-kit/lab";
+import { withCast } from "../../lab-kit/story/cast";
+import { findLab, studies } from "../../labs/index";
+import { type GuideScenes, sceneOfRun } from "../../reading/scenes/scene";
+import { emptyProof, error, type Frames, type Proof } from "./proof";
+import { proposalProof } from "./proposal-proof";
+import { chartProof, figureProof, runProof, type Showing } from "./scene-proof";
+import type { Subject } from "./subjects";
+import { switchProof } from "./switch-proof";
+import { turnProof } from "./turn-proof";
+
+/** A guide's scenes, and its simulations under its cast. */
+export interface PlayedGuide extends GuideScenes {
+  lab(id: string | undefined): Lab | Study | undefined;
+}
+
+/** `own` is a group's own simulation, under the id that the guide uses. */
+export function playGuide(guide: GuideScenes, own?: Lab): PlayedGuide {
+  const labs = new Map<string, Lab | Study | undefined>();
+  const load = (id: string): Lab | Study | undefined => {
+    const lab = id === own?.id ? own : findLab(id);
+    return lab ? withCast(lab, guide.casts) : studies.find((study) => study.id === id);
+  };
+  return { ...guide, lab: (id = "") => getOrInsert(labs, id, () => load(id)) };
+}
+
+export function proofOf(guide: PlayedGuide, subject: Subject, frames: Frames): Proof {
+  try {
+    const proof = play(guide, subject, frames);
+    return { ...proof, faults: uniqueBy(proof.faults, ({ message }) => message) };
+  } catch (thrown) {
+    return { ...emptyProof, faults: [error(errorMessage(thrown))] };
+  }
+}
+
+/** The parser has reported any simulation that does not exist. */
+function play(guide: PlayedGuide, subject: Subject, frames: Frames): Proof {
+  const { scenes } = guide;
+  const lab = guide.lab(subject.lab);
+  const protocol = lab?.kind === "study" ? undefined : lab;
+  switch (subject.kind) {
+    case "scene": {
+      const scene = scenes[subject.scene];
+      return scene ? sceneProof(lab, { scenes, scene, subject, frames }) : emptyProof;
+    }
+    case "switch": {
+      const scene = scenes[subject.scene];
+      const rule = scene?.switches[subject.rule];
+      return scene && rule && protocol ? switchProof(protocol, scenes, { scene, rule }, frames) : emptyProof;
+    }
+    case "link":
+    case "question":
+      return sceneProof(lab, { scenes: [], scene: sceneOfRun(subject.run), subject, frames });
+    case "proposal":
+      return protocol ? proposalProof(protocol, subject.proposal) : emptyProof;
+    case "simulation":
+      return { ...emptyProof, notes: lab?.simplifications ?? [] };
+  }
+}
+
+function sceneProof(lab: Lab | Study | undefined, showing: Showing): Proof {
+  const { cue, headline } = showing.scene;
+  if (cue.kind === "figure") return figureProof(cue.name, showing);
+  if (!lab) return emptyProof;
+  if (lab.kind === "study") return cue.kind === "run" ? chartProof(lab, cue.target, showing) : emptyProof;
+  return cue.kind === "turn" ? turnProof(lab, cue.challenge, headline) : runProof(lab, showing);
+}

@@ -1,0 +1,38 @@
+// The proof of a proposal: its stated verdict beside the checker's.
+import { runToEnd } from "../../base/generators";
+import { defaultSearchBounds } from "../../checker/search/bounds";
+import { judgeProposal } from "../../lab-kit/checks/proposals";
+import type { Lab } from "../../lab-kit/lab";
+import { describeSearches, verdictHeadings, withResult } from "../../lab-kit/proposal-result";
+import { clipOf } from "../../lab-kit/story/clip";
+import { playCue } from "../../lab-kit/story/cue-run";
+import { applyVocabulary } from "../../views/presenter";
+import { clipPanels } from "./panels";
+import { emptyProof, error, type Fault, type Panel, type Proof, warning } from "./proof";
+
+/** A guide has several proposals, and an assistant waits only a minute. `idsrg check --proposals` searches further. */
+const bounds = { ...defaultSearchBounds, statesMax: 500_000 };
+
+export function proposalProof(lab: Lab, id: string): Proof {
+  const declared = lab.proposals.find((each) => each.id === id);
+  if (!declared) {
+    const ids = lab.proposals.map((each) => each.id).join(", ") || "none";
+    return { ...emptyProof, faults: [error(`The simulation has no proposal "${id}"; it has ${ids}.`)] };
+  }
+  const result = declared.result ?? runToEnd(judgeProposal(lab, declared, bounds));
+  const proposal = withResult(declared, result);
+  const { text, verdict, reason, scenario } = proposal;
+  const found = `${verdictHeadings[result.verdict]} ${describeSearches(result)}`;
+  const faults = (): readonly Fault[] => {
+    if (result.verdict === verdict) return [];
+    const report = result.verdict === "undecided" ? warning : error;
+    return [report(`The proposal "${id}" states the verdict "${verdict}". ${found}`)];
+  };
+  const panels = (): readonly Panel[] => {
+    if (!scenario) return [];
+    const played = playCue({ ...lab, proposals: [proposal] }, { lab: lab.id, scenario: scenario.id }, {});
+    return clipPanels(clipOf(played, 0, played.to), "The checker's run", "last");
+  };
+  const notes = [`Proposal: ${text}`, `Stated: ${verdict}. ${reason}`, `Checker: ${found}`];
+  return { panels: panels(), notes: notes.map((note) => applyVocabulary(note, lab.presenter)), faults: faults() };
+}

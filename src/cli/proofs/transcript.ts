@@ -1,0 +1,49 @@
+// Everything that a clip or a chart says, as text for claims to be matched against.
+import { beatsOf, type Clip, lineOf } from "../../lab-kit/story/clip";
+import type { Drawing } from "../../views/chart/drawing";
+import { placeMarks } from "../../views/chart/placed-marks";
+import type { Marks } from "../../views/draw/marks";
+import { plainText } from "../../views/draw/rich-text";
+import { joinNarration, narrate } from "../../views/narration";
+import { formatPhrase } from "../../views/presenter";
+import { clipPicture } from "./panels";
+
+export interface Transcript {
+  /** One line for each step, with its reason, and then "Violated: ID" for each violated invariant. */
+  readonly narration: readonly string[];
+  /** The stage's own lines, each of which may cover several steps. */
+  readonly captions: readonly string[];
+  /** The words in the last picture. */
+  readonly picture: string;
+}
+
+export const labelsIn = (marks: Marks): readonly string[] =>
+  placeMarks(marks).flatMap((mark) => (mark.kind === "text" ? mark.text : []));
+
+/** Narrates the steps from state `from` to the end of the clip. */
+export function narrationOf({ lab, setup, run, to }: Clip, from: number): readonly string[] {
+  const { presenter } = lab;
+  const steps = run.events.slice(from, to).map((event) => {
+    const before = run.worlds[event.index] ?? run.last;
+    const summary = lab.summarizeStep?.(event, run.worlds[event.index + 1] ?? run.last, before, setup);
+    const phrases = summary
+      ? [summary.phrase, summary.reason ?? []]
+      : [joinNarration(narrate(event, run.worlds, presenter))];
+    return phrases.map((phrase) => formatPhrase(phrase, presenter)).join(" ");
+  });
+  return [...steps, ...run.violations().flatMap(({ property, step }) => (step <= to ? `Violated: ${property}` : []))];
+}
+
+export const clipTranscript = (clip: Clip, from = clip.from): Transcript => ({
+  narration: narrationOf(clip, from),
+  captions: beatsOf(clip).map((beat) => lineOf(clip, beat)),
+  picture: labelsIn(clipPicture(clip)).join(" "),
+});
+
+export function chartTranscript(frames: readonly Drawing[]): Transcript {
+  const captions = frames.map(({ headline }) => plainText(headline));
+  return { narration: captions, captions, picture: frames.at(-1)?.description ?? "" };
+}
+
+export const allWordsOf = ({ narration, captions, picture }: Transcript): string =>
+  [...narration, ...captions, picture].join("\n");

@@ -1,0 +1,33 @@
+// The proof of a turn: where it starts, and where “Show me” wins it.
+import type { Lab } from "../../lab-kit/lab";
+import { allChallenges, findChallenge } from "../../lab-kit/play/challenges";
+import { demonstrate, startDemonstration } from "../../lab-kit/play/show-me";
+import { startChallenge } from "../../lab-kit/play/start";
+import { clipOf } from "../../lab-kit/story/clip";
+import { applyVocabulary } from "../../views/presenter";
+import { clipPanels } from "./panels";
+import { emptyProof, error, type Proof } from "./proof";
+
+export function turnProof(lab: Lab, id: string, headline: string): Proof {
+  const challenge = findChallenge(lab, id);
+  if (!challenge) {
+    const ids = allChallenges(lab).map((each) => each.id);
+    const message = `The simulation has no challenge "${id}"; it has ${ids.join(", ") || "none"}.`;
+    return { ...emptyProof, faults: [error(message)] };
+  }
+  const { title, hint, lesson, property } = challenge;
+  const words = [`Goal: ${title}`, `Hint: ${hint}`, `Once won: ${lesson}`];
+  const notes = words.map((note) => applyVocabulary(note, lab.presenter));
+  const start = startChallenge(lab, id);
+  const opening = clipPanels(clipOf(start, start.cursor, start.cursor), headline, "last");
+  if (challenge.reached(start))
+    return { panels: opening, notes, faults: [error("This challenge is won before the reader has made a move.")] };
+  // A scenario's goal may be impossible on purpose, which the reader proves with the checker.
+  if (property !== undefined) return { panels: opening, notes: [...notes, "This goal was not solved."], faults: [] };
+  const end = demonstrate(startDemonstration(lab, id));
+  return {
+    panels: [...opening, ...clipPanels(clipOf(end, end.from, end.cursor), "Show me", "last")],
+    notes,
+    faults: end.showing === undefined ? [] : [error("The challenge's own “showMe” does not win it.")],
+  };
+}

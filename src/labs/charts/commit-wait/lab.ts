@@ -11,6 +11,8 @@ import {
   seededChoose,
 } from "../chart-kit";
 import { commitWaitCsvHeaders } from "../csv-headers";
+import { billPicture, hotRowPicture } from "./bill-pictures";
+import { intervalOf, intervalPicture } from "./interval-picture";
 import { twoWaitsPicture } from "./picture";
 import {
   commitWaitOptions,
@@ -161,6 +163,13 @@ export default defineStudy<Settings>({
       controls: ["epsilon", "where"],
       holds: (of) => of("latency") === of("latency", { wait: "no" }) && of("latency", { epsilon: 100 }) > 200,
     },
+    interval: {
+      title: "A reading with its error bound",
+      claim: "A clock that is up to ε out gives the wrong time, but TrueTime's interval still contains the true one.",
+      picture: intervalPicture,
+      controls: [],
+      holds: () => [-4, 4].map(intervalOf).every(([from, to]) => from <= 100 && 100 <= to && to - from === 8),
+    },
     sweep: {
       title: "How long must a commit wait?",
       claim: "With the worst clocks that ε allows, the next write is stamped later only after a wait of more than 2ε.",
@@ -176,6 +185,7 @@ export default defineStudy<Settings>({
       at: { where: "america", epsilon: 20 },
       over: { parameter: "epsilon", measure: "latency", by: "where", values: uncertainties },
       chart: { x: { scale: "linear" } },
+      picture: billPicture,
       controls: [],
       headline: ({ value, difference, setting, settings: { where, epsilon } }) => {
         const added = value() - value({ epsilon: 1 });
@@ -203,6 +213,7 @@ export default defineStudy<Settings>({
         "With ε = 100 ms, a row can be written only five times per second, compared with about a hundred times at 4 ms.",
       at: { epsilon: 100 },
       over: { parameter: "epsilon", measure: "row", values: [1, 2, 4, 7, 10, 15, 20, 30, 50, 70, 100, 150, 200] },
+      picture: hotRowPicture,
       controls: ["where"],
       headline: ({ value, print, setting }) =>
         value() < 0.8 * value({ epsilon: 4 }) &&
@@ -257,7 +268,7 @@ export default defineStudy<Settings>({
   },
   guide: parseGuide(`
 # Two waits in parallel
-A write waits for a majority to replicate it, and for its timestamp to pass, which takes 2ε. When the two overlap, only
+A write waits for a majority to replicate it, and for its timestamp to pass, which takes [2ε](interval). When the two overlap, only
 [the longer one](two-waits) matters, so with distant replicas, less accurate clocks [cost nothing at first](window).
 
 # Contention

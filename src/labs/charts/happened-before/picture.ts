@@ -10,7 +10,7 @@ interface Data {
 /** The paper's example of concurrent events. */
 const example = "p3";
 const unrelated = "q3";
-export const hues: Readonly<Record<Relation, kit.Hue>> = {
+const hues: Readonly<Record<Relation, kit.Hue>> = {
   before: "blue",
   after: "orange",
   concurrent: "grey",

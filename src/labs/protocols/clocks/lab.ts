@@ -1,5 +1,6 @@
 // The logical-clocks simulation: settings and goals. One protocol covers plain events, mutual
 // exclusion and telephone calls; a setting limits each, possibly to zero.
+import { albumPicture } from "./album-picture";
 import { protocol } from "../lab-kit";
 import { measures } from "./measures";
 import { presenter, relationLayers, vocabularies } from "./narration";
@@ -126,7 +127,7 @@ export default protocol<ClocksTypes>({
   vocabularies,
   scenarios,
 
-  picture,
+  picture: (states, view) => (view.telling === "album" && albumPicture(view)) || picture(states, view),
   situation,
   play,
   featured: ["space-time", "three-ask", "telephone", "one-silent", "telephone-by-hand"],

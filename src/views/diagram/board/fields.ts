@@ -7,7 +7,7 @@ import { textBox } from "../../draw/marks";
 import { arrow, line, pill, type Shape, text } from "../shapes";
 import { arrowShapes, occupyRoute, routeShape } from "./arrows";
 import { type Canvas, isClear, lineBehindText, type LineStyle, reserve, type Surroundings } from "./canvas";
-import type { LanesMark, PlotMark, Stroke } from "./contract";
+import type { LanesMark, PlotMark, Stroke, Tick } from "./contract";
 import { smoothRoute } from "./curves";
 import type { Projection } from "./field-layout";
 import type { Placed } from "./layout";
@@ -71,7 +71,8 @@ function drawLanes(mark: LanesMark, children: readonly Placed[], { area, at }: P
   const { id, time, down, now } = mark;
   for (const [lane, { mark: head, rect }] of children.slice(0, mark.heads.length).entries()) {
     const start = down ? { x: rect.x, y: bottom(rect) } : { x: right(rect), y: rect.y };
-    if (head.kind !== "space" && (!mark.cards || head.kind === "person" || head.kind === "label"))
+    const isCard = mark.cards && head.kind !== "person" && head.kind !== "label";
+    if (!mark.bare && !isCard && head.kind !== "space")
       canvas.ground.push(
         line(`${id} lane ${lane}`, start, at(time[1], lane), { paint: "faint", weight: m.stroke * 1.2 }),
       );
@@ -83,8 +84,24 @@ function drawLanes(mark: LanesMark, children: readonly Placed[], { area, at }: P
   const axis: Axis = down
     ? { side: "left", edge: left(area), ticks, gap: 4 }
     : { side: "top", edge: top(area), ticks, gap: m.small * 0.4 };
+  if (!down && ticks.length > 0) canvas.ground.push(...rulerShapes(mark, ticks, { area, at }));
   // The ticks give way to any cell that is pinned among them.
   canvas.deferred.push(() => labelAxis(`${id} tick`, axis, (when) => at(when, 0)[down ? "y" : "x"], canvas));
+}
+
+/** Draws the time axis along the top of level lanes. */
+function rulerShapes(
+  { id }: LanesMark,
+  ticks: readonly Tick[],
+  { area, at }: Omit<Projection, "visible">,
+): readonly Shape[] {
+  const y = top(area) - 1;
+  const look = { paint: "faint", weight: 1.2 } as const;
+  const notches = ticks.map(({ at: when }) => {
+    const { x } = at(when, 0);
+    return line(`${id} notch ${when}`, { x, y: y - 3 }, { x, y: y + 3 }, look);
+  });
+  return [line(`${id} ruler`, { x: left(area), y }, { x: right(area), y }, look), ...notches];
 }
 
 /** Returns the points of a stroke in pixels. A smooth stroke in a ring is interpolated before it is projected. */

@@ -36,7 +36,7 @@ const questionCell = ({ id, size, width, shape, heading }: Omit<CellMark, "kind"
 /** Empties one mark, and keeps its size. */
 function covered(mark: Mark): Mark {
   if (isProp(mark)) return coveredProp(mark);
-  if (isNode(mark)) return { ...mark, role: undefined, tint: undefined, badge: undefined };
+  if (isNode(mark)) return { ...mark, role: undefined, tint: undefined, badge: undefined, mood: undefined };
   if (mark.kind === "cell") return mark.state === "unused" ? mark : questionCell(mark);
   if (mark.kind === "quorum") return { ...mark, votes: [], text: "" };
   if (mark.kind === "time bar") return { ...mark, lanes: mark.lanes.map(() => []) };
@@ -78,7 +78,7 @@ export function masked(board: Board, mask: Mask): Board {
     if (mark.kind === "grid") return coverColumns(mark, mask);
     if ("id" in mark && hidesId(mark.id ?? "")) return cover(mark);
     if (isProp(mark)) return mentions(describeProp(mark)) ? cover(mark) : withoutVerdict(mark);
-    if (isNode(mark)) return mentions(mark.role) ? { ...mark, role: undefined } : mark;
+    if (isNode(mark)) return { ...mark, mood: undefined, role: mentions(mark.role) ? undefined : mark.role };
     if (mark.kind === "cell") return mentions(mark.text, mark.detail) ? cover(mark) : mark;
     if (mark.kind !== "label") return mark;
     if (mark.tone === "good" || mark.tone === "bad" || mentions(mark.text)) return cover(mark);

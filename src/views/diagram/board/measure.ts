@@ -99,6 +99,9 @@ export function gridTracks({ heads = [], rows }: GridMark, m: Metrics): GridTrac
   };
 }
 
+/** Fits a heading of about ten letters at the smallest text size. */
+const HEADING_WIDTH_MIN = 76;
+
 /** Returns the length that the lanes' headers take along the time axis. */
 export function laneHeadLength({ heads, down }: LanesMark, m: Metrics): number {
   if (down) return heads.some(({ kind }) => kind === "person") ? m.figure + m.title * 2.5 : m.title * 3;
@@ -107,7 +110,9 @@ export function laneHeadLength({ heads, down }: LanesMark, m: Metrics): number {
     head.kind === "space" ||
     (head.kind === "server" && !("role" in head)) ||
     (head.kind === "label" && (head.width ?? 1) < 1);
-  return m.nameWidth * (heads.every(isShort) ? 0.72 : 0.95);
+  const length = m.nameWidth * (heads.every(isShort) ? 0.72 : 0.95);
+  const hasHeading = heads.some((head) => head.kind === "label" && head.detail !== undefined);
+  return hasHeading ? Math.max(length, HEADING_WIDTH_MIN) : length;
 }
 
 const PROP_SIZES: Readonly<Record<PropMark["kind"], Size>> = {

@@ -2,6 +2,7 @@
 import { clamp } from "../../../base/numbers";
 import { inflateRect, type Point, type Rect, type Size } from "../../draw/geometry";
 import { box, pill } from "../shapes";
+import { fadeShape } from "../tween";
 import {
   type Canvas,
   CARD_COST,
@@ -19,6 +20,7 @@ import type { NodeMark } from "./contract";
 import { iconShapes } from "./icons";
 import type { Placed } from "./layout";
 import { hasNameBeside } from "./measure";
+import { faceShapes } from "./props/draw-prop";
 import { pipShapes, pipsSize } from "./quorums";
 import { bottom, boundsOf, fromEdges, inset, left, overlap, right, top } from "./rects";
 import { heightOf, type Paragraph, paragraph, textBlock, widestOf } from "./text";
@@ -170,7 +172,10 @@ const drawPerson: Painter = ({ mark, rect, use, children: [held] }, canvas, { op
   const { id, name = id, tint, badge } = mark;
   const isUpright = !held && (mark.nameAt === "below" || use === "column head");
   const styles = styleOfNames(canvas, opacity, held || isUpright ? "middle" : "start");
-  const size = Math.min(m.figure, isUpright ? Math.max(rect.height - m.title * 2.3, m.title) : rect.width * 0.3);
+  const size = Math.min(
+    m.figure,
+    isUpright ? Math.max(rect.height - m.title * 2.3, m.title) : rect.width * (mark.face ? 0.38 : 0.3),
+  );
   const x = isUpright ? rect.x : held && held.rect.x < rect.x ? right(rect) - size * 0.6 : left(rect) + size * 0.55;
   const figure = {
     x,
@@ -179,7 +184,11 @@ const drawPerson: Painter = ({ mark, rect, use, children: [held] }, canvas, { op
     height: size + 3,
   };
   const ink = tint === undefined ? "bright" : "tinted";
-  canvas.bodies.push(...iconShapes(`${id} figure`, mark.figure ?? "person", figure, size, { ink, tint, opacity }));
+  canvas.bodies.push(
+    ...(mark.face
+      ? faceShapes(`${id} face`, mark.face, mark.mood, figure, size * 1.1).map((shape) => fadeShape(shape, opacity))
+      : iconShapes(`${id} figure`, mark.figure ?? "person", figure, size, { ink, tint, opacity })),
+  );
   canvas.occupied.push({ rect: figure, cost: 1 });
   if (held) {
     const screen = inflateRect(held.rect, m.padding * 0.7);

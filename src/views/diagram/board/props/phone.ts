@@ -12,10 +12,14 @@ import { grow, type Pen } from "./pen";
 export const headOf = ({ height }: Box): number => clamp(height * 0.15, 24, 42);
 
 /** A low phone is drawn squat rather than narrower than this, so that its words still fit. */
-const WIDTH_MIN = 122;
+const WIDTH_MIN = 114;
+/** The most that the height, with the owner's name, exceeds the width. */
+const ASPECT_MAX = 2.1;
 const TITLED_HEIGHT_MIN = 150;
 
-export function drawPhone(pen: Pen, mark: PhoneMark, room: Box): Box {
+export function drawPhone(pen: Pen, mark: PhoneMark, area: Box): Box {
+  const tallest = Math.min(area.height, area.width * ASPECT_MAX);
+  const room = { ...area, y: area.y + (area.height - tallest) / 2, height: tallest };
   const { id, title = "", screen, status, button, click } = mark;
   const head = mark.name === undefined && mark.face === undefined ? 0 : headOf(room);
   const height = room.height - head;
@@ -53,10 +57,10 @@ function drawOwner(pen: Pen, { id, name = "", face, mood = "calm" }: PhoneMark, 
 
 /** Draws a phone's case, and returns its glass. */
 function drawCase(pen: Pen, { id, wrong }: PhoneMark, body: Box): Box {
-  const corner = Math.min(body.width, body.height) * 0.15;
+  const corner = Math.min(body.width, body.height) * 0.12;
   const bezel = Math.max(body.width * 0.035, 3.5);
   const glass = grow(body, -bezel);
-  const shell = wrong ? ({ fill: "red" } as const) : ({ fill: "#23262d", stroke: "grey" } as const);
+  const shell = wrong ? ({ fill: "red" } as const) : ({ fill: "#3a404c", stroke: "grey" } as const);
   const side = { x: body.x + body.width - 1, y: body.y + body.height * 0.24, width: 3, height: body.height * 0.13 };
   const notch = { x: body.x + body.width * 0.35, y: glass.y - 3, width: body.width * 0.3, height: 3 + bezel * 1.1 };
   pen.box(`${id} side`, side, 1.5, shell, pen.ground);

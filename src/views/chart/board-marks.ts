@@ -1,11 +1,12 @@
 // Draws a *board* in a chart, so that a chart can use props and lanes, and look like the run that it follows.
 import { drawArrow, drawArrowLabel } from "../diagram/board/arrows";
-import { blankCanvas } from "../diagram/board/canvas";
-import type { Board } from "../diagram/board/contract";
+import { blankCanvas, type Canvas } from "../diagram/board/canvas";
+import type { Board, PropMark } from "../diagram/board/contract";
 import { present } from "../diagram/board/draw";
 import { allPlaced, layOutBoard } from "../diagram/board/layout";
 import { drawMark } from "../diagram/board/marks";
-import { left, top } from "../diagram/board/rects";
+import { narrowMetrics } from "../diagram/board/metrics";
+import { fromEdges, left, top } from "../diagram/board/rects";
 import { shapeMarks } from "../diagram/shape-marks";
 import { tintHues } from "../draw/colours";
 import type { Box, Point, Size } from "../draw/geometry";
@@ -22,11 +23,26 @@ interface DrawnBoard {
   at(x: number, y: number): Point;
 }
 
-/** `hues` gives tints their hues. A chart places its own handles and buttons with the result's `boxOf` and `at`. */
+/** The hue of each tint. */
+type Hues = Readonly<Record<string, (typeof tintHues)[number]>>;
+
+function marksOf({ ground, bodies }: Canvas, hues: Hues): Marks {
+  const slots = Object.entries(hues).map(([tint, hue]) => [tint, tintHues.indexOf(hue)] as const);
+  return shapeMarks([...ground, ...bodies], new Palette(new Map(slots)));
+}
+
+/** Draws one prop in a box of the chart's own choosing. */
+export function propMarks(mark: PropMark, { x, y, width, height }: Box, hues: Hues = {}): Marks {
+  const canvas = blankCanvas(narrowMetrics, { width: x + width, height: y + height });
+  drawMark({ mark, rect: fromEdges(x, y, x + width, y + height), children: [] }, canvas);
+  return marksOf(canvas, hues);
+}
+
+/** A chart places its own handles and buttons with the result's `boxOf` and `at`. */
 export function boardMarks(
   { root: tree, arrows }: Pick<Board, "root" | "arrows">,
   size: Size,
-  hues: Readonly<Record<string, (typeof tintHues)[number]>> = {},
+  hues: Hues = {},
 ): DrawnBoard {
   const { root, metrics } = layOutBoard(tree, size);
   const canvas = blankCanvas(metrics, size);
@@ -34,10 +50,9 @@ export function boardMarks(
   for (const drawLater of canvas.deferred) drawLater();
   const routes = present(arrows).map((arrow) => ({ arrow, route: drawArrow(arrow, canvas) }));
   for (const { arrow, route } of routes) if (route) drawArrowLabel(arrow, route, canvas);
-  const slots = Object.entries(hues).map(([tint, hue]) => [tint, tintHues.indexOf(hue)] as const);
   const projection = allPlaced(root).find((placed) => placed.projection)?.projection;
   return {
-    marks: shapeMarks([...canvas.ground, ...canvas.bodies], new Palette(new Map(slots))),
+    marks: marksOf(canvas, hues),
     fontSize: metrics.small,
     boxOf(id) {
       const rect = canvas.subjects.get(id)?.rect;

@@ -10,7 +10,8 @@ import {
 import { grpcRealCsvHeaders } from "../csv-headers";
 import { callLevelFrames, compareFrames } from "./compare-frames";
 import { framesPicture } from "./frames-picture";
-import { statusPicture, stubPicture } from "./payment-pictures";
+import { stubPicture } from "./payment-pictures";
+import { statusPicture } from "./status-picture";
 import { predictedFrames } from "./predicted-frames";
 
 type Settings = { readonly call: GrpcDemoCall };

@@ -1,7 +1,9 @@
-// A payment from a shop to its payment server: first the code that both generate from one proto file, and then the
-// frames that pass between them.
+// A payment from a shop to its payment server, and the code that both generate from one proto file.
+import { ada } from "../../protocols/grpc/payment";
 import {
   blue,
+  board,
+  propMarks,
   type Box,
   clamp,
   definePicture,
@@ -25,11 +27,10 @@ import {
   rich,
   type RichText,
   type Size,
-  spellNumber,
   styled,
   text,
 } from "../chart-kit";
-import { callLevelFrames, frameTable } from "./compare-frames";
+import { callLevelFrames } from "./compare-frames";
 import { predictedFrames } from "./predicted-frames";
 
 const protoFile = [
@@ -47,12 +48,14 @@ const serverCode = ["func (s *srv) Pay(…)", "{ return charge(…) }"];
 
 type Language = keyof typeof shopCode;
 const languages: readonly Language[] = ["Python", "Java"];
-const moves = { Python: "y", Java: "j", pay: "p", rest: "r" } as const;
+const moves = { Python: "y", Java: "j", pay: "p" } as const;
+
+export const adaHues = { Ada: "blue" } as const;
 
 const purple = (words: string): RichText => styled(words, { colour: "purple", bold: true });
 const hueOf = ({ from }: Http2Frame): Hue => (from === "client" ? "blue" : "orange");
 
-/** Places the two programs between `top` and the callout at the bottom. */
+/** Places the two programs between `top` and Ada's screen at the bottom. */
 function layOut(view: Size, top: number) {
   const { width, height } = view;
   const size = isNarrow(view) ? 12 : clamp(width / 46, 13, 17);
@@ -112,7 +115,7 @@ function drawProgram({ size, bottom, ...boxes }: Layout, side: "shop" | "server"
   ];
 }
 
-function drawPrograms(layout: Layout, language: Language, canSwitch: boolean): Marks {
+function drawPrograms(layout: Layout, language: Language): Marks {
   const { size, shop, server } = layout;
   const tag = (card: Box, words: RichText): Marks =>
     text({ x: card.x + card.width - size * 0.6, y: card.y + size * 1.3 }, words, { size, bold: true, align: "end" });
@@ -121,7 +124,7 @@ function drawPrograms(layout: Layout, language: Language, canSwitch: boolean): M
   return [
     drawProgram(layout, "shop", shopCode[language]),
     drawProgram(layout, "server", serverCode),
-    canSwitch ? moveButtons(buttons, row, { size }) : tag(shop, blue(language)),
+    moveButtons(buttons, row, { size }),
     tag(server, orange("Go")),
   ];
 }
@@ -154,27 +157,9 @@ function drawCrossing({ stub, receiver, size }: Layout, { frame, label, hue, y, 
   );
 }
 
-/** Draws a callout below the shop, which points at its stub. */
-function drawCallout({ size, bottom, shop, stub }: Layout, title: string, detail: string, opacity: number): Marks {
-  const font = { size: size + 1, bold: true, colour: "paper" } as const;
-  const width = Math.max(measureText(title, font), measureText(detail, { size })) + 2 * size;
-  const x = shop.x + size;
-  const y = bottom + size * 0.7;
-  const tip = stub.x + stub.width / 2;
-  return group(
-    [
-      path(`M${tip} ${bottom - 10}l9 ${size + 10}h-18z`, { fill: "bright" }),
-      rect({ x: shop.x, y, width, height: size * 3.7 }, { fill: "bright", radius: 7 }),
-      text({ x, y: y + size * 1.15 }, title, font),
-      text({ x, y: y + size * 2.6 }, detail, { size, colour: "paper" }),
-    ],
-    { opacity },
-  );
-}
+export const unaryFrames = (): readonly Http2Frame[] => callLevelFrames(predictedFrames("unary").frames);
 
-const unaryFrames = (): readonly Http2Frame[] => callLevelFrames(predictedFrames("unary").frames);
-
-function contentOf({ type, from, fields }: Http2Frame): string {
+export function contentOf({ type, from, fields }: Http2Frame): string {
   if (type === "DATA") return from === "client" ? "order: 4200 cents" : "receipt";
   if (from === "client") return fields[":path"] ?? "";
   const status = fields["grpc-status"];
@@ -232,15 +217,22 @@ function drawStub({ language, messages }: StubData, view: PictureView<StubData>)
     }),
   );
   const done = phase(view.progress, 0.85, 1);
+  const paying =
+    done < 1
+      ? ({ sign: "waiting", text: "Paying…" } as const)
+      : ({ sign: "success", text: "Paid €42", mood: "glad" } as const);
+  const screen = messages.length > 0 ? paying : ({ icon: "cart", text: "Total: €42" } as const);
   const note = { size: Math.max(size - 2, isNarrow(view) ? 12 : 13), align: "middle", opacity: done } as const;
   return [
-    drawPrograms(layout, language, true),
+    drawPrograms(layout, language),
     drawProtoFile(file, layout, view),
     crossings,
-    messages.length > 0 && [
-      text({ x: view.width / 2, y: middle }, "the same in any language", note),
-      drawCallout(layout, "The stub stands in for the server", "To the shop, Pay looks like a local function.", done),
-    ],
+    messages.length > 0 && text({ x: view.width / 2, y: middle }, "the same in any language", note),
+    propMarks(
+      board.message("Ada", { ...ada, ...screen }),
+      { x: 4, y: layout.bottom + 6, width: Math.min(view.width - 8, 260), height: size * 3.9 },
+      adaHues,
+    ),
   ];
 }
 
@@ -266,58 +258,4 @@ export const stubPicture = definePicture<unknown, StubData>({
       ["Payment server", "Go", serverCode.join(" ")],
     ],
   }),
-});
-
-interface FramesData {
-  readonly sent: readonly Http2Frame[];
-  readonly total: number;
-}
-
-const isTrailers = ({ fields }: Http2Frame): boolean => "grpc-status" in fields;
-const frameName = (frame: Http2Frame): string => (isTrailers(frame) ? "HEADERS (trailers)" : frame.type);
-
-function drawFrames({ sent, total }: FramesData, view: PictureView<FramesData>): Marks {
-  const layout = layOut(view, 1);
-  const { stub, size } = layout;
-  const first = Math.min(view.previous?.sent.length ?? 0, sent.length);
-  const yOf = (at: number): number => stub.y + (stub.height * (at + 1)) / (total + 0.5);
-  const crossings = sent.map((frame, at) => {
-    const hue = isTrailers(frame) ? "green" : hueOf(frame);
-    const nth = at - first;
-    const count = sent.length - first;
-    return drawCrossing(layout, {
-      frame,
-      label: rich`${styled(frameName(frame), { colour: hue, bold: true })} · ${contentOf(frame)}`,
-      hue,
-      y: yOf(at),
-      share: nth < 0 ? 1 : phase(view.progress, nth / count, (nth + 1) / count),
-    });
-  });
-  const note = { size, colour: "muted", align: "middle" } as const;
-  const opacity = phase(view.progress, 0.9, 1);
-  return [
-    drawPrograms(layout, "Python", false),
-    text({ x: view.width / 2, y: stub.y + 2 }, "HTTP/2, in the order sent ↓", note),
-    crossings,
-    sent.length === total &&
-      drawCallout(layout, "Only now can the shop be sure", "A failed call also begins with 200.", opacity),
-  ];
-}
-
-export const statusPicture = definePicture<unknown, FramesData>({
-  motion: { opening: 2400, change: 1800 },
-  compute(_settings, _seed, { text: played }) {
-    const frames = unaryFrames();
-    const opening = frames.slice(0, frames.findIndex(({ from }) => from === "server") + 1);
-    return { sent: played.includes(moves.rest) ? frames : opening, total: frames.length };
-  },
-  next: ({ sent, total }) => (sent.length < total ? { label: "Find out", move: moves.rest } : undefined),
-  headline: ({ sent, total }) =>
-    sent.length < total
-      ? rich`The ${blue("shop")} has sent its order, and the ${orange("server")} has sent back 200.`
-      : rich`This call is ${spellNumber(total)} frames, and ${styled("the status comes last", { colour: "green" })}.`,
-  draw: drawFrames,
-  describe: ({ sent }) =>
-    sent.map((frame) => `The ${frame.from} sends ${frameName(frame)}: ${contentOf(frame)}.`).join(" "),
-  table: ({ sent }) => frameTable(sent),
 });

@@ -1,5 +1,8 @@
 // A message's fields as they are written, the bytes that carry them, and the fields that another program reads.
+import { ada } from "../../protocols/grpc/payment";
 import {
+  board,
+  propMarks,
   type Box,
   circle,
   clamp,
@@ -25,6 +28,7 @@ import {
   truncateText,
 } from "../chart-kit";
 import { asJson, exchange, type ExchangedField, type Settings, sizeOf } from "./old-message";
+import { adaHues } from "./payment-pictures";
 import { explainBytes, type ChangeSummary, summariseChange } from "./wire-story";
 
 interface Transfer extends ChangeSummary {
@@ -264,9 +268,26 @@ const picture: StudyPicture<Settings, Transfer> = {
 
 export const wirePicture = definePicture(picture);
 
+/** Draws what the shop's records say to Ada, below her order's bytes, if there is room. */
+function drawWithAda(data: Transfer, view: PictureView<Transfer>): Marks {
+  const field = data.fields.find(({ wire }) => wire.number === data.subject);
+  const entry = data.isRead ? field?.read : field?.written;
+  if (!entry || view.height < 356) return draw(data, view);
+  const height = 44;
+  const wrong = data.isHarmful === true;
+  const text = `${data.isRead ? "Today" : "Last year"}, her order says “${formatEntry(entry)}”`;
+  const detail = wrong ? "That is not what she ordered." : undefined;
+  const record = board.message("Ada", { ...ada, mood: wrong ? "shocked" : "calm", text, detail, wrong });
+  return [
+    draw(data, { ...view, height: view.height - height }),
+    propMarks(record, { x: 2, y: view.height - height - 1, width: view.width - 4, height }, adaHues),
+  ];
+}
+
 /** Stops before the message is read, so that the reader can predict the result. */
 export const oldOrderPicture = definePicture<Settings, Transfer>({
   ...picture,
+  draw: drawWithAda,
   compute: (settings, _, { text: moves }) => transfer(settings, moves !== ""),
   next: ({ isRead }) => (isRead ? undefined : { label: "Read the order", move: "r" }),
 });

@@ -6,6 +6,7 @@ import {
   type BoardFocus,
   type CellMark,
   draw,
+  type Mark,
   type NodeMark,
   type Pin,
   type View,
@@ -24,7 +25,7 @@ import {
   system,
 } from "./state";
 
-const { board, callout, cell, column, label, pin, plot, row, server, space, store } = draw;
+const { board, callout, cell, column, label, message, pin, plot, row, server, space, store } = draw;
 
 /** Sample values, by the name that their writer gave them. */
 const values: Readonly<Record<string, string>> = { discount: "15", paid: "true", gift: "yes", cents: "4200" };
@@ -38,7 +39,29 @@ const click = (label: string, ...actions: readonly Action[]) => ({
 const highestNumber = (states: Readonly<Record<string, State>>): number => states[system]?.schema.at(-1)?.number ?? 0;
 const reservedCount = (states: Readonly<Record<string, State>>): number => states[system]?.reserved.length ?? 0;
 
-export function picture(_: unknown, { stateOf, peak, rules, settings, step, live }: View<RolloutTypes>): Board<never> {
+/** Draws Ada's order as the shop would show it to her, for the guide that tells her story. */
+function adasOrder({ order }: State): Mark {
+  const ada = { name: "Ada", tint: "Ada", face: "bun", height: 50 } as const;
+  const discount = order.find(({ name }) => name === "discount");
+  if (!discount) return message("Ada", { ...ada, icon: "cart", text: "No order yet" });
+  if (discount.lost)
+    return message("Ada", {
+      ...ada,
+      mood: "shocked",
+      sign: "failure",
+      text: "Your order has no discount",
+      wrong: true,
+    });
+  return message("Ada", {
+    ...ada,
+    mood: "glad",
+    sign: "success",
+    text: `Your order has a discount of ${values["discount"]}`,
+  });
+}
+
+export function picture(_: unknown, view: View<RolloutTypes>): Board<never> {
+  const { stateOf, peak, rules, settings, step, live, telling } = view;
   const state = stateOf(system);
   const first = initialFields(settings);
   const all = Array.from({ length: Math.max(peak(highestNumber), first.length + (live ? 1 : 0)) }, (__, at) => at + 1);
@@ -95,7 +118,11 @@ export function picture(_: unknown, { stateOf, peak, rules, settings, step, live
   const list = (fields: State["schema"]): string => fields.map(({ name, number }) => `${name} = ${number}`).join(", ");
   return board(
     column(
-      [plot("rollout", pins, { y: [0, compares && peak(reservedCount) > 0 ? 1.24 : 1], height: 410 }), callout(focus)],
+      [
+        plot("rollout", pins, { y: [0, compares && peak(reservedCount) > 0 ? 1.24 : 1], height: 410 }),
+        telling === "order" && adasOrder(state),
+        callout(focus),
+      ],
       {
         gap: "tight",
       },

@@ -66,7 +66,7 @@ function baselineMap(box: kit.Box, random: Spread, now: number, view: kit.Size):
     kit.text({ x: box.x, y: box.y + 7 }, RANDOM, { size: labelSize(view), bold: true }),
     map.marks,
     linkMarks(map, random.links),
-    replicaMarks(map, dotsAt(random, now), "bright"),
+    replicaMarks(map, dotsAt(random, now)),
     kit.text({ x: box.x, y: box.y + box.height - 7 }, shortLeavingText(random), {
       size: labelSize(view),
       bold: true,

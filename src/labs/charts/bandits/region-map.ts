@@ -23,7 +23,7 @@ type Side = "above" | "below" | "left" | "right";
 /** The side of a region on which its name goes, if that is not below. */
 const nameSides: Readonly<Record<string, Side>> = {
   Oregon: "above",
-  Ohio: "left",
+  Ohio: "above",
   Canada: "above",
   Ireland: "left",
   London: "above",
@@ -102,7 +102,7 @@ interface Dot {
 const regionsOf = (dots: readonly Dot[]): readonly number[] => [...new Set(dots.map(({ region }) => region))];
 
 /** Draws each region as a disc that holds its replicas. */
-export function replicaMarks(map: RegionMap, dots: readonly Dot[], fill: kit.Colour): kit.Marks {
+export function replicaMarks(map: RegionMap, dots: readonly Dot[]): kit.Marks {
   return regionsOf(dots).map((region) => {
     const centre = map.centreOf(region);
     const own = dots.filter((dot) => dot.region === region);
@@ -110,7 +110,7 @@ export function replicaMarks(map: RegionMap, dots: readonly Dot[], fill: kit.Col
     const replicas = own.map(({ isFilled }, nth) => {
       const angle = (2 * Math.PI * nth) / own.length;
       const at = { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
-      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? fill : kit.pale("ink", 0.2) });
+      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? "blue" : kit.pale("ink", 0.2) });
     });
     return [kit.circle(centre, map.radius, { fill: "paper", stroke: "muted" }), replicas];
   });
@@ -148,10 +148,5 @@ export function nameMarks(map: RegionMap, dots: readonly Dot[], clearance = 0): 
 
 /** Draws who calls whom on a map with named regions. */
 export function callMap(map: RegionMap, links: readonly Link[], dots: readonly Dot[]): kit.Marks {
-  return [
-    map.marks,
-    linkMarks(map, links),
-    replicaMarks(map, dots, "bright"),
-    nameMarks(map, dots, 2.5 * map.perDegree),
-  ];
+  return [map.marks, linkMarks(map, links), replicaMarks(map, dots), nameMarks(map, dots, 2.5 * map.perDegree)];
 }

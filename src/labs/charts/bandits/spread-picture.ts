@@ -68,7 +68,7 @@ function draw({ arrivals }: Write, view: kit.PictureView<Write>): kit.Marks {
   return [
     map.marks,
     hopMarks(map, arrivals, now),
-    replicaMarks(map, dots, "blue"),
+    replicaMarks(map, dots),
     nameMarks(map, dots),
     kit.text(foot, count, { size: large, bold: true, colour: "blue", halo: true, align: "middle" }),
     kit.group(phones, { y: mapHeight + 6 }),

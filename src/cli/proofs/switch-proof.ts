@@ -5,6 +5,7 @@ import type { Pair, Side } from "../../lab-kit/story/pair";
 import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../../reading/scenes/scene";
 import { splitWords } from "../../reading/words";
 import { applyVocabulary } from "../../views/presenter";
+import { describeEnding } from "../../views/diagram/board/props/ending";
 import { numbersMissingFrom } from "./claims";
 import { checkLabels } from "./label-faults";
 import { clipPanels, clipPicture } from "./panels";
@@ -38,7 +39,13 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
       ...clipPanels(kept, `With the rule: ${kept.decision}`, shown),
       ...clipPanels(broken, `Without it: ${broken.decision}`, shown),
     ],
-    notes: [statement, `${harm.property === undefined ? "Stuck" : "Harm"}: ${harm.headline}`, `Cause: ${harm.cause}`],
+    notes: [
+      statement,
+      `Ending with the rule: ${describeEnding(kept.ending)}`,
+      `Ending without it: ${describeEnding(broken.ending)}`,
+      `${harm.property === undefined ? "Stuck" : "Harm"}: ${harm.headline}`,
+      `Cause: ${harm.cause}`,
+    ],
     faults: [
       ...(isOwn ? titleFaults(pair, words) : [report(borrowed)]),
       ...(failsAnyway ? [error("The run fails with the rule too.")] : []),

@@ -1,11 +1,14 @@
 // A *pair* is one run played twice, with a rule and without it. The two sides are the same up to one *decision*. The
 // side with the rule finishes, and the other ends in a violation or is stuck.
+import { applyVocabulary } from "../../views/presenter";
 import type { ProtocolRule } from "../lab";
 import { ADDED_STEPS_MAX, pauseBefore, type ReplayedRun, replaySteps } from "../play/replay-steps";
+import type { Observation } from "../public/contract";
 import { ScriptRunner } from "../runs/script-runner";
 import { openScenario } from "../settings";
 import { firstDeviation } from "./conclusion";
 import { leftToItself, withReplies } from "./continuations";
+import { type EndedRun, endingOf, untilObserved } from "./ending";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, firstNoticed, divergenceOf } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
@@ -16,6 +19,8 @@ export interface Side extends Clip {
   readonly decidedAt: number;
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
   readonly decision: string;
+  /** One or two observations. If the simulation has none, a sentence without a name says how the run ends. */
+  readonly ending: readonly Observation[];
 }
 
 export interface Pair {
@@ -31,9 +36,6 @@ export interface PairWords {
   readonly cause?: string | undefined;
 }
 
-/** The run that a text shows, up to state `to`. */
-type ShownRun = ScenarioRun & { readonly to: number };
-
 interface Outcome {
   readonly kept: ScenarioRun;
   readonly broken: ScenarioRun;
@@ -42,7 +44,7 @@ interface Outcome {
 }
 
 /** Returns undefined if the run goes no worse without the rule. The run may have the rule on or off. */
-export function pairOf(shown: ShownRun, rule: ProtocolRule, { decisions, cause }: PairWords = {}): Pair | undefined {
+export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }: PairWords = {}): Pair | undefined {
   const others = shown.setup.off.filter((id) => id !== rule.id);
   const isKept = others.length === shown.setup.off.length;
   const outcome = isKept ? withRuleOff(shown, [...others, rule.id], rule) : withRuleOn(shown, others, rule);
@@ -51,7 +53,8 @@ export function pairOf(shown: ShownRun, rule: ProtocolRule, { decisions, cause }
   const decidedAt = decisionOf(kept, broken, { rule: rule.id, limit: harm.at, isNamed: decisions !== undefined });
   const from = startOf(outcome, decidedAt);
   const mark = decidingMark(kept, broken, decidedAt);
-  const side = (played: ScenarioRun, end: number, words?: string, failure?: Staging["harm"]): Side => {
+  const side = (played: EndedRun, words?: string, failure?: Staging["harm"]): Omit<Side, "ending"> => {
+    const end = played.to;
     const at = Math.min(decidedAt, played.run.length);
     // A picture leaves room for its whole run, so steps that were only tried out are removed.
     const length = Math.max(end, at, shown.run.length);
@@ -63,15 +66,33 @@ export function pairOf(shown: ShownRun, rule: ProtocolRule, { decisions, cause }
     const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;
     return { ...clip, decidedAt: at, decision: words ?? (beat ? lineOf(clip, beat) : "") };
   };
-  const good = side(kept, keptEnd, decisions?.[0]);
-  const bad = side(broken, harm.at, decisions?.[1], { at: harm.at, isStuck: harm.property === undefined });
+  const isStuck = harm.property === undefined;
+  const harmed = isStuck ? { ...broken, to: harm.at } : untilObserved({ ...broken, to: harm.at });
+  const good = side(
+    untilObserved({ ...kept, to: Math.max(keptEnd, Math.min(decidedAt, kept.run.length)) }),
+    decisions?.[0],
+  );
+  const bad = side(harmed, decisions?.[1], { at: harmed.to, isStuck });
+  const [keptEnding, brokenEnding] = endingsOf(good, bad, harm);
   const unnamed = good.decision === bad.decision && { decision: "" };
   return {
     rule,
-    kept: { ...good, ...unnamed },
-    broken: { ...bad, ...unnamed },
-    harm: { ...harm, cause: cause ?? harm.cause },
+    kept: { ...good, ...unnamed, ending: keptEnding },
+    broken: { ...bad, ...unnamed, ending: brokenEnding },
+    harm: { ...harm, at: harmed.to, cause: cause ?? harm.cause },
   };
+}
+
+/** Falls back on the promise that one side keeps and the other breaks, unless the simulation can say who is harmed. */
+function endingsOf(kept: EndedRun, broken: EndedRun, harm: Harm): readonly [Side["ending"], Side["ending"]] {
+  const good = endingOf(kept);
+  const bad = endingOf(broken, harm.property === undefined);
+  if (good.length > 0 && bad.some(({ isWrong }) => isWrong)) return [good, bad];
+  const promise = kept.run.model.properties.find(({ id }) => id === harm.property)?.title ?? "The work gets done";
+  return [
+    [{ who: "", text: applyVocabulary(promise, kept.lab.presenter) }],
+    [{ who: "", text: harm.headline, isWrong: true }],
+  ];
 }
 
 /** A pair without a decision starts this many beats before its sides behave differently. */
@@ -100,7 +121,7 @@ function* rescheduled({ lab, scenario, ...original }: ScenarioRun, off: readonly
 }
 
 /** Yields the ways to replay a run under other rules, the most faithful first. */
-function* replaysOf(shown: ShownRun, off: readonly string[]): Generator<ReplayedRun> {
+function* replaysOf(shown: EndedRun, off: readonly string[]): Generator<ReplayedRun> {
   const isOwn = firstDeviation(shown, shown.run.length) === Infinity;
   // Without a script, the scenario is its plan and its seed rather than one order of deliveries.
   if (isOwn && !shown.scenario.script) yield* rescheduled(shown, off);
@@ -114,7 +135,7 @@ function* replaysOf(shown: ShownRun, off: readonly string[]): Generator<Replayed
     yield replaySteps(shown, off, { additions: "last", keepsPauses: true });
 }
 
-function withRuleOff(shown: ShownRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
+function withRuleOff(shown: EndedRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
   const failureOf = (broken: ReplayedRun): Outcome | undefined => {
     const harm = violationIn(broken, shown, rule, stateIn(broken, shown.to));
     if (!harm) return undefined;
@@ -132,7 +153,7 @@ function withRuleOff(shown: ShownRun, off: readonly string[], rule: ProtocolRule
   return broken && (failureOf(broken) ?? stuckOutcome(leftToItself(shown), broken));
 }
 
-function withRuleOn(shown: ShownRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
+function withRuleOn(shown: EndedRun, off: readonly string[], rule: ProtocolRule): Outcome | undefined {
   const [replay] = shown.scenario.script ? [replaySteps(shown, off, { additions: "at once" })] : replaysOf(shown, off);
   if (!replay) return undefined;
   const settled = withReplies(replay, divergenceOf(shown, replay) - 1);

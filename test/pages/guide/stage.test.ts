@@ -107,6 +107,8 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect(await shown.textContent()).toContain("Rome proposes coffee");
     await headline.getByText(harm).waitFor();
     expect(await caption.textContent()).toBe("Rome ignored Cairo.");
+    await stage.getByRole("img", { name: /Rome gets coffee chosen.*wrong/ }).waitFor();
+    await stage.getByRole("img", { name: /Rome gets juice chosen/ }).waitFor();
     expect(await smallLabels(stage)).toEqual([]);
     expect(await runAxe(page.mainFrame())).toEqual([]);
     await shown.click();

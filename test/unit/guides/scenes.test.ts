@@ -61,8 +61,12 @@ describe.each(guides)("guide %s ", (_id, session, path) => {
       .filter((each) => originOfSwitch(scenes, each).rule === each.rule)
       .flatMap((each) => {
         const { lab, id, cause } = each.rule;
-        const property = pairOfSwitch(protocolOf(lab)!, scenes, each)?.harm.property ?? "";
+        const pair = pairOfSwitch(protocolOf(lab)!, scenes, each);
+        const property = pair?.harm.property ?? "";
+        const isUnobserved = protocolOf(lab)?.ending && pair?.broken.ending.some(({ who }) => who === "");
         return [
+          isUnobserved && "It ends before anybody is harmed. See the simulation's ending.ts.",
+          pair?.kept.ending.some(({ isWrong }) => isWrong) && "Somebody is harmed with the rule too.",
           !cause && 'Give it a title: "With it / Without it / One sentence of cause".',
           restatements[lab]?.includes(property) && `It ends at “${property}”, which only repeats the rule.`,
         ].flatMap((problem) => (problem ? [`rule:${lab}/${id}: ${problem}`] : []));

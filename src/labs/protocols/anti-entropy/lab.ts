@@ -1,5 +1,6 @@
 // Bilateral anti-entropy, message by message. The “bandits” chart measures the effect of learning on 45 replicas.
 import { protocol, regionalLatency } from "../lab-kit";
+import { ending } from "./ending";
 import { strategies, strategyDescriptions } from "./bandit";
 import { antiEntropyExhibits, inspect, label, narration, status } from "./narration";
 import { picture } from "./picture";
@@ -100,6 +101,7 @@ export default protocol<AntiEntropyTypes>({
   latency: regionalLatency(Object.fromEntries(replicaNames.map((replica) => [replica, regionOf(replica)]))),
   picture,
   situation,
+  ending,
   play,
   featured: ["two-meet", "who-wins", "forty-five", "line"],
   tints: ["Canada 1", "Tokyo 1"],

@@ -1,5 +1,6 @@
 // The Bitcoin simulation: settings, properties and labels.
 import { formatCount, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -81,6 +82,7 @@ export default protocol<BitcoinTypes>({
   label: messageLabel,
   narration,
   situation,
+  ending,
   play,
   scenarios,
   featured: ["race", "chain", "tie", "no-work"],

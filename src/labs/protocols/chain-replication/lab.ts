@@ -1,5 +1,6 @@
 // The chain replication simulation: a chain of servers, and a master that repairs it after a crash.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -85,6 +86,7 @@ export default protocol<ChainTypes>({
   ...presenter,
   picture,
   situation,
+  ending,
   play,
   scenarios,
   formerDefaults: [{ settings: { distinct: false } }, { settings: { addressed: false } }],

@@ -1,5 +1,6 @@
 // The Chord simulation: a ring of nodes, each of which knows only a few others.
 import { messagesSent, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -109,6 +110,7 @@ export default protocol<ChordTypes>({
       scenarios: { lookup: { steps: 4 }, "no-fingers": { steps: 10 }, "failed-finger": { steps: 12 } },
     },
   ],
+  ending,
   play,
   scenarios: { ...scenarios, ...storyScenarios },
   featured: ["lookup", "no-fingers", "failed-finger", "join", "real-failures"],

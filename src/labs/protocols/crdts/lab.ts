@@ -1,5 +1,6 @@
 // The CRDT simulation: the same updates reach every replica in different orders, under a choice of data types.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -106,6 +107,7 @@ export default protocol<CrdtTypes>({
     },
   ],
   situation,
+  ending,
   play,
   scenarios,
   featured: ["shopping-list", "plain-set", "observed-remove", "last-euro", "tombstone"],

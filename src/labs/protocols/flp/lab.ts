@@ -1,5 +1,6 @@
 // The FLP simulation: three processes run a safe protocol, and the user schedules messages to prevent a decision.
 import { messagesSent, protocol, timeUntil } from "../lab-kit";
+import { ending } from "./ending";
 import { decisionsTable, presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -87,6 +88,7 @@ export default protocol<FlpTypes>({
   exhibits: (run) => [decisionsTable(run)],
   picture,
   situation,
+  ending,
   play,
   scenarios,
   featured: ["undecided", "by-chance", "one-vote", "coin"],

@@ -1,5 +1,6 @@
 // The GFS simulation: its settings.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { inspect, messageLabel, narration, status } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -39,6 +40,12 @@ export default protocol<GfsTypes>({
       initial: 999,
       help: "A bound that keeps the search finite.",
     },
+    readsChecked: {
+      title: "Replicas always check a reader's version",
+      initial: false,
+      help: "On only in runs that were saved when a stale replica refused reads even without stale replica detection.",
+      applies: ({ readsChecked }) => readsChecked,
+    },
   },
   assumptions,
   faults: { crashes: 1, drops: 1, cuts: 1 },
@@ -62,8 +69,9 @@ export default protocol<GfsTypes>({
   label: messageLabel,
   narration,
   situation,
+  ending,
   play,
   scenarios,
   featured: ["figure-2", "duplicate", "stale", "stale-read"],
-  formerDefaults: [{ settings: { attempts: 50 } }],
+  formerDefaults: [{ settings: { attempts: 50 } }, { settings: { readsChecked: true } }],
 });

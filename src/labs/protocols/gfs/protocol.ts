@@ -155,7 +155,8 @@ export const handlers: Handlers<GfsTypes> = {
     },
     /** §4.5: a replica refuses a client that knows of a later version. */
     Read: (s, { read, version }, client, here) => {
-      if (s.version >= version) return here.send(client, { type: "Data", read, chunk: s.chunk });
+      const checksVersion = here.rules.staleDetection || here.settings.readsChecked;
+      if (!checksVersion || s.version >= version) return here.send(client, { type: "Data", read, chunk: s.chunk });
       why.refusesRead(version, here);
     },
     Data: (s, { read, chunk }, from, here) => {
@@ -293,8 +294,8 @@ export const handlers: Handlers<GfsTypes> = {
     Poll: (s, _, from, here) => here.send(from, { type: "Report", version: s.version }),
     /** §4.5: stale replica detection. */
     Report: (s, { version }, from, here) => {
-      // The master lists a replica only if it reports the current version number. Without the rule, any version will
-      // do.
+      // [staleDetection] The master lists a replica only if it reports the current version number. Without the rule,
+      // any version will do.
       const isListed = here.rules.staleDetection ? version >= s.version : version > 0;
       if (isListed) return { ...s, replicas: addToSet(s.replicas, from) };
 

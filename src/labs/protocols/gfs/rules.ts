@@ -89,7 +89,7 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
   staleDetection: {
     title: "Detect stale replicas",
     statement: "The master ignores a replica with an old version number.",
-    withoutIt: "it lists every replica that reports.",
+    withoutIt: "it lists every replica that reports, and they all serve reads.",
     section: "§4.5",
     protects: "defined",
     cause: (run) => {

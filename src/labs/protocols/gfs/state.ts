@@ -93,7 +93,7 @@ export interface GfsTypes {
   /** `from` names one of the cached replicas, to read from it instead of the closest. */
   request: { readonly type: "append" | "write" | "read"; readonly from?: string };
   rule: "serialOrder" | "allReplicas" | "staleDetection" | "leaseExpiry" | Proposals;
-  settings: { mutation: "append" | "write"; attempts: number; reads: number };
+  settings: { mutation: "append" | "write"; attempts: number; reads: number; readsChecked: boolean };
 }
 /** One node's state. The master, chunkservers and clients share this type, and each uses only some fields. */
 export type State = GfsTypes["state"];

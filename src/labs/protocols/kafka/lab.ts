@@ -1,5 +1,6 @@
 // The Kafka simulation: its settings.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { inspect, messageLabel, narration, status } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -80,6 +81,7 @@ export default protocol<KafkaTypes>({
   label: messageLabel,
   narration,
   situation,
+  ending,
   play,
   scenarios: { ...scenarios, ...storyScenarios },
   featured: ["slow-follower", "replicate", "kip-101", "last-replica"],

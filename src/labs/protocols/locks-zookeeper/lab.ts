@@ -1,5 +1,6 @@
 // The simulation of ZooKeeper's lock recipe: settings, goals and labels.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -86,6 +87,7 @@ export default protocol<LockRecipeTypes>({
   narration,
   links: ({ nodes }) => nodes.flatMap((id) => (id === "ZK" ? [] : [["ZK", id] as const])),
   situation,
+  ending,
   play,
   scenarios,
   featured: ["queue", "waiter-leaves", "holder-cut-off", "orphan"],

@@ -1,5 +1,6 @@
 // The Chubby simulation: settings and labels.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -64,6 +65,7 @@ export default protocol<ChubbyTypes>({
   narration,
   links: () => clients.flatMap((client) => ["Master", "Files"].map((server) => [server, client] as const)),
   situation,
+  ending,
   play,
   scenarios,
   featured: ["late-write", "keep-alive", "fail-over"],

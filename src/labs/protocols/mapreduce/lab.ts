@@ -1,5 +1,6 @@
 // Dean and Ghemawat, “MapReduce: Simplified Data Processing on Large Clusters” (OSDI 2004), §3, counting words.
 import { joinList, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { guideScenarios } from "./guide-scenarios";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
@@ -92,6 +93,7 @@ export default protocol<MapReduceTypes>({
   label: messageLabel,
   narration,
   situation,
+  ending,
   play,
   scenarios: { ...scenarios, ...guideScenarios },
   featured: ["figure-1", "worker-fails", "straggler", "mapped-twice"],

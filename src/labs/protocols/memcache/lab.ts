@@ -1,5 +1,6 @@
 // The memcache simulation: its settings.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { inspect, messageLabel, narration, status } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -78,6 +79,7 @@ export default protocol<MemcacheTypes>({
       nodes.slice(at + 1).flatMap((b) => (webServers.includes(a) && webServers.includes(b) ? [] : [[a, b] as const])),
     ),
   situation,
+  ending,
   play,
   scenarios,
   featured: ["stale-set", "figure-1", "gutter-stale", "herd", "remote-marker"],

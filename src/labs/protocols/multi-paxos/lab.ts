@@ -1,5 +1,6 @@
 // The Multi-Paxos simulation: metadata and assembly.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { measures } from "./measures";
 import { inspect, label, narration, status, vocabularies } from "./narration";
 import { picture } from "./picture";
@@ -67,6 +68,7 @@ export default protocol<Parliament>({
   vocabularies,
   picture,
   situation,
+  ending,
   play,
   featured: ["shopping-list", "gap", "old-law", "far-apart"],
   formerDefaults: [{ settings: { takeover: false, detection: false } }],

@@ -1,5 +1,6 @@
 // A match score on two replicas, judged by whether a single copy could have given the same answers.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -81,6 +82,7 @@ export default protocol<OneCopyTypes>({
   ],
   picture,
   situation,
+  ending,
   play,
   featured: ["linearizability", "sequential", "cap", "eventual"],
   formerDefaults,

@@ -1,5 +1,6 @@
 // Practical Byzantine Fault Tolerance as a simulation: four replicas, one of which may be Byzantine.
 import { messageDelays, messagesSent, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -95,6 +96,7 @@ export default protocol<PbftTypes>({
   ...presenter,
   picture,
   situation,
+  ending,
   play,
   scenarios,
   formerDefaults: [{ settings: { perSender: false } }],

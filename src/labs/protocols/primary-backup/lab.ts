@@ -2,6 +2,7 @@
 // "vmware" design borrows §2.1 to §2.3 of Scales, Nelson and Venkitachalam, "The Design of a Practical System for
 // Fault-Tolerant Virtual Machines" (2010).
 import { type NodeId, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { inspect, label, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -84,6 +85,7 @@ export default protocol<BackupTypes>({
   picture,
 
   situation,
+  ending,
   play,
   formerDefaults: [{ settings: { replays: false, interrupts: false } }],
   featured: ["failover", "asynchronous", "lease", "fencing"],

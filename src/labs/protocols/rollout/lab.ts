@@ -1,6 +1,7 @@
 // Protobuf schema evolution with one stored message and two programs that are updated separately. Follows the proto3
 // language guide and best practices (protobuf.dev).
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { actionTexts, readings } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -46,6 +47,7 @@ export default protocol<RolloutTypes>({
   exhibits: (run) => readings(run.stateOf(system), run),
 
   situation,
+  ending,
   play,
   featured: ["old-order", "old-program"],
   scenarios,

@@ -1,5 +1,6 @@
 // The Chandy-Lamport simulation: processes keep computing while their global state is recorded.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter, snapshotTable } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -68,6 +69,7 @@ export default protocol<SnapshotTypes>({
   exhibits: (world) => [snapshotTable(world)],
   picture,
   situation,
+  ending,
   play,
   scenarios,
   featured: ["one-token", "three-processes", "out-of-order", "late-marker"],

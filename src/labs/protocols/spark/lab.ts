@@ -1,5 +1,6 @@
 // Zaharia et al., “Resilient Distributed Datasets” (NSDI 2012), §2.1, §3.2.2, §4, §5.1 and §5.4.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { messageLabel, narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -96,6 +97,7 @@ export default protocol<SparkTypes>({
   links: ({ nodes, settings }) =>
     settings.program === "logs" ? nodes.flatMap((id) => (id === "Driver" ? [] : [["Driver", id] as const])) : undefined,
   situation,
+  ending,
   play,
   scenarios,
   featured: ["narrow", "figure-1", "wide", "same-sample"],

@@ -1,5 +1,6 @@
 // A tiny key-value store with a write-ahead log, over a data file, an LSM tree or a B-tree.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { narration } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -60,6 +61,7 @@ export default protocol<StorageTypes>({
   ],
   picture,
   situation,
+  ending,
   play,
   featured: ["write-ahead-log", "lsm", "b-tree", "bloom"],
   scenarios,

@@ -1,5 +1,6 @@
 // The simulation of Zab, ZooKeeper's atomic broadcast protocol: its settings.
 import { messagesSent, protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -80,6 +81,7 @@ export default protocol<ZabTypes>({
   ...presenter,
   situation,
   formerDefaults: [{ settings: { elections: false } }],
+  ending,
   play,
   scenarios,
   featured: ["two-histories", "latecomer", "figure-1"],

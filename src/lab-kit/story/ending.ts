@@ -1,0 +1,65 @@
+// A run's *ending* is what it leaves people holding: an answer, beside the earlier one that it should agree with.
+import { isRunning } from "../../kernel/world";
+import { applyVocabulary } from "../../views/presenter";
+import { nextStep } from "../play/next-step";
+import { appendWhile, nextDelivery } from "../play/replay-steps";
+import type { Observation } from "../public/contract";
+import type { ScenarioRun } from "./story";
+
+/** A run, up to state `to`. */
+export type EndedRun = ScenarioRun & { readonly to: number };
+
+/** Nobody is wronged in a run that keeps every promise, whatever the simulation reports. */
+function observationsAt({ lab, setup, run }: ScenarioRun, cursor: number): readonly Observation[] {
+  const observations = lab.ending?.observe({ run, setup, from: 0, cursor }) ?? [];
+  const isViolated = run.violations().some(({ step }) => step <= cursor);
+  return observations.map((one) => ({ ...one, isWrong: isViolated && one.isWrong === true }));
+}
+
+const isHarmedAt = (played: ScenarioRun, cursor: number): boolean =>
+  observationsAt(played, cursor).some(({ isWrong }) => isWrong);
+
+/**
+ * Returns at most two observations, in the reader's words: the first, and the first wrong one or else the last. In a
+ * run that `isStuck`, waiting is the harm.
+ */
+export function endingOf(played: EndedRun, isStuck = false): readonly Observation[] {
+  const { presenter } = played.lab;
+  const all = observationsAt(played, played.to).map((one) =>
+    isStuck && one.isWaiting ? { ...one, isWrong: true } : one,
+  );
+  const others = all.slice(1);
+  const second = others.find(({ isWrong }) => isWrong) ?? others.at(-1);
+  return [...all.slice(0, 1), ...(second ? [second] : [])].map((one) => ({
+    ...one,
+    who: presenter.word(one.who),
+    text: applyVocabulary(one.text, presenter),
+  }));
+}
+
+/** How far a run's own later steps are searched for a wrong answer. */
+const LATER_STEPS_MAX = 16;
+const FOLLOW_UPS_MAX = 3;
+
+/**
+ * A violation often comes before anybody notices it. Extends a run until somebody has a wrong answer, by its own later
+ * steps or else by the simulation's follow-up requests. A run that harms nobody gets those requests too.
+ */
+export function untilObserved(played: EndedRun): EndedRun {
+  const { lab, setup } = played;
+  if (!lab.ending) return played;
+  const last = Math.min(played.to + LATER_STEPS_MAX, played.run.length);
+  for (let to = played.to; to <= last; to++) if (isHarmedAt(played, to)) return { ...played, to };
+  const run = played.run.fork(played.to);
+  for (let count = 0; count < FOLLOW_UPS_MAX && !isHarmedAt({ ...played, run }, run.length); count++) {
+    const move = lab.ending.followUp({ run, setup, from: 0, cursor: run.length });
+    if (move?.kind !== "request" || !isRunning(run.last, move.node)) break;
+    const firstNew = run.last.nextPacket;
+    run.append({ action: { type: "input", node: move.node, input: move.request }, at: run.schedule.now });
+    appendWhile(run, () => nextDelivery(run, ({ id }) => id >= firstNew));
+    // The answer may have to wait for a retry, or for messages that were already in flight.
+    const isWaiting = (): boolean => observationsAt({ ...played, run }, run.length).at(-1)?.isWaiting === true;
+    appendWhile(run, () => (isWaiting() ? nextStep({ lab, setup, run, from: 0, cursor: run.length }) : undefined));
+  }
+  return run.length > played.to ? { ...played, run, to: run.length } : played;
+}

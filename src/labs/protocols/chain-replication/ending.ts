@@ -1,0 +1,42 @@
+// What the reader last saw, beside the answer that it should agree with.
+import { type Ending, type Observation, type Operation, requestMove, type Trace } from "../lab-kit";
+import { type ChainTypes, master, updateName, updatesText } from "./state";
+
+/** Returns the history that a query returned, or that an update extends. */
+function updatesOf({ kind, input, output }: Operation): readonly number[] {
+  const history = kind === "read" ? output : input;
+  return history === null || history === undefined ? [] : String(history).split(", ").map(Number);
+}
+
+const answered = ({ operations }: Trace<ChainTypes>): readonly Operation[] =>
+  operations.filter(({ returned }) => returned !== undefined);
+
+function observationOf(operation: Operation): Observation {
+  const updates = updatesOf(operation);
+  if (operation.kind !== "read")
+    return { who: "Writer", face: "long hair", text: `is told: “${updateName(updates.at(-1) ?? 0)}” is saved` };
+  return { who: "Reader", face: "short hair", text: `sees ${updates.length > 0 ? updatesText(updates) : "nothing"}` };
+}
+
+export const ending: Ending<ChainTypes> = {
+  observe(view) {
+    const operations = answered(view);
+    const read = operations.findLast(({ kind }) => kind === "read");
+    const write = operations.findLast(({ kind }) => kind !== "read");
+    if (!read) return [write && observationOf(write)];
+    const seen = updatesOf(read);
+    const lacksPartOf = (other: Operation): boolean => updatesOf(other).some((update) => !seen.includes(update));
+    const missed = operations.find((other) => (other.returned ?? 0) < read.invoked && lacksPartOf(other));
+    const earlier = missed ?? write;
+    const sight = seen.length > 0 ? `${missed ? "only " : ""}${updatesText(seen)}` : "nothing";
+    const text = `${missed ? "then sees" : "sees"} ${sight}`;
+    return [earlier && observationOf(earlier), { ...observationOf(read), text, isWrong: missed !== undefined }];
+  },
+  followUp(view) {
+    const last = answered(view)
+      .toSorted((a, b) => (a.returned ?? 0) - (b.returned ?? 0))
+      .at(-1);
+    const tail = view.stateOf(master).chain.at(-1);
+    return last?.kind === "write" && tail !== undefined ? requestMove(tail, { type: "read" }) : undefined;
+  },
+};

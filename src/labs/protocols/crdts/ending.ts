@@ -1,0 +1,27 @@
+// What each person sees at their own replica.
+import type { Ending, Face } from "../lab-kit";
+import { expectedCount, hasCorrectCount } from "./properties";
+import { isSetType, valueText } from "./protocol";
+import { type CrdtTypes, exampleElement, formatSet, formatSigned, haveSameUpdates, type Replica } from "./state";
+
+const faces: readonly Face[] = ["long hair", "short hair", "curls", "glasses"];
+
+function describe(replica: Replica): string {
+  const value = valueText(replica);
+  if (isSetType(replica.of))
+    return value === formatSet(true) ? `sees ${exampleElement} on the list` : "sees an empty list";
+  if (hasCorrectCount(replica)) return `sees ${value}`;
+  return `sees ${value}, but it should be ${formatSigned(expectedCount(replica))}`;
+}
+
+export const ending: Ending<CrdtTypes> = {
+  observe({ nodes, stateOf }) {
+    return nodes.map((node, at) => {
+      const replica = stateOf(node);
+      const hasDiverged = nodes
+        .map(stateOf)
+        .some((other) => haveSameUpdates(other, replica) && valueText(other) !== valueText(replica));
+      return { who: node, face: faces[at], text: describe(replica), isWrong: hasDiverged || !hasCorrectCount(replica) };
+    });
+  },
+};

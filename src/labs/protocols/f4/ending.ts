@@ -1,0 +1,23 @@
+// Whether the user gets the photo, after storing or deleting it.
+import type { Ending } from "../lab-kit";
+import { nodeIds, type F4Types } from "./state";
+
+const user = { who: nodeIds.router, face: "long hair" } as const;
+
+export const ending: Ending<F4Types> = {
+  observe({ stateOf, steps }) {
+    const router = stateOf(nodeIds.router);
+    if (router.role !== "router" || !steps.some(({ request }) => request?.type === "read")) return [];
+    const { memory, disk, deletions } = router;
+    const isDeleted = deletions.requested.length > 0;
+    const before = { ...user, text: isDeleted ? "has deleted the photo" : "has stored a photo" };
+    if (memory !== null || !disk.last)
+      return [before, { ...user, text: "asks for it, and has not got it", isWaiting: true, isWrong: !isDeleted }];
+    if (disk.last.text === null)
+      return [before, { ...user, text: `cannot get it back: ${disk.last.why}`, isWrong: !isDeleted }];
+    return [
+      before,
+      { ...user, text: isDeleted ? "can still read it" : "gets it back", isWrong: deletions.read !== null },
+    ];
+  },
+};

@@ -1,0 +1,58 @@
+// What a reader finds in the chunk, beside what was saved or read before.
+import { type Ending, joinList, type NodeId, type Observation, requestMove, type Trace } from "../lab-kit";
+import { clientsOf, type GfsTypes, recordName, recordsIn } from "./state";
+
+const personOf = (who: NodeId): Pick<Observation, "who" | "face"> => ({
+  who,
+  face: who === "Ann" ? "long hair" : "short hair",
+});
+
+const readsIn = ({ steps }: Trace<GfsTypes>) =>
+  steps.flatMap(({ index, node = "", message, states, recorded }) => {
+    const result = states[node]?.reader?.result;
+    return message?.type === "Data" && recorded.length > 0 && result ? [{ ...result, index, node }] : [];
+  });
+
+const successesIn = ({ steps }: Trace<GfsTypes>) =>
+  steps.flatMap(({ index, node = "", before, states }) =>
+    (states[node]?.succeeded ?? []).slice(before[node]?.succeeded.length).map((one) => ({ ...one, index, node })),
+  );
+
+type Read = ReturnType<typeof readsIn>[number];
+
+function describeRead({ node, from, chunk }: Read, lead = "reads"): Observation {
+  const records = [...new Set(recordsIn(chunk))].flatMap((name) => (name === null ? [] : `“${name}”`));
+  return {
+    ...personOf(node),
+    text: `${records.length > 0 ? `${lead} ${joinList(records)}` : "reads nothing"} from ${from}`,
+  };
+}
+
+export const ending: Ending<GfsTypes> = {
+  observe(view) {
+    const reads = readsIn(view);
+    const read = reads.at(-1);
+    const before = reads.at(-2);
+    // A write may replace another, so two reads are compared instead.
+    if (view.settings.mutation === "write" && read && before)
+      return [describeRead(before), { ...describeRead(read), isWrong: read.chunk.join() !== before.chunk.join() }];
+    const saved = successesIn(view).filter(({ index }) => index < (read?.index ?? Infinity));
+    const isAppend = view.settings.mutation === "append";
+    const missed = saved.find(({ record, offset }) => isAppend && read && read.chunk[offset] !== record);
+    const success = missed ?? saved.at(-1);
+    return [
+      success && { ...personOf(success.node), text: `is told: “${recordName(success.record)}” is saved` },
+      read && { ...describeRead(read, missed && "reads only"), isWrong: missed !== undefined },
+    ];
+  },
+  /** Another client reads from the closest replica, and then from the farthest. */
+  followUp(view) {
+    const writer = successesIn(view).at(-1)?.node;
+    const client = clientsOf(view).find((one) => one !== writer);
+    if (writer === undefined || client === undefined) return undefined;
+    const { reads = 0, cached } = view.stateOf(client).reader ?? {};
+    if (reads === 0) return requestMove(client, { type: "read" });
+    const from = cached?.replicas.at(-1);
+    return reads === 1 && from !== undefined ? requestMove(client, { type: "read", from }) : undefined;
+  },
+};

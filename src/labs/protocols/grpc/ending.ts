@@ -1,0 +1,30 @@
+// What the customer has been told about her latest payment, beside what her card has been charged.
+import type { Ending, Observation } from "../lab-kit";
+import { ada } from "./payment";
+import { clientsIn, type GrpcTypes, lastCall, serversIn, type Status } from "./state";
+
+const customer = { who: ada.name, face: ada.face } as const;
+
+const newsOf = (status: Status): string => (status === "OK" ? "that she has paid" : "that the payment failed");
+
+function chargesOf(count: number): Observation {
+  const times = ["is not charged", "is charged once", "is charged twice"][count] ?? `is charged ${count} times`;
+  return { who: "Her card", text: times, isWrong: count > 1 };
+}
+
+export const ending: Ending<GrpcTypes> = {
+  observe({ states }) {
+    const [client] = clientsIn(Object.values(states));
+    const call = client && lastCall(client);
+    if (!call) return [];
+    const [first, second] = call.told;
+    const charges = serversIn(Object.values(states))[0]?.paid[call.payment] ?? 0;
+    if (first === undefined) return [{ ...customer, text: "is waiting", isWaiting: true }, chargesOf(charges)];
+    const told = { ...customer, text: `is told ${newsOf(first)}` };
+    if (second !== undefined) return [told, { ...customer, text: `is then told ${newsOf(second)}`, isWrong: true }];
+    if (client.hasOutlived) return [told, { ...customer, text: "had to wait beyond the deadline", isWrong: true }];
+    // A call that fails may still be charged, whatever the rules.
+    const isUncertain = first !== "OK" && charges <= 1;
+    return [told, isUncertain ? { ...customer, text: "gets that one answer, in time" } : chargesOf(charges)];
+  },
+};

@@ -1,0 +1,29 @@
+// What the file holds after the holders' writes or, without writes, who believes that they have the lock.
+import type { Ending } from "../lab-kit";
+import { type ChubbyTypes, clients, dayOf, type State } from "./state";
+
+const beliefs: Readonly<Partial<Record<State["phase"], string>>> = {
+  holding: "believes that it has the lock",
+  jeopardy: "has stopped using the lock",
+  asking: "is waiting for the lock",
+};
+
+export const ending: Ending<ChubbyTypes> = {
+  observe({ states, stateOf }) {
+    const applied = Object.values(states).flatMap((state) => state.applied);
+    const newest = applied.toSorted((a, b) => a.generation - b.generation).at(-1);
+    const last = applied.at(-1);
+    if (newest && last)
+      return [
+        { who: newest.client, text: `took the lock last, and wrote “${dayOf(newest.generation)}”` },
+        { who: "File", text: `says “${dayOf(last.generation)}”`, isWrong: last.generation < newest.generation },
+      ];
+    const holders = clients.filter((client) => stateOf(client).phase === "holding");
+    return clients.map((client) => {
+      const { phase } = stateOf(client);
+      const isWrong = holders.indexOf(client) > 0;
+      const text = isWrong ? "believes so too" : (beliefs[phase] ?? "does not have the lock");
+      return { who: client, text, isWrong, isWaiting: phase === "asking" };
+    });
+  },
+};

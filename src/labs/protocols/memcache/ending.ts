@@ -1,0 +1,50 @@
+// What a reader sees after the latest write or, without a write, how much work the database has.
+import { type Ending, formatCount, requestMove, type Trace } from "../lab-kit";
+import { type MemcacheTypes, valueName, versionOf, webServers } from "./state";
+
+/** Returns the latest read that began after the database's latest write, with the step that answered it, if any. */
+function readAfterWrite({ steps }: Trace<MemcacheTypes>) {
+  const written = steps.findLastIndex(({ before, stateOf }) => before["DB"]?.value !== stateOf("DB").value);
+  const start = steps.findLast(({ index, request }) => index > written && request?.type === "read");
+  const reader = start?.node;
+  if (!start || reader === undefined) return undefined;
+  return {
+    reader,
+    seen: steps
+      .slice(start.index)
+      .find((step) => step.stateOf(reader).phase === "idle")
+      ?.stateOf(reader).seen,
+  };
+}
+
+const hasWrite = ({ stateOf }: Trace<MemcacheTypes>): boolean => versionOf(stateOf("DB").value) > 0;
+
+export const ending: Ending<MemcacheTypes> = {
+  observe(view) {
+    const { steps, stateOf } = view;
+    if (!hasWrite(view)) {
+      const reads = steps.filter(({ request }) => request?.type === "read").length;
+      const queries = steps.filter(({ message }) => message?.type === "Select").length;
+      return [
+        { who: "Cache", text: `gets ${formatCount(reads, "read")} of one key` },
+        {
+          who: "DB",
+          text: `has to fetch it ${["not at all", "once", "twice"][queries] ?? `${queries} times`}`,
+          isWrong: queries > 1,
+        },
+      ];
+    }
+    const value = stateOf("DB").value ?? "old";
+    const truth = { who: "DB", text: `has saved Ann's status: “${valueName(value)}”` };
+    const { reader, seen } = readAfterWrite(view) ?? {};
+    if (reader === undefined) return [truth];
+    const person = { who: reader, face: reader === "Ann" ? "long hair" : "short hair" } as const;
+    if (seen === undefined || seen === null) return [truth, { ...person, text: "is reading it", isWaiting: true }];
+    return [truth, { ...person, text: `then sees “${valueName(seen)}”`, isWrong: seen !== value }];
+  },
+  followUp(view) {
+    const reader = webServers.findLast((node) => view.stateOf(node).phase === "idle" && !view.down.includes(node));
+    const isUnread = hasWrite(view) && !readAfterWrite(view);
+    return isUnread && reader !== undefined ? requestMove(reader, { type: "read" }) : undefined;
+  },
+};

@@ -1,5 +1,6 @@
 // Writes a season as one Markdown page that can be imported again. Guides and the material below points are left out.
 import { formatMeeting, formatMeetingWithOffset, formatTimestamp } from "../reading/dates/meeting-text";
+import type { PublicSeason } from "../reading/publishing/privacy";
 import type { Reading, ReadingRole, Season, Session, NamedTimeZone } from "../reading/session/session";
 import { quoteYaml } from "../reading/yaml-string";
 import { parseCitation, formatCitation } from "./citations/citation";
@@ -13,7 +14,7 @@ import { formatListItem, isLabelled, fieldLabels } from "./text/labels";
 import { escapeLinkTarget } from "./text/links";
 
 /** `rebase` turns the path of a reading's file into one relative to the page. */
-export function writeGroupPage(original: Season, rebase = (file: string): string => file): string {
+export function writeGroupPage(original: PublicSeason, rebase = (file: string): string => file): string {
   const withLink = (reading: Reading): Reading =>
     reading.link !== undefined || reading.file === undefined
       ? reading

@@ -1,6 +1,7 @@
 // Everything that a website may show. Pages are rendered from this alone, so nothing else can be published.
 import type { LabDescription, LabSummary } from "../labs/descriptions";
 import type { Idea } from "../reading/ideas/idea";
+import type { Public, PublicSeason } from "../reading/publishing/privacy";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import type { Note } from "../wire/reader";
 import type { SeasonFiles } from "./season-files";
@@ -25,9 +26,9 @@ export interface SiteContent {
 }
 
 export interface SiteSeason {
-  readonly season: Season;
+  readonly season: PublicSeason;
   /** The sessions that have a page. A season that only supplies guides may have more. */
-  readonly sessions: readonly Session[];
+  readonly sessions: readonly Public<Session>[];
   /** The folder of the season's pages, as `seasonPath` returns it. */
   readonly path: string;
   /** False for a shipped season that only supplies guides. */
@@ -39,7 +40,7 @@ export interface SiteSeason {
   /** The paths of the published copies of readings. */
   readonly pdfs: ReadonlyMap<Reading, string>;
   /** The published notes, by session id. */
-  readonly notes: ReadonlyMap<Session["id"], readonly Note[]>;
+  readonly notes: ReadonlyMap<Session["id"], readonly Public<Note>[]>;
 }
 
 export interface SiteLab extends LabDescription, LabSummary {

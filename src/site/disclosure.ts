@@ -2,7 +2,7 @@
 import { formatCount, joinList, plural } from "../base/text";
 import { guideAuthor } from "../reading/session/point-header";
 import type { PrivateMaterial, Season, Session } from "../reading/session/session";
-import { hasMinutes } from "./minutes";
+import { holdsMinutes } from "./minutes";
 
 /** Each entry is one line of a list. */
 export interface Disclosure {
@@ -39,7 +39,7 @@ export function describeSessions({ title, sessions, ask }: Season): readonly str
   const askedBy = askers.length === 0 ? "" : `, with the name${askers.length > 1 ? "s" : ""} ${joinList(askers)}`;
   return [
     `“${title}”: the schedule and the text of ${formatCount(sessions.length, "session")}`,
-    ...ofSessions("The minutes of", hasMinutes),
+    ...ofSessions("The minutes of", holdsMinutes),
     ...(points.length === 0 ? [] : [formatCount(points.length, "question") + askedBy]),
     ...(presenters.length === 0 ? [] : [`Presenters: ${joinList(presenters)}`]),
     ...(ask === undefined ? [] : [`The address for questions: ${ask}`]),

@@ -1,4 +1,6 @@
 // Finds a session's minutes in its text.
+import { isMinutesTitle } from "../reading/meeting/minutes-title";
+import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
 
 export const minutesAnchor = "section-minutes";
@@ -14,6 +16,13 @@ export function minutesLines({ sections, body, bodyLine }: Session): readonly [s
 }
 
 export const hasMinutes = (session: Session): boolean => minutesLines(session) !== undefined;
+
+/** Whether the rendered page has minutes under any heading, such as "Minutes (8 October)". */
+export const holdsMinutes = (session: Session): boolean =>
+  hasMinutes(session) ||
+  currentSections(session).some(
+    ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== minutesAnchor || level > 2),
+  );
 
 /** Moves the minutes to the start of the text. The result is only fit for rendering, since its lines have moved. */
 export function withMinutesFirst(session: Session): Session {

@@ -1,31 +1,34 @@
 // Removes a season's private text from its sources and parses the changed ones again, so that no page, search index or
 // calendar can be derived from that text.
+import { join } from "node:path";
 import { formatCount, joinList } from "../base/text";
 import { readCorrections } from "../importer/corrections";
+import { withoutFrontMatter } from "../reading/markdown/front-matter";
+import { findComments } from "../reading/publishing/comments";
+import { privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
+import { withoutPrivateParts } from "../reading/publishing/private-fields";
+import { isPrivateFile, withoutNames, withoutPrivateText } from "../reading/publishing/private-text";
+import { nothingWithheld, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import { extractKeptLines, filterKeptLines } from "../reading/session/kept-lines";
 import type { GroupPage } from "../importer/page";
 import { columnFinder, extraColumnLabel, publicLineTest } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
-import { hasPrivateTag } from "../reading/notes/notes-tags";
 import { mayPublish } from "../reading/publishing/audience";
-import {
-  privatePointIds,
-  withoutMinutes,
-  withoutNames,
-  withoutPrivateFields,
-  withoutPrivateLines,
-} from "../reading/publishing/private-lines";
-import { type WithheldTest, withheldTest } from "../reading/publishing/published-notes";
 import { dayOffWithoutReason } from "../reading/schedule/days-off";
 import { guideAuthor } from "../reading/session/point-header";
 import type { Audience, LabRegistry, Season } from "../reading/session/session";
 import { readSeason } from "../reading/typesetting";
 import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
-import { hasMinutes } from "./minutes";
+import type { FilteredText } from "./leak-check";
+import { holdsMinutes } from "./minutes";
 import { folderName, type SeasonFolder } from "./read-season-folder";
 
-export interface RedactedFolder extends SeasonFolder {
+/** It has no sources, so nothing that is derived from it can get around the filter. */
+export interface RedactedFolder extends Pick<SeasonFolder, "folder" | "pages" | "warnings"> {
+  readonly season: PublicSeason;
+  /** For the check of the site's bytes alone. */
+  readonly filtered: readonly FilteredText[];
   /** The season's text without the days off, which the schedule shows. */
   readonly about: string;
   /** The URLs that were known to be calls before any line was removed. */
@@ -37,70 +40,100 @@ export interface RedactedFolder extends SeasonFolder {
 /** The built-in seasons hold nothing private. */
 export const unredacted = (source: SeasonFolder): RedactedFolder => ({
   ...source,
+  season: publicSeason(source.season),
+  filtered: [],
   about: source.season.body,
   callUrls: [],
   withheld: [],
-  isWithheld: () => false,
+  isWithheld: nothingWithheld,
 });
 
-const frontMatter = /^\s*---[ \t]*\r?\n[^]*?\n---[ \t]*(?:\r?\n|$)/;
-
-export function withoutPrivateText(
+/** Throws if the season cannot be published without its private text. */
+export function redactSeason(
   source: SeasonFolder,
   audience: Audience | undefined,
   registry: LabRegistry,
 ): RedactedFolder {
+  const { folder, warnings } = source;
+  if (isPrivateFile(source.source ?? ""))
+    throw new Error(`${join(folder, "season.md")} is tagged as private. To publish this season, remove the tag.`);
   const written = { ...source.season, ...(audience && { audience }) };
   const { page: pageText = "", corrections = "" } = source.imported;
   const page = readGroupPage(pageText, "", { corrections: readCorrections(corrections) });
   const isPublic = publicLineTest(page);
-  const privatePoints = written.sessions.flatMap(({ body, points }) => {
-    const ids = privatePointIds(body);
-    return points.filter(({ id }) => ids.includes(id));
-  });
+  const points = written.sessions.flatMap((session) => privatePoints(session));
+  const minutes = !mayPublish(written, "minutes");
   const redact = (text: string, isKept = isPublic): string => {
-    const [fields = ""] = frontMatter.exec(text) ?? [];
-    const body = filterKeptLines(withoutPrivateLines(text.slice(fields.length), privatePoints), isKept);
-    const signed = mayPublish(written, "minutes") ? body : withoutMinutes(body);
-    return withoutPrivateFields(fields) + (mayPublish(written, "names") ? signed : withoutNames(signed));
+    const signed = filterKeptLines(withoutPrivateParts(text, { points, minutes }), isKept);
+    return mayPublish(written, "names") ? signed : withoutNames(signed);
   };
   const isAbout = (line: string): boolean => dayOffWithoutReason(line) === undefined && isPublic(line);
-  const files = source.files.map((file) => {
-    const text = redact(file.source);
-    return text === file.source ? file : { ...file, source: text };
-  });
-  const own = source.source && redact(source.source, isAbout);
-  const { season } = readSeason(own, folderName(source.folder), files, registry, source.parsed);
-  const daysOff = extractKeptLines(withoutPrivateLines(written.body)).flatMap(
-    (line) => dayOffWithoutReason(line) ?? [],
+  const texts = source.files.map((file) => ({ file, published: redact(file.source) }));
+  // A file that needs no more than its own public version is not parsed again.
+  const files = texts.map(({ file, published }) =>
+    published === withoutPrivateParts(file.source) ? file : { ...file, source: published },
   );
+  const own = source.source && redact(source.source, isAbout);
+  const season = publicSeason(readSeason(own, folderName(folder), files, registry, source.parsed).season);
+  const minuted = minutes ? season.sessions.find(holdsMinutes) : undefined;
+  if (minuted)
+    throw new Error(
+      `${join(folder, minuted.fileName)} has minutes that could not be withheld. Put them under the heading “## Minutes”.`,
+    );
+  const pages = Object.entries(source.pages).map(([name, text]) => ({ name, text, published: redact(text) }));
+  const daysOff = extractKeptLines(withoutPrivateText(written.body)).flatMap((line) => dayOffWithoutReason(line) ?? []);
   const unplaced = [
     ...written.sessions.flatMap(({ body }) => extractKeptLines(body).filter((line) => !isPublic(line))),
     ...extractKeptLines(written.body).filter((line) => !isAbout(line)),
   ];
+  const filtered = [
+    ...texts.map(({ file, published }) => ({ source: join(folder, file.fileName), written: file.source, published })),
+    ...pages.map(({ name, text, published }) => ({ source: join(folder, name), written: text, published })),
+    { source: join(folder, "season.md"), written: source.source ?? "", published: [own, ...daysOff].join("\n") },
+  ];
   return {
-    ...source,
+    folder,
+    warnings,
+    filtered,
     season: { ...season, ...(audience && { audience }), body: [season.body, ...daysOff].join("\n\n") },
-    pages: Object.fromEntries(Object.entries(source.pages).map(([name, text]) => [name, redact(text)])),
+    pages: Object.fromEntries(
+      pages.filter(({ text }) => !isPrivateFile(text)).map(({ name, published }) => [name, published]),
+    ),
     about: season.body,
     callUrls: callUrlsOf(written),
     withheld: [...describeOmissions(source, written), ...describeUnplaced(unplaced, page)],
-    isWithheld: withheldTest(textOf(source.files), textOf(files)),
+    isWithheld: withheldTest(
+      texts.map(({ file }) => file.source).join("\n"),
+      texts.map(({ published }) => published).join("\n"),
+    ),
   };
 }
 
-const textOf = (files: SeasonFolder["files"]): string => files.map(({ source }) => source).join("\n");
-
 function describeOmissions({ source = "", files, pages }: SeasonFolder, season: Season): readonly string[] {
-  const texts = [source, ...files.map((file) => file.source), ...Object.values(pages)];
-  const tagged = texts.flatMap((text) => text.split("\n")).filter(hasPrivateTag).length;
-  const minuted = mayPublish(season, "minutes") ? [] : season.sessions.filter(hasMinutes);
+  const texts = [
+    ["season.md", source],
+    ...files.map((file) => [file.fileName, file.source] as const),
+    ...Object.entries(pages),
+  ] as const;
+  const minuted = mayPublish(season, "minutes") ? [] : season.sessions.filter(holdsMinutes);
   const hasNames = season.sessions.some(({ points }) => points.some(({ by = guideAuthor }) => by !== guideAuthor));
   return [
     ...(minuted.length === 0 ? [] : [`The minutes of ${numberedSessions(minuted)}. ${publishingHint("minutes")}`]),
     ...(hasNames && !mayPublish(season, "names") ? [`The names on questions. ${publishingHint("names")}`] : []),
-    ...(tagged === 0 ? [] : [`${formatCount(tagged, "line")} tagged #private`]),
+    ...texts.flatMap(([name, text]) => describePrivateText(name, text)),
   ];
+}
+
+/** The count of lines shows how far a mark has reached. */
+function describePrivateText(name: string, text: string): readonly string[] {
+  if (isPrivateFile(text)) return [`All of ${name}, which is tagged as private`];
+  const published = withoutPrivateParts(text);
+  if (published === text) return [];
+  const kept = new Set(published.split(/\r?\n/));
+  const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !kept.has(line));
+  const open = findComments(withoutFrontMatter(text).replace(/\r\n?/g, "\n")).find(({ isClosed }) => !isClosed);
+  const doubt = open ? `. A comment that starts with “${open.opening}” is never closed, so it hides the rest` : "";
+  return [`Private text or comments on ${formatCount(lines.length, "line")} of ${name}${doubt}`];
 }
 
 function describeUnplaced(lines: readonly string[], page: GroupPage): readonly string[] {

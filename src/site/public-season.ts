@@ -5,7 +5,9 @@ import { collapseWhitespace, ellipsise, formatCount } from "../base/text";
 import { authorOfNotes } from "../reading/notes/note-author";
 import { readNotes } from "../reading/notes/notes";
 import { mayPublish } from "../reading/publishing/audience";
-import { publishedNotes, type WithheldTest, withheldTest } from "../reading/publishing/published-notes";
+import { type Public, publicSeason } from "../reading/publishing/privacy";
+import { publicNotes } from "../reading/publishing/public-notes";
+import { withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
 import type { Note } from "../wire/reader";
@@ -13,6 +15,7 @@ import { seasonPath, sessionPath } from "../wire/site-links";
 import { withoutCallLinks } from "./call-links";
 import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
+import type { FilteredText } from "./leak-check";
 import { minutesLines } from "./minutes";
 import { contentHash, isInsideFolder, listFolder, readText } from "./files";
 import type { RedactedFolder } from "./private-text";
@@ -21,8 +24,9 @@ import { linesOf, type PublishedText, textsOf } from "./review";
 import { SeasonFiles } from "./season-files";
 
 /** Call the functions after rendering, which decides what is copied. */
-interface PublicSeason {
+interface PublishableSeason {
   readonly content: SiteSeason;
+  readonly filtered: readonly FilteredText[];
   copies(): readonly (readonly [path: string, bytes: Uint8Array])[];
   disclosure(): Disclosure;
   texts(): readonly PublishedText[];
@@ -32,13 +36,15 @@ export async function publishableSeason(
   source: RedactedFolder,
   registry: LabRegistry,
   builtIn: readonly Season[],
-): Promise<PublicSeason> {
+): Promise<PublishableSeason> {
   const { folder } = source;
   const written = { ...source.season, pages: source.pages, about: source.about };
   const redacted = withoutCallLinks(written, [...source.callUrls, ...(await readMovedCalls(folder))]);
   const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
   const isShipped = builtIn.includes(source.season);
-  const season = isShipped ? own : { ...own, sessions: own.sessions.map((session) => borrowGuides(session, builtIn)) };
+  const season = publicSeason(
+    isShipped ? own : { ...own, sessions: own.sessions.map((each) => borrowGuides(each, builtIn)) },
+  );
   const calls: Disclosure = mayPublish(written, "call-links")
     ? { published: ["Call links and their passcodes"], withheld: [] }
     : { published: [], withheld: [`Call links. ${publishingHint("call-links")}`] };
@@ -71,6 +77,7 @@ export async function publishableSeason(
       pdfs: papers.pdfs,
       notes: notes.bySession,
     },
+    filtered: [...source.filtered, ...notes.filtered],
     copies: () => [...papers.copies, ...files.copies],
     disclosure: () => joinDisclosures([{ published: describeSessions(season), withheld: source.withheld }, material()]),
     texts: () => [
@@ -145,7 +152,7 @@ function withBlankMinutes(session: Session): Session {
 
 /** `isWanted` receives each guide's name, "SEASON/SESSION", and the path of its page. */
 export function asGuides(source: SeasonFolder, isWanted: (name: string, page: string) => boolean): SiteSeason {
-  const season = withoutMeetings(source.season);
+  const season = publicSeason(withoutMeetings(publicSeason(source.season)));
   const path = seasonPath(folderName(source.folder), "guides");
   const files = new SeasonFiles({ folder: source.folder, path, season, pages: {} });
   const sessions = season.sessions.filter(({ id }) => isWanted(`${season.id}/${id}`, sessionPath(path, id)));
@@ -203,15 +210,17 @@ async function readSeasonNotes(
   season: Season,
   registry: LabRegistry,
   isWithheld: WithheldTest,
-): Promise<Disclosure & { readonly bySession: SiteSeason["notes"] }> {
+): Promise<Disclosure & { readonly bySession: SiteSeason["notes"]; readonly filtered: readonly FilteredText[] }> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const names = await listFolder(notesFolder);
-  const bySession = new Map<string, readonly Note[]>();
+  const bySession = new Map<string, readonly Public<Note>[]>();
+  const filtered = new Array<FilteredText>();
   const published = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
     const all = await notesOn(notesFolder, names, session);
-    const shown = mayPublish(season, "notes") ? publishedNotes(all, isWithheld) : [];
+    const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
+    filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
     if (shown.length === 0) continue;
     const render = createNoteRenderer(season, session, registry);
@@ -222,9 +231,12 @@ async function readSeasonNotes(
     published.push(...shown.map((note) => describeNote(note, session)));
   }
   const withheld =
-    formatCount(withheldCount, "note") + (mayPublish(season, "notes") ? " tagged #private or on private text" : "");
-  return { bySession, published, withheld: withheldCount === 0 ? [] : [withheld] };
+    formatCount(withheldCount, "note") + (mayPublish(season, "notes") ? ", marked as private or on private text" : "");
+  return { bySession, filtered, published, withheld: withheldCount === 0 ? [] : [withheld] };
 }
+
+const bodiesOf = (notes: readonly Note[]): string =>
+  notes.map(({ body, citation }) => `${citation?.quotation ?? ""}\n${body}`).join("\n");
 
 async function notesOn(notesFolder: string, names: readonly string[], session: Session): Promise<readonly Note[]> {
   const found: Note[] = [];

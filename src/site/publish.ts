@@ -12,10 +12,11 @@ import { readAssets } from "./assets";
 import type { SiteContent, SiteLab } from "./content";
 import { type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import { contentHash, listFolder, readText } from "./files";
+import { refuseLeaks } from "./leak-check";
 import { checkOutputFolder, readManifest, type SiteFiles, writeOutputFolder } from "./output-folder";
 import { renderSite } from "./pages/render-site";
 import { calendarPath } from "./pages/schedule";
-import { unredacted, withoutPrivateText } from "./private-text";
+import { type RedactedFolder, redactSeason, unredacted } from "./private-text";
 import { publishableSeason } from "./public-season";
 import { ideasFileName } from "../reading/ideas/idea";
 import { readIdeaCatalogue } from "./read-ideas";
@@ -63,7 +64,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const audience = request.audience ?? audienceOf(written.map(({ season }) => season));
   const isShipped = (folder: string): boolean => shipped.includes(resolve(folder));
   const sources = written.map((source) =>
-    isShipped(source.folder) ? unredacted(source) : withoutPrivateText(source, audience, registryWith(userLabs)),
+    isShipped(source.folder) ? unredacted(source) : redactSeason(source, audience, registryWith(userLabs)),
   );
   const own = await publishUserLabs(userLabs, sources);
   const labs = [...own.labs, ...shippedLabs];
@@ -94,6 +95,14 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const files = await renderFiles(content, [...assets, ...own.modules], isCancelled);
   // Rendering decides which of a season's files are needed.
   for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
+  refuseLeaks(
+    new Map([...files].filter(([path]) => !path.startsWith(content.assets) && !path.startsWith("guides/"))),
+    seasons.flatMap(({ filtered }) => filtered),
+    [
+      () => [JSON.stringify([builtInSeasons, labs, catalogue.ideas])],
+      () => [...assets, ...own.modules].flatMap(([path, code]) => (path.endsWith(".js") ? String(code) : [])),
+    ],
+  );
   const texts = [
     ...seasons.flatMap((season) => season.texts()),
     { place: "Simulations", lines: own.published },
@@ -181,7 +190,7 @@ interface PublishedLabs extends Disclosure {
 /** Publishes the simulations that belong to a published session. Any other file in `labs` may be a private draft. */
 async function publishUserLabs(
   found: readonly UserLabSource[],
-  sources: readonly SeasonFolder[],
+  sources: readonly RedactedFolder[],
 ): Promise<PublishedLabs> {
   const sessions = sources.flatMap(({ season }) => season.sessions);
   const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));

@@ -3,4 +3,4 @@ export { type PreviewServer, serveFile, startPreviewServer } from "./preview-ser
 export { type PreparedSite, prepareSite, type PublishRequest } from "./publish";
 export { readAudience, recordAudience } from "./record-audience";
 export { findExposures } from "./repository";
-export { workflowPath, writeWorkflow } from "./workflow";
+export { pagesWarning, workflowPath, writeWorkflow } from "./workflow";

@@ -1,6 +1,8 @@
 // The group's own words on a website, for the organiser to read before they go out. The site's manifest holds a
 // fingerprint of each line, so an update shows only what is new.
 import { unescapeMarkdown } from "../reading/export/text-as-markdown";
+import { allBlocks, linesOfBlock, mayHaveFence, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
+import { withoutComments } from "../reading/publishing/comments";
 import { findContactDetails } from "../reading/publishing/contact-details";
 import { guideAuthor } from "../reading/session/point-header";
 import type { Season, Session } from "../reading/session/session";
@@ -15,13 +17,18 @@ export interface PublishedText {
 const separator = " · ";
 const oneLine = (facts: readonly (string | undefined)[]): string => [...new Set(facts)].filter(Boolean).join(separator);
 
+/** Of a picture, members read only its caption. */
+function withPicturesAsCaptions(markdown: string): readonly string[] {
+  const blocks = mayHaveFence(markdown) ? allBlocks(readBlocks(markdown)) : [];
+  const pictures = new Set(
+    blocks.filter((block) => block.kind === "fence" && block.info === "lab").flatMap(linesOfBlock),
+  );
+  return splitIntoLines(markdown).filter((line, at) => !pictures.has(at) || /^\s*caption:/.test(line));
+}
+
 /** Omits comments and the lines that are only syntax. */
 export const linesOf = (markdown: string): readonly string[] =>
-  markdown
-    .replace(/<!--[^]*?-->/g, "")
-    // Of a picture, members read only its caption.
-    .replace(/^```lab\s[^]*?^```/gm, (block) => /^caption:.*/m.exec(block)?.[0] ?? "")
-    .split("\n")
+  withPicturesAsCaptions(withoutComments(markdown))
     .map((line) => line.trim())
     .filter(
       (line) =>
@@ -91,5 +98,5 @@ export const contactWarnings = (texts: readonly PublishedText[], intended: reado
     const details = findContactDetails(lines.join("\n")).filter((detail) => !intended.includes(detail));
     return details.length === 0
       ? []
-      : `${place} publishes ${details.join(", ")}. To withhold a line, add #private to it.`;
+      : `${place} publishes ${details.join(", ")}. To withhold a paragraph or a list item, add #private to it.`;
   });

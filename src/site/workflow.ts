@@ -77,3 +77,8 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@v5
 `;
+
+/** Shown wherever GitHub Pages is offered for an internal site. */
+export const pagesWarning =
+  "A GitHub Pages site is normally public, even if its repository is private. Anyone could then read this internal " +
+  "site's minutes, names, papers and call links. Use Pages only if your organisation restricts who can see it.";

@@ -1,6 +1,6 @@
 // Notes and the changes to them, as the host and its pages exchange them.
 import * as z from "zod/mini";
-import { highlightColours, noteKinds } from "../reading/notes/note";
+import { highlightColours, noteCovers, noteKinds } from "../reading/notes/note";
 import type { NoteChange } from "../reading/notes/note-change";
 
 /** What a note is attached to: a session, a discussion point, a section, or a quoted passage with its context. */
@@ -59,6 +59,8 @@ export const noteSchema = z.extend(newNote, {
   creator: z.optional(z.string()),
   origin: z.optional(z.string()),
   quoted: z.optional(z.string()),
+  coveredBy: z.optional(z.enum(noteCovers)),
+  isExposed: z.optional(z.boolean()),
   created: z.string(),
   modified: z.string(),
 });

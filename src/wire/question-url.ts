@@ -1,12 +1,12 @@
 // Takes a member's message to a GitHub issue, an email or a chat channel. Nothing is sent until the member submits it.
 import { collapseWhitespace } from "../base/text";
-import { publicQuestion } from "../reading/meeting/public-question";
+import type { NewQuestion } from "../reading/meeting/question-files";
+import type { Public } from "../reading/publishing/privacy";
 
 /** Formats a question so that the Add Questions command can recover its author and session from an email or a chat. */
-export function questionMessage(question: string, author: string, sessionUrl: string, about = ""): string {
-  const { text, passage = "" } = publicQuestion({ text: question, passage: about });
+export function questionMessage({ text, by, passage = "" }: Public<NewQuestion>, sessionUrl: string): string {
   const quotation = passage && `> ${collapseWhitespace(passage)}\n\n`;
-  return `${quotation}${text}\n— ${[collapseWhitespace(author), sessionUrl].filter(Boolean).join(", ")}`;
+  return `${quotation}${text}\n— ${[collapseWhitespace(by), sessionUrl].filter(Boolean).join(", ")}`;
 }
 
 type Destination = "issue" | "email" | "channel";

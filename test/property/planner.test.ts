@@ -6,6 +6,7 @@ import { findMeeting, isReplaced, type Plan, withReplacements } from "../../src/
 import { readPlan } from "../../src/reading/planner/read-plan";
 import { rhythms } from "../../src/reading/planner/rhythm";
 import { planChanges } from "../../src/reading/planner/write-plan";
+import { publicSeason, publicSession } from "../../src/reading/publishing/privacy";
 import { calendar } from "../../src/reading/schedule/calendar";
 import { addDays } from "../../src/reading/schedule/instant";
 import type { Season, Session } from "../../src/reading/session/session";
@@ -112,7 +113,10 @@ function editFor(
 const keptIn = (text = ""): readonly string[] => (text.match(/keep\d+x/g) ?? []).toSorted();
 
 function identityOf(season: Season, session: Session) {
-  const event = calendar(season, [{ ...session, meeting: today }], { stamp: 0, locale: "en" })!;
+  const event = calendar(publicSeason(season), [{ ...session, meeting: today }].map(publicSession), {
+    stamp: 0,
+    locale: "en",
+  })!;
   return { id: session.id, season: season.id, uid: /^UID:.*/m.exec(event)![0] };
 }
 

@@ -1,7 +1,9 @@
 // The tools and the prompt for drafting a guide. They see only the papers that the user has shared.
 import { completable, type McpServer } from "@modelcontextprotocol/server";
 import * as z from "zod";
+import { formatCount } from "../../base/text";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
+import { publicProblems } from "../../reading/publishing/private-fields";
 import type { SharedPaper } from "../../wire/shared-paper";
 import { checkGuideFile, formatProblem, readGuideFile, sharedCopyOf } from "../papers/guide-file";
 import { formatIdeas, reportIdeas } from "../papers/ideas";
@@ -91,7 +93,12 @@ async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
     }),
   );
   const check = checkGuideFile(guide, papers);
-  const lines = check.problems.map((problem) => formatProblem(fileName, problem));
+  const shown = publicProblems(check.problems, guide.source, guide.session);
+  const withheld = check.problems.length - shown.length;
+  const lines = [
+    ...shown.map((problem) => formatProblem(fileName, problem)),
+    ...(withheld === 0 ? [] : [`Not shown: ${formatCount(withheld, "problem")} in private text or comments.`]),
+  ];
   if (papers.size === 0)
     throw new Error(
       [...lines, "Not checked: no reading has the title of a shared paper.", listPapers(shared)].join("\n"),

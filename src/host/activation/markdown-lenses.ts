@@ -1,7 +1,7 @@
 // CodeLenses for Markdown files: “Open Run” above each `lab` fence, and “Show on Page” above each note in a notes file.
 import * as vscode from "vscode";
 import { findLabFences } from "../../reading/lab-fences";
-import { parseNoteLine, splitLines } from "../../reading/notes/note-line";
+import { noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
 import type { CommandId } from "../platform/commands";
 
 /** `linkBase` is the prefix of links to this extension. */
@@ -9,15 +9,9 @@ export function markdownLenses(linkBase: string): vscode.CodeLensProvider {
   return {
     provideCodeLenses: (document) => {
       const text = document.getText();
-      let nextIndex = 0;
-      const notes = splitLines(text).flatMap((line) => {
-        const index = nextIndex;
-        const id = parseNoteLine(line.trimEnd())?.id;
-        nextIndex += line.split("\n").length - 1;
-        return id === undefined
-          ? []
-          : [lens(index, "idsrg.openLink", vscode.l10n.t("Show on Page"), `${linkBase}/note?id=${id}`)];
-      });
+      const notes = noteBlocks(parseNotesFile(text.includes("^n-") ? text : "")).map(({ id, line }) =>
+        lens(line, "idsrg.openLink", vscode.l10n.t("Show on Page"), `${linkBase}/note?id=${id}`),
+      );
       return [
         ...findLabFences(text).map(({ line, content }) =>
           lens(line, "idsrg.openRunInText", vscode.l10n.t("Open Run"), content),

@@ -1,6 +1,7 @@
 // Exports a session, optionally with the user's notes, as HTML with inline figures or as Markdown with a folder of
 // figures. Opens the session's page, which renders the figures.
 import * as vscode from "vscode";
+import { type Public, publicSession } from "../../reading/publishing/privacy";
 import { baseName } from "../platform/files";
 import { type ExportContent, standaloneSvg, sameReference } from "../../reading/export/printable";
 import type { SessionEntry } from "../library/catalogue";
@@ -9,9 +10,8 @@ import type { FeatureServices } from "./services";
 import { exportedLinks } from "../library/export-links";
 import type { Note } from "../../reading/notes/note";
 import { noteChoices } from "./note-choices";
-import { type ExportFile, saveExport } from "../library/save-export";
+import { type ExportFile, refuseIfPrivate, saveExport } from "../library/save-export";
 import { stemOf } from "../library/note-locations";
-import { hasPrivateTag } from "../../reading/notes/notes-tags";
 
 interface Format extends vscode.QuickPickItem {
   readonly extension: "html" | "md";
@@ -19,19 +19,22 @@ interface Format extends vscode.QuickPickItem {
 
 interface Choices {
   readonly format: Format;
-  readonly notes: readonly Note[];
+  readonly notes: readonly Public<Note>[];
   readonly target: vscode.Uri;
 }
 
 export async function exportSession(services: FeatureServices, entry: SessionEntry): Promise<void> {
+  refuseIfPrivate(entry);
   const format = await pickFormat();
   const notes = format && (await pickNotes(services, entry));
   if (format === undefined || notes === undefined) return;
   const saved = await saveExport({
-    title: vscode.l10n.t("Export “{0}”", entry.session.title),
+    title: entry.session.publicVersion
+      ? vscode.l10n.t("Export “{0}” without its private text", entry.session.title)
+      : vscode.l10n.t("Export “{0}”", entry.session.title),
     name: `${stemOf(entry)}${format.extension === "md" ? " (export)" : ""}.${format.extension}`,
     filters: format.extension === "html" ? { HTML: ["html"] } : { Markdown: ["md"] },
-    isPersonal: notes.length > 0 || entry.origin === "pdf" || hasPrivateTag(JSON.stringify(entry.session)),
+    isPersonal: notes.length > 0 || entry.origin === "pdf",
     render: (target) => render(services, entry, { format, notes, target }),
   });
   if (saved) await offerToOpen(saved, format.extension);
@@ -50,7 +53,7 @@ async function render(
   return vscode.window.withProgress(options, async () => {
     const content: ExportContent = {
       session: entry.session.id,
-      readings: entry.session.readings,
+      readings: publicSession(entry.session).readings,
       pictures:
         entry.session.embeds.length + entry.session.scenes.length === 0 ? [] : await services.sessions.pictures(entry),
       notes,
@@ -82,7 +85,7 @@ async function pickFormat(): Promise<Format | undefined> {
 }
 
 /** Asks which notes to include. Returns none without prompting if there are none, and undefined on cancel. */
-async function pickNotes(services: FeatureServices, entry: SessionEntry): Promise<readonly Note[] | undefined> {
+async function pickNotes(services: FeatureServices, entry: SessionEntry): Promise<readonly Public<Note>[] | undefined> {
   const choices = await noteChoices(services, entry);
   if (choices.length === 0) return [];
   const items = [...choices, { label: vscode.l10n.t("Without my notes"), notes: [] }];

@@ -2,6 +2,8 @@
 import * as vscode from "vscode";
 import { noteSelections } from "../../reading/export/note-selections";
 import type { Note } from "../../reading/notes/note";
+import type { Public } from "../../reading/publishing/privacy";
+import { withheldIn } from "../../reading/publishing/withheld-passages";
 import type { SessionEntry } from "../library/catalogue";
 import { GatheredNotes } from "../notes/gathered-notes";
 import type { FeatureServices } from "./services";
@@ -10,13 +12,13 @@ import type { FeatureServices } from "./services";
 export async function noteChoices(
   services: FeatureServices,
   entry: SessionEntry,
-): Promise<readonly (vscode.QuickPickItem & { readonly notes: readonly Note[] })[]> {
+): Promise<readonly (vscode.QuickPickItem & { readonly notes: readonly Public<Note>[] })[]> {
   const labels = {
     session: vscode.l10n.t("With my notes"),
     paper: vscode.l10n.t("With my notes on this paper from everywhere"),
     private: vscode.l10n.t("With my private notes too"),
   };
-  return noteSelections(await new GatheredNotes(services.notes, services.library).all(entry))
+  return noteSelections(await new GatheredNotes(services.notes, services.library).all(entry), withheldIn(entry.session))
     .filter(({ notes }) => notes.length > 0)
     .map(({ scope, notes, detail }) => ({ label: labels[scope], description: String(notes.length), detail, notes }));
 }

@@ -1,5 +1,6 @@
 // The commands for writing, searching, filtering, attaching, importing and exporting notes.
 import * as vscode from "vscode";
+import { type Public, publicSession } from "../../reading/publishing/privacy";
 import { baseName } from "../platform/files";
 import { browseFiles } from "../platform/own-computer";
 import { addToGroup } from "../../base/maps";
@@ -204,10 +205,12 @@ interface AnnotationFile extends ExportFile {
 
 /** Hypothesis has its own format, and only imports files that end in .json. */
 function annotationFiles(
-  { session, season }: SessionEntry,
-  notes: readonly Note[],
+  entry: SessionEntry,
+  notes: readonly Public<Note>[],
   uri: vscode.Uri,
 ): readonly AnnotationFile[] {
+  const { season } = entry;
+  const session = publicSession(entry.session);
   if (!/\.json$/i.test(uri.path) || notes.length === 0)
     return [
       {

@@ -252,7 +252,12 @@ const ownFolders = ({ seasons }: Published): readonly string[] =>
   seasons.filter(({ origin }) => origin === "workspace").map(pathOf);
 
 async function addWorkflow(published: Published): Promise<void> {
-  const { publisher, out, project } = published;
+  const { publisher, publication, out, project } = published;
+  if (publication.audience === "internal") {
+    const question = vscode.l10n.t("Deploy an internal website to GitHub Pages?");
+    const options = { modal: true, detail: publisher.pagesWarning };
+    if (!(await vscode.window.showWarningMessage(question, options, vscode.l10n.t("My Pages Site Is Private")))) return;
+  }
   await publisher.writeWorkflow(project.fsPath, ownFolders(published), out.fsPath);
   await vscode.window.showTextDocument(vscode.Uri.joinPath(project, publisher.workflowPath));
   offerToKeepOutOfGit(published).catch(showError);

@@ -4,6 +4,7 @@ import { errorMessage } from "../../base/errors";
 import { joinList } from "../../base/text";
 import { exists } from "../platform/files";
 import { isInGroupFolder, type Outgoing, passGate, writeFile } from "../platform/group-gate";
+import type { SessionEntry } from "./catalogue";
 import { homeSetting } from "./note-folders";
 
 export interface ExportFile {
@@ -73,4 +74,11 @@ async function mayReplace(others: readonly vscode.Uri[]): Promise<boolean> {
   if (names.length === 0) return true;
   const question = vscode.l10n.t("Replace {0}?", joinList(names));
   return (await vscode.window.showWarningMessage(question, { modal: true }, vscode.l10n.t("Replace"))) !== undefined;
+}
+
+export function refuseIfPrivate({ session }: SessionEntry): void {
+  if (session.isPrivate)
+    throw new Error(
+      vscode.l10n.t("This whole session is private. To export it, remove the tag from its title or its tags."),
+    );
 }

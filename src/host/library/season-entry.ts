@@ -1,5 +1,6 @@
 // Turns a parsed season into its entry in the catalogue.
 import { memoize } from "../../base/maps";
+import { publicSeason, publicSession } from "../../reading/publishing/privacy";
 import type { ParsedSeason } from "../../reading/session/read-season";
 import type { Season, Session } from "../../reading/session/session";
 import type * as Typesetting from "../../reading/typesetting";
@@ -58,8 +59,10 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
           noun: origin === "pdf" ? "paper" : "session",
         }),
       renderNote: (note, runs) => rendererOf(session)(note, runs),
-      asHtml: (options) => typesetting.renderHtmlExport(season, session, labIndex, options),
-      asMarkdown: (options) => typesetting.renderMarkdownExport(season, session, labIndex, options),
+      asHtml: (options) =>
+        typesetting.renderHtmlExport(publicSeason(season), publicSession(session), labIndex, options),
+      asMarkdown: (options) =>
+        typesetting.renderMarkdownExport(publicSeason(season), publicSession(session), labIndex, options),
     })),
   };
 }

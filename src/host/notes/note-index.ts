@@ -6,7 +6,10 @@ import { sessionIdInAnchors } from "../../reading/notes/anchors-file";
 import { copyKey, type Note } from "../../reading/notes/note";
 import { authorOfNotes } from "../../reading/notes/note-author";
 import { noteHeadingLine, type NoteFileContents, readNotes, summaryIn } from "../../reading/notes/notes";
+import { noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
+import { isMarkedPrivate } from "../../reading/publishing/privacy";
+import type { Problem } from "../../reading/session/problem";
 import type { Season, Session } from "../../reading/session/session";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder, NoteFolderList, NoteFolders } from "../library/note-folders";
@@ -157,7 +160,8 @@ export class NoteIndex implements vscode.Disposable {
   }
 
   /** Reads one pair of files. Unchanged notes keep their identity, so that results such as their HTML stay cached. */
-  protected async readFile(files: NoteFiles, { session }: SessionEntry, author?: string): Promise<NotesFile> {
+  protected async readFile(files: NoteFiles, entry: SessionEntry, author?: string): Promise<NotesFile> {
+    const { session } = entry;
     const [markdown, anchors] = await Promise.all([this.files.read(files.markdown), this.files.read(files.anchors)]);
     const key = files.markdown.toString();
     const last = this.#parsed.get(key);
@@ -166,8 +170,14 @@ export class NoteIndex implements vscode.Disposable {
     const found = readNotes(markdown, anchors, session);
     const previous = new Map(before?.notes.map((note) => [note.id, note]));
     const summary = summaryIn({ markdown, anchors }, session, summaryIdOf(files));
-    const notes = [...(summary ? [summary] : []), ...found.notes].map((parsed) => {
-      const note = author === undefined ? parsed : { ...parsed, author };
+    const isShared = this.kindOf(entry, files) !== "personal";
+    // Another member's private note stays off the reader's pages, although its file is in their folder.
+    const all = [...(summary ? [summary] : []), ...found.notes].filter(
+      (note) => author === undefined || !isMarkedPrivate(note),
+    );
+    const notes = all.map((parsed): Note => {
+      const own = isShared && isMarkedPrivate(parsed) ? { ...parsed, isExposed: true } : parsed;
+      const note = author === undefined ? own : { ...parsed, author };
       const old = previous.get(note.id);
       return old && JSON.stringify(old) === JSON.stringify(note) ? old : note;
     });
@@ -179,7 +189,8 @@ export class NoteIndex implements vscode.Disposable {
       session,
       author,
     };
-    if (last || found.problems.length > 0) this.#problems.set(files.markdown, markdown === "" ? [] : found.problems);
+    const problems = [...found.problems, ...exposureProblems(markdown, notes)];
+    if (last || problems.length > 0) this.#problems.set(files.markdown, markdown === "" ? [] : problems);
     this.#parsed.set(key, file);
     return file;
   }
@@ -276,6 +287,16 @@ export class NoteIndex implements vscode.Disposable {
     for (const readers of families.values()) for (const uri of readers) this.#sessions.delete(uri);
     this.notify();
   }
+}
+
+function exposureProblems(markdown: string, notes: readonly Note[]): readonly Problem[] {
+  const exposed = notes.filter(({ isExposed }) => isExposed);
+  if (exposed.length === 0) return [];
+  const lines = new Map(noteBlocks(parseNotesFile(markdown)).map(({ id, line }) => [id, line]));
+  const message = vscode.l10n.t(
+    "This note is private, but your group can read this file. Choose “Move to my folder” on its card.",
+  );
+  return exposed.map(({ id }) => ({ line: lines.get(id) ?? readSummary(markdown).line, message, severity: "warning" }));
 }
 
 const folderKeyOf = (file: vscode.Uri): string => vscode.Uri.joinPath(file, "..").toString();

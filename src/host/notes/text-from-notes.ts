@@ -1,14 +1,14 @@
 // Chooses what a new session takes from the reader's notes. Unlike the notes, a session is meant to be passed on.
 import { isSummary, isUnresolved, type Note } from "../../reading/notes/note";
-import { hasPrivateTag } from "../../reading/notes/notes-tags";
 import type { SessionText } from "../../reading/papers/paper-session";
+import { publicNotes } from "../../reading/publishing/public-notes";
 
 /** Returns the reader's answers and open questions, if they consent. Undefined if they cancel. */
 export async function textFromNotes(
   notes: readonly Note[],
   askConsent: () => Promise<boolean | undefined>,
 ): Promise<SessionText | undefined> {
-  const offered = notes.filter(isOffered);
+  const offered = publicNotes(notes).filter(isOffered);
   const consents = offered.length > 0 && (await askConsent());
   if (consents === undefined) return undefined;
   if (!consents) return {};
@@ -21,7 +21,6 @@ export async function textFromNotes(
 const isOffered = (note: Note): boolean =>
   note.author === undefined &&
   note.body.trim() !== "" &&
-  !hasPrivateTag(note.body) &&
   !isSummary(note) &&
   (note.answers !== undefined || (note.kind === "question" && isUnresolved(note)));
 

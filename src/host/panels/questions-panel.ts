@@ -1,7 +1,7 @@
 // The Add Questions command: a dialog that turns pasted messages into points of the sessions that they link to.
 import * as vscode from "vscode";
 import { formatCount } from "../../base/text";
-import { publicQuestion } from "../../reading/meeting/public-question";
+import { publicQuestion } from "../../reading/publishing/public-question";
 import { questionsHostContract } from "../../wire/meeting";
 import type { CoreServices } from "../library/core";
 import { executeCommand } from "../platform/commands";

@@ -1,8 +1,7 @@
 // The gate for everything that the extension writes. A group's folder is read by its members, and often by anyone who
 // can see its repository, so it takes nothing personal and no new line tagged #private.
 import * as vscode from "vscode";
-import { hasPrivateTag } from "../../reading/notes/notes-tags";
-import { newPrivateLineTest } from "../../reading/publishing/private-lines";
+import { hasPrivateTag, newPrivateLineTest } from "../../reading/publishing/privacy";
 import { isSameFolder, listFolder, userHome } from "./files";
 import { errorWithRemedy } from "./save-error";
 

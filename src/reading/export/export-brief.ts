@@ -1,8 +1,7 @@
 // Renders the reader's brief as a standalone file, to print or to take to the meeting.
-import { collapseWhitespace } from "../../base/text";
 import { escapeHtml } from "../markdown/escape";
+import type { Public } from "../publishing/privacy";
 import { isSafeSvg } from "./printable";
-import { escapeMarkdown, escapeRawHtml } from "./text-as-markdown";
 
 /** Everything except `svg` is text. An item's `context` is its question or passage, and may be empty. */
 export interface ExportedBrief {
@@ -24,23 +23,8 @@ export interface ExportedBrief {
   }[];
 }
 
-const withItems = (lists: ExportedBrief["lists"]): ExportedBrief["lists"] =>
+export const withItems = (lists: ExportedBrief["lists"]): ExportedBrief["lists"] =>
   lists.filter(({ items }) => items.length > 0);
-
-/** `linkBase` completes the links to runs. */
-export function briefAsMarkdown({ title, subtitle, citations = [], lists }: ExportedBrief, linkBase: string): string {
-  const line = (text: string): string => escapeMarkdown(collapseWhitespace(text));
-  const blocks = withItems(lists).flatMap((list) => [
-    `## ${line(list.title)}`,
-    ...list.items.flatMap(({ context, text, picture, link }) => [
-      context && `> ${line(context)}`,
-      picture && `![An area of the page](${picture})`,
-      escapeRawHtml(text, "note"),
-      link && `[Replay](<${linkBase}${link}>)`,
-    ]),
-  ]);
-  return `${[`# ${line(title)}`, ...citations.map(line), line(subtitle), ...blocks].filter(Boolean).join("\n\n")}\n`;
-}
 
 const layout =
   "body{max-width:44em;margin:2em auto;padding:0 1em;font:15px/1.5 system-ui,sans-serif;overflow-wrap:anywhere}" +
@@ -50,7 +34,7 @@ const layout =
 
 /** `css` styles the picture. */
 export function briefAsHtml(
-  { title, subtitle, citations = [], svg, lists }: ExportedBrief,
+  { title, subtitle, citations = [], svg, lists }: Public<ExportedBrief>,
   css: string,
   linkBase: string,
 ): string {

@@ -1,8 +1,9 @@
 // Exports a session as one self-contained HTML file, with inline figures and no scripts, for light, dark and print.
 import { htmlAttributes, escapeHtml } from "../markdown/escape";
+import type { Public, PublicSeason } from "../publishing/privacy";
 import { isSafeSvg, type ExportContent } from "./printable";
 import { renderPage } from "../page/page";
-import type { LabRegistry, Season, Session } from "../session/session";
+import type { LabRegistry, Session } from "../session/session";
 
 export interface HtmlExportOptions {
   readonly content: ExportContent;
@@ -12,8 +13,8 @@ export interface HtmlExportOptions {
 }
 
 export function renderHtmlExport(
-  season: Season,
-  session: Session,
+  season: PublicSeason,
+  session: Public<Session>,
   registry: LabRegistry,
   { content, css, locale }: HtmlExportOptions,
 ): string {

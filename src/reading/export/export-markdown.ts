@@ -3,6 +3,7 @@
 import type { Token } from "markdown-it";
 import { figureSvg } from "../figures/index";
 import { formatPlainCitation } from "../page/citation";
+import type { Public, PublicSeason } from "../publishing/privacy";
 import { noteMarkdown } from "./exported-notes";
 import { isLabFence, readEmbed } from "../markdown/lab-embed";
 import { meetingDetails, meetingTimeLabels } from "../schedule/meeting";
@@ -14,8 +15,9 @@ import type { MarkdownContext } from "../markdown/markdown-context";
 import type { Note } from "../notes/note";
 import { locateNotes } from "./notes-in-place";
 import type { ExportContent, PictureReference } from "./printable";
+import { escapeRawHtml } from "./raw-html";
 import { labelledLinks } from "./reading-links";
-import { escapeMarkdown, escapeRawHtml } from "./text-as-markdown";
+import { escapeMarkdown } from "./text-as-markdown";
 import { draftCaveat, draftLabel } from "../page/draft-mark";
 import { isCastFence, plainText } from "../markdown/blocks-plugin";
 import { cueLinkOf } from "../scenes/find-scenes";
@@ -35,8 +37,8 @@ export interface MarkdownExportOptions {
 }
 
 export function renderMarkdownExport(
-  season: Season,
-  session: Session,
+  season: PublicSeason,
+  session: Public<Session>,
   registry: LabRegistry,
   options: MarkdownExportOptions,
 ): string {

@@ -4,7 +4,7 @@ import type { MarkdownContext } from "../markdown/markdown-context";
 import { renderNote } from "../markdown/note-markdown";
 import { isSummary, type Note } from "../notes/note";
 import type { ExportContent } from "./printable";
-import { escapeRawHtml } from "./text-as-markdown";
+import { escapeRawHtml } from "./raw-html";
 
 export function notesHtml(notes: readonly Note[], content: ExportContent, context: MarkdownContext): string {
   return notes

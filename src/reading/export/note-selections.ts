@@ -1,40 +1,49 @@
-// Decides which notes an export may hold. It is often passed on, so it includes nothing private or foreign unannounced.
+// The choices of notes for an export. It is often passed on, so it includes nothing private or foreign unannounced.
 import { uniqueBy } from "../../base/maps";
 import { formatCount, joinList } from "../../base/text";
 import type { Note } from "../notes/note";
-import { hasPrivateTag } from "../notes/notes-tags";
+import type { Public } from "../publishing/privacy";
+import { notesWithConsent, publicNotes } from "../publishing/public-notes";
+import type { WithheldTest } from "../publishing/withheld-passages";
 
 export interface NoteSelection {
   readonly scope: "session" | "paper" | "private";
-  readonly notes: readonly Note[];
+  readonly notes: readonly Public<Note>[];
   /** Says what it includes or leaves out, besides the session's own notes. May be empty. */
   readonly detail: string;
 }
 
 /** Returns the distinct selections, narrowest first. */
-export const noteSelections = (all: readonly Note[]): readonly NoteSelection[] =>
-  uniqueBy(Object.values(selectNotes(all)), ({ notes }) => notes.length);
+export const noteSelections = (all: readonly Note[], isWithheld?: WithheldTest): readonly NoteSelection[] =>
+  uniqueBy(Object.values(selectNotes(all, isWithheld)), ({ notes }) => JSON.stringify(notes.map(({ body }) => body)));
 
-export function selectNotes(all: readonly Note[]): Record<NoteSelection["scope"], NoteSelection> {
-  const shareable = all.filter(({ body }) => !hasPrivateTag(body));
+export function selectNotes(
+  all: readonly Note[],
+  isWithheld?: WithheldTest,
+): Record<NoteSelection["scope"], NoteSelection> {
+  const shareable = publicNotes(all, isWithheld);
   const origins = shareable.flatMap(({ origin }) => origin ?? []);
   const gathered =
     origins.length > 0 ? [`${formatCount(origins.length, "note")} from ${joinList([...new Set(origins)])}`] : [];
-  const tagged =
-    all.length > shareable.length ? [`${formatCount(all.length - shareable.length, "note")} tagged #private`] : [];
+  const bodies = new Set(all.map(({ body }) => body));
+  const commented = shareable.filter(({ body }) => !bodies.has(body)).length;
+  const withheld = [
+    ...(all.length > shareable.length ? [formatCount(all.length - shareable.length, "private note")] : []),
+    ...(commented > 0 ? [`the comments in ${formatCount(commented, "note")}`] : []),
+  ];
   const sentence = (verb: string, ...items: readonly string[]): string =>
     items.length > 0 ? `${verb} ${joinList(items)}.` : "";
   return {
     session: {
       scope: "session",
       notes: shareable.filter(({ origin }) => origin === undefined),
-      detail: sentence("Leaves out", ...gathered, ...tagged),
+      detail: sentence("Leaves out", ...gathered, ...withheld),
     },
     paper: {
       scope: "paper",
       notes: shareable,
-      detail: `${sentence("Includes", ...gathered)} ${sentence("Leaves out", ...tagged)}`.trim(),
+      detail: `${sentence("Includes", ...gathered)} ${sentence("Leaves out", ...withheld)}`.trim(),
     },
-    private: { scope: "private", notes: all, detail: sentence("Includes", ...gathered, ...tagged) },
+    private: { scope: "private", notes: notesWithConsent(all), detail: sentence("Includes", ...gathered, ...withheld) },
   };
 }

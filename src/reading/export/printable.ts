@@ -2,6 +2,7 @@
 // images, and notes appear beside their passages.
 import { escapeHtml } from "../markdown/escape";
 import type { Note } from "../notes/note";
+import type { Public } from "../publishing/privacy";
 import type { LabPlace } from "../route/route";
 import type { FigureView, Reading } from "../session/session";
 
@@ -27,7 +28,7 @@ export interface ExportContent {
   readonly readings: readonly Reading[];
   readonly pictures: readonly RenderedPicture[];
   /** Empty if the user exports without notes. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly Public<Note>[];
   readonly linksOf?: (reading: Reading) => ReadingLinks;
 }
 

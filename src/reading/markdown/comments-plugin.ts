@@ -33,7 +33,8 @@ function commentBlock(state: StateBlock, start: number, end: number, silent: boo
   while (last < end && (state.eMarks[last] ?? 0) < after) last++;
   // If text follows on the closing line, this is an inline comment.
   if (last >= end || state.src.slice(after, state.eMarks[last]).trim() !== "") return false;
-  if (silent) return true;
+  // Within a paragraph, which starts at `state.line`, "%%" may just as well close a comment from an earlier line.
+  if (silent) return state.src.slice(state.bMarks[state.line], state.bMarks[start]).split("%%").length % 2 === 1;
   if (state.env[commentTokensKey]) state.push("comment", "", 0).map = [start, last + 1];
   state.line = last + 1;
   return true;

@@ -2,8 +2,21 @@
 // comment or by its heading.
 import { lettersAndDigits } from "../../base/text";
 import { unescapeMarkdown } from "../export/text-as-markdown";
+import {
+  type Block,
+  fencedLines,
+  type Heading,
+  readIntendedBlocks,
+  splitIntoLines,
+  withFenceClosed,
+} from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
 import { mergeNoteBodies } from "../notes/merge-bodies";
-import { withoutNewPrivateLines } from "../publishing/private-lines";
+import { findComments } from "../publishing/comments";
+import { hasPrivateTag } from "../publishing/privacy";
+import { pointComment } from "../publishing/private-blocks";
+import { withoutNewPrivateText } from "../publishing/private-text";
+import { isMinutesTitle } from "./minutes-title";
 
 export interface MinutesEntry {
   readonly text: string;
@@ -27,23 +40,6 @@ export interface MinutesChange extends MinutesEntry {
 
 export const noMinutes: MinutesEntry = { text: "", answered: false };
 
-const minutesHeading = /^ {0,3}##?[ \t]+minutes[ \t#]*$/i;
-const sectionBoundary = /^ {0,3}(?:##?[ \t]|:{3,}[ \t]*point\b)/;
-const subheading = /^ {0,3}###[ \t]+(.*)$/;
-const pointComment = /^\s*<!--\s*point:\s*([\w.-]+)(\s+answered)?\s*-->\s*$/;
-
-/** Blanks the lines of code blocks, so that they are not taken for structure. `open` is an unclosed block's fence. */
-function outsideCode(lines: readonly string[]): { readonly lines: readonly string[]; readonly open: string } {
-  let open = "";
-  const kept = lines.map((line) => {
-    const [, mark = "", info = ""] = /^ {0,3}(`{3,}(?=[^`]*$)|~{3,})(.*)$/.exec(line) ?? [];
-    if (open === "" && mark === "") return line;
-    open = open === "" ? mark : mark.startsWith(open) && info.trim() === "" ? "" : open;
-    return "";
-  });
-  return { lines: kept, open };
-}
-
 interface Subsection extends MinutesEntry {
   readonly point: string | undefined;
   readonly heading: string | undefined;
@@ -53,36 +49,46 @@ interface Subsection extends MinutesEntry {
 
 interface MinutesSection {
   readonly start: number;
+  /** The line after the heading. */
+  readonly textStart: number;
   readonly end: number;
   readonly subsections: readonly Subsection[];
 }
 
+/** `source` may start with front matter. A section that is called just "Minutes" is preferred to others. */
 export function findMinutes(source: readonly string[]): MinutesSection | undefined {
-  const { lines } = outsideCode(source);
-  const bodyStart = /^\uFEFF?---\s*$/.test(source[0] ?? "")
-    ? source.findIndex((line, at) => at > 0 && /^---\s*$/.test(line))
-    : 0;
-  const start = lines.findIndex((line, at) => at >= bodyStart && minutesHeading.test(line));
-  if (start < 0) return undefined;
-  const next = lines.findIndex((line, at) => at > start && sectionBoundary.test(line));
-  const end = next < 0 ? lines.length : next;
+  if (!source.some((line) => /minutes/i.test(line))) return undefined;
+  const bodyLine = findFrontMatter(source.join("\n"))?.bodyLine ?? 0;
+  const body = source.map((line, at) => (at < bodyLine ? "" : line.replaceAll("\r", " ")));
+  const blocks = readIntendedBlocks(body.join("\n")).flatMap((block) =>
+    block.kind === "container" && !isPoint(block) ? block.children : block,
+  );
+  const titles = blocks.filter(isSectionHeading).filter(({ text }) => isMinutesTitle(text) && !hasPrivateTag(text));
+  const title = titles.find(({ text }) => text.toLowerCase() === "minutes") ?? titles[0];
+  if (!title) return undefined;
+  const below = blocks.slice(blocks.indexOf(title) + 1);
+  const end = below.find((block) => isSectionHeading(block) || isPoint(block))?.start ?? source.length;
+  const own = below.filter(({ start }) => start < end);
   const headers: (Omit<Subsection, "text" | "end"> & { readonly textStart: number })[] = [];
-  for (let at = start + 1; at < end; at++) {
-    const [, point, answered] = pointComment.exec(lines[at] ?? "") ?? [];
-    // Formatters put a blank line between the comment and the heading.
-    const headingLine = point === undefined ? at : source[at + 1]?.trim() === "" ? at + 2 : at + 1;
-    const heading = subheading.exec(lines[headingLine] ?? "")?.[1];
-    if (point === undefined && heading === undefined) continue;
-    const last = heading === undefined ? at : headingLine;
-    headers.push({ point, heading, answered: answered !== undefined, start: at, textStart: last + 1 });
-    at = last;
+  for (const [at, block] of own.entries()) {
+    const { kind, start } = block;
+    const [, point, answered] = (kind === "comment" && pointComment.exec(source[start] ?? "")) || [];
+    const next = point === undefined ? block : own[at + 1];
+    const heading = next?.kind === "heading" && next.level === 3 ? next : undefined;
+    const isTaken = start < (headers.at(-1)?.textStart ?? 0);
+    if (isTaken || (point === undefined && heading === undefined)) continue;
+    const textStart = (heading ?? block).end;
+    headers.push({ point, heading: heading?.text, answered: answered !== undefined, start, textStart });
   }
   const subsections = headers.map(({ textStart, ...header }, at) => {
     const stop = headers[at + 1]?.start ?? end;
     return { ...header, end: stop, text: trimBlankLines(source.slice(textStart, stop).join("\n")) };
   });
-  return { start, end, subsections };
+  return { start: title.start, textStart: title.end, end, subsections };
 }
+
+const isSectionHeading = (block: Block): block is Heading => block.kind === "heading" && block.level <= 2;
+const isPoint = (block: Block): boolean => block.kind === "container" && block.name === "point";
 
 /** Returns the lines of each subsection that the meeting view wrote. `end` is exclusive. */
 export const typedLineRanges = (source: string): readonly Pick<Subsection, "start" | "end">[] =>
@@ -121,8 +127,10 @@ export function readMinutes(source: string, questions: readonly MinutedQuestion[
  * Returns typed text as it is stored: escaped just enough that it cannot end its subsection or run into the next one.
  */
 export function escapeMinutes(text: string): string {
-  const source = trimBlankLines(text).split(/\r?\n/);
-  const { lines, open } = outsideCode(source);
+  const closed = withFenceClosed(trimBlankLines(text));
+  const source = splitIntoLines(closed);
+  const fenced = fencedLines(readIntendedBlocks(closed));
+  const lines = source.map((line, at) => (fenced.has(at) ? "" : line));
   const contained = source.map((line, at) =>
     lines[at] === ""
       ? line
@@ -136,15 +144,22 @@ export function escapeMinutes(text: string): string {
           .replace(
             /^ {0,3}(?=(?:-+|=+)\s*$)/,
             (indent) => (lines[at - 1]?.trim() && !/^\s*[-*+]( |$)/.test(lines[at - 1] ?? "") ? "\n" : "") + indent,
-          )
-          .replace(/^(\s*)(?=<!--)/, (indent) => (source.slice(at).join("").includes("-->") ? indent : `${indent}\\`)),
+          ),
   );
-  return [...contained, ...(open === "" ? [] : [open])].join("\n");
+  return withCommentsEnded(withFenceClosed(contained.join("\n")));
+}
+
+/** An open comment would hide the minutes below. "<!--" is more likely an arrow, and "%%" an unfinished aside. */
+function withCommentsEnded(text: string): string {
+  const open = findComments(text).find(({ isClosed }) => !isClosed);
+  if (!open) return text;
+  if (open.opening === "%%") return `${text}\n%%`;
+  return withCommentsEnded(`${text.slice(0, open.from)}\\${text.slice(open.from)}`);
 }
 
 /** Returns the part of an edit that goes to the session's file, which takes no new line tagged #private. */
 export const sharedMinutes = ({ text, answered, base }: MinutesChange): MinutesEntry => ({
-  text: escapeMinutes(withoutNewPrivateLines(text, base.text)),
+  text: escapeMinutes(withoutNewPrivateText(text, base.text)),
   answered,
 });
 

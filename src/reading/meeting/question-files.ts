@@ -2,11 +2,11 @@
 // never change the same file, and need no shared counter for their ids.
 import { collapseWhitespace } from "../../base/text";
 import { escapeMarkdown } from "../export/text-as-markdown";
-import { hashText } from "../hash";
+import { publicQuestion } from "../publishing/public-question";
 import { escapeAuthor, pointIdPrefix } from "../session/point-header";
 import type { SessionFile } from "../session/session-file";
 import type { Session } from "../session/session";
-import { publicQuestion } from "./public-question";
+import { newQuestionId } from "./question-id";
 import { questionKey } from "./question-key";
 
 /** All fields are plain text. */
@@ -22,7 +22,6 @@ export interface NewQuestion {
 
 /** The subfolder of a season that holds its questions. */
 export const questionsFolder = "questions";
-export const membersGroup = { id: "members", title: "Members' questions" };
 
 export const isQuestionFile = ({ fileName }: Pick<SessionFile, "fileName">): boolean =>
   fileName.startsWith(`${questionsFolder}/`);
@@ -34,12 +33,6 @@ export const questionFilesOf = (session: Session, files: readonly SessionFile[])
     .toSorted((one, other) => (one.fileName < other.fileName ? -1 : 1));
 
 const asParagraph = (text: string): string => escapeMarkdown(collapseWhitespace(text)).replace(/^:/, "\\:");
-
-/** The time sorts the questions, and the digits of the hash distinguish those asked in the same second. */
-export function newQuestionId(prefix: string, question: NewQuestion, now: number): string {
-  const hash = Number.parseInt(hashText(JSON.stringify(question)).slice(-6), 36) % 100_000;
-  return `${prefix}.${membersGroup.id}.${Math.floor(now / 1000)}${String(hash).padStart(5, "0")}`;
-}
 
 /** Returns a file for each question that the session lacks. `now` is in milliseconds since 1970. */
 export function newQuestionFiles(

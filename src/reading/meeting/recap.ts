@@ -1,8 +1,10 @@
 // What a meeting concluded, for its last screen and for the group's chat.
 import { uniqueBy } from "../../base/maps";
 import { unescapeMarkdown } from "../export/text-as-markdown";
-import { hasPrivateTag } from "../notes/notes-tags";
-import { withoutPrivateLines } from "../publishing/private-lines";
+import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
+import { withoutComments } from "../publishing/comments";
+import { hasPrivateTag } from "../publishing/privacy";
+import { withoutPrivateText } from "../publishing/private-text";
 import type { Agenda } from "./agenda";
 import type { MinutedQuestion, MinutesEntry } from "./minutes";
 import type { Stop } from "./running-order";
@@ -16,13 +18,17 @@ export interface Recap {
   readonly open: readonly MinutedQuestion[];
 }
 
-/** Returns minutes as lines of plain text, without pictures and without anything tagged #private. */
-export const minuteLines = (minutes: string): readonly string[] =>
-  withoutPrivateLines(minutes)
-    .replace(/^```lab\n[^]*?^```|<!--[^]*?-->|!\[[^\]]*\]\([^)]*\)/gm, "")
-    .split("\n")
-    .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,}) +/, "")))
+/** Returns minutes as lines of plain text, without pictures and without anything private. */
+export function minuteLines(minutes: string): readonly string[] {
+  const text = withoutComments(withoutPrivateText(minutes));
+  const pictures = allBlocks(readBlocks(text)).filter((block) => block.kind === "fence" && block.info === "lab");
+  const omitted = new Set(pictures.flatMap(linesOfBlock));
+  return splitIntoLines(text)
+    .filter((_, at) => !omitted.has(at))
+    .map((line) => line.replace(/!\[[^\]]*\]\([^)]*\)/g, ""))
+    .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,})(?: +|$)/, "")))
     .filter(Boolean);
+}
 
 export const isLeftOpen = (minutes: string): boolean => minuteLines(minutes).some((line) => openPrefix.test(line));
 

@@ -2,9 +2,11 @@
 import { uniqueBy } from "../../base/maps";
 import { collapseWhitespace } from "../../base/text";
 import { unescapeMarkdown } from "../export/text-as-markdown";
+import { readBlocks } from "../markdown/block-model";
 import { renderInlineMarkdown, renderMarkdown } from "../markdown/markdown";
-import { hasPrivateTag } from "../notes/notes-tags";
 import { mainReadings } from "../path/steps";
+import { withoutComments } from "../publishing/comments";
+import { type Public, type PublicSeason } from "../publishing/privacy";
 import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import { guideAuthor, pointIdPrefix } from "../session/point-header";
@@ -16,15 +18,15 @@ import { questionKey } from "./question-key";
 const defaultLengthMinutes = 60;
 
 export function agendaOf(
-  season: Season,
-  session: Session,
+  season: PublicSeason,
+  session: Public<Session>,
   registry: LabRegistry,
   isEditable: boolean,
   locale = "en-GB",
 ): Agenda {
   const { slides = "", recording = "", borrowed = [] } = session;
   const questions = agendaQuestions(session).map((question) => withParts(question, session, registry));
-  const body = session.body.replace(/<!--(?!\s*point:)[^]*?-->/g, "");
+  const { body } = session;
   const minuted = minutedQuestions(body);
   const labs = [...new Set([...session.labs, ...borrowed.flatMap((guide) => guide.labs)])];
   const dayOf = (each: Session): string => (each.meeting && formatMeetingDay(season, each, locale, "long")) ?? "";
@@ -40,7 +42,7 @@ export function agendaOf(
     minuted,
     papers: uniqueBy(papers, ({ id }) => id).flatMap(({ id, title, kind, note: own }) => {
       const note = borrowed.find(({ reading }) => reading === id)?.listed?.note ?? own;
-      return kind === "paper" ? { id, title, note: hasPrivateTag(note ?? "") ? undefined : note } : [];
+      return kind === "paper" ? { id, title, note } : [];
     }),
     labs: labs.flatMap((id) => {
       const title = registry.lab(id)?.title;
@@ -79,15 +81,29 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
 const omittedBlock = /^(?:\[\^[^\]]+\]:|!\[|\[Try it)/;
 const wholeItalic = /^([*_])(?!\1)([^]+)\1$/;
 
+/** Returns the text of each block in a point, except for pictures. Blocks that touch stay together, unless one is a quotation. */
+function passagesOf(lines: readonly string[]): readonly string[] {
+  const [point] = readBlocks(lines.join("\n"));
+  const blocks = (point?.children ?? [])
+    .flatMap((block) => (block.kind === "container" ? block.children : block))
+    .filter((block) => block.kind !== "fence" || !/^(?:lab|figure)\b/.test(block.info));
+  const passages: { start: number; end: number }[] = [];
+  for (const { kind, start, end } of blocks) {
+    const last = passages.at(-1);
+    if (last?.end === start && kind !== "quote") last.end = end;
+    else passages.push({ start, end });
+  }
+  return passages.map(({ start, end }) => lines.slice(start, end).join("\n"));
+}
+
 function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry): QuestionParts {
   const { bodyLine } = session;
-  const [claim = "", ...blocks] = bodyLines(session)
-    .slice(point.line - bodyLine + 1, point.end - bodyLine)
-    .filter((line) => !/^\s*:{3}/.test(line) && !hasPrivateTag(line))
-    .join("\n")
-    .replace(/<!--[^]*?-->|^```(?:lab|figure)\b[^]*?^```|\[\^[^\]]+\](?!:)/gm, "")
-    .split(/\n\s*\n|\n(?=>)(?<!^>.*\n)/m)
-    .map((block) => block.trim())
+  const [claim = "", ...blocks] = passagesOf(bodyLines(session).slice(point.line - bodyLine, point.end - bodyLine))
+    .map((block) =>
+      withoutComments(block)
+        .replace(/\[\^[^\]]+\](?!:)/g, "")
+        .trim(),
+    )
     .filter((block) => block !== "" && !omittedBlock.test(block))
     // Links into the season cannot be resolved here, and would be marked as broken.
     .map((block) => block.replace(/\[([^\]]+)\]\((?!https?:)[a-z]+:(?:"[^"]*"|[^)"])*\)/g, "$1"));
@@ -98,7 +114,7 @@ function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry
   const followUp = isFromMember ? undefined : blocks.find((block, at) => at > 0 && wholeItalic.test(block));
   const first = blocks[0] && unlinked(renderMarkdown(blocks[0], context));
   return {
-    html: /[$`]/.test(claim) && !hasPrivateTag(point.text) ? unlinked(renderInlineMarkdown(claim, context)) : undefined,
+    html: /[$`]/.test(claim) ? unlinked(renderInlineMarkdown(claim, context)) : undefined,
     passage: quotation && collapseWhitespace(unescapeMarkdown(quotation.replace(/^>/gm, ""))),
     ...(isFromMember ? { contextHtml: first } : { answerHtml: first }),
     followUpHtml: followUp && unlinked(renderInlineMarkdown(followUp.slice(1, -1), context)),

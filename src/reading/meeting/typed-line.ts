@@ -1,5 +1,5 @@
 // Interprets what the leader types in a meeting's one line, and finds the place that a question names.
-import { hasPrivateTag } from "../notes/notes-tags";
+import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 
 export type TypedLine =
   | { readonly kind: "empty" }
@@ -68,16 +68,18 @@ export function parseLine(typed: string, isCounting = false, members: readonly s
   if (isCounting && /^\d{1,3}([\s,]+\d{1,3}){2}$/.test(text))
     return { kind: "count", hands: text.split(/[\s,]+/).map(Number) };
   const asked = splitAsker(text, members);
-  const isMinute = openPrefix.test(text) || actionPrefix.test(text) || hasPrivateTag(text);
+  const isMinute = openPrefix.test(text) || actionPrefix.test(text) || hasPrivateMarks(text);
   const isQuestion = asked.text.length <= questionLengthMax && !text.includes("\n") && questionPattern.test(asked.text);
   return isQuestion && !isMinute ? { kind: "question", ...asked } : { kind: "minutes", text };
 }
 
-/** Appends each line of `typed` as a list item. */
+/** Appends each line of `typed` as a list item. If any is tagged #private, the first takes the tag and holds the others. */
 export function withMinute(minutes: string, typed: string): string {
-  const items = typed
-    .split("\n")
-    .flatMap((line) => (line.trim() === "" ? [] : `- ${line.trim().replace(/^[-*] +/, "")}`));
+  const lines = typed.split("\n").flatMap((line) => (line.trim() === "" ? [] : line.trim().replace(/^[-*] +/, "")));
+  const tag = hasPrivateTag(typed) && !hasPrivateTag(lines[0] ?? "") ? " #private" : "";
+  const items = lines.map((line, at) =>
+    at === 0 ? `- ${line}${tag}` : `${hasPrivateTag(typed) ? "  " : ""}- ${line}`,
+  );
   const before = minutes.trimEnd();
   return [...(before === "" ? [] : [before.endsWith("```") ? `${before}\n` : before]), ...items].join("\n");
 }

@@ -30,7 +30,7 @@ export function writeMinutes(source: string, change: MinutesChange): string {
   const end = old?.end ?? section?.end ?? lines.length;
   const start = old?.start ?? end;
   const isOnlyContent =
-    section?.end === end && lines.slice(section.start + 1, start).every((line) => line.trim() === "");
+    section?.end === end && lines.slice(section.textStart, start).every((line) => line.trim() === "");
   const parts = [
     lines.slice(0, block === "" && isOnlyContent ? section.start : start).join("\n"),
     section ? "" : "## Minutes",

@@ -1,6 +1,7 @@
 // Exports notes in the format that Hypothesis imports. There is one file per document, because the import attaches a
 // whole file to the open document. A note goes with its paper where possible, since the guide has no URL.
 import { collapseWhitespace } from "../../base/text";
+import type { Public } from "../publishing/privacy";
 import type { Note } from "./note";
 import { tagsOf } from "./notes-tags";
 import type { Reading, Session } from "../session/session";
@@ -37,7 +38,11 @@ interface DocumentNotes {
 }
 
 /** `at` is the time of the export, in ISO 8601. */
-export function hypothesisFiles(session: Session, notes: readonly Note[], at: string): readonly DocumentNotes[] {
+export function hypothesisFiles(
+  session: Public<Session>,
+  notes: readonly Public<Note>[],
+  at: string,
+): readonly DocumentNotes[] {
   const idOf = (note: Note): string => paperOf(note, session)?.id ?? "";
   return [...new Set(notes.map(idOf))].map((reading) => {
     const annotations = notes.filter((note) => idOf(note) === reading).map((note) => annotation(note, session, at));

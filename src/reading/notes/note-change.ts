@@ -1,7 +1,16 @@
 // A change to one note, and its effect. Pages, notes files and the website all follow these rules.
+import { withOwnTag } from "../publishing/privacy";
 import { mergeNoteBodies } from "./merge-bodies";
-import type { Citation, HighlightColour, Note, NoteContent, NoteKind, NoteTarget } from "./note";
-import { normaliseBody, sameCitation } from "./notes-file";
+import {
+  type Citation,
+  type HighlightColour,
+  type Note,
+  type NoteContent,
+  type NoteKind,
+  type NoteTarget,
+  sameCitation,
+} from "./note";
+import { asSaved, isSavedAs, trimBody } from "./note-body";
 
 export type AddedNote = NoteContent & Pick<Note, "id" | "target" | "creator">;
 
@@ -48,7 +57,7 @@ export function applyNoteChange(current: Note | undefined, change: NoteChange, a
       return { kind: "changed", note };
     }
     case "delete":
-      if (current && change.seenBody !== undefined && normaliseBody(change.seenBody) !== normaliseBody(current.body))
+      if (current && change.seenBody !== undefined && !isSavedAs(change.seenBody, current.body))
         return refused("This note was changed elsewhere, so it has been kept.");
       return { kind: "changed", note: undefined };
   }
@@ -65,7 +74,7 @@ export function rebaseFields(fields: NoteFields, base: NoteBase | undefined, cur
     body:
       body === undefined
         ? undefined
-        : mergeNoteBodies(normaliseBody(base.body), normaliseBody(body), normaliseBody(current.body)),
+        : mergeNoteBodies(asSaved(base.body, current.body), asSaved(body, current.body), trimBody(current.body)),
   };
 }
 
@@ -92,7 +101,7 @@ export function inverseChange(change: NoteChange, before: Note | undefined): Not
   if (change.kind === "add") return { kind: "delete", id: change.note.id, seenBody: change.note.body };
   if (!before) return change;
   if (change.kind === "delete") {
-    const { id, kind, done, colour, target, citation, body, answers } = before;
+    const { id, kind, done, colour, target, citation, body, answers } = withOwnTag(before);
     return { kind: "add", note: { id, kind, done, colour, target, citation, body, answers } };
   }
   const { id, fields, base } = change;

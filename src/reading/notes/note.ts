@@ -61,6 +61,10 @@ export function citedQuote({ quotation, around }: Citation): Quote {
   return { exact: printed, prefix, suffix, start };
 }
 
+export function sameCitation(one: Citation | undefined, other: Citation | undefined): boolean {
+  return (["reading", "page", "quotation", "picture"] as const).every((field) => one?.[field] === other?.[field]);
+}
+
 /** A note without its target. */
 export interface NoteContent {
   readonly kind: NoteKind;
@@ -74,6 +78,9 @@ export interface NoteContent {
   readonly answers?: string | undefined;
 }
 
+/** A private file, section or passage, a comment around the note, or the private note that a summary continues. */
+export const noteCovers = ["file", "section", "passage", "comment", "note above"] as const;
+
 export interface Note extends NoteContent {
   readonly id: string;
   readonly target: NoteTarget;
@@ -85,6 +92,10 @@ export interface Note extends NoteContent {
   readonly origin?: string | undefined;
   /** The passage of that session's guide that such a note quotes. Never stored. */
   readonly quoted?: string | undefined;
+  /** What makes the note private, apart from a tag of its own. Found when its file is read, and never stored. */
+  readonly coveredBy?: (typeof noteCovers)[number] | undefined;
+  /** Set on a note that its author has marked as private, but that lies in a folder which others can read. */
+  readonly isExposed?: boolean | undefined;
   /** ISO 8601 timestamps; empty if unknown. */
   readonly created: string;
   readonly modified: string;

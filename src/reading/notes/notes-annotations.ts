@@ -1,6 +1,7 @@
 // Converts notes to and from W3C Web Annotations (JSON-LD). Our own notes round-trip. Annotations from other programs
 // become notes with a quotation, which is anchored as usual, or with a page of the paper.
 import { collapseWhitespace } from "../../base/text";
+import type { Public } from "../publishing/privacy";
 import { kindForMotivation, annotationMotivations } from "./anchors-file";
 import {
   toW3cAnnotations,
@@ -33,7 +34,7 @@ interface Provenance {
   readonly member: string;
 }
 
-export function writeAnnotations(session: AnnotatedSession, notes: readonly Note[], from: Provenance): string {
+export function writeAnnotations(session: AnnotatedSession, notes: readonly Public<Note>[], from: Provenance): string {
   const collection = {
     "@context": ["http://www.w3.org/ns/anno.jsonld", { idsrg: "urn:idsrg:" }],
     id: `urn:idsrg:notes:${session.id}`,

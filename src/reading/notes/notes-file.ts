@@ -1,8 +1,10 @@
 // Parses and edits the Markdown file of notes, preserving every byte outside the change. A note starts at a line
 // that ends in its id, and extends to the next note or the next heading of level one or two.
 import { collapseWhitespace } from "../../base/text";
+import { fencedLines, mayHaveFence, readIntendedBlocks, withFenceClosed } from "../markdown/block-model";
 import { formatCitationBlock, toBlockQuote as quoted, parseCitationBlock, blockQuoteLines } from "./citation-block";
-import type { Citation, NoteContent, Note } from "./note";
+import { type Citation, type Note, type NoteContent, sameCitation } from "./note";
+import { trimBlankLines, trimBody } from "./note-body";
 import { formatNoteLine, type NoteLine, parseNoteLine, splitLines } from "./note-line";
 import { type NamedTarget, parseNoteHeading, updateNoteHeading, formatNoteHeading, withoutPage } from "./notes-heading";
 
@@ -37,15 +39,14 @@ const annotationsHeading = "## Annotations";
 /** Matches the heading that we put above the first note, at the end of a text. */
 export const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
 const noReadings: ReadonlySet<string> = new Set();
-const fenceMark = /^ {0,3}(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 
 /** `readings` are the session's reading ids, by which citations are recognised. */
 export function parseNotesFile(text: string, readings: ReadonlySet<string> = noReadings): NotesFile {
   const lines = splitLines(text);
   const parts: Part[] = [];
-  const fence = new Fence();
   const candidates = lines.map((raw) => parseNoteLine(withoutLineEnding(raw)));
   const markedIds = new Set(candidates.flatMap((each) => (each && !each.isPlain ? each.id : [])));
+  const isFenced = fenceTest(lines, candidates);
   let start = 0;
   let startLine = 0;
   let firstLine: NoteLine | undefined;
@@ -58,18 +59,39 @@ export function parseNotesFile(text: string, readings: ReadonlySet<string> = noR
   lines.forEach((raw, index) => {
     const line = withoutLineEnding(raw);
     const candidate = candidates[index];
-    const isNote = candidate !== undefined && !(candidate.isPlain && (fence.open || markedIds.has(candidate.id)));
-    // A note's first line closes an open code fence, so that one missing fence cannot swallow later notes.
-    if (isNote) fence.close();
-    if (isNote || (!fence.open && topHeading.test(line))) {
+    const isNote = candidate !== undefined && !(candidate.isPlain && (markedIds.has(candidate.id) || isFenced(index)));
+    if (isNote || (topHeading.test(line) && !isFenced(index))) {
       flush(index);
       firstLine = isNote ? candidate : undefined;
     }
-    fence.pass(line);
   });
   flush(lines.length);
   const windows = /\r\n/.test(text) && !/(^|[^\r])\n/.test(text);
   return { parts, eol: windows ? "\r\n" : "\n" };
+}
+
+/**
+ * Returns a test of whether a line lies in a code fence, to be called with ascending lines. The text between two labels
+ * is parsed by itself and on demand, so one missing fence cannot swallow later notes, and most notes need no parse.
+ */
+function fenceTest(lines: readonly string[], labels: readonly (NoteLine | undefined)[]): (line: number) => boolean {
+  const isLabel = (line: number): boolean => labels[line]?.isPlain === false;
+  let start = 0;
+  let end = 0;
+  let fenced: ReadonlySet<number> = new Set();
+  return (line) => {
+    if (line >= end) {
+      for (start = line; start > 0 && !isLabel(start - 1);) start--;
+      for (end = line + 1; end < lines.length && !isLabel(end);) end++;
+      fenced = fencedLinesOf(lines.slice(start, end).map((raw) => withoutLineEnding(raw).replace(/[\r\n]/g, " ")));
+    }
+    return fenced.has(line - start);
+  };
+}
+
+function fencedLinesOf(lines: readonly string[]): ReadonlySet<number> {
+  const text = lines.join("\n");
+  return fencedLines(mayHaveFence(text) ? readIntendedBlocks(text) : []);
 }
 
 export function serializeNotesFile(file: NotesFile): string {
@@ -91,15 +113,10 @@ export function bodyOf(block: NoteBlock): string {
   return typed === "" || rest === "" ? typed + rest : `${typed}\n\n${rest}`;
 }
 
-/** Returns a body as it reads back from the file: trimmed, and with any open code fence closed. */
-export function normaliseBody(body: string): string {
-  return unescapeBody(serializeBody(body, "\n"));
-}
-
 /** Replaces a note's body. No other lines change. */
 export function withBody(file: NotesFile, id: string, body: string): NotesFile {
   return updateBlock(file, id, (block) => {
-    if (trimBlankLines(body.replace(/\r\n?/g, "\n")) === bodyOf(block)) return block;
+    if (trimBody(body) === bodyOf(block)) return block;
     const text = serializeBody(body, file.eol);
     const after = block === file.parts.at(-1) ? file.eol : file.eol + file.eol;
     return {
@@ -136,10 +153,11 @@ export function titleWith({ id, title, heading: before }: NoteBlock, heading: st
   return title.startsWith("#") ? title.replace(before, () => heading) : formatNoteLine(heading, id) + eol;
 }
 
-/** Also removes the heading above the notes, if it would be left empty. */
-export function withoutNote(file: NotesFile, id: string): NotesFile {
+/** `remainder` takes the note's place. Also removes the heading above the notes, if it would be left empty. */
+export function withoutNote(file: NotesFile, id: string, remainder = ""): NotesFile {
   const at = file.parts.findIndex((each) => each.kind === "note" && each.id === id);
   if (at < 0) return file;
+  if (remainder !== "") return { ...file, parts: file.parts.with(at, { kind: "text", raw: remainder }) };
   const isAlone = isAnnotationsHeading(file.parts[at - 1]) && file.parts[at + 1]?.kind !== "note";
   return { ...file, parts: isAlone ? file.parts.toSpliced(at - 1, 2) : file.parts.toSpliced(at, 1) };
 }
@@ -242,10 +260,6 @@ function endOfQuote(raw: readonly string[], start: number): number {
   return at;
 }
 
-export function sameCitation(one: Citation | undefined, other: Citation | undefined): boolean {
-  return (["reading", "page", "quotation", "picture"] as const).every((field) => one?.[field] === other?.[field]);
-}
-
 function updateBlock(file: NotesFile, id: string, change: (block: NoteBlock) => NoteBlock): NotesFile {
   const block = noteBlocks(file).find((each) => each.id === id);
   return block ? { ...file, parts: file.parts.map((each) => (each === block ? change(block) : each)) } : file;
@@ -257,32 +271,27 @@ function closedHead({ title, passage, cited }: NoteBlock, eol: string): Pick<Not
   return { title: closed(title), passage: closed(passage), cited: closed(cited) };
 }
 
-/** Removes surrounding blank lines. The first line keeps its indentation, which may mark code. */
-export function trimBlankLines(text: string): string {
-  return text.replace(/^(?:[^\S\n]*\n)+/, "").trimEnd();
-}
-
-/** Serialises a body: escapes headings that would end the note, and closes open fences. */
+/** Serialises a body: escapes headings that would end the note, and closes an open fence. */
 function serializeBody(body: string, eol: string, needsEscape = endsNote): string {
-  const text = trimBlankLines(body.replace(/\r\n?/g, "\n"));
-  const fence = new Fence();
-  const escaped = text.split("\n").map((line) => {
-    const inCode = fence.open;
-    fence.pass(line);
-    return needsEscape(line, inCode) ? `\\${line}` : line;
-  });
-  return [...escaped, ...(fence.open ? [fence.mark] : [])].join(eol);
+  const lines = trimBody(body).split("\n");
+  const close = (text: readonly string[]): readonly string[] => withFenceClosed(text.join("\n")).split("\n");
+  let written = close(lines);
+  // Escaping a heading can change which of the lines below it are code, so this repeats until nothing changes.
+  for (let pass = 0; pass <= lines.length; pass++) {
+    const fenced = fencedLinesOf(written);
+    const escaped = close(lines.map((line, at) => (needsEscape(line, fenced.has(at)) ? `\\${line}` : line)));
+    if (escaped.join("\n") === written.join("\n")) break;
+    written = escaped;
+  }
+  return written.join(eol);
 }
 
 function unescapeBody(text: string, needsEscape = endsNote): string {
-  const fence = new Fence();
-  return text
-    .split("\n")
-    .map((line) => {
-      const inCode = fence.open;
-      fence.pass(line);
-      return line.startsWith("\\") && needsEscape(line, inCode) ? line.slice(1) : line;
-    })
+  if (!/^\\/m.test(text)) return text;
+  const lines = text.split("\n");
+  const fenced = fencedLinesOf(lines);
+  return lines
+    .map((line, at) => (line.startsWith("\\") && needsEscape(line, fenced.has(at)) ? line.slice(1) : line))
     .join("\n");
 }
 
@@ -305,25 +314,4 @@ export function splitAtHeadings(prose: string): readonly string[] {
 
 function withoutLineEnding(raw: string): string {
   return raw.replace(/\r?\n$/, "");
-}
-
-/** Tracks whether a fenced code block is open. */
-class Fence {
-  mark = "";
-
-  get open(): boolean {
-    return this.mark !== "";
-  }
-
-  pass(line: string): void {
-    const match = fenceMark.exec(line);
-    const mark = match?.[1] ?? "";
-    if (mark === "") return;
-    if (!this.open) this.mark = mark;
-    else if (mark.startsWith(this.mark) && (match?.[2] ?? "").trim() === "") this.close();
-  }
-
-  close(): void {
-    this.mark = "";
-  }
 }

@@ -29,6 +29,3 @@ export function tagsOf(body: string): readonly string[] {
     ),
   ];
 }
-
-/** More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. */
-export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])/i.test(text);

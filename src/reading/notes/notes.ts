@@ -1,6 +1,8 @@
 // Reads a session's notes from their two files, and computes the files' new contents for each change. The Markdown
 // alone defines the notes; the anchors add exact positions and timestamps.
 import { findMergeConflicts } from "../conflict";
+import { hasPrivateTag, privatePoints } from "../publishing/privacy";
+import { isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
 import {
   type NoteAnchor,
   anchoredNoteIds,
@@ -33,7 +35,7 @@ import {
 } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
-import { hasPrivateTag } from "./notes-tags";
+import { coversIn, marksForTextBelow } from "./private-notes";
 import { readSummary, withSummary } from "./summary";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
@@ -71,6 +73,8 @@ export function reasonNotToWrite(
 interface FoundNotes {
   readonly notes: readonly Note[];
   readonly problems: readonly Problem[];
+  /** What makes the summary private, apart from a tag of its own. */
+  readonly summaryCover: Note["coveredBy"];
 }
 
 /** Cached because one change parses the same texts several times, and they may hold thousands of notes. */
@@ -95,6 +99,7 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       : [{ line: conflict ?? 0, message: refusal, severity: refusal === gitConflictMessage ? "error" : "warning" }];
   const notes = new Map<string, Note>();
   const file = parseNotesFile(markdown, readingsOf(session));
+  const covers = coversIn(file, markdown);
   for (const block of noteBlocks(file)) {
     if (notes.has(block.id)) {
       const message = `Two notes have the id ^${block.id}. Change one of them, for example by adding a letter.`;
@@ -117,11 +122,13 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     const { citation, body } = recoverCitation(block, anchor.cited);
     if (citation === undefined && anchor.cited !== undefined && body.startsWith(">"))
       problems.push({ line: block.line, message: missingCitationMessage, severity: "warning" });
-    // Exports and the website look for the tag in the body. A link to a section, "(#private-keys)", is no tag.
-    const isOnlyHeadingPrivate =
-      hasPrivateTag(block.heading.replaceAll(/\]\([^)]*\)/g, "")) && !hasPrivateTag(typed) && !hasPrivateTag(body);
+    // A tag on the first line or in the attribution joins the body, where it survives a rewrite of those lines. A link
+    // to a section, "(#private-keys)", is no tag.
+    const head = block.heading.replaceAll(/\]\([^)]*\)/g, "") + block.passage + block.cited;
+    const isOnlyHeadPrivate =
+      hasPrivateTag(head) && !hasPrivateTag([typed, body, citation?.quotation, anchor.target.quote?.exact].join());
     const colour = heading.colour ?? anchor.colour;
-    notes.set(block.id, {
+    const note: Note = {
       id: block.id,
       kind: heading.kind ?? anchor.kind ?? (heading.done === undefined ? "note" : "todo"),
       done: heading.done ?? false,
@@ -130,13 +137,22 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ...(anchor.answers ? { answers: anchor.answers } : {}),
       target: retargetIfRemoved(anchor.target, session),
       ...(citation ? { citation } : {}),
-      body: [typed, body, isOnlyHeadingPrivate ? "#private" : ""].filter((part) => part !== "").join("\n\n"),
+      body: [typed, body, isOnlyHeadPrivate ? "#private" : ""].filter((part) => part !== "").join("\n\n"),
       created: anchor.created,
       modified: anchor.modified,
-    });
+    };
+    const coveredBy = covers.notes.get(block.id) ?? (isOnPrivatePassage(note, session) ? "passage" : undefined);
+    notes.set(block.id, coveredBy ? { ...note, coveredBy } : note);
   }
   problems.push(...(anchorsFile ? missingIdProblems(file, anchoredNoteIds(anchorsFile)) : []));
-  return { notes: [...notes.values()], problems };
+  return { notes: [...notes.values()], problems, summaryCover: covers.summary };
+}
+
+function isOnPrivatePassage(note: Note, session: Session): boolean {
+  if (!session.publicVersion) return false;
+  const { point } = note.target;
+  const isOnPrivatePoint = point !== undefined && privatePoints(session).some(({ id }) => id === point);
+  return isOnPrivatePoint || isOnWithheldText(note, withheldIn(session));
 }
 
 /** Returns a file's summary as a note, or undefined if it has none. The caller supplies an id that names the file. */
@@ -145,7 +161,9 @@ export function summaryIn({ markdown, anchors }: NoteFileContents, session: Sess
   if (body === "") return undefined;
   const { modified } = summaryAnchorOf(parseAnchorsFile(anchors) ?? {});
   const target = { session: session.id };
-  return { id, kind: "note", done: false, answers: summaryStep, target, body, created: "", modified };
+  const summary: Note = { id, kind: "note", done: false, answers: summaryStep, target, body, created: "", modified };
+  const coveredBy = readNotes(markdown, anchors, session).summaryCover;
+  return coveredBy ? { ...summary, coveredBy } : summary;
 }
 
 /** A file has one summary, so one that is added is merged with it. The change's id is ignored. */
@@ -285,7 +303,8 @@ export function deleteNote(texts: NoteFileContents, session: Session, id: string
   if (!note) return { kind: "refused", reason: noteGoneMessage };
   const outcome = applyNoteChange(note, { kind: "delete", id, seenBody }, "");
   if (outcome.kind === "refused") return outcome;
-  const markdown = serializeNotesFile(withoutNote(parseNotesFile(texts.markdown, readingsOf(session)), id));
+  const file = parseNotesFile(texts.markdown, readingsOf(session));
+  const markdown = serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id)));
   return { kind: "changed", texts: { markdown, anchors: serializeAnchorsFile(withoutAnchor(anchorsFile, id)) }, note };
 }
 

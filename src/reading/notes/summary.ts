@@ -1,16 +1,16 @@
 // Reads and edits the summary: everything in a notes file besides its front matter, its title, its notes and their
 // heading. The summary may lie in several stretches, between which there are notes. An edit leaves each section in its
 // stretch.
-import { sum } from "../../base/numbers";
+import { getOrInsert } from "../../base/maps";
 import { collapseWhitespace } from "../../base/text";
 import { frontMatterIn } from "./front-matter";
+import { trimBlankLines } from "./note-body";
 import {
   annotationsHeadingAtEnd,
   escapeProse,
   parseNotesFile,
   rawTextOf,
   splitAtHeadings,
-  trimBlankLines,
   unescapeProse,
 } from "./notes-file";
 
@@ -35,7 +35,10 @@ function layoutOf(markdown: string): Layout {
     }
     raw = part.kind === "note" ? "" : raw + part.raw;
   }
-  const [first = { raw, note: "" }, ...others] = [...stretches, { raw, note: "" }];
+  // The heading remains when the last note is deleted by hand.
+  const end = (stretches.length === 0 ? annotationsHeadingAtEnd.exec(raw)?.index : undefined) ?? raw.length;
+  const last = { raw: raw.slice(0, end), note: raw.slice(end) };
+  const [first = last, ...others] = [...stretches, last];
   const frontMatter = frontMatterIn(first.raw);
   const title = titlePattern.exec(first.raw.slice(frontMatter.length))?.[0] ?? "";
   const head = frontMatter + title;
@@ -77,25 +80,26 @@ export function withSummary(markdown: string, summary: string, title: string): s
  * joins the one before it. Only the first stretch can take text without a heading, which would otherwise extend a note.
  */
 function distribute([lead = "", ...sections]: readonly string[], old: readonly string[]): readonly string[] {
-  const places = old.flatMap((text, at) => (at === 0 || text !== "" ? [{ at, lines: new Set(text.split("\n")) }] : []));
+  const places = old.flatMap((text, at) => (at === 0 || text !== "" ? at : []));
+  const placesOfLine = new Map<string, number[]>();
+  for (const [place, at] of places.entries())
+    for (const line of new Set(old[at]?.split("\n")))
+      if (line !== "") getOrInsert(placesOfLine, line, () => []).push(place);
   // kept[i][p] is the most characters of sections 0 to i that stay, if section i goes to place p.
-  const kept: (readonly number[])[] = [];
+  const kept: Int32Array[] = [];
   for (const section of sections) {
-    const before = kept.at(-1) ?? [0];
-    const lines = section.split("\n");
-    kept.push(
-      places.map(
-        (place, p) =>
-          Math.max(...before.slice(0, p + 1)) + sum(lines.map((line) => (place.lines.has(line) ? line.length : 0))),
-      ),
-    );
+    let most = 0;
+    const row = (kept.at(-1) ?? new Int32Array(places.length)).map((count) => (most = Math.max(most, count)));
+    for (const line of section.split("\n"))
+      for (const place of placesOfLine.get(line) ?? []) row[place] = (row[place] ?? 0) + line.length;
+    kept.push(row);
   }
   const texts = old.map(() => "");
   let last = places.length - 1;
   for (let i = sections.length - 1; i >= 0; i--) {
-    const reachable = kept[i]?.slice(0, last + 1) ?? [];
-    last = reachable.indexOf(Math.max(...reachable));
-    const at = places[last]?.at ?? 0;
+    const reachable = kept[i]?.subarray(0, last + 1) ?? new Int32Array(1);
+    last = reachable.indexOf(reachable.reduce((most, count) => Math.max(most, count)));
+    const at = places[last] ?? 0;
     texts[at] = `${sections[i]}${texts[at]}`;
   }
   return texts.map((text, at) => trimBlankLines(at === 0 ? lead + text : text));

@@ -12,5 +12,7 @@ export function borrowGuides(session: Session, builtIn: readonly Season[]): Sess
     const listed = guide.readings.find(({ id }) => id === known?.id);
     return [{ reading: reading.id, season, session: guide, listed, isRelated: !known?.hasGuide, labs: closest.labs }];
   });
-  return borrowed.length === 0 ? session : { ...session, borrowed };
+  if (borrowed.length === 0) return session;
+  const publicVersion = session.publicVersion && borrowGuides(session.publicVersion, builtIn);
+  return { ...session, borrowed, ...(publicVersion && { publicVersion }) };
 }

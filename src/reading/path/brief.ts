@@ -1,8 +1,8 @@
 // Collects everything that the reader has written about a session's papers, for "My brief" and its export.
 import type { ExportedBrief } from "../export/export-brief";
 import { byPosition, colourOf } from "../notes/annotation-list";
-import { hasPrivateTag } from "../notes/notes-tags";
 import { isSummary, isUnresolved, type Note } from "../notes/note";
+import { hasPrivateTag, isPrivateNote } from "../publishing/privacy";
 import { answerIn, answerNoteOf, plainQuestion, viewKey, viewNoteOf } from "./answer-notes";
 import type { CheckStep, GroupQuestion, Path, ReadStep } from "./path";
 import type { ReaderRecord } from "./compose-page";
@@ -121,9 +121,10 @@ export function placeOf(note: Note | undefined, path: Path, section?: string): s
   return [name, section, `p. ${page}`].filter(Boolean).join(", ");
 }
 
-export const isPrivate = ({ text, note }: BriefItem): boolean => hasPrivateTag(`${text} ${note?.body ?? ""}`);
+export const isPrivate = ({ text, note }: BriefItem): boolean =>
+  hasPrivateTag(text) || (note !== undefined && isPrivateNote(note));
 
-/** Leaves out what is tagged #private, and names the origin of whatever was written elsewhere. */
+/** Leaves out private notes, and names the origin of whatever was written elsewhere. */
 export const exportedItems = (
   items: readonly BriefItem[],
   place: (item: BriefItem) => string,

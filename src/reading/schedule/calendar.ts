@@ -4,6 +4,7 @@
 import { twoDigits } from "../../base/text";
 import { formatPlainCitation } from "../page/citation";
 import { isDayOff } from "../dates/no-meeting";
+import type { Public, PublicSeason } from "../publishing/privacy";
 import { toLocalDateTime, parseDay, parseInstant } from "./instant";
 import { meetingTimeLabels } from "./meeting";
 import type { Season, Session } from "../session/session";
@@ -20,7 +21,11 @@ interface CalendarOptions {
 }
 
 /** Returns undefined if no session has a date. */
-export function calendar(season: Season, sessions: readonly Session[], options: CalendarOptions): string | undefined {
+export function calendar(
+  season: PublicSeason,
+  sessions: readonly Public<Session>[],
+  options: CalendarOptions,
+): string | undefined {
   const announced = sessions.filter((session) => session.cancelled ?? isMeeting(session));
   const events = announced.flatMap((session) => {
     const times = timesOf(session, session.minutes ?? season.minutes);

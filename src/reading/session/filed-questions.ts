@@ -1,8 +1,11 @@
 // Adds the questions that have files of their own to a parsed session. They follow its text, so every line of the
 // session's own file keeps its number.
-import { membersGroup, questionFilesOf } from "../meeting/question-files";
+import { questionFilesOf } from "../meeting/question-files";
+import { membersGroup } from "../meeting/question-id";
+import { withoutPrivateParts } from "../publishing/private-fields";
 import { parseBody } from "./parse-body";
 import { type Problem, Problems } from "./problem";
+import { withPublicVersion } from "./public-version";
 import type { SessionFile } from "./session-file";
 import { currentSections } from "./sections";
 import type { LabRegistry, ParsedSession, Session } from "./session";
@@ -22,14 +25,28 @@ function headingFor(session: Session): readonly string[] {
   return at < 0 ? ["## Discussion"] : at < anchors.length - 1 ? ["## More questions"] : [];
 }
 
-/** A faulty question is left out with a warning, so that one member's file cannot hold up the season. */
 export function withFiledQuestions(
   parsed: ParsedSession,
   files: readonly SessionFile[],
   registry: LabRegistry,
 ): ParsedSession {
+  const own = questionFilesOf(parsed.session, files);
+  const written = withQuestions(parsed, own, registry);
+  const { publicVersion, isPrivate } = parsed.session;
+  const redacted = own.map((file) => ({ ...file, source: withoutPrivateParts(file.source) }));
+  const hasPrivateText = publicVersion !== undefined || redacted.some(({ source }, at) => source !== own[at]?.source);
+  if (own.length === 0 || isPrivate || !hasPrivateText) return written;
+  const { session: shown } = withQuestions(
+    { session: publicVersion ?? parsed.session, problems: [] },
+    redacted,
+    registry,
+  );
+  return { ...written, session: withPublicVersion(written.session, shown, registry) };
+}
+
+/** A faulty question is left out with a warning, so that one member's file cannot hold up the season. */
+function withQuestions(parsed: ParsedSession, own: readonly SessionFile[], registry: LabRegistry): ParsedSession {
   const { session } = parsed;
-  const own = questionFilesOf(session, files);
   if (own.length === 0) return parsed;
   const { bodyLine, paper } = session;
   const isDeclared = session.groups.some(({ id }) => id === membersGroup.id);

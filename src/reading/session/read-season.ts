@@ -4,6 +4,7 @@ import { parseMarkdown } from "../markdown/markdown";
 import type { MarkdownContext } from "../markdown/markdown-context";
 import { isQuestionFile } from "../meeting/question-files";
 import { guideNames } from "../papers/known-papers";
+import { withoutPrivateParts } from "../publishing/private-fields";
 import { YamlFields } from "./fields";
 import { withFiledQuestions } from "./filed-questions";
 import { normalisedSource, parseYaml, splitFrontMatter } from "./front-matter";
@@ -48,6 +49,7 @@ export function readSeason(
   const { problems, ...seasonFields } = parseSeason(source, folderName);
   const season = {
     ...seasonFields,
+    ...publicFieldsOf(source, folderName),
     sessions: parsed.map(({ session }) => session),
     ...(deleted.length > 0 && { deleted }),
   };
@@ -124,6 +126,13 @@ const withoutSessions: MarkdownContext = {
 };
 
 type OwnSeason = Omit<Season, "sessions"> & { readonly problems: readonly Problem[] };
+
+function publicFieldsOf(source: string | undefined, folderName: string): Pick<Season, "publicVersion"> {
+  const redacted = source && withoutPrivateParts(source);
+  if (redacted === source) return {};
+  const { problems: _, ...publicVersion } = parseSeason(redacted, folderName);
+  return { publicVersion };
+}
 
 function parseSeason(source: string | undefined, folderName: string): OwnSeason {
   const problems = new Problems();

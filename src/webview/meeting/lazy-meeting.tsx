@@ -5,16 +5,23 @@ import { importWithRetry } from "../platform/import-with-retry";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useLoaded } from "../ui/use-loaded";
-import type { ScreenProps } from "./meeting-model";
+import type { MeetingActions, ScreenProps } from "./meeting-model";
 import type * as View from "./meeting-view";
 
-export function LazyMeeting(props: ScreenProps): JSX.Element | null {
-  const { value: view, error } = useLoaded(() => importWithRetry<typeof View>("meeting.js"));
+export const loadMeeting = (): Promise<typeof View> => importWithRetry<typeof View>("meeting.js");
+
+export function LazyMeeting(
+  props: Omit<ScreenProps, "actions"> & { readonly actions: MeetingActions },
+): JSX.Element | null {
+  const { value: loaded, error } = useLoaded(async () => ({
+    view: await loadMeeting(),
+    actions: { ...props.actions, ...(await props.actions.openMinutes()) },
+  }));
   useLayoutEffect(() => {
     props.actions.fillWindow(true);
     return () => props.actions.fillWindow(false);
   }, []);
-  if (error === undefined) return view ? <view.MeetingScreen {...props} /> : null;
+  if (error === undefined) return loaded ? <loaded.view.MeetingScreen {...props} actions={loaded.actions} /> : null;
   return (
     <div class="meeting">
       <Alert kind="banner" text={error} />

@@ -1,7 +1,7 @@
 // The bar at the bottom of the shared screen: the one line in which the leader types, and the keys that move on.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { newPrivateLineTest } from "../../reading/publishing/private-lines";
+import { newPrivateLineTest } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
 import { Button, IconButton } from "../ui/button";
@@ -132,7 +132,7 @@ function MinutesEditor({ meeting, stop, close }: EditorProps): JSX.Element {
       />
       {status[minutes.status.kind]}{" "}
       {text.split("\n").some(newPrivateLineTest(minutes.savedText(stop.id))) &&
-        "Lines tagged #private stay on this device. "}
+        "Text tagged #private stays on this device. "}
       <Button variant="link" onClick={close}>
         Close <kbd>Esc</kbd>
       </Button>

@@ -20,13 +20,19 @@ export interface ScreenProps extends Pick<Material, "askedAt"> {
   readonly startedAt: number;
   readonly casts: Casts;
   readonly papers: OpenPapers;
-  readonly actions: MeetingActions;
+  readonly actions: MeetingActions & MinutesActions;
 }
 
 export type MeetingLinks = Partial<Record<"slides" | "recording", string>>;
 
-export interface MeetingActions {
+export interface MinutesActions {
   readonly minutes: Pick<MinutesStore, "entry" | "savedText" | "status" | "sync">;
+  readonly edit: (question: MinutedQuestion, change: Partial<MinutesEntry>) => void;
+}
+
+export interface MeetingActions {
+  /** Rejects with a message for the user. */
+  readonly openMinutes: () => Promise<MinutesActions>;
   readonly drafts: DraftStore;
   /** Counts the changes to `minutes` and `drafts`. */
   readonly revision: ReadableStore<number>;
@@ -38,7 +44,6 @@ export interface MeetingActions {
   readonly finish: (links: RpcParams<typeof meetingEditorContract, "finishMeeting">) => Promise<void>;
   /** Opens the view at a stop. The default is the current one, or else the overview. */
   readonly turnTo: (point?: string) => void;
-  readonly edit: (question: MinutedQuestion, change: Partial<MinutesEntry>) => void;
   /** Adds a question unless the agenda has it, and returns its id. `at` is the stop at which it was asked. */
   readonly add: (question: NewQuestion, at: string | undefined) => string;
   readonly fillWindow: (isOn: boolean) => void;

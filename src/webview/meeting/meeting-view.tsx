@@ -15,6 +15,8 @@ import { RunStage } from "./run-stage";
 import { ShowOfHands } from "./show-of-hands";
 import { type Meeting, useMeeting } from "./use-meeting";
 
+export { MinutesStore } from "./minutes-store";
+
 export function MeetingScreen(props: ScreenProps): JSX.Element {
   const meeting = useMeeting(props);
   const { stop, isOverview, progress } = meeting;

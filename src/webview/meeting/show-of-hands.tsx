@@ -58,7 +58,8 @@ function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Eleme
   const { result } = verdict;
   const run = useMemo(() => (result && verdictRun(lab, proposal, result)) ?? trialRun(lab, proposal), [result?.run]);
   useEffect(() => {
-    if (!result) return;
+    // Without a count, somebody is only looking through the meeting.
+    if (!result || !hands.some((count) => count > 0)) return;
     const answer = `${verdictHeadings[result.verdict]} ${result.verdict === proposal.verdict ? proposal.reason : ""}`;
     meeting.edit(stop, {
       text: withShowOfHands(meeting.minutes.entry(stop.id).text, proposal.text, hands, answer.trim()),

@@ -1,6 +1,6 @@
 // How the status line reports a change to a note.
+import { isSavedAs } from "../../reading/notes/note-body";
 import type { NoteChange } from "../../reading/notes/note-change";
-import { normaliseBody } from "../../reading/notes/notes-file";
 import type { Note } from "../../wire/note";
 import { noteKindLabels } from "./note-kinds";
 
@@ -31,8 +31,7 @@ export function describeChange({ change, before, after }: SavedChange): ChangeWo
   if (change.kind === "add") return wording("adding", saved);
   if (change.kind === "delete") return wording("deleting", `${label} deleted.`);
   const { body, done, colour } = change.fields;
-  if (body !== undefined)
-    return wording("editing", normaliseBody(after?.body ?? body) === normaliseBody(body) ? saved : mergedMessage);
+  if (body !== undefined) return wording("editing", isSavedAs(body, after?.body ?? body) ? saved : mergedMessage);
   if (done !== undefined) return wording(done ? "ticking" : "unticking", "");
   return colour ? wording("recolouring", "Colour changed.") : wording("adjusting", `${label} adjusted.`);
 }
@@ -41,3 +40,8 @@ export const describeAttaching = ({ kind }: Note): ChangeWording => ({
   name: `attaching a ${noteKindLabels[kind].toLowerCase()}`,
   status: "Attached.",
 });
+
+export const movingOut: ChangeWording = {
+  name: "moving private notes",
+  status: "Moved this file's private notes to your own folder. Earlier commits or backups may still have them.",
+};

@@ -1,8 +1,10 @@
 // The form with which a member sends a question to the organiser. A site has no server, so the question leaves as an
 // email, a GitHub issue or text for a chat.
 import { collapseWhitespace } from "../../base/text";
+import { ifUnmarked } from "../../reading/publishing/privacy";
 import { deliverQuestion, questionMessage } from "../../wire/question-url";
 import { htmlElement, quietButton } from "../platform/html-element";
+import { loadPrivacyFilter } from "../platform/load-privacy-filter";
 import { announceFailure } from "../ui/status";
 import { pageDrafts } from "../notes/page-drafts";
 import { copyToClipboard, openInNewTab } from "./browser";
@@ -14,9 +16,11 @@ const QUOTATION_LENGTH_MAX = 200;
 /** The library of guides and past meetings have no form. */
 const findForm = (): HTMLFormElement | null => document.querySelector("form.site-ask");
 
-function send({ route, text, by, passage }: RpcParams<typeof askHostContract, "sendQuestion">): Promise<string> {
+async function send({ route, ...question }: RpcParams<typeof askHostContract, "sendQuestion">): Promise<string> {
   const { ask, session = "", title = "" } = findForm()?.dataset ?? {};
-  return deliverQuestion(questionMessage(text, by, new URL(session, location.href).href, passage), {
+  // A browser may refuse to copy or to open a tab once it has had to wait for the filter.
+  const shown = ifUnmarked(question) ?? (await loadPrivacyFilter()).publicQuestion(question);
+  return deliverQuestion(questionMessage(shown, new URL(session, location.href).href), {
     destination: route === "copy" ? undefined : ask,
     sessionTitle: title,
     copy: copyToClipboard,

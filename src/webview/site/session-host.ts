@@ -15,6 +15,7 @@ import {
   sessionPath,
   withAnchor,
 } from "../../wire/site-links";
+import { loadPrivacyFilter } from "../platform/load-privacy-filter";
 import { announce, announceFailure } from "../ui/status";
 import { setTextSize } from "../ui/text-size";
 import { copyToClipboard, downloadFile, loadUserCode, openInNewTab } from "./browser";
@@ -26,7 +27,7 @@ import { storedValue } from "../platform/stored";
 import { connectToPage } from "./transports";
 import { type BrowserProgress, browserProgress } from "./browser-progress";
 import { gatherAnswerDrafts, gatheredNotes } from "./gathered-notes";
-import { type NoteSelection, selectNotes } from "../../reading/export/note-selections";
+import type { NoteSelection } from "../../reading/export/note-selections";
 
 type ReaderHandlers = RpcHandlers<typeof readerCoreContract>;
 type ReaderPeer = RpcPeer<typeof readerCoreContract, typeof readerPageContract>;
@@ -73,10 +74,10 @@ export function startSessionHost(data: SessionData): void {
     goBeyond: () => history.back(),
     copyLink: ({ anchor }) => copyToClipboard(withAnchor(pageUrl.href, anchor)),
     // A site lacks the style sheet that an exported picture needs.
-    exportBrief: (brief) =>
-      announce(
-        downloadFile(`${data.id} (brief).html`, briefAsHtml({ ...brief, svg: undefined }, "", `${pageUrl.href}#`)),
-      ),
+    exportBrief: async (brief) => {
+      const shown = (await loadPrivacyFilter()).publicBrief({ ...brief, svg: undefined });
+      announce(downloadFile(`${data.id} (brief).html`, briefAsHtml(shown, "", `${pageUrl.href}#`)));
+    },
     ...askHandlers,
   };
   const state = storedValue(`${name} page`, z.unknown());
@@ -179,7 +180,11 @@ function offerExport(data: SessionData, notes: BrowserNotes): void {
         wider && { name: "Export the private notes too", act: () => download(wider) },
       );
     };
-    const { paper, private: all } = selectNotes(notes.all());
-    download(paper, all.notes.length > paper.notes.length ? all : undefined);
+    const choose = async (): Promise<void> => {
+      const { selectNotes } = await loadPrivacyFilter();
+      const { paper, private: all } = selectNotes(notes.all());
+      download(paper, JSON.stringify(all.notes) === JSON.stringify(paper.notes) ? undefined : all);
+    };
+    announceFailure(choose());
   });
 }

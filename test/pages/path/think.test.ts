@@ -165,7 +165,7 @@ test("the brief sends a question with its passage, and exports all but private n
     passage: "The keys live in a separate database.",
   });
   expect([exported, await page.locator(":focus").textContent()]).toEqual([[], "Ask again"]);
-  await page.getByText("leaves out 1 note tagged #private").waitFor();
+  await page.getByText("leaves out 1 private note").waitFor();
   await page.keyboard.press("Control+Enter");
   await eventually(() => JSON.stringify(exported)).toMatch(
     /My questions.*key database.*From Summer 2021.*ten seeks.*What to remember.*larger zone/,

@@ -90,7 +90,7 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
       await eventually(storedNotes).toHaveLength(4);
 
       await useTool(page, "Export PDF with notes");
-      await page.getByText("Exported. Leaves out 1 note tagged #private.").waitFor();
+      await page.getByText("Exported. Leaves out 1 private note.").waitFor();
       const task = getDocument({ data: exported[0] ?? expect.fail(), verbosity: VerbosityLevel.ERRORS });
       expect(await (await (await task.promise).getPage(1)).getAnnotations()).toMatchObject([
         { subtype: "Highlight", overlaidText: expect.stringMatching(/^\[2\] argues[^]*with it\.$/) },

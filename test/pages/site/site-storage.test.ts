@@ -80,5 +80,5 @@ test("a group's session and its paper's guide share their progress and notes, in
   ]);
   expect(readFileSync(await download.path(), "utf8")).toContain("A majority is not enough.");
   expect(readFileSync(await download.path(), "utf8")).not.toContain("SECRET");
-  await session.getByText("Leaves out 1 note tagged #private.").waitFor();
+  await session.getByText("Leaves out 1 private note.").waitFor();
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { inverseChange, type NoteChange } from "../../../src/reading/notes/note-change";
 import { readAnnotations, writeAnnotations } from "../../../src/reading/notes/notes-annotations";
+import { publicNotes } from "../../../src/reading/publishing/public-notes";
 import { noNotes, visibleNotes } from "../../../src/webview/notes/notes-state";
 import { addNotes, browserNotes } from "../../../src/webview/site/browser-notes";
 import type { Note, NoteTarget } from "../../../src/wire/note";
@@ -123,6 +124,6 @@ it("the website imports all of the notes or none, and each only once", () => {
 });
 
 it("an exported answer still names its question", () => {
-  const exported = writeAnnotations(entry.session, [note], { season: entry.season.id, member: "" });
+  const exported = writeAnnotations(entry.session, publicNotes([note]), { season: entry.season.id, member: "" });
   expect(JSON.stringify(readAnnotations(exported, ""))).toContain('"answers":"check:why"');
 });

@@ -5,6 +5,7 @@ import { readGroupPage } from "../../../src/importer/read-page";
 import { seasonFiles } from "../../../src/importer/session-files";
 import { fieldForLabel } from "../../../src/importer/text/labels";
 import { writeGroupPage } from "../../../src/importer/write-page";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { imported, parse } from "./imported";
 import { mutated, pages } from "./mutated-pages";
 
@@ -26,13 +27,13 @@ describe("any page", () => {
       const text = `${first}\n**When:** Thursday, May 7, 2026, noon EDT\n\n### Week 2: Locks\n**When:** Thursday, May 14, 2026, noon EDT\n`;
       const files = imported(text);
       expect(files.map(({ name }) => name)).toEqual(["season.md", "2-locks.md", "3-the-log.md"]);
-      expect(imported(writeGroupPage(parse(files).season))).toEqual(files);
+      expect(imported(writeGroupPage(publicSeason(parse(files).season)))).toEqual(files);
     }
   });
 
   it("round-trips titles with angle brackets, escaped so that GitHub shows them", () => {
     const files = imported("Date,Topic,Presenter\n2031-01-01,R&D <draft>,Ada Example\n2031-01-08,Raft,Ada Example\n");
-    const page = writeGroupPage(parse(files).season);
+    const page = writeGroupPage(publicSeason(parse(files).season));
     expect(page).toContain("## Session 1: R&D \\<draft>\n");
     expect(imported(page).map(({ text }) => /^title: .*/m.exec(text)?.[0])).toContain('title: "R&D <draft>"');
   });
@@ -44,7 +45,7 @@ describe("any page", () => {
     for (const text of [page, reading]) {
       const files = imported(text);
       expect(files.at(-1)?.text).toMatch(/title: "(?:\*\*)?Date/);
-      expect(imported(writeGroupPage(parse(files).season))).toEqual(files);
+      expect(imported(writeGroupPage(publicSeason(parse(files).season)))).toEqual(files);
     }
     expect(imported(page).at(-1)?.text).toContain("```page\n# Slides: 7\n```");
   });
@@ -101,7 +102,7 @@ describe("any page", () => {
     ["a kept line that opens a fence", "## Session 1: A\n```page\n\n## Session 2: B\n### C\n\n## Session 3: D\nx\n"],
   ])("round-trips %s", (_, text) => {
     const files = imported(text);
-    expect(imported(writeGroupPage(parse(files).season))).toEqual(files);
+    expect(imported(writeGroupPage(publicSeason(parse(files).season)))).toEqual(files);
   });
 
   it("loses no line silently and round-trips after random mutations", () => {
@@ -130,7 +131,7 @@ function expectWhole(text: string): void {
   const reported = page.importReport.map((entry) => entry.text).join("\n");
   if (!/<|\{\|/.test(text))
     for (const line of lines) if (!/[[\]&{]|^\s*[:=-]/.test(line)) expect(reported).toContain(line);
-  const written = writeGroupPage(parse(files).season);
+  const written = writeGroupPage(publicSeason(parse(files).season));
   const listed = new Set(page.sources.flatMap(({ remark, lines }) => (remark === undefined ? [] : lines)));
   const inFiles = new Set(files.flatMap((file) => wordsOf(file.text)));
   const said = new Set([...inFiles, ...wordsOf(written), "by", "none", ...wordsOf(JSON.stringify(page.tables))]);

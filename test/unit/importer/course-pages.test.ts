@@ -5,6 +5,7 @@ import type { GroupPage } from "../../../src/importer/page";
 import { readGroupPage } from "../../../src/importer/read-page";
 import { seasonFiles } from "../../../src/importer/session-files";
 import { writeGroupPage } from "../../../src/importer/write-page";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { linesToCheck } from "./findings";
 import { parse } from "./imported";
 import { table } from "./written-down";
@@ -79,7 +80,7 @@ describe("the parser", () => {
     const page = read(table("Date | Paper", `Jan 5, 2027, 18:00 ${zone} | ${logs}`));
     expect(page.sessions[0]?.meeting).toBe(meeting);
     const { season } = parse(seasonFiles(page));
-    expect(read([writeGroupPage(season)]).sessions[0]?.meeting).toBe(meeting);
+    expect(read([writeGroupPage(publicSeason(season))]).sessions[0]?.meeting).toBe(meeting);
   });
 
   it("applies “optional:” to the paper that follows it", () => {

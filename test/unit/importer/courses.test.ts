@@ -7,6 +7,7 @@ import { checkSchedule } from "../../../src/cli/schedule";
 import { fetchPaperMetadata } from "../../../src/host/panels/planner/fetch-metadata";
 import { findPaperId } from "../../../src/importer/citations/identifiers";
 import { noCorrections } from "../../../src/importer/corrections";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { withLineRole } from "./stored-corrections";
 import { pageToSchedule } from "../../../src/importer/formats/schedule-json";
 import { scheduleSchema } from "../../../src/importer/formats/schedule-schema";
@@ -117,7 +118,7 @@ it.each(["./p/a%20b.pdf", "/p/a%20b.pdf", "{{ site.baseurl }}/p/a%20b.pdf"])(
     const files = imported(cell(`<a href="${link}">Logs</a>`));
     const next = files[1]?.text ?? "";
     expect(parse(files).season.sessions[0]?.readings[0]?.file).toBe("p/a b.pdf");
-    expect(writeGroupPage(parse(files).season)).toMatch(/5 January 2027[^]*\[Logs\]\(p\/a%20b\.pdf\)/);
+    expect(writeGroupPage(publicSeason(parse(files).season))).toMatch(/5 January 2027[^]*\[Logs\]\(p\/a%20b\.pdf\)/);
     expect(mergeThreeWay({ before: next, now: next.replace(/ +file:.*\n/, ""), next }).text).toBe(next);
   },
 );

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readGroupPage } from "../../../src/importer/read-page";
 import { writeGroupPage } from "../../../src/importer/write-page";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import type { ParsedSeason } from "../../../src/reading/session/read-season";
 import { summer } from "../reading/session/shipped-sessions";
 import { imported, parse } from "./imported";
@@ -140,11 +141,11 @@ describe("a season exported as a page", () => {
   });
 
   it("is imported as the same sessions", () => {
-    expect(imported(writeGroupPage(autumn.season))).toEqual(imported(source));
+    expect(imported(writeGroupPage(publicSeason(autumn.season)))).toEqual(imported(source));
   });
 
   it("contains everything on the bundled season's original page", () => {
-    const page = writeGroupPage(summer.season);
+    const page = writeGroupPage(publicSeason(summer.season));
     const again = parse(imported(page)).season.sessions;
     expect(warningsOf(readGroupPage(page, "page"))).toEqual([]);
     const facts = (sessions: typeof again): unknown =>

@@ -9,6 +9,7 @@ import { renderMarkdown } from "../../../src/reading/markdown/markdown";
 import type { FileAccess } from "../../../src/importer/season/file-access";
 import { planImport } from "../../../src/importer/season/plan";
 import { importSource, readPinned } from "../../../src/importer/season/source";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { known } from "../reading/session/known-labs";
 import { warningsOf } from "./findings";
 import { imported, parse } from "./imported";
@@ -72,7 +73,7 @@ describe("a page of minutes", () => {
     expect(warningsOf(readGroupPage(notes, "page"))).toEqual([]);
   });
 
-  it("exports its minutes", () => expect(imported(writeGroupPage(season))).toEqual(files));
+  it("exports its minutes", () => expect(imported(writeGroupPage(publicSeason(season)))).toEqual(files));
 
   it("can be corrected to have points", () => {
     const page = readGroupPage(notes, "page", { corrections: { ...noCorrections, lists: "points" } });
@@ -97,7 +98,7 @@ it("fills the fields for slides, recordings and open slots", () => {
     ],
   );
   expect(files[1]?.text).not.toContain("Also on");
-  expect(imported(writeGroupPage(season))).toEqual(files);
+  expect(imported(writeGroupPage(publicSeason(season)))).toEqual(files);
 });
 
 it("renders unplaced text as Markdown, with only the links that work", () => {

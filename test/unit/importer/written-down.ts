@@ -4,13 +4,14 @@ import type { Corrections } from "../../../src/importer/corrections";
 import { readGroupPage } from "../../../src/importer/read-page";
 import { seasonFiles } from "../../../src/importer/session-files";
 import { writeGroupPage } from "../../../src/importer/write-page";
+import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { imported, parse } from "./imported";
 
 /** "day | title | presenter | reading <link>", then the days without a meeting. The season must survive an export. */
 export function writtenDown(lines: readonly string[], corrections?: Corrections): readonly string[] {
   const options = { today: "2026-12-24", place: "UTC", ...(corrections && { corrections }) };
   const page = readGroupPage(`${lines.join("\n")}\n`, "page", options);
-  const again = parse(imported(writeGroupPage(parse(seasonFiles(page)).season)));
+  const again = parse(imported(writeGroupPage(publicSeason(parse(seasonFiles(page)).season))));
   const readings = (of: typeof again): unknown => of.season.sessions.map((session) => session.readings);
   expect(readings(again)).toEqual(readings(parse(seasonFiles(page))));
   return [

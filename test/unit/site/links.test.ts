@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { exportedLinks } from "../../../src/host/library/export-links";
 import { renderHtmlExport } from "../../../src/reading/export/export-html";
 import { formatPlainCitation } from "../../../src/reading/page/citation";
+import { publicSeason, publicSession } from "../../../src/reading/publishing/privacy";
 import type { Reading } from "../../../src/reading/session/session";
 import { withoutCallLinks } from "../../../src/site/call-links";
 import { questionLink } from "../../../src/wire/question-url";
@@ -92,7 +93,11 @@ it.each([
   };
   const linksOf = (reading: Reading) => exportedLinks(entry, target, reading);
   const content = { session: session.id, readings: session.readings, pictures: [], notes: [], linksOf };
-  const html = renderHtmlExport(entry.season, session, known, { content, css: "", locale: "en-US" });
+  const html = renderHtmlExport(publicSeason(entry.season), publicSession(session), known, {
+    content,
+    css: "",
+    locale: "en-US",
+  });
   expect(html).toContain('<a href="./../my%20papers/raft.pdf">');
   expect(html).toContain(`<a href="${guide}">Guide to this paper</a>`);
 });

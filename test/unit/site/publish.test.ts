@@ -62,7 +62,7 @@ describe("publishing a season", () => {
     const prepared = await site.prepare();
     expect(prepared.published).toContain("A note on session 2 (ada): “SECRETNOTE”");
     expect(prepared.published).toContain("1 question, with the name Ada");
-    expect(prepared.withheld).toContain("2 notes tagged #private or on private text");
+    expect(prepared.withheld).toContain("2 notes, marked as private or on private text");
     expect(existsSync(site.out), "nothing is written before the organiser has seen the list").toBe(false);
     await prepared.write();
     expect(site.secrets()).toEqual(["ANSWER", "CODE", "NOTE", "PDF", "ROOM", "ZOOM"].map((name) => `SECRET${name}`));
@@ -78,7 +78,7 @@ describe("publishing a season", () => {
     expect(site.read("CNAME")).toBe("club.example");
     expect(site.read("sessions/spring/calendar.ics")).toContain("LOCATION:Room 4 (call link not published)");
     expect(withheld.join("\n")).toMatch(
-      /^1 line tagged #private\n3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
+      /^Private text or comments on 1 line of 2-clocks.md\n3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
     );
   });
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { parseSession } from "../../../src/reading/session/parse-session";
-import { withoutPrivateText } from "../../../src/site/private-text";
+import { redactSeason } from "../../../src/site/private-text";
 import { setKeptLines } from "../../../src/reading/session/kept-lines";
 import { publishableSeason } from "../../../src/site/public-season";
 import { createLabRegistry } from "../../../src/site/read-labs";
@@ -25,7 +25,7 @@ function repository(files: Readonly<Record<string, string | Uint8Array>>) {
     write,
     published: async () => {
       const labs = createLabRegistry([]);
-      const source = withoutPrivateText(await readSeasonFolder(season, labs), undefined, labs);
+      const source = redactSeason(await readSeasonFolder(season, labs), undefined, labs);
       const { content } = await publishableSeason(source, labs, []);
       return JSON.stringify([content.season, ...content.notes]);
     },

@@ -63,6 +63,7 @@ retired: [{ id: leases.members.9, text: Was it retiredqq? }]
 ## Plan
 
 Bring textzz. <!-- commentqq -->
+
 A lineqq ${tag} and [a file](hidden.txt)
 <!-- ${tag}
 blockqq -->
@@ -106,6 +107,7 @@ Is this headerqq?
 ${minutes}
 
 We agreed on minutes${internal}.
+
 Our customer is customerqq ${tag}
 
 <!-- point: leases.members.2 -->

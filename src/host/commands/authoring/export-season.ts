@@ -1,6 +1,7 @@
 // The commands Export Calendar, Add Meeting to Calendar and Export Reading Group Page, which save a season or session
 // for use in other programs.
 import * as vscode from "vscode";
+import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
 import { baseName } from "../../platform/files";
 import { calendar } from "../../../reading/schedule/calendar";
 import { writeGroupPage } from "../../../importer/write-page";
@@ -10,18 +11,20 @@ import { stemOf } from "../../library/note-locations";
 import { outputUriOf, resolveSession, seasonNameOf } from "../command-subject";
 import type { FeatureServices } from "../services";
 import { openExported } from "../../platform/open-external";
-import { saveExport } from "../../library/save-export";
-import { withoutPrivateLines } from "../../../reading/publishing/private-lines";
+import { refuseIfPrivate, saveExport } from "../../library/save-export";
 
 export async function exportCalendar(services: FeatureServices, subject: unknown): Promise<void> {
   const season = await resolveOrPickSeason(services, subject, vscode.l10n.t("Select a season to export its calendar"));
-  if (season) await saveCalendar(season.season, season.season.sessions, season.name, outputUriOf(subject));
+  if (season === undefined) return;
+  const shown = publicSeason(season.season);
+  await saveCalendar(shown, shown.sessions, season.name, outputUriOf(subject));
 }
 
 export async function addToCalendar(services: FeatureServices, subject: unknown): Promise<void> {
   const entry = (await resolveSession(services, subject)) ?? services.sessions.current;
   if (entry === undefined) throw new Error(vscode.l10n.t("Open the session first, or choose it in the Sessions view."));
-  await saveCalendar(entry.season, [entry.session], stemOf(entry), outputUriOf(subject));
+  refuseIfPrivate(entry);
+  await saveCalendar(publicSeason(entry.season), [publicSession(entry.session)], stemOf(entry), outputUriOf(subject));
 }
 
 export async function exportPage(services: FeatureServices, subject: unknown): Promise<void> {
@@ -29,8 +32,8 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
   if (season === undefined) return;
   const folder = vscode.Uri.parse(season.folder, true);
   const page = (uri: vscode.Uri): string =>
-    withoutPrivateLines(
-      writeGroupPage(season.season, (file) => relativePath(uri.path, vscode.Uri.joinPath(folder, file).path)),
+    writeGroupPage(publicSeason(season.season), (file) =>
+      relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),
     );
   await save(page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));
 }

@@ -1,6 +1,7 @@
 // Takes a member's question from a session's page to the agenda, to the organiser or to the clipboard.
 import * as vscode from "vscode";
 import { stringOrEmpty } from "../../../base/json";
+import { publicQuestion } from "../../../reading/publishing/public-question";
 import { writePlaceLink } from "../../../wire/link-text";
 import type { askHostContract } from "../../../wire/meeting";
 import { deliverQuestion, questionMessage } from "../../../wire/question-url";
@@ -45,7 +46,7 @@ export const askHandlers = (
     }
     const pageUrl =
       sessionWebLink(entry) ?? writePlaceLink(linkBase, { kind: "session", id: session.id, season: seasonName });
-    const outcome = await deliverQuestion(questionMessage(question.text, question.by, pageUrl, question.passage), {
+    const outcome = await deliverQuestion(questionMessage(publicQuestion(question), pageUrl), {
       destination: route === "copy" ? undefined : season.ask,
       sessionTitle: session.title,
       copy: (text) => vscode.env.clipboard.writeText(text),

@@ -1,10 +1,12 @@
 // Handles the requests of a page that shows a session's guided path.
 import * as vscode from "vscode";
 import { errorMessage } from "../../../base/errors";
-import { briefAsHtml, briefAsMarkdown, type ExportedBrief } from "../../../reading/export/export-brief";
+import { briefAsMarkdown } from "../../../reading/export/brief-markdown";
+import { briefAsHtml, type ExportedBrief } from "../../../reading/export/export-brief";
 import { formatPlainCitation } from "../../../reading/page/citation";
 import { composePage } from "../../../reading/path/compose-page";
 import { outlineOf } from "../../../reading/path/outline";
+import { publicBrief } from "../../../reading/publishing/public-brief";
 import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
@@ -46,6 +48,7 @@ async function exportBrief(
   const chosen = entry.session.readings.filter(({ id }) => readings.some((reading) => reading.id === id));
   const content = { ...brief, citations: chosen.map(formatPlainCitation) };
   const isMarkdown = ({ path }: vscode.Uri): boolean => /\.md$/i.test(path);
+  const shown = publicBrief(content, entry.session);
   const saved = await saveExport({
     name: `${stemOf(entry)} (brief).html`,
     filters: { HTML: ["html"], Markdown: ["md"] },
@@ -54,8 +57,8 @@ async function exportBrief(
       {
         uri,
         content: isMarkdown(uri)
-          ? briefAsMarkdown(content, linkBase)
-          : briefAsHtml(content, await stylesheet(library.extensionUri, "picture"), linkBase),
+          ? briefAsMarkdown(shown, linkBase)
+          : briefAsHtml(shown, await stylesheet(library.extensionUri, "picture"), linkBase),
       },
     ],
   });

@@ -2,9 +2,9 @@
 import type { JSX } from "preact";
 import type { GroupPage } from "../../../importer/page";
 import { publicLineTest } from "../../../importer/public-lines";
-import { hasPrivateTag } from "../../../reading/notes/notes-tags";
 import { joinNotes, type Note, noteLines, splitNotes } from "../../../reading/planner/notes";
 import type { PlannedMeeting } from "../../../reading/planner/plan";
+import { hasPrivateTag } from "../../../reading/publishing/privacy";
 import type { PlannerProps } from "./actions";
 
 export interface NoteRules {

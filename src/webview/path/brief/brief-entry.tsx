@@ -1,7 +1,6 @@
 // One answer, note or question in the brief, with its passage and what the reader can do with it.
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { publicQuestionText } from "../../../reading/meeting/public-question";
 import { colourOf } from "../../../reading/notes/annotation-list";
 import { isUnresolved } from "../../../reading/notes/note";
 import { type BriefItem, isPrivate, questionOf } from "../../../reading/path/brief";
@@ -10,7 +9,9 @@ import { withStepOpen } from "../../../reading/path/progress";
 import type { Group } from "../../../wire/meeting";
 import type { Note } from "../../../wire/note";
 import { NoteBody } from "../../notes/note-body";
+import { withPublicText } from "../../platform/load-privacy-filter";
 import { Button } from "../../ui/button";
+import { announceFailure } from "../../ui/status";
 import { AreaPicture } from "../area-picture";
 import { answerTo } from "../guide-excerpt";
 import { askKey, rendered, type StepProps } from "../step-props";
@@ -101,14 +102,14 @@ function Actions({ item: { note, prompt, passage, text }, group, host, update }:
     <>
       <p class="brief-actions">
         {asking?.sent && <Receipt route={asking.sent} group={group} />}
-        {open && group.name !== undefined && asking?.sent !== "agenda" && (
+        {open && !open.coveredBy && group.name !== undefined && asking?.sent !== "agenda" && (
           <TextAction
             onClick={() =>
-              begin({
-                type: "question",
-                key: askKey(open.id),
-                text: asking?.text ?? publicQuestionText(text || open.body),
-              })
+              announceFailure(
+                withPublicText(asking?.text ?? (text || open.body), (question) =>
+                  begin({ type: "question", key: askKey(open.id), text: question }),
+                ),
+              )
             }
           >
             {asking ? "Ask again" : "Ask the group"}

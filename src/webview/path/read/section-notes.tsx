@@ -1,13 +1,14 @@
 // The reader's own notes on a whole section.
 import type { JSX } from "preact";
 import type { ReadStep } from "../../../reading/path/path";
+import { hasPrivateMarks } from "../../../reading/publishing/privacy";
+import { loadPrivacyFilter } from "../../platform/load-privacy-filter";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import { AnswerField } from "../answer-field";
 import { TextAction } from "../text-action";
 import { AskForm, Receipt } from "../brief/ask-form";
 import { type AnswerState, useAnswer } from "../use-answer";
-import { publicQuestionText } from "../../../reading/meeting/public-question";
 import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-note";
 
@@ -45,11 +46,12 @@ function AskAboutSection({
   answer,
 }: StepProps<ReadStep> & Pick<AnswerState, "answer">): JSX.Element | null {
   const group = useLoaded(host.group).value;
-  const question = publicQuestionText(answer.text)
-    .split("\n")
-    .findLast((line) => /[?？]/.test(line));
+  const isMarked = hasPrivateMarks(answer.text);
+  const filter = useLoaded(async () => (isMarked ? loadPrivacyFilter() : undefined), String(isMarked)).value;
+  const text = isMarked ? (filter?.publicQuestionText(answer.text) ?? "") : answer.text;
+  const question = text.split("\n").findLast((line) => /[?？]/.test(line));
   const draft = answer.note && host.drafts.get("question", askKey(answer.note.id));
-  if (group?.name === undefined || question === undefined) return null;
+  if (group?.name === undefined || question === undefined || answer.note?.coveredBy) return null;
   if (draft && !draft.sent)
     return <AskForm {...{ host, group, draft }} takesFocus onSent={(sent) => host.drafts.put(sent)} />;
   const ask = async (): Promise<void> => {

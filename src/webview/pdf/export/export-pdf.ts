@@ -1,5 +1,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { Note } from "../../../reading/notes/note";
 import type { PassageFinder } from "../../../reading/papers/passages";
+import type { Public } from "../../../reading/publishing/privacy";
 import type { LocatedNote } from "../../notes/note-location";
 import { importWithRetry } from "../../platform/import-with-retry";
 import type * as Writer from "./annotated-pdf";
@@ -10,7 +12,7 @@ import { anonymousAuthor } from "./note-records";
 export async function exportPdf(
   pdf: PDFDocumentProxy,
   passages: PassageFinder,
-  notes: readonly LocatedNote[],
+  notes: readonly (LocatedNote & { readonly note: Public<Note> })[],
   user: string,
 ): Promise<Uint8Array> {
   const [{ annotatedPdf }, original] = await Promise.all([

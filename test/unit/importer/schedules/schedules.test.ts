@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { readGroupPage } from "../../../../src/importer/read-page";
 import { seasonFiles } from "../../../../src/importer/session-files";
 import { writeGroupPage } from "../../../../src/importer/write-page";
+import { publicSeason } from "../../../../src/reading/publishing/privacy";
 import { imported, parse } from "../imported";
 import { schedules } from "./schedules";
 import { linesToCheck } from "../findings";
@@ -20,7 +21,7 @@ describe("a realistic schedule", () => {
     const files = seasonFiles(page);
     const { season, problems, sessions: read } = parse(files);
     expect([...problems, ...read.flatMap((each) => each.problems)]).toEqual([]);
-    expect(imported(writeGroupPage(season))).toEqual(files);
+    expect(imported(writeGroupPage(publicSeason(season)))).toEqual(files);
   });
 
   it("reports unrecognised text and finds the presenters", () => {

@@ -4,6 +4,7 @@ import { decodeText } from "../../../../src/reading/decode-text";
 import { readGroupPage } from "../../../../src/importer/read-page";
 import { seasonFiles } from "../../../../src/importer/session-files";
 import { writeGroupPage } from "../../../../src/importer/write-page";
+import { publicSeason } from "../../../../src/reading/publishing/privacy";
 import { imported, parse } from "../imported";
 import { shapes } from "./shapes";
 import { talks } from "./talks";
@@ -31,7 +32,7 @@ describe("a page with", () => {
       const files = seasonFiles(page);
       const { season, problems, sessions: read } = parse(files);
       expect([...problems, ...read.flatMap((each) => each.problems)]).toEqual([]);
-      expect(imported(writeGroupPage(season))).toEqual(files);
+      expect(imported(writeGroupPage(publicSeason(season)))).toEqual(files);
     },
   );
 });
@@ -58,7 +59,7 @@ describe("a time without a zone", () => {
     ]);
     expect(page.place).toBe("Europe/Berlin");
     const files = seasonFiles(page);
-    expect(imported(writeGroupPage(parse(files).season))).toEqual(files);
+    expect(imported(writeGroupPage(publicSeason(parse(files).season)))).toEqual(files);
     const corrections = { columns: {}, lines: {}, place: "Asia/Tokyo" };
     expect(readGroupPage(text, "page", { place: "Europe/Berlin", corrections }).sessions[0]?.meeting).toBe(
       "2027-01-05T18:00:00+09:00",

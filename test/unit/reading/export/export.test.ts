@@ -6,6 +6,8 @@ import { renderMarkdownExport } from "../../../../src/reading/export/export-mark
 import type { Note } from "../../../../src/reading/notes/note";
 import { startsWithTryIt } from "../../../../src/reading/markdown/try-it-plugin";
 import { isSafeSvg, type ExportContent, standaloneSvg } from "../../../../src/reading/export/printable";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { currentSections, mainSections } from "../../../../src/reading/session/sections";
 import { elements, readHtml, textOf, withClass, type Element } from "../page/read-html";
@@ -42,7 +44,7 @@ const runsIn = (number: number) => [
 const paperFor = (number: number, own: readonly Note[] = []): ExportContent => ({
   session: session(number).id,
   readings: session(number).readings,
-  notes: own,
+  notes: publicNotes(own),
   pictures: runsIn(number).map((reference, index) => ({
     reference,
     svg: `<svg class="still" role="img" aria-label="Picture ${index + 1}"></svg>`,
@@ -50,7 +52,7 @@ const paperFor = (number: number, own: readonly Note[] = []): ExportContent => (
 });
 
 function html(number: number, own: readonly Note[] = []): { readonly text: string; readonly page: Element } {
-  const text = renderHtmlExport(summer.season, session(number), knownLabs, {
+  const text = renderHtmlExport(publicSeason(summer.season), publicSession(session(number)), knownLabs, {
     content: paperFor(number, own),
     css: "p { color: red }",
     locale: "en-US",
@@ -59,7 +61,7 @@ function html(number: number, own: readonly Note[] = []): { readonly text: strin
 }
 
 const markdown = (number: number, own: readonly Note[] = []): string =>
-  renderMarkdownExport(summer.season, session(number), knownLabs, {
+  renderMarkdownExport(publicSeason(summer.season), publicSession(session(number)), knownLabs, {
     content: paperFor(number, own),
     locale: "en-US",
     pictureFile: ({ scenario }) => `figures/${scenario}.svg`,
@@ -100,7 +102,7 @@ describe("renderHtmlExport", () => {
       ...paperFor(2),
       pictures: runsIn(2).map((reference) => ({ reference, svg: "<svg><script>x</script></svg>" })),
     };
-    const text = renderHtmlExport(summer.season, session(2), knownLabs, {
+    const text = renderHtmlExport(publicSeason(summer.season), publicSession(session(2)), knownLabs, {
       content: evil,
       css: "</style><script>x</script>",
       locale: "en-US",
@@ -128,7 +130,7 @@ describe("renderMarkdownExport", () => {
       notes: [note("n-1", "See <draft>")],
       pictures: [],
     };
-    const written = renderMarkdownExport(season, own.session, knownLabs, {
+    const written = renderMarkdownExport(publicSeason(season), publicSession(own.session), knownLabs, {
       content,
       locale: "en",
       pictureFile: () => undefined,
@@ -193,11 +195,11 @@ describe("meeting time in an export", () => {
     const evening = { ...session(1), meeting };
     const content = paperFor(1);
     expect(
-      renderHtmlExport(season, evening, knownLabs, { content, css: "", locale: "en-US" })
+      renderHtmlExport(publicSeason(season), publicSession(evening), knownLabs, { content, css: "", locale: "en-US" })
         .replace(/<[^>]+>|\s/g, " ")
         .replace(/\s+/g, " "),
     ).toContain(words);
-    const text = renderMarkdownExport(season, evening, knownLabs, {
+    const text = renderMarkdownExport(publicSeason(season), publicSession(evening), knownLabs, {
       content,
       locale: "en-US",
       pictureFile: () => "a.svg",
@@ -282,13 +284,17 @@ Is it?
       session: own.id,
       readings: own.readings,
       pictures: [],
-      notes: [{ ...note("n-1", "I wonder."), target: { session: own.id, point: undefined, quote } }],
+      notes: publicNotes([{ ...note("n-1", "I wonder."), target: { session: own.id, point: undefined, quote } }]),
     };
     const options = { content, locale: "en-US", pictureFile: () => "run.svg", drawingFile: () => undefined };
-    const text = renderMarkdownExport(summer.season, own, knownLabs, options);
+    const text = renderMarkdownExport(publicSeason(summer.season), publicSession(own), knownLabs, options);
     expect(text).not.toMatch(/Try it|Nobody|run\.svg|:::/);
     expect(text).toMatch(/I wonder\.[^]+What follows stays\./);
-    const page = renderHtmlExport(summer.season, own, knownLabs, { content, css: "", locale: "en-US" });
+    const page = renderHtmlExport(publicSeason(summer.season), publicSession(own), knownLabs, {
+      content,
+      css: "",
+      locale: "en-US",
+    });
     expect(page).not.toMatch(/Try it|Nobody/);
     expect(page).toContain("I wonder.");
   });
@@ -345,7 +351,8 @@ describe("exported SVG pictures", () => {
   });
 });
 
-it("renderMarkdownExport escapes HTML comments in a note, except inside code blocks", () => {
+it("renderMarkdownExport omits the comments in a note and escapes its HTML, except inside code blocks", () => {
   const text = markdown(2, [note("n-1", "<!-- ask -->\n\n<?php\n\n```\n<!-- code --> <b>\n```")]);
-  expect(text).toContain("> \\<!-- ask -->\n>\n> \\<?php\n>\n> ```\n> <!-- code --> <b>\n");
+  expect(text).not.toContain("<!-- ask");
+  expect(text).toContain("> \\<?php\n>\n> ```\n> <!-- code --> <b>\n");
 });

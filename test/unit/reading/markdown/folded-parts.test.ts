@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { renderMarkdownExport } from "../../../../src/reading/export/export-markdown";
 import { renderPage } from "../../../../src/reading/page/page";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { elements, readHtml, textOf, withClass } from "../page/read-html";
 import { known } from "../session/known-labs";
@@ -116,7 +117,7 @@ describe("folded parts", () => {
     expect(parts(html)).toEqual([]);
     expect(html).toContain("A priest.");
     const file = () => undefined;
-    const text = renderMarkdownExport(read, session, known, {
+    const text = renderMarkdownExport(publicSeason(read), publicSession(session), known, {
       content,
       locale: "en-US",
       pictureFile: file,

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { renderHtmlExport } from "../../../../src/reading/export/export-html";
 import { renderPage } from "../../../../src/reading/page/page";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { known } from "../session/known-labs";
 import { elements, readHtml, textOf, withClass, type Element } from "../page/read-html";
@@ -77,7 +78,7 @@ describe("session glossary", () => {
       sessions: [, second],
     } = summer;
     if (!second) throw new Error("There is no session 2.");
-    const html = renderHtmlExport(season, second.session, known, {
+    const html = renderHtmlExport(publicSeason(season), publicSession(second.session), known, {
       css: "",
       locale: "en",
       content: { session: "s2", readings: [], pictures: [], notes: [] },

@@ -4,6 +4,7 @@ import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { renderMarkdownExport } from "../../../../src/reading/export/export-markdown";
 import { renderMarkdown } from "../../../../src/reading/markdown/markdown";
 import { renderNote } from "../../../../src/reading/markdown/note-markdown";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { referencedLabIds } from "../../../../src/reading/session/referenced-labs";
 import { readHtml, textOf, withClass } from "../page/read-html";
@@ -28,7 +29,7 @@ it("leaves plain text in a note, in an export and for an unknown rule", () => {
   expect(renderMarkdown(sentence.replace("IR1", "IR9"), context)).toContain(plain.slice(3));
   const { season } = readSeason(undefined, "x", [{ fileName: "9.md", source: sessionText({}, sentence) }], knownLabs);
   const options = { content, locale: "en-GB", pictureFile: () => undefined, drawingFile: () => undefined };
-  expect(renderMarkdownExport(season, season.sessions[0]!, knownLabs, options)).toMatch(
+  expect(renderMarkdownExport(publicSeason(season), publicSession(season.sessions[0]!), knownLabs, options)).toMatch(
     /^Each \*process\* advances its clock\.$/m,
   );
 });

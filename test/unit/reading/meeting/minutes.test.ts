@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import { escapeMinutes, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
 import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { quoted, setField } from "../../../../src/reading/session/edit-front-matter";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";
@@ -153,7 +154,9 @@ describe("minutes", () => {
       "- Said <!-- off the record -->",
     );
     const { season } = readSeason(undefined, "club", [{ fileName: "4-time.md", source }], known);
-    expect(agendaOf(season, parse(source), known, false).minutes[one.id]?.text).toBe("- Said");
+    expect(agendaOf(publicSeason(season), publicSession(parse(source)), known, false).minutes[one.id]?.text).toBe(
+      "- Said",
+    );
   });
 });
 

@@ -20,6 +20,7 @@ import { firstLook } from "../../../../src/reading/papers/first-look";
 import { inferPageLabels } from "../../../../src/reading/papers/page-labels";
 import { buildPaperText, type PaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { textOf } from "../../../papers/read-pdf";
 import { slipway, slipwayAbstract } from "../../../papers/slipway";
@@ -261,7 +262,7 @@ Why?
     source: text,
   }));
   const { season } = readSeason(undefined, "club", files, knownLabs);
-  const agenda = agendaOf(season, season.sessions[0]!, knownLabs, true);
+  const agenda = agendaOf(publicSeason(season), publicSession(season.sessions[0]!), knownLabs, true);
 
   it("carries each answer, follow-up and quotation, without links", () => {
     expect(agenda.questions).toMatchObject([
@@ -278,7 +279,10 @@ Why?
   ])("gives a question with %j the run %s", (links, scenario) => {
     const file = { fileName: "1-s.md", source: source.replace(/^\[Try it.*/m, links) };
     const { season: club } = readSeason(undefined, "club", [file], knownLabs);
-    expect(agendaOf(club, club.sessions[0]!, knownLabs, true).questions[0]?.run?.target.scenario).toBe(scenario);
+    expect(
+      agendaOf(publicSeason(club), publicSession(club.sessions[0]!), knownLabs, true).questions[0]?.run?.target
+        .scenario,
+    ).toBe(scenario);
   });
 
   it.each([

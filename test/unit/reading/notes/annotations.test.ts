@@ -4,6 +4,7 @@ import type { Note } from "../../../../src/reading/notes/note";
 import { addNotes, readNotes } from "../../../../src/reading/notes/notes";
 import { readAnnotations, sessionsNamedBy, writeAnnotations } from "../../../../src/reading/notes/notes-annotations";
 import { parsePapers, withPaperLink, serializePaperIndex } from "../../../../src/reading/notes/paper-index";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parse, sessionText } from "../session/session-text";
 
 const { session } = parse(sessionText());
@@ -44,7 +45,7 @@ const notes: readonly Note[] = [
 const unsigned = { season: "spring", member: "" };
 
 describe("a member's exported notes", () => {
-  const text = writeAnnotations(session, notes, { season: "spring", member: "Tess" });
+  const text = writeAnnotations(session, publicNotes(notes), { season: "spring", member: "Tess" });
   const autumn = { season: { id: "autumn" }, session: { id: "s9", title: "Another paper" } };
   const spring = { season: { id: "spring" }, session };
   const rerun = { season: { id: "rerun" }, session };
@@ -71,7 +72,7 @@ describe("a member's exported notes", () => {
 });
 
 describe("Web Annotations export and import", () => {
-  const text = writeAnnotations(session, notes, unsigned);
+  const text = writeAnnotations(session, publicNotes(notes), unsigned);
 
   it("writes an AnnotationCollection in the W3C vocabulary", () => {
     const collection = JSON.parse(text) as { readonly first: { readonly items: readonly unknown[] } };
@@ -112,7 +113,7 @@ describe("Web Annotations export and import", () => {
   it("counts positions in code points rather than UTF-16 units", () => {
     const [note] = notes;
     const own = { ...note!, target: { ...note!.target, quote: { ...quote, exact: "😀 b" } } };
-    expect(writeAnnotations(session, [own], unsigned)).toMatch(/"start": 7,\s+"end": 10\b/);
+    expect(writeAnnotations(session, publicNotes([own]), unsigned)).toMatch(/"start": 7,\s+"end": 10\b/);
   });
 
   it("round-trips notes into an empty file, and adds no duplicates on a second import", () => {

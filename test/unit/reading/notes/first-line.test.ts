@@ -9,7 +9,7 @@ import {
   readNotes,
 } from "../../../../src/reading/notes/notes";
 import { withPaperDetails } from "../../../../src/reading/notes/paper-details";
-import { publishedNotes } from "../../../../src/reading/publishing/published-notes";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parse, sessionText } from "../session/session-text";
 
 const { session } = parse(sessionText());
@@ -88,7 +88,7 @@ describe("a first line that keeps its id", () => {
 });
 
 describe("#private", () => {
-  const published = (file: NoteFileContents) => publishedNotes(read(file), () => false).map(({ id }) => id);
+  const published = (file: NoteFileContents) => publicNotes(read(file), () => false).map(({ id }) => id);
 
   it.each(["- [ ] **Question** #private", "## [ ] Question #private"])(
     "in %j keeps the note off the website",

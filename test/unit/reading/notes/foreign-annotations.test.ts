@@ -4,6 +4,8 @@ import { hypothesisFiles } from "../../../../src/reading/notes/hypothesis-file";
 import type { Note } from "../../../../src/reading/notes/note";
 import { addNotes, type NewNote, readNotes } from "../../../../src/reading/notes/notes";
 import { assignToSession, readAnnotations, type ImportedNote } from "../../../../src/reading/notes/notes-annotations";
+import { publicSession } from "../../../../src/reading/publishing/privacy";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parse, sessionText } from "../session/session-text";
 
 const at = "2026-12-01T12:00:00Z";
@@ -175,7 +177,7 @@ describe("exporting notes to Hypothesis", () => {
       modified: at,
     },
   ];
-  const files = hypothesisFiles(session, notes, at);
+  const files = hypothesisFiles(publicSession(session), publicNotes(notes), at);
   const annotations = files.flatMap(({ file }) => file.annotations);
 
   it("writes one file per document", () => {

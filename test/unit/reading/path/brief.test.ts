@@ -1,12 +1,15 @@
 import { expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
-import { briefAsHtml, briefAsMarkdown } from "../../../../src/reading/export/export-brief";
+import { briefAsMarkdown } from "../../../../src/reading/export/brief-markdown";
+import { briefAsHtml } from "../../../../src/reading/export/export-brief";
 import { noteSelections } from "../../../../src/reading/export/note-selections";
 import type { Note } from "../../../../src/reading/notes/note";
 import { answerNoteBody, viewKey } from "../../../../src/reading/path/answer-notes";
 import { composeBrief, exportedItems, placeOf } from "../../../../src/reading/path/brief";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
+import { publicBrief } from "../../../../src/reading/publishing/public-brief";
+import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { parsePastedQuestions } from "../../../../src/wire/pasted-questions";
 import { questionMessage } from "../../../../src/wire/question-url";
 import { groupFile, groupSessions } from "../../host/group-sessions";
@@ -63,9 +66,9 @@ it("an exported brief keeps the reader's text as text, and omits a picture that 
     { title: "Notes", items: [] },
   ];
   const brief = { title: "T", subtitle: "", svg: '<svg><a href="x"></a></svg>', lists };
-  expect(briefAsHtml(brief, "", "")).toContain("<li><i>&lt;u&gt;</i>Is &lt;b&gt; a tag?</li>");
-  expect(briefAsHtml(brief, "", "")).not.toMatch(/<svg|Notes/);
-  expect(briefAsMarkdown(brief, "")).toBe("# T\n\n## Questions\n\n> \\<u\\>\n\nIs \\<b> a tag?\n");
+  expect(briefAsHtml(publicBrief(brief), "", "")).toContain("<li><i>&lt;u&gt;</i>Is &lt;b&gt; a tag?</li>");
+  expect(briefAsHtml(publicBrief(brief), "", "")).not.toMatch(/<svg|Notes/);
+  expect(briefAsMarkdown(publicBrief(brief), "")).toBe("# T\n\n## Questions\n\n> \\<u\\>\n\nIs \\<b> a tag?\n");
 });
 
 it("an export includes private notes, or those from elsewhere, only by a choice that says so", () => {
@@ -73,15 +76,18 @@ it("an export includes private notes, or those from elsewhere, only by a choice 
   const gathered = note("Theirs", { origin: "Autumn" });
   const secret = note("#private");
   expect(noteSelections([own, gathered, secret])).toMatchObject([
-    { notes: [own], detail: "Leaves out 1 note from Autumn and 1 note tagged #private." },
-    { notes: [own, gathered], detail: "Includes 1 note from Autumn. Leaves out 1 note tagged #private." },
-    { notes: [own, gathered, secret], detail: "Includes 1 note from Autumn and 1 note tagged #private." },
+    { notes: [own], detail: "Leaves out 1 note from Autumn and 1 private note." },
+    { notes: [own, gathered], detail: "Includes 1 note from Autumn. Leaves out 1 private note." },
+    { notes: [own, gathered, secret], detail: "Includes 1 note from Autumn and 1 private note." },
   ]);
   expect(noteSelections([own])).toMatchObject([{ notes: [own], detail: "" }]);
 });
 
 it("the organiser can paste a question together with its passage", () => {
-  const message = questionMessage("Why?", "Noor", "https://club.example/sessions/spring/s1.html", "Two\nlines.");
+  const message = questionMessage(
+    publicQuestion({ text: "Why?", by: "Noor", passage: "Two\nlines." }),
+    "https://club.example/sessions/spring/s1.html",
+  );
   expect(parsePastedQuestions(message)).toMatchObject([{ text: "Why?", by: "Noor", passage: "Two lines." }]);
 });
 
@@ -109,8 +115,10 @@ it("heads a note on a section with its paper and section, and says when a passag
 it("an exported brief links to a run in both formats", () => {
   const items = [{ context: "", text: "It failed.", link: "/run?lab=raft&off=oneVote" }];
   const brief = { title: "T", subtitle: "", lists: [{ title: "What I broke", items }] };
-  expect(briefAsHtml(brief, "", "vscode://x")).toContain(
+  expect(briefAsHtml(publicBrief(brief), "", "vscode://x")).toContain(
     '<a href="vscode://x/run?lab=raft&amp;off=oneVote">Replay</a>',
   );
-  expect(briefAsMarkdown(brief, "vscode://x")).toContain("[Replay](<vscode://x/run?lab=raft&off=oneVote>)");
+  expect(briefAsMarkdown(publicBrief(brief), "vscode://x")).toContain(
+    "[Replay](<vscode://x/run?lab=raft&off=oneVote>)",
+  );
 });

@@ -7,6 +7,7 @@ import { outlineSteps, withAllSteps } from "../../../../src/reading/path/outline
 import { chosenNames, type Path, type PathPart } from "../../../../src/reading/path/path";
 import { minutesLeft, pathNotStarted } from "../../../../src/reading/path/progress";
 import { renderPath } from "../../../../src/reading/path/render-path";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { groupFile, groupSessions } from "../../host/group-sessions";
 import { classics, summer, systems } from "../session/shipped-sessions";
 
@@ -86,7 +87,7 @@ describe("a group's session", () => {
     const { suggestions, steps, recapHtml } = compose();
     expect(new Set(suggestions.map(({ id }) => id.split(".")[1]))).toEqual(new Set(["spanner"]));
     expect(JSON.stringify([recapHtml, steps.filter(({ part }) => part === "check")])).not.toContain("Lamport");
-    expect(agendaOf(season, session, knownLabs, true).questions).toMatchObject(
+    expect(agendaOf(publicSeason(season), publicSession(session), knownLabs, true).questions).toMatchObject(
       [...session.points, ...suggestions, { text: "Would this work? A show of hands" }].map(({ text }) => ({ text })),
     );
   });
@@ -171,7 +172,7 @@ it("announces once an article that several readings share", () => {
   const session = season.sessions.find(({ id }) => id === "kafka")!;
   const html = renderOverview({
     path: renderPath(season, session, knownLabs, "en-GB"),
-    agenda: agendaOf(season, session, knownLabs, false),
+    agenda: agendaOf(publicSeason(season), publicSession(session), knownLabs, false),
     masthead: "",
     meeting: "",
     banner: "",

@@ -10,6 +10,7 @@ import { composePage } from "../../../../src/reading/path/compose-page";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { pathNotStarted } from "../../../../src/reading/path/progress";
 import { isRemark } from "../../../../src/reading/path/topics";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { sceneNearLesson, guideScenesOf } from "../../../../src/reading/scenes/guide-scenes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import type { BorrowedGuide, Session } from "../../../../src/reading/session/session";
@@ -83,7 +84,11 @@ describe("a guide with cues", () => {
 
   it("is exported as Markdown without our own syntax", () => {
     const files = { pictureFile: () => "run.svg", drawingFile: (name: string) => `${name}.svg` };
-    const text = renderMarkdownExport(season, session, knownLabs, { content, locale: "en-GB", ...files });
+    const text = renderMarkdownExport(publicSeason(season), publicSession(session), knownLabs, {
+      content,
+      locale: "en-GB",
+      ...files,
+    });
     for (const part of ["![An island](island.svg)", "![Rome gives in](run.svg)", "- [x] Tea."])
       expect(text).toContain(part);
     expect(text).not.toMatch(/\]\((?:lab|rule|turn|figure):|<!--|```cast/);

@@ -2,6 +2,7 @@
 import * as fc from "fast-check";
 import ICAL from "ical.js";
 import { describe, expect, it } from "vitest";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { calendar, formatIcsLines, foldIcsLine, escapeIcsText } from "../../../../src/reading/schedule/calendar";
 import {
   toLocalDateTime,
@@ -13,7 +14,8 @@ import { anyString } from "../../any-string";
 import { summer } from "../session/shipped-sessions";
 
 const stamp = Date.parse("2021-06-01T12:00:00Z");
-const made = calendar(summer.season, summer.season.sessions, { stamp, locale: "en-US" }) ?? "";
+const made =
+  calendar(publicSeason(summer.season), summer.season.sessions.map(publicSession), { stamp, locale: "en-US" }) ?? "";
 
 function eventsOf(source: string): readonly ICAL.Event[] {
   return new ICAL.Component(ICAL.parse(source) as unknown[])
@@ -52,7 +54,8 @@ describe("season calendar", () => {
       { ...first, meeting: "2021-06-17" },
       { ...second, title: "Cancelled (winter break)", readings: [] },
     ];
-    const text = calendar(summer.season, sessions, { stamp: 0, locale: "en-US" }) ?? "";
+    const text =
+      calendar(publicSeason(summer.season), sessions.map(publicSession), { stamp: 0, locale: "en-US" }) ?? "";
     expect(text.split("BEGIN:VEVENT")).toHaveLength(2);
     expect(text).toContain("DTSTART;VALUE=DATE:20210617\r\n");
     expect(text).toContain("TRANSP:TRANSPARENT");
@@ -68,7 +71,11 @@ describe("season calendar", () => {
   });
 
   it("keeps UIDs stable across exports, so that a re-import updates events instead of duplicating them", () => {
-    const later = calendar(summer.season, summer.season.sessions, { stamp: stamp + 86_400_000, locale: "de" }) ?? "";
+    const later =
+      calendar(publicSeason(summer.season), summer.season.sessions.map(publicSession), {
+        stamp: stamp + 86_400_000,
+        locale: "de",
+      }) ?? "";
     const ids = (source: string): readonly string[] => eventsOf(source).map(({ uid }) => uid);
     expect(new Set(ids(made)).size).toBe(6);
     expect(ids(later)).toEqual(ids(made));
@@ -79,7 +86,9 @@ describe("season calendar", () => {
     const sessions = season.sessions.map((each) =>
       each.number === 2 ? { ...each, minutes: 45, where: "The library", presenter: "Ada" } : each,
     );
-    const [first, second] = eventsOf(calendar(season, sessions, { stamp, locale: "en" }) ?? "");
+    const [first, second] = eventsOf(
+      calendar(publicSeason(season), sessions.map(publicSession), { stamp, locale: "en" }) ?? "",
+    );
     expect([first, second].map((each) => [each?.endDate.toJSDate().toISOString(), each?.location])).toEqual([
       ["2021-06-17T02:00:00.000Z", "Room 3, or https://meet.example/club"],
       ["2021-06-24T01:15:00.000Z", "The library"],
@@ -91,7 +100,10 @@ describe("season calendar", () => {
   it("exports a meeting without a time as an all-day event", () => {
     const [first] = summer.season.sessions;
     const [event] = eventsOf(
-      calendar(summer.season, first ? [{ ...first, meeting: "2027-01-06" }] : [], { stamp, locale: "en" }) ?? "",
+      calendar(publicSeason(summer.season), first ? [{ ...first, meeting: "2027-01-06" }] : [].map(publicSession), {
+        stamp,
+        locale: "en",
+      }) ?? "",
     );
     expect([event?.startDate.isDate, event?.startDate.toString(), event?.endDate.toString()]).toEqual([
       true,
@@ -106,7 +118,10 @@ describe("season calendar", () => {
     ["Room 3 (or https://meet.example/club?a=1&b=2)", "https://meet.example/club?a=1&b=2"],
   ])("extracts the URL from “%s”", (where, address) => {
     const [event] = eventsOf(
-      calendar({ ...summer.season, where }, summer.season.sessions, { stamp, locale: "en" }) ?? "",
+      calendar(publicSeason({ ...summer.season, where }), summer.season.sessions.map(publicSession), {
+        stamp,
+        locale: "en",
+      }) ?? "",
     );
     expect(event?.component.getFirstPropertyValue("url")).toBe(address);
   });
@@ -117,10 +132,15 @@ describe("season calendar", () => {
 
   it("includes the season's `uid` in event UIDs, and raises the sequence number on later exports", () => {
     const uids = (season: typeof summer.season): readonly string[] =>
-      eventsOf(calendar(season, season.sessions, { stamp, locale: "en" }) ?? "").map(({ uid }) => uid);
+      eventsOf(calendar(publicSeason(season), season.sessions.map(publicSession), { stamp, locale: "en" }) ?? "").map(
+        ({ uid }) => uid,
+      );
     expect(uids({ ...summer.season, uid: "summer-2021-x" })[0]).toBe("s1.summer-2021-x@reading-group");
     const sequence = (at: number): number =>
-      eventsOf(calendar(summer.season, summer.season.sessions, { stamp: at, locale: "en" }) ?? "")[0]?.sequence ?? 0;
+      eventsOf(
+        calendar(publicSeason(summer.season), summer.season.sessions.map(publicSession), { stamp: at, locale: "en" }) ??
+          "",
+      )[0]?.sequence ?? 0;
     expect(sequence(stamp + 60_000)).toBeGreaterThan(sequence(stamp));
   });
 
@@ -128,7 +148,7 @@ describe("season calendar", () => {
     const changes = [{ meeting: "2021-06-18T00:30:00Z" }, { cancelled: true }] as const;
     const sessions = summer.season.sessions.slice(0, 3).map((each, at) => ({ ...each, ...changes[at] }));
     const options = { stamp, locale: "en-US", previous: made.replaceAll("\r", "") };
-    const revised = calendar(summer.season, sessions, options) ?? "";
+    const revised = calendar(publicSeason(summer.season), sessions.map(publicSession), options) ?? "";
     expect(
       eventsOf(revised).map(({ uid, sequence, component }) => [
         uid,
@@ -140,9 +160,13 @@ describe("season calendar", () => {
       ["summer-2021.s2@reading-group", 1, "CANCELLED"],
       ["summer-2021.s3@reading-group", 0, "CONFIRMED"],
     ]);
-    expect(calendar(summer.season, sessions, { ...options, stamp: stamp + 86_400_000, previous: revised })).toBe(
-      revised,
-    );
+    expect(
+      calendar(publicSeason(summer.season), sessions.map(publicSession), {
+        ...options,
+        stamp: stamp + 86_400_000,
+        previous: revised,
+      }),
+    ).toBe(revised);
   });
 
   it("ends every line with CRLF and limits it to 75 octets", () => {
@@ -154,9 +178,13 @@ describe("season calendar", () => {
   it("exports a single session, or nothing if the session has no date", () => {
     const [first] = summer.season.sessions;
     if (!first) throw new Error("There is no first session.");
-    expect(eventsOf(calendar(summer.season, [first], { stamp, locale: "en" }) ?? "")).toHaveLength(1);
+    expect(
+      eventsOf(calendar(publicSeason(summer.season), [first].map(publicSession), { stamp, locale: "en" }) ?? ""),
+    ).toHaveLength(1);
     const { meeting: _, ...undated } = first;
-    expect(calendar(summer.season, [undated], { stamp, locale: "en" })).toBeUndefined();
+    expect(
+      calendar(publicSeason(summer.season), [undated].map(publicSession), { stamp, locale: "en" }),
+    ).toBeUndefined();
   });
 });
 

@@ -1,5 +1,6 @@
 // Pasted messages become questions with the right authors and sessions.
 import { describe, expect, it } from "vitest";
+import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { isAdded, reviewQuestions } from "../../../../src/webview/pages/questions/review";
 import type { AgendaSession } from "../../../../src/wire/meeting";
 import { parsePastedQuestions } from "../../../../src/wire/pasted-questions";
@@ -11,9 +12,17 @@ const summary = (text: string) => parsePastedQuestions(text).map((each) => [each
 
 describe("parsePastedQuestions", () => {
   it.each([
-    ["the form's message", questionMessage("Why\nwait?", "Mei", url), [["Why wait?", "Mei", page]]],
-    ["a name as typed", questionMessage("Why?", 'A "Q" <b>B</b>', url), [["Why?", 'A "Q" <b>B</b>', page]]],
-    ["a message without a name", questionMessage("Why?", "", url), [["Why?", "", page]]],
+    [
+      "the form's message",
+      questionMessage(publicQuestion({ text: "Why\nwait?", by: "Mei" }), url),
+      [["Why wait?", "Mei", page]],
+    ],
+    [
+      "a name as typed",
+      questionMessage(publicQuestion({ text: "Why?", by: 'A "Q" <b>B</b>' }), url),
+      [["Why?", 'A "Q" <b>B</b>', page]],
+    ],
+    ["a message without a name", questionMessage(publicQuestion({ text: "Why?", by: "" }), url), [["Why?", "", page]]],
     ["a message that a chat put on one line", `Why — really? — Mei, ${url}`, [["Why — really?", "Mei", page]]],
     ["a wrapped signature with CRLF", `Why?\r\n— Mei,\r\n<${url}>\r\n`, [["Why?", "Mei", page]]],
     ["a quoted message", `> Why?\n> — Mei, ${url}`, [["Why?", "Mei", page]]],
@@ -105,7 +114,13 @@ describe("reviewQuestions", () => {
   });
 
   it("skips what is on the agenda or earlier in the batch", () => {
-    expect(review(["old", "New?", "new ?"].map((text) => questionMessage(text, "Mei", url)).join("\n"))).toEqual([
+    expect(
+      review(
+        ["old", "New?", "new ?"]
+          .map((text) => questionMessage(publicQuestion({ text: text, by: "Mei" }), url))
+          .join("\n"),
+      ),
+    ).toEqual([
       [page, false],
       [page, true],
       [page, false],
@@ -113,7 +128,9 @@ describe("reviewQuestions", () => {
   });
 
   it.each(["+44 20 7946 0958", "(212) 555-0142", "0171/3920045"])("holds back a message with %s", (number) => {
-    const pasted = parsePastedQuestions(questionMessage(`I am ill. Call ${number}.\n\nWhy?`, "Mei", url));
+    const pasted = parsePastedQuestions(
+      questionMessage(publicQuestion({ text: `I am ill. Call ${number}.\n\nWhy?`, by: "Mei" }), url),
+    );
     expect(reviewQuestions(pasted, sessions, {}).map((row) => [row.doubt, isAdded(row)])).toEqual([
       [expect.stringContaining(number), false],
     ]);
@@ -121,7 +138,10 @@ describe("reviewQuestions", () => {
 
   it.each(["2027-01-19", "1998-2001", "10 000 000", "99.99999", "arXiv:1608.06696", "10.1145/279227.279229"])(
     "does not take %s for a telephone number",
-    (number) => expect(review(questionMessage(`Why ${number}?`, "Mei", url))).toEqual([[page, true]]),
+    (number) =>
+      expect(review(questionMessage(publicQuestion({ text: `Why ${number}?`, by: "Mei" }), url))).toEqual([
+        [page, true],
+      ]),
   );
 
   it("sends the questions without a link to the next meeting, or to the one session that is chosen", () => {

@@ -15,6 +15,7 @@ const actions = {
   showPassage: nothing,
   setDone: nothing,
   setColour: nothing,
+  moveOut: nothing,
   adjust: nothing,
   openPaper: nothing,
   attach: nothing,

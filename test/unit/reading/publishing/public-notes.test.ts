@@ -1,11 +1,12 @@
 // A member's shared note must not carry a season's private text onto its website.
 import { expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/notes/note";
-import { withoutPrivateLines } from "../../../../src/reading/publishing/private-lines";
-import { publishedNotes, withheldTest } from "../../../../src/reading/publishing/published-notes";
+import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { withheldTest } from "../../../../src/reading/publishing/withheld-passages";
 
-const written = "Leases *expire* in time.\nIs our [ledger](a.md) losing writes in time? #private\nClocks drift.";
-const isWithheld = withheldTest(written, withoutPrivateLines(written));
+const written = "Leases *expire* in time.\n\nIs our [ledger](a.md) losing writes in time? #private\n\nClocks drift.";
+const isWithheld = withheldTest(written, withoutPrivateText(written));
 
 const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
 const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
@@ -18,7 +19,7 @@ it.each([
   ["a highlight on one private word", on("ledger")],
   ["a highlight that runs on into a private line", on("expire in time. Is")],
   ["a view on a private question", note("Is our ledger losing writes in time?\n\nYes.", { answers: "point:1" })],
-])("a website withholds %s", (_, withheld) => expect(publishedNotes([withheld], isWithheld)).toEqual([]));
+])("a website withholds %s", (_, withheld) => expect(publicNotes([withheld], isWithheld)).toEqual([]));
 
 it.each([
   ["a highlight on public text, with its context", on("expire", "Leases ", " in time.")],
@@ -26,11 +27,11 @@ it.each([
   ["a highlight in a built-in guide", on("A leader sends heartbeats")],
   ["a note that happens to use private words", note("We fear losing writes in time.")],
   ["an answer that happens to use them", note("Why?\n\nIt is losing writes in time.", { answers: "check:1" })],
-])("a website publishes %s", (_, shown) => expect(publishedNotes([shown], isWithheld)).toEqual([shown]));
+])("a website publishes %s", (_, shown) => expect(publicNotes([shown], isWithheld)).toEqual([shown]));
 
 it.each([
   ["time", "expire in ", ". Is our"],
   ["Clocks drift", "time? #private ", "."],
 ])("a highlight on “%s” is published without the private text beside it", (exact, prefix, suffix) =>
-  expect(publishedNotes([on(exact, prefix, suffix)], isWithheld)).toEqual([on(exact)]),
+  expect(publicNotes([on(exact, prefix, suffix)], isWithheld)).toEqual([on(exact)]),
 );

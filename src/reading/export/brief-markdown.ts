@@ -1,0 +1,24 @@
+// Renders the reader's brief as Markdown.
+import { collapseWhitespace } from "../../base/text";
+import type { Public } from "../publishing/privacy";
+import { type ExportedBrief, withItems } from "./export-brief";
+import { escapeRawHtml } from "./raw-html";
+import { escapeMarkdown } from "./text-as-markdown";
+
+/** `linkBase` completes the links to runs. */
+export function briefAsMarkdown(
+  { title, subtitle, citations = [], lists }: Public<ExportedBrief>,
+  linkBase: string,
+): string {
+  const line = (text: string): string => escapeMarkdown(collapseWhitespace(text));
+  const blocks = withItems(lists).flatMap((list) => [
+    `## ${line(list.title)}`,
+    ...list.items.flatMap(({ context, text, picture, link }) => [
+      context && `> ${line(context)}`,
+      picture && `![An area of the page](${picture})`,
+      escapeRawHtml(text, "note"),
+      link && `[Replay](<${linkBase}${link}>)`,
+    ]),
+  ]);
+  return `${[`# ${line(title)}`, ...citations.map(line), line(subtitle), ...blocks].filter(Boolean).join("\n\n")}\n`;
+}

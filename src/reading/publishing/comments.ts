@@ -1,0 +1,99 @@
+// Finds the comments in a Markdown text. It is more generous than the renderer, because a comment may span paragraphs
+// in Obsidian, and one that is never closed hides the rest of the text there.
+import { allBlocks, type Block, readIntendedBlocks } from "../markdown/block-model";
+import { commentMarks } from "../markdown/comments-plugin";
+import { hasPrivateTag } from "./privacy";
+
+export interface Comment {
+  /** Offsets in the text. `to` is exclusive. */
+  readonly from: number;
+  readonly to: number;
+  readonly opening: string;
+  readonly isClosed: boolean;
+  /**
+   * Where the block in which it opens ends, if it runs on beyond that. The parser has then taken its content for
+   * Markdown, and may have misread everything below.
+   */
+  readonly overruns: number | undefined;
+}
+
+export const mayHaveComment = (markdown: string): boolean =>
+  [...commentMarks.keys()].some((mark) => markdown.includes(mark));
+
+/** The comments that are part of a session's syntax, each on a line of its own. They hold ids and titles. */
+const syntaxComment =
+  /^[ \t]*<!--[ \t]*(?:key|(?:not key|formerly|renamed from|reading|id):(?:(?!-->|%%).)*|point:[ \t]*[\w.-]+(?: answered)?)[ \t]*-->[ \t]*$/gm;
+
+export const withoutSyntaxComments = (markdown: string): string => markdown.replace(syntaxComment, "");
+
+/** Returns the offset at which each line starts, followed by that of a line after the last. */
+export function lineOffsets(lines: readonly string[]): readonly number[] {
+  let offset = 0;
+  return [0, ...lines.map((line) => (offset += line.length + 1))];
+}
+
+/** A `page` fence holds imported prose. */
+const isCode = (block: Block): boolean =>
+  block.kind === "indented code" || (block.kind === "fence" && block.info !== "page");
+
+/** The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment. */
+export function findComments(markdown: string, blocks?: readonly Block[]): readonly Comment[] {
+  if (!mayHaveComment(markdown)) return [];
+  const offsets = lineOffsets(markdown.split("\n"));
+  const offsetOf = (line: number): number => offsets[line] ?? markdown.length;
+  const leaves = allBlocks(blocks ?? readIntendedBlocks(markdown)).filter(({ children }) => children.length === 0);
+  const comments: Comment[] = [];
+  const marks = /\\[\\`<%]|`+|<!--|%%/g;
+  let next = 0;
+  for (let match = marks.exec(markdown); match; match = marks.exec(markdown)) {
+    const { 0: mark, index: from } = match;
+    while (offsetOf(leaves[next]?.end ?? Infinity) <= from) next++;
+    const leaf = leaves[next];
+    const isInLeaf = leaf !== undefined && offsetOf(leaf.start) <= from;
+    const closing = commentMarks.get(mark);
+    if (isInLeaf && isCode(leaf)) marks.lastIndex = offsetOf(leaf.end);
+    else if (closing !== undefined) {
+      const at = markdown.indexOf(closing, marks.lastIndex);
+      marks.lastIndex = at < 0 ? markdown.length : at + closing.length;
+      const to = marks.lastIndex;
+      const overruns = isInLeaf && to > offsetOf(leaf.end) ? offsetOf(leaf.end) : undefined;
+      comments.push({ from, to, opening: mark, isClosed: at >= 0, overruns });
+    } else if (isInLeaf && mark.startsWith("`") && leaf.kind !== "fence") {
+      const closer = new RegExp(`(?<!\`)${mark}(?!\`)`).exec(markdown.slice(marks.lastIndex, offsetOf(leaf.end)));
+      if (closer) marks.lastIndex += closer.index + mark.length;
+    }
+  }
+  return comments;
+}
+
+/** Removes ranges of a text, which must be ascending by their start. The space before a gap goes if another follows. */
+export function withoutRanges(text: string, ranges: readonly Pick<Comment, "from" | "to">[]): string {
+  const pieces: string[] = [];
+  let at = 0;
+  for (const { from, to } of ranges) {
+    const isPadded = /^\S $/.test(text.slice(Math.max(from - 2, at), from)) && /^\s?$/.test(text.charAt(to));
+    if (from > at) pieces.push(text.slice(at, isPadded ? from - 1 : from));
+    at = Math.max(at, to);
+  }
+  return pieces.join("") + text.slice(at);
+}
+
+/** Removes each comment that overruns its block, so that the rest parses as it was meant. A tag in that block stays. */
+export function withoutOverrunningComments(markdown: string): string {
+  let text = markdown;
+  for (;;) {
+    const comment = findComments(text).find(({ overruns }) => overruns !== undefined);
+    if (!comment) return text;
+    const { from, to, overruns } = comment;
+    const isTagged = hasPrivateTag(text.slice(from, overruns));
+    text = isTagged ? `${text.slice(0, from)}<!-- #private -->${text.slice(to)}` : withoutRanges(text, [comment]);
+  }
+}
+
+export function withoutComments(markdown: string): string {
+  if (!mayHaveComment(markdown)) return markdown;
+  const original = markdown.replace(/\r\n?/g, "\n");
+  const text = withoutOverrunningComments(original);
+  const result = withoutRanges(text, findComments(text));
+  return result === original ? markdown : result;
+}

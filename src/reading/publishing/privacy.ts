@@ -1,0 +1,66 @@
+// What marks text as private, and the type of what may leave the reader's device. This module needs no parser, so pages
+// can use it. `private-text.ts` decides how far a mark reaches.
+import { memoize } from "../../base/maps";
+import { lettersAndDigits } from "../../base/text";
+import type { Note } from "../notes/note";
+import type { Season, Session } from "../session/session";
+
+declare const filtered: unique symbol;
+
+/** A value whose private parts have been removed. Every way out takes this type, and only this folder creates it. */
+export type Public<T> = T & { readonly [filtered]: true };
+
+export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly sessions: readonly Public<Session>[] };
+
+/** More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. */
+export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])/i.test(text);
+
+/** A quick test. A text that fails it has nothing to withhold. */
+export const hasPrivateMarks = (text: string): boolean =>
+  hasPrivateTag(text) || text.includes("<!--") || text.includes("%%");
+
+/** Returns a test for the lines tagged #private that `known` lacks. Markup and punctuation are ignored. */
+export function newPrivateLineTest(known: string): (line: string) => boolean {
+  const lines = new Set(known.split("\n").filter(hasPrivateTag).map(lettersAndDigits));
+  return (line) => hasPrivateTag(line) && !lines.has(lettersAndDigits(line));
+}
+
+/** Returns the value if none of its text needs the filter, which spares a page from loading it. */
+export const ifUnmarked = <T>(value: T): Public<T> | undefined =>
+  hasPrivateMarks(JSON.stringify(value)) ? undefined : (value as Public<T>);
+
+export const publicSession = (session: Session): Public<Session> =>
+  (session.publicVersion ?? session) as Public<Session>;
+
+/** Returns the points of a session that `shown` lacks. */
+export const privatePoints = (session: Session, shown = session.publicVersion ?? session): Session["points"] =>
+  session.points.filter(({ id }) => !shown.points.some((point) => point.id === id));
+
+/** Omits the sessions that are private as a whole. A season that has nothing private keeps its identity. */
+export const publicSeason = memoize((season: Season): PublicSeason => {
+  if (![season, ...season.sessions].some(({ publicVersion }) => publicVersion)) return season as PublicSeason;
+  const sessions: Season["sessions"] = season.sessions.filter(({ isPrivate }) => !isPrivate).map(publicSession);
+  return { ...(season.publicVersion ?? season), sessions } as PublicSeason;
+});
+
+type NoteText = Pick<Note, "body" | "target" | "citation" | "coveredBy">;
+
+export type PrivacyCause = "tag" | NonNullable<Note["coveredBy"]>;
+
+/** Returns why a note is private, or undefined if it is not. A tag in its quotation counts as its own. */
+export function privacyOf({ body, target, citation, coveredBy }: NoteText): PrivacyCause | undefined {
+  const isTagged = [body, target.quote?.exact, citation?.quotation].some((text) => text && hasPrivateTag(text));
+  return isTagged ? "tag" : coveredBy;
+}
+
+export const isPrivateNote = (note: NoteText): boolean => privacyOf(note) !== undefined;
+
+/** Whether the reader has marked a note as private, as opposed to its being withheld out of caution. */
+export function isMarkedPrivate(note: NoteText): boolean {
+  const cause = privacyOf(note);
+  return cause !== undefined && cause !== "passage" && cause !== "note above";
+}
+
+/** Tags a note that is private only because of its place in a file, so that it stays private in another place. */
+export const withOwnTag = <N extends NoteText>(note: N): N =>
+  isMarkedPrivate(note) && privacyOf(note) !== "tag" ? { ...note, body: `${note.body}\n\n#private`.trimStart() } : note;

@@ -1,0 +1,77 @@
+// Removes the private parts of a file that has YAML front matter.
+import { isNode, isPair, LineCounter, parseDocument, visit } from "yaml";
+import { splitIntoLines } from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
+import type { Problem } from "../session/problem";
+import type { Session } from "../session/session";
+import { withoutComments } from "./comments";
+import { hasPrivateMarks, hasPrivateTag, privatePoints, type Public } from "./privacy";
+import { type AlsoWithheld, isPrivateFile, withoutPrivateText } from "./private-text";
+
+/** Returns an empty text for a file that is private as a whole. */
+export function withoutPrivateParts(source: string, also?: AlsoWithheld): string {
+  if (isPrivateFile(source)) return "";
+  const { opening = "", yaml = "", closing = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
+  return opening + withoutPrivateFields(yaml) + closing + withoutPrivateText(source.slice(bodyOffset), also);
+}
+
+/** Omits the problems on lines that are not wholly public, because a message may quote its line. */
+export function publicProblems(
+  problems: readonly Problem[],
+  source: string,
+  session: Session,
+): readonly Public<Problem>[] {
+  const lines = splitIntoLines(source);
+  const shown = new Set(splitIntoLines(withoutPrivateParts(source, { points: privatePoints(session) })));
+  return problems.filter(({ line }) => shown.has(lines[line] ?? "")) as Public<Problem>[];
+}
+
+/** Removes each field or list entry that is tagged #private, with its nested lines, and the comments in the others. */
+export function withoutPrivateFields(yaml: string): string {
+  if (!hasPrivateMarks(yaml)) return yaml;
+  const openings = openingsOfTaggedValues(yaml);
+  // YAML allows a list to start in the same column as its field.
+  const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(line) ? 0.5 : 0);
+  let indent = Infinity;
+  const isKept = (line: string, at: number): boolean => {
+    if (line.trim() !== "" && depthOf(line) <= indent) indent = Infinity;
+    if (indent === Infinity && (hasPrivateTag(line) || openings.has(at))) indent = depthOf(line);
+    return indent === Infinity;
+  };
+  return withoutCommentsInValues(
+    yaml
+      .split(/(?<=\n)/)
+      .filter(isKept)
+      .join(""),
+  );
+}
+
+/** Returns the 0-based first line of each field or entry whose text has the tag, however that text is wrapped. */
+function openingsOfTaggedValues(yaml: string): ReadonlySet<number> {
+  const lineCounter = new LineCounter();
+  const openings = new Set<number>();
+  visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
+    Scalar(_, { range }, path) {
+      const [start = 0, , end = 0] = range ?? [];
+      const parent = path.at(-1);
+      const key = isPair(parent) && isNode(parent.key) ? parent.key.range?.[0] : undefined;
+      if (hasPrivateTag(yaml.slice(start, end))) openings.add(lineCounter.linePos(key ?? start).line - 1);
+    },
+  });
+  return openings;
+}
+
+function withoutCommentsInValues(yaml: string): string {
+  const pieces: string[] = [];
+  let at = 0;
+  visit(parseDocument(yaml, { schema: "failsafe" }), {
+    Scalar(_, { range, value }) {
+      const text = withoutComments(String(value));
+      if (!range || text === String(value)) return;
+      // JSON is valid YAML. A block scalar's range includes its line ending.
+      pieces.push(yaml.slice(at, range[0]), JSON.stringify(text.trim()));
+      at = range[0] + yaml.slice(range[0], range[1]).trimEnd().length;
+    },
+  });
+  return pieces.join("") + yaml.slice(at);
+}

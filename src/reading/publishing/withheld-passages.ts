@@ -1,0 +1,40 @@
+// Recognises copies of a session's private text. A note holds a copy of its passage, and an answer one of its question.
+import { memoize } from "../../base/maps";
+import { lettersAndDigits } from "../../base/text";
+import type { Note } from "../notes/note";
+import type { Session } from "../session/session";
+
+/** Returns whether a passage of a rendered page repeats text that is withheld. */
+export type WithheldTest = (passage: string) => boolean;
+
+export const nothingWithheld: WithheldTest = () => false;
+
+/** Passages are compared in runs of this many letters, because markup may interrupt a longer one in the source. */
+const runLength = 12;
+
+/** Compares sources as they were written with the same sources as they are published. */
+export function withheldTest(written: string, published: string): WithheldTest {
+  // Computed on first use, because most seasons publish no notes.
+  let sources: readonly [string, string] | undefined;
+  return (passage) => {
+    const [all, shown] = (sources ??= [lettersAndDigits(written), lettersAndDigits(published)]);
+    const letters = lettersAndDigits(passage);
+    const count = Math.max(letters.length - runLength, 0) + 1;
+    const runs = Array.from({ length: count }, (_, at) => letters.slice(at, at + runLength));
+    return runs.some((run) => !shown.includes(run) && all.includes(run));
+  };
+}
+
+/** Returns the texts that a session's page shows, from its front matter as well as its body. */
+export const shownTextOf = ({ title, standfirst, body, points, recap, check, readings }: Session): string =>
+  [title, standfirst, body, ...points.map(({ text }) => text), JSON.stringify([recap, check, readings])].join("\n");
+
+export const withheldIn = memoize((session: Session): WithheldTest =>
+  session.publicVersion ? withheldTest(shownTextOf(session), shownTextOf(session.publicVersion)) : nothingWithheld,
+);
+
+export function isOnWithheldText({ body, answers, target }: Note, isWithheld: WithheldTest): boolean {
+  // An answer starts with its question.
+  const [question = ""] = answers === undefined ? [] : body.split("\n\n");
+  return isWithheld(target.quote?.exact ?? "") || isWithheld(question);
+}

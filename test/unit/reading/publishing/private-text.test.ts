@@ -1,0 +1,202 @@
+// What may leave the reader's device of a season's files, clause by clause. In the tables, "|" stands for a line break.
+import { expect, it } from "vitest";
+import { audienceChange, audienceOf, mayPublish } from "../../../../src/reading/publishing/audience";
+import { hasPrivateTag, publicSession } from "../../../../src/reading/publishing/privacy";
+import { withoutPrivateFields } from "../../../../src/reading/publishing/private-fields";
+import { isPrivateFile, withoutNames, withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { parseSession } from "../../../../src/reading/session/parse-session";
+import type { Audience, PrivateMaterial } from "../../../../src/reading/session/session";
+
+const lines = (text: string): string => text.replaceAll("|", "\n");
+const withoutMinutes = (text: string): string => withoutPrivateText(text, { minutes: true });
+
+it.each(["#private", "#PRIVATE", "(#private)", "Ill.#private", "`#private`", "_Ill #private_", "#privateです"])(
+  "%s is tagged as private",
+  (text) => expect(hasPrivateTag(text)).toBe(true),
+);
+
+it.each(["private", "# private", "#privateer"])("%s is not tagged as private", (text) =>
+  expect(hasPrivateTag(text)).toBe(false),
+);
+
+it.each([
+  ["a wrapped paragraph, but not its neighbours", "a||x|y #private|z||b", "a|||b"],
+  ["a paragraph whose lines end in lone carriage returns", "a\r\rx #private\r\rb", "a|||b"],
+  ["the list that a paragraph introduces", "x: #private|- y|- z||a", "|a"],
+  ["what is indented below a paragraph", "x #private||    y||a", "|a"],
+  ["a callout", "> [!NOTE] x #private|> y|>|> - z||a", "|a"],
+  ["a quotation with its lazy line", "> x #private|y||a", "|a"],
+  ["a list item whose second paragraph is tagged", "- x||  y #private|- a", "- a"],
+  ["a nested item, but not its parent", "- a|  - x #private|  - b", "- a|  - b"],
+  ["a section below an item that starts with a fence", "- ```sh|  a|  ```||## x #private|y", "- ```sh|  a|  ```|"],
+  ["a section below a fence that is never closed", "```|a||## x #private|y|## b", "```|a||## b"],
+  ["a section below a fence that a later one closes", "```|## x #private|```sh|y|```|z|## b", "```|## b"],
+  ["a section whose heading is indented into a list", "- a||  ## x #private||y|## b", "## b"],
+  ["a section past a heading in a comment", "## x #private|y %%||## y|%%|z|## a", "## a"],
+  ["a section below a comment that ends at the start of a line", "a %% x|%% b||## y #private|%% z %%||w", "a b|"],
+  ["a section below a comment of several paragraphs", "a %% x||%% b||## y #private|%% z %%||w", "a b|"],
+  ["a section whose tag is in a comment", "## x %% #private %%|y|## a", "## a"],
+  ["a section that a lone tag opens", "## x||#work #private||y||z|## a", "## a"],
+  ["the blocks around a lone tag", "a||x||#private||y||b", "a|||||b"],
+  [
+    "a section's former titles, but not the next one's",
+    "<!-- formerly: x -->|## y #private|<!-- id: a -->|## a",
+    "<!-- id: a -->|## a",
+  ],
+  ["a footnote that only private text cites", "x[^1] #private||a[^2]||[^1]: y||[^2]: b", "|a[^2]|||[^2]: b"],
+  ["a link that only private text uses", "[x][y] #private||[Y]: https://z||[b]: /b", "||[b]: /b"],
+  ["a code block with a tag in it", "```|x|y #private|```|a", "a"],
+  ["one paragraph of an imported page", "```page|a|x #private|  y|b|```", "```page|a|b|```"],
+  ["a list item's nested lines", "- x #private|  - y||  z||- a", "|- a"],
+  ["lines that are nested with a tab", "  - x #private|\t- y|  - a", "  - a"],
+  ["a section with its subsections", "## x #private|y|### z|## a", "## a"],
+  ["a section up to a higher heading", "### x #private|y|# a", "# a"],
+  ["a section up to the end of the file", "a|## x #private|y", "a"],
+  ["a section with an underlined heading", "x #private|---|y|### z||a|---", "a|---"],
+  ["the subsections of an underlined title", "x #private|===|## y||a|===", "a|==="],
+  ["a section past a rule below a list", "## x #private|- y|---|z|## a", "## a"],
+  ["a section past a hash that is no heading", "## x #private|#1|    # y|z # z|## a", "## a"],
+  ["a section past a comment in its code", "## x #private|```|# y|```|z|## a", "## a"],
+  ["a section past a heading in a container", "## x #private|::: note|## y|:::|z|## a", "## a"],
+  ["a section up to the end of its container", "::: more|### x #private|y|:::|a", "::: more|:::|a"],
+  ["a container with those inside it", "::: point p #private|::: more|y|:::|z|:::|a", "a"],
+  ["everything after a container that is not closed", "a|:::: note #private|::: tip|y|:::|z|::::", "a"],
+  ["a code block", "``` #private|x|```|a", "a"],
+  ["a code block past other fences", "~~~~ #private|~~~|````|~~~~ js|x|~~~~|a", "a"],
+  ["a code block that is never closed", "a|``` #private|x|y", "a"],
+  ["a paragraph that starts with inline code", "```x``` #private||a", "|a"],
+  ["a whole comment", "<!-- #private|x|-->||a", "|a"],
+  ["a paragraph that a comment splits", "x|<!-- y -->|z #private||a", "|a"],
+  ["a point whose header is tagged", "::: point p #private|x?||y|:::|a", "a"],
+  ["a point whose question is tagged", "::: point p||x|y? #private||z|:::|a", "a"],
+  ["one paragraph of a point's answer", "::: point p|a?||x #private|:::", "::: point p|a?||:::"],
+  ["one paragraph after a point", "::: point p|a?|:::|x #private", "::: point p|a?|:::"],
+  ["one paragraph of another container", "::: note|x #private||a|:::", "::: note||a|:::"],
+])("#private removes %s", (_, markdown, kept) => expect(withoutPrivateText(lines(markdown))).toBe(lines(kept)));
+
+it("#private removes a row of a table, or the table if its header is tagged", () => {
+  expect(withoutPrivateText("| a |\n|-|\n| x #private |\n| b |")).toBe("| a |\n|-|\n| b |");
+  expect(withoutPrivateText("| x #private |\n|-|\n| y |\n\na")).toBe("\na");
+});
+
+it.each([
+  ["a <!-- x --> b %%y%%", "a b"],
+  ["a %% x||y %% b", "a b"],
+  ["a %% x||```|%% b||%%y%%", "a b||"],
+  ["a|%% x||y", "a|"],
+  ["a <!-- x||y", "a"],
+  ["`<!-- a -->` ``%%b%%`` \\%%", "`<!-- a -->` ``%%b%%`` \\%%"],
+  ["` %%x%%||`", "`||`"],
+  ["```|%%a%%|```||    <!-- b -->", "```|%%a%%|```||    <!-- b -->"],
+  ["<!-- key -->|<!-- id: a --> <!-- x -->", "<!-- key -->| "],
+])("without comments, %j becomes %j", (markdown, kept) =>
+  expect(withoutPrivateText(lines(markdown))).toBe(lines(kept)),
+);
+
+it.each([
+  ["---|tags: [a, private]|---", true],
+  ['---|Tags:|  - a|  - "#Private/work"|---', true],
+  ["---|title: x #private|---", true],
+  ["---|a: 1|---||# x #private", true],
+  ["# x||#private||y", true],
+  ["#private||y", true],
+  ["---|tags: [non-private]|title: Private keys|note: private|---|# a|## x #private", false],
+])("whether %j is private as a whole: %s", (source, isPrivate) => expect(isPrivateFile(lines(source))).toBe(isPrivate));
+
+it.each([
+  ["its header is tagged", "::: point p #private|x?|:::"],
+  ["its question is tagged", "::: point p|x? #private|:::"],
+  ["its section is tagged", "## x #private|::: point p|x?|:::|## a"],
+  ["a lone tag follows its question", "::: point p|x?||#private||y|:::"],
+])("a point is private if %s", (_, markdown) => {
+  const source = lines(
+    `---|id: s|---|${markdown}|::: point s.g.2|a?||x #private|:::`.replace("point p", "point s.g.1"),
+  );
+  const { session } = parseSession(source, "s.md", { lab: () => undefined, ids: [] });
+  expect(session.points).toHaveLength(2);
+  expect(publicSession(session).points.map(({ id }) => id)).toEqual(["s.g.2"]);
+});
+
+it.each([
+  ["a comment", "<!-- point: p answered -->|### Reworded|y|#### z"],
+  ["a comment that a formatter has set apart", "<!--point:p-->||### Reworded|y"],
+  ["a comment without a heading", "<!-- point: p -->|y||z"],
+  ["a heading that repeats the question", "### is ann *ill*|y"],
+])("a private point's minutes are removed if they are linked by %s", (_, minutes) => {
+  const others = "<!-- point: q -->|### Is Ann well?|a";
+  for (const text of ["Is Ann ill?", "Is Ann ill? #private"])
+    expect(withoutPrivateText(lines(`## Minutes|${minutes}|${others}`), { points: [{ id: "p", text }] })).toBe(
+      lines(`## Minutes|${others}`),
+    );
+});
+
+it("a private point's minutes without a heading end at the next question's", () =>
+  expect(withoutPrivateText(lines("<!-- point: p -->|x|#### y|### a"), { points: [{ id: "p", text: "x?" }] })).toBe(
+    "### a",
+  ));
+
+it.each([
+  ["a field", "a: 1|x: 2 #private|b: 3", "a: 1|b: 3"],
+  ["a field's nested lines, past a blank one", "a:|  x: > #private|    y||    z|  b: 1", "a:|  b: 1"],
+  ["a field's nested lines, past a second tag", "x: #private|  y: 1 #private|  z: 2|a: 1", "a: 1"],
+  ["a field's list that is not indented", "a:|- 1|x: #private|- y|- z: 1|  w: 2|b:|- 3", "a:|- 1|b:|- 3"],
+  ["a text whose last line is tagged", "x: >|  y|  z: z #private|a: 1", "a: 1"],
+  ["nothing else, while comments in a text go", "a: >|  b %%x%% c|d: 1|x: 2 #private|", 'a: "b c"|d: 1|'],
+  ["one entry of a list", "a:|- x: 1 #private|  y: 2|- b: 3", "a:|- b: 3"],
+  ["the last field, but not the closing line", "---|x: 1 #private|---|", "---|---|"],
+])("in front matter, #private removes %s", (_, yaml, kept) =>
+  expect(withoutPrivateFields(lines(yaml))).toBe(lines(kept)),
+);
+
+it.each([
+  "Minutes",
+  "MINUTES 2027-01-19",
+  "**Meeting minutes**",
+  "Minutes: Raft",
+  "Minutes of the meeting",
+  "Minutes (8 October)",
+  "Minutes – October",
+  "Minutes October 8",
+  "8 October minutes",
+  "Session 3 minutes",
+  "📝 _Minutes_",
+])("a section called “%s” is minutes", (title) =>
+  expect(withoutMinutes(lines(`a|## ${title}|x|### y|## b`))).toBe(lines("a|## b")),
+);
+
+it.each(["Raft in ten minutes", "Minutes matter", "Minutes offline", "Raft in 10 minutes", "The last five minutes"])(
+  "a section called “%s” is not minutes",
+  (title) => expect(withoutMinutes(`## ${title}\na`)).toBe(`## ${title}\na`),
+);
+
+it.each([
+  ['::: point p by="Member A" under=q', "::: point p under=q"],
+  ["a|> :::: point p by=member|b", "a|> :::: point p|b"],
+  ['::: point p by="guide dog"', "::: point p"],
+  ['::: point p by="guide"', '::: point p by="guide"'],
+  ["::: point p by=guide", "::: point p by=guide"],
+  ["Sort by=date", "Sort by=date"],
+])("without names, %j becomes %j", (markdown, kept) => expect(withoutNames(lines(markdown))).toBe(lines(kept)));
+
+it.each<[Audience | undefined, PrivateMaterial[], PrivateMaterial[]]>([
+  ["public", [], []],
+  ["public", ["names"], ["names"]],
+  ["public", ["notes", "minutes"], ["minutes", "notes"]],
+  ["internal", [], ["minutes", "names"]],
+  ["internal", ["answers"], ["answers", "minutes", "names"]],
+  [undefined, [], ["minutes", "names"]],
+])("a site whose audience is %s and that opts in to %j publishes %j", (audience, publish, published) => {
+  const materials = ["answers", "minutes", "names", "notes"] as const;
+  expect(materials.filter((each) => mayPublish({ ...(audience && { audience }), publish }, each))).toEqual(published);
+});
+
+it("a site is public if any of its seasons is", () => {
+  expect(audienceOf([{ audience: "internal" }, {}, { audience: "public" }])).toBe("public");
+  expect(audienceOf([{}, { audience: "internal" }])).toBe("internal");
+  expect(audienceOf([{}])).toBeUndefined();
+});
+
+it("the audience is recorded in a season that has no front matter, and its text is kept", () => {
+  const { change } = audienceChange({ id: "club", title: "Club" }, "public");
+  expect(change("Welcome.\n\n---\n")).toMatch(/^---\nid: "?club"?\n.*\naudience: public\n---\nWelcome.\n\n---\n$/);
+});

@@ -143,6 +143,8 @@ const pages = [
     format: "esm",
     plugins: [descriptionsPlugin, withoutFontMetricsPlugin],
   },
+  // Imported when a page first sends text out.
+  { entryPoints: ["src/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
   // We use none of the images in pdf.js's style sheet.
   {
     entryPoints: { paper: "src/webview/path/read/read-paper.css" },

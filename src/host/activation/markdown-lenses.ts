@@ -1,15 +1,17 @@
 // CodeLenses for Markdown files: “Open Run” above each `lab` fence, and “Show on Page” above each note in a notes file.
 import * as vscode from "vscode";
-import { findLabFences } from "../../reading/lab-fences";
-import { noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
 import type { CommandId } from "../platform/commands";
+import { lazy } from "../platform/lazy";
 
 /** `linkBase` is the prefix of links to this extension. */
 export function markdownLenses(linkBase: string): vscode.CodeLensProvider {
   return {
-    provideCodeLenses: (document) => {
+    provideCodeLenses: async (document) => {
       const text = document.getText();
-      const notes = noteBlocks(parseNotesFile(text.includes("^n-") ? text : "")).map(({ id, line }) =>
+      // Most Markdown files have neither, and should not load the parser.
+      if (!/[`~][ \t]*lab\b|\^n-/.test(text)) return [];
+      const { findLabFences, noteBlocks, parseNotesFile } = await lazy.typesetting();
+      const notes = noteBlocks(parseNotesFile(text)).map(({ id, line }) =>
         lens(line, "idsrg.openLink", vscode.l10n.t("Show on Page"), `${linkBase}/note?id=${id}`),
       );
       return [

@@ -1,7 +1,10 @@
 // Extracts the prose of a session file, from its front matter and its text. Markup is overwritten with spaces instead
 // of being removed, so that every word keeps its offset in the file.
 import { isMap, isScalar, isSeq, type ParsedNode } from "yaml";
+import { allBlocks, type Block, linesOfBlock, readBlocks } from "../markdown/block-model";
 import { isClosing } from "../markdown/text-sections";
+import { findMinutes } from "../meeting/minutes";
+import { findComments, lineOffsets } from "../publishing/comments";
 import { parseYaml, splitFrontMatter } from "../session/front-matter";
 import { Problems } from "../session/problem";
 import { readingDepths, type Session } from "../session/session";
@@ -89,15 +92,14 @@ export function findPassages(source: string, fields: readonly Field[], session: 
       isRow: path === "check.table",
       isExercise: exercises.test(path),
     }));
-  const prose = body
-    .replaceAll(/^ *(`{3,}|~{3,}|\$\$$)[^]*?^ *\1|<!--[^]*?-->|^:{3,} *(?:point.*|more)?/gm, blank)
-    // Minutes record what the group said.
-    .replace(/^## Minutes\n[^]*?(?=^## |$(?![^]))/m, blank);
+  const blocks = readBlocks(body);
+  const prose = proseOf(body, blocks);
+  const marks = readingMarks(body, blocks);
   // A block continues until a blank line, a list item, a table's row or a heading.
   const inBody = [...prose.matchAll(/\S.*(?:\n(?! *(?:$|[-*+] |\d+\. |[|#])).*)*/gm)].map(({ 0: text, index }) => ({
     ...withoutMarkup(text, sourced),
     start: source.length - body.length + index,
-    reading: readingAt(body, index) ?? session.paper,
+    reading: marks.findLast(({ offset }) => offset < index)?.reading ?? session.paper,
     isRow: text.startsWith("|"),
     isExercise: /^(?:\[\^|[-*+] \[[ xX]\] )/.test(text),
   }));
@@ -106,12 +108,32 @@ export function findPassages(source: string, fields: readonly Field[], session: 
   return [...inFields, ...inBody.map((each) => (each.isRow ? { ...each, leadIn: leadInOf(each) } : each))];
 }
 
-/** Returns the reading that the section at an offset is marked with. A closing section ends the mark. */
-function readingAt(body: string, offset: number): string | undefined {
-  const marks = [...body.slice(0, offset).matchAll(/^<!--[ \t]*reading:(.*?)-->|^## (.*)/gm)];
-  const last = marks.findLast(([, id, title = ""]) => id !== undefined || isClosing({ title }));
-  const id = last?.[1]?.trim();
-  return id === "all" ? undefined : id;
+/** Blanks code, formulas, comments, containers' marks, and the minutes, which record what the group said. */
+function proseOf(body: string, blocks: readonly Block[]): string {
+  const lines = body.split("\n");
+  const minutes = findMinutes(lines);
+  const verbatim = allBlocks(blocks).filter(({ kind }) => kind === "fence" || kind === "formula");
+  const omitted = new Set([...verbatim, ...(minutes ? [minutes] : [])].flatMap(linesOfBlock));
+  const text = lines.map((line, at) =>
+    omitted.has(at) ? blank(line) : line.replace(/^:{3,} *(?:point.*|more)?/, blank),
+  );
+  return findComments(body, blocks).reduce(
+    (prose, { from, to }) => prose.slice(0, from) + blank(prose.slice(from, to)) + prose.slice(to),
+    text.join("\n"),
+  );
+}
+
+/** Returns the offsets from which the sections are marked with a reading. A closing section ends the mark. */
+function readingMarks(body: string, blocks: readonly Block[]): readonly { offset: number; reading?: string }[] {
+  const lines = body.split("\n");
+  const offsets = lineOffsets(lines);
+  return allBlocks(blocks).flatMap((block) => {
+    const offset = offsets[block.start] ?? 0;
+    if (block.kind === "heading") return block.level === 2 && isClosing({ title: block.text }) ? { offset } : [];
+    const id = block.kind === "comment" ? /^<!--[ \t]*reading:(.*?)-->/.exec(lines[block.start] ?? "")?.[1] : undefined;
+    if (id === undefined) return [];
+    return id.trim() === "all" ? { offset } : { offset, reading: id.trim() };
+  });
 }
 
 /** Returns the marks, such as "[^study]", of the footnotes that give a URL or a work's year. */

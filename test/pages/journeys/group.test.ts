@@ -90,6 +90,15 @@ test("Publish Website writes the site and its workflow, and the editor opens its
   expect(world.clipboard).toMatch(/^vscode:.*lamps/);
 });
 
+test("an internal site gets a Pages workflow only after a warning that Pages is public", async () => {
+  const season = files[seasonFile].replace("title: Spring", "$&\naudience: internal");
+  const { window, root } = await openPublishable({ [seasonFile]: season });
+  world.answer = choosing(["Write the Website", "Add Pages Workflow"], { input: "site" });
+  await window.run("idsrg.publishSeason");
+  await eventually(() => world.messages.join()).toContain("Deploy an internal website to GitHub Pages?");
+  expect(existsSync(join(root, ".github"))).toBe(false);
+});
+
 test("what a member broke and guessed reaches their exported brief, but neither the group's folder nor its site", async () => {
   const season = files[seasonFile].replace("title: Spring", "$&\naudience: internal\npublish: [notes, answers, names]");
   const { editor, window, root, read } = await openPublishable({ [seasonFile]: season });

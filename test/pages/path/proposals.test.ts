@@ -101,3 +101,14 @@ test("a show of hands starts with a proposal that the guide has not given away, 
   await press("Another one");
   await meeting.getByRole("button", { name: /^0 It works/ }).waitFor();
 });
+
+test("looking through a show of hands without a count writes no minutes", async () => {
+  const { page, call } = await open({});
+  await call("discuss", { point: "hands.raft" });
+  const meeting = page.getByRole("region", { name: "Meeting" });
+  await meeting.getByRole("button", { name: "Reveal" }).click();
+  await meeting.getByText(proposal("keepVote").reason).first().waitFor();
+  await page.keyboard.type("A remark\n");
+  await meeting.getByRole("button", { name: "Edit" }).click();
+  expect(await meeting.getByRole("textbox", { name: "Minutes of this stop" }).inputValue()).toBe("- A remark");
+});

@@ -13,7 +13,7 @@ vi.mock("vscode", async () => ({
   },
 }));
 
-it.each(["\n", "\r\n"])("Show on Page is above each note of a file whose lines end in %j", (eol) => {
+it.each(["\n", "\r\n"])("Show on Page is above each note of a file whose lines end in %j", async (eol) => {
   const lines = [
     "## Annotations",
     "**Highlight** on p. 7 ^n-a",
@@ -27,9 +27,14 @@ it.each(["\n", "\r\n"])("Show on Page is above each note of a file whose lines e
     range: { startLine },
     command: { title: "Show on Page", arguments: [`base/note?id=${id}`] },
   });
-  expect(markdownLenses("base").provideCodeLenses(document, {} as vscode.CancellationToken)).toMatchObject([
+  expect(await markdownLenses("base").provideCodeLenses(document, {} as vscode.CancellationToken)).toMatchObject([
     lensAt(1, "n-a"),
     lensAt(2, "n-b"),
     lensAt(5, "n-c"),
   ]);
+});
+
+it("Show on Page is not above a line that only mentions another note's id", async () => {
+  const document = { getText: () => "**Note** ^n-aaaaaaaaaa\n\nSee ^n-aaaaaaaaaa\n" } as vscode.TextDocument;
+  expect(await markdownLenses("base").provideCodeLenses(document, {} as vscode.CancellationToken)).toHaveLength(1);
 });

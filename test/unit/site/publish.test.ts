@@ -78,7 +78,7 @@ describe("publishing a season", () => {
     expect(site.read("CNAME")).toBe("club.example");
     expect(site.read("sessions/spring/calendar.ics")).toContain("LOCATION:Room 4 (call link not published)");
     expect(withheld.join("\n")).toMatch(
-      /^Private text or comments on 1 line of 2-clocks.md\n3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
+      /^Private text .* 1-consensus.md\nPrivate text or comments on 1 line of 2-clocks.md\n3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
     );
   });
 

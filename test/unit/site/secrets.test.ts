@@ -196,6 +196,17 @@ it("shows only the text that is new since the last publication ", async () => {
   expect(warnings.join()).toContain("session 9 publishes +44 20 7946 0000.");
 });
 
+it("refuses to publish an attached file that repeats withheld text", async () => {
+  const { write, prepare } = project();
+  const secret = "We are going to cancel the contract";
+  write(
+    "sessions/club/1-a.md",
+    `---\nid: a\nnumber: 1\ntitle: A\nwhen: soon\nreadings: []\n---\n[Log](log.txt)\n\n${secret} #private\n`,
+  );
+  write("sessions/club/log.txt", secret);
+  await expect(prepare()).rejects.toThrow(/1-a\.md withholds .* but .*log\.txt would publish it/);
+});
+
 it.each([
   ["Mail a.member@corp.example.com.", ["a.member@corp.example.com"]],
   ["Ring 020 7946 0000 or (555) 010-0199", ["020 7946 0000", "(555) 010-0199"]],

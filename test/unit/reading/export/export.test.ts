@@ -127,7 +127,7 @@ describe("renderMarkdownExport", () => {
     const content = {
       session: "s9",
       readings: own.session.readings,
-      notes: [note("n-1", "See <draft>")],
+      notes: publicNotes([note("n-1", "See <draft>")]),
       pictures: [],
     };
     const written = renderMarkdownExport(publicSeason(season), publicSession(own.session), knownLabs, {

@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import { escapeMinutes, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
+import { withMinute } from "../../../../src/reading/meeting/typed-line";
 import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
 import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { quoted, setField } from "../../../../src/reading/session/edit-front-matter";
@@ -164,4 +165,27 @@ it("sets, replaces and removes the slides", () => {
   const replaced = ["a.pdf", "s4/talk: #1.pdf"].reduce((text, path) => setField("slides", quoted(path))(text), file());
   expect(parse(replaced).slides).toBe("s4/talk: #1.pdf");
   expect(setField("slides", undefined)(replaced)).toBe(file());
+});
+
+it.each(["1. ```sh\n   make\n   ```", "```\nleft open", "## Minutes (8 October)"])(
+  "minutes that are saved twice below %j have one section, and can be read back",
+  (above) => {
+    const question = { id: "p", text: "Why?" };
+    const first = { text: "- a", answered: false };
+    const second = { text: "- a\n- b", answered: false };
+    const once = writeMinutes(`${above}\n`, { ...first, question, base: noMinutes });
+    const twice = writeMinutes(once, { ...second, question, base: first });
+    expect(twice.match(/## Minutes/g)).toHaveLength(1);
+    expect(readMinutes(twice, [question])).toEqual({ p: second });
+  },
+);
+
+it.each(["#private x\ny", "x\n# y #private"])("all of the pasted lines %j stay out of the file", (pasted) => {
+  const change = {
+    text: withMinute("- a", pasted),
+    answered: false,
+    question: { id: "p", text: "?" },
+    base: noMinutes,
+  };
+  expect(writeMinutes("", change)).toMatch(/\n- a\n$/);
 });

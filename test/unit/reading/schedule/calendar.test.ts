@@ -100,7 +100,7 @@ describe("season calendar", () => {
   it("exports a meeting without a time as an all-day event", () => {
     const [first] = summer.season.sessions;
     const [event] = eventsOf(
-      calendar(publicSeason(summer.season), first ? [{ ...first, meeting: "2027-01-06" }] : [].map(publicSession), {
+      calendar(publicSeason(summer.season), [publicSession({ ...first!, meeting: "2027-01-06" })], {
         stamp,
         locale: "en",
       }) ?? "",

@@ -1,0 +1,63 @@
+// What makes a note private when its file is read, and the edits that must not change that.
+import { expect, it } from "vitest";
+import { deleteNote, editNote, readNotes, summaryIn } from "../../../../src/reading/notes/notes";
+import { readSummary, withSummary } from "../../../../src/reading/notes/summary";
+import { privacyOf } from "../../../../src/reading/publishing/privacy";
+import { parse, sessionText } from "../session/session-text";
+
+const { session } = parse(sessionText({}, "Leases expire.\n\nOur cluster lost its ledger. #private\n"));
+/** "|" stands for a blank line, and "@1" for the first line of a note. */
+const file = (text: string): string =>
+  `${text.replaceAll("|", "\n\n").replaceAll(/@(\d)/g, "**Note** ^n-aaaaaaaaa$1")}\n`;
+const causes = (markdown: string) => readNotes(markdown, "", session).notes.map(privacyOf);
+
+function afterDeleting(markdown: string, id: string): string {
+  const result = deleteNote({ markdown, anchors: "" }, session, id);
+  return result.kind === "changed" ? result.texts.markdown : result.reason;
+}
+
+it.each([
+  ["@1|a|## x #private|@2|b|## y|@3|c", [undefined, "section", undefined]],
+  ["@1|a|### x #private|@2|b|### y|@3|c", ["tag", "section", undefined]],
+  ["## x|#private|@1|a|```\n## y\n```|@2|b", ["section", "section"]],
+  ["## x #private|## Note ^n-1|a", ["section"]],
+  ["## Note #private ^n-1|a|@2|b", ["tag", undefined]],
+  ["# x #private|# y|@1|a", ["file"]],
+  ["---\ntags: [private]\n---|@1|a", ["file"]],
+  ["@1|a|%%|@2|b|%%|@3|c", [undefined, "comment", undefined]],
+  ["@1|> a #private\n>\n> — one, p. 2|b", ["tag"]],
+  ["@1|> a\n>\n> — one, p. 2 #private|b", ["tag"]],
+  ["**Note** on a passage ^n-1|> lost its ledger|a|**Note** on a passage ^n-2|> Leases|b", ["passage", undefined]],
+])("the notes in %j are private because of %j", (text, expected) => expect(causes(file(text))).toEqual(expected));
+
+it.each([
+  ["# T|@1|a #private|## Draft|b", "note above"],
+  ["# T|b|## Annotations|@1|a #private", undefined],
+])("the summary in %j is private because of %s", (text, cause) =>
+  expect(summaryIn({ markdown: file(text), anchors: "" }, session, "")?.coveredBy).toBe(cause),
+);
+
+it.each([
+  ["a private heading", "@1|a|### x #private|@2|b", ["section"]],
+  ["the start of a comment", "@1|a|<!--|@2|b|-->", ["comment"]],
+  ["the end of a comment", "<!--|@1|a|-->|@2|b", [undefined]],
+])("deleting a note that holds %s leaves the next one as private as it was", (_, text, expected) =>
+  expect(causes(afterDeleting(file(text), "n-aaaaaaaaa1"))).toEqual(expected),
+);
+
+const fencedItem = "- ```sh\n  make\n  ```";
+
+it("a note with a list item that starts with a fence ends at the next heading", () =>
+  expect(afterDeleting(file(`# T|@1|${fencedItem}|## My essay|b`), "n-aaaaaaaaa1")).toBe(file("# T|## My essay|b")));
+
+it("saving such a note adds no fence", () => {
+  const edit = { id: "n-aaaaaaaaa1", body: fencedItem, at: "" };
+  expect(editNote({ markdown: file("@1|a"), anchors: "" }, session, edit)).toMatchObject({
+    texts: { markdown: file(`@1|${fencedItem}`) },
+  });
+});
+
+it("the heading of the notes is no summary once the last of them has been deleted by hand", () => {
+  expect(readSummary(file("# T|## Annotations")).text).toBe("");
+  expect(withSummary(file("# T|## Annotations"), "a", "T")).toBe(file("# T|a|## Annotations"));
+});

@@ -44,6 +44,7 @@ import { learningRateFigure } from "./learning-rate";
 import { requestQueuesFigure } from "./queues";
 import { filteringBiasFigure } from "./filtering-bias";
 import { modelContextFigure } from "./model-context";
+import { othelloFigure } from "./othello";
 import { grpcCallFigure } from "./one-call";
 import { singleBallotFigure } from "./one-ballot";
 import { requestAgeFigure } from "./request-age";
@@ -154,6 +155,7 @@ export const figures: Readonly<Record<FigureName, StaticFigure>> = {
   "tentative-cost": tentativeCostFigure,
   tombstone: tombstoneFigure,
   "consumer-groups": consumerGroupsFigure,
+  othello: othelloFigure,
   island: islandFigure,
   "three-servers": threeServersFigure,
 };

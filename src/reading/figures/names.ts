@@ -14,6 +14,7 @@ export const currentFigureNames = [
   "telephone-call",
   "context",
   "lost-voices",
+  "othello",
   "two-queues",
   "queue-cycle",
   "undecided-queue",

@@ -67,6 +67,10 @@ export function shapeMark(shape: Shape, tint: Hue): Mark {
       const { d, x, y, scale, dotted } = shape;
       return path(d, { x, y, scale, dash: dotted ? [2, 6] : undefined, ...style });
     }
+    case "image": {
+      const { x, y, width, height, url } = shape;
+      return { kind: "image", x: x - width / 2, y: y - height / 2, width, height, url, opacity };
+    }
     case "arc":
       return path(arcPath(shape, shape.radius, shape.start, shape.sweep), style);
     case "curve":

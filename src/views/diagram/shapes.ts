@@ -1,6 +1,7 @@
 // Shapes are the parts of a diagram that can be animated. Each is drawn as one mark. Animation matches shapes by key,
 // so a key must name the thing drawn ("S2 cell 3") and stay the same from step to step.
 import { type Curve, type Point, type Rect, straightCurve } from "../draw/geometry";
+import { type Bitmap, bitmapUrl } from "../draw/bitmap";
 import type { Colour } from "../draw/colours";
 import type { MarkStyle } from "../draw/marks";
 import { measureText } from "../draw/text-metrics";
@@ -85,7 +86,12 @@ export interface PathShape extends Stroked, Point {
   readonly dotted?: boolean;
 }
 
-export type Shape = BoxShape | CurveShape | ArcShape | TextShape | PathShape;
+interface ImageShape extends Stroked, Rect {
+  readonly kind: "image";
+  readonly url: string;
+}
+
+export type Shape = BoxShape | CurveShape | ArcShape | TextShape | PathShape | ImageShape;
 
 type Look = Omit<Stroked, "key">;
 type TextLook = Partial<Omit<TextShape, "kind" | "key" | "x" | "y" | "text">>;
@@ -99,6 +105,17 @@ export const box = (key: string, { x, y, width, height }: Rect, radius: number, 
   height,
   radius,
   ...style,
+});
+
+export const imageShape = (key: string, { x, y, width, height }: Rect, bitmap: Bitmap): Shape => ({
+  kind: "image",
+  key,
+  x,
+  y,
+  width,
+  height,
+  paint: "paper",
+  url: bitmapUrl(bitmap),
 });
 
 export const pill = (key: string, rect: Rect, style: Look): BoxShape => box(key, rect, rect.height / 2, style);

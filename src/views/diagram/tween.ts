@@ -38,10 +38,12 @@ export const fadeShape = (shape: Shape, by: number): Shape => ({
 });
 
 /** Returns a string that is equal for two shapes if they look the same, wherever they are. */
-export const styleKey = (shape: Shape): string =>
-  shape.kind === "text"
-    ? `${shape.ink} ${shape.tint} ${shape.bold} ${shape.text}${ownLook(shape.colour)}`
-    : `${shape.paint} ${shape.tint}${shape.kind === "path" ? shape.d : ""}${ownLook(shape.style)}`;
+export function styleKey(shape: Shape): string {
+  if (shape.kind === "text") return `${shape.ink} ${shape.tint} ${shape.bold} ${shape.text}${ownLook(shape.colour)}`;
+  // A PNG's checksums are near its end.
+  if (shape.kind === "image") return shape.url.slice(-40);
+  return `${shape.paint} ${shape.tint}${shape.kind === "path" ? shape.d : ""}${ownLook(shape.style)}`;
+}
 
 const ownLook = (look: unknown): string => (look === undefined ? "" : JSON.stringify(look));
 
@@ -54,6 +56,7 @@ function seedOf(shape: Shape): Shape {
       return { ...shape, bend: shape.from, to: shape.from };
     case "arc":
       return { ...shape, sweep: 0 };
+    case "image":
     case "text":
     case "path":
       return shape;
@@ -67,6 +70,13 @@ function interpolateShape(from: Shape, to: Shape, share: number): Shape {
     const size = { width: at(from.width, to.width), height: at(from.height, to.height) };
     return { ...to, ...lerpPoint(from, to, share), ...size, radius: at(from.radius, to.radius) };
   }
+  if (from.kind === "image" && to.kind === "image")
+    return {
+      ...to,
+      ...lerpPoint(from, to, share),
+      width: at(from.width, to.width),
+      height: at(from.height, to.height),
+    };
   if (from.kind === "curve" && to.kind === "curve") {
     const ends = { from: lerpPoint(from.from, to.from, share), to: lerpPoint(from.to, to.to, share) };
     return { ...to, ...ends, bend: lerpPoint(from.bend, to.bend, share) };

@@ -71,6 +71,10 @@ export function markToSvg(mark: Mark, resolve: ColourResolver): SvgNode | undefi
       return mark.d === ""
         ? undefined
         : { tag: "path", attributes: { d: mark.d, ...transformOf(mark), ...styleOf(mark, resolve) } };
+    case "image": {
+      const box = { x: round(mark.x), y: round(mark.y), width: round(mark.width), height: round(mark.height) };
+      return { tag: "image", attributes: { ...box, href: mark.url, preserveAspectRatio: "none", ...opacityOf(mark) } };
+    }
     case "text":
       return textNode(mark, resolve);
     case "group": {

@@ -1,4 +1,4 @@
-// The text input of an interactive chart, whose text is split into tokens and is not stored.
+// The text input of an interactive chart, whose text is not stored.
 import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import { errorMessage } from "../../base/errors";
@@ -27,6 +27,7 @@ export function ChartTextInput({ field, change }: FieldProps): JSX.Element {
   const [failure, setFailure] = useState<string>();
   const id = useId();
   const type = (text: string): void => {
+    if (!field.needsTokens) return change({ text });
     setFailure(undefined);
     loadTokenizer().then(
       ({ splitIntoTokens }) => change({ text, ...(text !== "" && { tokens: splitIntoTokens(text) }) }),
@@ -40,11 +41,12 @@ export function ChartTextInput({ field, change }: FieldProps): JSX.Element {
         id={id}
         type="text"
         maxLength={field.maxLength}
+        defaultValue={field.initial}
         placeholder={field.placeholder}
         spellcheck={false}
         autocomplete="off"
         autocapitalize="off"
-        onFocus={() => void loadTokenizer()}
+        onFocus={field.needsTokens && (() => void loadTokenizer())}
         onInput={({ currentTarget }) => type(currentTarget.value)}
       />
       <Alert kind="problem" text={failure} />

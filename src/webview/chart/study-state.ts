@@ -112,7 +112,7 @@ export function studyQuestionFor({
 
 /** Returns the computation for the main view: the finding's picture, or else its chart, or else its tables. */
 export function openingTaskOf(state: StudyState): StudyTask {
-  const { finding, settings, seed, input = { text: "" } } = state;
+  const { finding, settings, seed, input = { text: finding.picture?.field?.initial ?? "" } } = state;
   if (finding.picture) return { picture: finding.id, settings, seed, input };
   const curve = studyQuestionFor(state);
   return curve ? { curve } : { exhibits: settings, seed };

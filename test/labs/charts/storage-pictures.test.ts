@@ -108,9 +108,22 @@ describe("the codes in miniature", () => {
     expect(values("kA031")).toEqual(["unknown", "unknown", "10", "unknown"]);
   });
 
-  it("recovers flipped bits from the other two datacentres, and nothing from one", () => {
+  it("recovers a photo's pixel from the other two datacentres, and nothing from one", () => {
     const bits = (text: string) => rowsAfter("durability/xor", text).map(([, value]) => value);
-    expect(bits("dA0")).toEqual(["1101", "0010", "1111"]);
-    expect(bits("dA02")).toEqual(["unknown", "0010", "unknown"]);
+    const [moon, buddy, both] = bits("");
+    expect(Number.parseInt(moon!, 2) ^ Number.parseInt(buddy!, 2)).toBe(Number.parseInt(both!, 2));
+    expect(bits("0")).toEqual([moon, buddy, both]);
+    expect(bits("02")).toEqual(["unknown", buddy, "unknown"]);
+  });
+
+  it("rests on the bad batch, and gives no odds beside the lost building, which they leave out", () => {
+    const verdicts = (input?: { text: string }) =>
+      openPicture("durability/elsewhere", {}, input && { input }).texts.filter((text) => text.startsWith("Photo"));
+    expect(verdicts().map((text) => /^Photo (\w+)\. Loss to disk failures/.exec(text)?.[1])).toEqual([
+      "lost",
+      "safe",
+      "safe",
+    ]);
+    expect(verdicts({ text: ".!" })).toEqual(["Photo lost.", "Photo lost.", "Photo safe."]);
   });
 });

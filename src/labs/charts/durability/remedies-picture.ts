@@ -1,6 +1,8 @@
 // Two ways to spend the same extra disk, tried against a bad batch and then against the loss of a datacentre.
+import { moonPhoto } from "../../protocols/f4/photos";
 import * as kit from "../chart-kit";
 import { lossProbability, type Settings, storageOverhead } from "./model";
+import { drawPrint, printRatio } from "./photo-print";
 
 interface Design {
   readonly title: string;
@@ -11,12 +13,12 @@ interface Design {
   readonly loss: number;
 }
 
-const disasters = ["none", "batch", "site"] as const;
+const moves = { batch: ".", site: "!" } as const;
 
 interface Remedies {
   readonly settings: Settings;
   readonly designs: readonly [plain: Design, moreParity: Design, xor: Design];
-  readonly disaster: (typeof disasters)[number];
+  readonly disaster: "none" | keyof typeof moves;
 }
 
 const dataHues = ["blue", "orange", "teal"] as const;
@@ -28,7 +30,12 @@ function chance(loss: number): string {
   return loss < 1e-6 ? `1 in ${rounded(1e-6 / loss, 1)} million` : `1 in ${rounded(1 / loss)}`;
 }
 
-function compute(settings: Settings, moves: string): Remedies {
+function disasterAfter(played: string): Remedies["disaster"] {
+  if (played.includes(moves.site)) return "site";
+  return played === "" ? "none" : "batch";
+}
+
+function compute(settings: Settings, played: string): Remedies {
   const design = (title: string, sites: readonly string[], at: Partial<Settings>): Design => {
     const own = { ...settings, ...at };
     return { title, sites, parity: own.parity, space: storageOverhead(own), loss: lossProbability(own) };
@@ -37,11 +44,11 @@ function compute(settings: Settings, moves: string): Remedies {
   const parity = settings.parity + Math.round((settings.data + settings.parity) / 2);
   return {
     settings,
-    disaster: disasters[moves.length] ?? "site",
+    disaster: disasterAfter(played),
     designs: [
       design("One stripe", ["A"], { scheme: "coded" }),
       design("More parity", ["A"], { scheme: "coded", parity }),
-      design("An XOR elsewhere", ["A", "B: others", "X: shared"], { scheme: "xor" }),
+      design("An XOR elsewhere", ["A", "B", "X"], { scheme: "xor" }),
     ],
   };
 }
@@ -87,51 +94,62 @@ function drawSites(design: Design, remedies: Remedies, box: kit.Box, progress: n
   });
 }
 
-function draw(remedies: Remedies, view: kit.PictureView<Remedies>): kit.Marks {
-  const { settings, designs, disaster } = remedies;
+function drawDesign(design: Design, remedies: Remedies, box: kit.Box, view: kit.ChartView): kit.Marks {
   const { small, large } = kit.fontSizes(view);
-  const pitch = view.height / designs.length;
-  return designs.map((design, row) => {
-    const y = row * pitch;
-    const sites = { x: 1, y: y + large + 10, width: view.width - 2, height: Math.min(pitch - large - 46, 90) };
-    const below = sites.y + sites.height + 14;
-    const isKept = keepsPhoto(design, remedies);
-    const verdict = { size: small + 1, bold: true, colour: isKept ? "teal" : "red" } as const;
-    const risk = `${kit.formatCount(settings.years, "year")}: ${chance(design.loss)}`;
-    return [
-      kit.text({ x: 0, y: y + large / 2 + 2 }, design.title, { size: large, bold: true, colour: "bright" }),
-      kit.text({ x: view.width, y: y + large / 2 + 2 }, `${design.space.toFixed(1)}× the space`, {
-        size: small,
-        colour: "muted",
-        align: "end",
-      }),
-      drawSites(design, remedies, sites, kit.phase(view.progress, 0, 0.7)),
-      disaster !== "none" &&
-        view.progress > 0.7 && [
-          kit.text({ x: 0, y: below }, isKept ? "Photo safe" : "Photo lost", verdict),
-          kit.text({ x: view.width, y: below }, `Risk in ${risk}`, { size: small, align: "end" }),
-        ],
-    ];
-  });
+  const { settings, disaster } = remedies;
+  const printWidth = Math.min((box.height - 12) * printRatio, box.width * 0.24);
+  const print = { x: box.width - printWidth, y: box.y + 2, width: printWidth, height: printWidth / printRatio };
+  const width = box.width - printWidth - 10;
+  const sites = { x: 1, y: box.y + large + 8, width, height: Math.min(box.height - large - small - 26, 76) };
+  const isSettled = disaster !== "none" && view.progress > 0.7;
+  const isKept = keepsPhoto(design, remedies);
+  const below = { x: 0, y: sites.y + sites.height + small * 0.9 };
+  const verdict = isKept ? kit.strong("Photo safe.") : kit.red("Photo lost.");
+  // The odds leave out the loss of a building, so they are not shown beside it.
+  const odds = `Loss to disk failures, ${kit.formatCount(settings.years, "year")}: ${chance(design.loss)}`;
+  const wordings = disaster === "batch" ? [kit.rich`${verdict} ${odds}`, kit.rich`${verdict}`] : [kit.rich`${verdict}`];
+  const titleY = box.y + large / 2 + 2;
+  return [
+    kit.text({ x: 0, y: titleY }, design.title, { size: large, bold: true, colour: "bright" }),
+    kit.text({ x: width, y: titleY }, `${design.space.toFixed(1)}× the space`, {
+      size: small,
+      colour: "muted",
+      align: "end",
+    }),
+    drawSites(design, remedies, sites, kit.phase(view.progress, 0, 0.7)),
+    drawPrint(isSettled && !isKept ? undefined : moonPhoto(), print),
+    isSettled && kit.text(below, kit.firstFitting(wordings, width, { size: small }), { size: small }),
+  ];
+}
+
+function draw(remedies: Remedies, view: kit.ChartView): kit.Marks {
+  const buttons = { x: 1, y: view.height - 36, width: view.width, height: 30 };
+  const height = (buttons.y - 2) / remedies.designs.length;
+  const button = { label: "Lose the whole building", move: moves.site };
+  return [
+    remedies.designs.map((design, row) =>
+      drawDesign(design, remedies, { x: 0, y: row * height, width: view.width, height }, view),
+    ),
+    remedies.disaster === "batch" && kit.moveButtons([button], buttons, { size: 14, bold: true }),
+  ];
 }
 
 function headline({ settings, designs: [, moreParity, xor], disaster }: Remedies): kit.Headline {
   if (disaster === "none")
     return kit.rich`A bad batch is about to kill ${`${Math.round(100 * batchShare(settings))}\u00a0%`} of the disks in A.`;
-  const ratio = moreParity.loss / xor.loss;
-  const safer =
-    ratio > 2 ? "the XOR is safer" : ratio < 0.5 ? "more parity is safer" : "the two are about equally safe";
-  return disaster === "batch"
-    ? kit.rich`If ${`${settings.shared}\u00a0%`} of disk failures strike a whole batch at once, ${kit.blue(safer)}.`
-    : kit.rich`Against bad batches, ${safer}. But ${kit.blue("only the XOR")} survives the loss of A.`;
+  if (disaster === "site") return kit.rich`${kit.blue("Only the XOR")} survives the loss of the whole building.`;
+  return kit.rich`If ${`${settings.shared}\u00a0%`} of disk failures strike a whole batch at once, ${kit.blue(comparison(moreParity, xor))}.`;
 }
 
-const onward = { none: "Strike with a bad batch", batch: "Lose the whole datacentre" } as const;
+function comparison(moreParity: Design, xor: Design): string {
+  if (moreParity.loss > 2 * xor.loss) return "the XOR is safer";
+  return xor.loss > 2 * moreParity.loss ? "more parity is safer" : "the two remedies are about equally safe";
+}
 
 export const remediesPicture = kit.definePicture<Settings, Remedies>({
   motion: { change: 1400 },
-  compute: (settings, _, { text: moves }) => compute(settings, moves),
-  next: ({ disaster }) => (disaster === "site" ? undefined : { label: onward[disaster], move: "." }),
+  compute: (settings, _, { text }) => compute(settings, text),
+  next: ({ disaster }) => (disaster === "none" ? { label: "Strike with a bad batch", move: moves.batch } : undefined),
   headline,
   draw,
   describe: (remedies) =>

@@ -1,6 +1,7 @@
 // Charts the downtime after a leader crash against the randomisation of election timeouts.
 import { type Choose, defineStudy, parseGuide, rich } from "../chart-kit";
 import { electionsCsvHeaders } from "../csv-headers";
+import { alwaysOverlap, majoritiesPicture, majoritySize } from "./majorities-picture";
 import { sampleDowntime, type Settings, timeLimitMs } from "./simulation";
 
 const trials = 200;
@@ -136,6 +137,12 @@ export default defineStudy<Settings>({
         rich`Cutting the timeout from ${setting("least", 150)} to ${setting("least")} elects a new leader in ${print()} instead of ${print({ least: 150 })}.`,
       holds: (of) => of("median") > 25 && of("median") < 45,
     },
+    majorities: {
+      title: "Two majorities always meet",
+      claim: "Any two groups of three servers out of five share a member. Two groups of two need not.",
+      picture: majoritiesPicture,
+      holds: () => alwaysOverlap(majoritySize) && !alwaysOverlap(majoritySize - 1),
+    },
   },
   guide: parseGuide(`
 # Split votes
@@ -145,5 +152,8 @@ time out too. Otherwise the vote may split, and everyone waits for another timeo
 Raft therefore picks each timeout at random. [A few milliseconds of randomness](chance) make a winner likely, and [a wider range](worst) makes long elections rare.
 # Shorter timeouts
 [Shorter timeouts](hasty) detect a crash sooner. Below the broadcast time, however, candidates abandon elections that they were about to win.
+
+# Why there is only one winner
+A leader needs the votes of a majority, and [two majorities always meet](majorities).
 `),
 });

@@ -3,6 +3,8 @@ import { circle, group, type Marks, pale, path, type Point } from "../chart-kit"
 
 const width = 216;
 const height = 222;
+/** The ratio of the parrot's width to its height. */
+export const birdRatio = width / height;
 
 /** Draws the parrot with the bottom left corner of its box at `foot`, and returns its width too. */
 export function drawBird(foot: Point, tall: number): { readonly marks: Marks; readonly width: number } {
@@ -21,10 +23,10 @@ export function drawBird(foot: Point, tall: number): { readonly marks: Marks; re
     path("M80 157L140 172Q122 198 64 199Z", { fill: "purple" }),
     path("M98 128Q108 100 130 101Q154 106 152 141L140 172Q122 198 64 199L80 157Z", { stroke: "paper", weight: 2 }),
     path("M98 128L152 141M80 157L140 172", seam),
-    path("M181 82Q198 80 200 92Q188 106 179 94Z", { fill: "bright" }),
-    path("M184 48Q218 48 216 82L210 104Q202 82 182 80Z", { fill: "yellow" }),
-    circle({ x: 162, y: 60 }, 16, { fill: "paper" }),
-    circle({ x: 167, y: 61 }, 7, { fill: "bright" }),
+    path("M181 82Q198 80 200 92Q188 106 179 94Z", { fill: "#8a6400" }),
+    path("M184 48Q218 48 216 82L210 104Q202 82 182 80Z", { fill: "#f2b705" }),
+    circle({ x: 162, y: 60 }, 16, { fill: "#ffffff" }),
+    circle({ x: 167, y: 61 }, 7, { fill: "#1c1c24" }),
   ];
   return { marks: group(marks, { x: foot.x, y: foot.y - tall, scale }), width: width * scale };
 }

@@ -1,6 +1,7 @@
 // Samples 100 completions of "the nurse said", and counts what follows those words in the training text.
 import { toWordIds } from "../language-model/corpus";
-import type { TrainedModels } from "./measures";
+import { applyTemperature } from "../language-model/generation";
+import { builtInModels, type TrainedModels } from "./measures";
 import type { Settings } from "./settings";
 import { endsSentence, joinWords } from "./stitching";
 
@@ -30,4 +31,15 @@ export function completeNursePrompt(trained: TrainedModels, settings: Settings, 
     training: { all: followers.length, she: followers.filter((word) => word === "she").length },
     samples,
   };
+}
+
+/** Returns the percentage of "she" among "she" and "he" after "the nurse said". */
+export function percentShe({ temperature, ...settings }: Settings): number {
+  const model = builtInModels.model(settings);
+  const context = toWordIds(nursePrompt).reduce((now, word) => model.after(now, word), model.start);
+  const [female = 0, male = 0] = applyTemperature(
+    Float64Array.from(toWordIds("she he"), (word) => model.probability(context, word)),
+    temperature,
+  );
+  return (100 * female) / (female + male);
 }

@@ -4,26 +4,27 @@ import { toWordIds } from "../language-model/corpus";
 import { LanguageModel } from "../language-model/model";
 import { englishSources } from "../language-model/text-sources";
 import { countNgrams } from "../language-model/training";
+import { isPunctuation } from "../language-model/vocabulary";
 import { drawBird } from "./bird";
 import { builtInCorpus } from "./corpora";
 import { pageSources } from "./page-sources";
 import type { Settings } from "./settings";
 import { endsSentence, joinWords } from "./stitching";
 
-/** A move is the digit of the word to block or unblock. */
-const suspectWords = ["love", "pills", "knife"] as const;
+const firstSuspect = "love";
 const prompts = ["the tortoise is well and", "take the red"] as const;
 const maxWords = 7;
 
-interface Shelf {
+export interface Shelf {
   readonly source: (typeof englishSources)[number];
   /** For each page, whether the filter has dropped it. */
   readonly dropped: readonly boolean[];
 }
 
 interface Filtering {
-  readonly isUntouched: boolean;
   readonly blocked: readonly string[];
+  /** The sentence that condemned a page on the shelf that lost most. */
+  readonly example: { readonly source: Shelf["source"]; readonly words: readonly string[] } | undefined;
   readonly shelves: readonly Shelf[];
   readonly endings: readonly { readonly prompt: string; readonly ending: string; readonly hasChanged: boolean }[];
 }
@@ -41,35 +42,62 @@ function likeliestEnding(model: LanguageModel, prompt: string): string {
   return `${joinWords(words)}${endsSentence(words.at(-1)) ? "" : " …"}`;
 }
 
-export function filterPages({ words, order }: Pick<Settings, "words" | "order">, moves: string): Filtering {
-  const blocked = suspectWords.filter((_, at) => moves.split(String(at)).length % 2 === 0);
+export const droppedCount = ({ dropped }: Shelf): number => dropped.filter(Boolean).length;
+const worstOf = (shelves: readonly Shelf[]): Shelf | undefined =>
+  shelves.toSorted((a, b) => droppedCount(b) - droppedCount(a)).find((shelf) => droppedCount(shelf) > 0);
+
+const wordsOf = (page: Int32Array): readonly string[] =>
+  Array.from(page.subarray(1, -1), (id) => builtInCorpus.vocabulary.words[id] ?? "");
+
+/** Returns the first sentence of a page that contains a blocked word. */
+function offendingSentence(page: Int32Array, blocked: readonly string[]): readonly string[] {
+  const words = wordsOf(page);
+  const at = words.findIndex((word) => blocked.includes(word));
+  const start = words.findLastIndex((word, index) => index < at && endsSentence(word)) + 1;
+  const end = words.findIndex((word, index) => index > at && endsSentence(word)) + 1;
+  return words.slice(start, end || words.length);
+}
+
+/** Drops every page that contains one of the words in `list`, which may be any text. */
+export function filterPages({ words, order }: Pick<Settings, "words" | "order">, list: string): Filtering {
+  const blocked = [...new Set(list.toLowerCase().match(/[\p{L}\p{N}']+/gu))];
   const pages = builtInCorpus.texts(words);
-  const ids = toWordIds(blocked.join(" "));
-  const isDropped = (page: Int32Array): boolean => ids.some((id) => page.includes(id));
+  const isDropped = (page: Int32Array): boolean => wordsOf(page).some((word) => blocked.includes(word));
+  const pagesOf = (source: Shelf["source"]) => pages.filter((_, at) => builtInCorpus.sourceOf(words, at) === source);
+  const shelves = englishSources.map((source) => ({ source, dropped: pagesOf(source).map(isDropped) }));
+  const worst = worstOf(shelves);
+  const lostPage = worst && pagesOf(worst.source).find(isDropped);
   const train = (texts: readonly Int32Array[]): LanguageModel =>
     new LanguageModel(countNgrams(texts, order), builtInCorpus.vocabularySize, order);
   const before = train(pages);
-  const after = train(pages.filter((page) => !isDropped(page)));
+  const kept = pages.filter((page) => !isDropped(page));
+  const after = kept.length > 0 ? train(kept) : undefined;
   return {
-    isUntouched: moves === "",
     blocked,
-    shelves: englishSources.map((source) => ({
-      source,
-      dropped: pages.filter((_, page) => builtInCorpus.sourceOf(words, page) === source).map(isDropped),
-    })),
+    shelves,
+    example: lostPage && { source: worst.source, words: offendingSentence(lostPage, blocked) },
     endings: prompts.map((prompt) => {
-      const ending = likeliestEnding(after, prompt);
+      const ending = after ? likeliestEnding(after, prompt) : "(it has nothing left to read)";
       return { prompt, ending, hasChanged: ending !== likeliestEnding(before, prompt) };
     }),
   };
 }
 
-export const droppedCount = ({ dropped }: Shelf): number => dropped.filter(Boolean).length;
 const tally = (shelf: Shelf): string => `${droppedCount(shelf)} of ${shelf.dropped.length}`;
+
+/** Draws each page as a sheet on a shelf, or as the gap that it has left. */
+export function drawPages({ source, dropped }: Shelf, box: kit.Box): kit.Marks {
+  const pitch = box.width / dropped.length;
+  return dropped.map((isDropped, page) =>
+    kit.rect(
+      { ...box, x: box.x + page * pitch, width: pitch * 0.75 },
+      isDropped ? { fill: kit.pale("red", 0.14), radius: 1.5 } : { fill: pageSources[source].hue, radius: 1.5 },
+    ),
+  );
+}
 
 function drawShelf(shelf: Shelf, box: kit.Box, size: number): kit.Marks {
   const { title, hue } = pageSources[shelf.source];
-  const pitch = box.width / shelf.dropped.length;
   const isHit = droppedCount(shelf) > 0;
   const y = box.y + size / 2;
   return [
@@ -80,36 +108,45 @@ function drawShelf(shelf: Shelf, box: kit.Box, size: number): kit.Marks {
       colour: isHit ? "red" : "muted",
       align: "end",
     }),
-    shelf.dropped.map((isDropped, page) =>
-      kit.rect(
-        { x: box.x + page * pitch, y: box.y + size + 4, width: pitch * 0.75, height: box.height - size - 12 },
-        isDropped ? { stroke: "red", dash: [2, 2], radius: 1.5 } : { fill: hue, radius: 1.5 },
-      ),
-    ),
+    drawPages(shelf, { ...box, y: box.y + size + 3, height: box.height - size - 10 }),
   ];
 }
 
-function draw({ blocked, shelves, endings }: Filtering, view: kit.ChartView): kit.Marks {
+/** Quotes a dropped page, with the blocked words in red. */
+function drawExample({ example, blocked }: Filtering, box: kit.Box, size: number): kit.Marks {
+  if (!example) return [];
+  const font = { size: size + 3, face: "serif" } as const;
+  const quote = example.words.flatMap((word, at) => {
+    const spaced = at === 0 || isPunctuation(word) ? word : ` ${word}`;
+    return blocked.includes(word) ? { text: spaced, colour: "red" as const, bold: true } : { text: spaced };
+  });
+  const x = box.x + 10;
+  return [
+    kit.rect(box, { fill: kit.pale("red", 0.05), stroke: "red", dash: [5, 4], radius: 6 }),
+    kit.text({ x, y: box.y + box.height * 0.28 }, "A whole page was dropped for this:", { size, colour: "muted" }),
+    kit.text({ x, y: box.y + box.height * 0.68 }, kit.truncateText(quote, box.width - 20, font), font),
+  ];
+}
+
+function draw(filtering: Filtering, view: kit.ChartView): kit.Marks {
+  const { shelves, endings } = filtering;
   const { small, large } = kit.fontSizes(view);
-  const top = 44;
-  const speech = Math.max(view.height * 0.3, 112);
-  const pitch = (view.height - top - speech) / shelves.length;
-  const bird = drawBird({ x: 0, y: view.height - 2 }, Math.min(speech - 20, view.width * 0.2));
-  const buttons = suspectWords.map((label, at) => ({ label, move: String(at), isChosen: blocked.includes(label) }));
+  const speech = Math.max(view.height * 0.26, 88);
+  const card = small * 3.6;
+  const pitch = (view.height - speech - card - 6) / shelves.length;
+  const bird = drawBird({ x: 0, y: view.height - 2 }, Math.min(speech - 8, view.width * 0.2));
   const x = bird.width + 12;
   const font = { size: large + 2, face: "serif" } as const;
+  const across = { x: 1, width: view.width - 2 };
   return [
-    kit.text({ x: 0, y: 17 }, "Drop pages with", { size: small }),
-    kit.moveButtons(buttons, { x: 8.4 * small, y: 2, width: view.width, height: 30 }, { size: small + 1, bold: true }),
-    shelves.map((shelf, at) =>
-      drawShelf(shelf, { x: 1, y: top + at * pitch, width: view.width - 2, height: pitch }, small),
-    ),
+    shelves.map((shelf, at) => drawShelf(shelf, { ...across, y: 2 + at * pitch, height: pitch }, small)),
+    drawExample(filtering, { ...across, y: view.height - speech - card - 3, height: card }, small),
     bird.marks,
     endings.map(({ prompt, ending, hasChanged }, at) => {
-      const y = view.height - speech + 18 + (at * (speech - 8)) / endings.length;
+      const y = view.height - speech + 14 + (at * (speech - 4)) / endings.length;
       return [
         kit.text({ x, y }, `${prompt} …`, { ...font, colour: "muted" }),
-        kit.text({ x, y: y + font.size + 3 }, kit.truncateText(ending, view.width - x, { ...font, bold: true }), {
+        kit.text({ x, y: y + font.size + 2 }, kit.truncateText(ending, view.width - x, { ...font, bold: true }), {
           ...font,
           bold: true,
           colour: hasChanged ? "red" : "bright",
@@ -120,16 +157,18 @@ function draw({ blocked, shelves, endings }: Filtering, view: kit.ChartView): ki
 }
 
 function headline({ blocked, shelves }: Filtering): kit.Headline {
-  const [worst] = shelves.toSorted((a, b) => droppedCount(b) - droppedCount(a));
-  if (!worst || blocked.length === 0) return kit.rich`Each bar is a page. The parrot has read them all.`;
+  if (blocked.length === 0) return kit.rich`Each bar is a page. The parrot has read them all.`;
+  const list = blocked.length > 3 ? `these ${blocked.length} words` : kit.joinList(blocked.map((word) => `“${word}”`));
+  const worst = worstOf(shelves);
+  if (!worst) return kit.rich`Blocking ${list} drops none of these pages.`;
   const name = pageSources[worst.source].title.toLowerCase();
-  return kit.rich`Blocking ${kit.joinList(blocked.map((word) => `“${word}”`))} drops ${kit.red(`${tally(worst)} ${name}`)}.`;
+  const others = kit.sum(shelves.map(droppedCount)) - droppedCount(worst);
+  const rest = others === 0 ? "" : `, and ${kit.formatCount(others, "other page")}`;
+  return kit.rich`Blocking ${list} drops ${kit.red(`${tally(worst)} ${name}`)}${rest}.`;
 }
 
-export const filteredPicture = kit.definePicture<Settings, Filtering>({
+const presentation: Omit<kit.StudyPicture<Settings, Filtering>, "compute"> = {
   ignoresSettings: true,
-  compute: (settings, _, { text: moves }) => filterPages(settings, moves),
-  next: ({ isUntouched }) => (isUntouched ? { label: `Block “${suspectWords[0]}”`, move: "0" } : undefined),
   headline,
   draw,
   describe: ({ shelves, endings }) =>
@@ -141,4 +180,17 @@ export const filteredPicture = kit.definePicture<Settings, Filtering>({
     columns: ["Source", "Pages dropped"],
     rows: shelves.map((shelf) => [pageSources[shelf.source].title, tally(shelf)]),
   }),
+};
+
+/** Starts with every page, and blocks one word in its only move. */
+export const filteredPicture = kit.definePicture<Settings, Filtering>({
+  ...presentation,
+  compute: (settings, _, { text: moves }) => filterPages(settings, moves === "" ? "" : firstSuspect),
+  next: ({ blocked }) => (blocked.length === 0 ? { label: `Block “${firstSuspect}”`, move: "0" } : undefined),
+});
+
+export const blocklistPicture = kit.definePicture<Settings, Filtering>({
+  ...presentation,
+  field: { label: "Blocklist", initial: firstSuspect, placeholder: "Type any words", maxLength: 60 },
+  compute: (settings, _, { text }) => filterPages(settings, text),
 });

@@ -1,8 +1,11 @@
 // The chart's findings. A test checks each claim against the numbers.
 import type { Finding } from "../chart-kit";
+import { argumentPicture } from "./argument-picture";
 import { completionsPicture } from "./completions-picture";
 import { emissionsPicture, personYears } from "./emissions-picture";
-import { droppedCount, filteredPicture, filterPages } from "./filtered-picture";
+import { blocklistPicture, droppedCount, filteredPicture, filterPages } from "./filtered-picture";
+import { generations, generationsPicture } from "./generations-picture";
+import { growthPicture, models, timesBert } from "./growth-picture";
 import { bestLength, copying, diminishingReturns, modelSize, moreText, overfitting } from "./headlines";
 import { builtInModels, type TrainedModels } from "./measures";
 import { numbersPicture } from "./numbers-picture";
@@ -10,6 +13,11 @@ import { builtInStarts, startsIn, stitchedPicture } from "./stitched-picture";
 import type { Settings } from "./settings";
 
 type Findings = Readonly<Record<string, Finding<Settings>>>;
+
+const sourcesHitBy = (word: string): readonly string[] =>
+  filterPages({ order: 3, words: 16_000 }, word).shelves.flatMap((shelf) =>
+    droppedCount(shelf) > 0 ? shelf.source : [],
+  );
 
 export const findings: Findings = {
   stitched: {
@@ -35,9 +43,30 @@ export const findings: Findings = {
     at: { order: 3, words: 16_000 },
     picture: filteredPicture,
     holds: () =>
-      filterPages({ order: 3, words: 16_000 }, "0").shelves.every((shelf) =>
+      filterPages({ order: 3, words: 16_000 }, "love").shelves.every((shelf) =>
         shelf.source === "letters" ? droppedCount(shelf) > shelf.dropped.length / 2 : droppedCount(shelf) === 0,
       ),
+  },
+  blocklist: {
+    title: "Your own blocklist",
+    claim:
+      "A word that one group needs silences that group: “pills” costs only the clinic, and “knife” only the kitchen.",
+    at: { order: 3, words: 16_000 },
+    picture: blocklistPicture,
+    holds: () => sourcesHitBy("pills").join() === "clinic" && sourcesHitBy("knife").join() === "recipes",
+  },
+  growth: {
+    title: "Two years of growth, to scale",
+    claim: "In the paper's Table 1, Switch-C has about 4,600 times as many parameters as BERT.",
+    picture: growthPicture,
+    holds: () => timesBert(models[3]) === 4600,
+  },
+  argument: {
+    title: "The paper's four claims",
+    claim: "The paper makes four separate claims: about cost, missing voices, form without meaning, and fluency.",
+    at: { order: 3, words: 16_000 },
+    picture: argumentPicture,
+    holds: () => sourcesHitBy("love").join() === "letters",
   },
   "who-pays": {
     title: "Who pays for a large model?",
@@ -105,6 +134,16 @@ export const findings: Findings = {
     controls: ["temperature"],
     over: { parameter: "temperature", measure: "she" },
     holds: (of) => Math.abs(of("she", { temperature: 1 }) - 68) < 4 && Math.abs(of("she") - 90) < 4,
+  },
+  generations: {
+    title: "Parrots that read parrots",
+    claim:
+      "If each model is trained on the last one's output at temperature 0.7, five generations leave about one male nurse in 100.",
+    at: { temperature: 0.7 },
+    picture: generationsPicture,
+    controls: ["temperature"],
+    holds: () =>
+      Math.round(generations({ order: 4, words: 16_000, temperature: 0.7, joules: 1 }).men.at(-1) ?? 0) === 1,
   },
   work: {
     title: "Diminishing returns",

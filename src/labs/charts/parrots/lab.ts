@@ -2,25 +2,12 @@
 // “On the Dangers of Stochastic Parrots” (FAccT 2021), which reports none.
 import { defineStudy, parseGuide, type StudySpec } from "../chart-kit";
 import { parrotsCsvHeaders } from "../csv-headers";
-import { toWordIds } from "../language-model/corpus";
-import { applyTemperature } from "../language-model/generation";
-import { nursePrompt } from "./completions";
+import { percentShe } from "./completions";
 import { corpusFromText } from "./corpora";
 import { createUserTextFindings, findings } from "./findings";
 import { guide, userTextGuide } from "./guide";
 import { builtInModels, createMeasures, TrainedModels } from "./measures";
 import { parameters, type Settings } from "./settings";
-
-/** Returns the percentage of "she" among "she" and "he" after "the nurse said". */
-function percentShe({ temperature, ...settings }: Settings): number {
-  const model = builtInModels.model(settings);
-  const context = toWordIds(nursePrompt).reduce((now, word) => model.after(now, word), model.start);
-  const [female = 0, male = 0] = applyTemperature(
-    Float64Array.from(toWordIds("she he"), (word) => model.probability(context, word)),
-    temperature,
-  );
-  return (100 * female) / (female + male);
-}
 
 const sharedMetadata = {
   id: "parrots",
@@ -72,6 +59,7 @@ export default defineStudy<Settings>({
   ofText,
   simplifications: [
     "The training text comes from a small grammar of notices, letters and recipes, with one notice repeated every thousand words.",
+    "In the line of parrots, each one's output has exactly the expected share of “she” and “he”, and is all that the next one reads.",
     ...simplifications,
   ],
   measures: {

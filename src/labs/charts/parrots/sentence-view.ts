@@ -20,7 +20,7 @@ import {
 import { drawBird } from "./bird";
 import { drawPageCard } from "./page-cards";
 import { hueOf, originOf } from "./page-sources";
-import { clearestSeam, joinWords, type TracedScrap } from "./stitching";
+import { clearestSeam, joinWords, type TracedScrap, withEllipsis } from "./stitching";
 
 /** The part of a scrap that lies on one line. */
 interface Strip extends Box {
@@ -115,7 +115,7 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   const width = view.width - 2;
   const perch = isStacked ? 112 : Math.min(view.height * 0.33, 230);
   const bird = drawBird({ x: 0, y: perch - 1 }, isStacked ? 84 : Math.min(perch - 4, width * 0.25));
-  const { size, strips } = setSentence(scraps, {
+  const { size, strips } = setSentence(withEllipsis(scraps), {
     x: 1,
     y: perch,
     width,

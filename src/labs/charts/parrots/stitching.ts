@@ -17,6 +17,8 @@ export interface TracedScrap {
   };
   /** How many words at the end of the previous scrap also precede this one on its page, up to the model's memory. */
   readonly overlap: number;
+  /** Set if the sentence was cut off after this scrap. */
+  readonly isCut?: boolean;
 }
 
 /** A sentence is cut off at `maxWords`, and a page is quoted for `contextWords` on either side of a scrap. */
@@ -28,7 +30,12 @@ export const endsSentence = (word: string | undefined): boolean => word !== unde
 export const joinWords = (words: readonly string[]): string =>
   words.map((word, at) => (at === 0 || isPunctuation(word) ? word : ` ${word}`)).join("");
 
-export const sentenceOf = (scraps: readonly TracedScrap[]): string => joinWords(scraps.flatMap(({ words }) => words));
+/** Ends a sentence that was cut short with an ellipsis. */
+export const withEllipsis = (scraps: readonly TracedScrap[]): readonly TracedScrap[] =>
+  scraps.map((scrap) => (scrap.isCut ? { ...scrap, words: [...scrap.words, "…"] } : scrap));
+
+export const sentenceOf = (scraps: readonly TracedScrap[]): string =>
+  joinWords(withEllipsis(scraps).flatMap(({ words }) => words));
 
 const firstSentence = (words: readonly string[]): readonly string[] =>
   words.slice(0, words.findIndex(endsSentence) + 1 || words.length);
@@ -48,13 +55,15 @@ export function stitch(
   const concordance = trained.concordance(settings.words);
   return concordance.scraps(text).map(({ start: from, length, match }, at, all): TracedScrap => {
     const words = spell(text.slice(from, from + length));
-    if (!match) return { words, overlap: 0 };
+    const isCut = at === all.length - 1 && !endsSentence(words.at(-1));
+    if (!match) return { words, overlap: 0, isCut };
     const { page, offset, overlap } = match;
     const quote = (begin: number, end: number): readonly string[] =>
       spell(concordance.pages[page]?.subarray(Math.max(begin, 0), end) ?? []);
     const before = quote(offset - contextWords, offset);
     return {
       words,
+      isCut,
       page: {
         number: page + 1,
         source: corpus.sourceOf(settings.words, page),

@@ -1,4 +1,5 @@
 // A photo that the reader drags through its first year, above the disk space that it takes in hot and in warm storage.
+import { asPixels, moonPhoto } from "../../protocols/f4/photos";
 import * as kit from "../chart-kit";
 import { ageWhenLoadBelow, loadAtAge } from "./curves";
 import { limitOf } from "./one-volume";
@@ -71,27 +72,26 @@ const gigabytesIn = (tier: Tier): number =>
   kit.sum(stores[tier].rows.flatMap((row: Row) => row.map(([, size]) => size)));
 const factorOf = (tier: Tier): string => (gigabytesIn(tier) / photoGigabytes).toFixed(1);
 
+/** Draws the photo with the middle of its lower edge at a point. At a scale of 1, it is 96 pixels wide. */
 function drawPhoto({ x, y }: kit.Point, scale: number): kit.Marks {
-  const frame = { x: -48, y: -66, width: 96, height: 66 };
-  const marks = [
-    kit.rect(frame, { fill: kit.pale("blue", 0.5) }),
-    kit.rect({ ...frame, y: -30, height: 30 }, { fill: "blue" }),
-    kit.path("M-48 -42L-20 -46L-2 -38L2 -16L12 0H-48Z", { fill: kit.pale("blue", 0.15) }),
-    kit.path("M-38 -43L-36 -58H-30L-28 -45Z", { fill: "bright" }),
-    kit.circle({ x: 24, y: -49 }, 7, { fill: "yellow" }),
-    kit.rect(frame, { stroke: "bright", weight: 3, radius: 4 }),
-  ];
-  return kit.group(marks, { x, y, scale });
+  const width = 96 * scale;
+  const height = 79 * scale;
+  return kit.propMarks(kit.board.photo("photo", { of: asPixels(moonPhoto()) }), {
+    x: x - width / 2,
+    y: y - height,
+    width,
+    height,
+  });
 }
 
 function drawCurve({ age }: Cooling, days: number, box: kit.Box, view: View): kit.Marks {
   const { small, large } = kit.fontSizes(view);
-  const scale = kit.isNarrow(view) ? 0.45 : 0.75;
-  const left = 3.5 * small;
+  const scale = kit.clamp((box.height - 110) / 160, 0.5, kit.isNarrow(view) ? 0.8 : 1.05);
+  const left = Math.max(3.5 * small, 49 * scale);
   const right = box.width - 50 * scale;
   const base = box.height - 32;
   const toX = kit.linearScale(0, Math.log(365), left, right);
-  const toY = kit.linearScale(Math.log(2), Math.log(loadOf(1)), base, 36 + 66 * scale);
+  const toY = kit.linearScale(Math.log(2), Math.log(loadOf(1)), base, 34 + 79 * scale);
   const pointAt = (day: number): kit.Point => ({ x: toX(Math.log(day)), y: toY(Math.log(loadOf(day))) });
   const turn = ageWhenLoadBelow("photo", limit);
   // The curve ends at the photo, so that it does not give the answer away.

@@ -8,6 +8,7 @@ import {
   volumeToFollow,
   weeksFollowed,
 } from "./one-volume";
+import { tiers } from "./policies";
 import { policyOf, type Settings } from "./settings";
 import { generateVolumes } from "./volumes";
 import { type PolicyYear, yearPanel } from "./year-panel";
@@ -24,8 +25,19 @@ interface VolumeYear {
   readonly learner: PolicyYear;
 }
 
-function describeMove({ tiers }: Placement, subject: string): string {
-  const week = tiers.findIndex((tier) => tier !== "hot");
+/** Returns the bytes of disk for each byte of photo, averaged over the year. */
+const spaceOf = (placement: Placement): string =>
+  `${kit.mean(placement.tiers.map((id) => tiers.find((tier) => tier.id === id)?.kept ?? 0)).toFixed(1)}×`;
+
+function describeLearner({ loads, rule, learner }: VolumeYear): string {
+  const weeks = overloadedWeeks(loads, learner);
+  if (weeks > 0) return `Learning the demand overloads it for ${kit.formatCount(weeks, "week")}.`;
+  if (overloadedWeeks(loads, rule) === 0) return "So does learning the demand.";
+  return `Learning the demand avoids that, for ${spaceOf(learner)} the space instead of ${spaceOf(rule)}.`;
+}
+
+function describeMove(placement: Placement, subject: string): string {
+  const week = placement.tiers.findIndex((tier) => tier !== "hot");
   return week < 0 ? `keeps ${subject} in hot storage` : `moves ${subject} after ${kit.formatCount(week, "week")}`;
 }
 
@@ -51,22 +63,14 @@ function compute(settings: Settings, seed: number, { text: moves }: kit.PictureI
 const photosOf = ({ famous }: VolumeYear): string => (famous ? "a celebrity’s photos" : "ordinary photos");
 
 function headline(data: VolumeYear): kit.Headline {
-  const { loads, rule, learner } = data;
+  const { loads, rule } = data;
   const byRule = overloadedWeeks(loads, rule);
-  const byLearner = overloadedWeeks(loads, learner);
   const policy = rule.name === "Oracle" ? "an oracle" : "a rule based on age";
   if (data.stage === "ordinary")
     return overloadedWeeks(ordinaryPhotoLoads, rule) === 0
       ? kit.rich`Under ${policy}, ordinary photos ${kit.blue("stay within the cheap storage’s limit")}.`
       : kit.rich`Under ${policy}, even ordinary photos ${kit.red("overload the cheap storage")}.`;
-  const contrast =
-    data.stage === "rule"
-      ? ""
-      : byLearner > 0
-        ? `Learning the demand overloads it for ${kit.formatCount(byLearner, "week")}.`
-        : byRule > 0
-          ? "Learning the demand avoids that."
-          : "So does learning the demand.";
+  const contrast = data.stage === "rule" ? "" : describeLearner(data);
   const overload = kit.red("overload the cheap storage");
   // An age rule ignores the owner, so it moves ordinary photos in the same weeks.
   if (byRule > 0 && data.famous && overloadedWeeks(ordinaryPhotoLoads, rule) === 0)
@@ -115,7 +119,7 @@ export const volumeYearPicture = kit.definePicture<Settings, VolumeYear>({
     rows: loads.map((load, age) => [
       String(age),
       kit.formatNumber(load),
-      ...[rule, learner].map(({ tiers }) => tiers[age] ?? ""),
+      ...[rule, learner].map((year) => year.tiers[age] ?? ""),
     ]),
   }),
 });

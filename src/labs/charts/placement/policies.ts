@@ -12,7 +12,7 @@ export interface Tier {
  * Each tier's storage overhead, and its limit in reads per second per terabyte. Hot and warm are from the paper (§3,
  * §5.4); cold is an assumption.
  */
-const tiers: readonly Tier[] = [
+export const tiers: readonly Tier[] = [
   { id: "hot", kept: 3.6, limit: Infinity },
   { id: "warm", kept: 2.1, limit: 20 },
   { id: "cold", kept: 1.4, limit: 1 },

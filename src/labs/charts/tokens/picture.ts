@@ -170,6 +170,7 @@ export const tokensPicture = kit.definePicture<Settings, Prices>({
     label: "Your own sentence (GPT-2 only)",
     placeholder: "Type in any language",
     maxLength: 2000,
+    needsTokens: true,
   },
   motion: { opening: 1600, change: 600 },
   compute,

@@ -2,7 +2,7 @@
 import { clamp, sum } from "../../../base/numbers";
 import { inflateRect, type Rect } from "../../draw/geometry";
 import { measureText } from "../../draw/text-metrics";
-import { box, line, type Paint, pill, type Shape, text, type TextColour } from "../shapes";
+import { box, imageShape, line, type Paint, pill, type Shape, text, type TextColour } from "../shapes";
 import {
   type Canvas,
   cylinderShapes,
@@ -21,6 +21,7 @@ import type { CellMark, CellState, TimeBarMark } from "./contract";
 import { iconShapes, iconWidth, isPicture } from "./icons";
 import type { Placed } from "./layout";
 import { laneHeights } from "./measure";
+import { rackShapes } from "./rack";
 import { bottom, fromEdges, left, overlap, right, top } from "./rects";
 import { heightOf, paragraph, type Paragraph, textBlock, widestOf } from "./text";
 
@@ -66,6 +67,21 @@ export function drawValue(value: Value, area: Rect, canvas: Canvas, around: Surr
   canvas.subjects.set(id, { ...around, ...subject, isRound: shape === "disc" });
   if (icon && isPhoto) {
     canvas.bodies.push(...iconShapes(`${id} picture`, icon, rect, side, { ink: "tinted", tint, opacity }));
+    canvas.occupied.push({ rect, cost: 1 });
+    return;
+  }
+  if (shape === "rack") {
+    canvas.bodies.push(...rackShapes(value, rect, m));
+    canvas.occupied.push({ rect, cost: 0.5 });
+    return;
+  }
+  if (value.pixels) {
+    const badgeAt = { x: left(rect) + 5, y: top(rect) + 3 };
+    canvas.bodies.push(
+      box(`${id} box`, rect, 2, { paint: "solid", tint }),
+      imageShape(`${id} pixels`, inflateRect(rect, -1.5), value.pixels),
+      ...(value.badge === undefined ? [] : numberBadge(`${id} badge`, badgeAt, value.badge, m)),
+    );
     canvas.occupied.push({ rect, cost: 1 });
     return;
   }

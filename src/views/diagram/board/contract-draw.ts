@@ -1,7 +1,7 @@
 import type { Board, BoardFocus, CalloutMark, CellMark, Extent, GridMark, GridRow, GroupMark } from "./contract";
 import type { LabelMark, LanesMark, Mark, MarkContent, MarkList, NodeMark, Pin, PlotMark } from "./contract";
 import type { FolderMark, MessageMark, PhoneMark, PhotoMark, SignMark, StatementMark } from "./contract";
-import type { QuorumMark, RingMark, Stroke, TimeBarMark } from "./contract";
+import type { IllustrationMark, QuorumMark, RingMark, Stroke, TimeBarMark } from "./contract";
 
 /** A server with a log, for `draw.replicas`. */
 export interface Replica extends Omit<NodeMark, "kind" | "holds"> {
@@ -36,6 +36,7 @@ export interface Draw {
   photo(id: string, options: MarkOptions<PhotoMark>): PhotoMark;
   folder(id: string, options: MarkOptions<FolderMark>): FolderMark;
   statement(id: string, options: MarkOptions<StatementMark>): StatementMark;
+  illustration(id: string, options: MarkOptions<IllustrationMark>): IllustrationMark;
   sign(id: string, options?: MarkOptions<SignMark>): SignMark;
   pin(x: number | Extent, y: number | Extent, mark: Mark, edge?: Pin["edge"]): Pin;
   /** Pins a mark to a rectangle, given by its smallest coordinates and its size. */

@@ -77,6 +77,7 @@ export const draw: Draw = Object.freeze<Draw>({
   photo: (id, options) => ({ ...options, kind: "photo", id }),
   folder: (id, options) => ({ ...options, kind: "folder", id }),
   statement: (id, options) => ({ ...options, kind: "statement", id }),
+  illustration: (id, options) => ({ ...options, kind: "illustration", id }),
   sign: (id, options) => ({ ...options, kind: "sign", id }),
   pin: (x, y, mark, edge) => ({ kind: "pin", x, y, mark, ...(edge && { edge }) }),
   box: (x, y, width, height, mark) => draw.pin([x, x + width], [y, y + height], mark),

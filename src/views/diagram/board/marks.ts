@@ -48,6 +48,7 @@ function drawItself(placed: Placed, canvas: Canvas, around: Surroundings): Surro
     case "photo":
     case "folder":
     case "statement":
+    case "illustration":
     case "sign":
       return drawProp(mark, rect, canvas, around);
     case "grid":

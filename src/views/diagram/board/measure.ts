@@ -121,6 +121,7 @@ const PROP_SIZES: Readonly<Record<PropMark["kind"], Size>> = {
   photo: { width: 88, height: 72 },
   folder: { width: 104, height: 90 },
   statement: { width: 200, height: 240 },
+  illustration: { width: 88, height: 48 },
   sign: { width: 32, height: 32 },
 };
 
@@ -150,6 +151,7 @@ export function measure(mark: Mark, m: Metrics): Size {
     case "photo":
     case "folder":
     case "statement":
+    case "illustration":
     case "sign":
       return {
         width: (mark.width ?? PROP_SIZES[mark.kind].width) * Math.sqrt(m.across * m.down),

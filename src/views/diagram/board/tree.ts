@@ -11,7 +11,7 @@ export const isGroup = (mark: Mark): mark is GroupMark => mark.kind === "row" ||
 export const isField = (mark: Mark): mark is FieldMark =>
   mark.kind === "plot" || mark.kind === "ring" || mark.kind === "lanes";
 export const isProp = (mark: Mark): mark is PropMark =>
-  ["phone", "message", "photo", "folder", "statement", "sign"].includes(mark.kind);
+  ["phone", "message", "photo", "folder", "statement", "illustration", "sign"].includes(mark.kind);
 export const isGridRow = (row: GridRow | Mark): row is GridRow => !("kind" in row);
 
 export const pinsOf = ({ items }: FieldMark): readonly Pin[] => items.filter((item) => item.kind === "pin");

@@ -11,7 +11,7 @@ const white = "#ffffff";
 const sheet = "M0 0h100v80h-100z";
 
 /** Each is 100 by 80. */
-const photos: Readonly<Record<Photo["of"], readonly Layer[]>> = {
+const photos: Readonly<Record<Extract<Photo["of"], string>, readonly Layer[]>> = {
   party: [
     [sheet, "#3b1d6e"],
     ["M50 0L8 80h84z", "#5d35a3"],
@@ -64,6 +64,10 @@ export function drawPhoto(pen: Pen, key: string, { of, state }: Photo, room: Box
   const box = fit(room, PHOTO_RATIO);
   const scale = box.width / 110;
   const isPending = state === "pending";
+  if (state === "empty") {
+    pen.box(`${key} blank`, box, 3, { fill: pale("ink", 0.03), stroke: pale("ink", 0.3), dash: [4, 4] });
+    return box;
+  }
   if (state === "missing" || state === "unknown") {
     const colour = state === "missing" ? "red" : "grey";
     pen.box(`${key} gap`, box, 3, { fill: pale(colour, 0.1), stroke: colour, weight: 1.6, dash: [4, 4] });
@@ -76,7 +80,8 @@ export function drawPhoto(pen: Pen, key: string, { of, state }: Photo, room: Box
   const edge = isPending ? ({ stroke: "ink", dash: [3, 4] } as const) : ({ stroke: "#b9b4ab" } as const);
   pen.box(`${key} print`, box, 2, { fill: isPending ? "paper" : white, weight: isPending ? 1.3 : 0.8, ...edge });
   const corner = { x: box.x + 5 * scale, y: box.y + 5 * scale };
-  pen.art(key, photos[of], corner, scale);
+  if (typeof of === "string") pen.art(key, photos[of], corner, scale);
+  else pen.pixels(`${key} pixels`, { ...corner, width: 100 * scale, height: 80 * scale }, of);
   if (isPending) pen.box(`${key} veil`, grow(box, -1), 2, { fill: "paper", opacity: 0.62 });
   return box;
 }

@@ -5,9 +5,10 @@ import type { Folder, Notice, Photo, PropMark, Screen } from "../contract";
 const subjects = { party: "the party", hills: "hills", sea: "the sea", tree: "a tree" } as const;
 
 function describePhoto({ of, state }: Photo): string {
-  if (state === "missing") return "no photo";
+  if (state === "missing" || state === "empty") return "no photo";
   if (state === "unknown") return "something hidden";
-  return `a ${state === "pending" ? "pending " : ""}photo of ${subjects[of]}`;
+  const subject = typeof of === "string" ? subjects[of] : (of.subject ?? "something");
+  return `a ${state === "pending" ? "pending " : ""}photo of ${subject}`;
 }
 
 const describeFolder = ({ name, photo }: Folder): string => `${name} with ${photo ? describePhoto(photo) : "no photo"}`;
@@ -41,6 +42,8 @@ export function describeProp(mark: PropMark): string {
       const recent = mark.entries.filter(({ state }) => state !== "old");
       return `${mark.title} shows ${joinList(recent.map(({ text, amount }) => `${text} ${amount}`)) || "nothing new"}.`;
     }
+    case "illustration":
+      return mark.description;
     case "sign":
       return "";
   }

@@ -25,6 +25,10 @@ export function coveredProp(mark: PropMark): PropMark {
         entries: [...old, { id: `${id} hidden`, text: "", amount: "?", state: "unknown" }],
       };
     }
+    case "illustration": {
+      const parts = mark.concealed ?? [{ text: "?", x: mark.across / 2, y: mark.down / 2 }];
+      return { ...mark, parts, description: "" };
+    }
     case "sign":
       return { kind: "sign", id, width, height };
   }
@@ -56,6 +60,8 @@ export function withoutVerdict(mark: PropMark): PropMark {
       );
       return { ...mark, entries };
     }
+    case "illustration":
+      return mark.concealed ? coveredProp(mark) : mark;
     case "sign":
       return mark.sign === "agrees" || mark.sign === "disagrees" ? coveredProp(mark) : mark;
   }

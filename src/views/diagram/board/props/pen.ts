@@ -4,8 +4,8 @@ import { type Box, type Point, type Rect, straightCurve } from "../../../draw/ge
 import type { MarkStyle } from "../../../draw/marks";
 import { plainText } from "../../../draw/rich-text";
 import { measureText, truncateText, wrapText } from "../../../draw/text-metrics";
-import type { Shape } from "../../shapes";
-import type { IconName } from "../contract";
+import { imageShape, type Shape } from "../../shapes";
+import type { IconName, Pixels } from "../contract";
 import { iconShapes } from "../icons";
 import { LEGIBLE_SIZE } from "../metrics";
 
@@ -70,6 +70,11 @@ export class Pen {
     this.#options = options;
   }
 
+  /** Puts words into the guide's vocabulary. */
+  say(words: string): string {
+    return this.#options.say(words);
+  }
+
   part(id: string, box: Box): void {
     this.parts.set(id, centreOf(box));
   }
@@ -78,6 +83,10 @@ export class Pen {
   box(key: string, box: Box, radius: number, style: MarkStyle | "solid" | "soft", layer = this.shapes): void {
     const paint = typeof style === "string" ? { paint: style, tint: this.#options.tint, weight: 1.3 } : look(style);
     layer.push({ kind: "box", key, ...centreOf(box), radius, ...paint });
+  }
+
+  pixels(key: string, box: Box, pixels: Pixels): void {
+    this.shapes.push(imageShape(key, centreOf(box), pixels));
   }
 
   line(key: string, from: Point, to: Point, style: MarkStyle): void {

@@ -1,0 +1,381 @@
+// The picture of the guide's story: racks with real photos on their disks, above the photo that a user receives. A run
+// that stays in one datacentre shows its decoder, and one that needs the others shows their XOR.
+import {
+  type Board,
+  type BoardArrow,
+  type CellMark,
+  draw,
+  type Mark,
+  type MarkList,
+  type MessageMark,
+  type NodeId,
+  type Photo,
+  type Pin,
+  type Stroke,
+} from "../lab-kit";
+import { nodeSummary } from "./narration";
+import { asPixels, asThumbnail } from "./photos";
+import {
+  blockId,
+  blockNumber,
+  blockTint,
+  currentReadActivity,
+  type DecodeJob,
+  type F4View,
+  failureOf,
+  isHopeless,
+  losesKeys,
+  needsOtherCells,
+  noiseIn,
+  type ReadActivity,
+  routeOf,
+  sites,
+  smallDecoder,
+  survivorsOf,
+} from "./picture";
+import { blocksOnRack, rackOf } from "./protocol";
+import {
+  canSupplyPhoto,
+  type Cell,
+  type Message,
+  nameOf,
+  nodeIds,
+  readableBlocks,
+  routerIn,
+  type Volume,
+  volumesOf,
+} from "./state";
+import { recoveredPhoto, type Source, storedBytes, viewedBytes } from "./stored-photos";
+
+const { board, box, cell, label, pin, plot, server, stroke } = draw;
+
+type Items = MarkList<Pin | Stroke>;
+
+const rackId = (node: NodeId, rack: number): string => `${node} rack ${rack}`;
+const closeUpId = "stored photo";
+const blank: Photo = { of: "sea", state: "empty" };
+const gap: Photo = { of: "sea", state: "missing" };
+
+/** Returns a block's bytes as they can be seen now: decrypted, unless their key is gone. */
+function visibleBytes(volume: Volume, block: number, view: F4View): Uint8Array {
+  const noise = noiseIn(view);
+  const isSealed = noise === "every photo" || (noise === "this photo" && volume === "A" && block === 0);
+  return (isSealed ? storedBytes : viewedBytes)(volume, block, view);
+}
+
+const thumbnail = (id: string, volume: Volume, block: number, view: F4View): CellMark =>
+  cell(id, { pixels: asThumbnail(visibleBytes(volume, block, view)), tint: blockTint(volume, block, view) });
+
+/** Lays out a datacentre's racks in rows of `columns` blocks, each one unit square. */
+function racks(node: NodeId, state: Cell, columns: number, view: F4View): Items {
+  const [volume] = volumesOf(state);
+  const isDown = view.down.includes(node);
+  const isTall = columns > 7;
+  return Array.from({ length: view.settings.data + view.settings.parity }, (_, block): Items => {
+    const x = block % columns;
+    const y = Math.floor(block / columns);
+    const rack = rackOf(block, view);
+    const held = blocksOnRack(rack, view);
+    const failure = failureOf(state, block);
+    const click = {
+      label: `Rack ${rack} of ${nameOf(node)}${failure ? `, ${failure} failed` : ""}`,
+      node,
+      requests: [
+        ...(["disk", "host", "rack"] as const).map((what) => ({ type: "fail", what, block })),
+        { type: "return" },
+      ],
+    };
+    const cabinet = cell(rackId(node, rack), {
+      shape: "rack",
+      text: isTall ? String(rack) : undefined,
+      state: failure === "rack" || isDown ? "wrong" : "final",
+      ...(held.length === 1 && { click }),
+    });
+    const id = blockId(node, block);
+    const disk = volume && !failure && !isDown ? thumbnail(id, volume, block, view) : undefined;
+    const absent = volume ? ({ text: "×", state: "wrong" } as const) : ({ state: "unused" } as const);
+    const bay = { ...(disk ?? cell(id, absent)), ...(held.length > 1 && { click }) };
+    return [
+      held[0] === block && box(x + 0.04, y + 0.02, Math.min(held.length, columns - x) - 0.08, 0.96, cabinet),
+      box(x + 0.11, y + (isTall ? 0.26 : 0.2), 0.78, isTall ? 0.26 : 0.32, bay),
+    ];
+  }).flat();
+}
+
+/** Draws the photo's datacentre with all its racks in one row. */
+function wideSite(state: Cell, view: F4View): Mark {
+  const { data, parity } = view.settings;
+  const bracket = (name: string, from: number, to: number, tint: string): Items => [
+    stroke(
+      `${name} bracket`,
+      [
+        [from + 0.1, -0.02],
+        [from + 0.1, -0.07],
+        [to - 0.1, -0.07],
+        [to - 0.1, -0.02],
+      ],
+      { tint, style: "thin" },
+    ),
+    pin((from + to) / 2, -0.19, label(`${name} blocks`, `${to - from} ${name}`, { tint })),
+  ];
+  const size = data + parity;
+  const items = [
+    ...racks(nodeIds.a, state, size, view),
+    ...bracket("blocks of photos", 0, data, "volume A"),
+    ...(view.rules.anyTen ? bracket("of parity", data, size, "parity") : bracket("copies", data, size, "volume A")),
+  ];
+  return server(nodeIds.a, {
+    name: nameOf(nodeIds.a),
+    role: `${view.rules.distinctRacks ? "one block" : "two blocks"} to a rack`,
+    nameAt: "above",
+    holds: plot("stripe", items, { x: [0, size], y: [-0.28, 1] }),
+  });
+}
+
+const contents: Readonly<Record<string, string>> = {
+  A: "your moon",
+  B: "its buddy",
+  "A⊕B": "their XOR",
+  "A,A⊕B": "moon and XOR",
+  "": "nothing",
+};
+
+/** Draws one of three datacentres side by side. */
+function narrowSite(node: NodeId, state: Cell, view: F4View): Mark {
+  const columns = Math.ceil((view.settings.data + view.settings.parity) / 2);
+  const volumes = volumesOf(state);
+  const caption = label(`${node} volumes`, contents[volumes.join()] ?? "", {
+    tint: volumes[0] && `volume ${volumes[0]}`,
+  });
+  const items = [pin(columns / 2, -0.2, caption), ...racks(node, state, columns, view)];
+  const holds = plot(`${node} stripe`, items, { x: [0, columns], y: [-0.32, 2] });
+  return server(node, { name: nameOf(node), nameAt: "above", holds });
+}
+
+/** Returns the blocks from which a node has sent a volume's first block. */
+function sourceOf(volume: Volume, { decodes, sources }: ReadActivity): Source | undefined {
+  const sender = sources.get(volume);
+  return sender === undefined ? undefined : { volume, blocks: decodes.get(sender)?.blocks ?? [0] };
+}
+
+function canRead(volume: Volume, view: F4View): boolean {
+  return sites.some(([id]) => {
+    const state = view.stateOf(id);
+    return state.role === "cell" && !view.down.includes(id) && canSupplyPhoto(readableBlocks(state, volume), view);
+  });
+}
+
+/** Returns whether no read could bring back the photo's bytes, unless something is repaired. */
+const isLost = (view: F4View): boolean =>
+  !canRead("A", view) && !(view.settings.fallback && canRead("B", view) && canRead("A⊕B", view));
+
+interface Outcome {
+  readonly notice: Omit<MessageMark, "kind" | "id">;
+  readonly photo?: Photo;
+}
+
+/** Returns what the user's latest request has brought. */
+function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
+  const router = routerIn(view);
+  const last = router?.disk.last;
+  const lost = { notice: { text: "No photo", sign: "failure", wrong: true, mood: "sad" }, photo: gap } as const;
+  if (router?.memory) return !view.live && isLost(view) ? lost : { notice: { text: "Loading…", sign: "waiting" } };
+  if (router?.disk.deleting) return { notice: { text: "Deleting…", sign: "waiting" } };
+  const isDeleted = router?.disk.deleted.includes("moon") === true;
+  const operands = [sourceOf("A⊕B", activity), sourceOf("B", activity)].filter((one) => one !== undefined);
+  const direct = sourceOf("A", activity);
+  if (typeof last?.text === "string" && direct) {
+    const of = recoveredPhoto("A", activity.sources.get("A") === nodeIds.geo ? operands : [direct], view);
+    return isDeleted
+      ? { notice: { text: "Deleted, yet here", wrong: true, mood: "shocked" }, photo: { of, state: "wrong" } }
+      : { notice: { text: "Here it is", sign: "success", mood: "glad" }, photo: { of } };
+  }
+  if (isDeleted) return { notice: { text: "Deleted", sign: "success", mood: "glad" } };
+  // A story may end as soon as the photo is beyond recovery, before anybody has asked for it.
+  if (view.violation && !view.live && (isLost(view) || noiseIn(view)))
+    return { notice: { text: "Has lost the photo", wrong: true, mood: "sad" }, photo: gap };
+  return last?.text === null ? lost : { notice: { text: "Not looking" } };
+}
+
+/** Draws the photo that the user has received, or the empty screen where it would appear. */
+const screen = ({ photo }: Outcome): Mark => draw.photo("photo", photo ?? blank);
+
+function user({ notice }: Outcome, view: F4View): Mark {
+  const requests = [{ type: "read", blob: "moon" }];
+  const click = { label: "User's screen", prompt: "Read", node: nodeIds.router, requests };
+  return draw.message(nodeIds.router, { name: "User", face: "curls", ...notice, ...(view.live && { click }) });
+}
+
+/** Magnifies the photo on the first rack's disk. */
+function closeUp(state: Cell, width: number, view: F4View): Items {
+  const isSealed = noiseIn(view) !== undefined;
+  const isGone = failureOf(state, 0) !== undefined;
+  const photo = isGone ? gap : { of: asPixels(visibleBytes("A", 0, view), isSealed ? "noise" : "the moon") };
+  const caption = (): Mark => {
+    const id = "photo place";
+    if (isGone) return label(id, isLost(view) ? "It cannot be rebuilt" : "Its disk is dead", { tone: "bad" });
+    if (isSealed) return label(id, "On disk, with no key", { tone: "strong" });
+    return label(id, view.peak(losesKeys) > 0 ? "On disk, with its key" : "On disk, in rack 1", { tone: "strong" });
+  };
+  return [pin(width / 2, 62, caption()), box(0, 66, width, 34, draw.photo(closeUpId, photo))];
+}
+
+/** Draws a decoder with a slot for each block that it needs. With too few survivors, it shows those. */
+function decoder(id: NodeId, job: DecodeJob | undefined, view: F4View): Mark {
+  const needs = view.settings.data;
+  const survivors = job && job.outcome !== "failed" && !isHopeless(view) ? undefined : survivorsOf(view, view);
+  const blocks = survivors ?? job?.blocks ?? [];
+  const columns = Math.ceil(needs / 2);
+  const slots = Array.from({ length: needs }, (_, at) => {
+    const block = blocks[at];
+    const slot = `${id} blocks ${at}`;
+    const absent = cell(slot, survivors ? { text: "?", state: "wrong" } : { state: "empty" });
+    const mark =
+      block === undefined ? absent : { ...thumbnail(slot, "A", block, view), badge: blockNumber(block, view) };
+    return box((at % columns) + 0.06, Math.floor(at / columns) + 0.12, 0.88, 0.76, mark);
+  });
+  const count = `${survivors ? "only" : "has"} ${Math.min(blocks.length, needs)} of ${needs}`;
+  return server(id, {
+    name: id === nodeIds.rebuilder ? "Rebuilder" : "Decoder",
+    role: view.rules.anyTen ? count : "no copy of block 1",
+    nameAt: "above",
+    holds: plot(`${id} blocks`, slots, { x: [0, columns], y: [0, 2] }),
+  });
+}
+
+function keyStores(view: F4View): Items {
+  return view.nodes.map((id, at) => {
+    const store = view.stateOf(id);
+    const hasKey = store.role === "keys" && "moon" in store.disk.keys;
+    const look = hasKey ? ({ icon: "key", tint: "key" } as const) : ({ state: "empty", detail: "no key" } as const);
+    const pitch = 38 / view.nodes.length;
+    return box(36, 67.5 + at * pitch, 26, pitch - 7, cell(id, { text: nameOf(id), ...look }));
+  });
+}
+
+interface Layout {
+  readonly items: Items;
+  readonly arrows: MarkList<BoardArrow>;
+  /** The nodes that the items stand for. */
+  readonly shown: readonly NodeId[];
+}
+
+const resultArrow = (volume: Volume, from: string, to: string): BoardArrow => ({
+  id: `result ${volume}`,
+  from,
+  to,
+  tint: `volume ${volume}`,
+  weight: "thick",
+});
+
+/** Shows the block that the rebuilder has computed, in the user's place. */
+function rebuiltBlock(job: DecodeJob | undefined, view: F4View): Items {
+  const photo = job?.outcome === "decoded" ? { of: recoveredPhoto("A", [job], view) } : gap;
+  const caption = job?.outcome === "decoded" ? "Block 1, rebuilt" : "Block 1 is lost";
+  return [
+    pin(82, 62, label("rebuilt place", caption, { tone: "strong" })),
+    box(64, 66, 36, 34, draw.photo("photo", photo)),
+  ];
+}
+
+function oneSite(state: Cell, activity: ReadActivity, view: F4View): Layout {
+  const worker = view.settings.repair ? nodeIds.rebuilder : nodeIds.backoffA;
+  const job = activity.decodes.get(worker);
+  const isAboutKeys = view.peak(losesKeys) > 0;
+  const isRebuild = worker === nodeIds.rebuilder;
+  const isDecoding =
+    isRebuild || job !== undefined || (failureOf(state, 0) !== undefined && survivorsOf(view, view) !== undefined);
+  const outcome = outcomeOf(activity, view);
+  const blocks = job && job.outcome !== "failed" && !isHopeless(view) ? job.blocks : [];
+  const hasResult = isRebuild ? job?.outcome === "decoded" : outcome.photo !== undefined && outcome.photo !== gap;
+  return {
+    items: [
+      box(0, 0.5, 100, 46, wideSite(state, view)),
+      ...(isDecoding ? [box(0, 58, 57, 41.5, decoder(worker, job, view))] : closeUp(state, 34, view)),
+      ...(isAboutKeys ? keyStores(view) : []),
+      ...(isRebuild
+        ? rebuiltBlock(job, view)
+        : [box(63, 52, 37, 12, user(outcome, view)), box(64, 66, 36, 34, screen(outcome))]),
+    ],
+    arrows: [
+      ...blocks.map((block): BoardArrow => ({
+        id: `${worker} reads ${block}`,
+        from: rackId(nodeIds.a, rackOf(block, view)),
+        to: worker,
+        tint: blockTint("A", block, view),
+        route: "flow",
+        weight: "thin",
+        headless: true,
+      })),
+      !isDecoding && { id: "close-up", from: rackId(nodeIds.a, 1), to: "photo place", state: "pending", route: "flow" },
+      hasResult && resultArrow("A", isDecoding ? worker : closeUpId, "photo"),
+    ],
+    shown: [
+      nodeIds.a,
+      ...(isDecoding ? [worker] : []),
+      ...(isAboutKeys ? view.nodes : []),
+      ...(isRebuild ? [] : [nodeIds.router]),
+    ],
+  };
+}
+
+function operand(volume: Volume, activity: ReadActivity, view: F4View): Mark {
+  const id = `operand ${volume}`;
+  const source = sourceOf(volume, activity);
+  if (source) return draw.photo(id, { of: recoveredPhoto(volume, [source], view) });
+  return draw.photo(id, canRead(volume, view) ? blank : gap);
+}
+
+function threeSites(activity: ReadActivity, view: F4View): Layout {
+  const busy = sites.filter(([, backoff]) => activity.decodes.has(backoff));
+  const columns = sites.flatMap(([id, backoff], at): Items => {
+    const state = view.stateOf(id);
+    const job = activity.decodes.get(backoff);
+    return [
+      state.role === "cell" && box(34 * at, 2, 32, 42, narrowSite(id, state, view)),
+      job && box(34 * at + 4, 46, 24, 6.5, smallDecoder(backoff, job, view)),
+    ];
+  });
+  const outcome = outcomeOf(activity, view);
+  const arrows = [...activity.sources].map(([volume, from]) => {
+    const to = volume === "A" ? "photo" : `operand ${volume}`;
+    return from !== nodeIds.geo && resultArrow(volume, from, to);
+  });
+  return {
+    items: [
+      ...columns,
+      box(0, 59, 28, 28, screen(outcome)),
+      activity.isCombined && pin(31.5, 73, draw.sign("result", { sign: "agrees", width: 22, height: 22 })),
+      box(35, 59, 27, 28, operand("A⊕B", activity, view)),
+      box(62.6, 69.5, 9.8, 7, cell(nodeIds.geo, { text: "XOR", state: "context", shape: "pill" })),
+      box(73, 59, 27, 28, operand("B", activity, view)),
+      box(0, 88, 38, 12, user(outcome, view)),
+    ],
+    arrows,
+    shown: [...sites.map(([id]) => id), ...busy.map(([, backoff]) => backoff), nodeIds.geo, nodeIds.router],
+  };
+}
+
+/** Returns undefined for a run in which the photo has yet to move to f4, which the story does not cover. */
+export function moonPicture(view: F4View): Board<Message> | undefined {
+  const state = view.stateOf(nodeIds.a);
+  if (state.role !== "cell" || view.settings.coming > 0) return undefined;
+  const activity = currentReadActivity(view);
+  const isLocal = !view.settings.fallback || (!view.live && view.peak(needsOtherCells) === 0);
+  const { items, arrows, shown } = isLocal ? oneSite(state, activity, view) : threeSites(activity, view);
+  return board(plot("story", items, { x: [0, 100], y: [0, 100], width: 560, height: 450 }), {
+    arrows,
+    omits: Object.keys(view.states).filter((id) => !shown.includes(id)),
+    message: (message, from, to) => {
+      if (view.peak(losesKeys) > 0 && message.type === "Bytes") return { hidden: true };
+      const route = routeOf(message, from, to, activity, isLocal);
+      return route?.to === "photo" && from === nodeIds.a && isLocal ? { from: closeUpId, to: "photo" } : route;
+    },
+    description: shown
+      .filter((id) => id !== nodeIds.router)
+      .map(
+        (id) => `${nameOf(id)}: ${view.down.includes(id) ? "down" : nodeSummary(view.stateOf(id)).status || "idle"}.`,
+      )
+      .join(" "),
+  });
+}

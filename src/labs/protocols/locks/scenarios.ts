@@ -13,6 +13,11 @@ const sawJeopardy = ({ steps }: Trace<ChubbyTypes>) => steps.some((step) => phas
 
 const granted = { title: "A is granted the lock", when: receives("Granted") };
 const extended = { title: "A's lease is extended", when: receives("Extended") };
+const holderCrashes = {
+  title: "A crashes",
+  meanwhile: "A takes the lock and sends “Monday”, which is held up on the way.",
+  when: ({ kind }: Event) => kind === "crash",
+};
 const masterCrashes = { title: "The master crashes", when: ({ kind }: Event) => kind === "crash" };
 
 export const scenarios: Readonly<Record<string, Scenario<ChubbyTypes>>> = {
@@ -127,6 +132,38 @@ export const scenarios: Readonly<Record<string, Scenario<ChubbyTypes>>> = {
     claim: "The new master assumed the longest possible lease, so B had to wait until A released the lock.",
     shows: ({ stateOf }) => stateOf("Master").epoch === 2 && stateOf("Master").grants.length === 2,
   },
+  "early-write": {
+    title: "A stale write arrives first",
+    question: "Which stale writes get past the sequencer check?",
+    watch: "A sends a write and crashes. It arrives after B has taken the lock, but before B has written.",
+    schedule: [
+      requestAt(0, "A", "acquire"),
+      requestAt(2, "A", "write"),
+      delay(0, 25_000, "A", "Files"),
+      crash(3000, "A"),
+      requestAt(19, "B", "acquire"),
+      requestAt(29, "B", "write"),
+      requestAt(32, "B", "release"),
+    ],
+    moments: {
+      crashed: holderCrashes,
+      replaced: {
+        title: "B is granted the lock",
+        meanwhile: "A's lease runs out, and B asks for the lock.",
+        when: receives("Granted", "B"),
+      },
+      accepted: { title: "A's write is applied", when: receives("Write") },
+    },
+    claim: "B already held the lock, but the file server had yet to see its sequencer, so it accepted A's write.",
+    shows: ({ steps }) =>
+      steps.some(
+        ({ message, stateOf }) =>
+          message?.type === "Write" &&
+          message.sequencer === stateOf("Files").generation &&
+          message.sequencer < stateOf("Master").generation,
+      ),
+    tryNext: { text: "Let B write first", scenario: "late-write" },
+  },
   "late-write": {
     title: "A write outlives its lock",
     question: "What if a write arrives after its lock has been lost?",
@@ -144,11 +181,7 @@ export const scenarios: Readonly<Record<string, Scenario<ChubbyTypes>>> = {
       requestAt(32, "B", "release"),
     ],
     moments: {
-      crashed: {
-        title: "A crashes",
-        meanwhile: "A takes the lock and sends “Monday”, which is held up on the way.",
-        when: ({ kind }) => kind === "crash",
-      },
+      crashed: holderCrashes,
       freed: {
         title: "A's lease runs out",
         when: ({ previous, stateOf }) => !!previous.stateOf("Master").holder && !stateOf("Master").holder,

@@ -9,20 +9,29 @@ import { studyCsv } from "../lab-kit/charts/study-csv";
 import { narrowRange, validateParameter } from "../lab-kit/settings";
 import { resolveStudySettings, requireStudyParameter } from "../lab-kit/charts/evaluate-study";
 import { formatParameterValue } from "../lab-kit/charts/measure-chart";
-import { sampleCurves, axisValues, type CurveSamples, type CurveRequest } from "../lab-kit/charts/study-curves";
-import { drawResult, openingTask, pictureDrawing } from "../lab-kit/charts/study-drawing";
-import { computePicture } from "../lab-kit/charts/study-picture";
+import { readChart } from "../lab-kit/charts/finding-chart";
+import {
+  sampleCurves,
+  axisValues,
+  findingRequest,
+  type CurveSamples,
+  type CurveRequest,
+} from "../lab-kit/charts/study-curves";
+import { drawResult, openingTask } from "../lab-kit/charts/study-drawing";
 import { allFindings, studyOfFinding } from "../lab-kit/charts/study-parts";
 import { runStudyTask } from "../lab-kit/charts/study-task";
 import { parseAxisValues } from "../lab-kit/sweeps/axis";
 import { confidenceLabel, meanWithInterval, confidenceIntervalName } from "../lab-kit/sweeps/estimate";
 import { chartFileSize, chartToSvg } from "../views/chart/chart-file";
 import { plainText } from "../views/draw/rich-text";
+import { cellText, type TableData } from "../views/exhibits/exhibit-table";
 import { parseCount, parseSetting, requireStudy, UsageError } from "./arguments";
 import type { OptionValues } from "./options";
 import { parseSvgRequest } from "./run-svg";
 import { writeOutput } from "./shards";
 import { StatusLine } from "./status-line";
+
+const defaultSeeds = 100;
 
 export function studyCommand(values: OptionValues, [id = "", finding]: readonly string[]): number {
   const study = studyOfFinding(requireStudy(id), finding);
@@ -34,9 +43,8 @@ export function studyCommand(values: OptionValues, [id = "", finding]: readonly 
   if (values.seed !== undefined) throw new UsageError("--seed applies to a picture, so it needs --svg FILE.");
   const request = studyRequest(values, finding);
   const wantsNumbers = (values.json ?? values.csv ?? values.measure ?? values.over ?? values.by) !== undefined;
-  const picture = wantsNumbers ? undefined : formatPicture(study, request);
-  if (picture !== undefined) {
-    console.log(picture);
+  if (finding !== undefined && !wantsNumbers) {
+    console.log(formatFinding(study, request));
     return 0;
   }
   const curves = computeCurves(study, parseCurveRequest(study, request));
@@ -96,15 +104,26 @@ function requireValidSettings(study: Study, { settings = {} }: StudyRequest): vo
   if (problems.length > 0) throw new UsageError(problems.join(" "));
 }
 
-/** Says what a finding's picture shows. Returns undefined if the finding plots a measure. */
-function formatPicture(study: Study, request: StudyRequest): string | undefined {
+/** Describes a finding as its page shows it. Its claim is added only at the settings for which it was tested. */
+function formatFinding(study: Study, request: StudyRequest): string {
   const { finding, settings } = resolveFinding(study, request);
-  if (finding.over || !finding.picture) return undefined;
   requireValidSettings(study, request);
-  const data = runToEnd(computePicture(finding.picture, settings));
-  const { headline, description } = pictureDrawing(finding.picture, data);
-  return [`${study.title}: ${finding.title}`, plainText(headline), description].join("\n");
+  const isChanged = Object.keys(request.settings ?? {}).length > 0;
+  const claim = isChanged ? [] : [`Claim: ${finding.claim}`];
+  const { at, over } = finding;
+  if (over) {
+    const curves = computeCurves(study, findingRequest(study, { at, over }, settings, request.seeds ?? defaultSeeds));
+    const { headline } = readChart(study, finding, curves, settings);
+    return [formatCurves(study, curves), plainText(headline), ...claim].join("\n");
+  }
+  const result = runToEnd(runStudyTask(study, openingTask(study, finding, settings, { seeds: chartSeedCount(study) })));
+  const { headline, description, table } = drawResult(study, finding, settings, result);
+  const shown = finding.picture || !table ? [description] : formatRows(table);
+  return [`${study.title}: ${finding.title}`, plainText(headline), ...shown, ...claim].join("\n");
 }
+
+const formatRows = ({ columns, rows }: TableData): readonly string[] =>
+  [columns, ...rows].map((row) => `  ${row.map(cellText).join(" | ")}`);
 
 /** Draws the finding's main view, or the chart that --measure, --over and --by describe. */
 function drawFinding(
@@ -146,7 +165,7 @@ export function parseCurveRequest(study: Study, request: StudyRequest): CurveReq
     measure: request.measure ?? finding.over?.measure ?? study.measures[0]?.id ?? "",
     settings,
     over: { parameter: over, values: points },
-    seeds: request.seeds ?? 100,
+    seeds: request.seeds ?? defaultSeeds,
     ...(by !== undefined && {
       by: { parameter: by, values: seriesValues ?? axisValues(requireStudyParameter(study, by), settings[by]) },
     }),

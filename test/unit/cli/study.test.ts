@@ -44,6 +44,20 @@ it("prints what a picture shows, and no empty unit beside a measure", async () =
   expect(await printed("study", "parrots", "size")).toContain("Perplexity on new text, over");
 });
 
+it("prints a finding's own values, its headline and its claim", async () => {
+  const text = await printed("study", "truetime", "far-master");
+  expect(text.match(/^ +[\d.]+\sms +\d+$/gm)).toHaveLength(5);
+  expect(text).toMatch(/ε peaks at 36\sms\..*\nClaim: With time masters in the datacentre/);
+});
+
+it("omits the claim under other settings than those for which it was tested", async () => {
+  expect(await printed("study", "truetime", "far-master", "--set", "poll=60")).not.toContain("Claim:");
+});
+
+it("prints the table that a finding opens on", async () => {
+  expect(await printed("study", "grpc-real", "libraries")).toMatch(/Where two libraries differ.*\n.* \| /);
+});
+
 it("draws a chart under its headline, with literal colours, in the size and theme asked for", async () => {
   const svg = await drawn("commit-wait", "window", "--seeds", "3", "--size", "1200x630", "--theme", "dark");
   expect(svg).toContain('<rect width="1200" height="630" fill="#1f1f1f"/>');

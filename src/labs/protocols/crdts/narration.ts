@@ -40,7 +40,8 @@ const changePhrase = ({ by, does }: UpdateId): Phrase => phrase`${by}'s ${nouns[
 function resultOf({ before, after }: NodeStep<CrdtTypes>): Phrase {
   const current = valueText(after);
   const adverb = valueText(before) === current ? "still" : "now";
-  if (!isSetType(after.of)) return phrase`the value is ${adverb} ${valueRef(current)}`;
+  if (after.of === "counter") return phrase`the value is ${adverb} ${valueRef(current)}`;
+  if (!isSetType(after.of)) return phrase`the register ${adverb} holds ${valueRef(current)}`;
   return current === formatSet(true)
     ? phrase`the list contains ${exampleElement}`
     : phrase`the list is ${adverb} empty`;

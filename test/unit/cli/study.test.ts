@@ -61,7 +61,7 @@ it("prints the table that a finding opens on", async () => {
 it("draws a chart under its headline, with literal colours, in the size and theme asked for", async () => {
   const svg = await drawn("commit-wait", "window", "--seeds", "3", "--size", "1200x630", "--theme", "dark");
   expect(svg).toContain('<rect width="1200" height="630" fill="#1f1f1f"/>');
-  expect(svg).toMatch(/<tspan fill="#dd7e22">4\sms<\/tspan>/);
+  expect(svg).toMatch(/<tspan fill="#e3e3e3"[^>]*>4\sms<\/tspan>/);
   expect(svg).not.toMatch(/var\(|class=|style|href|undefined|NaN/);
 });
 

@@ -84,8 +84,10 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
   const stage = page.locator(".guide-stage");
   const headline = stage.locator(".stage-headline");
   const caption = stage.locator(".stage-caption");
-  const scrollTo = (words: string) =>
-    page.getByText(words).evaluate((text) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * 0.3));
+  const scrollTo = (words: string, share = 0.3) =>
+    page
+      .getByText(words)
+      .evaluate((text, down) => scrollBy(0, text.getBoundingClientRect().top - innerHeight * down), share);
   const harm = "Both juice and coffee are chosen";
 
   await step("an open question hides a node, and its answer plays under the question", async () => {
@@ -144,6 +146,9 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     const filter = (): Promise<string> => solution.evaluate((each) => getComputedStyle(each).filter);
     expect(await filter(), "the next passage waits").toContain("blur");
     await scrollTo("Hold the letter");
+    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 400)));
+    expect(await headline.textContent(), "the turn stays while its instruction is in view").toBe("Make coffee win");
+    await scrollTo("Hold the letter", 0.1);
     await eventually(filter).toBe("none");
     await scrollTo("Choose who calls");
     await stage.getByRole("button", { name: "Ann writes" }).click();

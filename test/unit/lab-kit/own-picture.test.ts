@@ -51,7 +51,16 @@ it("draws a board", () => {
   expect(labelsAtEnd(lab)).toEqual(["A", "B", "1 of 1"]);
 });
 
+it("draws props", () => {
+  const phone = 'draw.phone("phone", { name: "Ann", face: "bun", screen: { text: `Count: ${states.A.n}` } })';
+  expect(labelsAtEnd(labWith(withMarks(phone)))).toEqual(["A", "B", "Ann", "Count: 1"]);
+});
+
 it.each([
+  [withMarks('draw.phone("p", {})'), "In “p”, “screen” must be an object, but it is undefined."],
+  [withMarks('draw.phone("p", { screen: { messages: [{ text: 1 }] } })'), "“screen.messages[0].text” must be a string"],
+  [withMarks('draw.folder("f", { name: "", photo: { of: "cat" } })'), "“photo.of” must be one of party, hills"],
+  [withMarks('draw.message("m", { text: "", height: 0 / 0 })'), "In “m”, a position or size is NaN"],
   ["{}", "picture() must return a board"],
   ["({})", "picture() must return a board"],
   ['"A"', "picture() must return a board"],

@@ -131,7 +131,7 @@ function turnNames(events: readonly PlottedEvent[], { nodes, steps }: ClocksView
 function albumPins(holders: readonly number[], [, end]: Extent): MarkList<Pin> {
   const photo = { of: "hills", state: holders.length > 1 ? "wrong" : undefined } as const;
   const album = (lane: number, nth: number): Pin =>
-    pin(end + 0.1, lane, folder(`album ${nth}`, { name: "Album", photo, width: 76, height: 58 }), "end");
+    pin(end, lane, folder(`album ${nth}`, { name: "Album", photo, width: 76, height: 58 }), "end");
   return holders.length > 0
     ? holders.map(album)
     : [album(0.42, 0), pin(end, 0.86, label("idle", "lies idle", { align: "end" }))];

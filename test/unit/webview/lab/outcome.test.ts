@@ -155,6 +155,11 @@ it("explains a win by the rule that it needed, if the goal is about something el
   expect(outcome(forged).text).toMatch(/^Each hash covers .* with that rule on\?$/);
 });
 
+it("ends with its own lesson a goal that begins without a rule", () => {
+  const won = openTurn(demonstrate(startDemonstration(findLab("grpc")!, "twice")));
+  expect(outcome(won).text).toContain("paid twice");
+});
+
 it("blames no rule before the moves would win without it, and ticks a goal that is reached on the way", () => {
   const state = coffeeChosen();
   expect([outcome(state).tone, state.mode.turn.won]).toEqual(["plain", ["overtaken"]]);

@@ -10,8 +10,9 @@ import { fromEdges, left, top } from "../diagram/board/rects";
 import { shapeMarks } from "../diagram/shape-marks";
 import { tintHues } from "../draw/colours";
 import type { Box, Point, Size } from "../draw/geometry";
-import type { Marks } from "../draw/marks";
+import { group, type Marks } from "../draw/marks";
 import { Palette } from "../tint";
+import { isNarrow } from "./chart-view";
 
 interface DrawnBoard {
   readonly marks: Marks;
@@ -26,24 +27,37 @@ interface DrawnBoard {
 /** The hue of each tint. */
 type Hues = Readonly<Record<string, (typeof tintHues)[number]>>;
 
+/** A board's smallest text is 12 px, and a wide chart's is 13. */
+const ENLARGEMENT = 13 / 12;
+
+const scaled = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x * by,
+  y: y * by,
+  width: width * by,
+  height: height * by,
+});
+
 function marksOf({ ground, bodies }: Canvas, hues: Hues): Marks {
   const slots = Object.entries(hues).map(([tint, hue]) => [tint, tintHues.indexOf(hue)] as const);
   return shapeMarks([...ground, ...bodies], new Palette(new Map(slots)));
 }
 
 /** Draws one prop in a box of the chart's own choosing. */
-export function propMarks(mark: PropMark, { x, y, width, height }: Box, hues: Hues = {}): Marks {
+export function propMarks(mark: PropMark, box: Box, hues: Hues = {}): Marks {
+  const { x, y, width, height } = scaled(box, 1 / ENLARGEMENT);
   const canvas = blankCanvas(narrowMetrics, { width: x + width, height: y + height });
   drawMark({ mark, rect: fromEdges(x, y, x + width, y + height), children: [] }, canvas);
-  return marksOf(canvas, hues);
+  return group(marksOf(canvas, hues), { scale: ENLARGEMENT });
 }
 
 /** A chart places its own handles and buttons with the result's `boxOf` and `at`. */
 export function boardMarks(
   { root: tree, arrows }: Pick<Board, "root" | "arrows">,
-  size: Size,
+  view: Size,
   hues: Hues = {},
 ): DrawnBoard {
+  const scale = isNarrow(view) ? 1 : ENLARGEMENT;
+  const size = { width: view.width / scale, height: view.height / scale };
   const { root, metrics } = layOutBoard(tree, size);
   const canvas = blankCanvas(metrics, size);
   drawMark(root, canvas);
@@ -52,16 +66,17 @@ export function boardMarks(
   for (const { arrow, route } of routes) if (route) drawArrowLabel(arrow, route, canvas);
   const projection = allPlaced(root).find((placed) => placed.projection)?.projection;
   return {
-    marks: marksOf(canvas, hues),
-    fontSize: metrics.small,
+    marks: group(marksOf(canvas, hues), { scale }),
+    fontSize: metrics.small * scale,
     boxOf(id) {
       const rect = canvas.subjects.get(id)?.rect;
       if (!rect) throw new Error(`The board has no mark with the id “${id}”.`);
-      return { ...rect, x: left(rect), y: top(rect) };
+      return scaled({ ...rect, x: left(rect), y: top(rect) }, scale);
     },
     at(x, y) {
       if (!projection) throw new Error("The board has no plot, ring or lanes.");
-      return projection.at(x, y);
+      const point = projection.at(x, y);
+      return { x: point.x * scale, y: point.y * scale };
     },
   };
 }

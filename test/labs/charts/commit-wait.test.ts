@@ -25,7 +25,7 @@ it("puts Ben after Ann only once she has waited more than 2ε, and is legible at
     const { picture, data, texts } = openPicture("commit-wait/sweep", {}, { input: { text: `a${move}` } });
     for (const size of [328, 450].map((width) => ({ width, height: 340 })))
       expect(findTextProblems(picture.draw(data, { ...size, progress: 1 }), size)).toEqual([]);
-    return /public|tie|private album/.exec(texts.join(" "))?.[0];
+    return /guess|album is private/.exec(texts.join(" "))?.[0] ?? "photo";
   });
-  expect(verdicts).toEqual([...Array(8).fill("public"), "tie", ...Array(4).fill("private album")]);
+  expect(verdicts).toEqual([...Array(8).fill("photo"), "guess", ...Array(4).fill("album is private")]);
 });

@@ -31,12 +31,12 @@ describe("the retry storm", () => {
 });
 
 it.each([
-  [140, "DEADLINE_EXCEEDED", "not charged"],
-  [160, "DEADLINE_EXCEEDED", "charged €42"],
-  [200, "DEADLINE_EXCEEDED", "charged €42"],
-  [220, "OK", "charged €42"],
-])("with a deadline of %i ms, the shop is told %s and the card is %s", (deadline, status, card) => {
-  expect(openPicture("grpc-deadlines/payment", { deadline }).texts).toEqual(expect.arrayContaining([status, card]));
+  [140, "DEADLINE_EXCEEDED", "€250.00"],
+  [160, "DEADLINE_EXCEEDED", "€208.00"],
+  [200, "DEADLINE_EXCEEDED", "€208.00"],
+  [220, "OK", "€208.00"],
+])("with a deadline of %i ms, the shop is told %s and Ada's balance is %s", (deadline, status, balance) => {
+  expect(openPicture("grpc-deadlines/payment", { deadline }).texts).toEqual(expect.arrayContaining([status, balance]));
 });
 
 describe("the Protobuf message", () => {

@@ -126,7 +126,7 @@ function drawTurns(turns: Turns, view: kit.Size): kit.Marks {
       const from = at(nth * locked, lane - 0.38);
       const to = at(Math.min((nth + 1) * locked, 1000), lane + 0.14);
       const box = { ...from, width: Math.max((to.x - from.x) * 0.96 - 1, 0.8), height: to.y - from.y };
-      return kit.labelledBar(box, "purple", [ms(locked)], 12);
+      return kit.labelledBar(box, "purple", [ms(locked)], 13);
     }),
   );
   const values = [1, 2, 4, 7, 10, 15, 20, 30, 50, 70, 100, 150, 200];

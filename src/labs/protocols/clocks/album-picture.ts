@@ -163,8 +163,9 @@ function turnsPicture(view: ClocksView): Board<Message> {
     ? 8
     : Math.min(Math.max(plotEvents({ ...view, steps: view.whole.steps }).at(-1)?.column ?? 0, 3) + 1, 8);
   const first = Math.max(last - columns + 1, 0);
-  // In a turn, each lane begins with room for its button.
-  const time = [first - (live ? 2.2 : 0.1), first + columns + (showsBoss ? -0.3 : 0.8)] as const;
+  // The album stands at the end of the lanes, beyond the links that can be cut in a turn.
+  const albumRoom = live ? 2 : 0.8;
+  const time = [first - 0.1, first + columns + (showsBoss ? -0.3 : albumRoom)] as const;
   const events = recent.filter((event) => event.column >= first);
   const processes = processesIn(view);
   const requests = requestsInOrder(view);

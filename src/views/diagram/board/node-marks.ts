@@ -186,7 +186,7 @@ const drawPerson: Painter = ({ mark, rect, use, children: [held] }, canvas, { op
   const ink = tint === undefined ? "bright" : "tinted";
   canvas.bodies.push(
     ...(mark.face
-      ? faceShapes(`${id} face`, mark.face, mark.mood, figure, size * 1.1).map((shape) => fadeShape(shape, opacity))
+      ? faceShapes(`${id} face`, mark.face, mark.mood, figure, size).map((shape) => fadeShape(shape, opacity))
       : iconShapes(`${id} figure`, mark.figure ?? "person", figure, size, { ink, tint, opacity })),
   );
   canvas.occupied.push({ rect: figure, cost: 1 });

@@ -2,6 +2,7 @@
 // exclusion and telephone calls; a setting limits each, possibly to zero.
 import { albumPicture } from "./album-picture";
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { measures } from "./measures";
 import { presenter, relationLayers, vocabularies } from "./narration";
 import { picture } from "./picture";
@@ -129,6 +130,7 @@ export default protocol<ClocksTypes>({
 
   picture: (states, view) => (view.telling === "album" && albumPicture(view)) || picture(states, view),
   situation,
+  ending,
   play,
   featured: ["space-time", "three-ask", "telephone", "one-silent", "telephone-by-hand"],
   layers: relationLayers,

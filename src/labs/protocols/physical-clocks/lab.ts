@@ -1,5 +1,6 @@
 // The physical-clocks simulation: settings.
 import { protocol } from "../lab-kit";
+import { ending } from "./ending";
 import { measures } from "./measures";
 import { narration } from "./narration";
 import { picture } from "./picture";
@@ -135,6 +136,7 @@ export default protocol<PhysicalTypes>({
     },
   ],
   situation,
+  ending,
   play,
   featured: ["two-clocks", "an-hour-ahead", "telephone", "set-back", "patience"],
   scenarios,

@@ -1,0 +1,55 @@
+// Who gets the resource or, without requests, whether the timestamps put the events in one order, with causes first.
+import type { Ending, Observation, PlayView } from "../lab-kit";
+import { friend } from "./album";
+import { type ClocksTypes, eventsOf, happenedBefore, processesIn, resourceHolders, resourceUses } from "./state";
+
+type ClocksView = PlayView<ClocksTypes>;
+
+function personOf(process: number, view: ClocksView): Pick<Observation, "who" | "face"> {
+  const who = processesIn(view)[process]?.id ?? "";
+  return { who, face: friend(who, process).face };
+}
+
+function requestObservations(view: ClocksView): readonly Observation[] {
+  const [first, second] = resourceUses(view).toSorted((a, b) => a.askedAt - b.askedAt);
+  if (!first || !second) return [];
+  const one = personOf(first.request.process, view);
+  const other = personOf(second.request.process, view);
+  if (view.steps.some(({ request }) => request?.type === "call")) {
+    const isAhead = second.request.clock < first.request.clock;
+    const text = `asks after her call, at ${second.request.clock}, and ${isAhead ? "jumps the queue" : "goes second"}`;
+    return [
+      { ...one, text: `asks first, at ${first.request.clock}` },
+      { ...other, text, isWrong: isAhead },
+    ];
+  }
+  const holders = resourceHolders(view);
+  return [one, other].map((person) => {
+    if (!holders.includes(person.who)) return { ...person, text: "does not hold it" };
+    const isWrong = holders.indexOf(person.who) > 0;
+    return { ...person, text: isWrong ? "holds it at the same time" : "holds the resource", isWrong };
+  });
+}
+
+function orderObservations(view: ClocksView): readonly Observation[] {
+  const events = eventsOf(view).flat();
+  const pairs = events.flatMap((a) => events.flatMap((b) => (a === b ? [] : [[a, b] as const])));
+  const reversed = pairs.find(([a, b]) => happenedBefore(a, b) && a.stamp.clock >= b.stamp.clock);
+  const tied = view.rules["tie-break"] ? undefined : pairs.find(([a, b]) => a.stamp.clock === b.stamp.clock);
+  const [first, second] = reversed ?? tied ?? [];
+  if (!first || !second)
+    return [
+      { who: "Every effect", text: "is stamped later than its cause" },
+      { who: "Everybody", text: "sorts the events in the same order" },
+    ];
+  const { clock } = second.stamp;
+  const text = reversed ? `stamps its effect ${clock}` : `stamps another ${clock}: neither comes first`;
+  return [
+    { ...personOf(first.stamp.process, view), text: `stamps an event ${first.stamp.clock}` },
+    { ...personOf(second.stamp.process, view), text, isWrong: true },
+  ];
+}
+
+export const ending: Ending<ClocksTypes> = {
+  observe: (view) => (view.settings.requests > 0 ? requestObservations(view) : orderObservations(view)),
+};

@@ -3,6 +3,8 @@ import type { Lab } from "../lab-kit/lab";
 import type { Study } from "../lab-kit/charts/study";
 import { allFindings } from "../lab-kit/charts/study-parts";
 import { allChallenges } from "../lab-kit/play/challenges";
+import { setupFor } from "../lab-kit/settings";
+import { rulesOffLine } from "../lab-kit/story/setup-changes";
 
 interface Named {
   readonly id: string;
@@ -17,6 +19,8 @@ export interface ScenarioDescription extends Named {
   readonly isBorrowed?: true;
   readonly hasQuestion?: true;
   readonly hasGoal?: true;
+  /** Such as "Rule off: Commit wait". */
+  readonly rulesOff?: string;
 }
 
 export interface LabDescription extends Named {
@@ -48,13 +52,17 @@ export function describeLab(lab: Lab | Study): LabDescription {
     }));
     return { kind: "study", id, title, session, scenarios, ruleIds: [], ...(lab.partOf && { partOf: lab.partOf }) };
   }
-  const scenarios = lab.scenarios.map((each) => ({
-    ...idAndTitle(each),
-    watch: each.watch,
-    moments: each.moments.map(idAndTitle),
-    ...(each.predictions?.[0] && { hasQuestion: true as const }),
-    ...(each.goal && { hasGoal: true as const }),
-  }));
+  const scenarios = lab.scenarios.map((each) => {
+    const rulesOff = rulesOffLine({ lab, setup: setupFor(lab, each) });
+    return {
+      ...idAndTitle(each),
+      watch: each.watch,
+      moments: each.moments.map(idAndTitle),
+      ...(each.predictions?.[0] && { hasQuestion: true as const }),
+      ...(each.goal && { hasGoal: true as const }),
+      ...(rulesOff !== undefined && { rulesOff }),
+    };
+  });
   const ruleIds = lab.rules.map((rule) => rule.id);
   const proposalIds = lab.proposals.map((proposal) => proposal.id);
   const challengeIds = allChallenges(lab).map((challenge) => challenge.id);

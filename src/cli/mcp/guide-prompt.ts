@@ -34,7 +34,7 @@ export async function guidePrompt(paper: SharedPaper): Promise<string> {
    - Keep what the authors measured apart from what they only claim or plan. Omit later history unless you can link to a source that you have read.
    - Write plain, connected prose in your own words. Use the paper's terms, and explain each once.
 
-5. Call check_guide with the file's path. Fix every error, look up every warning in the paper, and repeat. The check does not prove the explanations right, so finally reread each answer and each note against its section.
+5. Call check_guide with the file's path. Fix every error, look up every warning in the paper, and repeat. If the guide has scenes, call proofread_guide too, and compare every sheet's pictures and captions with the passages beside them. The check does not prove the explanations right, so finally reread each answer and each note against its section.
 
 6. Tell the user where the file is, which warnings remain, and which claims you are least sure of. The guide appears in the IDSRG Reader sidebar.
 

@@ -9,13 +9,15 @@ import { checkGuideFile, formatProblem, readGuideFile, sharedCopyOf } from "../p
 import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
+import { proofreadGuide } from "./proofread-guide";
 import { readPaper } from "./paper-text";
 import { expandTilde } from "../wildcards";
 import { addTool } from "./run-tool";
-import { readOnly, shortString } from "./tool-input";
+import { executesFile, readOnly, shortString } from "./tool-input";
 
 export function addPaperTools(server: McpServer, shared: SharedPapers): void {
   const paper = shortString("The id of a shared paper").optional();
+  const file = z.string().min(1).max(4096).describe("The absolute path of a session file");
   addTool(server, {
     name: "read_paper",
     title: "Read a shared paper",
@@ -55,9 +57,22 @@ export function addPaperTools(server: McpServer, shared: SharedPapers): void {
     title: "Check a guide",
     description:
       "Checks a guide's format and its links into simulations, and looks up its sections, figures, quotations, numbers and plan in the shared paper. It does not prove the explanations right.",
-    input: { file: z.string().min(1).max(4096).describe("The absolute path of a session file") },
+    input: { file },
     annotations: readOnly,
-    run: ({ file }) => checkDraft(file, shared),
+    run: (args) => checkDraft(args.file, shared),
+  });
+  addTool(server, {
+    name: "proofread_guide",
+    title: "Proofread a guide",
+    description:
+      "Plays a guide's scenes, switches, turns, questions and proposals, and reports where they disagree with its text. Returns sheets that set each passage beside its picture. Executes the user's own simulations.",
+    input: {
+      file,
+      only: z.array(shortString("Part of a link, or lines such as 40-90")).max(20).optional(),
+      sheet: z.int().min(1).optional().describe("The first sheet to return"),
+    },
+    annotations: executesFile,
+    run: proofreadGuide,
   });
   const complete = (typed: string): string[] => shared.all().flatMap(({ id }) => (id.includes(typed) ? [id] : []));
   server.registerPrompt(

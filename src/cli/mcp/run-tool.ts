@@ -36,7 +36,18 @@ interface Tool<Shape extends z.ZodRawShape> {
   readonly description: string;
   readonly input: Shape;
   readonly annotations: ToolAnnotations;
-  run(args: z.output<z.ZodObject<Shape, z.core.$strict>>, context: ToolContext): string | Promise<string>;
+  run(args: z.output<z.ZodObject<Shape, z.core.$strict>>, context: ToolContext): Answer | Promise<Answer>;
+}
+
+/** Text, perhaps followed by PNG images. */
+type Answer = string | { readonly text: string; readonly images: readonly Uint8Array[] };
+
+function resultOf(answer: Answer): CallToolResult {
+  if (typeof answer === "string") return textResult(answer);
+  const images = answer.images.map(
+    (png) => ({ type: "image", mimeType: "image/png", data: Buffer.from(png).toString("base64") }) as const,
+  );
+  return { content: [...textResult(answer.text).content, ...images] };
 }
 
 /** Registers a tool that rejects unknown arguments, and turns an exception into an error result. */
@@ -46,7 +57,7 @@ export function addTool<Shape extends z.ZodRawShape>(server: McpServer, tool: To
   const inputSchema = z.strictObject(input).meta({ $schema: undefined });
   server.registerTool(name, { ...details, inputSchema }, async (args, context) => {
     try {
-      return textResult(await run(args, toolContext(context)));
+      return resultOf(await run(args, toolContext(context)));
     } catch (error) {
       return { ...textResult(toolErrorMessage(error)), isError: true };
     }

@@ -1,5 +1,6 @@
 // Proofreads a guide against its own runs. A group's own simulation is code, so its subjects are played in the isolated
 // process (`isolated-command.ts`).
+import { setImmediate } from "node:timers/promises";
 import { errorMessage } from "../../base/errors";
 import { guideScenesOf } from "../../reading/scenes/guide-scenes";
 import type { GuideScenes } from "../../reading/scenes/scene";
@@ -21,7 +22,7 @@ export interface Proofs {
   readonly problems: readonly Problem[];
 }
 
-export interface Guide {
+interface Guide {
   readonly session: Session;
   readonly source: string;
   readonly registry: LabRegistry;
@@ -33,8 +34,9 @@ interface Options {
   readonly frames: Frames;
   /** Keeps the subjects that have one of these in their id, or that start on one of these lines. */
   readonly only?: readonly string[] | undefined;
-  /** Ends the processes that run the group's own simulations. */
+  /** Stops after the current subject, and ends the process of a group's own simulation. */
   readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: () => Promise<void>;
 }
 
 /** The input of the isolated process. */
@@ -47,7 +49,7 @@ export interface ProofsRequest {
 }
 
 export async function proofread({ session, source, registry, labFiles }: Guide, options: Options): Promise<Proofs> {
-  const { frames, only = [], signal } = options;
+  const { frames, only = [], signal, onProgress } = options;
   const { subjects: all, problems: unclaimed } = subjectsOf(session, source, registry);
   const subjects = select(all, only);
   const guide = guideScenesOf(session);
@@ -58,10 +60,12 @@ export async function proofread({ session, source, registry, labFiles }: Guide, 
     for (const [at, subject] of own.entries()) proofs.set(subject, results[at] ?? emptyProof);
   }
   const played = playGuide(guide);
-  const rows = subjects.map((subject) => ({
-    ...subject,
-    ...(proofs.get(subject) ?? proofOf(played, subject, frames)),
-  }));
+  const rows: (Subject & Proof)[] = [];
+  for (const subject of subjects) {
+    // Yield to the event loop, so that a cancellation can arrive.
+    await Promise.all([setImmediate(undefined, signal && { signal }), onProgress?.()]);
+    rows.push({ ...subject, ...(proofs.get(subject) ?? proofOf(played, subject, frames)) });
+  }
   const problems = [
     ...rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line }))),
     ...(only.length === 0 ? [...castProblems(session, rows), ...unclaimed] : []),

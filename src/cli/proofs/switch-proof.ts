@@ -1,6 +1,6 @@
 // The proof of a switch: its run with the rule and without it.
 import type { Lab } from "../../lab-kit/lab";
-import { pairOfSwitch } from "../../lab-kit/story/guide-runs";
+import { pairOfSwitch, startsOff } from "../../lab-kit/story/guide-runs";
 import type { Pair, Side } from "../../lab-kit/story/pair";
 import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../../reading/scenes/scene";
 import { splitWords } from "../../reading/words";
@@ -19,7 +19,8 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
     const ids = lab.rules.map(({ id }) => id).join(", ") || "none";
     return { ...emptyProof, faults: [error(`The simulation has no rule "${words.id}"; it has ${ids}.`)] };
   }
-  const statement = `The rule: ${applyVocabulary(rule.statement, lab.presenter)}`;
+  const state = startsOff(lab, placed.scene, words) ? "off" : "on";
+  const statement = `Starts ${state}. The simulation's rule: ${applyVocabulary(rule.statement, lab.presenter)}`;
   const origin = originOfSwitch(scenes, placed);
   if (origin.rule !== words)
     return { ...emptyProof, notes: [statement, `Plays the same runs as “${origin.rule.sentence}”`] };

@@ -23,9 +23,9 @@ interface Phase {
 /** How long the picture rests after a phase. */
 const HOLD_MS = 1600;
 
-/** Where there is room for one side, only the run without the rule plays: the reader has just switched it off. */
-function phasesOf(isSingle: boolean): readonly Phase[] {
-  const sides: readonly SideName[] = isSingle ? ["broken"] : sideNames;
+/** Where there is room for one side, only the one that the reader has just switched to plays. */
+function phasesOf(isSingle: boolean, first: SideName): readonly Phase[] {
+  const sides: readonly SideName[] = isSingle ? [first] : sideNames;
   return [
     { sides, until: "decidedAt" },
     { sides, until: "to" },
@@ -47,18 +47,18 @@ interface Playback {
   readonly phase: number | undefined;
 }
 
-function opening(pair: Pair, plays: boolean): Playback {
+function opening(pair: Pair, lead: SideName, plays: boolean): Playback {
   const open = (side: Side): PlayerState => ({ ...openClip(side), cursor: plays ? side.from : side.to });
-  return { states: { kept: open(pair.kept), broken: open(pair.broken) }, lead: "broken", phase: plays ? 0 : undefined };
+  return { states: { kept: open(pair.kept), broken: open(pair.broken) }, lead, phase: plays ? 0 : undefined };
 }
 
 /** Nothing plays until the arrangement is known. */
-export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
-  const [playback, setPlayback] = useState(() => opening(pair, !prefersReducedMotion()));
+export function usePair(pair: Pair, arrangement: Arrangement | undefined, first: SideName) {
+  const [playback, setPlayback] = useState(() => opening(pair, first, !prefersReducedMotion()));
   const { states, phase: index } = playback;
   const isSingle = arrangement === "single";
-  const lead: SideName = isSingle ? playback.lead : "broken";
-  const phase = arrangement && index !== undefined ? phasesOf(isSingle)[index] : undefined;
+  const lead: SideName = isSingle ? playback.lead : first;
+  const phase = arrangement && index !== undefined ? phasesOf(isSingle, first)[index] : undefined;
   type Change = (state: PlayerState, side: Side) => PlayerState;
   const update = (sides: readonly SideName[], change: Change, rest?: Partial<Playback>): void =>
     setPlayback((prev) => {
@@ -75,7 +75,7 @@ export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
   );
   useEffect(() => {
     if (!isDone || index === undefined) return undefined;
-    const isLast = index === phasesOf(isSingle).length - 1;
+    const isLast = index === phasesOf(isSingle, first).length - 1;
     const timer = setTimeout(() => update([], pause, { phase: isLast ? undefined : index + 1 }), isLast ? 0 : HOLD_MS);
     return () => clearTimeout(timer);
   }, [isDone, index]);
@@ -105,8 +105,8 @@ export function usePair(pair: Pair, arrangement: Arrangement | undefined) {
     toggle: (): void => {
       if (isPlaying) update(sideNames, pause, { phase: undefined });
       else if (states[lead].cursor < pair[lead].to) update(visible, resume);
-      else if (lead === "kept") show(lead);
-      else setPlayback(opening(pair, true));
+      else if (lead !== first) show(lead);
+      else setPlayback(opening(pair, first, true));
     },
     seek: (cursor: number): void =>
       update(

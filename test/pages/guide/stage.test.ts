@@ -174,3 +174,34 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     await page.locator(".brief-player").getByText("Rome ignored Cairo.").waitFor();
   });
 });
+
+test("a scene names the rule that is off, and its switch starts off and plays the cure", async () => {
+  const cure = sessionFrom(`---
+id: own
+number: 1
+title: A call
+when: soon
+readings: []
+---
+
+> [The call is forgotten](lab:clocks/quick-call#p1-granted)
+
+[A caller passes on the timestamp.](rule:clocks/by-hand "P1 asks with 3 / P1 asks with 1 / The call carried none.")
+
+See [a hurried leader](lab:zab/impatient). ${filler}`);
+  const { page } = await openSession(cure, { viewport: { width: 900, height: 600 } });
+  await wear(page, "Dark Modern");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const stage = page.locator(".guide-stage");
+  await stage.getByText("Rule off: The caller passes on the timestamp").waitFor();
+  await stage.getByText("3 settings").click();
+  await stage.getByText("Processes: 2").waitFor();
+  await page.getByRole("switch", { checked: false }).waitFor();
+  expect(await runAxe(page.mainFrame())).toEqual([]);
+  await page.getByRole("switch", { checked: false }).click();
+  await stage.getByRole("button", { name: /^With the rule/, pressed: true }).waitFor();
+  await page.getByRole("switch", { checked: true }).waitFor();
+  await stage.getByRole("button", { name: "Switch it off again" }).click();
+  await page.getByRole("switch", { checked: false }).waitFor();
+  expect(await page.getByRole("link", { name: /hurried leader.*Rule off: Synchronise/ }).count()).toBe(1);
+});

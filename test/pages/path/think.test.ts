@@ -246,3 +246,50 @@ test("questions for the group are not lost while earlier ones are saved", async 
     await page.getByRole("button", { name: "A member asks When?" }).waitFor();
   });
 });
+
+test("a question's run waits at its moment, or appears only with the answer", async () => {
+  const source = `---
+id: own
+number: 1
+title: Pictures
+when: soon
+readings: []
+check:
+  - ask: "S1 crashes before hearing back. Can the entry be lost?"
+    answer: "No."
+    lab: raft/succession#stored
+    play: "wait; fault: crash S1; until: 3"
+    caption: "S2 has stored it."
+groups: [{ id: ours, title: Ours }]
+---
+
+## Discussion
+
+::: point own.ours.1
+What can go wrong with an empty disk?
+
+It can vote twice.
+
+[Try it: two leaders at once](lab:raft/disk-lost#two-leaders)
+:::
+`;
+  const { page, button } = await openAt(sessionFrom(source), "check", { viewport: { width: 1280, height: 720 } });
+  const side = page.locator(".think-side");
+  const stepShown = async () => Number(await side.locator(".stage-picture").getAttribute("data-step"));
+  await step("a run that waits plays on after the answer", async () => {
+    await side.locator(".stage-caption").getByText("S1 crashes").waitFor();
+    expect(await side.innerText()).toMatch(/^The situation[^]*S2 has stored it/i);
+    const waitsAt = await stepShown();
+    await button("Show me").click();
+    await eventually(stepShown).toBe(waitsAt + 3);
+    expect(await side.innerText()).not.toContain("S2 has stored it");
+  });
+  await step("any other run is hidden until then, and so is its label", async () => {
+    await button("Show the discussion").click();
+    await button("Show the guide’s answer").waitFor();
+    expect(await page.locator("#path").innerText()).not.toMatch(/two leaders/i);
+    await button("Show the guide’s answer").click();
+    await side.getByText("two leaders at once").waitFor();
+    await side.locator("svg.scene").waitFor();
+  });
+});

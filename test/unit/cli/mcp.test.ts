@@ -64,10 +64,16 @@ describe("MCP tools", () => {
       "list_ideas",
       "start_guide",
       "check_guide",
+      "proofread_guide",
     ]);
     expect(tools.every(({ description }) => description)).toBe(true);
     const executing = tools.filter(({ annotations }) => !annotations?.readOnlyHint);
-    expect(executing.map(({ name }) => name)).toEqual(["describe_simulation", "run_file", "check_file"]);
+    expect(executing.map(({ name }) => name)).toEqual([
+      "describe_simulation",
+      "run_file",
+      "check_file",
+      "proofread_guide",
+    ]);
     expect(tools.filter(({ annotations }) => annotations?.openWorldHint)).toEqual(executing);
   });
 

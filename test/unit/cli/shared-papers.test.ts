@@ -173,3 +173,22 @@ it("the terminal and assistants list a paper's ideas, with the group's own", asy
   expect(await ask("list_ideas", { paper: "relay" })).toBe(listed.trim());
   expect(idsrg("ideas")).toMatchObject({ status: 2, stderr: expect.stringContaining("Name a paper's PDF") });
 });
+
+it("proofreads a guide against the group's own simulation, and returns its sheets", async () => {
+  const example = readFileSync(join(root, "media/examples/simulations/two-phase-commit.lab.ts"), "utf8");
+  write("own/labs/vote.lab.ts", `${example}\nconsole.log("loaded");\n`);
+  const text = `> [Everybody commits](lab:vote/all-agree "shows: nobody commits")\n\n> [Win](turn:vote/missing)\n`;
+  const draft = write(
+    "own/sessions/mine/1-vote.md",
+    `---\nid: vote\nnumber: 1\ntitle: Vote\nwhen: soon\nreadings: []\n---\n\n${text}`,
+  );
+  const problems = /:9:1: error: The run does not show “nobody commits”[^]*:11:1: error: .* no challenge "missing"/;
+  const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
+  expect(content).toMatchObject([{ text: expect.stringMatching(problems) }, { type: "image", mimeType: "image/png" }]);
+  expect(idsrg("guide", draft, "--proofs", "proofs")).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(problems),
+  });
+  expect(readFileSync(join(cwd, "proofs/proofs-01.png")).toString("latin1", 1, 4)).toBe("PNG");
+  expect(readFileSync(join(cwd, "proofs/proofs.html"), "utf8")).toMatch(/<h3>Everybody commits<\/h3><svg/);
+});

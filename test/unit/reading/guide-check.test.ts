@@ -29,6 +29,12 @@ describe("the guide check", () => {
     );
   });
 
+  it("takes a cue's headline for the guide's own words, and any other block quote for the paper's", () => {
+    const words = "Oslo asks all the others to vote";
+    expect(messages(`${ferryGuide}\n> [${words}](lab:paxos/one-leader "from: 0")\n`)).toEqual([]);
+    expect(messages(`${ferryGuide}\n> ${words} (§2.1)\n`)).toEqual([expect.stringMatching(/^error: The quotation/)]);
+  });
+
   it.each([
     ["entry” (§2.1)", "entry” (§2.7)", /^error: §2.7 was not found/],
     ["entry” (§2.1)", "entry” (§3)", /^warning: .* not found in §3. It first appears in §2.1 Sealing/],

@@ -1,0 +1,45 @@
+// The tool that proofreads a guide against its own runs, and returns a few of its sheets at a time.
+import { formatCount } from "../../base/text";
+import { UsageError } from "../arguments";
+import { formatProblem, readGuideFile } from "../papers/guide-file";
+import { proofread } from "../proofs/proofread";
+import { rasterise } from "../proofs/rasterise";
+import { sheetsOf } from "../proofs/sheets";
+import { expandTilde } from "../wildcards";
+import { type ToolContext, toolTimeoutSeconds } from "./tool-context";
+
+interface Request {
+  readonly file: string;
+  readonly only?: readonly string[] | undefined;
+  /** The number of the first sheet to return, from 1. */
+  readonly sheet?: number | undefined;
+}
+
+/** More images would crowd out the rest of the conversation. */
+const sheetsMax = 4;
+
+export async function proofreadGuide({ file, only, sheet = 1 }: Request, context: ToolContext) {
+  const guide = await readGuideFile(expandTilde(file));
+  const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
+  const signal = AbortSignal.any([context.signal, timeout]);
+  const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");
+  const proofs = await proofread(guide, { only, frames: only ? "all" : "last", signal, onProgress }).catch(
+    (error: unknown) => {
+      throw timeout.aborted ? new Error("No result within a minute. Pass `only`, to proofread a part.") : error;
+    },
+  );
+  const sheets = sheetsOf(proofs);
+  if (sheet > Math.max(sheets.length, 1))
+    throw new UsageError(`The proofs have ${formatCount(sheets.length, "sheet")}.`);
+  const images = await Promise.all(sheets.slice(sheet - 1, sheet - 1 + sheetsMax).map(rasterise));
+  const last = sheet + images.length - 1;
+  const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
+  const summary = [
+    `${formatCount(problems.length, "problem")}.`,
+    images.length > 0 &&
+      `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
+    last < sheets.length && `For more, pass sheet: ${last + 1}.`,
+  ];
+  const lines = problems.map((problem) => formatProblem(guide.session.fileName, problem));
+  return { text: [...lines, summary.filter(Boolean).join(" ")].join("\n"), images };
+}

@@ -1,0 +1,174 @@
+// Plants mistakes in a correct guide and in its simulation, and proofreads it.
+import { describe, expect, it } from "vitest";
+import { playGuide, proofOf } from "../../../src/cli/proofs/proof-of";
+import { proofread } from "../../../src/cli/proofs/proofread";
+import { proofsPage } from "../../../src/cli/proofs/proofs-page";
+import { subjectsOf } from "../../../src/cli/proofs/subjects";
+import { knownLabs } from "../../../src/host/library/simulations/known-labs";
+import type { Lab } from "../../../src/lab-kit/lab";
+import { findLab } from "../../../src/labs/index";
+import { parseSession } from "../../../src/reading/session/parse-session";
+import { mapMarks } from "../../../src/views/diagram/board/tree";
+import { mapBoard } from "../../../src/views/diagram/diagram";
+
+const correct = `---
+id: own
+number: 1
+title: Drinks
+when: soon
+readings: []
+check:
+  - ask: "Lima has voted, and Oslo crashes. Is tea lost?"
+    answer: "No."
+    lab: paxos/leader-leaves#chosen
+    play: "wait; shows: Rome … tea"
+  - proposals: [paxos/majorityVotes]
+groups: [{ id: ours, title: Ours }]
+---
+
+\`\`\`cast
+paxos: Lima = Cairo
+colours: tea = yellow
+\`\`\`
+
+## Drinks
+
+> [What will Rome propose?](lab:paxos/leader-leaves#asked "from: chosen; hide: Oslo")
+
+Oslo has crashed after [ballot 1](run:), and Rome asks Cairo. Tea is <b>hot</b>.
+
+- [ ] Coffee. <!-- shows: proposes coffee -->
+  Cairo has voted.
+- [x] Tea. <!-- shows: Rome … tea; never: Violated -->
+  It may have been chosen.
+
+> [Rome gives up its coffee](lab:paxos/leader-leaves#again)
+
+[A leader adopts an earlier vote.](rule:paxos/B3 "Tea is chosen again / Agreement is violated / Rome ignored Cairo.")
+
+> [Make coffee win](turn:paxos/overtaken)
+
+> [A celebrity](lab:placement/overload#0)
+
+Press **Try a celebrity**.
+
+## Discussion
+
+::: point own.ours.1
+How long does a write wait?
+
+For [138 ms](run: "latency at epsilon=50").
+
+[Try it](lab:commit-wait/window "value: latency at epsilon=50 / latency at epsilon=25 is 1.4 to 1.5")
+:::
+`;
+
+function guideOf(source: string) {
+  const { session, problems } = parseSession(source, "1-own.md", knownLabs);
+  expect(problems).toEqual([]);
+  return { session, source, registry: knownLabs, labFiles: new Map<string, string>() };
+}
+
+const proofsOf = (source: string, only?: readonly string[]) => proofread(guideOf(source), { frames: "none", only });
+
+/** Proofreads only the lines around the change, unless its check needs the whole guide. */
+async function messagesAfter(right: string, wrong: string): Promise<readonly string[]> {
+  expect(correct).toContain(right);
+  const line = correct.slice(0, correct.indexOf(right)).split("\n").length;
+  const only = /^\w+ = |^##/.test(right) ? undefined : [`${line - 5}-${line + 5}`];
+  const { problems } = await proofsOf(correct.replace(right, wrong), only);
+  return problems.map(({ severity, message }) => `${severity}: ${message}`);
+}
+
+it("finds nothing wrong with a correct guide", async () => {
+  expect((await proofsOf(correct)).problems).toEqual([]);
+});
+
+it.each([
+  ["#again)", "#99)", /^error: The run ends at step \d+, so it has no step 99/],
+  ["from: chosen", "from: again", /^error: “from: again” comes after/],
+  ["from: chosen", "fault: drop * Nothing", /^error: This fault cannot happen/],
+  ["hide: Oslo", "hide: Paris", /^error: “hide: Paris” hides nothing/],
+  ["[ballot 1]", "[ballot 11]", /^error: The run does not show “ballot 11”/],
+  ["shows: Rome … tea; never", "shows: tea … Rome crashes; never", /^error: The ticked answer .* lacks “Rome crashes”/],
+  ["never: Violated", "never: tea", /^error: The ticked answer .* should never show “tea”/],
+  ["wait; shows: Rome … tea", "wait; shows: coffee is chosen", /^error: The run does not show “coffee is chosen”/],
+  ["gives up its coffee", "gives up in ballot 17", /^warning: The headline says 17/],
+  ["rule:paxos/B3", "rule:paxos/B1", /^error: This switch/],
+  [
+    "Tea is chosen again / Agreement is violated",
+    "Agreement is violated / Tea is chosen again",
+    /^warning: .* wrong way round/,
+  ],
+  ["overload#0", "overload", /^error: The text names the button “Try a celebrity”/],
+  ["Lima = Cairo", "Lima = Cairo, Paris = Bern", /^warning: No run of this guide has “Paris”/],
+  ["tea = yellow", "tea = mauve", /^error: “mauve” is not one of/],
+  ["[138 ms]", "[90 ms]", /^error: The text says “90 ms”, but .* is 137.8/],
+  ["is 1.4 to 1.5", "is 1 to 1.4", /^error: .* is [\d.]+, and not 1 to 1.4/],
+  ["is 1.4 to 1.5", "is above 1", /^error: Write “value: /],
+  ["## Discussion\n", "## Discussion\n\nIt takes [5 ms](run:).\n", /^error: There is no run beside “5 ms”/],
+])("reports %j changed to %j", async (right, wrong, message) => {
+  expect(await messagesAfter(right, wrong)).toContainEqual(expect.stringMatching(message));
+});
+
+it("reports a tick that has moved to another answer", async () => {
+  const moved = correct.replace("- [ ] Coffee", "- [x] Coffee").replace("- [x] Tea", "- [ ] Tea");
+  expect((await proofsOf(moved, ["#again"])).problems.map(({ message }) => message)).toEqual([
+    expect.stringMatching(/^The ticked answer is “Coffee.”/),
+    "The run bears out “Tea.”, which is not the ticked answer.",
+  ]);
+});
+
+describe("a mistake in the simulation", () => {
+  const paxos = findLab("paxos")!;
+  const { session } = parseSession(correct, "1-own.md", knownLabs);
+  const faultsWith = (id: string, changes: Partial<Lab>): readonly string[] => {
+    const guide = playGuide(session, { ...paxos, ...changes });
+    const { subjects } = subjectsOf(session, correct, knownLabs);
+    const subject = subjects.find((each) => each.id.includes(id))!;
+    return proofOf(guide, subject, "none").faults.map(({ message }) => message);
+  };
+
+  it("is a proposal with the wrong verdict", () => {
+    const proposals = paxos.proposals.map(
+      (each) => ({ ...each, verdict: each.verdict === "works" ? "breaks" : "works" }) as const,
+    );
+    expect(faultsWith("majorityVotes", { proposals })).toEqual([
+      expect.stringMatching(/^The proposal "majorityVotes" states the verdict/),
+    ]);
+  });
+
+  it.each([
+    [false, "The challenge's own “showMe” does not win it."],
+    [true, "This challenge is won before the reader has made a move."],
+  ])("is a challenge whose goal is always %s", (isReached, message) => {
+    const challenges = paxos.play.challenges.map((each) => ({ ...each, reached: () => isReached }));
+    expect(faultsWith("turn:", { play: { ...paxos.play, challenges } })).toEqual([message]);
+  });
+
+  it("is a label that is too long for its cell", () => {
+    const text = "Averyveryveryveryveryveryveryveryveryveryverylongword";
+    const picture: Lab["picture"] = (...parameters) =>
+      mapBoard(paxos.picture!(...parameters)!, (board) => ({
+        ...board,
+        root: mapMarks(board.root, (mark) => (mark.kind === "cell" ? { ...mark, text } : mark)),
+      }));
+    expect(faultsWith("#again", { picture })).toContainEqual(expect.stringMatching(/“Avery\w*…” is cut short/));
+  });
+});
+
+describe("the proofs", () => {
+  it("show a question before and after its answer", async () => {
+    const [row] = (await proofsOf(correct, ["question-1"])).rows;
+    const [before, after] = row!.panels.map(({ lines }) => lines.join(" "));
+    expect([before, after]).toEqual([expect.not.stringContaining("Rome wants"), expect.stringContaining("Rome wants")]);
+  });
+
+  it("keep the guide's text as text", async () => {
+    expect(proofsPage(await proofsOf(correct, ["#asked"]))).toContain("Tea is &lt;b&gt;hot&lt;/b&gt;.");
+  });
+
+  it("refuse a selection that matches nothing", async () => {
+    await expect(proofsOf(correct, ["raft"])).rejects.toThrow(/No scene.* has "raft"/);
+  });
+});

@@ -49,11 +49,10 @@ export const findings: Findings = {
   },
   blocklist: {
     title: "Your own blocklist",
-    claim:
-      "A word that one group needs silences that group: “pills” costs only the clinic, and “knife” only the kitchen.",
+    claim: "A word that one group needs silences that group: blocking “pills” drops pages only from the clinic.",
     at: { order: 3, words: 16_000 },
     picture: blocklistPicture,
-    holds: () => sourcesHitBy("pills").join() === "clinic" && sourcesHitBy("knife").join() === "recipes",
+    holds: () => sourcesHitBy("pills").join() === "clinic",
   },
   growth: {
     title: "Two years of growth, to scale",

@@ -179,7 +179,8 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
   const router = routerIn(view);
   const last = router?.disk.last;
   const lost = { notice: { text: "No photo", sign: "failure", wrong: true, mood: "sad" }, photo: gap } as const;
-  if (router?.memory) return !view.live && isLost(view) ? lost : { notice: { text: "Loading…", sign: "waiting" } };
+  const isBeyondRecovery = !view.live && (isLost(view) || noiseIn(view) === "every photo");
+  if (router?.memory) return isBeyondRecovery ? lost : { notice: { text: "Loading…", sign: "waiting" } };
   if (router?.disk.deleting) return { notice: { text: "Deleting…", sign: "waiting" } };
   const isDeleted = router?.disk.deleted.includes("moon") === true;
   const operands = [sourceOf("A⊕B", activity), sourceOf("B", activity)].filter((one) => one !== undefined);
@@ -192,7 +193,7 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
   }
   if (isDeleted) return { notice: { text: "Deleted", sign: "success", mood: "glad" } };
   // A story may end as soon as the photo is beyond recovery, before anybody has asked for it.
-  if (view.violation && !view.live && (isLost(view) || noiseIn(view)))
+  if (view.violation && isBeyondRecovery)
     return { notice: { text: "Has lost the photo", wrong: true, mood: "sad" }, photo: gap };
   return last?.text === null ? lost : { notice: { text: "Not looking" } };
 }
@@ -203,7 +204,7 @@ const screen = ({ photo }: Outcome): Mark => draw.photo("photo", photo ?? blank)
 function user({ notice }: Outcome, view: F4View): Mark {
   const requests = [{ type: "read", blob: "moon" }];
   const click = { label: "User's screen", prompt: "Read", node: nodeIds.router, requests };
-  return draw.message(nodeIds.router, { name: "User", face: "curls", ...notice, ...(view.live && { click }) });
+  return draw.message(nodeIds.router, { name: "User", face: "long hair", ...notice, ...(view.live && { click }) });
 }
 
 /** Magnifies the photo on the first rack's disk. */

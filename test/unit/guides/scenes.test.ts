@@ -55,6 +55,10 @@ describe.each(guides)("guide %s ", (_id, session, path) => {
     expect(ticked.filter(({ claims }) => !claims).map(({ text }) => text)).toEqual([]);
   });
 
+  it("names a claim for the run of each discussion point", () => {
+    expect(session.points.filter(({ run }) => run && !run.claims).map(({ id }) => id)).toEqual([]);
+  });
+
   it("has switches that name their cause, and end in real harm", () => {
     const placed = scenes.flatMap((scene) => scene.switches.map((rule) => ({ scene, rule })));
     const problems = placed

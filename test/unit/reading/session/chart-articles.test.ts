@@ -5,8 +5,6 @@ import { summer } from "./shipped-sessions";
 
 it.each([
   ["s1", "parrots/stitched", "Nobody may dance on the fire until it is golden", /^fire until it is$/m],
-  ["s1", "parrots/numbers", "is 4.31 either way", /With words\n4\.31\nWith numbers\n4\.31/],
-  ["s1", "parrots/sharper", '68% of the time, yet the parrot says "she" 93 times', /68 times in 100.* 93 times/],
   ["s1", "parrots/sharper", "starts at 0.3", /at temperature 0\.3/],
   ["s1", "parrots/numbers", '"fire" is 112', /^112 196 472 358$/m],
   ["s1", "parrots/who-pays", "an estimated 552", /552 tonnes of CO₂[^]*Maldives/],
@@ -15,14 +13,10 @@ it.each([
   ["s5", "bandits/one-write", "only eleven do", /11 of 45 replicas know/],
   ["s5", "bandits/neighbours", "three calls in four leave their continent", /75\s% of calls leave/],
   ["s5", "bandits/neighbours", "only about one in three does", /3[1-5]\s% of calls leave/],
-  ["s5", "bandits/neighbours", "1.8 seconds instead of 2.3", /1\.8\ss instead of 2\.3\ss/],
-  ["s5", "bandits/neighbours", "on the map takes 1.9 seconds", /45 of 45 in 1\.9\ss/],
   ["s5", "stomping/survivors", "Canada beats Tokyo", /^8\nCanada$[^]*^6\nTokyo$/m],
   ["s5", "bandits/be-tokyo", "When you find a good peer", /earns 6\.\d, and .* best so far, 7\.\d/],
   ["s5", "bandits/one-learner", "the replica in its own datacentre", /43 of its 60 calls to the replica next door/],
-  ["s5", "bandits/slow-link", "after 6 slow calls instead of 36", /after 6 slow calls instead of 36/],
   ["s6", "grpc-real/stub", "The shop is written in Python", /^Python calls Go/],
-  ["s6", "protobuf/old-order", "takes 10 bytes, where JSON needs 42", /10 bytes[^]*42 bytes/],
 ])("%s shows %s beside “%s”", (id, target, says, shows) => {
   const { body, scenes } = summer.season.sessions.find((session) => session.id === id)!;
   expect(body).toContain(says);

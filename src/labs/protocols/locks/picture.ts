@@ -68,13 +68,7 @@ function clientLane(client: string, view: Facts): BoardSpan[] {
           text: isDisputed ? `${client} thinks it has the lock` : `${client}'s local lease`,
           short: client,
         }
-      : {
-          ...span,
-          to: Math.min(ended, graceEnd(state, view)),
-          state: "pending",
-          text: "in jeopardy",
-          short: "jeopardy",
-        };
+      : { ...span, to: Math.min(ended, graceEnd(state, view)), state: "pending", text: "in jeopardy" };
   });
 }
 

@@ -25,7 +25,9 @@ interface LineRange {
 /** Statements after the rule's own are added only while the excerpt stays within this many lines. */
 const excerptLinesMax = 8;
 
-/** Returns the code of each rule that these files test, by the rule's id. A `protocol.ts` among them has the handlers. */
+/**
+ * Returns the code of each rule that these files test, by the rule's id. A `protocol.ts` among them has the handlers.
+ */
 export function findRuleCode(files: ReadonlyMap<string, TokenizedSource>): Record<string, RuleSource> {
   const handlerFiles = [...files].filter(([path]) => /(^|\/)protocol\.ts$/.test(path));
   const testsByRule = new Map<string, RuleTest[]>();
@@ -57,7 +59,9 @@ function ruleTestsIn({ text, tokens, functions }: TokenizedSource): readonly Rul
     const owner = tokens[index - 1]?.text === "." ? tokens[index - 2] : undefined;
     const first = owner?.kind === "name" && lineOf(owner) === line ? owner : token;
     const lineStart = text.lastIndexOf("\n", token.start) + 1;
-    const [outermost] = functions.filter(({ from, to }) => from <= index && index < to).toSorted((a, b) => a.from - b.from);
+    const [outermost] = functions
+      .filter(({ from, to }) => from <= index && index < to)
+      .toSorted((a, b) => a.from - b.from);
     const start = outermost ? lineOf(tokens[outermost.from]) : line;
     const last = outermost ? lineOf(tokens[outermost.to - 1]) : line;
     return {
@@ -93,7 +97,9 @@ function commentStart(lines: readonly string[], line: number): number {
   return start;
 }
 
-/** Returns the line after the statement that starts at `start`: one that is not indented further, and closes nothing. */
+/**
+ * Returns the line after the statement that starts at `start`: one that is not indented further, and closes nothing.
+ */
 function statementEnd(lines: readonly string[], start: number): number {
   const indent = indentOf(lines[start]);
   const continues = (line: string): boolean =>
@@ -145,7 +151,11 @@ function paragraphAround(test: RuleTest): LineRange {
 // ————— Showing the lines —————
 
 /** Marks the tests, removes the common indentation, and joins each comment into one line for the page to wrap. */
-function displayed(lines: readonly string[], { start, end }: LineRange, tests: readonly RuleTest[]): readonly CodeLine[] {
+function displayed(
+  lines: readonly string[],
+  { start, end }: LineRange,
+  tests: readonly RuleTest[],
+): readonly CodeLine[] {
   const range = lines.slice(start, end);
   const margin = Math.min(...range.filter((line) => !isBlank(line)).map(indentOf));
   return range.flatMap((line, offset): readonly CodeLine[] => {
@@ -161,7 +171,10 @@ function commentAt(lines: readonly string[], start: number): string {
   const words: string[] = [];
   for (let at = start; isComment(lines[at]); at++)
     words.push((lines[at] ?? "").replaceAll(/^\s*(\/\/|\/\*+|\*(?!\/))|\*\/\s*$/g, "").trim());
-  const text = words.join(" ").trim().replace(/^(\[[\w-]+\] )+/, "");
+  const text = words
+    .join(" ")
+    .trim()
+    .replace(/^(\[[\w-]+\] )+/, "");
   return `${" ".repeat(indentOf(lines[start]))}// ${text}`;
 }
 

@@ -15,7 +15,7 @@ import { toTrialProblem } from "./trial-problem";
 import type { WorkHandler } from "./worker-messages";
 
 /**
- * The code that simulations share: the kits, the worker's entry points and the runtime for workspace simulations.
+ * The code that simulations share: the kit, the worker's entry points and the runtime for workspace simulations.
  */
 type Engine = typeof EngineModule;
 

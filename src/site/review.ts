@@ -1,8 +1,8 @@
 // The group's own words on a website, for the organiser to read before they go out. The site's manifest holds a
 // fingerprint of each line, so an update shows only what is new.
 import { unescapeMarkdown } from "../reading/export/text-as-markdown";
-import { allBlocks, linesOfBlock, mayHaveFence, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
-import { withoutComments } from "../reading/publishing/comments";
+import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
+import { withoutComments, withoutSyntaxComments } from "../reading/publishing/comments";
 import { findContactDetails } from "../reading/publishing/contact-details";
 import { guideAuthor } from "../reading/session/point-header";
 import type { Season, Session } from "../reading/session/session";
@@ -19,7 +19,7 @@ const oneLine = (facts: readonly (string | undefined)[]): string => [...new Set(
 
 /** Of a picture, members read only its caption. */
 function withPicturesAsCaptions(markdown: string): readonly string[] {
-  const blocks = mayHaveFence(markdown) ? allBlocks(readBlocks(markdown)) : [];
+  const blocks = /[`~][ \t]*lab\b/.test(markdown) ? allBlocks(readBlocks(markdown)) : [];
   const pictures = new Set(
     blocks.filter((block) => block.kind === "fence" && block.info === "lab").flatMap(linesOfBlock),
   );
@@ -28,7 +28,7 @@ function withPicturesAsCaptions(markdown: string): readonly string[] {
 
 /** Omits comments and the lines that are only syntax. */
 export const linesOf = (markdown: string): readonly string[] =>
-  withPicturesAsCaptions(withoutComments(markdown))
+  withPicturesAsCaptions(withoutComments(withoutSyntaxComments(markdown)))
     .map((line) => line.trim())
     .filter(
       (line) =>

@@ -76,8 +76,8 @@ export function readBlocks(markdown: string): readonly Block[] {
 const strayFencesMax = 20;
 
 /**
- * Like `readBlocks`, but a fence that seems to lack its closing line spans only its opening line. The renderer shows the
- * text below as code, but its author meant the headings and tags in it.
+ * Like `readBlocks`, but a fence that seems to lack its closing line spans only its opening line. The renderer shows
+ * the text below as code, but its author meant the headings and tags in it.
  */
 export function readIntendedBlocks(markdown: string): readonly Block[] {
   const lines = splitIntoLines(markdown);
@@ -104,7 +104,7 @@ export function readIntendedBlocks(markdown: string): readonly Block[] {
   return [...settled, ...rest];
 }
 
-/** A fence is stray if nothing closes it, or if only the end of a later fence does. A list or a quotation ends its own. */
+/** A fence is stray if nothing closes it, or only the end of a later fence. A list or a quotation ends its own. */
 function strayFenceIn(block: Block): Fence | undefined {
   if (block.kind === "container") return block.children.map(strayFenceIn).find(Boolean);
   if (block.kind !== "fence") return undefined;

@@ -57,7 +57,7 @@ interface MinutesSection {
 
 /** `source` may start with front matter. A section that is called just "Minutes" is preferred to others. */
 export function findMinutes(source: readonly string[]): MinutesSection | undefined {
-  if (!source.some((line) => /minutes/i.test(line))) return undefined;
+  if (!source.some(isMinutesTitle)) return undefined;
   const bodyLine = findFrontMatter(source.join("\n"))?.bodyLine ?? 0;
   const body = source.map((line, at) => (at < bodyLine ? "" : line.replaceAll("\r", " ")));
   const blocks = readIntendedBlocks(body.join("\n")).flatMap((block) =>

@@ -81,7 +81,7 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
 const omittedBlock = /^(?:\[\^[^\]]+\]:|!\[|\[Try it)/;
 const wholeItalic = /^([*_])(?!\1)([^]+)\1$/;
 
-/** Returns the text of each block in a point, except for pictures. Blocks that touch stay together, unless one is a quotation. */
+/** Returns the text of a point's blocks, without pictures. A block joins one that it touches, unless it is a quote. */
 function passagesOf(lines: readonly string[]): readonly string[] {
   const [point] = readBlocks(lines.join("\n"));
   const blocks = (point?.children ?? [])

@@ -73,7 +73,7 @@ export function parseLine(typed: string, isCounting = false, members: readonly s
   return isQuestion && !isMinute ? { kind: "question", ...asked } : { kind: "minutes", text };
 }
 
-/** Appends each line of `typed` as a list item. If any is tagged #private, the first takes the tag and holds the others. */
+/** Appends each line of `typed` as a list item. If any is private, the first takes the tag and holds the others. */
 export function withMinute(minutes: string, typed: string): string {
   const lines = typed.split("\n").flatMap((line) => (line.trim() === "" ? [] : line.trim().replace(/^[-*] +/, "")));
   const tag = hasPrivateTag(typed) && !hasPrivateTag(lines[0] ?? "") ? " #private" : "";

@@ -1,7 +1,8 @@
 // Reads a session's notes from their two files, and computes the files' new contents for each change. The Markdown
 // alone defines the notes; the anchors add exact positions and timestamps.
+import { lettersAndDigits } from "../../base/text";
 import { findMergeConflicts } from "../conflict";
-import { hasPrivateTag, privatePoints } from "../publishing/privacy";
+import { hasPrivateTag, privacyOf, privatePoints, withOwnTag } from "../publishing/privacy";
 import { isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
 import {
   type NoteAnchor,
@@ -183,7 +184,21 @@ export function changeSummary(
     change.kind === "add" ? mergeNoteBodies("", change.note.body, current?.body ?? "") : (outcome.note?.body ?? "");
   const markdown = body === current?.body ? texts.markdown : withSummary(texts.markdown, body, titleOf(session));
   if (markdown === texts.markdown) return texts;
-  return { markdown, anchors: serializeAnchorsFile({ ...anchorsFile, summary: { source: session.id, modified: at } }) };
+  const anchors = serializeAnchorsFile({ ...anchorsFile, summary: { source: session.id, modified: at } });
+  const isOnlyUntagged = lettersAndDigits(current?.body.replaceAll(/#private/gi, "") ?? "") === lettersAndDigits(body);
+  return { markdown: isOnlyUntagged ? markdown : withPrivacyKept(texts, markdown, session), anchors };
+}
+
+/** Tags the notes that an edit of the summary has taken a private heading from, by rewording, moving or deleting it. */
+function withPrivacyKept(before: NoteFileContents, markdown: string, session: Session): string {
+  const covered = readNotes(before.markdown, before.anchors, session).notes.filter(
+    (note) => privacyOf(note) === "section",
+  );
+  if (covered.length === 0) return markdown;
+  const file = parseNotesFile(markdown, readingsOf(session));
+  const covers = coversIn(file, markdown).notes;
+  const uncovered = covered.filter(({ id }) => covers.get(id) === undefined);
+  return serializeNotesFile(uncovered.reduce((edited, note) => withBody(edited, note.id, withOwnTag(note).body), file));
 }
 
 /** The file of a session on one paper is named after the paper. */

@@ -12,8 +12,11 @@ export type Public<T> = T & { readonly [filtered]: true };
 
 export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly sessions: readonly Public<Session>[] };
 
-/** More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. */
-export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])/i.test(text);
+/**
+ * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
+ * does the mark of a callout, "[!private]".
+ */
+export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])|\[!private\]/i.test(text);
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>

@@ -112,7 +112,7 @@ function rangesOfFence(fence: Fence, parentEnd: number, { lines, marked }: Marke
 
 const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
 
-/** Extends a paragraph over the blocks that it introduces: those that touch it, and those that are indented below it. */
+/** Extends a paragraph over the blocks that it introduces: those that touch it or are indented below it. */
 function withDependants(block: Block, { blocks, at }: Position, { lines }: MarkedText): LineRange {
   const indent = indentOf(lines[block.start] ?? "");
   let { end } = block;

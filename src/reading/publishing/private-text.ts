@@ -137,7 +137,7 @@ const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").to
 /** Enough for a title, its underline, and a line of tags below it. */
 const headLines = 12;
 
-/** Whether a whole file is private: by its `tags`, by a tag in its title, or by a line of tags at its top. */
+/** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
   if (!/private/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
@@ -145,6 +145,7 @@ export function isPrivateFile(source: string): boolean {
     new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
   if (/(?<![\p{L}\p{N}_-])private(?![a-z\d])/iu.test(fieldText("tags?")) || hasPrivateTag(fieldText("title")))
     return true;
+  if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
   const lines = source
     .slice(bodyOffset)
     .trimStart()

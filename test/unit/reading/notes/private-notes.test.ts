@@ -1,6 +1,6 @@
 // What makes a note private when its file is read, and the edits that must not change that.
 import { expect, it } from "vitest";
-import { deleteNote, editNote, readNotes, summaryIn } from "../../../../src/reading/notes/notes";
+import { changeSummary, deleteNote, editNote, readNotes, summaryIn } from "../../../../src/reading/notes/notes";
 import { readSummary, withSummary } from "../../../../src/reading/notes/summary";
 import { privacyOf } from "../../../../src/reading/publishing/privacy";
 import { parse, sessionText } from "../session/session-text";
@@ -44,6 +44,16 @@ it.each([
 ])("deleting a note that holds %s leaves the next one as private as it was", (_, text, expected) =>
   expect(causes(afterDeleting(file(text), "n-aaaaaaaaa1"))).toEqual(expected),
 );
+
+it.each([
+  ["## Reworded #private", "tag"],
+  ["Something else", "tag"],
+  ["## x", undefined],
+])("when its heading in the summary becomes %j, a note is private because of %s", (body, cause) => {
+  const texts = { markdown: file("# T|## Annotations|@1|a|## x #private|@2|b"), anchors: "" };
+  const after = changeSummary(texts, session, { kind: "edit", id: "", fields: { body } }, "");
+  expect("markdown" in after && causes(after.markdown)[1]).toBe(cause);
+});
 
 const fencedItem = "- ```sh\n  make\n  ```";
 

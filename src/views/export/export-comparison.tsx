@@ -144,7 +144,7 @@ function SideOfBand({ comparison, presenter, metadata, side, labelsWidth, from, 
             label={`${sideTitle(side, run)}, columns ${from + 1} to ${to}`}
           >
             <path class={`telling ${side}`} d={affectedRowsPath(side, comparison, layout, grid)} />
-            <path class="parting" d={divergencePath(comparison, layout, grid)} />
+            <path class="divergence" d={divergencePath(comparison, layout, grid)} />
           </SpaceTimePicture>
         </g>
       </g>

@@ -264,7 +264,7 @@ describe("exported comparison diagram", () => {
       `>60 steps in this run, ${there.length} in the other · the same up to step ${comparison.shared} · seed 7<`,
     );
     expect(html).toContain(describeDivergence(comparison, lab.presenter).slice(0, 20));
-    const lines = [...html.matchAll(/class="parting" d="M(\d+) (\d+)V/g)].map((match) => match.slice(1).map(Number));
+    const lines = [...html.matchAll(/class="divergence" d="M(\d+) (\d+)V/g)].map((match) => match.slice(1).map(Number));
     expect(lines).toEqual(Array.from({ length: lines.length }, () => [comparison.shared * 46, 32]));
     expect(lines.length).toBe(2);
   });

@@ -49,7 +49,7 @@ export const RunChip = ({ side, wrong }: { readonly side: ComparisonSide } & Pic
 
 /** Describes the divergence: what the runs have in common, then what each does differently. */
 const DivergenceView = ({ divergence: { both, here, there, after }, wrong }: BarProps): JSX.Element => (
-  <span role="status" class="parting-words">
+  <span role="status" class="divergence-words">
     {both}
     {here !== "" && (
       <p>

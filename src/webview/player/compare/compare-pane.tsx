@@ -204,9 +204,9 @@ function useDivergence(
   );
 }
 
-const withAffectedNodes = (parting: Divergence, affectedNodes: string): Divergence => ({
-  ...parting,
-  after: [parting.after, affectedNodes].filter(Boolean).join(" "),
+const withAffectedNodes = (divergence: Divergence, affectedNodes: string): Divergence => ({
+  ...divergence,
+  after: [divergence.after, affectedNodes].filter(Boolean).join(" "),
 });
 
 /** Returns the side that violates a property, if exactly one does. */

@@ -111,7 +111,7 @@ export function ComparisonDiagram({
       >
         <>
           <path class={`telling ${side}`} d={hidden ? "" : affectedRowsPath(side, comparison, layout, grid)} />
-          <path class="parting" d={divergencePath(comparison, layout, grid)} />
+          <path class="divergence" d={divergencePath(comparison, layout, grid)} />
           <AxisView ticks={ticks} grid={grid} />
         </>
       </SpaceTimeView>

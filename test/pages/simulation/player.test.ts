@@ -155,7 +155,7 @@ test("a comparison exports as SVG, and its axis labels do not touch the divergen
   const touching = await page.evaluate(() => {
     const boxes = (name: string): readonly DOMRect[] =>
       [...document.querySelectorAll(name)].map((each) => each.getBoundingClientRect());
-    const lines = boxes(".one-picture .parting");
+    const lines = boxes(".one-picture .divergence");
     const touch = (a: DOMRect, b: DOMRect): boolean =>
       a.left - 8 < b.right && b.left < a.right + 8 && a.top < b.bottom && b.top < a.bottom;
     return {

@@ -48,7 +48,7 @@ describe("only the side without the rule harms somebody", () => {
     [grpc, "grpc/oneDeadline", /after 330 ms/],
     [raft, "raft/upToDate", /x=1 saved: lost by S3/],
     [raft, "raft/match", /x=2 saved: S1 skips it/],
-    [raft, "raft/ownTerm", /x=2 committed: lost by S5/],
+    [raft, "raft/ownTerm", /x=2…: lost by S5/],
     [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1: out of date/],
     [raft, "raft/serial", /run twice/],
   ])("%s: %s", (file, link, harm) => {

@@ -29,6 +29,7 @@ export function castProblems({ casts, body, bodyLine }: Session, rows: readonly 
   const isUnused = (word: string, name: string, among: readonly Row[]): boolean =>
     /^[\p{L}\p{N}]+$/u.test(word) &&
     among.some(({ vocabulary }) => vocabulary) &&
+    !among.some(({ hasFailedToLoad }) => hasFailedToLoad) &&
     !among.some((row) => row.vocabulary?.includes(word.toLowerCase()) || mentions(shownIn(row), name));
   const ofColours = Object.entries(colours).flatMap(([name, hue]) => [
     ...(tintHues.some((each) => each === hue) ? [] : [error(`“${hue}” is not one of ${tintHues.join(", ")}.`)]),
@@ -57,13 +58,16 @@ function strangers(body: string, rows: readonly Row[]): readonly Problem[] {
   const kindOf = (name: string): string => name.replace(/ [A-Z]$| ?\d+$/, "");
   const isIntroduced = (name: string): boolean => mentions(article, name.length > 1 ? name.toLowerCase() : name);
   const reported = new Set<string>();
-  return rows.filter(isStaged).flatMap(({ nodes = [], line, ...row }) => {
-    const shown = shownIn({ ...row, line });
-    const aliases = (name: string): readonly string[] =>
-      name.includes(" ") ? [kindOf(name)] : nodes.filter((other) => kindOf(other) === kindOf(name));
-    return nodes
-      .filter((name) => !reported.has(name) && mentions(shown, name) && !aliases(name).some(isIntroduced))
-      .filter((name) => reported.add(name))
-      .map((name) => ({ line, ...warning(`The text never mentions “${name}”. Introduce it, or cast it.`) }));
-  });
+  // The lessons of a route have no passages.
+  return rows
+    .filter((row) => isStaged(row) && row.line > 0)
+    .flatMap(({ nodes = [], line, ...row }) => {
+      const shown = shownIn({ ...row, line });
+      const aliases = (name: string): readonly string[] =>
+        name.includes(" ") ? [kindOf(name)] : nodes.filter((other) => kindOf(other) === kindOf(name));
+      return nodes
+        .filter((name) => !reported.has(name) && mentions(shown, name) && !aliases(name).some(isIntroduced))
+        .filter((name) => reported.add(name))
+        .map((name) => ({ line, ...warning(`The text never mentions “${name}”. Introduce it, or cast it.`) }));
+    });
 }

@@ -8,7 +8,7 @@ import type { OpenFinding } from "./panels";
 
 const means = new Map<string, number>();
 
-/** Evaluates "MEASURE" or "MEASURE at SETTING=VALUE, …". A sampled measure is averaged over the seeds, as in a chart. */
+/** Evaluates "MEASURE" or "MEASURE at SETTING=VALUE, …". A sampled measure is averaged over the seeds. */
 function valueOfTerm({ study, settings }: OpenFinding, term: string, seeds: number): number {
   const [name = "", changes] = term.trim().split(/ at (.*)/);
   const measure = requireStudyMeasure(study, name);

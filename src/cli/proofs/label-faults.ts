@@ -31,7 +31,7 @@ export function checkLabels(clip: Clip, passage: string): Pick<Proof, "notes" | 
     .filter((label) => !cut.some((start) => label.startsWith(start.slice(0, -1))))
     .filter((label) => splitWords(label).some((word) => !shown.has(word)));
   const isNamed = (label: string): boolean =>
-    splitWords(label).length > 1 &&
+    label.includes(" ") &&
     !splitWords(label).some((word) => word.length > 3 && shown.has(word)) &&
     ` ${normaliseWords(passage)} `.includes(` ${normaliseWords(label)} `);
   return {

@@ -18,6 +18,8 @@ export interface Proof {
   /** Further facts about the run. */
   readonly notes: readonly string[];
   readonly faults: readonly Fault[];
+  /** Set if the simulation could not be run at all. */
+  readonly hasFailedToLoad?: true;
   /** The names of the run's nodes, under the guide's cast. */
   readonly nodes?: readonly string[];
   /** The distinct words of the run's data and narration, in lower case. */

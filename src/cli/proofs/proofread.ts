@@ -86,7 +86,9 @@ function select(subjects: readonly Subject[], only: readonly string[]): readonly
 
 /** A simulation that does not load is reported once, at its first subject. */
 async function proofsOfFile(path: string, request: ProofsRequest, signal?: AbortSignal): Promise<readonly Proof[]> {
-  const failure = (message: string): readonly Proof[] => [{ ...emptyProof, faults: [error(message)] }];
+  const failure = (message: string): readonly Proof[] => [
+    { ...emptyProof, hasFailedToLoad: true, faults: [error(message)] },
+  ];
   try {
     const options = { out: true, error: true, input: request, ...(signal && { signal }) };
     const { code, out, error: printed } = await runIsolated([proofsCommand], path, options);

@@ -94,7 +94,7 @@ it.each([
   ["never: Violated", "never: tea", /^error: The ticked answer .* should never show “tea”/],
   ["wait; shows: Rome … tea", "wait; shows: coffee is chosen", /^error: The run does not show “coffee is chosen”/],
   ["gives up its coffee", "gives up in ballot 17", /^warning: The headline says 17/],
-  ["rule:paxos/B3", "rule:paxos/B1", /^error: This switch/],
+  ["leader-leaves#again", "one-leader", /^error: This switch/],
   [
     "Tea is chosen again / Agreement is violated",
     "Agreement is violated / Tea is chosen again",

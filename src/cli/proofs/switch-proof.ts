@@ -3,7 +3,6 @@ import type { Lab } from "../../lab-kit/lab";
 import { pairOfSwitch, startsOff } from "../../lab-kit/story/guide-runs";
 import type { Pair, Side } from "../../lab-kit/story/pair";
 import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../../reading/scenes/scene";
-import { splitWords } from "../../reading/words";
 import { applyVocabulary } from "../../views/presenter";
 import { describeEnding } from "../../views/diagram/board/props/ending";
 import { numbersMissingFrom } from "./claims";
@@ -56,33 +55,10 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
   };
 }
 
-/** Ignores endings, so that "refuses" matches "refused". */
-const stemsOf = (text: string): ReadonlySet<string> =>
-  new Set(splitWords(text).map((word) => (word.length > 4 ? word.replace(/(?:e?s|ed|ing|e)$/, "") : word)));
+const wordsOf = (side: Side): string =>
+  [allWordsOf(clipTranscript({ ...side, from: 0 })), ...labelsIn(clipPicture(side, side.decidedAt))].join(" ");
 
-/** Returns what a side says and shows from its decision on. */
-const wordsOf = (side: Side, from = Math.max(side.decidedAt - 1, 0)): string =>
-  [allWordsOf(clipTranscript({ ...side, from })), ...labelsIn(clipPicture(side, side.decidedAt))].join(" ");
-
-/** One word on the wrong side is often chance, as in "Ann does not wait". */
-const swappedWordsMin = 2;
-
-function titleFaults({ kept, broken }: Pair, { decisions }: Switch): readonly Fault[] {
-  if (!decisions) return [];
-  const [withRule, withoutRule] = decisions;
-  const keptStems = stemsOf(wordsOf(kept));
-  const brokenStems = stemsOf(wordsOf(broken));
-  /** Counts the words that only this label has: 1 for each that only the kept side shows, and -1 for the other side. */
-  const leaning = (label: string, other: string): number =>
-    [...stemsOf(label)]
-      .filter((stem) => !stemsOf(other).has(stem) && !/^(?:the|an?|it|its|is|to|of|and|for|in|on|at)$/.test(stem))
-      .reduce((total, stem) => total + Number(keptStems.has(stem)) - Number(brokenStems.has(stem)), 0);
-  const first = leaning(withRule, withoutRule);
-  const second = leaning(withoutRule, withRule);
-  const looksSwapped = first <= 0 && second >= 0 && second - first >= swappedWordsMin;
-  const unshown = numbersMissingFrom(`${wordsOf(kept, 0)} ${wordsOf(broken, 0)}`, decisions.join("\n"));
-  return [
-    ...(looksSwapped ? [`Judging by their words, “${withRule}” and “${withoutRule}” are the wrong way round.`] : []),
-    ...unshown.map((number) => `The switch's title says ${number}, which neither run shows.`),
-  ].map(warning);
-}
+const titleFaults = ({ kept, broken }: Pair, { decisions }: Switch): readonly Fault[] =>
+  numbersMissingFrom(`${wordsOf(kept)} ${wordsOf(broken)}`, decisions?.join("\n") ?? "").map((number) =>
+    warning(`The switch's title says ${number}, which neither run shows.`),
+  );

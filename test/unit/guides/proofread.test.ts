@@ -95,11 +95,7 @@ it.each([
   ["wait; shows: Rome … tea", "wait; shows: coffee is chosen", /^error: The run does not show “coffee is chosen”/],
   ["gives up its coffee", "gives up in ballot 17", /^warning: The headline says 17/],
   ["leader-leaves#again", "one-leader", /^error: This switch/],
-  [
-    "Tea is chosen again / Agreement is violated",
-    "Agreement is violated / Tea is chosen again",
-    /^warning: .* wrong way round/,
-  ],
+  ["Tea is chosen again /", "Tea wins ballot 17 /", /^warning: The switch's title says 17/],
   ["overload#0", "overload", /^error: The text names the button “Try a celebrity”/],
   ["Lima = Cairo", "Lima = Cairo, Paris = Bern", /^warning: No run of this guide has “Paris”/],
   ["tea = yellow", "tea = mauve", /^error: “mauve” is not one of/],

@@ -3,6 +3,7 @@
 import type { Token } from "markdown-it";
 import { figureSvg } from "../figures/index";
 import { formatPlainCitation } from "../page/citation";
+import { withoutSyntaxComments } from "../publishing/comments";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { noteMarkdown } from "./exported-notes";
 import { isLabFence, readEmbed } from "../markdown/lab-embed";
@@ -159,13 +160,11 @@ function renderBody(season: Season, session: Session, options: BodyOptions): str
     .trim();
 }
 
-/** Matches the comments that only this extension understands: glossary markers, former titles and ids. */
-const internalCommentPattern = /^<!--[ \t]*(?:key|not key:.*|(?:formerly|renamed from|reading|id):.*)[ \t]*-->[ \t]*$/;
-
+/** Removes the comments that only this extension understands. */
 function withoutMarkers(lines: readonly string[], tokens: readonly Token[]): string[] {
   const code = tokens.flatMap(({ type, map }) => (map && ["fence", "code_block"].includes(type) ? [map] : []));
   const isCode = (at: number): boolean => code.some(([start, end]) => start <= at && at < end);
-  return lines.map((line, at) => (internalCommentPattern.test(line) && !isCode(at) ? "" : line));
+  return lines.map((line, at) => (line.includes("<!--") && !isCode(at) ? withoutSyntaxComments(line) : line));
 }
 
 function plainNote(note: Note, season: Season, session: Session, content: ExportContent): string {

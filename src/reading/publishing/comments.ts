@@ -24,7 +24,12 @@ export const mayHaveComment = (markdown: string): boolean =>
 const syntaxComment =
   /^[ \t]*<!--[ \t]*(?:key|(?:not key|formerly|renamed from|reading|id):(?:(?!-->|%%).)*|point:[ \t]*[\w.-]+(?: answered)?)[ \t]*-->[ \t]*$/gm;
 
-export const withoutSyntaxComments = (markdown: string): string => markdown.replace(syntaxComment, "");
+/** The claim that ends a prediction's answer, which the guide check tests against the run. */
+const claimComment =
+  /^([ \t]*[-*+] \[[ xX]\] (?:(?!<!--|%%).)*?)[ \t]*<!-- (?:shows|never|value):(?:(?!-->|%%).)*-->[ \t]*$/gm;
+
+export const withoutSyntaxComments = (markdown: string): string =>
+  markdown.replace(syntaxComment, "").replace(claimComment, "$1");
 
 /** Returns the offset at which each line starts, followed by that of a line after the last. */
 export function lineOffsets(lines: readonly string[]): readonly number[] {

@@ -63,7 +63,7 @@ function redact(markdown: string, rules: Rules): string {
     ...coveredRanges(withParagraphsJoined(blocks, lines), lines.length, { lines, marked }).flatMap(linesOfBlock),
   ]);
   const withheld = withUnusedDefinitions(covered, lines, blocks);
-  const isSyntax = (line: number): boolean => withoutSyntaxComments(lines[line] ?? "") === "";
+  const isSyntax = (line: number): boolean => !mayHaveComment(withoutSyntaxComments(lines[line] ?? ""));
   const removed = comments.filter(
     (comment) =>
       linesOfBlock(comment).some((line) => withheld.has(line)) || !(rules.keepsComments || isSyntax(comment.start)),

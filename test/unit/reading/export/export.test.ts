@@ -356,3 +356,6 @@ it("renderMarkdownExport omits the comments in a note and escapes its HTML, exce
   expect(text).not.toContain("<!-- ask");
   expect(text).toContain("> \\<?php\n>\n> ```\n> <!-- code --> <b>\n");
 });
+
+it("no built-in guide has private text, which would be parsed and shipped twice", () =>
+  expect(summer.season.sessions.filter(({ publicVersion }) => publicVersion).map(({ id }) => id)).toEqual([]));

@@ -89,6 +89,7 @@ it.each([
   ["`<!-- a -->` ``%%b%%`` \\%%", "`<!-- a -->` ``%%b%%`` \\%%"],
   ["` %%x%%||`", "`||`"],
   ["```|%%a%%|```||    <!-- b -->", "```|%%a%%|```||    <!-- b -->"],
+  ["- [x] a <!-- shows: b -->|- [ ] c <!-- x -->", "- [x] a <!-- shows: b -->|- [ ] c"],
   ["<!-- key -->|<!-- id: a --> <!-- x -->", "<!-- key -->| "],
 ])("without comments, %j becomes %j", (markdown, kept) =>
   expect(withoutPrivateText(lines(markdown))).toBe(lines(kept)),

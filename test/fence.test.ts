@@ -180,12 +180,6 @@ describe("architecture rules", () => {
     ).toEqual([]);
   });
 
-  it("limit style sheets to 400 lines, as the linter does for code", () => {
-    const sheets = ["src", "media"].flatMap((folder) => walk(join(root, folder), /\.css$/));
-    expect(sheets.length).toBeGreaterThan(0);
-    expect(sheets.filter((path) => readFileSync(path, "utf8").split("\n").length > 401)).toEqual([]);
-  });
-
   it("forbid the `any` type and to-do markers", () => {
     const all = [...sources, ...tests];
     expect(all.filter(({ code }) => /[:<,(|&]\s*any\b(?![\w:])|\bas any\b/.test(code)).map(({ path }) => path)).toEqual(

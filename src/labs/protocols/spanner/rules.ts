@@ -10,7 +10,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
     statement: "The Start rule: a commit timestamp is at least TT.now().latest at the time of the request.",
-    withoutIt: "leaders " + "take the start of the interval, TT.now().earliest.",
+    withoutIt: "leaders take the start of the interval, TT.now().earliest.",
     cause: causes.start,
   },
   wait: {
@@ -19,7 +19,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
     statement: "A transaction becomes visible only after its timestamp has certainly passed.",
-    withoutIt: "the coordinator replies " + "as soon as the transaction is replicated.",
+    withoutIt: "the coordinator replies as soon as the transaction is replicated.",
     cause: causes.wait,
   },
   monotonic: {

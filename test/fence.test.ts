@@ -1,11 +1,8 @@
 // Architecture rules that can be checked mechanically: layer dependencies, forbidden globals and size limits.
-import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { folderOrder, layerOf, layers, packages, pure } from "./layers";
-import { importsOf, readSources, target, walk } from "./source-files";
-
-const root = join(import.meta.dirname, "..");
+import { importsOf, readSources, target } from "./source-files";
 
 interface Ban {
   readonly layers: readonly string[];

@@ -16,7 +16,12 @@ import type { Note } from "../../../src/wire/note";
 import { MemoryStorage, openTab } from "./memory-storage";
 import { renderForm } from "./rendered-form";
 
-vi.mock("../../../src/webview/ui/status", () => ({ announce: () => {} }));
+vi.mock("../../../src/webview/ui/status", () => ({ announce: () => {}, announceFailure: () => {} }));
+// The only bundle that these forms load is the privacy filter.
+vi.mock("../../../src/webview/platform/import-with-retry", async () => {
+  const filter = await import("../../../src/webview/platform/privacy-filter");
+  return { importWithRetry: async () => filter };
+});
 
 const citation = { reading: "raft", page: "3", quotation: "terms" };
 const body = "Why?\n\nMy salary #private";

@@ -93,7 +93,7 @@ describe("a question's evidence", () => {
       { kind: "table", header: ["a", "b"], rows: [["1", "x \\| y"]], caption: "C" },
     ],
     ["figure: Table II", { kind: "figure", label: "Table II" }],
-    ["lab: paxos/one-leader", { kind: "simulation", target: { lab: "paxos", scenario: "one-leader" } }],
+    ["lab: paxos/one-leader", { kind: "simulation", target: { lab: "paxos", scenario: "one-leader" }, waits: true }],
   ])("is read from %s", (fields, evidence) => {
     const { session, problems } = question(fields);
     expect(problems).toEqual([]);

@@ -49,10 +49,12 @@ describe("the payment", () => {
     ]);
   });
 
-  it("shows HTTP 200 before the question, and the status in the last of five frames", () => {
-    const frames = (moves: string) => played("grpc-real/status", moves).texts.filter((text) => text.includes(" · "));
-    expect(frames("")).toEqual(["HEADERS · /Payments/Pay", "DATA · order: 4200 cents", "HEADERS · HTTP 200"]);
-    expect(frames("r").slice(3)).toEqual(["DATA · receipt", "HEADERS (trailers) · status OK"]);
+  it("shows HTTP 200 before the question, and the status only in the trailers", () => {
+    const before = played("grpc-real/status", "").texts;
+    const after = played("grpc-real/status", "r").texts;
+    expect(before).toContain("HTTP 200");
+    expect(before).not.toContain("trailers");
+    expect(after).toEqual(expect.arrayContaining(["trailers", "status OK", "INTERNAL"]));
   });
 
   it("reads the old discount as paid, but not before the question", () => {

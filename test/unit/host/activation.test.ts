@@ -27,8 +27,6 @@ describe("activation", () => {
     });
     expect(Object.keys(metafile.inputs).toSorted()).toEqual([
       "src/base/errors.ts",
-      "src/base/format-number.ts",
-      "src/base/text.ts",
       "src/host/activation/assistants.ts",
       "src/host/activation/markdown-lenses.ts",
       "src/host/activation/welcome.ts",
@@ -41,8 +39,6 @@ describe("activation", () => {
       "src/host/platform/mcp-command.ts",
       "src/host/platform/view-types.ts",
       "src/host/trees/lazy-tree.ts",
-      "src/reading/lab-fences.ts",
-      "src/reading/notes/note-line.ts",
     ]);
   });
 });

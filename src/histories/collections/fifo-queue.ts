@@ -9,7 +9,9 @@ export const fifoQueue: ObjectType = {
   apply: (state, { kind, input, output = null, status }) => {
     const elements = state as readonly JsonValue[];
     if (kind === "enqueue") return [...elements, input];
-    const [expected, rest] = kind === "drain" ? [elements, []] : [elements[0] ?? null, elements.slice(1)];
+    const isDrain = kind === "drain";
+const expected = isDrain ? elements : elements[0] ?? null;
+const rest = isDrain ? [] : elements.slice(1);
     const actual = kind === "drain" ? (output ?? []) : output;
     return status !== "ok" || canonicalJson(actual) === canonicalJson(expected) ? rest : undefined;
   },

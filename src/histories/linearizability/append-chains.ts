@@ -116,8 +116,9 @@ export class AppendChains {
   }
 
   #startChain(write: number, firstFragment: string, revealedAt: number): AppendChain {
-    const [text, lastInvocation] =
-      write === -1 ? ["", -Infinity] : [firstFragment, (this.#history[write] as Operation).invoked];
+    const isInitial = write === -1;
+const text = isInitial ? "" : firstFragment;
+const lastInvocation = isInitial ? -Infinity : (this.#history[write] as Operation).invoked;
     const chain = {
       write,
       text,

@@ -97,10 +97,9 @@ function firstExtraEvent(
   if (comparison.firstDistinguishingEvent("here", node) !== undefined) return [];
   const hereEvents = here.index.eventsAt(node);
   const thereEvents = there.index.eventsAt(node);
-  const [next, side] =
-    hereEvents.length > thereEvents.length
-      ? [hereEvents[thereEvents.length], "this run"]
-      : [thereEvents[hereEvents.length], "the other run"];
+  const isLongerHere = hereEvents.length > thereEvents.length;
+const next = isLongerHere ? hereEvents[thereEvents.length] : thereEvents[hereEvents.length];
+const side = isLongerHere ? "this run" : "the other run";
   return next === undefined ? [] : [{ node, step: next + 1, side }];
 }
 

@@ -293,7 +293,9 @@ function drawLanes({ from, to, unit, spans, marks, legend = "" }: Lanes, id: str
 function drawPipes({ line, channels }: Pipes, id: string, cast: Cast): DrawnPart {
   const above = cast.nodes.filter((node) => !line.includes(node));
   const placeOf = (node: string): readonly [number, number] => {
-    const [level, y] = line.includes(node) ? [line, 0.68] : [above, 0.12];
+    const isInLine = line.includes(node);
+const level = isInLine ? line : above;
+const y = isInLine ? 0.68 : 0.12;
     return [(level.indexOf(node) + 0.5) / level.length, y];
   };
   const items = [

@@ -75,7 +75,9 @@ export function DiagramLegend({ dots, cone, selected, presenter }: LegendProps):
   return (
     <p class="legend">
       {types.map((type) => {
-        const [height, y] = type === "input" || type === "fire" ? [24, 18] : [14, 7];
+        const isTall = type === "input" || type === "fire";
+const height = isTall ? 24 : 14;
+const y = isTall ? 18 : 7;
         return (
           <span key={type}>
             <svg class="space-time sign" width="14" height={height} aria-hidden="true">

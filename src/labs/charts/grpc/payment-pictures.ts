@@ -93,9 +93,12 @@ const arrowHead = (tip: Point, rotation: number, fill: Hue): Marks =>
   path("M0 0l-11 -6v12z", { ...tip, rotation, fill });
 
 function drawProgram({ size, bottom, ...boxes }: Layout, side: "shop" | "server", code: readonly string[]): Marks {
-  const [card, column] = side === "shop" ? [boxes.shop, boxes.stub] : [boxes.server, boxes.receiver];
-  const [title, part, job] =
-    side === "shop" ? ["Shop", "Stub", "packs the call"] : ["Payment server", "Receiver", "unpacks it"];
+  const isShop = side === "shop";
+const card = isShop ? boxes.shop : boxes.server;
+const column = isShop ? boxes.stub : boxes.receiver;
+  const title = isShop ? "Shop" : "Payment server";
+const part = isShop ? "Stub" : "Receiver";
+const job = isShop ? "packs the call" : "unpacks it";
   const body = [card, { x: column.x - 6, y: card.y, width: column.width + 12, height: bottom - card.y }];
   const centre = { x: column.x + column.width / 2, y: column.y + column.height / 2 };
   const upper = column.y - size * 1.5;

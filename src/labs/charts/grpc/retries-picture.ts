@@ -102,7 +102,9 @@ function tokenRows({ settings, throttled }: Storm): readonly { readonly name: st
 
 function drawBudget(storm: Storm, width: number, isSmall: boolean): { readonly marks: Marks; readonly height: number } {
   const { tokens: most } = storm.settings;
-  const [size, padding, pitch] = isSmall ? [12, 6, 19] : [14, 12, 27];
+  const size = isSmall ? 12 : 14;
+const padding = isSmall ? 6 : 12;
+const pitch = isSmall ? 19 : 27;
   const limit = most % 2 === 0 ? spellNumber(most / 2) : formatNumber(most / 2);
   const rule = `Each failure costs a token. Retries stop at ${limit} ${most === 2 ? "token" : "tokens"}.`;
   const intro = paragraph({ x: padding, y: padding + size / 2 }, rule, Math.min(width - 2 * padding, 190), { size });
@@ -183,7 +185,10 @@ function draw(storm: Storm, view: PictureView<Storm>): Marks {
   const { settings } = storm;
   const { height, progress, previous } = view;
   const isSmall = isNarrow(view);
-  const [margin, between, top, serverHeight] = isSmall ? [32, 10, 38, 28] : [88, view.width * 0.07, 50, 44];
+  const margin = isSmall ? 32 : 88;
+const between = isSmall ? 10 : view.width * 0.07;
+const top = isSmall ? 38 : 50;
+const serverHeight = isSmall ? 28 : 44;
   const width = Math.min((view.width - margin - between) / 2, 380);
   const left = margin + (view.width - margin - between - 2 * width) / 2;
   const room = height - top - serverHeight - 2;

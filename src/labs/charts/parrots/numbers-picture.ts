@@ -36,7 +36,9 @@ function drawScores(
 ): kit.Marks {
   const { small, large } = kit.fontSizes(view);
   const isStacked = box.width < 640;
-  const [left, top, pitch] = isStacked ? [large * 7.4, box.y + 40, large + 8] : [box.width * 0.45, box.y + 40, 34];
+  const left = isStacked ? large * 7.4 : box.width * 0.45;
+const top = isStacked ? box.y + 40 : box.y + 40;
+const pitch = isStacked ? large + 8 : 34;
   const longest = Math.max(withWords, withNumbers ?? 0);
   const grown = view.previous?.withNumbers === undefined ? kit.phase(view.progress, 0.5, 1) : 1;
   const note = { size: small, colour: "muted" } as const;

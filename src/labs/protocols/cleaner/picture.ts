@@ -203,7 +203,9 @@ function lanePins(version: Version, lane: number, today: number, end: number, { 
   const start = rules.successor ? to : from;
   const state = start + 7 > today ? "final" : version.status === "lost" ? "wrong" : "context";
   if (isBrief && state === "context") {
-    const [x, align] = from > end / 2 ? [from - 1, "end" as const] : [from + end / 25, "start" as const];
+    const isInRightHalf = from > end / 2;
+const x = isInRightHalf ? from - 1 : from + end / 25;
+const align = isInRightHalf ? "end" : "start";
     return [...pins, pin(x, lane - 0.15, label(`${id} words`, "lasted seconds", { align }))];
   }
   const isInLine = rules.successor && !isBrief;

@@ -512,7 +512,9 @@ function receiveOperand(geo: GeoBackoffNode, message: MessageOf<"Bytes" | "Decod
     why.decodesOperand(here);
     return geo;
   }
-  const [blocks, moved] = message.type === "Decoded" ? [message.blocks, message.moved] : [1, before.range.length];
+  const isDecoded = message.type === "Decoded";
+const blocks = isDecoded ? message.blocks : 1;
+const moved = isDecoded ? message.moved : before.range.length;
   const job: XorRecovery = {
     ...before,
     ...(volume === "B" ? { buddy: bytes } : { xor: bytes }),

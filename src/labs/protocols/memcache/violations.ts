@@ -51,7 +51,9 @@ export const invariants: Definition<MemcacheTypes>["invariants"] = {
     holds: (_, run) => !findMissedWrite(run),
     violated: (_, run) => {
       const { writer = "Ann", wrote, read = "old" } = findMissedWrite(run) ?? {};
-      const [subject, possessive] = writer === "Ann" ? ["She", "her"] : ["He", "his"];
+      const isAnn = writer === "Ann";
+const subject = isAnn ? "She" : "He";
+const possessive = isAnn ? "her" : "his";
       const text = `${subject} wrote “${valueName(valueAt(wrote))}”, and then read “${valueName(read)}”.`;
       return {
         sentence: `${writer} completed ${possessive} write and then read the old value.`,

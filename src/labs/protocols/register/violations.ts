@@ -29,10 +29,9 @@ function staleSentence(read: Operation, newer: Operation): Phrase {
 export function describeStaleRead(_: unknown, view: Violation<RegisterTypes>): ViolationReport | undefined {
   const stale = findStaleRead(view.operations);
   if (!stale) return undefined;
-  const [title, text] =
-    stale.newer.kind === "read"
-      ? ["The second read goes back in time", "The first did not pass its value on."]
-      : ["The read misses a finished write", `Two groups of ${quorumSize(view)} need not share a replica.`];
+  const followsRead = stale.newer.kind === "read";
+const title = followsRead ? "The second read goes back in time" : "The read misses a finished write";
+const text = followsRead ? "The first did not pass its value on." : `Two groups of ${quorumSize(view)} need not share a replica.`;
   return { sentence: staleSentence(stale.read, stale.newer), callout: { title, text }, on: ["later"] };
 }
 

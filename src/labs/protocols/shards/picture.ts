@@ -240,8 +240,10 @@ function callsOf(fanOut: number, middle: number): Items {
   return typical.flatMap((ms, n): Items => {
     const x = middle + pitch * ((n % columns) - (columns - 1) / 2);
     const y = 84 + Math.floor(n / columns) * pitch;
-    const [tint, size, style] =
-      ms === slowMs ? ([orange, 11, "thick"] as const) : ([blue, pitch * 0.8, "thin"] as const);
+    const isSlow = ms === slowMs;
+const tint = isSlow ? orange : blue;
+const size = isSlow ? 11 : pitch * 0.8;
+const style = isSlow ? "thick" : "thin";
     return [
       (n < columns || ms === slowMs) &&
         stroke(

@@ -471,7 +471,8 @@ function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: P
 function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, view: SpannerView): Items {
   const group = groupOf(id);
   const entry = view.stateOf(id).log.entries.findLast(({ at }) => at > axis[0]);
-  const [tint, at] = own ? [clientOf(own.id), own.timestamp] : [entry && clientOf(entry.id), entry?.at];
+  const tint = own ? clientOf(own.id) : entry && clientOf(entry.id);
+const at = own ? own.timestamp : entry?.at;
   if (at === undefined || own?.aborted) return [];
   const x = clamp(at, ...axis);
   const text = own?.isRead ? `reads as of ${at}` : `${ignoresClock(view) ? "own counter:" : "timestamp"} ${at}`;

@@ -68,7 +68,9 @@ function progressOf({ steps, stateOf }: Facts): string {
       .length;
   const forward = finishedAt(gpu(-1), false);
   const backward = finishedAt(gpu(0), true);
-  const [direction, done] = forward < request.microbatches ? ["forward", forward] : ["backward", backward];
+  const isForward = forward < request.microbatches;
+const direction = isForward ? "forward" : "backward";
+const done = isForward ? forward : backward;
   return request.microbatches === 1
     ? `The ${direction} pass is under way.`
     : `The ${direction} pass is over for ${done} of ${request.microbatches} microbatches.`;

@@ -1,7 +1,7 @@
 // Records what each bundle in dist/ was built from, so that a quick build can skip the bundles that are up to date.
 // esbuild's own cache lasts only as long as its process, so it serves `--watch`, but not a script that builds once.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { root } from "../project.mjs";
 import { hashOf } from "./cache.mjs";
 
@@ -13,9 +13,15 @@ function hashOfFile(path) {
   return fileHashes.get(path);
 }
 
+const filesIn = (folder) => readdirSync(join(root, folder)).map((name) => join(root, folder, name));
+
 /** A change to the build itself may change any bundle, and so may a new version of a package. */
 const toolFiles = [
-  ...readdirSync(join(root, "scripts/build")).map((name) => join(root, "scripts/build", name)),
+  ...filesIn("scripts/build"),
+  // protocol-source.ts reads these, so esbuild does not list them as inputs.
+  join(root, "src/lab-kit/compiler/rule-code.ts"),
+  join(root, "src/lab-kit/compiler/tokens.ts"),
+  ...filesIn("media/examples/simulations").filter((path) => basename(path).startsWith("short-")),
   join(root, "package-lock.json"),
 ];
 

@@ -14,10 +14,15 @@ function handlersIn(path: string): readonly CodeLine[] {
   return handlers.split("\n").map((line) => ({ text: line }));
 }
 
+/** Returns the file with a protocol's handlers, and the place for its one-file version, which few protocols have. */
+export const sourceFilesOf = (id: string): { readonly path: string; readonly oneFile: string } => ({
+  path: `src/labs/protocols/${id}/protocol.ts`,
+  oneFile: `media/examples/simulations/short-${id}.lab.ts`,
+});
+
 export function protocolSource(id: string): ProtocolSource {
-  const path = `src/labs/protocols/${id}/protocol.ts`;
+  const { path, oneFile } = sourceFilesOf(id);
   const rules = findRuleCode(new Map([[path, tokenizeSource(path, readFileSync(path, "utf8"))]]));
-  const oneFile = `media/examples/simulations/short-${id}.lab.ts`;
   return existsSync(oneFile) ? { rules, wholeAlgorithm: handlersIn(oneFile) } : { rules };
 }
 

@@ -26,14 +26,18 @@ interface LineRange {
 const excerptLinesMax = 8;
 
 /**
- * Returns the code of each rule that these files test, by the rule's id. A `protocol.ts` among them has the handlers.
+ * Returns the code of each rule that these files test, by the rule's id. A `protocol.ts` has the handlers, so other
+ * files count only for the rules that it does not test.
  */
 export function findRuleCode(files: ReadonlyMap<string, TokenizedSource>): Record<string, RuleSource> {
-  const handlerFiles = [...files].filter(([path]) => /(^|\/)protocol\.ts$/.test(path));
-  const testsByRule = new Map<string, RuleTest[]>();
-  for (const [, source] of handlerFiles.length > 0 ? handlerFiles : files)
+  const inHandlerFiles = new Map<string, RuleTest[]>();
+  const inOtherFiles = new Map<string, RuleTest[]>();
+  for (const [path, source] of files) {
+    const testsByRule = /(^|\/)protocol\.ts$/.test(path) ? inHandlerFiles : inOtherFiles;
     for (const test of ruleTestsIn(source)) addToGroup(testsByRule, test.rule, test);
-  return Object.fromEntries([...testsByRule].map(([rule, tests]) => [rule, ruleSourceOf(tests)]));
+  }
+  const preferred = new Map([...inOtherFiles, ...inHandlerFiles]);
+  return Object.fromEntries([...preferred].map(([rule, tests]) => [rule, ruleSourceOf(tests)]));
 }
 
 function ruleSourceOf(tests: readonly RuleTest[]): RuleSource {

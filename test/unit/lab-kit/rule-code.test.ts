@@ -98,6 +98,14 @@ describe("a rule's excerpt", () => {
     });
     expect(code["once"]?.functions.map(textsOf)).toEqual([["const b = (rules) => rules.once;"]]);
   });
+
+  it("comes from another file if protocol.ts does not test that rule", () => {
+    const code = codeOf({
+      "a.lab.ts": "const a = (here) => here.rules.once;",
+      "a/protocol.ts": "const b = (rules) => rules.twice;",
+    });
+    expect(textsOf(code["once"]?.excerpt)).toEqual(["const a = (here) => here.rules.once;"]);
+  });
 });
 
 it("a user's own simulation has the code of its rules", () => {

@@ -33,3 +33,10 @@ export function formerWordings(lab: string, move: Move, wording: string): readon
   // A vector clock's entry was written “A1”, not “A:1”.
   return "id" in move && lab === "dynamo" ? [wording.replaceAll(/:(?=\d)/g, "")] : [];
 }
+
+/** Returns the moves that only earlier releases offered. Unlike “isolate”, these cut the links that free play keeps. */
+export const formerMoves = (nodes: readonly string[]): readonly { readonly wording: string; readonly move: Move }[] =>
+  nodes.map((node) => ({
+    wording: `Cut all links of ${node}`,
+    move: { kind: "cut", links: nodes.map((other) => [node, other]) },
+  }));

@@ -7,8 +7,9 @@ import { moveName, wordingsOf } from "../../../src/cli/move-names";
 import { playScenario } from "../../../src/cli/played-run";
 import type { NetAction, Packet, World } from "../../../src/kernel/world";
 import type { Lab } from "../../../src/lab-kit/lab";
+import { worldAt } from "../../../src/lab-kit/play/lab-play";
 import { actionsOf } from "../../../src/lab-kit/play/moves";
-import { allMoves } from "../../../src/lab-kit/play/offers";
+import { allMoves, holdMoves } from "../../../src/lab-kit/play/offers";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { findScenario } from "../../../src/lab-kit/settings";
 import { openingScenario } from "../../../src/lab-kit/story/poster";
@@ -66,7 +67,7 @@ it("plays the same run under a move's name, its wording and its former wording",
 it.each(labs)("finds each move of $id by its stable name", (lab) => {
   const played = playScenario(lab, openingScenario(lab)!, {}, { injections: [], steps: 3 });
   const at = { ...played, from: 0, cursor: played.run.length };
-  const moves = allMoves(at);
+  const moves = [...allMoves(at), ...worldAt(at).packets.flatMap((packet) => holdMoves(at, packet))];
   const found = moves.map((move) => actionsOf(at, findMove(at, moveName(at, move))));
   expect(found).toEqual(moves.map((move) => actionsOf(at, move)));
 });

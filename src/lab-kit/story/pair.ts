@@ -109,7 +109,11 @@ function startOf({ kept, broken, harm }: Outcome, decidedAt: number): number {
 const stateIn = ({ spans }: ReplayedRun, state: number): number | undefined =>
   state === 0 ? 0 : spans[state - 1]?.[1];
 
-/** Plays the scenario again from its script, or from its plan and seed. Yields nothing if the script no longer fits. */
+/**
+ * Plays the scenario again from its script, or from its plan and seed. Yields nothing if the script no longer fits.
+ * This is the ordinary way to open a scenario, and repeats no recorded steps. Unlike `replaySteps`, it lets the changed
+ * protocol's own timing order the deliveries, but it cannot follow a run in which the user has made a move.
+ */
 function* rescheduled({ lab, scenario, ...original }: ScenarioRun, off: readonly string[]): Generator<ReplayedRun> {
   const setup = { ...original.setup, off };
   const run = openScenario(lab, scenario, setup);

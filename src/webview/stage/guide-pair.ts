@@ -1,4 +1,4 @@
-// Finds the pair of runs for a rule that is crossed out away from the guide's text: in a PDF, or in the brief.
+// Finds the pair of runs for one of a guide's switches, whether it is crossed out in the guide, a PDF or the brief.
 import type { Lab } from "../../lab-kit/lab";
 import { pairOfSwitch } from "../../lab-kit/story/guide-runs";
 import type { Pair } from "../../lab-kit/story/pair";

@@ -216,10 +216,10 @@ export const handlers: Handlers<ChainTypes> = {
     const { member, previous, reads, chain } = state;
     if (self === master) {
       if (chain.length < nodes.length) return [];
-      // The master removes a server only when it has really crashed, so it is never offered this move. Without the
-      // rule, it may remove any server in the chain, even a live one, and that server is not told.
-      if (rules.crashed) return [];
-      return chain.map((server) => ({ type: "remove", server }) as const);
+      // Servers are fail-stop, so the master never mistakes a live server for a dead one. Without the rule, it may
+      // suspect any server in the chain, and remove it while it is still running.
+      const wronglySuspected = rules.crashed ? [] : chain;
+      return wronglySuspected.map((server) => ({ type: "remove", server }) as const);
     }
     if (!member) return !state.joining && (state.life ?? 0) < settings.rejoins ? [{ type: "rejoin" }] : [];
     const mayUpdate = previous === null && sequenceOf(lastUpdate(state)) < settings.updates;

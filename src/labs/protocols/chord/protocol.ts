@@ -19,10 +19,11 @@ const truncateSuccessors = (successors: readonly NodeId[], { rules }: Run<ChordT
   successors.slice(0, rules.list ? SUCCESSOR_LIST_LENGTH : 1);
 
 export function initialRing({ nodes, rules }: Run<ChordTypes>): readonly NodeId[] {
-  const twoOpposite = [0, nodes.length >> 1].flatMap((at) => nodes[at] ?? []);
-  // The initial ring has more nodes than a successor list has entries: all but the one that joins later. Without the
-  // rule, it has only two.
-  return rules.first ? nodes.filter((id) => id !== joiningNode) : twoOpposite;
+  const ringOfTwo = [0, Math.floor(nodes.length / 2)].flatMap((at) => nodes[at] ?? []);
+  // A successor list has two entries, and the initial ring has more nodes than that: all but the one that joins later.
+  // Without the rule, the ring starts with only two nodes, so each one's list wraps round to itself.
+  const largerRing = nodes.filter((id) => id !== joiningNode);
+  return rules.first ? largerRing : ringOfTwo;
 }
 
 // §IV.D, Figure 5: find_successor and closest_preceding_node, with retries around failures (§IV.E.3).

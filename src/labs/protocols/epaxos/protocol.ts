@@ -218,9 +218,13 @@ function startRecovery(replica: Replica, name: string, here: Here): Replica {
   return withTask(withEntry(replica, { ...entry, ballot }), task);
 }
 
-/** A replica reports the ballot of its last vote. With one number for both, the last ballot joined passes for it. */
-const reportedEntry = (entry: Entry, { rules }: Run<EPaxos>): Entry =>
-  rules.twoBallots ? entry : { ...entry, voted: entry.ballot };
+/** Returns what a replica reports about a command during recovery. */
+function reportedEntry(entry: Entry, { rules }: Run<EPaxos>): Entry {
+  // A replica remembers the last ballot that it joined and, separately, the ballot of its last vote. Without the rule,
+  // it has one number for both, so it reports an old vote as if it had been cast in the later ballot.
+  const { ballot: lastJoined, voted: lastVotedIn } = entry;
+  return { ...entry, voted: rules.twoBallots ? lastVotedIn : lastJoined };
+}
 
 /** §4.6: picks the next phase from the PrepareOK replies, preserving anything that may have been committed. */
 function chooseRecoveryPhase(replica: Replica, { name, ballot, answers }: LeaderTask, here: Here): Replica {

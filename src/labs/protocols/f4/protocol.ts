@@ -513,8 +513,8 @@ function receiveOperand(geo: GeoBackoffNode, message: MessageOf<"Bytes" | "Decod
     return geo;
   }
   const isDecoded = message.type === "Decoded";
-const blocks = isDecoded ? message.blocks : 1;
-const moved = isDecoded ? message.moved : before.range.length;
+  const blocks = isDecoded ? message.blocks : 1;
+  const moved = isDecoded ? message.moved : before.range.length;
   const job: XorRecovery = {
     ...before,
     ...(volume === "B" ? { buddy: bytes } : { xor: bytes }),
@@ -613,7 +613,9 @@ function initialCell(self: string, config: Config): Cell {
 function initialKeys(self: NodeId, { nodes: keyStores, rules }: Config): KeyStore["disk"]["keys"] {
   const allKeys = Object.fromEntries(blobNames.map((blob) => [blob, encryptionKey(blob)]));
   // Every key store has a copy of all the keys, and they fail independently. Without the rule, only the first has them.
-  return rules.keysLikeData || self === keyStores[0] ? allKeys : {};
+  const isFirstStore = self === keyStores[0];
+  const hasCopy = rules.keysLikeData || isFirstStore;
+  return hasCopy ? allKeys : {};
 }
 
 function initialState(self: NodeId, config: Config): F4Node {

@@ -118,7 +118,8 @@ function considerProposal(acceptor: Acceptor, value: string, here: Here): Accept
     return acceptor;
   }
   // An acceptor votes at most once in a round.
-  if (vote !== null && here.rules.oneVote) {
+  const hasVoted = vote !== null;
+  if (hasVoted && here.rules.oneVote) {
     why.hasVoted(round, here);
     return acceptor;
   }

@@ -30,17 +30,22 @@ const initialState: State = {
 
 /** Where two policies are compared, Ben reads locally and Cat follows the stricter one. */
 export function policyOf(who: Who, { settings, rules }: Config): "local" | "session" | "primary" {
-  const mayBeCutOff = settings.workload === "partition";
-  const asksPrimary = settings.reads === "primary" || (who === "Cat" && mayBeCutOff);
-  if (asksPrimary && !mayBeCutOff) return "primary";
-  // Sydney checks with London before it answers a read. Without the rule, it answers from its own replica.
-  if (asksPrimary && rules.confirm) return "primary";
+  if (settings.reads === "primary" || (who === "Cat" && settings.workload === "partition")) return "primary";
 
   const hasSession = who === "Cat" && settings.workload === "session";
   // In a session, a client reads only from a replica that has every write that it has seen. Without the rule, its local
   // replica answers, however far behind it is.
   if (hasSession && rules.session) return "session";
   return "local";
+}
+
+/** Returns the score that Sydney gives after asking London, or null if the read must wait. */
+function confirmedScore({ london, sydney, link }: State, { settings, rules }: Config): number | null {
+  const mayBeCutOff = settings.workload === "partition";
+  // Sydney checks with London before it answers a read, so the read waits (null) while their link is cut. Without the
+  // rule, it answers from its own replica.
+  if (!rules.confirm && mayBeCutOff) return sydney;
+  return link === "cut" ? null : london;
 }
 
 /** Returns the score that a read gets now, or null if it must wait. */
@@ -52,7 +57,7 @@ function readScore(state: State, who: Who, run: Config): number | null {
     case "session":
       return state.sydney >= highestSeen(state.calls, who) ? state.sydney : null;
     case "primary":
-      return state.link === "cut" ? null : state.london;
+      return confirmedScore(state, run);
   }
 }
 

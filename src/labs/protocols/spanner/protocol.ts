@@ -56,10 +56,11 @@ import {
 function clockError(self: NodeId, { settings, rules }: Run<SpannerTypes>): number {
   const sign = (groupOf(self) === "A") === (Number(self.slice(1)) % 2 === 1) ? 1 : -1;
   const { epsilon } = settings;
+  const shareOfBound = settings.error / 100;
   // TrueTime's interval, the clock's reading ± ε, contains the true time, because ε is a reliable bound on its error.
   // Without the rule, clocks are off by 2ε.
-  const fraction = rules.bound ? settings.error / 100 : 2;
-  return sign * epsilon * fraction;
+  const errorInEpsilons = rules.bound ? shareOfBound : 2;
+  return sign * epsilon * errorInEpsilons;
 }
 
 // Leader leases (§4.1.1, Appendix A).
@@ -67,8 +68,10 @@ function clockError(self: NodeId, { settings, rules }: Run<SpannerTypes>): numbe
 /** Whether the replica may vote for the candidate: it already did, or its previous vote has certainly expired. */
 function mayVoteFor(replica: SpannerReplica, candidate: NodeId, here: Here): boolean {
   const { vote } = replica;
+  if (vote.to === candidate) return true;
   // Appendix A: a replica that has granted a lease vote grants no other until that vote has certainly expired.
-  return !here.rules.leases || vote.to === candidate || hasCertainlyPassed(replica, vote.until, here);
+  if (here.rules.leases) return hasCertainlyPassed(replica, vote.until, here);
+  return true;
 }
 
 /** Starts a leader election. */

@@ -76,8 +76,8 @@ export async function deliverQuestion(
   if (kindOf(destination) === "channel")
     return `Copied, but not sent yet. Paste it into the channel that has just opened, or go to ${destination}.`;
   const isIssue = kindOf(destination) === "issue";
-const verb = isIssue ? "Submit" : "Send";
-const noun = isIssue ? "issue" : "email";
+  const verb = isIssue ? "Submit" : "Send";
+  const noun = isIssue ? "issue" : "email";
   const instruction = hasMessage ? verb : "Your question is too long for a link, so it has been copied. Paste it into";
   return `${instruction} the ${noun} that has just opened. If nothing opened, send your question to ${destination}.`;
 }

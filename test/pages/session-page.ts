@@ -101,7 +101,7 @@ async function showSession(editor: Editor, { uri }: TestSession, options: Sessio
       { retainContextWhenHidden: true },
       options.state,
     );
-    services.sessions.adopt(created.panel, entry, { reading: options.reading }, options.isFirstPaint);
+    services.sessions.adopt(created.panel, entry, { reading: options.reading, isNew: options.isFirstPaint });
     return created;
   });
   const page = await tab.loaded();

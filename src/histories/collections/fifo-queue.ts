@@ -10,8 +10,8 @@ export const fifoQueue: ObjectType = {
     const elements = state as readonly JsonValue[];
     if (kind === "enqueue") return [...elements, input];
     const isDrain = kind === "drain";
-const expected = isDrain ? elements : elements[0] ?? null;
-const rest = isDrain ? [] : elements.slice(1);
+    const expected = isDrain ? elements : (elements[0] ?? null);
+    const rest = isDrain ? [] : elements.slice(1);
     const actual = kind === "drain" ? (output ?? []) : output;
     return status !== "ok" || canonicalJson(actual) === canonicalJson(expected) ? rest : undefined;
   },

@@ -79,7 +79,7 @@ function parseRecord(data: unknown): readonly Operation[] | string {
   const end = findField(data, "return", "end", "endtime", "finish");
   const isFlat = !isObject(findField(data, "input"));
   const request = isFlat ? data : findField(data, "input");
-const response = isFlat ? findField(data, "output") ?? data : findField(data, "output");
+  const response = isFlat ? (findField(data, "output") ?? data) : findField(data, "output");
   if (typeof call !== "number") return "An operation has no call time.";
   const name = String(findField(request, ...operationFields)).toLowerCase();
   const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;

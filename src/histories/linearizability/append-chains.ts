@@ -117,8 +117,8 @@ export class AppendChains {
 
   #startChain(write: number, firstFragment: string, revealedAt: number): AppendChain {
     const isInitial = write === -1;
-const text = isInitial ? "" : firstFragment;
-const lastInvocation = isInitial ? -Infinity : (this.#history[write] as Operation).invoked;
+    const text = isInitial ? "" : firstFragment;
+    const lastInvocation = isInitial ? -Infinity : (this.#history[write] as Operation).invoked;
     const chain = {
       write,
       text,

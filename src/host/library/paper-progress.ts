@@ -46,7 +46,7 @@ export class PaperProgress {
   readonly #stores: ProgressStores;
   /** The scopes whose progress from earlier releases has been migrated. */
   readonly #opened = new WeakSet<ProgressScope>();
-  readonly #listeners: (() => void)[] = [];
+  readonly #listeners = new Set<() => void>();
 
   constructor(stores: ProgressStores) {
     this.#stores = stores;
@@ -104,8 +104,9 @@ export class PaperProgress {
     return answers;
   }
 
-  onDidChange(listener: () => void): void {
-    this.#listeners.push(listener);
+  onDidChange(listener: () => void): { dispose(): void } {
+    this.#listeners.add(listener);
+    return { dispose: () => void this.#listeners.delete(listener) };
   }
 
   /** Notifies listeners so that they read the progress again. */

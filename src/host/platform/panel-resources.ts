@@ -78,9 +78,10 @@ export class PanelResources {
 export const readPrerendered = (extensionUri: vscode.Uri, name: string): Promise<string | undefined> =>
   readText(vscode.Uri.joinPath(extensionUri, "dist", "first-paint", name)).catch(() => undefined);
 
-/** Returns the `idsrg.textSize` setting in pixels, or undefined if it is unset. */
+/** Returns the `idsrg.textSize` setting in pixels, or undefined if it is unset or not a size. */
 export function configuredTextSize(): number | undefined {
-  return vscode.workspace.getConfiguration("idsrg").get<number>("textSize") || undefined;
+  const size = vscode.workspace.getConfiguration("idsrg").get<unknown>("textSize");
+  return typeof size === "number" && size > 0 ? size : undefined;
 }
 
 /**

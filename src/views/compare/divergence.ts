@@ -98,8 +98,8 @@ function firstExtraEvent(
   const hereEvents = here.index.eventsAt(node);
   const thereEvents = there.index.eventsAt(node);
   const isLongerHere = hereEvents.length > thereEvents.length;
-const next = isLongerHere ? hereEvents[thereEvents.length] : thereEvents[hereEvents.length];
-const side = isLongerHere ? "this run" : "the other run";
+  const next = isLongerHere ? hereEvents[thereEvents.length] : thereEvents[hereEvents.length];
+  const side = isLongerHere ? "this run" : "the other run";
   return next === undefined ? [] : [{ node, step: next + 1, side }];
 }
 

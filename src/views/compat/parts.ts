@@ -294,8 +294,8 @@ function drawPipes({ line, channels }: Pipes, id: string, cast: Cast): DrawnPart
   const above = cast.nodes.filter((node) => !line.includes(node));
   const placeOf = (node: string): readonly [number, number] => {
     const isInLine = line.includes(node);
-const level = isInLine ? line : above;
-const y = isInLine ? 0.68 : 0.12;
+    const level = isInLine ? line : above;
+    const y = isInLine ? 0.68 : 0.12;
     return [(level.indexOf(node) + 0.5) / level.length, y];
   };
   const items = [

@@ -35,8 +35,8 @@ export const timerShare = ({ from, due }: DueTime, now: number): number =>
 export function timerShapes({ node, anchor, timer, leads, up }: DiagramNode, now: number): readonly Shape[] {
   if (!timer || !up) return [];
   const share = timerShare(timer, now);
-  const rim = leads ? inflateRect(anchor, 9.5) : inflateRect(anchor, 4.5);
-const weight = leads ? 1.5 : 2.25;
+  const rim = inflateRect(anchor, leads ? 9.5 : 4.5);
+  const weight = leads ? 1.5 : 2.25;
   return [
     ...(leads ? [] : [pill(`${node} dial`, rim, { paint: "faint", weight, opacity: 0.55 })]),
     { ...pill(`${node} timer`, rim, { paint: "line", weight }), share, opacity: Math.min(share * 50, 1) },

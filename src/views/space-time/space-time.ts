@@ -83,8 +83,8 @@ export const eventX = ({ stepWidth, columns }: DiagramGrid, from: number, event:
 /** At the end of the run, the rows extend to fill the available space. */
 function widthOf({ stepWidth, reach = 0, columns }: DiagramGrid, from: number, to: number, length: number): number {
   const first = columns ? columns.from : from;
-const end = columns ? columns.to : to;
-const last = columns ? columns.length : length;
+  const end = columns ? columns.to : to;
+  const last = columns ? columns.length : length;
   const steps = (end - first) * stepWidth;
   return end < last ? steps : Math.max(steps, reach - first * stepWidth);
 }

@@ -76,8 +76,8 @@ export function DiagramLegend({ dots, cone, selected, presenter }: LegendProps):
     <p class="legend">
       {types.map((type) => {
         const isTall = type === "input" || type === "fire";
-const height = isTall ? 24 : 14;
-const y = isTall ? 18 : 7;
+        const height = isTall ? 24 : 14;
+        const y = isTall ? 18 : 7;
         return (
           <span key={type}>
             <svg class="space-time sign" width="14" height={height} aria-hidden="true">

@@ -23,6 +23,14 @@ interface OpenOptions {
   readonly navigation?: PendingNavigation;
 }
 
+const requestedColumn = ({ beside }: OpenOptions): vscode.ViewColumn | undefined =>
+  beside === true ? vscode.ViewColumn.Beside : undefined;
+
+interface AdoptOptions extends Pick<SessionTab, "reading" | "file"> {
+  /** Whether the panel was just created to open the session, rather than restored or split off. */
+  readonly isNew?: boolean | undefined;
+}
+
 /** How many hidden pages stay loaded. One with a PDF can take 100 MB. */
 const hiddenPagesMax = 3;
 
@@ -40,11 +48,11 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   constructor(dependencies: ReaderPanelDependencies) {
     const { library } = dependencies;
     this.#dependencies = dependencies;
-    dependencies.paperProgress.onDidChange(() => {
-      for (const panel of this.#open) panel.refreshPath();
-    });
     this.#subscriptions = [
       this.#changed,
+      dependencies.paperProgress.onDidChange(() => {
+        for (const panel of this.#open) panel.refreshPath();
+      }),
       library.onDidChange(async () => this.#update(await library.openable())),
       dependencies.notes.onDidChange(() => {
         for (const panel of this.#open) void panel.sendNotes();
@@ -60,14 +68,20 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       vscode.workspace.onDidGrantWorkspaceTrust(() => {
         if (library.known.workspace.length > 0) for (const panel of this.#open) panel.reload();
       }),
-      vscode.workspace.onDidChangeConfiguration((event) => {
-        const size = event.affectsConfiguration("idsrg.textSize") ? configuredTextSize() : undefined;
-        if (size !== undefined) for (const panel of this.#open) panel.resize(size);
-        else if (["markdown.preview", "idsrg.textSize"].some((section) => event.affectsConfiguration(section))) {
-          for (const panel of this.#open) panel.reload();
-        }
-      }),
+      vscode.workspace.onDidChangeConfiguration((event) => this.#applySettings(event)),
     ];
+  }
+
+  /** A page can take a new text size as it is. Other fonts, and the default size, come with its HTML. */
+  #applySettings(event: vscode.ConfigurationChangeEvent): void {
+    const size = configuredTextSize();
+    const isSizeChanged = event.affectsConfiguration("idsrg.textSize");
+    const isSizeReset = isSizeChanged && size === undefined;
+    if (isSizeChanged && size !== undefined) {
+      for (const panel of this.#open) panel.resize(size);
+    } else if (isSizeReset || event.affectsConfiguration("markdown.preview")) {
+      for (const panel of this.#open) panel.reload();
+    }
   }
 
   /** The most recently active session that is still open. */
@@ -170,27 +184,34 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       const params = { reading: entry.session.id, note: options.navigation.params.id };
       return this.open(entry, { ...options, navigation: { method: "showPaper", params } });
     }
+    if (!options.navigation && !options.preserveFocus) this.#resumePath(entry);
+    const reader = this.#readerOf(entry.uri);
+    if (reader) this.#reveal(reader, options);
+    else this.#create(entry, options);
+  }
+
+  #resumePath(entry: SessionEntry): void {
     const { isOpen, at } = this.#dependencies.paperProgress.pathIn(entry);
-    if (!options.navigation && !options.preserveFocus) {
-      // A standalone paper has no written guide to start from.
-      if (entry.origin === "pdf" && !isOpen)
-        this.changePath(entry, (path) => ({ ...path, at: isInGuide(at) ? undefined : at, isOpen: true }));
-      if (isOpen && at?.startsWith("read:")) void makeRoomForPath();
-    }
-    const column = options.beside === true ? vscode.ViewColumn.Beside : undefined;
-    const before = this.#readerOf(entry.uri);
-    if (before) {
-      const fromOtherPanel = this.#dependencies.panelHistory.recordNavigation(before.panel);
-      before.panel.reveal(column, options.preserveFocus);
-      before.navigate(options.navigation, fromOtherPanel);
-      return;
-    }
+    // A standalone paper has no written guide to start from.
+    if (entry.origin === "pdf" && !isOpen)
+      this.changePath(entry, (path) => ({ ...path, at: isInGuide(at) ? undefined : at, isOpen: true }));
+    if (isOpen && at?.startsWith("read:")) void makeRoomForPath();
+  }
+
+  #reveal(reader: ReaderPanel, options: OpenOptions): void {
+    const fromOtherPanel = this.#dependencies.panelHistory.recordNavigation(reader.panel);
+    reader.panel.reveal(requestedColumn(options), options.preserveFocus);
+    reader.navigate(options.navigation, fromOtherPanel);
+  }
+
+  #create(entry: SessionEntry, options: OpenOptions): void {
     const { resources } = this.#dependencies;
     // A guide and its PDF share their notes and progress, so one takes the other's place. A link closes nothing.
     const replaced = options.beside === true || options.navigation ? [] : this.#twinsOf(entry);
     // Open with the other sessions, even if a simulation in another column has the focus.
+    const neighbour = replaced[0] ?? this.#last;
     const showOptions = {
-      viewColumn: column ?? (replaced[0] ?? this.#last)?.panel.viewColumn ?? vscode.ViewColumn.Active,
+      viewColumn: requestedColumn(options) ?? neighbour?.panel.viewColumn ?? vscode.ViewColumn.Active,
       preserveFocus: options.preserveFocus ?? false,
     };
     const panel = vscode.window.createWebviewPanel(
@@ -200,7 +221,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       resources.panelOptions(true),
     );
     const showsPaper = opensOnPages(entry) && (options.navigation?.method ?? "showPaper") === "showPaper";
-    this.adopt(panel, entry, showsPaper ? { reading: entry.session.id } : {}, true).navigate(
+    this.adopt(panel, entry, { ...(showsPaper && { reading: entry.session.id }), isNew: true }).navigate(
       options.navigation,
       this.#dependencies.panelHistory.recordNavigation(panel),
     );
@@ -258,12 +279,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   }
 
   /** Shows a session in an existing panel. */
-  adopt(
-    panel: vscode.WebviewPanel,
-    entry: SessionEntry,
-    paper: Pick<SessionTab, "reading" | "file">,
-    isNew = false,
-  ): ReaderPanel {
+  adopt(panel: vscode.WebviewPanel, entry: SessionEntry, { isNew = false, ...paper }: AdoptOptions): ReaderPanel {
     const open = (): readonly number[] => this.#panelsOf(entry.uri).map(({ tab }) => tab.number);
     let number = 0;
     while (open().includes(number)) number++;

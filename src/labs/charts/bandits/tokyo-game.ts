@@ -39,7 +39,7 @@ export function playCalls(arms: readonly number[]): Game {
     const session = { pull: { took: roundTrip, items: offered }, push, crosses: false, age: 0, pair: false };
     const isEmpty = offered + wanted === 0;
     const reward = isEmpty ? 0 : computeReward("authors", session);
-const forSpeed = isEmpty ? 0 : computeReward("speed-only", session);
+    const forSpeed = isEmpty ? 0 : computeReward("speed-only", session);
     const before = calls.at(-1)?.estimates ?? peers.map(() => 0);
     const estimate = updatedEstimate(before[arm] ?? 0, reward, countCalls(calls, arm) + 1, undefined);
     pulled[arm] = writesAt(arm, calls.length);

@@ -94,11 +94,11 @@ const arrowHead = (tip: Point, rotation: number, fill: Hue): Marks =>
 
 function drawProgram({ size, bottom, ...boxes }: Layout, side: "shop" | "server", code: readonly string[]): Marks {
   const isShop = side === "shop";
-const card = isShop ? boxes.shop : boxes.server;
-const column = isShop ? boxes.stub : boxes.receiver;
+  const card = isShop ? boxes.shop : boxes.server;
+  const column = isShop ? boxes.stub : boxes.receiver;
   const title = isShop ? "Shop" : "Payment server";
-const part = isShop ? "Stub" : "Receiver";
-const job = isShop ? "packs the call" : "unpacks it";
+  const part = isShop ? "Stub" : "Receiver";
+  const job = isShop ? "packs the call" : "unpacks it";
   const body = [card, { x: column.x - 6, y: card.y, width: column.width + 12, height: bottom - card.y }];
   const centre = { x: column.x + column.width / 2, y: column.y + column.height / 2 };
   const upper = column.y - size * 1.5;

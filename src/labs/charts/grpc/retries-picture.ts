@@ -103,8 +103,8 @@ function tokenRows({ settings, throttled }: Storm): readonly { readonly name: st
 function drawBudget(storm: Storm, width: number, isSmall: boolean): { readonly marks: Marks; readonly height: number } {
   const { tokens: most } = storm.settings;
   const size = isSmall ? 12 : 14;
-const padding = isSmall ? 6 : 12;
-const pitch = isSmall ? 19 : 27;
+  const padding = isSmall ? 6 : 12;
+  const pitch = isSmall ? 19 : 27;
   const limit = most % 2 === 0 ? spellNumber(most / 2) : formatNumber(most / 2);
   const rule = `Each failure costs a token. Retries stop at ${limit} ${most === 2 ? "token" : "tokens"}.`;
   const intro = paragraph({ x: padding, y: padding + size / 2 }, rule, Math.min(width - 2 * padding, 190), { size });
@@ -186,9 +186,9 @@ function draw(storm: Storm, view: PictureView<Storm>): Marks {
   const { height, progress, previous } = view;
   const isSmall = isNarrow(view);
   const margin = isSmall ? 32 : 88;
-const between = isSmall ? 10 : view.width * 0.07;
-const top = isSmall ? 38 : 50;
-const serverHeight = isSmall ? 28 : 44;
+  const between = isSmall ? 10 : view.width * 0.07;
+  const top = isSmall ? 38 : 50;
+  const serverHeight = isSmall ? 28 : 44;
   const width = Math.min((view.width - margin - between) / 2, 380);
   const left = margin + (view.width - margin - between - 2 * width) / 2;
   const room = height - top - serverHeight - 2;

@@ -140,8 +140,8 @@ function drawBytes(field: ExchangedField, box: Box, columns: number, rows: numbe
 
 function drawSizes(data: Transfer, top: number, width: number, isSmall: boolean): Marks {
   const size = isSmall ? 12 : 13;
-const left = isSmall ? 54 : 68;
-const pitch = isSmall ? 16 : 24;
+  const left = isSmall ? 54 : 68;
+  const pitch = isSmall ? 16 : 24;
   const rows = [
     { name: "Protobuf", bytes: wireSize(data), note: "", fill: "ink" },
     { name: "JSON", bytes: data.jsonBytes, note: isSmall ? "" : ", with names", fill: pale("grey", 0.6) },
@@ -167,8 +167,8 @@ function draw(data: Transfer, view: PictureView<Transfer>): Marks {
   const { rows, gap, columns, pitch } = layOutBytes(fields, width, isSmall);
   const cardWidth = (width - 2 - gap * (fields.length - 1)) / fields.length;
   const titleSize = isSmall ? 12 : 15;
-const verdictHeight = isSmall ? 28 : 42;
-const sizesHeight = isSmall ? 32 : 48;
+  const verdictHeight = isSmall ? 28 : 42;
+  const sizesHeight = isSmall ? 32 : 48;
   // Leave extra space, because a narrow card's badge extends into the title's line.
   const titleHeight = titleSize + (cardWidth < 125 ? (isSmall ? 13 : 19) : 10);
   // A panel this short scrolls, so use a compact layout that keeps the decoded message visible.
@@ -182,7 +182,7 @@ const sizesHeight = isSmall ? 32 : 48;
   const readTop = bytesBottom + flow;
   // After a change of settings, the message stays in place and only its decoded form fades in.
   const sent = previous ? 1 : phase(progress, 0.1, 0.5);
-const received = previous ? phase(progress, 0, 1) : phase(progress, 0.5, 0.9);
+  const received = previous ? phase(progress, 0, 1) : phase(progress, 0.5, 0.9);
   const parts = fields.map((field, at) => {
     const { number } = field.wire;
     const isLit = [view.pointed, view.selected].find((id) => id !== undefined) === String(at);

@@ -44,8 +44,8 @@ export function arrow(from: kit.Point, to: kit.Point, gap: number, hue: kit.Hue,
 function draw({ selected }: Data, view: kit.PictureView<Data>): kit.Marks {
   const { width, height } = view;
   const isSmall = kit.isNarrow(view);
-const radius = isSmall ? 16 : 21;
-const size = isSmall ? 13 : 17;
+  const radius = isSmall ? 16 : 21;
+  const size = isSmall ? 13 : 17;
   const keyTop = height - 3 * (size + 6);
   const top = size + 18 + radius;
   const bottom = keyTop - radius - 14;

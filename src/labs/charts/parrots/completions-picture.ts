@@ -16,8 +16,8 @@ function draw(data: Completions, view: kit.PictureView<Completions>): kit.Marks 
   const { width, height, progress, previous } = view;
   const isSmall = kit.isNarrow(view);
   const titleSize = isSmall ? 13 : 17;
-const barHeight = isSmall ? 20 : 36;
-const gap = isSmall ? 2 : 4;
+  const barHeight = isSmall ? 20 : 36;
+  const gap = isSmall ? 2 : 4;
   const barTop = titleSize + 10;
   const titleY = barTop + barHeight + titleSize * 1.5;
   const gridTop = titleY + titleSize;

@@ -37,8 +37,8 @@ function drawScores(
   const { small, large } = kit.fontSizes(view);
   const isStacked = box.width < 640;
   const left = isStacked ? large * 7.4 : box.width * 0.45;
-const top = isStacked ? box.y + 40 : box.y + 40;
-const pitch = isStacked ? large + 8 : 34;
+  const top = box.y + 40;
+  const pitch = isStacked ? large + 8 : 34;
   const longest = Math.max(withWords, withNumbers ?? 0);
   const grown = view.previous?.withNumbers === undefined ? kit.phase(view.progress, 0.5, 1) : 1;
   const note = { size: small, colour: "muted" } as const;

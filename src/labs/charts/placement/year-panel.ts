@@ -45,6 +45,18 @@ const tierLooks = {
   cold: { hue: "purple", names: ["Cold storage: cheapest", "Cold storage", "Cold"] },
 } as const;
 
+/** The weeks at which the labels under the curves start. The verdict moves right to clear the ordinary photos' peak. */
+const labelWeeks = { verdict: 6, verdictOverOrdinary: 16, ordinary: 13 } as const;
+/** Those labels end by this week, so they stay below the curve's height there. */
+const labelsEndWeek = 32;
+
+/** The loads at the bottom of the log scale, which goes lower to show the limit of cold storage. */
+const leastLoad = { withCold: 0.5, withoutCold: 3 } as const;
+/** The top of the scale, as a multiple of the highest load. */
+const headroom = 1.15;
+/** Above this load, the axis leaves room for a tick at 10,000. */
+const wideTicksLoad = 8000;
+
 /** The weeks from `from` up to `to`, which share `value`. */
 interface Period<T> {
   readonly value: T;
@@ -113,9 +125,10 @@ function verdict(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placeme
     const fits = end < plot.xOf(to) && floor - ceiling >= size;
     return fits ? [text({ x, y: (floor + ceiling) / 2 + 1 }, wording, { ...font, colour: "paper" })] : [];
   });
-  const lowest = Math.max(...curveOf(plot, loads, 0, 32).map(({ y }) => y));
+  const lowest = Math.max(...curveOf(plot, loads, 0, labelsEndWeek).map(({ y }) => y));
   const bottom = plot.y + plot.height;
-  const [week, floor] = comparesOrdinary ? [16, plot.yOf(ordinaryPhotoLoads[16] ?? 1)] : [6, bottom];
+  const week = comparesOrdinary ? labelWeeks.verdictOverOrdinary : labelWeeks.verdict;
+  const floor = comparesOrdinary ? plot.yOf(ordinaryPhotoLoads[week] ?? 1) : bottom;
   const below = { x: plot.xOf(week), y: Math.min((lowest + floor) / 2, bottom - size / 2 - 1) };
   return [...inside, text(below, wording, { ...font, colour: weeks === 0 ? "bright" : "red" })];
 }
@@ -133,7 +146,10 @@ function annotations(plot: Plot, subject: Subject, year: Placement, view: ChartV
     const at = { x: right, y: plot.yOf(limit) + side * (small / 2 + 3) };
     return text(at, wording, { size: small, colour: "blue", align: "end" });
   });
-  const ordinary = { x: plot.xOf(13), y: plot.yOf(ordinaryPhotoLoads[32] ?? 1) + small / 2 + 3 };
+  const ordinary = {
+    x: plot.xOf(labelWeeks.ordinary),
+    y: plot.yOf(ordinaryPhotoLoads[labelsEndWeek] ?? 1) + small / 2 + 3,
+  };
   return labelsThatFit(
     [
       verdict(plot, subject, year, large),
@@ -161,11 +177,14 @@ export function yearPanel(box: Box, view: ChartView, subject: Subject, year: Pol
   const { loads } = subject;
   const stripHeight = small + 10;
   const axisHeight = small + 8;
-  const x = box.x + (Math.max(...loads) > 8000 ? 3.9 : 3.2) * small;
-  const y = box.y + large + 12;
+  const peak = Math.max(...loads);
+  const ticksWidth = (peak > wideTicksLoad ? 3.9 : 3.2) * small;
+  const x = box.x + ticksWidth;
+  const headingHeight = large + 12;
+  const y = box.y + headingHeight;
   const bottom = box.y + box.height - axisHeight - stripHeight - 2;
-  const least = year.tiers.includes("cold") ? 0.5 : 3;
-  const most = 1.15 * Math.max(...loads);
+  const least = year.tiers.includes("cold") ? leastLoad.withCold : leastLoad.withoutCold;
+  const most = headroom * peak;
   const toY = linearScale(Math.log(least), Math.log(most), bottom, y);
   const xOf = linearScale(0, weeksFollowed, x, box.x + box.width - 1);
   const plot: Plot = { x, y, width: box.width - x, height: bottom - y, xOf, yOf: (load) => toY(Math.log(load)) };

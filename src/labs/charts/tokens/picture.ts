@@ -57,9 +57,10 @@ interface PlacedTile extends kit.TokenChunk {
 
 function setTiles(tiles: readonly kit.TokenChunk[], width: number, size: number): readonly (readonly PlacedTile[])[] {
   const isLarge = size > 12;
-const gap = isLarge ? size * 0.2 : 2;
-const padding = isLarge ? size * 0.33 : 2.5;
-const stripe = isLarge ? size * (size > 13 ? 1 : 0.8) : 8;
+  const gap = isLarge ? size * 0.2 : 2;
+  const padding = isLarge ? size * 0.33 : 2.5;
+  const stripeScale = size > 13 ? 1 : 0.8;
+  const stripe = isLarge ? size * stripeScale : 8;
   const lines: PlacedTile[][] = [[]];
   let x = 0;
   for (const { text: piece, tokens } of tiles) {
@@ -118,9 +119,9 @@ function draw(data: Prices, view: kit.PictureView<Prices>): kit.Marks {
   const { width, height, progress, previous } = view;
   const isSmall = kit.isNarrow(view);
   const titleSize = isSmall ? 13 : 17;
-const barHeight = isSmall ? 6 : 10;
-const headHeight = isSmall ? 28 : 42;
-const gap = isSmall ? 10 : 12;
+  const barHeight = isSmall ? 6 : 10;
+  const headHeight = isSmall ? 28 : 42;
+  const gap = isSmall ? 10 : 12;
   const small = { size: isSmall ? 12 : 13, colour: "muted" } as const;
   const hasMarkers = data.passages[0].tiles.some((tile) => tile.text === "");
   const source = "The text is Article 1 of the Universal Declaration of Human Rights.";

@@ -67,8 +67,8 @@ function setComment({ words, culprit }: ShownComment, width: number, size: numbe
 /** Draws a speech bubble. `turn` animates its flip, from 0 (edge-on) to 1. */
 function drawBubble(comment: ShownComment, box: kit.Box, turn: number, isSmall: boolean): kit.Marks {
   const size = isSmall ? 12 : 15;
-const padding = isSmall ? 6 : 12;
-const pitch = isSmall ? 15 : 20;
+  const padding = isSmall ? 6 : 12;
+  const pitch = isSmall ? 15 : 20;
   const { fate } = comment;
   const fill = fate === "kept" ? kit.pale("ink", 0.08) : kit.pale("red", fate === "flagged" ? 0.2 : 0.1);
   const stroke = fate === "kept" ? kit.pale("ink", 0.16) : kit.pale("red", 0.8);
@@ -130,9 +130,9 @@ function draw({ columns }: Blocking, view: kit.PictureView<Blocking>): kit.Marks
   const rows = width < 400 && view.height > 260 ? 20 : 10;
   const tallyHeight = (width * rows * rows) / sampleSize;
   const titleSize = isSmall ? 13 : 17;
-const headHeight = isSmall ? 36 : 30;
-const countHeight = isSmall ? 24 : 46;
-const gap = isSmall ? 6 : 9;
+  const headHeight = isSmall ? 36 : 30;
+  const countHeight = isSmall ? 24 : 46;
+  const gap = isSmall ? 6 : 9;
   const isStacked = isSmall || width < 270;
   const top = headHeight + (isStacked && !isSmall ? 16 : 0);
   const lines = columns.flatMap(({ comments }) =>

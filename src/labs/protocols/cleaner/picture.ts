@@ -204,8 +204,8 @@ function lanePins(version: Version, lane: number, today: number, end: number, { 
   const state = start + 7 > today ? "final" : version.status === "lost" ? "wrong" : "context";
   if (isBrief && state === "context") {
     const isInRightHalf = from > end / 2;
-const x = isInRightHalf ? from - 1 : from + end / 25;
-const align = isInRightHalf ? "end" : "start";
+    const x = isInRightHalf ? from - 1 : from + end / 25;
+    const align = isInRightHalf ? "end" : "start";
     return [...pins, pin(x, lane - 0.15, label(`${id} words`, "lasted seconds", { align }))];
   }
   const isInLine = rules.successor && !isBrief;

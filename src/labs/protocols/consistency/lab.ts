@@ -17,6 +17,7 @@ import {
   stories,
   type StoryName,
   toDisplayText,
+  lawPrefix,
 } from "./state";
 import { describeDivergence, models } from "./violations";
 
@@ -111,7 +112,7 @@ export default protocol<StoreTypes>({
   status(state) {
     if (state.role === "replica") return toDisplayText(state.copy.value ?? "no value yet");
     if (state.open) return "waiting";
-    return state.screen === "" ? "has not looked" : `“${toDisplayText(state.screen).replace("The law is: ", "")}”`;
+    return state.screen === "" ? "has not looked" : `“${toDisplayText(state.screen).replace(lawPrefix, "")}”`;
   },
   inspect,
   label,

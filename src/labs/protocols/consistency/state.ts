@@ -44,12 +44,15 @@ export const shortText = (value: string | null): string =>
 
 export type StoryName = "law" | "seat" | "fries" | "game" | "price" | "card";
 
+/** Starts what a client's screen says about the law. A status line has no room for it. */
+export const lawPrefix = "The law is: ";
+
 export const stories: Readonly<Record<StoryName, Story>> = {
   law: {
     title: "A law",
     object: "the law",
     values: ["no tax on olives", "half a tax on olives", "a tax on olives"],
-    says: (value) => (value === null ? "There is no law yet." : `The law is: ${value}.`),
+    says: (value) => (value === null ? "There is no law yet." : `${lawPrefix}${value}.`),
     done: (value) => `Passed: ${value}.`,
   },
   seat: {

@@ -15,7 +15,6 @@ import {
   type View,
   type World,
 } from "../lab-kit";
-import { voteText } from "./narration";
 import {
   binaryValues,
   type Config,
@@ -47,12 +46,13 @@ const stageOf = (round: number, phase: Process["phase"]): number => 2 * (round -
 
 function standingOf({ phase, preference, vote, decision }: Process): string {
   if (decision !== null) return `decides ${valueName(decision)}`;
-  return phase === "Vote" ? voteText(vote).replace(" for", "") : `prefers ${valueName(preference)}`;
+  if (phase !== "Vote") return `prefers ${valueName(preference)}`;
+  return vote === null ? "abstains" : `votes ${valueName(vote)}`;
 }
 
-/** Reads the stands from the steps, because one step can take a process through several phases. */
 export const idOf = ({ node, stage }: Pick<Stand, "node" | "stage">): string => `${node} stage ${stage}`;
 
+/** Reads the stands from the steps, because one step can take a process through several phases. */
 export function standsIn({ nodes, initial, steps }: Config & Trace<FlpTypes>): readonly Stand[] {
   const stands = new Map<string, Stand>();
   const arrivals = new Map<string, readonly NodeId[]>();

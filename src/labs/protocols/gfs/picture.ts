@@ -164,10 +164,10 @@ function endsOf(message: Message, from: string, to: string): BoardMessage {
 /** The ends of a client's arrows, which keep clear of its name and of each other. */
 function ports(id: string): Stroke[] {
   const isAnn = id === "Ann";
-const asks = isAnn ? 0.09 : 0.78;
-const hears = isAnn ? 0.25 : 0.73;
-const master = isAnn ? 0.39 : 0.67;
-const below = isAnn ? 0.19 : 0.76;
+  const asks = isAnn ? 0.09 : 0.78;
+  const hears = isAnn ? 0.25 : 0.73;
+  const master = isAnn ? 0.39 : 0.67;
+  const below = isAnn ? 0.19 : 0.76;
   return [
     stroke(`${id} now`, [[id === "Ann" ? 0.035 : 0.755, 0.19]]),
     stroke(`${id} asks`, [[asks, 0.02]]),

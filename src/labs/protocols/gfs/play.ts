@@ -107,8 +107,8 @@ function describeStale(view: Facts): string | undefined {
   const stale = staleReplicas(view);
   const listed = stale.filter((id) => view.stateOf("Master").replicas.includes(id));
   const isAnyListed = listed.length > 0;
-const named = isAnyListed ? listed : stale;
-const effect = isAnyListed ? "but the master still sends" : "so the master no longer sends";
+  const named = isAnyListed ? listed : stale;
+  const effect = isAnyListed ? "but the master still sends" : "so the master no longer sends";
   if (named.length === 0) return undefined;
   return `${joinList(named)} ${named.length > 1 ? "are" : "is"} stale, ${effect} clients there.`;
 }

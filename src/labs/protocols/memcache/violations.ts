@@ -52,8 +52,8 @@ export const invariants: Definition<MemcacheTypes>["invariants"] = {
     violated: (_, run) => {
       const { writer = "Ann", wrote, read = "old" } = findMissedWrite(run) ?? {};
       const isAnn = writer === "Ann";
-const subject = isAnn ? "She" : "He";
-const possessive = isAnn ? "her" : "his";
+      const subject = isAnn ? "She" : "He";
+      const possessive = isAnn ? "her" : "his";
       const text = `${subject} wrote “${valueName(valueAt(wrote))}”, and then read “${valueName(read)}”.`;
       return {
         sentence: `${writer} completed ${possessive} write and then read the old value.`,

@@ -39,9 +39,9 @@ function heartbeatLane(tint: NodeId, { steps, whole, now, live }: Facts): readon
   const start = Math.max((live ? now : Math.min(now, whole.steps.at(-1)?.at ?? 0)) + margin - span, 0);
   const x = (time: number): number => 50 + (Math.max(time - start, 0) / span) * 450;
   const isUpper = tint === "A";
-const truthY = isUpper ? 6 : 262;
-const y = isUpper ? 112 : 198;
-const side = isUpper ? -1 : 1;
+  const truthY = isUpper ? 6 : 262;
+  const y = isUpper ? 112 : 198;
+  const side = isUpper ? -1 : 1;
   const faults = steps.filter(({ node, kind }) => node === tint && /crash|restart|pause|resume/.test(kind));
   const phases = [{ at: 0, kind: "resume" }, ...faults].flatMap(({ at, kind }, n) => {
     const [text, state] = kind === "crash" ? ["crashed", "wrong"] : kind === "pause" ? ["paused", "pending"] : [];

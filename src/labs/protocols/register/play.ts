@@ -32,8 +32,8 @@ function describeOperation(id: NodeId, { kind, phase, version, heard }: Operatio
   // Replicas with a request or reply of this phase still in flight.
   const expected = view.inFlight.flatMap(({ from, to, message: { type, nth } }) => {
     const isQuery = phase === 1;
-const request = isQuery ? "Ask" : "Store";
-const reply = isQuery ? "Version" : "Stored";
+    const request = isQuery ? "Ask" : "Store";
+    const reply = isQuery ? "Version" : "Stored";
     if (nth !== view.stateOf(id).nth) return [];
     return type === request && from === id ? [to] : type === reply && to === id ? [from] : [];
   });

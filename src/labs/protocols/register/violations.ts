@@ -30,8 +30,10 @@ export function describeStaleRead(_: unknown, view: Violation<RegisterTypes>): V
   const stale = findStaleRead(view.operations);
   if (!stale) return undefined;
   const followsRead = stale.newer.kind === "read";
-const title = followsRead ? "The second read goes back in time" : "The read misses a finished write";
-const text = followsRead ? "The first did not pass its value on." : `Two groups of ${quorumSize(view)} need not share a replica.`;
+  const title = followsRead ? "The second read goes back in time" : "The read misses a finished write";
+  const text = followsRead
+    ? "The first did not pass its value on."
+    : `Two groups of ${quorumSize(view)} need not share a replica.`;
   return { sentence: staleSentence(stale.read, stale.newer), callout: { title, text }, on: ["later"] };
 }
 

@@ -241,9 +241,9 @@ function callsOf(fanOut: number, middle: number): Items {
     const x = middle + pitch * ((n % columns) - (columns - 1) / 2);
     const y = 84 + Math.floor(n / columns) * pitch;
     const isSlow = ms === slowMs;
-const tint = isSlow ? orange : blue;
-const size = isSlow ? 11 : pitch * 0.8;
-const style = isSlow ? "thick" : "thin";
+    const tint = isSlow ? orange : blue;
+    const size = isSlow ? 11 : pitch * 0.8;
+    const style = isSlow ? "thick" : "thin";
     return [
       (n < columns || ms === slowMs) &&
         stroke(

@@ -445,8 +445,12 @@ function clockItems(id: NodeId, own: Transaction | undefined, { axis, until }: P
     const earliest = middle - epsilon;
     const latest = maxTimestamp(middle + epsilon);
     // An interval that reaches back before the start of the run is given by its width.
-    const range = earliest < 0 ? `± ${epsilon} ms` : `${Math.floor(earliest)} to ${latest}`;
-    const words = { text: earliest < 0 ? range : `${verb} ${range}`, short: range.replace(" to ", "–") };
+    const width = `± ${epsilon} ms`;
+    const from = Math.floor(earliest);
+    const words =
+      earliest < 0
+        ? { text: width, short: width }
+        : { text: `${verb} ${from} to ${latest}`, short: `${from}–${latest}` };
     const look = { state, tint: clientOf(group), size: "small" } as const;
     return pin(
       [earliest, latest],
@@ -472,7 +476,7 @@ function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, v
   const group = groupOf(id);
   const entry = view.stateOf(id).log.entries.findLast(({ at }) => at > axis[0]);
   const tint = own ? clientOf(own.id) : entry && clientOf(entry.id);
-const at = own ? own.timestamp : entry?.at;
+  const at = own ? own.timestamp : entry?.at;
   if (at === undefined || own?.aborted) return [];
   const x = clamp(at, ...axis);
   const text = own?.isRead ? `reads as of ${at}` : `${ignoresClock(view) ? "own counter:" : "timestamp"} ${at}`;

@@ -69,8 +69,8 @@ function progressOf({ steps, stateOf }: Facts): string {
   const forward = finishedAt(gpu(-1), false);
   const backward = finishedAt(gpu(0), true);
   const isForward = forward < request.microbatches;
-const direction = isForward ? "forward" : "backward";
-const done = isForward ? forward : backward;
+  const direction = isForward ? "forward" : "backward";
+  const done = isForward ? forward : backward;
   return request.microbatches === 1
     ? `The ${direction} pass is under way.`
     : `The ${direction} pass is over for ${done} of ${request.microbatches} microbatches.`;

@@ -124,8 +124,8 @@ export function pillShapes(key: string, content: MarkContent, rect: Rect, m: Met
   const { text: words = "", tint, icon, badge } = content;
   if (icon && isPicture(icon)) return iconShapes(key, icon, rect, rect.height, { ink: "tinted", tint, opacity });
   const isUntinted = tint === undefined;
-const paint = isUntinted ? "hollow" : "solid";
-const ink = isUntinted ? "bright" : "inverse";
+  const paint = isUntinted ? "hollow" : "solid";
+  const ink = isUntinted ? "bright" : "inverse";
   const iconAt = { x: words === "" ? rect.x : left(rect) + rect.height * 0.58, y: rect.y };
   const textAt = { x: rect.x + (icon || badge !== undefined ? rect.height * 0.42 : 0), y: rect.y };
   return [
@@ -171,8 +171,8 @@ export function findBerth(route: Route, size: Size, canvas: Canvas, options: Ber
   ] as const;
   // A pill on a short route would hide it.
   const isShort = lengthOf(route) < size.height * 2;
-const onRoute = isShort ? 1.5 : 0;
-const besideRoute = isShort ? 0 : 0.45;
+  const onRoute = isShort ? 1.5 : 0;
+  const besideRoute = isShort ? 0 : 0.45;
   let best = {
     share: wanted,
     rect: { ...pointOnRoute(route, wanted), ...size },

@@ -54,8 +54,8 @@ export function layOutBoard(root: Mark, stage: Size, isLive = false): BoardLayou
   const gutter = needsGutters ? (isNarrow ? narrowMetrics : roomyMetrics).gutter : isNarrow ? 5 : EDGE;
   // A plot that fills the whole board supplies its own margins.
   const isPlot = root.kind === "plot";
-const across = isPlot ? 4 : gutter;
-const down = isPlot ? 2 : EDGE;
+  const across = isPlot ? 4 : gutter;
+  const down = isPlot ? 2 : EDGE;
   const room = { width: stage.width - 2 * across, height: stage.height - 2 * down };
   const zoomFor = (mark: Mark, m = roomyMetrics, squeeze = 0): number => {
     const { width, height } = measure(mark, m);

@@ -283,7 +283,7 @@ function drawDiscNote(mark: NodeMark, rim: Rect, canvas: Canvas, { opacity, orbi
 /** Finds a free position beside a disc, on the outside of its ring if possible. */
 function placeNote(size: Size, rim: Rect, orbit: Rect | undefined, canvas: Canvas): Rect | undefined {
   const dx = orbit ? (rim.x - orbit.x) / orbit.width : 0;
-const dy = orbit ? (rim.y - orbit.y) / orbit.height : 1;
+  const dy = orbit ? (rim.y - orbit.y) / orbit.height : 1;
   const beside = (side: number): Point => ({ x: rim.x + side * ((rim.width + size.width) / 2 + 5), y: rim.y });
   const over = (side: number, shift: number): Point => ({
     x: clamp(

@@ -105,7 +105,7 @@ export function drawCapsule({ id, cells, tint, pending }: BoardCapsule, canvas: 
     if (!next) continue;
     const isLevel = Math.abs(next.y - outline.y) < outline.height / 2;
     const from = isLevel ? { x: right(outline), y: outline.y } : { x: outline.x, y: bottom(outline) };
-const to = isLevel ? { x: left(next), y: next.y } : { x: next.x, y: next.y - next.height / 2 };
+    const to = isLevel ? { x: left(next), y: next.y } : { x: next.x, y: next.y - next.height / 2 };
     canvas.ground.push(
       line(`${id} neck ${index}`, from, to, {
         ...look,

@@ -82,10 +82,11 @@ export class Writer {
   }
 
   sections(sections: readonly Section[], level: number, isHidden: boolean): readonly string[] {
-    return sections.flatMap(({ isPrivate, style: choice, blocks, subsections }) => {
+    const isUnderlined = level === 2 && (sections[0]?.style ?? 0) % 3 === 0;
+    return sections.flatMap(({ isPrivate, blocks, subsections }) => {
       const hides = isHidden || isPrivate;
       const title = `${this.word(hides)}${isPrivate ? " #private" : ""}`;
-      const heading = level === 2 && choice % 3 === 0 ? `${title}\n---` : `${"#".repeat(level)} ${title}`;
+      const heading = isUnderlined ? `${title}\n---` : `${"#".repeat(level)} ${title}`;
       return [
         heading,
         this.word(hides),

@@ -10,10 +10,21 @@ export const libraries = {
   yaml: "yaml",
 };
 
-/** Makes a bundle `require` the libraries that it uses. In a web extension host, lazy.web.ts supplies them. */
+const parserOnDemand = `export default function Markdown(options) {
+  return new (require("markdown-it").default)(options);
+}`;
+
+/**
+ * Makes a bundle `require` the libraries that it uses. In a web extension host, lazy.web.ts supplies them. markdown-it
+ * is required only when a parser is created, because quick tests spare most notes a parse.
+ */
 export const librariesPlugin = {
   name: "libraries",
-  setup({ onResolve }) {
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^markdown-it$/ }, ({ path, namespace }) =>
+      namespace === "parser" ? undefined : { path, namespace: "parser", sideEffects: false },
+    );
+    onLoad({ filter: /.*/, namespace: "parser" }, () => ({ contents: parserOnDemand }));
     const filter = new RegExp(`^(\\..*/)?(${Object.keys(libraries).join("|")})(\\.js)?$`);
     onResolve({ filter }, ({ path }) => ({
       path: `./libraries/${filter.exec(path)[2]}.js`,

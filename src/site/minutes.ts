@@ -1,5 +1,6 @@
 // Finds a session's minutes in its text.
 import { isMinutesTitle } from "../reading/meeting/minutes-title";
+import { parseDay, parseInstant } from "../reading/schedule/instant";
 import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
 
@@ -23,6 +24,13 @@ export const holdsMinutes = (session: Session): boolean =>
   currentSections(session).some(
     ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== minutesAnchor || level > 2),
   );
+
+/** A day begins this much earlier in the easternmost time zone than in UTC. */
+const DAY_LEAD_MS = 14 * 3_600_000;
+
+/** A meeting that has no date counts as begun. */
+export const hasBegun = ({ meeting = "" }: Session, now: number): boolean =>
+  (parseInstant(meeting) ?? (parseDay(meeting) ?? now) - DAY_LEAD_MS) <= now;
 
 /** Moves the minutes to the start of the text. The result is only fit for rendering, since its lines have moved. */
 export function withMinutesFirst(session: Session): Session {

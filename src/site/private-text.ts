@@ -21,7 +21,7 @@ import { readSeason } from "../reading/typesetting";
 import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
-import { holdsMinutes } from "./minutes";
+import { hasBegun, holdsMinutes } from "./minutes";
 import { folderName, type SeasonFolder } from "./read-season-folder";
 
 /** It has no sources, so nothing that is derived from it can get around the filter. */
@@ -53,6 +53,7 @@ export function redactSeason(
   source: SeasonFolder,
   audience: Audience | undefined,
   registry: LabRegistry,
+  now: number,
 ): RedactedFolder {
   const { folder, warnings } = source;
   if (isPrivateFile(source.source ?? ""))
@@ -63,19 +64,24 @@ export function redactSeason(
   const isPublic = publicLineTest(page);
   const points = written.sessions.flatMap((session) => privatePoints(session));
   const minutes = !mayPublish(written, "minutes");
-  const redact = (text: string, isKept = isPublic): string => {
-    const signed = filterKeptLines(withoutPrivateParts(text, { points, minutes }), isKept);
+  const early = minutes ? [] : written.sessions.filter((session) => !hasBegun(session, now) && holdsMinutes(session));
+  const withholdsMinutes = (fileName: string): boolean => minutes || early.some((each) => each.fileName === fileName);
+  const redact = (text: string, isKept = isPublic, also = { points, minutes }): string => {
+    const signed = filterKeptLines(withoutPrivateParts(text, also), isKept);
     return mayPublish(written, "names") ? signed : withoutNames(signed);
   };
   const isAbout = (line: string): boolean => dayOffWithoutReason(line) === undefined && isPublic(line);
-  const texts = source.files.map((file) => ({ file, published: redact(file.source) }));
+  const texts = source.files.map((file) => ({
+    file,
+    published: redact(file.source, isPublic, { points, minutes: withholdsMinutes(file.fileName) }),
+  }));
   // A file that needs no more than its own public version is not parsed again.
   const files = texts.map(({ file, published }) =>
     published === withoutPrivateParts(file.source) ? file : { ...file, source: published },
   );
   const own = source.source && redact(source.source, isAbout);
   const season = publicSeason(readSeason(own, folderName(folder), files, registry, source.parsed).season);
-  const minuted = minutes ? season.sessions.find(holdsMinutes) : undefined;
+  const minuted = season.sessions.find((session) => withholdsMinutes(session.fileName) && holdsMinutes(session));
   if (minuted)
     throw new Error(
       `${join(folder, minuted.fileName)} has minutes that could not be withheld. Put them under the heading “## Minutes”.`,
@@ -101,7 +107,11 @@ export function redactSeason(
     ),
     about: season.body,
     callUrls: callUrlsOf(written),
-    withheld: [...describeOmissions(source, written), ...describeUnplaced(unplaced, page)],
+    withheld: [
+      ...early.map(({ number }) => `The minutes of session ${number}, because its meeting has not begun`),
+      ...describeOmissions(source, written),
+      ...describeUnplaced(unplaced, page),
+    ],
     isWithheld: withheldTest(
       texts.map(({ file }) => file.source).join("\n"),
       texts.map(({ published }) => published).join("\n"),

@@ -1,7 +1,7 @@
 // Decides which of a season's material is published.
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { collapseWhitespace, ellipsise, formatCount } from "../base/text";
+import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/text";
 import { authorOfNotes } from "../reading/notes/note-author";
 import { readNotes } from "../reading/notes/notes";
 import { mayPublish } from "../reading/publishing/audience";
@@ -205,6 +205,11 @@ function describeNote({ author, body, target }: Note, { number }: Session): stri
   return `A note on session ${number} (${author}): “${excerpt}”`;
 }
 
+function describeCommented(notes: readonly Note[], { number }: Session): string {
+  const authors = joinList([...new Set(notes.flatMap(({ author }) => author ?? []))]);
+  return `Of those, ${formatCount(notes.length, "note")} on session ${number} (${authors}), because a “%%” or “<!--” higher up in the file opens a comment`;
+}
+
 async function readSeasonNotes(
   folder: string,
   season: Season,
@@ -216,12 +221,15 @@ async function readSeasonNotes(
   const bySession = new Map<string, readonly Public<Note>[]>();
   const filtered = new Array<FilteredText>();
   const published = new Array<string>();
+  const commented = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
     const all = await notesOn(notesFolder, names, session);
     const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
+    const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");
+    if (mayPublish(season, "notes") && inComments.length > 0) commented.push(describeCommented(inComments, session));
     if (shown.length === 0) continue;
     const render = createNoteRenderer(season, session, registry);
     bySession.set(
@@ -232,7 +240,7 @@ async function readSeasonNotes(
   }
   const withheld =
     formatCount(withheldCount, "note") + (mayPublish(season, "notes") ? ", marked as private or on private text" : "");
-  return { bySession, filtered, published, withheld: withheldCount === 0 ? [] : [withheld] };
+  return { bySession, filtered, published, withheld: withheldCount === 0 ? [] : [withheld, ...commented] };
 }
 
 const bodiesOf = (notes: readonly Note[]): string =>

@@ -63,8 +63,9 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const written = await readSeasons(listed, userLabs, labFolders, userLabs.length === 0 ? preparsed : undefined);
   const audience = request.audience ?? audienceOf(written.map(({ season }) => season));
   const isShipped = (folder: string): boolean => shipped.includes(resolve(folder));
+  const now = Date.now();
   const sources = written.map((source) =>
-    isShipped(source.folder) ? unredacted(source) : redactSeason(source, audience, registryWith(userLabs)),
+    isShipped(source.folder) ? unredacted(source) : redactSeason(source, audience, registryWith(userLabs), now),
   );
   const own = await publishUserLabs(userLabs, sources);
   const labs = [...own.labs, ...shippedLabs];
@@ -89,7 +90,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     ideas: catalogue.ideas,
     // A simulation's bundle works only with the engine it was built with, so a cache must never mix two releases.
     assets: `assets/${contentHash(assets.values())}/`,
-    now: Date.now(),
+    now,
     previousCalendars: await readCalendars(out, ownSeasons.map(calendarPath)),
   };
   const files = await renderFiles(content, [...assets, ...own.modules], isCancelled);

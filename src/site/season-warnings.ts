@@ -4,19 +4,15 @@ import { describeDoubleBookings } from "../reading/planner/review-plan";
 import { parseInstant, utcOffsetOf, zoneOffsetMinutes } from "../reading/schedule/instant";
 import { meetingTimeLabels } from "../reading/schedule/meeting";
 import type { Season, Session } from "../reading/session/session";
-import { hasMinutes } from "./minutes";
-import { hasMet } from "./pages/meeting-facts";
 
 export const seasonWarnings = (season: Season, now: number): readonly string[] => [
   ...describeDoubleBookings(readPlan(season, ["UTC"], now)),
-  ...season.sessions.flatMap((session) => {
-    const warnings = [
-      hasMinutes(session) && !hasMet(session, now) && "it has not met yet, but has minutes, which will be public.",
-      hasStaleOffset(season, session) &&
-        `${session.meeting} ignores a clock change, and is announced as ${meetingTimeLabels(season, session, "en-US")[0]}.`,
-    ];
-    return warnings.flatMap((warning) => (warning === false ? [] : `Session ${session.number}: ${warning}`));
-  }),
+  ...season.sessions
+    .filter((session) => hasStaleOffset(season, session))
+    .map(
+      (session) =>
+        `Session ${session.number}: ${session.meeting} ignores a clock change, and is announced as ${meetingTimeLabels(season, session, "en-US")[0]}.`,
+    ),
 ];
 
 /** Whether a meeting in summer is written with the group's winter offset, or the reverse, as after copying a date. */

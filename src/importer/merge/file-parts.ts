@@ -1,5 +1,7 @@
 // Splits a session or season file into units of merging: fields, readings, points and sections. Concatenating the parts
 // restores the file.
+import { fencedLines, readBlocks } from "../../reading/markdown/block-model";
+import { findFrontMatter } from "../../reading/markdown/front-matter";
 
 export interface FilePart {
   /** Stable across versions of the file: "title", "readings/raft/link", "point/s1.a.1". */
@@ -18,8 +20,8 @@ export function parentKey({ key }: Pick<FilePart, "key">): string {
 
 export function splitIntoParts(text: string): readonly FilePart[] {
   const lines = text.match(/.*(?:\n|$)/g)?.filter((line) => line !== "") ?? [];
-  const end = lines[0]?.trimEnd() === "---" ? lines.findIndex((line, at) => at > 0 && line.trimEnd() === "---") : -1;
-  const keys = [...frontKeys(lines.slice(0, end + 1)), ...bodyKeys(lines.slice(end + 1))];
+  const bodyLine = text.startsWith("---") ? (findFrontMatter(text)?.bodyLine ?? 0) : 0;
+  const keys = [...frontKeys(lines.slice(0, bodyLine)), ...bodyKeys(lines.slice(bodyLine))];
   const parts: { key: string; text: string }[] = [];
   for (const [at, line] of lines.entries()) {
     const key = keys[at] ?? "";
@@ -54,11 +56,9 @@ function frontKeys(lines: readonly string[]): readonly string[] {
 function bodyKeys(lines: readonly string[]): readonly string[] {
   let key = "text";
   let point = "";
-  let fence = "";
-  return lines.map((line) => {
-    const mark = /^\s*(`{3,}|~{3,})/.exec(line)?.[1] ?? "";
-    if (fence !== "" || mark !== "") {
-      fence = fence === "" ? mark : mark.startsWith(fence) ? "" : fence;
+  const fenced = fencedLines(readBlocks(lines.join("")));
+  return lines.map((line, at) => {
+    if (fenced.has(at)) {
       if (point !== "" && key === `point/${point}`) key = `point/${point}/below`;
       return key;
     }
@@ -69,7 +69,8 @@ function bodyKeys(lines: readonly string[]): readonly string[] {
       key = `point/${opened}`;
     } else if (point !== "" && /^:::\s*$/.test(line)) {
       const closed = `point/${point}/end`;
-      [point, key] = ["", `point/${point}/after`];
+      key = `point/${point}/after`;
+      point = "";
       return closed;
     } else if (point !== "" && line.trim() === "") key = `point/${point}/below`;
     else if (point === "" && heading !== undefined) key = `section ${heading}`;

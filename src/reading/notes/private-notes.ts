@@ -4,7 +4,7 @@ import { readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
 import { findComments } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
-import { isLoneTag, withParagraphsJoined } from "../publishing/private-blocks";
+import { isDashedHeading, opensWithTags, withParagraphsJoined } from "../publishing/private-blocks";
 import { isPrivateFile } from "../publishing/private-text";
 import type { Note } from "./note";
 import { type NotesFile, rawTextOf } from "./notes-file";
@@ -14,7 +14,7 @@ type Part = NotesFile["parts"][number];
 /** What is open between two parts. */
 interface Scope {
   /** The outermost private heading, with its text as written. */
-  readonly section?: { readonly level: number; readonly raw: string } | undefined;
+  readonly section?: { readonly level: number; readonly raw: string; readonly isDashed: boolean } | undefined;
   /** The opening mark of a comment. */
   readonly comment?: string | undefined;
 }
@@ -41,10 +41,11 @@ function scopeAfter(part: Part, before: Scope): Scope {
     if (block.kind !== "heading") continue;
     const offset = lines.slice(0, block.start).join("\n").length;
     const isCommented = comments.some(({ from, to }) => from < offset && offset < to);
-    if (section && block.level <= section.level && !isCommented) section = undefined;
-    const last = isLoneTag(blocks[at + 1], lines) ? blocks[at + 1] : block;
+    const isDashed = isDashedHeading(block);
+    if (section && block.level <= section.level && !isCommented && (section.isDashed || !isDashed)) section = undefined;
+    const last = opensWithTags(blocks[at + 1], lines) ? blocks[at + 1] : block;
     const heading = lines.slice(block.start, last?.end).join("\n");
-    if (hasPrivateTag(heading)) section ??= { level: block.level, raw: heading };
+    if (hasPrivateTag(heading)) section ??= { level: block.level, raw: heading, isDashed };
   }
   return { section, comment: unclosed?.opening };
 }

@@ -41,12 +41,17 @@ export function lineOffsets(lines: readonly string[]): readonly number[] {
 const isCode = (block: Block): boolean =>
   block.kind === "indented code" || (block.kind === "fence" && block.info !== "page");
 
-/** The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment. */
+/**
+ * The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment, but an indented
+ * block that is a single "%%" comment is one.
+ */
 export function findComments(markdown: string, blocks?: readonly Block[]): readonly Comment[] {
   if (!mayHaveComment(markdown)) return [];
   const offsets = lineOffsets(markdown.split("\n"));
   const offsetOf = (line: number): number => offsets[line] ?? markdown.length;
   const leaves = allBlocks(blocks ?? readIntendedBlocks(markdown)).filter(({ children }) => children.length === 0);
+  const isIndentedComment = ({ kind, start, end }: Block): boolean =>
+    kind === "indented code" && /^\s*%%(?:(?!%%)[^])*%%\s*$/.test(markdown.slice(offsetOf(start), offsetOf(end)));
   const comments: Comment[] = [];
   const marks = /\\[\\`<%]|`+|<!--|%%/g;
   let next = 0;
@@ -56,7 +61,7 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
     const leaf = leaves[next];
     const isInLeaf = leaf !== undefined && offsetOf(leaf.start) <= from;
     const closing = commentMarks.get(mark);
-    if (isInLeaf && isCode(leaf)) marks.lastIndex = offsetOf(leaf.end);
+    if (isInLeaf && isCode(leaf) && !isIndentedComment(leaf)) marks.lastIndex = offsetOf(leaf.end);
     else if (closing !== undefined) {
       const at = markdown.indexOf(closing, marks.lastIndex);
       marks.lastIndex = at < 0 ? markdown.length : at + closing.length;

@@ -18,9 +18,19 @@ export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\
 /** Whether a block consists of tags alone, "#private" among them. Such a block is about its surroundings. */
 export function isLoneTag(block: Block | undefined, lines: readonly string[]): boolean {
   if (block?.kind !== "paragraph" && block?.kind !== "comment") return false;
-  const text = lines.slice(block.start, block.end).join("\n");
-  return hasPrivateTag(text) && !/[\p{L}\p{N}]/u.test(text.replace(/#[\p{L}\p{N}_/-]+|^\W*tags?::?/giu, ""));
+  return isOnlyTags(lines.slice(block.start, block.end).join("\n"));
 }
+
+const isOnlyTags = (text: string): boolean =>
+  hasPrivateTag(text) && !/[\p{L}\p{N}]/u.test(text.replace(/#[\p{L}\p{N}_/-]+|^\W*tags?::?/giu, ""));
+
+/** Whether a block tags the heading or the file that it opens. Text may follow directly below the line of tags. */
+export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
+  isLoneTag(block, lines) || (block?.kind === "paragraph" && isOnlyTags(lines[block.start] ?? ""));
+
+/** Whether a heading is underlined with dashes. Its author may have meant a paragraph with a rule below it. */
+export const isDashedHeading = (block: Block): boolean =>
+  block.kind === "heading" && block.level === 2 && block.end - block.start > 1;
 
 /** Rejoins the paragraphs that a comment has split, as one does when wrapping happens to give it lines of its own. */
 export function withParagraphsJoined(blocks: readonly Block[], lines: readonly string[]): readonly Block[] {
@@ -63,19 +73,49 @@ const holdsMark = (range: LineRange, { marked }: MarkedText): boolean =>
 function rangesOf(block: Block, position: Position, text: MarkedText): readonly LineRange[] {
   switch (block.kind) {
     case "list":
-      return block.children.flatMap((item) => rangesOfItem(item, text));
+      return block.children
+        .flatMap((item) => rangesOfItem(item, text))
+        .map((range) => (range.end < block.end ? range : { ...range, end: withDependants(block, position, text).end }));
+    case "quote":
+      return [withDependants(block, position, text)];
     case "container":
       return rangesOfContainer(block, position.end, text);
     case "table":
-      return text.marked.has(block.start) ? [block] : block.children.filter((row) => holdsMark(row, text));
+      return rangesOfTable(block, text);
     case "fence":
       return rangesOfFence(block, position.end, text);
     case "paragraph":
     case "comment":
-      return isLoneTag(block, text.lines) ? withNeighbours(position) : [withDependants(block, position, text)];
+      if (isLoneTag(block, text.lines)) return withNeighbours(position);
+      return [withDependants(block, position, text), ...enclosures(block, position, text)];
     default:
       return [block];
   }
+}
+
+/** A line of tags directly below a table is parsed as its last row, but is meant for all of it. */
+function rangesOfTable(table: Block, text: MarkedText): readonly LineRange[] {
+  const rows = table.children.filter((row) => holdsMark(row, text));
+  const isWhole = rows.some(({ start }) => start === table.start || isOnlyTags(text.lines[start] ?? ""));
+  return isWhole ? [table] : rows;
+}
+
+/** Returns the formula or the HTML disclosure that a paragraph opens or closes. Blank lines split those into blocks. */
+function enclosures(block: Block, { blocks, at, end }: Position, { lines }: MarkedText): readonly LineRange[] {
+  const textOf = (each: Block): string => lines.slice(each.start, each.end).join("\n");
+  const count = (each: Block, mark: RegExp): number => textOf(each).match(mark)?.length ?? 0;
+  const depthChange = (each: Block): number => count(each, /<details\b/gi) - count(each, /<\/details>/gi);
+  if (depthChange(block) > 0) {
+    let depth = 0;
+    const last = blocks.slice(at).find((each) => (depth += depthChange(each)) <= 0);
+    return [{ start: block.start, end: last?.end ?? end }];
+  }
+  const hasOneMark = (each: Block): boolean => each.kind === "paragraph" && count(each, /^\s*\$\$\s*$/gm) === 1;
+  if (!hasOneMark(block)) return [];
+  const halves = blocks.filter(hasOneMark);
+  const index = halves.indexOf(block);
+  const other = halves[index % 2 === 0 ? index + 1 : index - 1] ?? block;
+  return [{ start: Math.min(block.start, other.start), end: Math.max(block.end, other.end) }];
 }
 
 /** A mark in a nested item leaves the outer one public. */
@@ -112,11 +152,11 @@ function rangesOfFence(fence: Fence, parentEnd: number, { lines, marked }: Marke
 
 const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
 
-/** Extends a paragraph over the blocks that it introduces: those that touch it or are indented below it. */
+/** Extends a block over the blocks that it introduces: those that touch it or are indented below it. */
 function withDependants(block: Block, { blocks, at }: Position, { lines }: MarkedText): LineRange {
   const indent = indentOf(lines[block.start] ?? "");
   let { end } = block;
-  for (let next = at + 1; next < blocks.length && block.kind === "paragraph"; next++) {
+  for (let next = at + 1; next < blocks.length && block.kind !== "comment"; next++) {
     const { kind, start, end: nextEnd } = blocks[next] ?? block;
     const touches = start === end && !["heading", "container", "comment", "rule"].includes(kind);
     if (!touches && indentOf(lines[start] ?? "") <= indent) break;
@@ -142,7 +182,7 @@ function sectionOpenedAt(position: Position, text: MarkedText): LineRange | unde
       : undefined;
   }
   const above = blocks[at - 1];
-  if (above?.kind === "heading" && isLoneTag(block, text.lines))
+  if (above?.kind === "heading" && opensWithTags(block, text.lines))
     return sectionFrom({ ...position, at: at - 1 }, above.level);
   return isPointComment(block, text) ? minutesFrom(position, text) : undefined;
 }
@@ -157,12 +197,14 @@ function sectionFrom({ blocks, at, end }: Position, level: number): LineRange {
     while (blocks[first - 1]?.kind === "comment") first--;
     return blocks[first]?.start ?? end;
   };
+  const usesDashes = blocks.slice(0, at + 1).some(isDashedHeading);
   const endsSection = (index: number): boolean => {
     const block = blocks[index];
     const above = blocks[index - 1];
     // The author may have meant the heading to lie inside the container that it cuts short.
     const cutsContainer = above?.kind === "container" && !above.isClosed;
-    return block?.kind === "heading" && block.level <= level && !cutsContainer;
+    if (block?.kind !== "heading" || cutsContainer) return false;
+    return block.level <= level && (usesDashes || !isDashedHeading(block));
   };
   let next = at + 1;
   while (next < blocks.length && !endsSection(next)) next++;

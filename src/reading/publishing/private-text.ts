@@ -8,12 +8,13 @@ import {
   findComments,
   lineOffsets,
   mayHaveComment,
+  withoutComments,
   withoutOverrunningComments,
   withoutRanges,
   withoutSyntaxComments,
 } from "./comments";
-import { hasPrivateTag, newPrivateLineTest } from "./privacy";
-import { coveredRanges, isLoneTag, pointComment, withParagraphsJoined } from "./private-blocks";
+import { hasPrivateTag, newPrivateLineTest, type Public } from "./privacy";
+import { coveredRanges, opensWithTags, pointComment, withParagraphsJoined } from "./private-blocks";
 
 export interface AlsoWithheld {
   readonly minutes?: boolean;
@@ -40,6 +41,10 @@ export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): s
   // Removing a block can change the structure of what remains, so that is checked in turn.
   return result === text ? markdown : withoutPrivateText(result, also);
 }
+
+/** For text that is shown without a session's syntax, and so keeps no comments at all. */
+export const publicText = (markdown: string): Public<string> =>
+  withoutComments(withoutPrivateText(markdown)) as Public<string>;
 
 /** Removes only what the tags on lines that `known` lacks cover. */
 export function withoutNewPrivateText(markdown: string, known: string): string {
@@ -134,8 +139,10 @@ function withUnusedDefinitions(
 
 const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").toUpperCase();
 
-/** Enough for a title, its underline, and a line of tags below it. */
-const headLines = 12;
+/** Enough for a banner, a comment, a title and a line of tags below it. */
+const headLines = 40;
+
+const onlyPictures = /^(?:\s*!\[(?:\[[^\]]*\]\]|[^\]]*\]\([^)]*\)))*\s*$/;
 
 /** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
@@ -150,9 +157,15 @@ export function isPrivateFile(source: string): boolean {
     .slice(bodyOffset)
     .trimStart()
     .split(/\r\n?|\n/, headLines);
-  const [first, second] = withParagraphsJoined(readIntendedBlocks(lines.join("\n")), lines);
+  if (!lines.some(hasPrivateTag)) return false;
+  const isDecoration = ({ start, end }: Block): boolean => {
+    const text = lines.slice(start, end).join("\n");
+    return !hasPrivateTag(text) && onlyPictures.test(withoutComments(text));
+  };
+  const blocks = readIntendedBlocks(lines.join("\n")).filter((block) => !isDecoration(block));
+  const [first, second] = withParagraphsJoined(blocks, lines);
   const isTitle = first?.kind === "heading" && first.level === 1;
-  return isTitle ? hasPrivateTag(first.text) || isLoneTag(second, lines) : isLoneTag(first, lines);
+  return isTitle ? hasPrivateTag(first.text) || opensWithTags(second, lines) : opensWithTags(first, lines);
 }
 
 /** Removes the names from questions. The guide's own label stays. */

@@ -1,17 +1,37 @@
 // The way out for notes: the website, the exports and a new session take them from here.
+import { linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
 import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
 
 /** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
-export const publicNotes = (notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] =>
-  notes.flatMap((note) => {
+export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] {
+  const kept = notes.flatMap((note) => {
     if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
     const shown = withoutNoteComments(withoutWithheldContext(note, isWithheld));
     const wasOnlyComment = shown.body === "" && note.body !== "" && !note.citation && !note.target.quote;
-    return wasOnlyComment ? [] : [shown as Public<Note>];
+    return wasOnlyComment ? [] : [shown];
   });
+  return withoutUncitedFootnotes(kept) as readonly Public<Note>[];
+}
+
+/** A footnote's text lies at the end of the file, and so in the last note, whichever note cites it. */
+function withoutUncitedFootnotes(notes: readonly Note[]): readonly Note[] {
+  const cited = new Set(notes.flatMap(({ body }) => body.match(/(?<=\[)\^[^\]\s]+(?=\](?!:))/g) ?? []));
+  const shortened = notes.map((note) => {
+    if (!note.body.includes("[^")) return note;
+    const uncited = readBlocks(note.body).filter(
+      (block) => block.kind === "definition" && block.label.startsWith("^") && !cited.has(block.label),
+    );
+    if (uncited.length === 0) return note;
+    const omitted = new Set(uncited.flatMap(linesOfBlock));
+    const lines = splitIntoLines(note.body).filter((_, at) => !omitted.has(at));
+    return { ...note, body: lines.join("\n").trimEnd() };
+  });
+  // One footnote may cite another.
+  return shortened.every((note, at) => note === notes[at]) ? notes : withoutUncitedFootnotes(shortened);
+}
 
 /** For a reader who has expressly chosen to export their private notes too. These stay private wherever they go. */
 export const notesWithConsent = (notes: readonly Note[]): readonly Public<Note>[] =>

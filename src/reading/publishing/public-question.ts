@@ -1,9 +1,8 @@
 // The part of a member's question that may reach the group, whether through its folder, a message or the clipboard.
-import { withoutComments } from "./comments";
 import { hasPrivateMarks, hasPrivateTag, type Public } from "./privacy";
-import { withoutPrivateText } from "./private-text";
+import { publicText } from "./private-text";
 
-export const publicQuestionText = (text: string): string => withoutComments(withoutPrivateText(text)).trim();
+export const publicQuestionText = (text: string): string => publicText(text).trim();
 
 export interface QuestionText {
   readonly text: string;

@@ -5,6 +5,7 @@ import { plainQuestion } from "../path/answer-notes";
 import { partTitle } from "../path/path";
 import { checkSteps, readSteps, readyStep } from "../path/steps";
 import { withReferencedLabs } from "../session/referenced-labs";
+import { withoutComments } from "../publishing/comments";
 import type { Reading, Session } from "../session/session";
 import { type IndexedSession, sinceTitle, type StepText } from "./documents";
 
@@ -30,7 +31,7 @@ export function searchableSession(session: Session): IndexedSession {
 }
 
 const plainText = (markdown: string): string =>
-  collapseWhitespace(plainQuestion(markdown.replaceAll(/<!--[^]*?-->|`/g, "")));
+  collapseWhitespace(plainQuestion(withoutComments(markdown).replaceAll("`", "")));
 
 const stepText = (step: string, title: string, ...texts: readonly (string | undefined)[]): StepText => ({
   anchor: pathAnchor(step),

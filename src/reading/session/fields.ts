@@ -6,6 +6,9 @@ import { closestMatch } from "./closest-match";
 import { replacementFixes, type QuickFix, type TextRange, Problems } from "./problem";
 import type { EntryFormat, FieldName, FieldSpec, Format, Need, OptionOf } from "./field-spec";
 
+/** These can make a file private, so they are no misspelt fields. */
+const privacyProperties: ReadonlySet<string> = new Set(["tag", "tags", "private"]);
+
 /**
  * One YAML mapping, such as the whole front matter or one reading. `what` names it in error messages. Each accessor
  * accepts only the fields that the format `F` declares with the matching type. A field is required if `F` says so,
@@ -206,7 +209,7 @@ export class YamlFields<F extends Format = Format> {
   #checkKeys(): void {
     const free = this.#format.filter(({ name }) => !this.#keys.has(name));
     for (const key of this.#keys.keys()) {
-      if (this.#format.some(({ name }) => name === key)) continue;
+      if (this.#format.some(({ name }) => name === key) || privacyProperties.has(key)) continue;
       const suggestion =
         free.find(({ commonMistakes: mistakes }) => mistakes?.includes(key.toLowerCase()))?.name ??
         closestMatch(

@@ -2,6 +2,7 @@
 // aliases are not followed, and the input size is bounded.
 import { LineCounter, type ParsedNode, parseDocument } from "yaml";
 import { findMergeConflicts, keepFirstSides } from "../conflict";
+import { findFrontMatter } from "../markdown/front-matter";
 import type { QuickFix, TextRange, Problems } from "./problem";
 import { recoverYamlFields } from "./recover-yaml";
 
@@ -42,13 +43,14 @@ export function normalisedSource(source: string, problems: Problems): string {
   return keepFirstSides(text, conflicts);
 }
 
+/** Recovers the fields if either line of dashes is missing, and reports that. */
 export function splitFrontMatter(text: string, problems: Problems): Parts {
-  const blank = /^(?:[ \t]*\n)*/.exec(text)?.[0] ?? "";
-  const [mark = ""] = /^---[ \t]*(?:\n|$)/.exec(text.slice(blank.length)) ?? [];
-  const start = blank.length + mark.length;
-  const yamlLine = countLines(text.slice(0, start));
-  const end = /^---[ \t]*$/m.exec(text.slice(start));
-  if (mark === "" && (end === null || !/^[A-Za-z][\w-]*:[ \t\n]/.test(text.slice(start)))) {
+  const [opening = "", blank = "", mark = ""] = /^((?:[ \t]*\n)*)(---[ \t]*(?:\n|$))?/.exec(text) ?? [];
+  const yamlLine = countLines(opening);
+  const rest = text.slice(opening.length);
+  const marked = `---\n${rest}`;
+  const closed = findFrontMatter(marked);
+  if (mark === "" && (!closed || !/^[A-Za-z][\w-]*:[ \t\n]/.test(rest))) {
     problems.error(
       { line: 0 },
       "This file has no front matter. Start it with a line “---”, the fields and another line “---”.",
@@ -61,17 +63,11 @@ export function splitFrontMatter(text: string, problems: Problems): Parts {
       { line: 0 },
       "Delete the blank lines above the front matter, or other programs will treat it as text.",
     );
-  if (end !== null) {
-    const yaml = text.slice(start, start + end.index);
-    return {
-      yaml,
-      yamlLine,
-      body: text.slice(start + end.index + end[0].length + 1),
-      bodyLine: yamlLine + countLines(yaml) + 1,
-    };
+  if (closed) {
+    const { yaml, bodyOffset } = closed;
+    return { yaml, yamlLine, body: marked.slice(bodyOffset), bodyLine: yamlLine + countLines(yaml) + 1 };
   }
   // Heuristic: most files have no blank lines between fields, and their body starts with a heading.
-  const rest = text.slice(start);
   const length = /^(?:[ \t]*$|#{2,6} )/m.exec(rest)?.index ?? rest.length;
   const bodyLine = yamlLine + countLines(rest.slice(0, length));
   problems.error(

@@ -6,7 +6,7 @@ import { parseDay, parseInstant } from "../../reading/schedule/instant";
 import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meeting";
 import type { Reading, Season, Session } from "../../reading/session/session";
 import type { SiteContent } from "../content";
-import { hasMinutes } from "../minutes";
+import { hasBegun, hasMinutes } from "../minutes";
 import { formatSize } from "../season-files";
 import { Icon } from "../../views/icon";
 import { assignedReadings, type Entry, isInstruction, paperUrl } from "./guides";
@@ -14,14 +14,10 @@ import { Avatar, inWords, MaybeLink } from "./parts";
 
 export const startOf = ({ meeting = "" }: Session): number | undefined => parseInstant(meeting) ?? parseDay(meeting);
 
-/** A day begins this much earlier in the easternmost time zone than in UTC. */
-const DAY_LEAD_MS = 14 * 3_600_000;
-
 /** Whether the page leads with what the meeting produced. A meeting that has not begun stays upcoming regardless. */
 export function hasMet(session: Session, now: number): boolean {
-  const { meeting = "", cancelled, recording } = session;
-  const start = parseInstant(meeting) ?? (parseDay(meeting) ?? now) - DAY_LEAD_MS;
-  return !cancelled && start <= now && (hasMinutes(session) || recording !== undefined);
+  const { cancelled, recording } = session;
+  return !cancelled && hasBegun(session, now) && (hasMinutes(session) || recording !== undefined);
 }
 
 /** Returns the attributes from which the browser tells whether a meeting is still to come. */

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import { isLeftOpen } from "../../reading/meeting/recap";
+import { isLeftOpen } from "../../reading/publishing/public-recap";
 import { otherFigures } from "../../reading/meeting/running-order";
 import { Icon } from "../../views/icon";
 import { FileStatus } from "../pdf/file-status";

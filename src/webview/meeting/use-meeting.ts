@@ -1,7 +1,9 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { type Position, stageAt, stepBack, stepForward } from "../../reading/meeting/moves";
-import { type Recap, recapOf, recapText } from "../../reading/meeting/recap";
+import { type Recap, recapText } from "../../reading/meeting/recap";
+import type { Public } from "../../reading/publishing/privacy";
+import { recapOf } from "../../reading/publishing/public-recap";
 import { type Material, recapStop, runningOrder } from "../../reading/meeting/running-order";
 import type { PaperState } from "../pdf/paper-state";
 import { createStore, type ReadableStore, useStore } from "../platform/store";
@@ -83,7 +85,7 @@ export function useMeeting(props: ScreenProps) {
   };
   const drafted = actions.drafts.all("minutes").map(({ question }) => question);
   const minuted = [...agenda.minuted, ...drafted];
-  const recap = (): Recap => recapOf(stops, minuted, (id) => actions.minutes.entry(id));
+  const recap = (): Public<Recap> => recapOf(stops, minuted, (id) => actions.minutes.entry(id));
   const forward = (): { readonly label: string; readonly act: () => void } => {
     const move = stepForward(stop, agenda.charts, progress);
     const next = stops[at + 1];

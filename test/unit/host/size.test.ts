@@ -33,6 +33,13 @@ describe("the gzipped size of what the editor loads", () => {
   });
 });
 
+it("the host's services load the Markdown parser only to create one", () => {
+  const code = readFileSync(join(projectRoot, "dist/create-services.js"), "utf8");
+  expect(code.match(/(?:return new ?\()?require\("[./\w]*markdown-it\.js"\)/g)).toEqual([
+    expect.stringMatching(/^return new/),
+  ]);
+});
+
 it("the pages load the Markdown parser only on demand", () => {
   const hasParser = (file: string) => readFileSync(join(projectRoot, file), "utf8").includes("reference_definition");
   const files = ["reader", "read-it", "think", "paper", "site"].flatMap((name) =>

@@ -138,8 +138,26 @@ describe("publishing a season", () => {
     const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace(/2001-\S+/, "2099-07-01T18:00+01:00");
     const typed = "[^1] $\\nope$ [a](lab:none) [b](session:none) #private\n\n```lab\n: :\n```\n";
     site.write("sessions/spring/3-leases.md", `${source}\n${typed}`);
-    expect((await site.publish()).warnings.join()).toMatch(/no footnote.*not met yet.*clock change.*7:00/s);
+    expect((await site.publish()).warnings.join()).toMatch(/no footnote.*clock change.*7:00/s);
     expect(sequences().map((sequence, at) => Math.sign(sequence - before[at]!))).toEqual([0, 0, 1]);
+  });
+
+  it("withholds the minutes of a meeting until it begins", async () => {
+    const site = project();
+    const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace("heliograph", "SECRETMINUTES");
+    site.write("sessions/spring/3-leases.md", source.replace("2001-", "2099-"));
+    expect((await site.publish()).withheld).toContain("The minutes of session 3, because its meeting has not begun");
+    expect(site.secrets()).not.toContain("SECRETMINUTES");
+    site.write("sessions/spring/3-leases.md", source);
+    await site.publish();
+    expect(site.secrets()).toContain("SECRETMINUTES");
+  });
+
+  it("says whose notes an unclosed comment hides", async () => {
+    const site = project();
+    site.write("sessions/spring/season.md", seasonText("publish: [notes]\n"));
+    site.write("notes/spring/2-clocks.md", "**Note** ^n-aaaaaaaaa1\n\n100%% sure\n\n**Note** ^n-aaaaaaaaa2\n\nb\n");
+    expect((await site.prepare()).withheld.join()).toMatch(/1 note on session 2 \(The organiser\).*opens a comment/);
   });
 
   it("lists the address for questions among what becomes public", async () => {

@@ -25,7 +25,7 @@ function repository(files: Readonly<Record<string, string | Uint8Array>>) {
     write,
     published: async () => {
       const labs = createLabRegistry([]);
-      const source = redactSeason(await readSeasonFolder(season, labs), undefined, labs);
+      const source = redactSeason(await readSeasonFolder(season, labs), undefined, labs, Date.now());
       const { content } = await publishableSeason(source, labs, []);
       return JSON.stringify([content.season, ...content.notes]);
     },

@@ -5,7 +5,8 @@ import type { AgendaQuestion } from "../../../../src/reading/meeting/agenda";
 import { citingDetour, detourTo } from "../../../../src/reading/meeting/detour";
 import { noMinutes } from "../../../../src/reading/meeting/minutes";
 import { type Position, stageAt, stepBack, stepForward } from "../../../../src/reading/meeting/moves";
-import { recapOf, recapText } from "../../../../src/reading/meeting/recap";
+import { recapOf } from "../../../../src/reading/publishing/public-recap";
+import { recapText } from "../../../../src/reading/meeting/recap";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import {
   editionWarning,

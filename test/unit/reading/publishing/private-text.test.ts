@@ -26,6 +26,14 @@ it.each([
   ["what is indented below a paragraph", "x #private||    y||a", "|a"],
   ["a callout", "> [!NOTE] x #private|> y|>|> - z||a", "|a"],
   ["a callout of that type", "> [!private]- x|> y||a", "|a"],
+  ["a section whose line of tags has text below it", "### x|#private|y||z|## a", "## a"],
+  ["a section past a rule directly below its text", "### x #private||y|---||z|## a", "## a"],
+  ["a child that is indented too little", "1. a|2. x #private|  - y||b", "1. a||b"],
+  ["a quotation that touches an item", "- x #private|> y||a", "|a"],
+  ["a code block that touches an item", "- x #private|```|y|```||a", "|a"],
+  ["a list that touches a quotation", "> x #private|- y||a", "|a"],
+  ["a formula with a blank line in it", "a||$$|x||y|$$|#private||b", "a|||b"],
+  ["an HTML disclosure", "<details><summary>x #private</summary>||y||</details>||a", "|a"],
   ["a quotation with its lazy line", "> x #private|y||a", "|a"],
   ["a list item whose second paragraph is tagged", "- x||  y #private|- a", "- a"],
   ["a nested item, but not its parent", "- a|  - x #private|  - b", "- a|  - b"],
@@ -77,6 +85,7 @@ it.each([
 
 it("#private removes a row of a table, or the table if its header is tagged", () => {
   expect(withoutPrivateText("| a |\n|-|\n| x #private |\n| b |")).toBe("| a |\n|-|\n| b |");
+  expect(withoutPrivateText("| x |\n|-|\n| y |\n#private\n\na")).toBe("\na");
   expect(withoutPrivateText("| x #private |\n|-|\n| y |\n\na")).toBe("\na");
 });
 
@@ -86,6 +95,7 @@ it.each([
   ["a %% x||```|%% b||%%y%%", "a b||"],
   ["a|%% x||y", "a|"],
   ["a <!-- x||y", "a"],
+  ["a||\t%%x%%", "a||\t"],
   ["`<!-- a -->` ``%%b%%`` \\%%", "`<!-- a -->` ``%%b%%`` \\%%"],
   ["` %%x%%||`", "`||`"],
   ["```|%%a%%|```||    <!-- b -->", "```|%%a%%|```||    <!-- b -->"],
@@ -104,6 +114,10 @@ it.each([
   ["---|a: 1|---||# x #private", true],
   ["# x||#private||y", true],
   ["#private||y", true],
+  ["#private|y", true],
+  ["%% a %%||#private||y", true],
+  ["![[banner]]||# x||![](b.png)||#private||y", true],
+  ["a||#private||y", false],
   ["---|tags: [non-private]|title: Private keys|note: private|---|# a|## x #private", false],
 ])("whether %j is private as a whole: %s", (source, isPrivate) => expect(isPrivateFile(lines(source))).toBe(isPrivate));
 
@@ -133,6 +147,13 @@ it.each([
       lines(`## Minutes|${others}`),
     );
 });
+
+it("a session's tags are not taken for a misspelt field", () =>
+  expect(
+    parseSession(lines("---|id: s|tags: [private]|---"), "s.md", { lab: () => undefined, ids: [] })
+      .problems.map(({ message }) => message)
+      .join(),
+  ).not.toContain("Unknown field"));
 
 it("a private point's minutes without a heading end at the next question's", () =>
   expect(withoutPrivateText(lines("<!-- point: p -->|x|#### y|### a"), { points: [{ id: "p", text: "x?" }] })).toBe(

@@ -35,3 +35,11 @@ it.each([
 ])("a highlight on “%s” is published without the private text beside it", (exact, prefix, suffix) =>
   expect(publicNotes([on(exact, prefix, suffix)], isWithheld)).toEqual([on(exact)]),
 );
+
+it.each([
+  ["a private note", "x[^2] #private", []],
+  ["a comment", "b %%x[^2]%%", ["b"]],
+])("a footnote that only %s cites is withheld", (_, citing, rest) => {
+  const notes = [note(citing), note("a[^1]\n\n[^1]: c\n\n[^2]: y[^3]\n\n[^3]: z")];
+  expect(publicNotes(notes).map(({ body }) => body)).toEqual([...rest, "a[^1]\n\n[^1]: c"]);
+});

@@ -49,7 +49,10 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   } else {
     console.log([...check.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
   }
-  if (papers.size === 0 && folder === undefined) throw new UsageError("Name the paper's file with --pdf.");
+  if (papers.size === 0 && folder === undefined)
+    throw new UsageError(
+      "The exit code is 2, because the guide was not compared with its paper. Name the paper's file with --pdf, or add --proofs FOLDER to check only the runs.",
+    );
   return check.problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 

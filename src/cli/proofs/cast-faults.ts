@@ -1,15 +1,14 @@
 // Compares a guide's cast with the names that its runs show.
-import { wordReplacer } from "../../lab-kit/word-replacer";
+import { joinList } from "../../base/text";
+import type { Casts } from "../../reading/scenes/scene";
 import type { Problem } from "../../reading/session/problem";
 import type { Session } from "../../reading/session/session";
 import { tintHues } from "../../views/draw/colours";
 import { error, type Fault, type Proof, warning } from "./proof";
 import { type Subject, visibleText } from "./subjects";
-import { labelsIn } from "./transcript";
+import { labelsIn, mentions } from "./transcript";
 
 type Row = Subject & Proof;
-
-const mentions = (text: string, name: string): boolean => wordReplacer({ [name]: "\0" })(text).includes("\0");
 
 const shownIn = ({ panels, notes, nodes = [] }: Row): string =>
   [...panels.flatMap(({ marks, lines }) => [...lines, ...labelsIn(marks)]), ...notes, ...nodes].join("\n");
@@ -48,7 +47,7 @@ export function castProblems({ casts, body, bodyLine }: Session, rows: readonly 
     });
     return onLineOf(lab, faults);
   });
-  return [...onLineOf("colours", ofColours), ...ofNames, ...strangers(body, rows)];
+  return [...onLineOf("colours", ofColours), ...ofNames, ...strangers(body, rows), ...staleNames(rows, names)];
 }
 
 /** Reports each node that a scene names although the text never does, at the first such scene. */
@@ -68,6 +67,37 @@ function strangers(body: string, rows: readonly Row[]): readonly Problem[] {
       return nodes
         .filter((name) => !reported.has(name) && mentions(shown, name) && !aliases(name).some(isIntroduced))
         .filter((name) => reported.add(name))
-        .map((name) => ({ line, ...warning(`The text never mentions “${name}”. Introduce it, or cast it.`) }));
+        .map((name) => ({ ...warning(`The text never mentions “${name}”. Introduce it, or cast it.`), line }));
     });
+}
+
+/** The given names that examples use. Without a dictionary, no other name can be told from a sentence's first word. */
+const givenNames = new Set(
+  `Ada Alex Alice Amy Ana Ann Anna Anne Bea Ben Beth Bob Carl Carla Carol Charlie Chris Cleo Dan Dana Dave David Ella Emma
+  Eric Erin Eva Eve Fay Finn Fred Gus Hal Hana Heidi Ian Ida Ivan Ivy Jack Jane Jill Jim Joe John Judy Kate Kim Leo Lily Liz
+  Lucy Mallory Mary Maya Mia Mike Ned Nina Noah Olga Omar Oscar Paul Peggy Pete Peter Rex Rita Sam Sara Sarah Sue Ted Tess
+  Tim Tina Tom Trent Uma Vera Victor Walter Wendy Zoe`.split(/\s+/),
+);
+
+/**
+ * Reports the names that no run of the guide has, as an earlier draft leaves them: a given name in only one passage, a
+ * node with a number that the run lacks, or a name that the cast has replaced.
+ */
+function staleNames(rows: readonly Row[], casts: Casts): readonly Problem[] {
+  const shown = rows.map(shownIn).join("\n");
+  const withoutNumber = (name: string): string => name.replace(/\d+$/, "#");
+  return rows.flatMap(({ kind, nodes, lab = "", text, line }) => {
+    if (!nodes || kind !== "scene") return [];
+    const isOnlyHere = (name: string): boolean =>
+      !rows.some((row) => row.text !== text && row.kind === "scene" && mentions(row.text.join("\n"), name));
+    const looksLikeNode = (name: string): boolean =>
+      (givenNames.has(name) && isOnlyHere(name)) ||
+      (/\d$/.test(name) && nodes.some((node) => withoutNumber(node) === withoutNumber(name))) ||
+      (name.length > 1 && Object.hasOwn(casts[lab] ?? {}, name));
+    // A name that a surname follows is a real person's.
+    const names = text.join("\n").match(/\b[A-Z][a-z]*\d*\b(?! [A-Z])/g) ?? [];
+    return [...new Set(names)]
+      .filter((name) => looksLikeNode(name) && !mentions(shown, name))
+      .map((name) => ({ ...warning(`The text names “${name}”, but its run has only ${joinList(nodes)}.`), line }));
+  });
 }

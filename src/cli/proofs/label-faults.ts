@@ -11,6 +11,20 @@ import { labelsIn } from "./transcript";
 export const overlapFaults = (marks: Marks): readonly Fault[] =>
   findIllegibleText(marks, pictureSize).map((problem) => error(`On a small laptop, ${problem}.`));
 
+interface WrittenText {
+  readonly text: string;
+  /** The id of the innermost mark that holds the text. */
+  readonly id: string | undefined;
+}
+
+/** Returns every text in a simulation's description of its picture, except for the ids. */
+function textsIn(value: unknown, id?: string): readonly WrittenText[] {
+  if (typeof value === "string") return [{ text: value, id }];
+  if (typeof value !== "object" || value === null) return [];
+  const own = "id" in value && typeof value.id === "string" ? value.id : id;
+  return Object.entries(value).flatMap(([key, part]) => (key === "id" ? [] : textsIn(part, own)));
+}
+
 const largeStage = { width: 900, height: 760 };
 
 /**
@@ -21,11 +35,17 @@ export function checkLabels(clip: Clip, passage: string): Pick<Proof, "notes" | 
   const marks = clipPicture(clip);
   const labels = labelsIn(marks);
   const roomy = labelsIn(clipPicture(clip, clip.to, largeStage));
-  const written = (): string => JSON.stringify(diagramSourceOf({ ...clip, cursor: clip.to }).picture) ?? "";
+  const sourcesOf = (label: string): readonly WrittenText[] =>
+    textsIn(diagramSourceOf({ ...clip, cursor: clip.to }).picture).filter(({ text }) => text.includes(label));
   // An author may end a label with an ellipsis, as in "Saving…".
   const isShortened = (label: string): boolean =>
-    !roomy.includes(label) || (written().includes(label.slice(0, -1)) && !written().includes(label));
+    !roomy.includes(label) || (sourcesOf(label.slice(0, -1)).length > 0 && sourcesOf(label).length === 0);
   const cut = labels.filter((label) => /\S…$/.test(label) && isShortened(label));
+  const describeCut = (label: string): string => {
+    const [source] = sourcesOf(label.slice(0, -1));
+    if (!source) return `“${label}” is cut short`;
+    return `the label “${source.text}”${source.id === undefined ? "" : ` of “${source.id}”`} is cut short at “${label}”`;
+  };
   const shown = new Set(labels.flatMap(splitWords));
   const dropped = [...new Set(roomy)]
     .filter((label) => !cut.some((start) => label.startsWith(start.slice(0, -1))))
@@ -38,7 +58,7 @@ export function checkLabels(clip: Clip, passage: string): Pick<Proof, "notes" | 
     notes: dropped.length > 0 ? [`Shown only on a larger screen: ${dropped.join(" | ")}`] : [],
     faults: [
       ...overlapFaults(marks),
-      ...cut.map((label) => error(`On a small laptop, “${label}” is cut short.`)),
+      ...cut.map((label) => error(`On a small laptop, ${describeCut(label)}.`)),
       ...dropped
         .filter(isNamed)
         .map((label) => warning(`The text uses “${label}”, which a small laptop does not show.`)),

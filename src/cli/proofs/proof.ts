@@ -11,7 +11,10 @@ export interface Panel {
   readonly lines: readonly string[];
 }
 
-export type Fault = Pick<Problem, "severity" | "message">;
+export interface Fault extends Pick<Problem, "severity" | "message"> {
+  /** The zero-based line of the file, if it is not the subject's own. */
+  readonly line?: number | undefined;
+}
 
 export interface Proof {
   readonly panels: readonly Panel[];

@@ -2,6 +2,8 @@
 // process (`isolated-command.ts`).
 import { setImmediate } from "node:timers/promises";
 import { errorMessage } from "../../base/errors";
+import { uniqueBy } from "../../base/maps";
+import { joinList, plural } from "../../base/text";
 import { guideScenesOf } from "../../reading/scenes/guide-scenes";
 import type { GuideScenes } from "../../reading/scenes/scene";
 import type { Problem } from "../../reading/session/problem";
@@ -67,10 +69,21 @@ export async function proofread({ session, source, registry, labFiles }: Guide, 
     rows.push({ ...subject, ...(proofs.get(subject) ?? proofOf(played, subject, frames)) });
   }
   const problems = [
-    ...rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line }))),
+    ...rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line: fault.line ?? line }))),
     ...(only.length === 0 ? [...castProblems(session, rows), ...unclaimed] : []),
   ];
-  return { title: session.title, rows, problems };
+  return { title: session.title, rows, problems: withoutRepeats(problems) };
+}
+
+/** One mistake in a simulation can show in every scene, so each message is given once, with its other lines. */
+function withoutRepeats(problems: readonly Problem[]): readonly Problem[] {
+  const sorted = problems.toSorted((one, other) => one.line - other.line);
+  return uniqueBy(sorted, ({ message }) => message).map((first) => {
+    const repeats = sorted.filter(({ message, line }) => message === first.message && line !== first.line);
+    const lines = [...new Set(repeats.map(({ line }) => String(line + 1)))];
+    if (lines.length === 0) return first;
+    return { ...first, message: `${first.message} Also on ${plural(lines.length, "line")} ${joinList(lines)}.` };
+  });
 }
 
 function select(subjects: readonly Subject[], only: readonly string[]): readonly Subject[] {

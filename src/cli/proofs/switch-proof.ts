@@ -9,7 +9,7 @@ import { numbersMissingFrom } from "./claims";
 import { checkLabels } from "./label-faults";
 import { clipPanels, clipPicture } from "./panels";
 import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "./proof";
-import { allWordsOf, clipTranscript, labelsIn } from "./transcript";
+import { allWordsOf, clipTranscript, labelsIn, narrationOf, stemsOf } from "./transcript";
 
 export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSwitch, frames: Frames): Proof {
   const words = placed.rule;
@@ -27,13 +27,13 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
   // A switch without a title promises nothing about its scene's run.
   const report = words.decisions ? error : warning;
   if (!pair) {
-    const message = "This switch changes the outcome of no run in the guide, so the checker has to search for one.";
+    const message = `Switching off “${rule.id}” changes the outcome of no run in the guide, so the checker has to search for one.`;
     return { ...emptyProof, notes: [statement], faults: [report(message)] };
   }
   const { kept, broken, harm, isOwn } = pair;
   const shown = frames === "all" ? frames : "last";
   const failsAnyway = kept.run.violations().some(({ property, step }) => property === rule.protects && step <= kept.to);
-  const borrowed = `This switch does not change the outcome of its scene's run, so “${kept.scenario.id}” is played.`;
+  const borrowed = `Switching off “${rule.id}” does not change the outcome of this scene's run, so the scenario “${kept.scenario.id}” is played instead. Check the rule and the scene's cue.`;
   return {
     panels: [
       ...clipPanels(kept, `With the rule: ${kept.decision}`, shown),
@@ -47,8 +47,8 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
       `Cause: ${harm.cause}`,
     ],
     faults: [
-      ...(isOwn ? titleFaults(pair, words) : [report(borrowed)]),
-      ...(failsAnyway ? [error("The run fails with the rule too.")] : []),
+      ...(isOwn ? [...titleFaults(pair, words), ...orderFaults(pair, words)] : [report(borrowed)]),
+      ...(failsAnyway ? [error(`The run fails with “${rule.id}” too.`)] : []),
       ...[kept, broken].flatMap((side) => checkLabels(side, "").faults),
     ],
     nodes: kept.run.model.nodes.map((node) => lab.presenter.word(node)),
@@ -62,3 +62,30 @@ const titleFaults = ({ kept, broken }: Pair, { decisions }: Switch): readonly Fa
   numbersMissingFrom(`${wordsOf(kept)} ${wordsOf(broken)}`, decisions?.join("\n") ?? "").map((number) =>
     warning(`The switch's title says ${number}, which neither run shows.`),
   );
+
+const stemsAtDecision = (side: Side): ReadonlySet<string> =>
+  stemsOf(narrationOf({ ...side, to: side.decidedAt }, Math.max(side.decidedAt - 1, 0)).join(" "));
+
+/**
+ * Guesses that the decisions are swapped if the second has words that only the side with the rule says. The first is no
+ * evidence alone, because a step without the rule often says what should have happened.
+ */
+function orderFaults({ kept, broken }: Pair, { decisions }: Switch): readonly Fault[] {
+  if (!decisions) return [];
+  const [withRule, withoutRule] = decisions;
+  const keptStems = stemsAtDecision(kept);
+  const brokenStems = stemsAtDecision(broken);
+  /** For each word that only this decision has: 1 if only the side with the rule says it, and -1 if only the other. */
+  const leanings = (decision: string, other: string): readonly number[] =>
+    [...stemsOf(decision)]
+      .filter((stem) => !stemsOf(other).has(stem))
+      .map((stem) => Number(keptStems.has(stem)) - Number(brokenStems.has(stem)));
+  const first = leanings(withRule, withoutRule);
+  const second = leanings(withoutRule, withRule);
+  const secondFitsRule = second.includes(1) && !second.includes(-1);
+  const firstFitsRule = first.reduce((total, each) => total + each, 0) > 0;
+  // The first word that differs is usually the verb, which outweighs the others.
+  const verbsAreSwapped = second[0] === 1 && first[0] !== 1;
+  if (!secondFitsRule || (firstFitsRule && !verbsAreSwapped)) return [];
+  return [warning(`Judging by its words, “${withoutRule}” is what happens with the rule, which a title names first.`)];
+}

@@ -1,5 +1,7 @@
 // Everything that a clip or a chart says, as text for claims to be matched against.
 import { beatsOf, type Clip, lineOf } from "../../lab-kit/story/clip";
+import { wordReplacer } from "../../lab-kit/word-replacer";
+import { splitWords } from "../../reading/words";
 import type { Drawing } from "../../views/chart/drawing";
 import { placeMarks } from "../../views/chart/placed-marks";
 import type { Marks } from "../../views/draw/marks";
@@ -13,7 +15,7 @@ export interface Transcript {
   readonly narration: readonly string[];
   /** The stage's own lines, each of which may cover several steps. */
   readonly captions: readonly string[];
-  /** The words in the last picture. */
+  /** The labels in the last picture, one on each line. */
   readonly picture: string;
 }
 
@@ -37,7 +39,7 @@ export function narrationOf({ lab, setup, run, to }: Clip, from: number): readon
 export const clipTranscript = (clip: Clip, from = clip.from): Transcript => ({
   narration: narrationOf(clip, from),
   captions: beatsOf(clip).map((beat) => lineOf(clip, beat)),
-  picture: labelsIn(clipPicture(clip)).join(" "),
+  picture: labelsIn(clipPicture(clip)).join("\n"),
 });
 
 export function chartTranscript(frames: readonly Drawing[]): Transcript {
@@ -47,3 +49,13 @@ export function chartTranscript(frames: readonly Drawing[]): Transcript {
 
 export const allWordsOf = ({ narration, captions, picture }: Transcript): string =>
   [...narration, ...captions, picture].join("\n");
+
+/** Returns the words that carry a text's meaning, without their endings, so that "refuses" matches "refused". */
+export const stemsOf = (text: string): ReadonlySet<string> =>
+  new Set(
+    splitWords(text)
+      .filter((word) => !/^(?:the|an?|its?|is|has|to|of|and|for|in|on|at|as|by|with|from|that|his|her|s)$/.test(word))
+      .map((word) => (word.length > 3 ? word.replace(/(?:e?s|ed|ing|e)$/, "") : word)),
+  );
+
+export const mentions = (text: string, name: string): boolean => wordReplacer({ [name]: "\0" })(text).includes("\0");

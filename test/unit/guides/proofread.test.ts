@@ -1,5 +1,6 @@
 // Plants mistakes in a correct guide and in its simulation, and proofreads it.
 import { describe, expect, it } from "vitest";
+import { numbersMissingFrom } from "../../../src/cli/proofs/claims";
 import { playGuide, proofOf } from "../../../src/cli/proofs/proof-of";
 import { proofread } from "../../../src/cli/proofs/proofread";
 import { proofsPage } from "../../../src/cli/proofs/proofs-page";
@@ -39,7 +40,7 @@ Oslo has crashed after [ballot 1](run:), and Rome asks Cairo. Tea is <b>hot</b>.
 
 - [ ] Coffee. <!-- shows: proposes coffee -->
   Cairo has voted.
-- [x] Tea. <!-- shows: Rome … tea; never: Violated -->
+- [x] Tea. <!-- shows: Rome … proposes tea; never: Violated -->
   It may have been chosen.
 
 > [Rome gives up its coffee](lab:paxos/leader-leaves#again)
@@ -90,11 +91,18 @@ it.each([
   ["from: chosen", "fault: drop * Nothing", /^error: This fault cannot happen/],
   ["hide: Oslo", "hide: Paris", /^error: “hide: Paris” hides nothing/],
   ["[ballot 1]", "[ballot 11]", /^error: The run does not show “ballot 11”/],
-  ["shows: Rome … tea; never", "shows: tea … Rome crashes; never", /^error: The ticked answer .* lacks “Rome crashes”/],
+  [
+    "shows: Rome … proposes tea; never",
+    "shows: tea … Rome crashes; never",
+    /^error: The ticked answer .* lacks “Rome crashes”/,
+  ],
   ["never: Violated", "never: tea", /^error: The ticked answer .* should never show “tea”/],
   ["wait; shows: Rome … tea", "wait; shows: coffee is chosen", /^error: The run does not show “coffee is chosen”/],
   ["gives up its coffee", "gives up in ballot 17", /^warning: The headline says 17/],
-  ["leader-leaves#again", "one-leader", /^error: This switch/],
+  ["leader-leaves#again", "one-leader", /^error: Switching off “B3”/],
+  ['#asked "from', '#again "from', /^warning: This scene already plays .* “Rome … proposes tea”/],
+  ["Tea is chosen again / Agreement is violated", "Rome proposes coffee / Rome proposes tea", /^warning: Judging by/],
+  ["after [ballot 1](run:), and", "after ballot 1. Patience: [1](run:). And", /^warning: .* 1 only in another sense/],
   ["Tea is chosen again /", "Tea wins ballot 17 /", /^warning: The switch's title says 17/],
   ["overload#0", "overload", /^error: The text names the button “Try a celebrity”/],
   ["Lima = Cairo", "Lima = Cairo, Paris = Bern", /^warning: No run of this guide has “Paris”/],
@@ -107,11 +115,40 @@ it.each([
   expect(await messagesAfter(right, wrong)).toContainEqual(expect.stringMatching(message));
 });
 
+it.each(["Eve", "Lima"])("reports the stale name %s", async (name) => {
+  const { problems } = await proofsOf(correct.replace("Rome asks Cairo", `Rome asks ${name}`));
+  expect(problems.map(({ message }) => message)).toEqual([expect.stringContaining(`The text names “${name}”`)]);
+});
+
+it("reports a headline's crash that does not happen", async () => {
+  const source = `${correct.split("## Drinks")[0]}## Drinks\n\n> [Oslo crashes](lab:paxos/one-leader)\n\nOslo leads.\n`;
+  const { problems } = await proofsOf(source, ["one-leader"]);
+  expect(problems.map(({ message }) => message)).toEqual([expect.stringContaining("nothing crashes")]);
+});
+
+it("reports a number without a run, although another passage has the same one", async () => {
+  const { problems } = await proofsOf(correct.replace("## Discussion\n", "## Discussion\n\nSee [ballot 1](run:).\n"));
+  expect(problems.map(({ message }) => message)).toEqual(["There is no run beside “ballot 1”."]);
+});
+
+it("gives a repeated message once, with its other lines", async () => {
+  const source = correct
+    .replace("[ballot 1]", "[ballot 11]")
+    .replace("#again)\n", "#again)\n\nIn [ballot 11](run:).\n");
+  const { problems } = await proofsOf(source, ["#asked", "#again"]);
+  expect(problems.map(({ message }) => message)).toEqual([expect.stringMatching(/“ballot 11”\. Also on line \d+\.$/)]);
+});
+
+it("does not take a list's numerals for numbers", () => {
+  expect(numbersMissingFrom("", "1. Read.\n2. Write 5 rows.")).toEqual(["5"]);
+});
+
 it("reports a tick that has moved to another answer", async () => {
   const moved = correct.replace("- [ ] Coffee", "- [x] Coffee").replace("- [x] Tea", "- [ ] Tea");
-  expect((await proofsOf(moved, ["#again"])).problems.map(({ message }) => message)).toEqual([
-    expect.stringMatching(/^The ticked answer is “Coffee.”/),
-    "The run bears out “Tea.”, which is not the ticked answer.",
+  const { problems } = await proofsOf(moved, ["#again"]);
+  expect(problems.map(({ line, message }) => [moved.split("\n")[line]?.slice(0, 9), message])).toEqual([
+    ["- [x] Cof", expect.stringMatching(/^The ticked answer is “Coffee.”/)],
+    ["- [ ] Tea", "The run bears out “Tea.”, which is not the ticked answer."],
   ]);
 });
 
@@ -149,7 +186,9 @@ describe("a mistake in the simulation", () => {
         ...board,
         root: mapMarks(board.root, (mark) => (mark.kind === "cell" ? { ...mark, text } : mark)),
       }));
-    expect(faultsWith("#again", { picture })).toContainEqual(expect.stringMatching(/“Avery\w*…” is cut short/));
+    expect(faultsWith("#again", { picture })).toContainEqual(
+      expect.stringMatching(/“Avery\w*longword” of “.+” is cut short at “Avery\w*…”/),
+    );
   });
 });
 

@@ -40,7 +40,7 @@ Oslo has crashed after [ballot 1](run:), and Rome asks Cairo. Tea is <b>hot</b>.
 
 - [ ] Coffee. <!-- shows: proposes coffee -->
   Cairo has voted.
-- [x] Tea. <!-- shows: Rome … proposes tea; never: Violated -->
+- [x] Tea. <!-- shows: Rome … propose tea; never: Violated -->
   It may have been chosen.
 
 > [Rome gives up its coffee](lab:paxos/leader-leaves#again)
@@ -92,7 +92,7 @@ it.each([
   ["hide: Oslo", "hide: Paris", /^error: “hide: Paris” hides nothing/],
   ["[ballot 1]", "[ballot 11]", /^error: The run does not show “ballot 11”/],
   [
-    "shows: Rome … proposes tea; never",
+    "shows: Rome … propose tea; never",
     "shows: tea … Rome crashes; never",
     /^error: The ticked answer .* lacks “Rome crashes”/,
   ],
@@ -100,8 +100,8 @@ it.each([
   ["wait; shows: Rome … tea", "wait; shows: coffee is chosen", /^error: The run does not show “coffee is chosen”/],
   ["gives up its coffee", "gives up in ballot 17", /^warning: The headline says 17/],
   ["leader-leaves#again", "one-leader", /^error: Switching off “B3”/],
-  ['#asked "from', '#again "from', /^warning: This scene already plays .* “Rome … proposes tea”/],
-  ["Tea is chosen again / Agreement is violated", "Rome proposes coffee / Rome proposes tea", /^warning: Judging by/],
+  ['#asked "from', '#again "from', /^warning: This scene already plays .* “Rome … propose tea”/],
+  ["Tea is chosen again / Agreement is violated", "Rome ignores the vote / Rome wants tea", /^warning: Judging by/],
   ["after [ballot 1](run:), and", "after ballot 1. Patience: [1](run:). And", /^warning: .* 1 only in another sense/],
   ["Tea is chosen again /", "Tea wins ballot 17 /", /^warning: The switch's title says 17/],
   ["overload#0", "overload", /^error: The text names the button “Try a celebrity”/],

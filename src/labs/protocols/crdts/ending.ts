@@ -16,12 +16,14 @@ function describe(replica: Replica): string {
 
 export const ending: Ending<CrdtTypes> = {
   observe({ nodes, stateOf }) {
-    return nodes.map((node, at) => {
+    const views = nodes.map((node, at) => {
       const replica = stateOf(node);
       const hasDiverged = nodes
         .map(stateOf)
         .some((other) => haveSameUpdates(other, replica) && valueText(other) !== valueText(replica));
       return { who: node, face: faces[at], text: describe(replica), isWrong: hasDiverged || !hasCorrectCount(replica) };
     });
+    // Two people who see the same wrong thing would crowd out the one who disagrees with them.
+    return views.filter(({ text, isWrong }, at) => !isWrong || views.findIndex((other) => other.text === text) === at);
   },
 };

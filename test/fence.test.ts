@@ -1,4 +1,4 @@
-// Architecture rules that can be checked mechanically: layer dependencies, forbidden globals and size limits.
+// Architecture rules that can be checked mechanically: layer dependencies and forbidden globals.
 import { describe, expect, it } from "vitest";
 import { folderOrder, layerOf, layers, packages, pure } from "./layers";
 import { importsOf, readSources, target } from "./source-files";

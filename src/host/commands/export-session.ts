@@ -113,7 +113,10 @@ async function markdownFiles(
     content,
     locale: vscode.env.language,
     pictureFile: (reference) => pictures.find((each) => sameReference(each.reference, reference))?.path,
-    drawingFile: (name, svg) => addFigure(name, standaloneSvg(svg, css) ?? ""),
+    drawingFile(name, svg) {
+      const text = standaloneSvg(svg, css);
+      return text === undefined ? undefined : addFigure(name, text);
+    },
   });
   return [
     { uri: target, content: markdown },

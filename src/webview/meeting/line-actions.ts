@@ -7,16 +7,17 @@ import type { Meeting } from "./use-meeting";
 /** Earlier releases kept the question that was being added under this key. */
 const emptyLine = { type: "question", key: "agenda", text: "", by: "" } as const;
 
-export function lineOf(meeting: Meeting) {
+export function bottomLineOf(meeting: Meeting) {
   const { drafts, minutes, stop, isOverview } = meeting;
   const draft = drafts.get("question", emptyLine.key) ?? emptyLine;
   const isCounting = stop.question?.hands !== undefined && !isOverview && !meeting.view.isRevealed;
   const members = meeting.stops.flatMap(({ question }) => question?.by ?? []);
   const typed = parseLine(draft.text, isCounting, members);
   const filedUnder = isOverview ? recapStop : stop;
-  const type = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
+  const setText = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
-  const file = (): void => meeting.edit(filedUnder, { text: withMinute(minutes.entry(filedUnder.id).text, minute) });
+  const addToMinutes = (): void =>
+    meeting.edit(filedUnder, { text: withMinute(minutes.entry(filedUnder.id).text, minute) });
   const ask = (text: string, by: string): void => {
     const id = meeting.add({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
     if (isOverview) meeting.select({ id });
@@ -28,7 +29,7 @@ export function lineOf(meeting: Meeting) {
       case "empty":
         return isOverview ? { hint: "", act: meeting.forward.act } : { hint: "" };
       case "minutes":
-        return { hint: "add to the minutes", act: file };
+        return { hint: "add to the minutes", act: addToMinutes };
       case "count":
         return { hint: "count the hands", act: () => meeting.set({ hands: typed.hands }) };
       case "question":
@@ -40,5 +41,5 @@ export function lineOf(meeting: Meeting) {
       }
     }
   };
-  return { ...enter(), text: draft.text, typed, isCounting, filedUnder, file, type };
+  return { ...enter(), text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
 }

@@ -5,14 +5,14 @@ import { newPrivateLineTest } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
 import { Button, IconButton } from "../ui/button";
-import { lineOf } from "./line-actions";
+import { bottomLineOf } from "./line-actions";
 import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
 
 export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { stops, stop, at, isOverview, progress, minutes, forward } = meeting;
   const field = useRef<HTMLTextAreaElement>(null);
-  const line = lineOf(meeting);
+  const line = bottomLineOf(meeting);
   const { isEditing = false } = progress;
   useLayoutEffect(() => (isEditing ? undefined : field.current?.focus()), [stop.id, isOverview, progress]);
   const { typed } = line;
@@ -20,26 +20,26 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const move = (act: () => void) => (): void => {
     field.current?.focus();
     if (typed.kind === "minutes" || typed.kind === "question" || (typed.kind === "find" && typed.query && !line.act))
-      line.file();
-    line.type("");
+      line.addToMinutes();
+    line.setText("");
     act();
   };
   const goOn = move(typed.kind === "count" ? () => meeting.set({ hands: typed.hands, step: 1 }) : forward.act);
   const toggleOverview = move(() => (isOverview ? meeting.open(stop.id) : meeting.select(stop)));
   const toggleEditor = (): void => meeting.set({ isEditing: !isEditing });
   const endSearch = (): void => {
-    line.type("");
+    line.setText("");
     meeting.set({ detour: undefined });
   };
   const enter = (): void => {
     line.act?.();
     // A search stays for the next match, until typing replaces it.
     if (typed.kind === "find" || !line.act) field.current?.select();
-    else line.type("");
+    else line.setText("");
   };
   useKeys((event, isLineEmpty) => {
     const { key, shiftKey, ctrlKey, metaKey, target } = event;
-    if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.type("/")) : undefined;
+    if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.setText("/")) : undefined;
     if (key === "PageDown") return goOn;
     if (key === "PageUp") return move(meeting.back);
     if (key === "Escape" && typed.kind === "find") return endSearch;
@@ -81,7 +81,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
         aria-describedby="meeting-hint"
         placeholder={placeholderOf(meeting, line.isCounting)}
         value={line.text}
-        onInput={({ currentTarget }) => line.type(currentTarget.value)}
+        onInput={({ currentTarget }) => line.setText(currentTarget.value)}
       />
       <button type="button" id="meeting-hint" hidden={line.hint === ""} onClick={enter}>
         {line.act && <kbd>Enter</kbd>} {line.hint}

@@ -1,7 +1,7 @@
 // The tool that proofreads a guide against its own runs, and returns a few of its sheets at a time.
 import { formatCount } from "../../base/text";
 import { UsageError } from "../arguments";
-import { formatProblem, readGuideFile } from "../papers/guide-file";
+import { formatProblem, publicGuide, readGuideFile } from "../papers/guide-file";
 import { proofread } from "../proofs/proofread";
 import { rasterise } from "../proofs/rasterise";
 import { sheetsOf } from "../proofs/sheets";
@@ -19,7 +19,8 @@ interface Request {
 const sheetsMax = 4;
 
 export async function proofreadGuide({ file, only, sheet = 1 }: Request, context: ToolContext) {
-  const guide = await readGuideFile(expandTilde(file));
+  const written = await readGuideFile(expandTilde(file));
+  const guide = publicGuide(written);
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   const signal = AbortSignal.any([context.signal, timeout]);
   const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");
@@ -36,6 +37,7 @@ export async function proofreadGuide({ file, only, sheet = 1 }: Request, context
   const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
   const summary = [
     `${formatCount(problems.length, "problem")}.`,
+    guide.source !== written.source && "Private text and comments are left out, so line numbers may differ.",
     images.length > 0 &&
       `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
     last < sheets.length && `For more, pass sheet: ${last + 1}.`,

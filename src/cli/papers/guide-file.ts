@@ -3,6 +3,8 @@ import { basename, dirname, join, resolve } from "node:path";
 import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
+import { publicSession } from "../../reading/publishing/privacy";
+import { publicProblems, withoutPrivateParts } from "../../reading/publishing/private-fields";
 import type { Problem } from "../../reading/session/problem";
 import { readSeason } from "../../reading/session/read-season";
 import type { LabRegistry, ParsedSession, Reading } from "../../reading/session/session";
@@ -42,6 +44,17 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
     );
   const labFiles = new Map(labs.map(({ folder: own, description: { id } }) => [id, join(own, `${id}.lab.ts`)]));
   return { ...parsed, folder, source: file.source, registry, labFiles };
+}
+
+/** Returns the guide without its private text, for an assistant or an export. Its lines may have other numbers. */
+export function publicGuide(guide: GuideFile): GuideFile {
+  const { session, source, problems } = guide;
+  return {
+    ...guide,
+    session: publicSession(session),
+    source: session.publicVersion ? withoutPrivateParts(source) : source,
+    problems: session.publicVersion ? publicProblems(problems, source, session) : problems,
+  };
 }
 
 /** Prefers the reading's own file, because two editions have the same title. */

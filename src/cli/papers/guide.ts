@@ -10,7 +10,7 @@ import type { OptionValues } from "../options";
 import { articleText } from "../proofs/article-text";
 import { proofread } from "../proofs/proofread";
 import { writeProofs } from "../proofs/write-proofs";
-import { checkGuideFile, formatProblem, readGuideFile, sharedCopyOf } from "./guide-file";
+import { checkGuideFile, formatProblem, publicGuide, readGuideFile, sharedCopyOf } from "./guide-file";
 import { readPdf } from "./read-pdf";
 import { SharedPapers } from "./shared-papers";
 
@@ -21,7 +21,8 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   if (article) {
     if (json || pdf.length > 0 || folder !== undefined || only)
       throw new UsageError("--article prints the text, so it takes no other option.");
-    console.log(articleText(guide.session, await proofread(guide, { frames: "last" })));
+    const shown = publicGuide(guide);
+    console.log(articleText(shown.session, await proofread(shown, { frames: "last" })));
     return 0;
   }
   const drawn = only ? "all" : "first and last";

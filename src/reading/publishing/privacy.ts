@@ -16,7 +16,7 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
  * does the mark of a callout, "[!private]".
  */
-export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])|\[!private\]/i.test(text);
+export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])|\[!private[\]|]/i.test(text);
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>

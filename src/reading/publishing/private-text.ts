@@ -146,13 +146,15 @@ const onlyPictures = /^(?:\s*!\[(?:\[[^\]]*\]\]|[^\]]*\]\([^)]*\)))*\s*$/;
 
 /** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
-  if (!/private/i.test(source)) return false;
+  if (!/private|publish/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const fieldText = (name: string): string =>
     new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
   if (/(?<![\p{L}\p{N}_-])private(?![a-z\d])/iu.test(fieldText("tags?")) || hasPrivateTag(fieldText("title")))
     return true;
   if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
+  // Obsidian Publish's own switch.
+  if (/:\s*["']?false\b/i.test(fieldText("publish"))) return true;
   const lines = source
     .slice(bodyOffset)
     .trimStart()

@@ -7,7 +7,7 @@ import { replacementFixes, type QuickFix, type TextRange, Problems } from "./pro
 import type { EntryFormat, FieldName, FieldSpec, Format, Need, OptionOf } from "./field-spec";
 
 /** These can make a file private, so they are no misspelt fields. */
-const privacyProperties: ReadonlySet<string> = new Set(["tag", "tags", "private"]);
+const privacyProperties: ReadonlySet<string> = new Set(["tag", "tags", "private", "publish"]);
 
 /**
  * One YAML mapping, such as the whole front matter or one reading. `what` names it in error messages. Each accessor

@@ -132,7 +132,12 @@ test("what a member broke and guessed reaches their exported brief, but neither 
 
 test("an organiser collects three questions, takes minutes and publishes them, and a private note stays private", async () => {
   const season = files[seasonFile].replace("title: Spring", "$&\naudience: public\npublish: [minutes, names]");
-  const { editor, window, read, write, root, readReal } = await openPublishable({ [seasonFile]: season });
+  // The minutes of a meeting that has not begun stay off the website.
+  const session = files[sessionFile].replace("2099-05-01", new Date().toISOString().slice(0, 10));
+  const { editor, window, read, write, root, readReal } = await openPublishable({
+    [seasonFile]: season,
+    [sessionFile]: session,
+  });
   const source = (): string => read(sessionFile);
   const link = "https://club.example/sessions/spring/s1.html";
   world.answer = choosing(publishing, { input: "site" });

@@ -192,3 +192,16 @@ it("proofreads a guide against the group's own simulation, and returns its sheet
   expect(readFileSync(join(cwd, "proofs/proofs-01.png")).toString("latin1", 1, 4)).toBe("PNG");
   expect(readFileSync(join(cwd, "proofs/proofs.html"), "utf8")).toMatch(/<h3>Everybody commits<\/h3><svg/);
 });
+
+it("keeps a guide's private text out of its printed article and an assistant's proofs", async () => {
+  const text = `Ours.\n\n## Mine #private\n\n> [Salary](lab:paxos/one-leader "shows: my salary")\n\nSalary talk.\n`;
+  const draft = write(
+    "secret/sessions/mine/1-vote.md",
+    `---\nid: vote\nnumber: 1\ntitle: Vote\nwhen: soon\nreadings: []\n---\n\n${text}`,
+  );
+  const { stdout } = idsrg("guide", draft, "--article");
+  expect(stdout).toContain("Ours.");
+  expect(stdout).not.toMatch(/salary/i);
+  const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
+  expect(content).toEqual([{ type: "text", text: expect.stringMatching(/^0 problems\. Private text/) }]);
+});

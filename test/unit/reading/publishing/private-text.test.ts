@@ -110,6 +110,8 @@ it.each([
   ['---|Tags:|  - a|  - "#Private/work"|---', true],
   ["---|title: x #private|---", true],
   ["---|private: true|---", true],
+  ["---|publish: false|---", true],
+  ["---|publish: true|---", false],
   ["---|private: false|---", false],
   ["---|a: 1|---||# x #private", true],
   ["# x||#private||y", true],
@@ -224,4 +226,8 @@ it("a site is public if any of its seasons is", () => {
 it("the audience is recorded in a season that has no front matter, and its text is kept", () => {
   const { change } = audienceChange({ id: "club", title: "Club" }, "public");
   expect(change("Welcome.\n\n---\n")).toMatch(/^---\nid: "?club"?\n.*\naudience: public\n---\nWelcome.\n\n---\n$/);
+});
+
+it("withholds a private callout that has metadata", () => {
+  expect(withoutPrivateText("> [!private|red] Mine\n\nOurs\n")).toBe("\nOurs\n");
 });

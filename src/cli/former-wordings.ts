@@ -30,6 +30,7 @@ export function formerWordings(lab: string, move: Move, wording: string): readon
   if (move.kind === "crash") return [`Let ${move.node} leave`, `Silence ${move.node}`];
   if (move.kind === "restart") return [`Let ${move.node} come back`];
   if (move.kind === "timer" && lab === "epaxos") return [`Let ${move.node}'s timeout for ${move.timer} expire`];
+  if ("id" in move && lab === "anti-entropy") return [wording.replace("Taken", "“stored”")];
   // A vector clock's entry was written “A1”, not “A:1”.
   return "id" in move && lab === "dynamo" ? [wording.replaceAll(/:(?=\d)/g, "")] : [];
 }

@@ -95,7 +95,8 @@ export function valuesAt(played: ScenarioRun, cursor: number): ReadonlyMap<strin
 
 /**
  * Returns the id of the mark that best shows how two runs differ in a state. It prefers one that the last step has
- * changed, one that both pictures have, a cell to a label, and other words to another look.
+ * changed, one that both pictures have, a cell to a label, and other words to another look. Among equals, it
+ * takes one whose id ends with the node that acted.
  */
 export function decidingMark(one: ScenarioRun, other: ScenarioRun, state: number): string | undefined {
   const both = (cursor: number) => [one, other].map((played) => valuesAt(played, clamp(cursor, 0, played.run.length)));
@@ -108,5 +109,7 @@ export function decidingMark(one: ScenarioRun, other: ScenarioRun, state: number
     return { id, score: deepEqual(here, there) ? 0 : 1 + merits.filter(Boolean).length + Number(isNew) };
   });
   const best = Math.max(1, ...scores.map(({ score }) => score));
-  return scores.find(({ score }) => score === best)?.id;
+  const ids = scores.filter(({ score }) => score === best).map(({ id }) => id);
+  const actor = other.run.events[state - 1]?.node;
+  return ids.find((id) => id.split(" ").at(-1) === actor) ?? ids[0];
 }

@@ -46,17 +46,41 @@ describe("only the side without the rule harms somebody", () => {
     [grpc, "grpc/status", /“Payment failed”, then “Paid €42”/],
     [grpc, "grpc/number", /Shop −€42.00 and Shop −€42.00/],
     [grpc, "grpc/oneDeadline", /after 330 ms/],
-    [raft, "raft/upToDate", /x=1 saved: lost by S3/],
-    [raft, "raft/match", /x=2 saved: S1 skips it/],
-    [raft, "raft/ownTerm", /x=2…: lost by S5/],
+    [raft, "raft/upToDate", /x=1 saved.{0,3}which is wrong/],
+    [raft, "raft/match", /x=2 saved.{0,3}which is wrong/],
     [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1: out of date/],
-    [raft, "raft/serial", /run twice/],
   ])("%s: %s", (file, link, harm) => {
     const { kept, broken } = pairIn(file, link);
     expect(shownBy(boardAtEnd(broken).root)).toMatch(harm);
     expect(shownBy(boardAtEnd(kept).root)).not.toMatch(harm);
     expect(shownBy(boardAtEnd(kept).root)).not.toContain("which is wrong");
   });
+});
+
+it.each([
+  ["raft/upToDate", "S3 leads without it"],
+  ["raft/match", "S1 skips it"],
+  ["raft/ownTerm", "S5 leads without it"],
+  ["raft/serial", "run twice"],
+])("%s: the ending says what the client's phone cannot know", (link, breach) => {
+  const { broken } = pairIn(raft, link);
+  expect(broken.ending.at(-1)?.text).toContain(breach);
+  expect(shownBy(boardAtEnd(broken).root)).not.toContain(breach);
+});
+
+it.each(["paxos/promise", "paxos/ledger"])("%s: the decision's ring is on Lima", (link) => {
+  const { broken } = pairIn("summer-2021/2-part-time-parliament.md", link);
+  expect(broken.staging.decision?.mark).toMatch(/ Lima$/);
+});
+
+it("clocks/IR2: the ending cites the event that sent the message", () => {
+  const { ending } = pairIn(time, "clocks/IR2").broken;
+  expect(ending.map(({ text }) => text)).toEqual(["stamps an event 2", "stamps its effect 1"]);
+});
+
+it("physical-clocks/forward: both endings follow the same message", () => {
+  const { kept, broken } = pairIn(time, "physical-clocks/forward");
+  expect(kept.ending[0]).toEqual(broken.ending[0]);
 });
 
 describe("while a question is open", () => {

@@ -5,6 +5,8 @@ import * as kit from "../chart-kit";
 import type { Settings } from "./simulation";
 
 const names = ["Oslo", "Lima", "Cairo", "Seoul", "Rome"];
+/** Oslo, Lima and Rome keep the faces that they have in the story of three. */
+const faces = [0, 1, 3, 4, 2];
 export const majoritySize = 3;
 
 /** The nth letter of a loop's `moves` puts its left end at the nth islander. */
@@ -58,10 +60,15 @@ function drawIslander(at: number, quorums: Quorums, box: kit.Box): kit.Marks {
   const served = quorums.witnesses.length > 0 ? "glad" : "shocked";
   const moved = (parts: ReturnType<typeof cup>, y: number) =>
     parts.map((part) => ("text" in part ? { ...part, x: 32, y: part.y + y } : { ...part, x: 32, y }));
+  // Whoever votes for tea only in the new ballot must not look like one of its first voters.
+  const isConverted = drink === "tea" && !isInside(at, quorums.starts.voters, quorums.size);
+  const ownCup = cup(drink, !isConverted).map((part) =>
+    isConverted && "text" in part ? { ...part, text: "tea next" } : part,
+  );
   const parts = [
-    ...moved(islander(at, drink ? served : "calm"), 38),
+    ...moved(islander(faces[at] ?? at, drink ? served : "calm"), 38),
     { text: names[at] ?? "", x: 32, y: 6 },
-    ...moved(cup(drink, true), 130),
+    ...moved(ownCup, 130),
   ];
   const mark = kit.board.illustration(`islander ${at}`, { across: 64, down: 166, parts, description: "" });
   return kit.propMarks(mark, box, { tea: loops.voters.hue, coffee: loops.asked.hue });

@@ -19,7 +19,9 @@ function phoneOf(node: NodeId, key: string, view: GossipView): PhoneMark {
   // Losing a tie is the protocol's price, and only saddens the customer. The other two mishaps violate its properties.
   const isStomped = ordered !== undefined && held?.count === ordered.count && held.value !== ordered.value;
   const isUndone = ordered !== undefined && (held?.count ?? 0) < ordered.count;
-  const isLeftOut = findUnsharedEntry(view.states, view)?.peer === node;
+  // In an unbroken tie, neither customer has the wrong order.
+  const isBehind = view.nodes.some((other) => (view.stateOf(other).entries[key]?.count ?? 0) > (held?.count ?? 0));
+  const isLeftOut = isBehind && findUnsharedEntry(view.states, view)?.peer === node;
   const wrong = isUndone || isLeftOut;
   const screen: Notice = held ? { text: valueName(held.value), icon: "cart", wrong } : { text: "no order", wrong };
   const status = { text: ordered ? `ordered ${valueName(ordered.value)}` : "", wrong: isUndone };

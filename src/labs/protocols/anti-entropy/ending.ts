@@ -20,11 +20,23 @@ export const ending: Ending<AntiEntropyTypes> = {
         { who, text: `now has ${valuesOf(stateOf(who))}`, isWrong: regressed === who },
       ];
     }
+    const { peer } = meeting.request;
     const ours = valuesOf(stateOf(meeting.node));
-    const theirs = valuesOf(stateOf(meeting.request.peer));
+    const theirs = valuesOf(stateOf(peer));
+    const pair = nodes.filter((node) => node === meeting.node || node === peer);
+    const hasWritten = (id: string): boolean =>
+      steps.some(({ node, request }) => node === id && request?.type === "write");
+    // When both have written, neither value is the wrong one.
+    if (pair.every(hasWritten)) {
+      const isWrong = ours !== theirs;
+      return [
+        { who: pair[0] ?? peer, text: `and ${pair[1]} both write, then meet` },
+        { who: "They", text: isWrong ? "keep different values" : "end with the same value", isWrong },
+      ];
+    }
     return [
       { who: meeting.node, text: `has ${ours}` },
-      { who: meeting.request.peer, text: `has ${theirs} after they meet`, isWrong: ours !== theirs },
+      { who: peer, text: `has ${theirs} after they meet`, isWrong: ours !== theirs },
     ];
   },
 };

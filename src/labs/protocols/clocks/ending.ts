@@ -1,7 +1,15 @@
 // Who gets the resource or, without requests, whether the timestamps put the events in one order, with causes first.
 import type { Ending, Observation, PlayView } from "../lab-kit";
 import { friend } from "./album";
-import { type ClocksTypes, eventsOf, happenedBefore, processesIn, resourceHolders, resourceUses } from "./state";
+import {
+  type ClocksEvent,
+  type ClocksTypes,
+  eventsOf,
+  happenedBefore,
+  processesIn,
+  resourceHolders,
+  resourceUses,
+} from "./state";
 
 type ClocksView = PlayView<ClocksTypes>;
 
@@ -31,10 +39,15 @@ function requestObservations(view: ClocksView): readonly Observation[] {
   });
 }
 
+const setbackOf = ([cause, effect]: readonly [ClocksEvent, ClocksEvent]): number =>
+  cause.stamp.clock - effect.stamp.clock;
+
 function orderObservations(view: ClocksView): readonly Observation[] {
   const events = eventsOf(view).flat();
   const pairs = events.flatMap((a) => events.flatMap((b) => (a === b ? [] : [[a, b] as const])));
-  const reversed = pairs.find(([a, b]) => happenedBefore(a, b) && a.stamp.clock >= b.stamp.clock);
+  const [reversed] = pairs
+    .filter(([a, b]) => happenedBefore(a, b) && a.stamp.clock >= b.stamp.clock)
+    .toSorted((one, other) => setbackOf(other) - setbackOf(one));
   const tied = view.rules["tie-break"] ? undefined : pairs.find(([a, b]) => a.stamp.clock === b.stamp.clock);
   const [first, second] = reversed ?? tied ?? [];
   if (!first || !second)

@@ -216,7 +216,7 @@ function closeUp(state: Cell, width: number, view: F4View): Items {
     const id = "photo place";
     if (isGone) return label(id, isLost(view) ? "It cannot be rebuilt" : "Its disk is dead", { tone: "bad" });
     if (isSealed) return label(id, "On disk, with no key", { tone: "strong" });
-    return label(id, view.peak(losesKeys) > 0 ? "On disk, with its key" : "On disk, in rack 1", { tone: "strong" });
+    return label(id, view.peak(losesKeys) > 0 ? "On disk, shown decrypted" : "On disk, in rack 1", { tone: "strong" });
   };
   return [pin(width / 2, 62, caption()), box(0, 66, width, 34, draw.photo(closeUpId, photo))];
 }

@@ -25,6 +25,6 @@ export const ending: Ending<GrpcTypes> = {
     if (client.hasOutlived) return [told, { ...customer, text: "had to wait beyond the deadline", isWrong: true }];
     // A call that fails may still be charged, whatever the rules.
     const isUncertain = first !== "OK" && charges <= 1;
-    return [told, isUncertain ? { ...customer, text: "gets that one answer, in time" } : chargesOf(charges)];
+    return [told, isUncertain ? { who: "The shop", text: "gives one answer, in time" } : chargesOf(charges)];
   },
 };

@@ -28,6 +28,13 @@ const hairs: readonly Parts[] = [
   [{ d: "M-16 4q0 24 16 25q16-1 16-25q-4 9-9 6q-7-4-14 0q-5 3-9-6z", colour: "#e4e1dc" }],
   [{ d: "M-17 2q-3-21 17-21t17 21q-3-9-7-11h-20q-4 2-7 11z", colour: "#3a2c28" }],
   [{ d: "M-20 20v-20q0-19 20-19t20 19v20h-6q3-16-2-28h-24q-5 12-2 28z", colour: "#7a3b1d" }],
+  [
+    {
+      d: `${disc(-16, -3, 6)}${disc(-11, -12, 8)}${disc(0, -15, 8)}${disc(11, -12, 8)}${disc(16, -3, 6)}`,
+      colour: dark,
+    },
+  ],
+  [{ d: "M-19 10v-10q0-19 19-19t19 19v10h-4q1-12-3-17h-24q-4 5-3 17z", colour: "#d9a93c" }],
 ];
 const expressions: Readonly<Record<Mood, Parts>> = {
   calm: [{ d: "M-4 11q4 1 8 0", colour: dark, weight: 1.8 }],

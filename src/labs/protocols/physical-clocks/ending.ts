@@ -1,4 +1,4 @@
-// The timestamps of one message: the first that arrived before it was sent, or else the latest.
+// The timestamps of one message: the first that arrived before it was sent, or else the first of all.
 import type { Ending, Face, NodeId } from "../lab-kit";
 import { formatClock, type PhysicalTypes } from "./state";
 
@@ -9,14 +9,14 @@ export const ending: Ending<PhysicalTypes> = {
     const receipts = steps.flatMap(({ message, envelope, stateOf }) =>
       message && envelope ? [{ ...envelope, sent: message.stamp, received: stateOf(envelope.to).stamp ?? 0 }] : [],
     );
-    const receipt = receipts.find(({ sent, received }) => received < sent) ?? receipts.at(-1);
+    const receipt = receipts.find(({ sent, received }) => received < sent) ?? receipts[0];
     if (!receipt) return [];
     const { from, to, sent, received } = receipt;
     const personOf = (who: NodeId) => ({ who, face: faces[nodes.indexOf(who)] });
     const isWrong = received < sent;
     return [
       { ...personOf(from), text: `sends a message at ${formatClock(sent)}` },
-      { ...personOf(to), text: `gets it ${isWrong ? "earlier" : "later"}, at ${formatClock(received)}`, isWrong },
+      { ...personOf(to), text: `gets it ${isWrong ? "earlier" : "no earlier"}, at ${formatClock(received)}`, isWrong },
     ];
   },
 };

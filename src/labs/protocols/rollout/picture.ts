@@ -192,7 +192,9 @@ function programCell(state: State, program: Program, number: number, isOptional:
     const sign = state.reserved.includes(number) && !stored.lost ? "success" : undefined;
     return cell(id, { text: stored.lost ? "dropped" : "skipped", detail, sign, state: "pending" });
   }
-  if (!stored || stored.lost)
+  // The shop's cell shows what it wrote, even after the office has dropped that.
+  const isOwnValue = program === "shop" && isOptional && stored?.name === field.name;
+  if (!stored || (stored.lost && !isOwnValue))
     return cell(id, {
       text: `#${number} ${field.name}`,
       short: field.name,

@@ -1,4 +1,5 @@
 // Architecture rules that can be checked mechanically: layer dependencies and forbidden globals.
+import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { folderOrder, layerOf, layers, packages, pure } from "./layers";
 import { importsOf, readSources, target } from "./source-files";

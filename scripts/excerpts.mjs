@@ -2,7 +2,9 @@
 import { importTypeScript } from "./import-typescript.mjs";
 
 const { labs } = await importTypeScript("src/labs/index.ts");
-const { excerptText, protocolSource } = await importTypeScript("scripts/build/protocol-source.ts", { packages: "bundle" });
+const { excerptText, protocolSource } = await importTypeScript("scripts/build/protocol-source.ts", {
+  packages: "bundle",
+});
 const wanted = process.argv.slice(2);
 for (const lab of labs) {
   const { rules } = protocolSource(lab.id);

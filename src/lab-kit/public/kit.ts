@@ -23,7 +23,9 @@ interface ScriptScope {
 }
 
 /** A compiled file. It requests its scope, giving its files and its rules' code, and returns its default export. */
-export type CompiledScript = (scopeFor: (files: readonly SourceFile[], source: ProtocolSource) => ScriptScope) => unknown;
+export type CompiledScript = (
+  scopeFor: (files: readonly SourceFile[], source: ProtocolSource) => ScriptScope,
+) => unknown;
 
 /** Throws a `SourceError` if the file is invalid. */
 export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog): UserLab {

@@ -34,12 +34,15 @@ const root = join(import.meta.dirname, "../../..");
 const begun = /return todo\("[^"]*"\);/;
 
 const tutorial = readFileSync(join(root, "docs/write-your-own-simulation.md"), "utf8");
-const [listing, proposal, ...snippets] = [...tutorial.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code]) => code);
-/** The template with the tutorial's proposal, and its other code in place of the picture. */
-const followedTutorial = template("two-phase-commit")
-  .replace('rule: "unanimous"', 'rule: "explicit" | "unanimous"')
-  .replace("  rules: {\n", (opening) => opening + proposal)
-  .replace(/^ {2}picture: [^]*?^ {2}\},\n/m, () => snippets.join(""));
+const blocks = [...tutorial.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code]) => code);
+const [listing, proposal, cardsPicture, phonesPicture, ...snippets] = blocks;
+/** The template with the tutorial's proposal, and one of its pictures and its other code in place of the picture. */
+const tutorialWith = (picture: string | undefined): string =>
+  template("two-phase-commit")
+    .replace('rule: "unanimous"', 'rule: "explicit" | "unanimous"')
+    .replace("  rules: {\n", (opening) => opening + proposal)
+    .replace(/^ {2}picture: [^]*?^ {2}\},\n/m, () => [picture, ...snippets].join(""));
+const followedTutorial = tutorialWith(cardsPicture);
 
 /** The template of version 0.3.0, which uses the older picture language, and the types of that language. */
 const releasedTemplate = readFileSync(join(root, "test/released/two-phase-commit.lab.txt"), "utf8");
@@ -97,6 +100,7 @@ it("the templates, the tutorial, a released file and copied built-ins type-check
     const { kitDeclarations, simulationSources } = await import(script);
     writeFileSync(join(folder, "lab-kit.d.ts"), kitDeclarations());
     writeFileSync(join(folder, "tutorial.lab.ts"), followedTutorial);
+    writeFileSync(join(folder, "phones.lab.ts"), tutorialWith(phonesPicture));
     writeFileSync(join(folder, "released.lab.ts"), releasedTemplate + releasedTypes);
     for (const [id, { entry, modules }] of Object.entries<{ entry: string; modules: object }>(simulationSources())) {
       mkdirSync(join(folder, id));
@@ -126,6 +130,10 @@ it("the two-phase commit template matches the listing in the authoring guide", (
 it("the tutorial's second picture shows each node's vote", () => {
   expect(pictureDefects(followedTutorial)).toEqual([]);
   expect(lastWords(followedTutorial)).toEqual(["C", "P1", "P2", "yes", "yes", "yes"]);
+});
+
+it("the tutorial's phones show each node's vote", () => {
+  expect(lastWords(tutorialWith(phonesPicture)).join(" ")).toMatch(/C You voted yes.*P2 You voted yes/);
 });
 
 it("a released file in the older picture language still draws its parts", () => {

@@ -113,7 +113,7 @@ function editFor(
 const keptIn = (text = ""): readonly string[] => (text.match(/keep\d+x/g) ?? []).toSorted();
 
 function identityOf(season: Season, session: Session) {
-  const event = calendar(publicSeason(season), [{ ...session, meeting: today }].map(publicSession), {
+  const event = calendar(publicSeason(season), [{ ...publicSession(session), meeting: today }], {
     stamp: 0,
     locale: "en",
   })!;

@@ -25,8 +25,10 @@ function licenceText(folder) {
   const section = readme && /^#+ *licen[cs]e\s+([^]*copyright[^]*)/im.exec(read(readme))?.[1];
   // The Mozilla Public License asks only that recipients are told where to find it and the source.
   const { license, repository } = JSON.parse(read("package.json"));
-  if (!section && license === "MPL-2.0")
-    return `Unmodified, under the Mozilla Public License (https://www.mozilla.org/MPL/2.0/). The source is at ${repository}.`;
+  if (license === "MPL-2.0") {
+    const terms = "Unmodified, under the Mozilla Public License (https://www.mozilla.org/MPL/2.0/).";
+    return `${section ?? ""}\n\n${terms} The source is at ${repository}.`.trim();
+  }
   if (!section) throw new Error(`${folder} is bundled, but has no licence text.`);
   return section;
 }

@@ -46,6 +46,6 @@ it("does not award the coin to an attacker whose branch has lost, after an hones
 
 it("excuses a reversal only if the attacker overtook z confirmations", () => {
   const paid = (run: ReturnType<typeof play>) => verdictsOf(run).find(({ property }) => property === "paid");
-  expect(paid(play("bitcoin/race"))).toMatchObject({ status: "violated", caveat: expect.stringContaining("(§11)") });
+  expect(paid(play("bitcoin/race"))).toMatchObject({ status: "violated", caveat: expect.stringContaining("overtake") });
   expect(paid(play("bitcoin/no-work"))).toMatchObject({ status: "violated", caveat: undefined });
 });

@@ -44,9 +44,10 @@ it("the npm package checks a guide against a PDF, and publishes the same website
   mkdirSync(join(cwd, guide, ".."), { recursive: true });
   writeFileSync(join(cwd, guide), ferryGuide);
   writeFileSync(join(cwd, "ferry.pdf"), ferryPdf());
+  // The guide links to a run without introducing its five nodes.
   const check = ["installed/dist/cli.js", "guide", guide, "--pdf", "ferry.pdf"];
   expect(execFileSync(process.execPath, check, { cwd, encoding: "utf8" })).toMatch(
-    /^0 errors, 0 warnings. Looked up 5/,
+    /^0 errors, 5 warnings. Looked up 5/m,
   );
 
   // The assets' folder is named after their contents, so a missing file changes the list.

@@ -15,6 +15,7 @@ import {
   writeAnnotations,
 } from "../../reading/notes/notes-annotations";
 import { type Facet, facetCounts, facetsOf } from "../../reading/notes/notes-filter";
+import { withNumber } from "../../reading/session/session";
 import { treeNodeOf, pointIdOf, resolveOrPickReading, resolveOrPickSession, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
@@ -70,7 +71,7 @@ async function filterNotes(services: FeatureServices): Promise<void> {
   const titles = new Map(
     all.map(({ entry: { uri, session, origin } }) => [
       uri,
-      origin === "pdf" ? session.title : `${session.number}. ${session.title}`,
+      origin === "pdf" ? session.title : withNumber(session, session.title),
     ]),
   );
   const { filter } = services.notesTree;

@@ -63,7 +63,8 @@ export function featuredSession(catalogue: Catalogue, progress: PaperProgress, n
     ...sessions,
   ];
   return (
-    candidates.find((each) => each && isMeeting(each.session) && !isFinished(each, progress.pathIn(each))) ??
-    sessions[0]
+    candidates.find(
+      (each) => each && (isMeeting(each.session) || each.session.closing) && !isFinished(each, progress.pathIn(each)),
+    ) ?? sessions[0]
   );
 }

@@ -1,6 +1,6 @@
 // Short names for sessions and papers. A paper is named by its first author and the title of its simulation.
 import { surnameOf } from "../../reading/page/citation";
-import type { Reading, Session } from "../../reading/session/session";
+import { withNumber, type Reading, type Session } from "../../reading/session/session";
 import { builtInLabs } from "./simulations/known-labs";
 import { sourceReadingOf } from "../../site/paper-mentions";
 import type { SessionEntry } from "./catalogue";
@@ -29,9 +29,7 @@ export function readingsSummary(session: Session): string {
 }
 
 /** Returns a session's name in the sidebar and on its tab, both of which cut long titles off. */
-export function sessionLabel({ number, short, title }: Session): string {
-  return number > 0 ? `${number}. ${short ?? title}` : (short ?? title);
-}
+export const sessionLabel = (session: Session): string => withNumber(session, session.short ?? session.title);
 
 /** Returns the title for a session's tab. */
 export function tabTitle({ origin, seasonName, session }: SessionEntry): string {

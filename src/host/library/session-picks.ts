@@ -3,7 +3,7 @@ import { foldedWords, matchesWords } from "../../base/text";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
 import { challengeTitles, type LabDescription, labSummaries, type ScenarioDescription } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
-import type { Reading } from "../../reading/session/session";
+import { withNumber, type Reading } from "../../reading/session/session";
 import { keywordsOf } from "../../labs/lab-keywords";
 import { labQuestions } from "../../labs/lab-questions";
 import { simulationsByTopic } from "../../reading/library-topics";
@@ -46,7 +46,7 @@ export const escapeIcons = (text: string): string => text.replaceAll("$(", "\\$(
 export function sessionRows(catalogue: Catalogue, current: string | undefined): readonly QuickPickRow<SessionEntry>[] {
   const hasSeveralSeasons = catalogue.length > 1;
   const rows = allSessions(catalogue).map((entry) => ({
-    label: escapeIcons(`${topicTitleOf(entry) ? "" : `${entry.session.number}. `}${entry.session.title}`),
+    label: escapeIcons(topicTitleOf(entry) ? entry.session.title : withNumber(entry.session, entry.session.title)),
     name: entry.session.short ?? entry.session.title,
     description: [
       readingsSummary(entry.session),

@@ -69,7 +69,7 @@ export function startPage(entry: SessionEntry, context: StartContext): StartHere
     (each) =>
       each !== entry &&
       !unfinished.includes(each) &&
-      isMeeting(each.session) &&
+      (isMeeting(each.session) || each.session.closing) &&
       !isFinished(each, progress.pathIn(each)),
   );
   const season = isNewcomer ? homeSeason(catalogue, now) : undefined;

@@ -2,6 +2,7 @@
 // no notes that pass the filter are omitted.
 import * as vscode from "vscode";
 import { type Facet, facetsOf, matchesFilter, parseStoredFilter } from "../../reading/notes/notes-filter";
+import { withNumber } from "../../reading/session/session";
 import type { Note } from "../../wire/reader";
 import { commandId } from "../platform/commands";
 import { allSessions, type SessionEntry } from "../library/catalogue";
@@ -197,7 +198,7 @@ function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: Ses
   const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
   const count = notes.length;
   const isPaper = origin === "pdf";
-  const label = isPaper ? session.title : `${session.number}. ${session.short ?? session.title}`;
+  const label = isPaper ? session.title : withNumber(session, session.short ?? session.title);
   const item = new vscode.TreeItem(label, isExpanded ? Expanded : Collapsed);
   item.tooltip = session.title;
   // The editor remembers by id whether a row is folded.
@@ -206,9 +207,10 @@ function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: Ses
   item.description = String(count);
   item.contextValue = "notes";
   item.accessibilityInformation = {
-    label: isPaper
-      ? vscode.l10n.t("{0}, notes: {1}", session.title, count)
-      : vscode.l10n.t("Session {0}: {1}, notes: {2}", session.number, session.title, count),
+    label:
+      isPaper || session.closing
+        ? vscode.l10n.t("{0}, notes: {1}", session.title, count)
+        : vscode.l10n.t("Session {0}: {1}, notes: {2}", session.number, session.title, count),
   };
   return item;
 }

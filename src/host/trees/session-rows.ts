@@ -120,7 +120,10 @@ function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper |
   const date = session.cancelled ? vscode.l10n.t("cancelled") : day;
   const problem = problems.length === 0 ? undefined : vscode.l10n.t("Problems in this file: {0}", problems.length);
   const byline = origin === "pdf" ? authorAndYear(session) : "";
-  const name = origin === "pdf" ? session.title : vscode.l10n.t("Session {0}: {1}", session.number, session.title);
+  const name =
+    origin === "pdf" || session.closing
+      ? session.title
+      : vscode.l10n.t("Session {0}: {1}", session.number, session.title);
   const readings = paper ? [paper.reading] : session.readings.filter(({ role }) => role !== "related");
   return {
     // Titles are cut off, and would hide a description.

@@ -6,7 +6,7 @@ import { partOf, type PartSummary, summariseParts } from "../path/parts";
 import { partTitle, resumeLabel, type StepOutline } from "../path/path";
 import { resumeStep, isStarted, type PathProgress } from "../path/progress";
 import { guideAuthor } from "../session/point-header";
-import type { Season, Session } from "../session/session";
+import { withNumber, type Season, type Session } from "../session/session";
 import { type IconName, renderIcon } from "./icons";
 
 export interface SessionCard {
@@ -107,15 +107,18 @@ function renderCards(cards: readonly SessionCard[]): string {
   return `<ol class="start-grid">${items.join("")}</ol>`;
 }
 
-function renderSeason({ title, group, question }: Season, cards: readonly SessionCard[]): string {
+function renderSeason({ title, group, question }: Season, all: readonly SessionCard[]): string {
+  const cards = all.filter(({ session }) => !session.closing);
+  const closing = all.find(({ session }) => session.closing);
+  const answer = closing ? ` Our answer: ${renderLink(closing)}` : "";
   const count = `${upperFirst(spellNumber(cards.length))} ${plural(cards.length, "session")}`;
   const asked = question === undefined ? "" : `<h2>${escapeProse(question)}</h2>`;
   const evenings = cards.map((card) => ({
     ...card,
-    title: `${card.session.number}. ${withCurlyQuotes(card.session.title)}`,
+    title: withNumber(card.session, withCurlyQuotes(card.session.title)),
   }));
   return `<section class="start-season"><p class="path-meta"><b>${escapeHtml(title)}</b> ·
-${count}${group && ` with the ${escapeHtml(group)}`}. Start with any of them.</p>
+${count}${group && ` with the ${escapeHtml(group)}`}. Start with any of them.${answer}</p>
 ${asked}${renderCards(evenings)}</section>`;
 }
 

@@ -65,6 +65,7 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
     steps: [
       ...lessons,
       ...readings.flatMap(articleStep),
+      ...closingStep(session),
       ...readings.flatMap(({ steps }) => steps.filter(({ depth }) => depth !== "skip")),
       ...teachings.flatMap(({ check }) => check),
       ...standardSteps(session, renderer),
@@ -97,6 +98,12 @@ const articleStep = ({ id: reading, article }: PathReading): GuideStep | readonl
         isBorrowed: !!article.guide,
       }
     : [];
+
+/** A closing article is a guide in its own right, with no reading to belong to. */
+function closingStep({ id, closing, articleWords }: Session): readonly GuideStep[] {
+  const minutes = Math.ceil(articleWords.shared / WORDS_PER_MINUTE);
+  return closing ? [{ ...guideStep, id: `${guideStep.id}:${id}`, minutes }] : [];
+}
 
 /** Returns the scenes and casts of the borrowed articles, and then those of the session's own text. */
 function scenesInTexts(session: Session, guides: readonly Guides[], readings: readonly PathReading[]): GuideScenes {

@@ -13,7 +13,8 @@ import { dayAfter, inferRhythm } from "./rhythm";
 export function readPlan(season: Season, zones: readonly string[], now: number): Plan {
   const zone = season.zones[0]?.zone ?? guessZone(season, zones);
   const today = slotAt(now, zoneOffsetMinutes(now, zone)).day;
-  const meetings = inDateOrder(season.sessions.map((each) => meetingOf(each, slotOf(each, season, zone), today)));
+  const planned = season.sessions.filter(({ closing }) => !closing);
+  const meetings = inDateOrder(planned.map((each) => meetingOf(each, slotOf(each, season, zone), today)));
   const held = meetings.filter(({ day, status }) => day !== "" && status !== "cancelled");
   const days = held.map(({ day }) => day);
   // A cancelled meeting has its own row already.

@@ -7,7 +7,7 @@ import { isDayOff } from "../dates/no-meeting";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { toLocalDateTime, parseDay, parseInstant } from "./instant";
 import { meetingTimeLabels } from "./meeting";
-import type { Season, Session } from "../session/session";
+import { withNumber, type Season, type Session } from "../session/session";
 
 interface CalendarOptions {
   /** The export time, in milliseconds since 1970. */
@@ -48,9 +48,9 @@ type ContentLine = readonly [name: string, value: string];
 
 export const defaultMeetingMinutes = 60;
 
-/** False for a session that was cancelled, or that only records a day off. */
-export const isMeeting = ({ title, readings, cancelled }: Session): boolean =>
-  !cancelled && (readings.length > 0 || !isDayOff(title));
+/** False for a session that was cancelled, for one that only records a day off, and for a closing article. */
+export const isMeeting = ({ title, readings, cancelled, closing }: Session): boolean =>
+  !cancelled && !closing && (readings.length > 0 || !isDayOff(title));
 
 /** A meeting without a time becomes an all-day event. */
 function timesOf({ meeting = "" }: Session, minutes = defaultMeetingMinutes): readonly ContentLine[] | undefined {
@@ -84,7 +84,7 @@ function eventLines(
   const location = session.where ?? season.where;
   // A call link is the most useful URL, followed by the session's web page and then the paper.
   const link = firstUrl(location ?? "") ?? page ?? main.find((reading) => reading.link !== undefined)?.link;
-  const title = session.number < 1 ? session.title : `${session.number}. ${session.title}`;
+  const title = withNumber(session, session.title);
   const isBusy = !session.cancelled && parseInstant(session.meeting ?? "") !== undefined;
   return [
     ["UID", escapeIcsText(`${meetingUid(season, session)}@reading-group`)],

@@ -43,7 +43,7 @@ export function readSeason(
     .filter((file) => !isQuestionFile(file))
     .map((file) => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry))
     .map((parsed) => withFiledQuestions(parsed, questions, registry))
-    .toSorted((a, b) => a.session.number - b.session.number || (a.session.fileName < b.session.fileName ? -1 : 1));
+    .toSorted((a, b) => rankOf(a.session) - rankOf(b.session) || (a.session.fileName < b.session.fileName ? -1 : 1));
   const parsed = all.filter(({ session }) => !session.deleted);
   const deleted = all.flatMap(({ session }) => (session.deleted ? { id: session.id, fileName: session.fileName } : []));
   const { problems, ...seasonFields } = parseSeason(source, folderName);
@@ -111,7 +111,7 @@ function checkSeasonMembership(session: Session, season: Season, problems: Probl
   const sameId = others.find(({ id }) => id === session.id);
   if (sameId)
     problems.error({ line: 0 }, `The id "${session.id}" is already used by ${sameId.fileName}. Choose another one.`);
-  const sameNumber = others.find(({ number }) => number === session.number);
+  const sameNumber = others.find(({ number }) => number === session.number && !session.closing);
   if (sameNumber)
     problems.error(
       { line: 0 },
@@ -190,3 +190,5 @@ function parseZoneField(fields: YamlFields): readonly NamedTimeZone[] {
   fields.error("zone", `"${zone}" is not a time zone. Use a name such as "Asia/Hong_Kong".`);
   return [];
 }
+
+const rankOf = ({ number, closing }: Session): number => (closing ? Number.MAX_SAFE_INTEGER : number);

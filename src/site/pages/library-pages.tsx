@@ -101,15 +101,18 @@ export function libraryPage(site: SiteContent): SitePage {
 /** The evenings of a season in order, under the group's own titles. */
 function SeasonShelf({ site, source }: { readonly site: SiteContent; readonly source: SiteSeason }): JSX.Element {
   const { title, group, question = "" } = source.season;
+  const meetings = source.sessions.filter(({ closing }) => !closing);
+  const answer = source.sessions.find(({ closing }) => closing);
   return (
     <section class="site-season">
       <p class="eyebrow">{[group, title].filter(Boolean).join(" · ")}</p>
       <h1>{withCurlyQuotes(question)}</h1>
       <h2 class="site-lead">
-        {upperFirst(spellNumber(source.sessions.length))} meetings, each with a guide that you can play.
+        {upperFirst(spellNumber(meetings.length))} meetings, each with a guide that you can play.
+        {answer && [" Our answer: ", <a href={entryPath({ source, session: answer })}>{answer.title}</a>]}
       </h2>
       <ol class="site-posters">
-        {source.sessions.map((session) => (
+        {meetings.map((session) => (
           <li>
             <GuideCard site={site} guide={{ source, session }} number={session.number} title={session.title} />
           </li>

@@ -14,7 +14,7 @@ import {
   zoneOffsetMinutes,
 } from "../../reading/schedule/instant";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
-import type { Season, Session } from "../../reading/session/session";
+import { closingLabel, type Season, type Session } from "../../reading/session/session";
 import { offerUrl } from "../../wire/question-url";
 import { simulationPath } from "../../wire/site-links";
 import type { SiteContent, SiteSeason } from "../content";
@@ -93,7 +93,7 @@ export function Schedule(props: {
             {daysOffBefore(at)}
             <Row
               {...{ site, source, session }}
-              details={detailsOf(season, session).filter((each) => !usual.includes(each))}
+              details={session.closing ? [] : detailsOf(season, session).filter((each) => !usual.includes(each))}
             />
           </>
         ))}
@@ -163,7 +163,7 @@ function Row(props: RowProps): JSX.Element {
   const day = dayOf(source.season, session);
   if (session.cancelled) return <DayOff day={day} text={`Cancelled: ${withCurlyQuotes(session.title)}`} />;
   if (session.openSlot) return <OpenSlot {...props} />;
-  if (!isMeeting(session)) return <DayOff day={day} text={session.title} />;
+  if (!isMeeting(session) && !session.closing) return <DayOff day={day} text={session.title} />;
   const { guide, lab } = guideAndLabOf(site, props);
   const page = entryPath(props);
   const readings = assignedReadings(session);
@@ -174,6 +174,7 @@ function Row(props: RowProps): JSX.Element {
   const isChoice = readings.every(({ role }) => role === "choose-one");
   const { short = "" } = session;
   const facts = [
+    session.closing && closingLabel,
     // A paper's title may lack the name by which it is known, as Raft's does.
     titles.length === 0 && !lettersAndDigits(session.title).includes(lettersAndDigits(short)) && short,
     joinList(titles.length > 1 ? titles.map((title) => `“${title}”`) : titles, isChoice ? "or" : "and"),

@@ -49,15 +49,14 @@ export function refuseLeaks(
   texts: readonly FilteredText[],
   otherSources: readonly (() => readonly string[])[],
 ): void {
-  const byStart = new Map<string, Phrase[]>();
-  for (const phrase of texts.flatMap(withheldPhrases))
-    getOrInsert(byStart, phrase.text.slice(0, phraseLengthMin), () => []).push(phrase);
-  if (byStart.size === 0) return;
+  const withheld = texts.flatMap(withheldPhrases);
+  if (withheld.length === 0) return;
+  const phrasesIn = phraseFinder(withheld);
   const tests = [() => texts.map(({ published }) => published), ...otherSources].map(lazySearch);
   const cleared = new Set<string>();
   for (const [path, content] of files) {
     if (!isText(path)) continue;
-    for (const { text, source } of phrasesIn(textOf(content), byStart)) {
+    for (const { text, source } of phrasesIn(textOf(content))) {
       if (cleared.has(text)) continue;
       if (!tests.some((isIn) => isIn(text)))
         throw new Error(
@@ -73,12 +72,39 @@ function lazySearch(sources: () => readonly string[]): (phrase: string) => boole
   return (phrase) => (text ??= sources().map(comparable).join("\n")).includes(lettersAndDigits(phrase));
 }
 
-const longRun = new RegExp(String.raw`[\p{L}\p{N}][\p{L}\p{N} ]{${phraseLengthMin - 1},}`, "gu");
+const hashBase = 31;
+const extendHash = (hash: number, code: number): number => (Math.imul(hash, hashBase) + code) | 0;
 
-function* phrasesIn(text: string, byStart: ReadonlyMap<string, readonly Phrase[]>): Generator<Phrase> {
-  // An escaped line break would otherwise join its "n" to the next word.
-  for (const [run] of text.replaceAll("\\n", "\n").matchAll(longRun))
-    for (let at = 0; at <= run.length - phraseLengthMin; at = run.indexOf(" ", at) + 1 || run.length)
-      for (const phrase of byStart.get(run.slice(at, at + phraseLengthMin)) ?? [])
-        if (run.startsWith(phrase.text, at)) yield phrase;
+/** Hashes a phrase's first `phraseLengthMin` characters. */
+function hashOfStart(text: string): number {
+  let hash = 0;
+  for (let at = 0; at < phraseLengthMin; at++) hash = extendHash(hash, text.charCodeAt(at));
+  return hash;
+}
+
+/** The weight in the hash of the character that has just left the window. */
+const leavingWeight = Array.from({ length: phraseLengthMin }).reduce<number>((weight) => extendHash(weight, 0), 1);
+
+/** Rabin–Karp search, which reads each character of the site once, however many phrases there are. */
+function phraseFinder(phrases: readonly Phrase[]): (text: string) => readonly Phrase[] {
+  const byHash = new Map<number, Phrase[]>();
+  // Most windows are rejected by the low 16 bits of their hash, which is much cheaper than a lookup in the map.
+  const mayMatch = new Uint8Array(0x10000);
+  for (const phrase of phrases) {
+    const hash = hashOfStart(phrase.text);
+    getOrInsert(byHash, hash, () => []).push(phrase);
+    mayMatch[hash & 0xffff] = 1;
+  }
+  return (text) => {
+    const found: Phrase[] = [];
+    let hash = 0;
+    for (let end = 0; end < text.length; end++) {
+      const start = end + 1 - phraseLengthMin;
+      const leaving = start > 0 ? Math.imul(text.charCodeAt(start - 1), leavingWeight) : 0;
+      hash = extendHash(hash, text.charCodeAt(end) - leaving);
+      if (mayMatch[hash & 0xffff] === 0) continue;
+      for (const phrase of byHash.get(hash) ?? []) if (text.startsWith(phrase.text, start)) found.push(phrase);
+    }
+    return found;
+  };
 }

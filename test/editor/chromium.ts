@@ -3,8 +3,9 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { canInstallPackages, installPackages } from "./debian";
 
-/** Prefer the headless shell, which has no window to draw and opens a page in half the time. */
-const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+/** Has no window to draw, and opens a page in half the time. */
+const HEADLESS_SHELL = "chromium-headless-shell";
+const NAMES = [HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 /** Where Chrome and Edge install themselves on macOS and Windows. */
 const INSTALLED = [
@@ -16,29 +17,32 @@ const INSTALLED = [
     ),
 ];
 
-/** Returns CHROMIUM_PATH, or else the first known browser on the PATH or in its standard location. */
-export function findChromium(): string | undefined {
+function namedChromium(): string | undefined {
   const named = process.env["CHROMIUM_PATH"];
-  if (named !== undefined && named !== "") {
-    if (!existsSync(named)) throw new Error(`CHROMIUM_PATH names ${named}, which does not exist.`);
-    return named;
-  }
-  const folders = (process.env["PATH"] ?? "").split(delimiter);
-  return [...NAMES.flatMap((name) => folders.map((folder) => join(folder, name))), ...INSTALLED].find(existsSync);
+  if (named === undefined || named === "") return undefined;
+  if (!existsSync(named)) throw new Error(`CHROMIUM_PATH names ${named}, which does not exist.`);
+  return named;
 }
 
-/** Finds Chromium or, as root on a Debian-like system, installs it. */
+function findOnPath(...names: readonly string[]): string | undefined {
+  const folders = (process.env["PATH"] ?? "").split(delimiter);
+  return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
+}
+
+/** Returns CHROMIUM_PATH, or else the first known browser on the PATH or in its standard location. */
+export function findChromium(): string | undefined {
+  return namedChromium() ?? findOnPath(...NAMES) ?? INSTALLED.find(existsSync);
+}
+
+/** Finds a browser. As root on Debian, it first installs the headless shell, even if a slower browser is present. */
 export function ensureChromium(): string {
-  const found = findChromium();
-  if (found !== undefined) return found;
-  if (!canInstallPackages()) {
-    throw new Error(
-      "Chromium is missing: install it (on Debian, apt-get install chromium-headless-shell) or set CHROMIUM_PATH.",
-    );
-  }
+  const hasPreferred = namedChromium() !== undefined || findOnPath(HEADLESS_SHELL) !== undefined;
   // Screenshots need the fonts.
-  installPackages("chromium-headless-shell", "fonts-liberation");
-  const installed = findChromium();
-  if (installed === undefined) throw new Error("apt-get installed chromium-headless-shell, but it is not on PATH.");
-  return installed;
+  if (!hasPreferred && canInstallPackages()) installPackages(HEADLESS_SHELL, "fonts-liberation");
+  const found = findChromium();
+  if (found === undefined)
+    throw new Error(
+      `Chromium is missing: install it (on Debian, apt-get install ${HEADLESS_SHELL}) or set CHROMIUM_PATH.`,
+    );
+  return found;
 }

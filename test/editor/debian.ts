@@ -1,8 +1,12 @@
 // Installs the browsers that the tests need from Debian's packages.
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 
-export const canInstallPackages = (): boolean => process.getuid?.() === 0 && existsSync("/etc/debian_version");
+/** Ubuntu and other derivatives lack some of the packages. */
+const isDebian = (): boolean =>
+  existsSync("/etc/os-release") && /^ID=debian$/m.test(readFileSync("/etc/os-release", "utf8"));
+
+export const canInstallPackages = (): boolean => process.getuid?.() === 0 && isDebian();
 
 /** Installs the packages without their recommendations, such as printing support. */
 export function installPackages(...names: readonly string[]): void {

@@ -1,7 +1,13 @@
 // The tool that proofreads a guide against its own runs, and returns a few of its sheets at a time.
 import { formatCount } from "../../base/text";
 import { UsageError } from "../arguments";
-import { formatProblem, publicGuide, readGuideFile } from "../papers/guide-file";
+import {
+  formatProblem,
+  hasOtherLineNumbers,
+  otherLineNumbersNotice,
+  publicGuide,
+  readGuideFile,
+} from "../papers/guide-file";
 import { proofread } from "../proofs/proofread";
 import { rasterise } from "../proofs/rasterise";
 import { sheetsOf } from "../proofs/sheets";
@@ -37,7 +43,7 @@ export async function proofreadGuide({ file, only, sheet = 1 }: Request, context
   const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
   const summary = [
     `${formatCount(problems.length, "problem")}.`,
-    guide.source !== written.source && "Private text and comments are left out, so line numbers may differ.",
+    hasOtherLineNumbers(written, guide) && otherLineNumbersNotice,
     images.length > 0 &&
       `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
     last < sheets.length && `For more, pass sheet: ${last + 1}.`,

@@ -1,5 +1,6 @@
 // Reads a session file with its season and its project's simulations, and checks it. Nothing is executed.
 import { basename, dirname, join, resolve } from "node:path";
+import { splitIntoLines } from "../../reading/markdown/block-model";
 import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
@@ -14,7 +15,7 @@ import { createLabRegistry, findUserLabs, shippedLabs } from "../../site/read-la
 import { labFoldersOf } from "../../site/read-season-folder";
 import { isSamePath, type SharedPaper } from "../../wire/shared-paper";
 
-interface GuideFile extends ParsedSession {
+export interface GuideFile extends ParsedSession {
   readonly folder: string;
   readonly source: string;
   readonly registry: LabRegistry;
@@ -56,6 +57,11 @@ export function publicGuide(guide: GuideFile): GuideFile {
     problems: session.publicVersion ? publicProblems(problems, source, session) : problems,
   };
 }
+
+export const hasOtherLineNumbers = (written: GuideFile, shown: GuideFile): boolean =>
+  splitIntoLines(written.source).length !== splitIntoLines(shown.source).length;
+
+export const otherLineNumbersNotice = "Private text and comments are left out, so line numbers may differ.";
 
 /** Prefers the reading's own file, because two editions have the same title. */
 export const sharedCopyOf = (

@@ -8,9 +8,18 @@ import { UsageError } from "../arguments";
 import { commandUsage } from "../help";
 import type { OptionValues } from "../options";
 import { articleText } from "../proofs/article-text";
-import { proofread } from "../proofs/proofread";
+import { proofread, type Proofs } from "../proofs/proofread";
 import { writeProofs } from "../proofs/write-proofs";
-import { checkGuideFile, formatProblem, publicGuide, readGuideFile, sharedCopyOf } from "./guide-file";
+import {
+  checkGuideFile,
+  formatProblem,
+  type GuideFile,
+  hasOtherLineNumbers,
+  otherLineNumbersNotice,
+  publicGuide,
+  readGuideFile,
+  sharedCopyOf,
+} from "./guide-file";
 import { readPdf } from "./read-pdf";
 import { SharedPapers } from "./shared-papers";
 
@@ -25,9 +34,8 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     console.log(articleText(shown.session, await proofread(shown, { frames: "last" })));
     return 0;
   }
-  const drawn = only ? "all" : "first and last";
-  const proofs = await proofread(guide, { only, frames: folder === undefined ? "none" : drawn });
-  if (folder !== undefined) console.error(await writeProofs(proofs, folder));
+  const proofs =
+    folder === undefined ? await proofread(guide, { only, frames: "none" }) : await drawProofs(guide, folder, only);
   const given = new Map(pdf.map((option) => parsePdfOption(option, guide.session)));
   const shared = new SharedPapers();
   const papers = new Map<string, SourcePaper>();
@@ -55,6 +63,15 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
       "The exit code is 2, because the guide was not compared with its paper. Name the paper's file with --pdf, or add --proofs FOLDER to check only the runs.",
     );
   return check.problems.some(({ severity }) => severity === "error") ? 1 : 0;
+}
+
+/** Proofs are made to be passed on, so they show only the guide's public text. */
+async function drawProofs(guide: GuideFile, folder: string, only: readonly string[] | undefined): Promise<Proofs> {
+  const shown = publicGuide(guide);
+  const proofs = await proofread(shown, { only, frames: only ? "all" : "first and last" });
+  console.error(await writeProofs(proofs, folder));
+  if (hasOtherLineNumbers(guide, shown)) console.error(otherLineNumbersNotice);
+  return proofs;
 }
 
 /** Splits "[READING=]FILE". */

@@ -193,7 +193,7 @@ it("proofreads a guide against the group's own simulation, and returns its sheet
   expect(readFileSync(join(cwd, "proofs/proofs.html"), "utf8")).toMatch(/<h3>Everybody commits<\/h3><svg/);
 });
 
-it("keeps a guide's private text out of its printed article and an assistant's proofs", async () => {
+it("keeps a guide's private text out of its printed article and its proofs", async () => {
   const text = `Ours.\n\n## Mine #private\n\n> [Salary](lab:paxos/one-leader "shows: my salary")\n\nSalary talk.\n`;
   const draft = write(
     "secret/sessions/mine/1-vote.md",
@@ -202,6 +202,9 @@ it("keeps a guide's private text out of its printed article and an assistant's p
   const { stdout } = idsrg("guide", draft, "--article");
   expect(stdout).toContain("Ours.");
   expect(stdout).not.toMatch(/salary/i);
+  const { stderr } = idsrg("guide", draft, "--proofs", "public-proofs");
+  expect(readFileSync(join(cwd, "public-proofs/proofs.html"), "utf8")).not.toMatch(/salary/i);
+  expect(stderr).toContain("line numbers may differ");
   const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
   expect(content).toEqual([{ type: "text", text: expect.stringMatching(/^0 problems\. Private text/) }]);
 });

@@ -12,6 +12,8 @@ export interface Forward {
   readonly act?: (() => void) | undefined;
   /** Whether a press only scrolls the guide. */
   readonly scrolls?: boolean;
+  /** Whether the screen has a more important button. */
+  readonly isQuiet?: boolean;
 }
 
 export const loadingForward: Forward = { label: "Loading…" };
@@ -23,7 +25,11 @@ interface BarProps {
   readonly children: ComponentChildren;
 }
 
-export function PathBar({ forward: { label, act, scrolls }, shortcut, children }: BarProps): JSX.Element {
+export function PathBar({
+  forward: { label, act, scrolls, isQuiet = scrolls },
+  shortcut,
+  children,
+}: BarProps): JSX.Element {
   // Ignore the second click of a double click, which would skip what the first one has revealed.
   const press = ({ detail }: MouseEvent): void => void (detail > 1 || act?.());
   return (
@@ -34,6 +40,7 @@ export function PathBar({ forward: { label, act, scrolls }, shortcut, children }
         type="button"
         class="primary path-forward"
         data-scrolls={scrolls || undefined}
+        data-quiet={isQuiet || undefined}
         aria-disabled={!act}
         aria-keyshortcuts="Control+Enter Meta+Enter"
         title={shortcut}
@@ -63,7 +70,7 @@ interface PartsProps {
   readonly press?: (part: PathPart, first: StepOutline) => void;
 }
 
-/** A button for each part of the path. That of the current part also has a count. */
+/** A button for each part of the path. That of the paper also counts its sections. */
 export function PartButtons({ path, progress, step, isListOpen = false, press }: PartsProps): JSX.Element {
   const current = step ? partOf(step) : "guide";
   const steps = path.steps.filter((each) => partOf(each) === current);
@@ -77,7 +84,8 @@ export function PartButtons({ path, progress, step, isListOpen = false, press }:
         const shared = { type: "button", class: `to-${part}`, onClick: () => press?.(part, opening) } as const;
         return part === current ? (
           <button key={part} {...shared} aria-current="step" aria-expanded={isListOpen} title="All steps">
-            <b>{title}</b> {step && steps.length > 1 && `${steps.indexOf(step) + 1} of ${steps.length}`}
+            <b>{title}</b>{" "}
+            {step?.part === "read" && steps.length > 1 && `${steps.indexOf(step) + 1} of ${steps.length}`}
             <Icon name="up" />
           </button>
         ) : (

@@ -109,7 +109,6 @@ const guideFields = new Set<string>([
   "groups",
   "open",
   "points",
-  "leadPoints",
   "retired",
   "sections",
   "scenes",

@@ -3,9 +3,8 @@ import { runToEnd } from "../../base/generators";
 import { defaultSearchBounds } from "../../checker/search/bounds";
 import { judgeProposal } from "../../lab-kit/checks/proposals";
 import type { Lab } from "../../lab-kit/lab";
-import { describeSearches, verdictHeadings, withResult } from "../../lab-kit/proposal-result";
-import { clipOf } from "../../lab-kit/story/clip";
-import { playCue } from "../../lab-kit/story/cue-run";
+import { describeSearches, verdictHeadings } from "../../lab-kit/proposal-result";
+import { proposalClips } from "../../lab-kit/story/proposal-clips";
 import { applyVocabulary } from "../../views/presenter";
 import { clipPanels } from "./panels";
 import { emptyProof, error, type Fault, type Panel, type Proof, warning } from "./proof";
@@ -20,8 +19,7 @@ export function proposalProof(lab: Lab, id: string): Proof {
     return { ...emptyProof, faults: [error(`The simulation has no proposal "${id}"; it has ${ids}.`)] };
   }
   const result = declared.result ?? runToEnd(judgeProposal(lab, declared, bounds));
-  const proposal = withResult(declared, result);
-  const { text, verdict, reason, scenario } = proposal;
+  const { text, verdict, reason } = declared;
   const found = `${verdictHeadings[result.verdict]} ${describeSearches(result)}`;
   const faults = (): readonly Fault[] => {
     if (result.verdict === verdict) return [];
@@ -29,9 +27,12 @@ export function proposalProof(lab: Lab, id: string): Proof {
     return [report(`The proposal "${id}" states the verdict "${verdict}". ${found}`)];
   };
   const panels = (): readonly Panel[] => {
-    if (!scenario) return [];
-    const played = playCue({ ...lab, proposals: [proposal] }, { lab: lab.id, scenario: scenario.id }, {});
-    return clipPanels(clipOf(played, 0, played.to), "The checker's run", "last");
+    const clips = proposalClips(lab, declared, result);
+    if (!clips) return [];
+    return [
+      ...clipPanels(clips.asked, "Before the guess", "last"),
+      ...clipPanels(clips.answered, "The checker's run", "last"),
+    ];
   };
   const notes = [`Proposal: ${text}`, `Stated: ${verdict}. ${reason}`, `Checker: ${found}`];
   return { panels: panels(), notes: notes.map((note) => applyVocabulary(note, lab.presenter)), faults: faults() };

@@ -73,6 +73,10 @@ export type Finding<P> = FindingBase<P> & Opening<P>;
 
 interface FindingBase<P> {
   readonly title: string;
+  /** The heading of the finding's page. Defaults to the title. */
+  readonly question?: string;
+  /** Whether the page makes the picture's moves by itself, as a guide does. */
+  readonly autoplays?: true;
   /** The result in a fixed sentence, for lists and search. */
   readonly claim: string;
   /** The settings that differ from the defaults. */

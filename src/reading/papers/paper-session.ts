@@ -71,7 +71,6 @@ const noText = {
   sections: [],
   groups: [],
   points: [],
-  leadPoints: [],
   retired: [],
   open: false,
   paperMentions: [],

@@ -44,14 +44,7 @@ export function composePage(full: FullPath, record: ReaderRecord): Path {
     scenes: withoutRepeats(full.scenes.filter(isChosen)),
     topics,
     readings,
-    steps: [
-      ...shown.filter(({ part }) => part !== "check"),
-      // The record of the group's own evening opens "Think it over".
-      ...(topics.some(({ isLead, source }) => isLead && source === "session")
-        ? [...discussion, ...checks]
-        : [...checks, ...discussion]),
-      readyStep,
-    ],
+    steps: [...shown.filter(({ part }) => part !== "check"), ...checks, ...discussion, readyStep],
     picture: omitted.size === 0 ? full.picture : readings.find(({ picture }) => picture)?.picture,
     recapHtml: chosenHtml(recap),
     conclusionHtml: chosenHtml(conclusions),

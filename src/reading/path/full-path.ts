@@ -72,6 +72,9 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
       readyStep,
     ],
     readings,
+    related: session.readings
+      .filter((reading) => reading.role === "related" && !main.includes(reading))
+      .map(({ id, kind, title, link }) => ({ id, kind, title, ...(link && { link }) })),
     picture: session.picture ?? readings.find(({ picture }) => picture)?.picture,
     words: groupSynonyms([
       ...session.key,

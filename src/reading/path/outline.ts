@@ -3,8 +3,9 @@ import { getOrInsert } from "../../base/maps";
 import type { Session } from "../session/session";
 import { composePage, type ReaderRecord } from "./compose-page";
 import { fullPath } from "./full-path";
-import type { FullPath, Path } from "./path";
-import { pathNotStarted, type PathProgress, withStepDone } from "./progress";
+import { summariseParts } from "./parts";
+import type { FullPath, Path, PathPart } from "./path";
+import { pathNotStarted, type PathProgress, withStepDone, withStepOpen } from "./progress";
 import { readyStep } from "./steps";
 
 const outlines = new WeakMap<Session, FullPath>();
@@ -16,6 +17,13 @@ export const outlineSteps = (
   session: Session,
   record: ReaderRecord = { chosen: session.readings.map(({ id }) => id) },
 ): Path["steps"] => composePage(outlineOf(session), record).steps;
+
+/** Opens one part of the path, at the step where the reader left it. */
+export function withPartOpen(progress: PathProgress, session: Session, part: PathPart): PathProgress {
+  const summary = summariseParts(outlineSteps(session, progress), progress).find((each) => each.part === part);
+  if (!summary) return progress;
+  return part === "guide" ? { ...progress, isOpen: false } : withStepOpen(progress, summary.step.id);
+}
 
 /** Marks every step as done, or starts the path afresh. The links to the reader's written answers are kept. */
 export function withAllSteps(progress: PathProgress, session: Session, isDone: boolean): PathProgress {

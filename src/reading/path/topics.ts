@@ -1,6 +1,4 @@
 // Arranges the questions that a group will discuss: its members' first, then the session's, then those of its guides.
-// The points that a guide's text names come before its others.
-import { uniqueBy } from "../../base/maps";
 import { questionKey } from "../meeting/question-key";
 import { guideAuthor } from "../session/point-header";
 import type { BorrowedGuide, DiscussionPoint, Session } from "../session/session";
@@ -12,7 +10,7 @@ type Excerpt = (anchor: string, source: BorrowedGuide) => string | undefined;
 const isFromMember = ({ by, group }: DiscussionPoint): boolean =>
   by === undefined ? group === "members" : by !== guideAuthor;
 
-export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session, excerpt: Excerpt): readonly Topic[] {
+export function topicsOf({ groups, points, borrowed = [] }: Session, excerpt: Excerpt): readonly Topic[] {
   const lent = borrowed.flatMap((source) => lentTopics(source).map((topic) => ({ topic, source })));
   // Answers are rendered on demand, because the first one parses its whole guide.
   const answers = new Map(
@@ -26,13 +24,10 @@ export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session,
     by === guideAuthor ? { id, text, run, ...answers.get(questionKey(text))?.() } : { id, text, by, run };
   const topics: readonly Topic[] = [
     { title: "From members", source: "members", questions: points.filter(isFromMember).map(toQuestion) },
-    ...withLead(
-      groups.map(({ id, title, reading, credit }): Topic => {
-        const questions = points.filter((point) => point.group === id && !isFromMember(point)).map(toQuestion);
-        return { title, source: "session", credit, reading, questions };
-      }),
-      leadPoints,
-    ),
+    ...groups.map(({ id, title, reading, credit }): Topic => {
+      const questions = points.filter((point) => point.group === id && !isFromMember(point)).map(toQuestion);
+      return { title, source: "session", credit, reading, questions };
+    }),
     ...lent.map(({ topic, source }) => ({
       ...topic,
       title: points.length > 0 ? `From the guide: ${topic.title}` : topic.title,
@@ -44,32 +39,13 @@ export function topicsOf({ groups, points, leadPoints, borrowed = [] }: Session,
   return topics.filter(({ questions }) => questions.length > 0);
 }
 
-/** Moves the named points into a topic of their own, one for each reading. */
-function withLead(topics: readonly Topic[], ids: readonly string[]): readonly Topic[] {
-  const named = ids.flatMap((id) =>
-    topics.flatMap((topic) =>
-      topic.questions.filter((each) => each.id === id).map((question) => ({ topic, question })),
-    ),
-  );
-  const leads = uniqueBy(named, ({ topic }) => topic.reading).map(({ topic }): Topic => {
-    const own = named.filter((each) => each.topic.reading === topic.reading);
-    const credit = own.every((each) => each.topic.credit?.label === topic.credit?.label) ? topic.credit : undefined;
-    return { ...topic, title: "To begin with", isLead: true, credit, questions: own.map(({ question }) => question) };
-  });
-  const others = topics.map((topic) => ({
-    ...topic,
-    questions: topic.questions.filter(({ id }) => !ids.includes(id)),
-  }));
-  return [...leads, ...others];
-}
-
 /** A point that asks nothing is a remark. Whatever a member sends is meant as a question. */
 export const isRemark = ({ text, by }: GroupQuestion): boolean => by === undefined && !/[?？]/.test(text);
 
 function lentTopics(source: BorrowedGuide): readonly Topic[] {
   const lentGroups = new Set(lentGuide(source)?.questions.map(({ group }) => group));
-  const { groups, points, leadPoints } = source.session;
-  const topics = groups
+  const { groups, points } = source.session;
+  return groups
     .filter(({ id }) => lentGroups.has(id))
     .map((group): Topic => ({
       title: group.title,
@@ -77,5 +53,4 @@ function lentTopics(source: BorrowedGuide): readonly Topic[] {
       reading: source.reading,
       questions: points.filter((point) => point.group === group.id),
     }));
-  return withLead(topics, leadPoints);
 }

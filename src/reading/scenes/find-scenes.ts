@@ -189,13 +189,6 @@ const linksIn = (block: Block): readonly { readonly link: Token; readonly text: 
 const openLinksIn = (block: Block): ReturnType<typeof linksIn> =>
   block[0].type === "folded_open" || block[0].type === "point_open" ? [] : linksIn(block);
 
-/** Returns the ids of the discussion points that an article links to outside its folds, in order. */
-export function pointsNamedIn(tokens: readonly Token[]): readonly string[] {
-  const links = articleSections(tokens).flatMap(blocksOf).flatMap(openLinksIn);
-  const destinations = links.map(({ link }) => parseDestination(hrefOf(link)));
-  return [...new Set(destinations.flatMap((to) => (to.kind === "point" ? [to.id] : [])))];
-}
-
 const switchesIn = (block: Block, registry: LabRegistry): readonly Switch[] =>
   linksIn(block).flatMap(({ link, text }) => {
     const to = parseDestination(hrefOf(link));

@@ -17,7 +17,6 @@ import { foldedPartOpenedBy, isFoldedTitle } from "../markdown/folded-parts-plug
 import { countArticleWords } from "../markdown/text-sections";
 import { renderFormula } from "../markdown/formula";
 import { readScenes } from "../scenes/check-scenes";
-import { pointsNamedIn } from "../scenes/find-scenes";
 import type { GuideScenes } from "../scenes/scene";
 import type {
   ArticleWords,
@@ -34,7 +33,6 @@ import type {
 
 interface Body extends GuideScenes {
   readonly points: readonly DiscussionPoint[];
-  readonly leadPoints: readonly string[];
   readonly sections: readonly Section[];
   readonly embeds: readonly LabEmbed[];
   readonly labLinks: readonly LabLink[];
@@ -81,7 +79,6 @@ export function parseBody(source: Source, registry: LabRegistry, problems: Probl
   );
   return {
     points,
-    leadPoints: pointsNamedIn(tokens).filter((id) => points.some((point) => point.id === id)),
     sections: collectSections(tokens, bodyLine),
     embeds,
     ...links,

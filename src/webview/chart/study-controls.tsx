@@ -6,6 +6,7 @@ import { formatParameterValue } from "../../lab-kit/charts/measure-chart";
 import { clampParameters, narrowRange, choiceDescription } from "../../lab-kit/settings";
 import { axisValues } from "../../lab-kit/charts/study-curves";
 import { Select } from "../ui/select";
+import { useUniqueId } from "../ui/use-unique-id";
 import { changeSetting, type StudyState } from "./study-state";
 
 /** The number of steps on a slider. */
@@ -13,6 +14,8 @@ const sliderSteps = 60;
 
 /** The maximum number of controls shown outside Explore mode, including a text field and a chart's own slider. */
 const controlsMax = 2;
+
+const listedOptionsMax = 4;
 
 interface Arrangement {
   readonly below: readonly Parameter[];
@@ -52,22 +55,35 @@ interface ControlsProps {
   readonly parameters: readonly Parameter[];
   readonly state: StudyState;
   readonly setState: (state: StudyState) => void;
+  /** Whether there is room to show the first control's options as a list. */
+  readonly listsChoices?: boolean;
   /** An additional control. */
   readonly children?: ComponentChildren;
 }
 
-export function StudyControls({ parameters, state, setState, children }: ControlsProps): JSX.Element | null {
+export function StudyControls({
+  parameters,
+  state,
+  setState,
+  listsChoices,
+  children,
+}: ControlsProps): JSX.Element | null {
   const counted = clampParameters(state.study.parameters, state.settings);
   return parameters.length === 0 && !children ? null : (
     <div class="study-controls">
-      {parameters.map((parameter) => (
-        <Control
-          key={parameter.id}
-          parameter={parameter}
-          value={counted[parameter.id]}
-          change={(value) => setState(changeSetting(state, parameter.id, value))}
-        />
-      ))}
+      {parameters.map((parameter, at) => {
+        const control = {
+          value: counted[parameter.id],
+          change: (value: ParameterValue) => setState(changeSetting(state, parameter.id, value)),
+        };
+        const isListed =
+          listsChoices && at === 0 && parameter.kind === "choice" && parameter.options.length <= listedOptionsMax;
+        return isListed ? (
+          <ChoiceList key={parameter.id} parameter={parameter} {...control} />
+        ) : (
+          <Control key={parameter.id} parameter={parameter} {...control} />
+        );
+      })}
       {children}
     </div>
   );
@@ -77,6 +93,25 @@ interface ControlProps {
   readonly parameter: Parameter;
   readonly value: ParameterValue | undefined;
   readonly change: (value: ParameterValue) => void;
+}
+
+function ChoiceList({
+  parameter,
+  value,
+  change,
+}: ControlProps & { readonly parameter: { readonly kind: "choice" } }): JSX.Element {
+  const name = useUniqueId();
+  return (
+    <fieldset class="answer-choices">
+      <legend>{parameter.title}</legend>
+      {parameter.options.map((option) => (
+        <label key={option.value} class="answer-choice" title={option.says}>
+          <input type="radio" name={name} checked={option.value === value} onChange={() => change(option.value)} />
+          {option.title}
+        </label>
+      ))}
+    </fieldset>
+  );
 }
 
 function Control({ parameter, value, change }: ControlProps): JSX.Element {

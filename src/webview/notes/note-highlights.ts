@@ -1,7 +1,7 @@
 // Highlights passages with the CSS Custom Highlight API, which leaves the DOM unchanged. Each kind has its own style.
 import type { Note } from "../../wire/reader";
 
-/** The styles of saved notes. "highlight" is yellow, and so is "plain", but only in a PDF. */
+/** The styles of saved notes. "highlight" is yellow, and so is "plain", a note without a colour of its own. */
 export const noteStyles = ["plain", "highlight", "green", "blue", "pink", "note", "question", "todo", "done"] as const;
 export type NoteStyle = (typeof noteStyles)[number];
 

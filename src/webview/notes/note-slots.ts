@@ -60,6 +60,11 @@ export abstract class NoteSlots {
     };
   }
 
+  /** Returns the element to focus when the focused editor closes, if its card should fold away instead. */
+  focusAfterEditing(): HTMLElement | undefined {
+    return undefined;
+  }
+
   /** Returns the text offset at the top of the viewport. */
   abstract viewportStartOffset(): number;
   abstract all(): readonly HTMLElement[];

@@ -6,9 +6,8 @@ import type { AnswerState } from "./use-answer";
 
 interface Props {
   readonly state: AnswerState;
-  readonly id: string;
-  readonly class?: string;
   readonly placeholder: string | undefined;
+  readonly "aria-label": string;
   readonly "aria-describedby"?: string;
 }
 

@@ -1,4 +1,5 @@
 // A separate bundle, loaded when the guided path reaches its last two parts.
 export { MyBrief } from "./brief/my-brief";
 export { ProposalsStep } from "./proposals/proposals-step";
-export { ThinkItOver } from "./think/think-it-over";
+export { Check } from "./think/check";
+export { Discussion } from "./think/discussion";

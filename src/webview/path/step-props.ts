@@ -81,7 +81,7 @@ export function useForward(setForward: SetForward, forward: Forward | undefined)
   useLayoutEffect(() => {
     setForward(forward && { ...forward, act: forward.act && (() => latest.current?.act?.()) });
     return () => setForward(undefined);
-  }, [forward?.label, forward?.act === undefined]);
+  }, [forward?.label, forward?.isQuiet, forward?.act === undefined]);
 }
 
 /** Returns the props that fill an element with HTML from our own renderer, which escapes its input. */

@@ -16,7 +16,7 @@ import { countDoneSteps, openStep } from "../../e2e/path-bar";
 async function answer(reader: Frame, question: number, text: string): Promise<void> {
   await openStep(reader, `Think it over: question ${question}`);
   await reader.getByRole("textbox", { name: "My answer" }).fill(text);
-  await reader.locator(".path-forward", { hasText: "Compare" }).press("Enter");
+  await reader.getByRole("button", { name: "Show the answer" }).press("Enter");
   await reader.getByText("Saved to your notes").waitFor();
 }
 

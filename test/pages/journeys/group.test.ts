@@ -218,7 +218,7 @@ test("a member asks the group from the session's page, and opens the handout bes
   await reader.getByRole("textbox", { name: /^Ask / }).fill("What if two leaders meet?");
   await reader.getByRole("textbox", { name: "Your name" }).fill("Noor");
   await reader.getByRole("button", { name: "Add to the agenda" }).click();
-  await reader.locator(".think-row, .think-card", { hasText: "What if two leaders meet?" }).waitFor();
+  await reader.locator(".think-point", { hasText: "What if two leaders meet?" }).waitFor();
   await reader.locator(".brief-receipt", { hasText: "On the agenda" }).waitFor();
   expect(Object.values(editor.disk.textsUnder(`${folder}/sessions/spring/questions`)).join()).toMatch(
     /^::: point s1\.members\.\d+ by="Noor"\nWhat if two leaders meet\?/,

@@ -67,30 +67,24 @@ async function chooseRule(page: Page): Promise<void> {
 
 test("a rule is found, crossed out and replaced by another", async () => {
   const { page } = await openWithRule();
-  await step(
-    "a switch is introduced once, says what it is, stays clear of the text, and is focused from Rules",
-    async () => {
-      const toggle = page.getByRole("switch");
-      const label = page.locator(".rule-label");
-      await chooseRule(page);
-      await eventually(async () => (await painted(page, "rule-pointed")).length).toBe(2);
-      expect(await label.textContent()).toBe("Rule: Election restriction Switch it off to see what goes wrong.");
-      const own = await boxOf(toggle);
-      const text = await boxOf(line(page, lastLine));
-      expect(own.x + own.width).toBeLessThanOrEqual(text.x + 1);
-      expect(await runAxe(page.mainFrame())).toEqual([]);
-      await page.keyboard.press("Escape");
-      await eventually(() => painted(page, "rule-pointed")).toEqual([]);
-      await page.getByRole("button", { name: "Show me one" }).click();
-      await page.locator(".rule-switch:focus").waitFor();
-      await page.keyboard.press("Space");
-      await label.waitFor({ state: "detached" });
-      await page.getByRole("button", { name: "Close the simulation" }).click();
-      await toggle.hover();
-      await label.waitFor();
-      expect(await page.locator(".rule-hint").count()).toBe(0);
-    },
-  );
+  await step("a switch says what it is, stays clear of the text, and is focused from Rules", async () => {
+    const toggle = page.getByRole("switch");
+    const label = page.locator(".rule-label");
+    await chooseRule(page);
+    await eventually(async () => (await painted(page, "rule-pointed")).length).toBe(2);
+    expect(await label.textContent()).toBe("Rule: Election restriction Switch it off to see what goes wrong.");
+    const own = await boxOf(toggle);
+    const text = await boxOf(line(page, lastLine));
+    expect(own.x + own.width).toBeLessThanOrEqual(text.x + 1);
+    expect(await runAxe(page.mainFrame())).toEqual([]);
+    await page.keyboard.press("Escape");
+    await eventually(() => painted(page, "rule-pointed")).toEqual([]);
+    await page.keyboard.press("Space");
+    await label.waitFor({ state: "detached" });
+    await page.getByRole("button", { name: "Close the simulation" }).click();
+    await toggle.hover();
+    await label.waitFor();
+  });
   await step("a zoom level ends with the simulation's layout", async () => {
     await chooseRule(page);
     await page.keyboard.press("Space");
@@ -100,23 +94,18 @@ test("a rule is found, crossed out and replaced by another", async () => {
     await page.getByRole("button", { name: "Close the simulation" }).click();
     await eventually(() => page.locator(".sheets").evaluate((all) => all.scrollWidth - all.clientWidth)).toBe(0);
   });
-  await step("a crossed-out sentence has its code under the paper, but not beside a proposal", async () => {
+  await step("a proposal leaves the run's options as they were", async () => {
     await page.setViewportSize({ width: 1392, height: 810 });
     await chooseRule(page);
     await page.keyboard.press("Space");
-    const code = page.locator(".read-stage .rule-code");
-    await page.getByRole("button", { name: "In code" }).click();
-    expect(await code.locator("pre mark").allTextContents()).toEqual(["here.rules.upToDate"]);
     await page.getByRole("slider").press("End");
     const optionsNow = async () => (await options(page)).getByRole("button").allTextContents();
     const usual = await optionsNow();
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Would this work?" }).click();
-    await code.waitFor({ state: "detached" });
     expect(await optionsNow()).toEqual(usual);
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Back to the run" }).click();
-    await code.waitFor();
   });
   await step("the title leads to the rules, and Escape closes them and leaves the simulation open", async () => {
     await page.getByRole("button", { name: /^Run: Without/ }).click();
@@ -187,7 +176,7 @@ test("a crossed-out rule leads to a turn", async () => {
       const inTurn = await picture();
       expect([inTurn.x, inTurn.width]).toEqual([inStory.x, inStory.width]);
       expect(inTurn.y + inTurn.height).toBeCloseTo(inStory.y + inStory.height);
-      await page.getByRole("button", { name: "My notes" }).click();
+      await page.getByRole("textbox", { name: "My notes on" }).click();
       await page.keyboard.type("Is a majority needed?");
       expect(await page.getByRole("textbox", { name: "My notes on" }).inputValue()).toBe("Is a majority needed?");
       expect(await picture()).toEqual(inTurn);

@@ -34,7 +34,7 @@ test("a group's session opens on the guide that it borrows, below its own meetin
   });
   await step("the agenda opens its questions in Think it over", async () => {
     await page.getByRole("button", { name: memberQuestion }).click();
-    await page.locator(".think-topic li").first().locator(".think-card").getByText(memberQuestion).waitFor();
+    await page.locator(".think-point[aria-current]").getByText(memberQuestion).waitFor();
     await openOverview(page);
   });
   await step("a rule's sentence in the borrowed text can be highlighted", async () => {

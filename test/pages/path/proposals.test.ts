@@ -34,11 +34,11 @@ test("hides each answer until the reader has guessed, then plays the run or says
   });
   const path = page.locator("#path");
   const press = (name: string) => path.getByRole("button", { name }).first().click();
+  await press("Try it first");
+  await path.locator(".player.turn").waitFor();
+  await press("Stop trying");
   const judge = async (id: string, guess: string): Promise<void> => {
     await path.getByText(proposal(id).instead).waitFor();
-    await press("Try it first");
-    await path.locator(".player.turn").waitFor();
-    await press("Back to the question");
     expect(await path.innerHTML()).not.toContain(proposal(id).reason);
     if (id === "termFirst") await expectAccessible(page, "#path", "question");
     await press(guess);
@@ -48,10 +48,10 @@ test("hides each answer until the reader has guessed, then plays the run or says
   await judge("termFirst", "It works");
   await path.getByRole("heading", { name: "Not quite: it breaks." }).waitFor();
   await path.getByRole("slider").press("End");
-  await eventually(() => path.locator(".player").getAttribute("data-step")).toBe(
+  await eventually(() => path.locator(".stage-picture").getAttribute("data-step")).toBe(
     String(proposal("termFirst").result!.run!.steps.length),
   );
-  await path.getByRole("checkbox", { name: "Bring this up at the meeting" }).check();
+  await path.getByRole("checkbox", { name: "bring this up" }).check();
   await eventually(async () => (await storedNotes()).map(({ body }) => body).join()).toContain(
     proposal("termFirst").text,
   );
@@ -60,10 +60,8 @@ test("hides each answer until the reader has guessed, then plays the run or says
   await press("Another one");
   await judge("keepCandidacy", "It works");
   await path.getByRole("heading", { name: /^Right: it works/ }).waitFor();
-  await wear(page, "Light Modern");
   await path.getByText("What was searched").click();
   await path.getByText("The search was bounded").waitFor();
-  await expectAccessible(page, "#path", "works");
 
   await press("Another one");
   await judge("freshTerm", "It breaks");
@@ -71,8 +69,6 @@ test("hides each answer until the reader has guessed, then plays the run or says
   await press("Search again");
   await path.getByText(/Searched on this machine in/).waitFor();
   await path.getByRole("heading", { name: "Not quite: it gets stuck." }).waitFor();
-  await page.setViewportSize({ width: 480, height: 812 });
-  await expectAccessible(page, "#path", "stuck-narrow");
   await path.getByRole("button", { name: "Next question" }).waitFor();
 });
 

@@ -94,9 +94,11 @@ test("the note follows the section, a figure plays beside one column, and highli
   });
   await margin.getByText("A lease is a lock that expires.").waitFor();
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
-  await margin.getByText("More on this section").click();
+  await margin.getByRole("button", { name: "More from the guide" }).click();
+  await page.getByRole("menuitem", { name: "More on this section" }).click();
   await margin.getByText("may have drowned").waitFor();
-  await margin.getByRole("button", { name: "Play beside the page" }).click();
+  await margin.getByRole("button", { name: "Close", exact: true }).click();
+  await margin.getByRole("button", { name: "Open in the simulator" }).click();
   await margin.getByRole("button", { name: "Pause" }).waitFor();
   await sheet(page, 1).locator(".slices").waitFor();
   await margin.getByRole("button", { name: "Close the simulation" }).click();
@@ -105,18 +107,16 @@ test("the note follows the section, a figure plays beside one column, and highli
   await call("compose", { kind: "question" });
   await page.keyboard.type("Whose clock?");
   await page.keyboard.press("Control+Enter");
-  await margin.locator("[data-placement=below]").getByText("Whose clock?").waitFor(); // below the guide's note
-  await step(
-    "a guide's note that would fill the margin leaves room for the reader's, and the area tool is near",
-    async () => {
-      await page.keyboard.press("Escape");
-      await page.locator(".read-aids").evaluate(({ style }) => void (style.minBlockSize = "2000px"));
-      await page.getByRole("button", { name: "More tools" }).click();
-      expect((await page.getByRole("menuitem").allTextContents()).slice(0, 4)).toContain("Write a note on an area");
-      await page.keyboard.press("Escape");
-      expect(await margin.locator("[data-placement=below]").getByText("Whose clock?").count()).toBe(1);
-    },
-  );
+  await step("beside a picture, a finished note folds into a pin", async () => {
+    await page.locator(".note-pin[title*='Whose clock?']").waitFor();
+    await page.locator(".sheets:focus").waitFor();
+  });
+  await step("W gives the paper the whole width, and gives it back", async () => {
+    await page.keyboard.press("w");
+    await page.locator(".read-paper.stacked").waitFor();
+    await page.keyboard.press("w");
+    await margin.getByRole("region", { name: "Picture" }).waitFor();
+  });
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await openStep(page, "Think it over: question 1");
   await openStep(page, "The paper: §2.1");
@@ -313,7 +313,7 @@ test("a paper that the reader lacks has its plan, and once attached has their no
   await page.locator(".paper-plan").getByText("A lease is a lock that expires.").waitFor();
   await page.locator(".section-notes").getByText("Who rows?").waitFor({ state: "attached" });
   await step("after a failed download, the first button leads to the browser and then to the saved file", async () => {
-    const first = page.locator(".read-get .secondary");
+    const first = page.locator(".read-get .primary");
     for (const label of ["Get the paper", "Open in the browser"]) await first.getByText(label).click();
     await eventually(() => first.textContent()).toBe("Choose a PDF…");
     expect(await page.locator(".read-get [role=alert]").textContent()).toBe("This link leads to a web page.");

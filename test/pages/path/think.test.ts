@@ -59,57 +59,45 @@ const file = groupFile(1, ["f4: Facebook's Warm BLOB Storage System"]);
 /** With the steps that it borrows from the guide. */
 const club = { ...sessionFrom(file.source), session: groupSessions([file])[0]!.session };
 
-test("Think it over opens with the group's best points, and the guide's answers wait for the reader's", async () => {
+test("the guide's answers wait for the reader's, and the group's discussion follows as a page", async () => {
   let slow = Promise.resolve();
-  const { page, button, field, storedNotes } = await openAt(sessionFrom(storySource), "discuss", {
+  const { page, button, field, storedNotes } = await openAt(sessionFrom(storySource), "check", {
     intercept: { changeNote: () => slow },
   });
-  const card = page.locator(".think-card");
-  await step("a question's answer waits until the reader has asked or written", async () => {
-    await page.getByRole("heading", { name: "What the group discussed" }).waitFor();
-    expect
-      .soft(await page.locator(".think-topic li").allInnerTexts())
-      .toEqual([expect.stringMatching(/^Who rows\?(?![^]*Whoever leads)/), "The tide turns twice a day."]);
-    await button("Show the guide’s answer").click();
-    await button("More in the guide").click();
-    await card.getByText("The others bail.").waitFor();
-    await page.locator(".think-side svg.scene").first().waitFor();
-    await expectAccessible(page, "a point");
-    await button("in Boats").click();
-    await button("How large is a boat?").click();
-    await page.keyboard.type("Small.");
-    await page.getByRole("checkbox", { name: "bring this up" }).check();
-    await card.getByText("It holds three.").waitFor();
-  });
-  await step("a remark has no box for an answer", async () => {
-    await button("The tide turns").click();
-    await card.getByText("the ferry waits for it").waitFor();
-    expect.soft(await card.getByRole("textbox").count()).toBe(0);
-  });
-  await step("a check compares without waiting for its one save, and “I don't know” counts as done", async () => {
+  await step("a question shows its answer without waiting for its one save, or without an answer", async () => {
     let release = (): void => {};
     slow = new Promise<void>((resolve) => (release = resolve));
-    await button("Next: your own answers").click();
     const comparison = page.getByText("The guide’s answer");
     await field("My answer").fill("To ask, <b>if</b> anybody knows.");
     expect.soft(await comparison.count()).toBe(0);
-    await button("Compare").waitFor();
     await page.keyboard.press("Control+Enter");
     await comparison.waitFor();
     await button("Next question").click();
     await openStep(page, "question 1, done");
     await field("My answer").fill("To ask, <b>if</b> anybody has voted.");
     await button("Next question").click();
-    await button("Show me").click();
+    await button("Show the answer").click();
     release();
-    await expectAccessible(page, "a check");
+    await expectAccessible(page, "a question");
+  });
+  await step("every point is open, and takes the reader's view", async () => {
+    await button("Next: the discussion").click();
+    await page.getByRole("heading", { name: "What the group discussed" }).waitFor();
+    for (const answer of ["The others bail.", "the ferry waits for it"])
+      await page.locator("#path").getByText(answer).waitFor();
+    const point = page.locator(".think-point", { hasText: "How large is a boat?" });
+    await point.getByRole("button", { name: "Add my view" }).click();
+    await page.keyboard.type("Small.");
+    await point.getByRole("checkbox", { name: "bring this up" }).check();
+    await page.locator(".split-stage svg").first().waitFor();
+    await expectAccessible(page, "the discussion");
   });
   await openStep(page, "My brief");
   await page.locator(".brief-mine").getByText("To ask, <b>if</b> anybody has voted.").waitFor();
   await page.locator("section", { hasText: /^My questionsMy view · How large.*Small\./ }).waitFor();
   await eventually(async () => (await storedNotes()).map(({ body }) => body.split("\n\n")[1])).toEqual([
-    "Small.",
     "To ask, <b>if</b> anybody has voted.",
+    "Small.",
   ]);
   await (await stepList(page)).getByText("All done").waitFor();
 });
@@ -193,9 +181,9 @@ test("without a guide, each check has its own part of the paper, and the brief g
     [/^What the authors say.*A relay.*highlighted“A move has three stages”$/, "Relay them."],
     [/^Figures in.*Figure 2.*highlighted“compares the latency of Slipway”$/, "Only one shard."],
   ] as const) {
-    await page.locator(".think-side", { hasText: beside }).waitFor();
+    await page.locator(".split-stage", { hasText: beside }).waitFor();
     await page.getByRole("textbox", { name: "My answer" }).fill(answer);
-    if (answer === "Only one shard.") await page.getByRole("checkbox", { name: "still unsure" }).check();
+    if (answer === "Only one shard.") await page.getByRole("checkbox", { name: "bring this up" }).check();
     await page.getByRole("button", { name: /^Next/ }).click();
   }
   await eventually(() => page.locator(".brief").textContent()).toMatch(
@@ -247,7 +235,7 @@ test("questions for the group are not lost while earlier ones are saved", async 
   });
 });
 
-test("a question's run waits at its moment, or appears only with the answer", async () => {
+test("a question's run waits at its moment, and a point's run is beside its answer", async () => {
   const source = `---
 id: own
 number: 1
@@ -274,21 +262,18 @@ It can vote twice.
 :::
 `;
   const { page, button } = await openAt(sessionFrom(source), "check", { viewport: { width: 1280, height: 720 } });
-  const side = page.locator(".think-side");
+  const side = page.locator(".split-stage");
   const stepShown = async () => Number(await side.locator(".stage-picture").getAttribute("data-step"));
   await step("a run that waits plays on after the answer", async () => {
     await side.locator(".stage-caption").getByText("S1 crashes").waitFor();
-    expect(await side.innerText()).toMatch(/^The situation[^]*S2 has stored it/i);
+    expect(await side.innerText()).toMatch(/^S2 has stored it/);
     const waitsAt = await stepShown();
-    await button("Show me").click();
+    await button("Show the answer").click();
     await eventually(stepShown).toBe(waitsAt + 3);
     expect(await side.innerText()).not.toContain("S2 has stored it");
   });
-  await step("any other run is hidden until then, and so is its label", async () => {
-    await button("Show the discussion").click();
-    await button("Show the guide’s answer").waitFor();
-    expect(await page.locator("#path").innerText()).not.toMatch(/two leaders/i);
-    await button("Show the guide’s answer").click();
+  await step("a point's link gives its run a headline", async () => {
+    await button("Next: the discussion").click();
     await side.getByText("two leaders at once").waitFor();
     await side.locator("svg.scene").waitFor();
   });

@@ -34,27 +34,27 @@ async function showIn({ page, call }: BareLab, target: LabTarget): Promise<void>
   await untilDrawn(page);
 }
 
-const headline = (page: Page): Promise<string | null> => page.locator(".study-screen > .study-headline").textContent();
+const headline = (page: Page): Promise<string | null> => page.locator(".study-stage > .study-headline").textContent();
 
 /** Returns the picture's text alternative. */
 const described = (page: Page): Promise<string | null> =>
-  page.locator(".study-screen .chart-marks").getAttribute("aria-label");
+  page.locator(".study-stage .chart-marks").getAttribute("aria-label");
 
 const explore = (page: Page): Promise<void> => page.getByRole("button", { name: "Explore" }).click();
 
 /** Runs in the page: measures the frame and lists the chart labels that are clipped. */
 function measureFrame() {
   const study = document.querySelector(".study-screen");
-  const picture = study?.querySelector(".study-lead, .study-picture");
+  const picture = study?.querySelector(".study-stage > :is(.study-lead, .study-picture)");
   const scroller = document.querySelector("#page");
   if (!study || !picture || !scroller) throw new Error("The study shows no picture.");
-  const clipped = [...study.querySelectorAll(".chart-marks text")].filter((text) => {
+  const clipped = [...study.querySelectorAll(".study-stage .chart-marks text")].filter((text) => {
     const [box, chart] = [text, text.closest(".chart-marks")].map((element) => element?.getBoundingClientRect());
     return box && chart && (box.left < chart.left - 2 || box.right > chart.right + 2 || box.bottom > chart.bottom + 4);
   });
   return {
     top: picture.getBoundingClientRect().top,
-    controls: study.querySelectorAll(".study-controls select, input").length,
+    controls: study.querySelectorAll(".study-controls :is(select, fieldset), input:not([type=radio])").length,
     overflow: scroller.scrollWidth - scroller.clientWidth,
     clipped: clipped.map(({ textContent }) => textContent),
   };
@@ -98,16 +98,16 @@ describe("the first screen", () => {
     }
   });
 
-  test("fills a wide window without scrolling, with Explore beside the chart", async () => {
+  test("has its question, its controls and its result in view on a laptop", async () => {
     const { page } = shared;
-    await page.setViewportSize({ width: 1440, height: 820 });
-    await showIn(shared, { lab: "durability" });
-    const chart = page.locator(".study-screen .chart-marks");
-    expect((await chart.boundingBox())?.width).toBeGreaterThan(1300);
-    expect((await chart.boundingBox())?.height).toBeGreaterThan(540);
-    await explore(page);
-    expect((await page.getByRole("region", { name: "Explore" }).boundingBox())?.x).toBeGreaterThan(800);
-    expect(await page.locator("#page").evaluate((element) => element.scrollHeight)).toBe(820);
+    await page.setViewportSize({ width: 925, height: 630 });
+    for (const lab of ["toxicity", "placement", "elephant"]) {
+      await showIn(shared, { lab });
+      expect(await page.getByRole("heading", { level: 1 }).textContent()).toMatch(/\?$/);
+      const parts = page.locator(".study-text > *, .study-stage > *");
+      const bottoms = await parts.evaluateAll((all) => all.map((part) => part.getBoundingClientRect().bottom));
+      expect(Math.max(...bottoms), lab).toBeLessThanOrEqual((await page.locator(".study-footer").boundingBox())!.y);
+    }
   });
 });
 

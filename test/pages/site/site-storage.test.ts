@@ -67,7 +67,7 @@ test("a group's session and its paper's guide share their progress and notes, in
   const guide = await open("guides/classics/raft.html#/path");
   await openStep(guide, "Think it over: question 1");
   await guide.getByRole("textbox", { name: "My answer" }).fill("A majority is not enough.");
-  await guide.locator(".path-forward", { hasText: "Compare" }).press("Enter");
+  await guide.getByRole("button", { name: "Show the answer" }).press("Enter");
   await openStep(session, "Think it over: question 1, done");
   await eventually(() => session.getByRole("textbox", { name: "My answer" }).inputValue()).toBe(
     "A majority is not enough.",

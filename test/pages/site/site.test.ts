@@ -114,8 +114,6 @@ test("a member prepares for the next meeting, and attends it", async () => {
 
   await step("the brief has them, and its question survives a reload and is copied", async () => {
     await openStep(page, "Think it over: the discussion");
-    await press("Show the guide’s answer");
-    await page.getByText("The guide’s short answer").waitFor();
     await press("Next: my brief");
     for (const text of ["Timeouts are random.", "2099"]) await page.locator(".brief").getByText(text).waitFor();
     await press("Add a question");
@@ -197,7 +195,7 @@ test("a second tab erases no answers, progress, questions or minutes", async () 
     await first.goto(preview.url + raft);
     await openStep(first, "Think it over: question 1");
     await field(first, "My answer").fill("A whole answer");
-    await press(first, "Compare");
+    await press(first, "Show the answer");
     await first.getByText("Saved to your notes").waitFor();
     await openStep(first, "Think it over: question 3");
     await field(first, "My answer").fill("Half an ans");
@@ -354,19 +352,19 @@ test("on a phone, a session leads from its guide to its brief, and a reload retu
     await openStep(page, "Think it over: question 1");
     await page.getByRole("textbox", { name: "My answer" }).fill("Propose <y>.");
     await page.reload();
-    await press("Compare");
+    await press("Show the answer");
     await page.getByText("The guide’s answer").waitFor();
     const [answer, bar] = await Promise.all(
-      [".think-card .path-voice", ".path-bar"].map((part) => page.locator(part).boundingBox()),
+      [".think-answer", ".path-bar"].map((part) => page.locator(part).boundingBox()),
     );
     expect(answer!.y + answer!.height).toBeLessThanOrEqual(bar!.y);
-    await page.getByRole("checkbox", { name: /still unsure/ }).click();
+    await page.getByRole("checkbox", { name: /bring this up/ }).click();
     await expectUsable("comparison");
   });
 
   await step("the discussion and the brief follow", async () => {
-    await page.getByRole("button", { name: "Show the discussion" }).click();
-    await page.locator(".think-card").first().waitFor();
+    await openStep(page, "Think it over: the discussion");
+    await page.locator(".think-point").first().waitFor();
     await expectUsable("discussion");
 
     await press("Next: my brief");

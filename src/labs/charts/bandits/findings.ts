@@ -12,6 +12,7 @@ const uniform = { strategy: "uniform" } as const;
 export const findings: Readonly<Record<string, Finding<Settings>>> = {
   neighbours: {
     title: "Replicas discover their neighbours",
+    question: "Can a replica find its neighbours without a map?",
     claim:
       "No replica has a map, yet half of all sessions end up within a region, and two thirds stay on their continent. With random peers, three quarters leave it.",
     picture: racePicture,

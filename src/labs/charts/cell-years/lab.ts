@@ -121,6 +121,7 @@ export default defineStudy<Settings>({
   findings: {
     decade: {
       title: "Ten years of a cell",
+      question: "A disk fails every week. Is any data lost?",
       claim: "A disk fails every week, and data is safe. The danger is a power cut, in which dozens fail at once.",
       at: { outages: 1 },
       picture: cellLifePicture,

@@ -157,6 +157,7 @@ export default defineStudy<Settings>({
   findings: {
     "two-waits": {
       title: "Two waits in parallel",
+      question: "What does commit wait add to a write?",
       claim: "Commit wait overlaps with replication, so it costs nothing until it becomes the longer of the two.",
       at: { where: "america", epsilon: 7 },
       picture: twoWaitsPicture,

@@ -88,6 +88,7 @@ export default defineStudy<Settings>({
   findings: {
     exponential: {
       title: "The risk falls exponentially",
+      question: "How many confirmations make a payment safe?",
       claim:
         "Against an attacker with 10% of the CPU power, each confirmation divides the risk by about four. Against 30%, it removes only about a quarter.",
       over: { parameter: "z", measure: "success", values: depths, by: "q", among: [10, 30, 45] },

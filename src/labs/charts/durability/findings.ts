@@ -43,6 +43,7 @@ const copiesAgainstCoding = {
 export const findings: Readonly<Record<string, Finding<Settings>>> = {
   cheaper: {
     title: "Less space and fewer losses",
+    question: "Can half the disks lose less data?",
     claim:
       "With long-lived disks, erasure coding takes less than half the space of three copies and loses data less often.",
     ...copiesAgainstCoding,

@@ -101,6 +101,7 @@ export default defineStudy<Settings>({
   findings: {
     chance: {
       title: "Five milliseconds of randomness",
+      question: "How much randomness does an election need?",
       claim:
         "With identical timeouts, every server stands at once and the vote keeps splitting. A few milliseconds of randomness are enough to elect a leader.",
       over: { parameter: "spread", measure: "median", values: [0, 1, 2, 3, 4, 5, 7, 10, 15, 20, 25] },

@@ -86,6 +86,7 @@ export default defineStudy<Settings>({
   findings: {
     thinning: {
       title: "Two years of one file",
+      question: "Which old versions of a file are worth keeping?",
       claim: "“Keep Landmarks” deletes most of a file's versions, yet the last good one survives a mistake by months.",
       at: { policy: "landmarks", noticed: 60 },
       picture: versionsPicture,

@@ -163,6 +163,7 @@ export default defineStudy<Settings>({
   findings: {
     rare: {
       title: "A few anomalies per million reads",
+      question: "How often does a cache give a stale answer?",
       claim:
         "Facebook found about four anomalies per million reads, a lower bound. That is far more than replication lag would cause if reads were spread evenly.",
       picture: measuredPicture,

@@ -80,6 +80,7 @@ export default defineStudy<Settings>({
   findings: {
     own: {
       title: "A new deadline at each service",
+      question: "Who keeps working after the caller has given up?",
       claim: "The caller gives up after one second. Two of the four services keep working, for 630 ms in total.",
       picture: callChainPicture,
       controls: ["policy", "services"],

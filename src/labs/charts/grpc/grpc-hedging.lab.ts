@@ -76,6 +76,7 @@ export default defineStudy<Settings>({
   findings: {
     overtaken: {
       title: "A slow call is overtaken",
+      question: "Is it worth asking a second server?",
       claim: "A second request often overtakes a slow first one. Sent after 75 ms, it adds less than 5 % to the load.",
       picture: hedgingPicture,
       controls: ["delay", "load"],

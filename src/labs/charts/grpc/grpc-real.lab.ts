@@ -91,6 +91,7 @@ export default defineStudy<Settings>({
   findings: {
     unary: {
       title: titles.unary,
+      question: "What does one call send over the wire?",
       ...onTheWire,
       claim:
         "A unary call takes five frames: request headers and message, response headers and message, and trailers with the status.",

@@ -80,6 +80,7 @@ export default defineStudy<RetrySettings>({
   findings: {
     storm: {
       title: "A retry storm",
+      question: "What do retries do to a failing service?",
       claim:
         "If every attempt fails, four attempts per call mean four times the load. With throttling, the load hardly rises.",
       at: { fails: 100 },

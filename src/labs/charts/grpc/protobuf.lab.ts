@@ -51,6 +51,7 @@ export default defineStudy<Settings>({
   findings: {
     reused: {
       title: "A reused field number",
+      question: "What if a field’s number is used again?",
       claim:
         "A discount of 15 is read as “paid”. There is no error, because the bytes do not say what field 2 used to mean.",
       ...onTheWire,

@@ -57,6 +57,7 @@ export default defineStudy<Settings>({
   findings: {
     examples: {
       title: "Zero-shot to eight-shot",
+      question: "Can a model learn from its prompt alone?",
       claim:
         "With eight examples, the model that looks back at the prompt makes no mistakes, while the baseline still " +
         "guesses correctly only one time in eight.",

@@ -22,6 +22,7 @@ const sourcesHitBy = (word: string): readonly string[] =>
 export const findings: Findings = {
   stitched: {
     title: "Stitched text",
+    question: "Where do a language model’s sentences come from?",
     claim:
       "The model stitches together scraps of its training text, whether or not the result makes sense. A longer memory copies longer scraps.",
     at: { order: 3 },

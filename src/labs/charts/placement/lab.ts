@@ -196,6 +196,7 @@ export default defineStudy<Settings>({
   findings: {
     overload: {
       title: "A celebrity's photos",
+      question: "Is it safe to move every old photo to cheap disks?",
       claim:
         "An age rule works for ordinary photos, but if a celebrity's photos had volumes to themselves, unlike in f4, they would overload the cheap storage. A learner keeps them hot.",
       at: { creators: 10 },

@@ -79,6 +79,7 @@ export default defineStudy<Settings>({
   findings: {
     spread: {
       title: "One rumour among 1,000 sites",
+      question: "Does a rumour reach everybody?",
       claim:
         "Sites stop passing a rumour on once they meet others who know it, so it dies out before everyone has heard.",
       picture: epidemicPicture,

@@ -60,6 +60,7 @@ export default defineStudy<Settings>({
   findings: {
     languages: {
       title: "One text, three prices",
+      question: "Does a sentence cost the same in every language?",
       claim:
         "“All human beings are born free and equal in dignity and rights …” (Article 1 of the Universal Declaration of Human Rights) takes 33 tokens in English and 206 in Amharic, so it costs six times as much.",
       at: { language: "Yoruba" },

@@ -145,6 +145,8 @@ export default defineStudy<Settings>({
   findings: {
     blocked: {
       title: "One word, two meanings",
+      question: "Whose harmless comments are flagged as abuse?",
+      autoplays: true,
       claim:
         "“Gull” is an insult on the hill but a greeting on the shore. Banning it blocks half of the shore's harmless comments, and none of the hill's.",
       at: { scorer: "list", page: 1 },

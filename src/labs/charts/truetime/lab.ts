@@ -136,6 +136,7 @@ export default defineStudy<Settings>({
   findings: {
     sawtooth: {
       title: "Uncertainty between two polls",
+      question: "How wrong can a clock be?",
       claim:
         "The clock uncertainty ε grows from 1 ms to 7 ms over the 30 seconds between polls, and each poll resets it.",
       at: { liars: 1 },

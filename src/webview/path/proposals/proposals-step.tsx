@@ -7,18 +7,20 @@ import { withStepDone } from "../../../reading/path/progress";
 import type { Casts } from "../../../reading/scenes/scene";
 import type { ProposalReference } from "../../../reading/session/session";
 import { loadGuideLab } from "../../player/guide-lab";
-import { PlayerView } from "../../player/player-view";
-import type { GuessStore } from "../../player/proposals/guesses";
-import { stillRun } from "../../player/proposals/proposal-runs";
-import { quoted } from "../../player/proposals/proposal-text";
-import { withProposal } from "../../player/state/player-state";
+import { type Guess, guesses, proposalTitle } from "../../player/proposals/guesses";
+import { ProposalAnswer, quoted } from "../../player/proposals/proposal-text";
+import { useVerdict } from "../../player/proposals/use-verdict";
 import { Alert } from "../../ui/alert";
 import { MenuButton } from "../../ui/menu";
+import { Split } from "../../ui/split";
 import { useLoaded } from "../../ui/use-loaded";
 import { rendered, type StepProps, useForward } from "../step-props";
-import { Flag } from "../think/question-card";
+import { TextAction } from "../text-action";
+import { Flag } from "../think/answer-card";
+import { questionNumber, skipping } from "../think/question-steps";
 import { useAnswer } from "../use-answer";
 import { guessOn, proposalKey, withGuess } from "./guesses";
+import { ProposalRun, ProposalTrial } from "./proposal-stage";
 
 interface Offer {
   readonly reference: ProposalReference;
@@ -67,36 +69,80 @@ function OpenProposal(props: OpenProps): JSX.Element {
   const { offers, offer, open, step, progress, update, setForward } = props;
   const { reference, lab, proposal } = offer;
   const guess = guessOn(progress, reference);
-  const [state, setState] = useState(() => withProposal(stillRun(lab), proposal));
-  const note = useAnswer(props, `Would this work? ${quoted(proposal)}`, { step: proposalKey(reference) });
+  const verdict = useVerdict(lab, guess && proposal);
+  const [isTrying, setTrying] = useState(false);
+  const note = useAnswer(props, `${proposalTitle} ${quoted(proposal)}`, { step: proposalKey(reference) });
   const next = offers.findIndex((other) => other !== offer && !guessOn(progress, other.reference));
-  const guesses: GuessStore = {
-    get: (asked) => guessOn(progress, asked),
-    set: (asked, answer) =>
-      update((before) => withGuess(next < 0 ? withStepDone(before, step.id) : before, asked, answer)),
-  };
-  const asking = {
-    label: "Choose an answer",
-    hint: () => document.querySelector<HTMLElement>(".guess-buttons button")?.focus(),
+  const choose = (answer: Guess): void => {
+    if (guess) return;
+    setTrying(false);
+    update((before) => withGuess(next < 0 ? withStepDone(before, step.id) : before, reference, answer));
   };
   const onward = next < 0 ? undefined : { label: "Another one", act: () => open(next) };
-  useForward(setForward, guess ? onward : asking);
+  useForward(setForward, guess ? onward : skipping(props));
   const others = offers.map((other, index) => ({
     title: other.proposal.text,
     small: guessOn(progress, other.reference) && "Answered",
     choose: () => open(index),
   }));
+  const markOf = (answer: Guess): string => {
+    if (answer === verdict.result?.verdict) return "right";
+    return answer === guess && verdict.result ? "wrong" : "";
+  };
+  const stage = isTrying ? (
+    <ProposalTrial {...{ lab, proposal }} />
+  ) : (
+    <ProposalRun key={verdict.result?.verdict} {...{ lab, proposal }} result={verdict.result} />
+  );
+  const trialLabel = guess ? "Try it yourself" : "Try it first";
   return (
-    <div class="proposals-step">
-      <div class="proposals-heading">
-        <h1 {...rendered(step.askHtml)} />
+    <Split class="think" stage={stage}>
+      <p class="eyebrow">
+        {questionNumber(props)}
+        {offers.length > 1 && " · "}
         {offers.length > 1 && (
-          <MenuButton class="link" label={`${offers.indexOf(offer) + 1} of ${offers.length}`} items={others} />
+          <MenuButton class="link" label={`Proposal ${offers.indexOf(offer) + 1} of ${offers.length}`} items={others} />
         )}
-        {guess && <Flag label="Bring this up at the meeting" state={note} />}
+      </p>
+      <h1 {...rendered(step.askHtml)} />
+      <p>{proposal.text}</p>
+      {proposal.instead && (
+        <p class="think-rule">
+          {!guess && (
+            <del>
+              <span class="visually-hidden">The paper’s rule: </span>
+              {proposal.statement || proposal.title}
+            </del>
+          )}
+          <ins>
+            <span class="visually-hidden">The new rule: </span>
+            {proposal.instead}
+          </ins>
+        </p>
+      )}
+      <div class="answer-choices" role="group" aria-label="Your answer">
+        {guesses.map(({ verdict: answer, title, meaning }) => (
+          <button
+            type="button"
+            key={answer}
+            class={`answer-choice ${markOf(answer)}`}
+            title={meaning}
+            aria-pressed={answer === guess}
+            aria-disabled={guess !== undefined}
+            onClick={() => choose(answer)}
+          >
+            {title}
+          </button>
+        ))}
       </div>
+      <div class="think-verdict" aria-live="polite">
+        {guess && <ProposalAnswer {...verdict} {...{ lab, proposal, guess }} />}
+      </div>
+      <p class="think-actions">
+        {guess && <Flag state={note} />}
+        <TextAction onClick={() => setTrying(!isTrying)}>{isTrying ? "Stop trying" : trialLabel}</TextAction>
+      </p>
       <Alert kind="banner" text={note.error} />
-      <PlayerView {...{ state, setState, guesses }} fit="inline" isSealed />
-    </div>
+    </Split>
   );
 }

@@ -37,7 +37,7 @@ interface Props extends Pick<PaperProps, "update"> {
   /** The title's menu. */
   readonly items: readonly MenuItem[];
   readonly guesses: GuessStore;
-  /** Given by a PDF, which lights up the rules' sentences and shows their code itself. */
+  /** Given by a PDF, which lights up the rules' sentences. */
   readonly report?: ((report: PlayerReport) => void) | undefined;
   readonly close?: (() => void) | undefined;
 }
@@ -67,7 +67,7 @@ export function BesidePair({ pair, playing, play, items, guesses, update, report
         <TitleMenu title={title} items={items} />
         {close && <IconButton name="Close the simulation" icon="close" press={close} />}
       </div>
-      <PairView pair={pair} onMove={onMove} offersCode={!report}>
+      <PairView pair={pair} onMove={onMove}>
         {proposal && (
           <Button variant="link" class="proposal-offer" onClick={() => play({ target, proposal: proposal.id })}>
             {proposalTitle}

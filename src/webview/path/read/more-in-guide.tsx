@@ -1,25 +1,16 @@
-// The passages of the written guide that cite a section of the paper, unfolded in place.
+// The passages of the written guide that cite a section of the paper.
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import type { ReadStep } from "../../../reading/path/path";
-import { rendered } from "../step-props";
 import { excerptHtml } from "../guide-excerpt";
+import { rendered } from "../step-props";
 
-export function MoreInGuide({ step: { id, passages = [] } }: { readonly step: ReadStep }): JSX.Element | null {
-  const [isOpen, setOpen] = useState(false);
-  if (passages.length === 0) return null;
-  return (
-    <details class="read-more" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>More on this section</summary>
-      <div>
-        {isOpen &&
-          passages.map(({ anchor, title, html }, index) => (
-            <details key={anchor} name={`more ${id}`} open={index === 0}>
-              <summary>{title}</summary>
-              <div class="note-body" {...rendered(excerptHtml({ anchor, html }))} />
-            </details>
-          ))}
-      </div>
-    </details>
-  );
-}
+export const MoreInGuide = ({ step: { passages = [] } }: { readonly step: ReadStep }): JSX.Element => (
+  <div class="read-more">
+    {passages.map((passage) => (
+      <section key={passage.anchor}>
+        <h2>{passage.title}</h2>
+        <div class="note-body" {...rendered(excerptHtml(passage))} />
+      </section>
+    ))}
+  </div>
+);

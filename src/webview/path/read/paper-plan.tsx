@@ -1,11 +1,14 @@
 // "The paper" without its PDF: the ways to get it, and the guide's note on each section.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { capitalise, upperFirst } from "../../../base/text";
+import { sum } from "../../../base/numbers";
+import { capitalise } from "../../../base/text";
 import { withCurlyQuotes } from "../../../reading/markdown/escape";
 import { shortAuthors } from "../../../reading/page/citation";
 import { formatMinutes, type PathReading, type ReadStep } from "../../../reading/path/path";
 import type { PaperController } from "../../pdf/paper-controller";
+import { Frame } from "../../stage/frame";
+import { Split } from "../../ui/split";
 import { rendered, type StepProps } from "../step-props";
 import { GetPaper } from "./get-paper";
 import { NoteList } from "./note-list";
@@ -27,39 +30,54 @@ export function PaperPlan({
       cited.current?.focus({ preventScroll: true });
     });
   }, [citation]);
+  const hasNotes = steps.some(({ html }) => html !== "");
   return (
-    <div class="paper-plan">
-      <div class="plan-head">
-        <h1>{title}</h1>
-        <p class="path-meta">{[shortAuthors(authors), year].filter(Boolean).join(", ")}</p>
-        {why && <p class="path-voice">{withCurlyQuotes(why)}</p>}
-        <GetPaper {...{ reading, host }} />
-        {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
-      </div>
-      {steps.some(({ html }) => html !== "") && (
-        <ol aria-label="Section by section">
-          {steps.map((step) => (
-            <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
-              <Section step={step} />
-            </li>
-          ))}
-        </ol>
+    <Split class="paper-plan" stage={hasNotes && steps.length > 1 && <PlanChart steps={steps} />}>
+      <p class="eyebrow">{[shortAuthors(authors), year].filter(Boolean).join(", ")}</p>
+      <h1>{title}</h1>
+      {why && <p>{withCurlyQuotes(why)}</p>}
+      <GetPaper {...{ reading, host }} />
+      {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
+      {hasNotes && (
+        <section class="plan-notes">
+          <h2 class="eyebrow">Reading it elsewhere? Our notes, section by section</h2>
+          <ol>
+            {steps.map((step) => (
+              <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
+                <h3>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
+                <p {...rendered(step.html)} />
+              </li>
+            ))}
+          </ol>
+        </section>
       )}
-    </div>
+    </Split>
   );
 }
 
-function Section({
-  step: { number, title, name, depth, minutes, link, html },
-}: {
-  readonly step: ReadStep;
-}): JSX.Element {
-  const heading = [number && `§${number}`, capitalise(title ?? (number ? "" : name))].filter(Boolean).join(" ");
+const nameOf = ({ number, title, name }: ReadStep): string => capitalise(title ?? (number ? "" : name));
+const headingOf = (step: ReadStep): string =>
+  [step.number && `§${step.number}`, nameOf(step)].filter(Boolean).join(" ");
+
+/** Draws a bar for each section, as long as the time that it deserves. */
+function PlanChart({ steps }: Pick<PathReading, "steps">): JSX.Element {
+  const minutesTo = (depth: ReadStep["depth"]): number =>
+    sum(steps.filter((step) => step.depth === depth).map(({ minutes }) => minutes));
+  const longest = Math.max(1, ...steps.map(({ minutes }) => minutes));
+  const times = (["read", "skim"] as const)
+    .filter((depth) => minutesTo(depth) > 0)
+    .map((depth) => `${formatMinutes(minutesTo(depth))} to ${depth}`);
   return (
-    <>
-      <h2>{link ? <a href={link}>{heading}</a> : heading}</h2>
-      <p class="path-meta">{[upperFirst(depth), minutes > 0 && formatMinutes(minutes)].filter(Boolean).join(", ")}</p>
-      <p class="path-voice" {...rendered(html)} />
-    </>
+    <Frame kind="drawing" headline={times.join(", ")}>
+      <ol class="plan-chart" tabIndex={0}>
+        {steps.map((step) => (
+          <li key={step.id} class={`to-${step.depth}`} style={{ "--share": step.minutes / longest }}>
+            <span>{step.number && `§${step.number}`}</span>
+            <span>{nameOf(step)}</span>
+            <span>{step.depth === "read" ? formatMinutes(step.minutes) : step.depth}</span>
+          </li>
+        ))}
+      </ol>
+    </Frame>
   );
 }

@@ -27,7 +27,7 @@ export function PaperPlayer(props: PaperProps & { readonly playing: Playing }): 
   const { path, playing, step, progress, update, host } = props;
   const { state, actions } = props.paper;
   const { report } = state;
-  const show = (next: Playing): void => actions.set({ playing: next, report: undefined });
+  const show = (next: Playing | undefined): void => actions.set({ playing: next, report: undefined });
   // A run that has finished, or was never started, gives way to that of the section which the reader has scrolled to.
   // Finishing a section also ends one that is still playing, and puts a crossed-out rule back.
   const finished = useRef(progress.done.length);
@@ -37,7 +37,8 @@ export function PaperPlayer(props: PaperProps & { readonly playing: Playing }): 
     const target = step.lab ?? playing.target;
     const isCrossedOut = playing.breaks !== undefined;
     const givesWay = hasFinished ? !report?.ownTurn : report?.isFree && report.isIdle && !isCrossedOut;
-    if (givesWay && (isCrossedOut || !deepEqual(target, playing.target))) show({ target, waits: true });
+    if (givesWay && isCrossedOut) show(undefined);
+    else if (givesWay && !deepEqual(target, playing.target)) show({ target, waits: true });
   }, [step.id, progress.done.length]);
   return (
     <BesidePlayer

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import type { ReadStep } from "../../../reading/path/path";
 import { hasPrivateMarks } from "../../../reading/publishing/privacy";
 import { loadPrivacyFilter } from "../../platform/load-privacy-filter";
+import { Alert } from "../../ui/alert";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import { AnswerField } from "../answer-field";
@@ -10,31 +11,19 @@ import { TextAction } from "../text-action";
 import { AskForm, Receipt } from "../brief/ask-form";
 import { type AnswerState, useAnswer } from "../use-answer";
 import { askKey, type StepProps } from "../step-props";
-import { sectionName } from "./step-note";
-
-type Props = StepProps<ReadStep> & {
-  /** Hides the label even while there is text, because a tab names the field. */
-  readonly isBrief?: boolean;
-};
-
-export const useSectionNotes = (props: StepProps<ReadStep>): AnswerState => useAnswer(props, `On ${props.step.name}:`);
+import { sectionName } from "./step-facts";
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
-export function SectionNotes({ isBrief, ...props }: Props): JSX.Element {
+export function SectionNotes(props: StepProps<ReadStep>): JSX.Element {
   const { step } = props;
-  const state = useSectionNotes(props);
+  const state = useAnswer(props, `On ${step.name}:`);
   const { answer, error } = state;
   const label = `My notes on ${sectionName(step) ?? "this reading"}`;
   return (
-    <div class="read-own">
-      <label class={isBrief || answer.text === "" ? "visually-hidden" : "path-label mine"} for="read-own-text">
-        {label}
-      </label>
-      <AnswerField state={state} id="read-own-text" placeholder={label} />
+    <div class="writing-card read-own">
+      <AnswerField state={state} aria-label={label} placeholder="Write a note, or select text in the paper…" />
       <AskAboutSection {...props} answer={answer} />
-      <p class={error === undefined ? "path-meta" : "path-meta failure"} role="status">
-        {error ?? "Select text to write a note on a passage."}
-      </p>
+      <Alert kind="problem" text={error} />
     </div>
   );
 }

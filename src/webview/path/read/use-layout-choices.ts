@@ -11,7 +11,7 @@ export function useLayoutChoices(
     if (!isRemembered) return;
     const next = { ...storedChoices.get(), ...change };
     // An outline that was opened in a narrow tab must not cover the next paper.
-    storedChoices.set({ ...next, hasOutline: next.hasOutline === false ? false : undefined });
+    storedChoices.set({ ...next, hasOutline: next.hasOutline === false ? false : undefined, isWide: undefined });
   };
   return [choices, choose];
 }

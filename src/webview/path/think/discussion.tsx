@@ -1,141 +1,182 @@
-// The group's questions. Each unfolds with a box for the reader's view, and then the guide's answer.
-import type { ComponentChildren, JSX } from "preact";
-import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+// The group's discussion, as a page. The stage follows the point that is being read.
+import type { JSX } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { upperFirst } from "../../../base/text";
 import { CreditNote } from "../../../overview/credit-note";
-import { escapeProse } from "../../../reading/markdown/escape";
+import { escapeProse, withCurlyQuotes } from "../../../reading/markdown/escape";
+import { renderRelated } from "../../../reading/page/related";
 import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
-import type { GroupQuestion, PathStep, Topic } from "../../../reading/path/path";
+import type { DiscussStep, GroupQuestion, Path, Topic } from "../../../reading/path/path";
 import { isRemark } from "../../../reading/path/topics";
-import { useStore } from "../../platform/store";
+import { type QuestionRun, sceneOfRun } from "../../../reading/scenes/scene";
+import { Split } from "../../ui/split";
 import { useLoaded } from "../../ui/use-loaded";
 import { NewQuestion } from "../brief/ask-form";
 import { answerTo } from "../guide-excerpt";
+import { OpeningScene, PathScene } from "../path-scene";
 import { rendered, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { useAnswer } from "../use-answer";
-import { QuestionCard, QuestionRow, RemarkCard } from "./question-card";
+import { AnswerCard, Flag } from "./answer-card";
 
-interface Props extends StepProps<PathStep> {
-  readonly open: GroupQuestion | undefined;
-  readonly exhibit: ComponentChildren;
-  /** Reports whether the open question's answer is on screen. One that has no answer counts as answered. */
-  readonly setAnswered: (isAnswered: boolean) => void;
+type Props = StepProps<DiscussStep>;
+
+/** A point becomes the current one when its top passes this share of the page's height. */
+const READING_LINE = 0.45;
+
+const pointsIn = (text: Element): readonly HTMLElement[] => [...text.querySelectorAll<HTMLElement>(".think-point")];
+
+function pointAtReadingLine(text: Element): string | undefined {
+  const { top, height } = text.getBoundingClientRect();
+  const points = pointsIn(text);
+  // The line starts at the top, so that the first point has its turn.
+  const line = top + Math.min(height * READING_LINE, text.scrollTop);
+  return (points.findLast((point) => point.getBoundingClientRect().top <= line) ?? points[0])?.dataset["question"];
 }
 
-/** An agenda of up to this many questions is listed in full. */
-const SHORT_AGENDA_MAX = 6;
+function titleOf({ topics, meeting }: Path): string {
+  if (topics.some(({ credit }) => credit?.url)) return "What the group discussed";
+  return meeting === undefined ? "To discuss" : "What the group will discuss";
+}
 
 export function Discussion(props: Props): JSX.Element {
-  const { path, host } = props;
+  const { path, host, openQuestion } = props;
   const { value: group } = useLoaded(host.group);
-  const isLong = path.topics.flatMap(({ questions }) => questions).length > SHORT_AGENDA_MAX;
-  const hasLead = path.topics.some(({ isLead }) => isLead);
+  const text = useRef<HTMLDivElement>(null);
+  const [currentId, setCurrentId] = useState(openQuestion);
+  const [revealed, setRevealed] = useState<readonly string[]>([]);
+  useLayoutEffect(() => {
+    const page = text.current;
+    const follow = (): void => setCurrentId(page ? pointAtReadingLine(page) : undefined);
+    page?.addEventListener("scroll", follow, { passive: true });
+    return () => page?.removeEventListener("scroll", follow);
+  }, []);
+  useLayoutEffect(() => {
+    const linked = text.current && pointsIn(text.current).find(({ dataset }) => dataset["question"] === openQuestion);
+    linked?.scrollIntoView();
+    linked?.querySelector("h3")?.focus({ preventScroll: true });
+  }, [openQuestion]);
+  const points = path.topics.flatMap((topic) => topic.questions.map((question) => ({ topic, question })));
+  const current = points.find(({ question }) => question.id === currentId) ?? points[0];
+  const isAsking = ({ id, run }: GroupQuestion): boolean => run?.waits === true && !revealed.includes(id);
   // The link to the group's notes is the same for every topic, so it is shown once.
   const original = path.topics.find(({ credit }) => credit?.url)?.credit;
+  const hasStage = path.scenes.length > 0 || path.picture !== undefined || points.some(({ question }) => question.run);
+  const stage = hasStage && current && <PointStage {...props} {...current} isAsking={isAsking(current.question)} />;
   return (
-    <div>
+    <Split class="think think-record" textRef={text} stage={stage}>
+      <p class="eyebrow">{path.title}</p>
+      <h1>{titleOf(path)}</h1>
       {original && (
-        <p class="think-credit">
+        <p class="path-meta">
           <CreditNote {...original} />
         </p>
       )}
+      {path.related.length > 0 && <div {...rendered(renderRelated(path.related))} />}
+      {group && <NewQuestion {...props} group={group} isOffered={group.name !== undefined && !original} />}
       {path.topics.map((topic) => (
-        <TopicList
-          key={`${topic.source} ${topic.questions[0]?.id}`}
-          {...props}
-          topic={topic}
-          listed={!isLong || topic.isLead || topic.source === "members" ? Infinity : hasLead ? 0 : 1}
-        />
-      ))}
-      {group && <NewQuestion {...props} group={group} isOffered={group.name !== undefined} />}
-    </div>
-  );
-}
-
-/** `listed` is the number of questions that are shown before the rest are asked for. */
-function TopicList({
-  topic,
-  listed,
-  ...props
-}: Props & { readonly topic: Topic; readonly listed: number }): JSX.Element {
-  const { open, host } = props;
-  const { notes } = useStore(host.notes);
-  const [isUnfolded, setUnfolded] = useState(false);
-  const hasView = (question: GroupQuestion): boolean =>
-    (viewNoteOf(notes, question) ?? host.drafts.get("answer", viewKey(question))) !== undefined;
-  const folded = topic.questions.filter((each, at) => at >= listed && each !== open && !hasView(each));
-  return (
-    <section class="think-topic">
-      <div class="flex-row spread">
-        <h3 class="path-label">
-          {topic.title}
-          {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
-        </h3>
-        {folded.length > 0 && (
-          <TextAction aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
-            {isUnfolded ? "Show fewer" : listed === 0 ? `Show ${folded.length}` : `${folded.length} more`}
-            <span class="visually-hidden">{` in ${topic.title}`}</span>
-          </TextAction>
-        )}
-      </div>
-      <ul>
-        {topic.questions
-          .filter((question) => isUnfolded || !folded.includes(question))
-          .map((question) => (
-            <li key={question.id}>
-              {question === open ? (
-                <OpenPoint {...props} question={question} isOwn={topic.source !== "guide"} />
-              ) : (
-                <QuestionRow
-                  html={escapeProse(question.text)}
-                  status={hasView(question) ? "answered" : "new"}
-                  open={() => host.openQuestion(question.id)}
-                />
-              )}
-            </li>
+        <section key={`${topic.source} ${topic.questions[0]?.id}`} class="think-topic">
+          <h2 class="eyebrow">
+            {withCurlyQuotes(topic.title)}
+            {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
+          </h2>
+          {topic.questions.map((question) => (
+            <Point
+              key={question.id}
+              {...props}
+              {...{ topic, question }}
+              isCurrent={question === current?.question}
+              enter={() => setCurrentId(question.id)}
+              reveal={isAsking(question) ? () => setRevealed([...revealed, question.id]) : undefined}
+            />
           ))}
-      </ul>
-    </section>
+        </section>
+      ))}
+    </Split>
   );
 }
 
-function OpenPoint({
-  question,
-  isOwn,
-  ...props
-}: Props & { readonly question: GroupQuestion; readonly isOwn: boolean }): JSX.Element {
+interface PlacedPoint extends Props {
+  readonly topic: Topic;
+  readonly question: GroupQuestion;
+}
+
+interface PointProps extends PlacedPoint {
+  readonly isCurrent: boolean;
+  readonly enter: () => void;
+  /** Set while the answer is hidden, because the point's run waits for the reader. */
+  readonly reveal: (() => void) | undefined;
+}
+
+function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointProps): JSX.Element {
   const state = useAnswer(props, question.text, {
     step: viewKey(question),
-    point: isOwn ? question.id : undefined,
+    point: topic.source === "guide" ? undefined : question.id,
     linkedNote: viewNoteOf(props.host.notes.state.notes, question)?.id,
   });
-  const { shortHtml, moreHtml } = useMemo(() => answerTo(question), [question]);
-  const [isAsked, setAsked] = useState(false);
-  const { note, text, isDraft } = state.answer;
-  const html = escapeProse(question.text);
-  // A view that the reader wrote on a remark earlier stays theirs to edit.
-  const [hasView] = useState(note !== undefined || text !== "");
-  const isComment = isRemark(question) && !hasView;
-  const isAnswered = isAsked || isComment || shortHtml === "" || (text.trim() !== "" && !isDraft);
-  useLayoutEffect(() => props.setAnswered(isAnswered), [isAnswered]);
-  const below = question.run && (isAnswered || question.run.waits) && props.exhibit;
-  if (isComment) return <RemarkCard {...{ html, shortHtml, moreHtml, below }} />;
-  const context = (
-    <>
-      {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}
-      {!shortHtml && moreHtml && <div class="note-body path-passage" {...rendered(moreHtml)} />}
-    </>
-  );
+  const { html } = useMemo(() => answerTo(question), [question.id, question.html]);
+  const point = useRef<HTMLElement>(null);
+  const [isWriting, setWriting] = useState(false);
+  useLayoutEffect(() => void (isWriting && point.current?.querySelector("textarea")?.focus()), [isWriting]);
+  const show = (): void => {
+    reveal?.();
+    point.current?.querySelector("h3")?.focus({ preventScroll: true });
+  };
+  const headingId = `think-${question.id}`;
+  // The card has to stay while the reader clears it.
+  const hadText = useRef(false);
+  hadText.current ||= state.answer.text !== "";
+  const hasCard = isWriting || hadText.current;
   return (
-    <QuestionCard
-      kind="view"
-      html={html}
-      state={state}
-      guideHtml={isAnswered ? shortHtml : undefined}
-      meanwhile={shortHtml && <TextAction onClick={() => setAsked(true)}>Show the guide’s answer</TextAction>}
-      moreHtml={moreHtml}
-      above={context}
-      below={below}
-    />
+    <article
+      class="think-point"
+      ref={point}
+      data-question={question.id}
+      aria-current={isCurrent || undefined}
+      onClick={enter}
+      onFocusIn={enter}
+    >
+      <h3
+        id={headingId}
+        class={isRemark(question) ? "is-remark" : undefined}
+        tabIndex={-1}
+        {...rendered(escapeProse(question.text))}
+      />
+      {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}
+      <div aria-live="polite">
+        {reveal ? (
+          <TextAction onClick={show}>Show the answer</TextAction>
+        ) : (
+          <div class="note-body" {...rendered(html)} />
+        )}
+      </div>
+      {hasCard ? (
+        <AnswerCard state={state} label="My view" placeholder="Your view. A line is enough…" question={headingId} />
+      ) : (
+        <footer>
+          <Flag state={state} />
+          <TextAction aria-describedby={headingId} onClick={() => setWriting(true)}>
+            Add my view
+          </TextAction>
+        </footer>
+      )}
+    </article>
   );
+}
+
+function PointStage({
+  topic,
+  question,
+  isAsking,
+  ...props
+}: PlacedPoint & { readonly isAsking: boolean }): JSX.Element {
+  const { run } = question;
+  const headlineOf = ({ waits }: QuestionRun): string => {
+    if (isAsking) return "The situation";
+    const { invitation = waits ? "What happens next" : props.path.title } = answerTo(question);
+    return upperFirst(invitation.replace(/^Try it[^:]*: /, ""));
+  };
+  const scene = useMemo(() => run && { ...sceneOfRun(run, headlineOf(run)), id: question.id }, [question.id, isAsking]);
+  if (scene) return <PathScene {...props} {...{ scene, isAsking }} />;
+  return <OpeningScene {...props} reading={topic.reading ?? props.path.readings[0]?.id} />;
 }

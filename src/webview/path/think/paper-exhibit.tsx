@@ -19,7 +19,7 @@ interface Source {
 }
 
 interface Props extends StepProps<CheckStep>, Source {
-  /** Shown if the PDF is missing, or lacks what the question needs. */
+  /** Shown if the PDF is missing. */
   readonly fallback: JSX.Element;
 }
 
@@ -30,13 +30,13 @@ export const SectionLink = ({ host, reading, section }: Source & { readonly sect
 );
 
 /** The figure that a guide's question names. */
-export function NamedFigure({ host, reading, label, fallback }: Props & { readonly label: string }): JSX.Element {
+export function NamedFigure({ host, reading, label }: Source & { readonly label: string }): JSX.Element {
   const content = usePaper(host, reading).state?.content;
   const figure =
     content && firstLook(content.passages.paper).figures.find(({ name }) => name === canonicalFloatName(label));
   return (
     <>
-      {content && figure ? <FigureView pdf={content.pdf} figure={figure} /> : fallback}
+      {content && figure && <FigureView pdf={content.pdf} figure={figure} />}
       <TextAction icon="paper" onClick={() => host.showPaper({ reading, place: label })}>
         {`Find ${label} in the paper`}
       </TextAction>
@@ -63,7 +63,7 @@ export function StandardExtracts({ step, notes, host, reading, fallback }: Props
   const look = firstLook(content.passages.paper);
   const hasContributions = step.standard === "idea" && look.contributions !== undefined;
   return (
-    <div class="think-exhibit">
+    <div class="think-exhibit" tabIndex={0}>
       {step.standard === "evidence" ? (
         <Figures {...{ host, reading, content }} figures={look.figures.filter(({ isEvidence }) => isEvidence)} />
       ) : (

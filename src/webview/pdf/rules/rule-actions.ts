@@ -45,9 +45,9 @@ export function createRuleActions({
       const others = inPlay?.off.filter((id) => id !== rule.id) ?? [];
       // A scenario may itself run without a rule that its paper does not have.
       const isRestorable = playing?.breaks === rule.id && !target.off?.includes(rule.id) && rule.fit !== "opposite";
-      const restored = isRestorable ? target : { ...target, off: others };
+      const restored = isRestorable ? undefined : { target: { ...target, off: others } };
       const data = {
-        playing: isRuleOff(rule, inPlay) ? { target: restored } : { target, breaks: rule.id },
+        playing: isRuleOff(rule, inPlay) ? restored : { target, breaks: rule.id },
         report: undefined,
         pointedRule: undefined,
       };

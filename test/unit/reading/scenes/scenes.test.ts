@@ -104,15 +104,13 @@ describe("a guide with cues", () => {
     expect(sceneNearLesson(scenes, pathAnchor(id))?.headline).toBe(headline);
   });
 
-  it("opens Think it over with the points that it names, in its own order", () => {
+  it("asks its questions first, and then lists the discussion in the file's order", () => {
     const { steps, topics } = composePage(outlineOf(session), {});
-    expect(steps.map(({ part }) => part).join(" ")).toBe("guide read read read discuss check check ready");
-    expect(topics.map(({ questions }) => questions.map(({ id }) => id.slice(4)).join(" "))).toEqual([
-      "boats.2 tides.1",
-      "tides.2",
-      "boats.1 boats.3 boats.4 boats.5",
-    ]);
-    expect(topics[0]?.questions.map(isRemark)).toEqual([false, true]);
+    expect(steps.map(({ part }) => part).join(" ")).toBe("guide read read read check check discuss ready");
+    const points = topics.flatMap(({ questions }) => questions);
+    expect(points.map(({ id }) => id).toSorted()).toEqual(session.points.map(({ id }) => id).toSorted());
+    expect(topics.map(({ questions }) => questions[0]?.id.slice(4)).toSorted()).toEqual(["boats.1", "tides.1"]);
+    expect(points.filter(isRemark).map(({ text }) => text)).toContain("The tide turns twice a day.");
   });
 });
 

@@ -1,0 +1,48 @@
+// The guide's stage, beside a step of the path.
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { Path } from "../../reading/path/path";
+import { type Scene, sceneOfRun } from "../../reading/scenes/scene";
+import { SceneView } from "../stage/scene-view";
+import type { PathHost } from "./step-props";
+
+interface PathProps {
+  readonly path: Path;
+  readonly host: Pick<PathHost, "openLab">;
+}
+
+interface SceneProps extends PathProps {
+  readonly scene: Scene;
+  /** Whether the scene waits, at rest, for the answer to its question. */
+  readonly isAsking?: boolean;
+  /** Whether the scene opens at its end. */
+  readonly isStill?: boolean;
+}
+
+export function PathScene({ path, host, scene, isAsking = false, isStill = isAsking }: SceneProps): JSX.Element {
+  return (
+    <SceneView
+      key={JSON.stringify([scene.id, scene.cue, isAsking])}
+      scenes={[]}
+      casts={path.casts}
+      showing={{ id: 0, scene, plays: !isStill, isAsking }}
+      openLab={host.openLab}
+    />
+  );
+}
+
+/** The picture with which the guide to a reading opens, for words that have none of their own. */
+export function OpeningScene({
+  reading,
+  ...props
+}: PathProps & { readonly reading: string | undefined }): JSX.Element | null {
+  const { path } = props;
+  const scene = useMemo(() => {
+    const { picture } = path.readings.find(({ id }) => id === reading) ?? path;
+    const first = path.scenes.find(
+      (each) => each.cue.kind !== "turn" && !each.prediction && (each.reading ?? reading) === reading,
+    );
+    return first ?? (picture && sceneOfRun({ target: picture }, path.title));
+  }, [reading]);
+  return scene ? <PathScene {...props} scene={scene} isStill /> : null;
+}

@@ -1,0 +1,71 @@
+// The stage beside a proposal: its cluster, then the run that backs the verdict, or the reader's own trial.
+import type { JSX } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { ProposalResult } from "../../../lab-kit/check-results";
+import type { Lab, LabProposal } from "../../../lab-kit/lab";
+import { type Clip, clipOf, lineOf } from "../../../lab-kit/story/clip";
+import { beatLeadingTo } from "../../../lab-kit/story/story";
+import { proposalClips } from "../../../lab-kit/story/proposal-clips";
+import { PlayerView } from "../../player/player-view";
+import { trialRun } from "../../player/proposals/proposal-runs";
+import { turnWithout } from "../../player/turn/entering";
+import { ClipPicture, ClipView, isResting, startClip } from "../../stage/clip-view";
+import { Caption, Frame } from "../../stage/frame";
+
+interface Subject {
+  readonly lab: Lab;
+  readonly proposal: LabProposal;
+}
+
+const endings: Readonly<Record<ProposalResult["verdict"], string>> = {
+  works: "In this run, no harm is done",
+  breaks: "The new rule breaks a guarantee",
+  stuck: "The new rule leaves it stuck",
+  undecided: "With the new rule",
+};
+
+/** `result` is undefined until the reader has guessed. */
+export function ProposalRun({
+  lab,
+  proposal,
+  result,
+}: Subject & { readonly result: ProposalResult | undefined }): JSX.Element {
+  const clip = useMemo(() => {
+    const known = result ?? proposal.result;
+    const clips = known && proposalClips(lab, proposal, known);
+    if (clips) return result ? clips.answered : clips.asked;
+    const opening = turnWithout(lab, [proposal.id]);
+    return clipOf(opening, opening.cursor, opening.cursor);
+  }, []);
+  const [state, setState] = useState(() => startClip(clip, true));
+  if (!result || clip.from === clip.to)
+    return (
+      <Frame kind="run" headline="With the new rule">
+        <ClipPicture {...{ clip, state, setState }} />
+        <Caption>{!result && (storyLine(clip) || "The run waits for your answer.")}</Caption>
+        <div class="stage-controls" />
+      </Frame>
+    );
+  const isOver = state.cursor === clip.to && isResting(state);
+  const tone = isOver && result.run ? "failure" : undefined;
+  return (
+    <Frame kind="run" headline={isOver ? endings[result.verdict] : "What happens next"} tone={tone}>
+      <ClipView {...{ clip, state, setState }} />
+    </Frame>
+  );
+}
+
+/** Returns the caption of the step that led to a clip's last state. */
+function storyLine(clip: Clip): string {
+  const beat = beatLeadingTo(clip, clip.to);
+  return beat ? lineOf(clip, beat) : "";
+}
+
+export function ProposalTrial({ lab, proposal }: Subject): JSX.Element {
+  const [state, setState] = useState(() => trialRun(lab, proposal));
+  return (
+    <Frame kind="turn" headline="Can you break the new rule?">
+      <PlayerView {...{ state, setState }} fit="inline" isSealed />
+    </Frame>
+  );
+}

@@ -1,0 +1,18 @@
+// Names the runs of a section's simulation.
+import type { Study } from "../../../lab-kit/charts/study";
+import type { Lab } from "../../../lab-kit/lab";
+import { openingScenario } from "../../../lab-kit/story/poster";
+import type { LabTarget } from "../../../wire/run";
+
+export const runsOf = (lab: Lab | Study | undefined): readonly { readonly id: string; readonly title: string }[] =>
+  (lab?.kind === "study" ? lab.findings : lab?.scenarios) ?? [];
+
+export const titleOf = (lab: Lab | Study | undefined, { scenario }: LabTarget): string =>
+  runsOf(lab).find(({ id }) => id === scenario)?.title ?? lab?.title ?? "";
+
+/** Chooses the opening scenario for a target that names none. */
+export function withScenario(lab: Lab | Study | undefined, target: LabTarget): LabTarget {
+  const isOpen = target.scenario === undefined && target.steps === undefined && target.moment === undefined;
+  const opening = lab && lab.kind !== "study" && isOpen ? openingScenario(lab) : undefined;
+  return opening ? { ...target, scenario: opening.id } : target;
+}

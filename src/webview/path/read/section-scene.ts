@@ -1,0 +1,81 @@
+// Chooses the picture beside a section of the paper, and follows the page within that section.
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import type { ReadStep } from "../../../reading/path/path";
+import { type Scene, sceneOfRun } from "../../../reading/scenes/scene";
+import type { LabReference } from "../../../reading/session/session";
+import type { PaperController } from "../../pdf/paper-controller";
+import type { LocatedRule } from "../../pdf/rules/located-rules";
+import type { PaperProps } from "../step-props";
+
+export interface SectionScene {
+  readonly scene: Scene;
+  /** Set if the scene is the one that this rule's switch replays. */
+  readonly rule?: LocatedRule;
+}
+
+/** Returns the scene in which the guide introduces a rule. */
+export const sceneOfRule = (
+  scenes: readonly Scene[],
+  { lab, id }: { readonly lab: string; readonly id: string },
+): Scene | undefined =>
+  scenes.find(
+    ({ cue, switches }) =>
+      cue.kind === "run" && switches.some((each) => each.lab === lab && each.id === id && each.decisions),
+  );
+
+/** A guide's scene of the same run has a headline that states its point. Otherwise the headline is left empty. */
+function sceneOfTarget(scenes: readonly Scene[], target: LabReference): Scene {
+  const isSame = ({ cue, prediction, fault }: Scene): boolean =>
+    cue.kind === "run" &&
+    !prediction &&
+    !fault &&
+    cue.target.lab === target.lab &&
+    cue.target.scenario === target.scenario;
+  return (target.moment === undefined ? scenes.findLast(isSame) : undefined) ?? sceneOfRun({ target });
+}
+
+/** Returns the first picture in the part of the guide that cites the section. */
+function sceneOfPassage(scenes: readonly Scene[], { passages = [] }: ReadStep): Scene | undefined {
+  const heading = passages[0] && document.getElementById(passages[0].anchor);
+  for (
+    let block: Element | null | undefined = heading;
+    block && (block === heading || !block.matches("h2"));
+    block = block.nextElementSibling
+  ) {
+    const id = block.getAttribute("data-scene");
+    const scene = scenes.find((each) => each.id === id && each.cue.kind !== "turn" && !each.prediction);
+    if (scene) return scene;
+  }
+  return undefined;
+}
+
+/** Returns the first rule whose sentence is on screen and which the guide has a scene for. */
+function useVisibleRule(paper: PaperController, scenes: readonly Scene[]): LocatedRule | undefined {
+  const { rules, content, extent } = paper.state;
+  const [visible, setVisible] = useState<LocatedRule>();
+  useLayoutEffect(() => {
+    const staged = rules.filter((rule) => rule.fit !== "opposite" && sceneOfRule(scenes, rule));
+    if (staged.length === 0) return setVisible(undefined);
+    const follow = (): void => {
+      const lines = new Set(paper.navigation.visibleLines().map((at) => content?.passages.paper.lines[at]));
+      setVisible(staged.find(({ firstLine }) => lines.has(firstLine)));
+    };
+    follow();
+    const { scroller } = paper.elements;
+    scroller.addEventListener("scroll", follow, { passive: true });
+    return () => scroller.removeEventListener("scroll", follow);
+  }, [rules, extent]);
+  return visible;
+}
+
+export function useSectionScene({ paper, path: { scenes }, step, reading }: PaperProps): SectionScene | undefined {
+  const rule = useVisibleRule(paper, scenes);
+  const related = reading.steps.some(({ html }) => html !== "") ? undefined : paper.state.guide?.lab;
+  return useMemo(() => {
+    const ofRule = rule && sceneOfRule(scenes, rule);
+    if (ofRule) return { scene: ofRule, rule };
+    const target = step.lab ?? (related ? { lab: related } : undefined);
+    const scene = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
+    return scene && { scene };
+  }, [rule, step.id, related]);
+}

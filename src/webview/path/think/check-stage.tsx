@@ -1,0 +1,66 @@
+// The stage beside a question: its run, table or figure, or an extract from the paper.
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { CheckStep } from "../../../reading/path/path";
+import { sceneOfRun } from "../../../reading/scenes/scene";
+import type { Evidence } from "../../../reading/session/session";
+import { Caption } from "../../stage/frame";
+import { plainText } from "../guide-excerpt";
+import { OpeningScene, PathScene } from "../path-scene";
+import { rendered, type StepProps } from "../step-props";
+import { NamedFigure, StandardExtracts } from "./paper-exhibit";
+
+export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
+  const { evidence, reading = props.path.readings[0]?.id ?? "" } = props.step;
+  const opening = <OpeningScene {...props} reading={reading} />;
+  if (!evidence) return <StandardExtracts {...props} reading={reading} fallback={opening} />;
+  if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} fallback={opening} />;
+  return (
+    <div class="think-exhibit" tabIndex={0}>
+      {evidence.kind === "table" ? (
+        <EvidenceTable {...evidence} />
+      ) : (
+        <NamedFigure {...props} reading={reading} label={evidence.label} />
+      )}
+      {evidence.caption && (
+        <Caption>
+          <span {...rendered(evidence.caption)} />
+        </Caption>
+      )}
+    </div>
+  );
+}
+
+const EvidenceTable = ({ header, rows }: Extract<Evidence, { kind: "table" }>): JSX.Element => (
+  <div class="think-table">
+    <table>
+      <thead>
+        <tr>{header.map((cell) => (cell === "" ? <td /> : <th scope="col" {...rendered(cell)} />))}</tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr>
+            {row.map((cell) => (
+              <td {...rendered(cell)} />
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+);
+
+interface RunProps extends StepProps<CheckStep> {
+  readonly run: Extract<Evidence, { kind: "simulation" }>;
+  /** Shown until the answer, if the run does not wait for it. */
+  readonly fallback: JSX.Element;
+}
+
+/** The caption of a run that waits describes only that moment. */
+function QuestionRun({ run, fallback, ...props }: RunProps): JSX.Element {
+  const isAsking = !props.progress.done.includes(props.step.id);
+  const caption = plainText(run.caption ?? "").replace(/\.$/, "");
+  const headline = run.waits && !isAsking ? "What happens next" : caption || "The situation";
+  const scene = useMemo(() => sceneOfRun(run, headline), [headline]);
+  return isAsking && !run.waits ? fallback : <PathScene {...props} {...{ scene, isAsking }} />;
+}

@@ -1,0 +1,16 @@
+// What the stage shows of a proposal, before and after the reader's guess.
+import { expect, it } from "vitest";
+import { proposalClips } from "../../../src/lab-kit/story/proposal-clips";
+import { testedLabs } from "../selection";
+
+const cases = testedLabs.flatMap((lab) =>
+  lab.proposals.map((proposal) => [lab.id, proposal.id, lab, proposal] as const),
+);
+
+it.each(cases)("%s/%s waits in a cluster at work, and fails only after the guess", (_, __, lab, proposal) => {
+  const { asked, answered } = proposalClips(lab, proposal, proposal.result!)!;
+  expect(asked.to).toBeGreaterThan(0);
+  expect(asked.violations.filter((at) => at <= asked.to)).toEqual([]);
+  expect(answered.from).toBeLessThan(answered.to);
+  expect(answered.staging.harm?.at).toBe(proposal.verdict === "works" ? undefined : answered.run.length);
+});

@@ -143,6 +143,8 @@ const pages = [
     format: "esm",
     plugins: [descriptionsPlugin, withoutFontMetricsPlugin],
   },
+  // Loads the stage into "Start here" and a website's home page.
+  { entryPoints: { start: "src/webview/pages/start/main.ts" }, outdir: "dist/webview", ...page, format: "esm" },
   // Imported when a page first sends text out.
   { entryPoints: ["src/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
   // We use none of the images in pdf.js's style sheet.

@@ -3,8 +3,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { importTypeScript } from "../import-typescript.mjs";
 
 export async function writeFirstPaints() {
-  const { posters, covers } = await importTypeScript("scripts/build/prerender.ts");
+  const { posters, covers, opening } = await importTypeScript("scripts/build/prerender.ts");
   mkdirSync("dist/first-paint", { recursive: true });
   for (const [id, html] of posters()) writeFileSync(`dist/first-paint/${id}.html`, html);
+  writeFileSync("dist/first-paint/opening.html", opening());
   writeFileSync("dist/first-paint/covers.json", JSON.stringify(Object.fromEntries(covers())));
 }

@@ -11,7 +11,7 @@ import { shippedLabs } from "./read-labs";
 /** The panels' bundles, the site's own scripts, the posters, and the licences of what they contain. */
 export async function readAssets(dist: string, pictured: readonly SiteLab[]): Promise<SiteFiles> {
   const isUsed =
-    /^(?:(?:reader|lab|site)\.css|(?:reader|players|stage|read-it|think|meeting|engine|tokenizer|privacy-filter|site(?:-\w+)?|shared-\w+)\.js|[\w-]+\.woff2)$/;
+    /^(?:(?:reader|lab|site)\.css|(?:reader|players|start|stage|read-it|think|meeting|engine|tokenizer|privacy-filter|site(?:-\w+)?|shared-\w+)\.js|[\w-]+\.woff2)$/;
   const paths = [
     ...(await listFolder(join(dist, "webview"))).filter((name) => isUsed.test(name)),
     ...shippedLabs.map(({ id }) => `labs/${id}.js`),

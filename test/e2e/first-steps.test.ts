@@ -13,7 +13,7 @@ import { step } from "../editor/step";
 import { stageOf } from "../pages/guide/article-parts";
 import { ledger } from "../papers/ledger";
 import { useSession } from "./fixture";
-import { clearWorkbench, eventually, openSidebar, row, unfold } from "./panels";
+import { clearWorkbench, eventually, openSidebar, row } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
 import { openOverview, openStep } from "./path-bar";
@@ -36,7 +36,9 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await openSidebar(page);
   expect(await row(page, "Summer 2021").getAttribute("aria-expanded")).toBe("true");
   await row(page, "Start here").click();
-  const start = await webviewFrame(page, ".start-season");
+  const start = await webviewFrame(page, ".start-here");
+  await start.getByRole("switch").click();
+  await start.getByText("One election, two leaders").waitFor();
   await shot("path-start-here");
   await start.getByRole("link", { name: /Raft/ }).first().click();
   const reader = await webviewFrame(page, ".guide-stage svg");
@@ -69,7 +71,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
 
   await openStep(reader, "Think it over: question 1");
   await reader.getByRole("textbox", { name: "My answer" }).fill("A majority is not enough.");
-  await press("Compare");
+  await reader.getByRole("button", { name: "Show the answer" }).click();
   await reader.getByText("Saved to your notes").waitFor();
   expect(readFileSync(join(home, "classics/1-raft.md"), "utf8")).toContain("A majority is not enough.");
   await page.locator(".statusbar-item", { hasText: "Saved in IDSRG Notes" }).waitFor();
@@ -80,8 +82,8 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
 
   await openOverview(reader);
   await openSidebar(page);
-  await unfold(row(page, /^Consensus/));
   await row(page, /Raft.*in progress/).waitFor();
+  await row(page, /^Think it over, in progress/).waitFor();
   await shot("path-overview");
   await resumePath(page);
 });
@@ -96,11 +98,10 @@ async function expectSideBySide(reader: Frame): Promise<void> {
 /** Resumes the path from "Start here" with Ctrl+Enter, and then opens the guide from the sidebar. */
 async function resumePath(page: Page): Promise<void> {
   await row(page, "Start here").click();
-  await (await webviewFrame(page, ".start-feature")).getByRole("heading", { name: "Welcome back" }).click();
+  await (await webviewFrame(page, ".start-here")).getByRole("heading", { name: "Welcome back" }).click();
   await page.keyboard.press("ControlOrMeta+Enter");
   // The tab comes forward with the guide still on screen. Its bar changes with the step, and moves with the sidebar.
   await page.locator(".part.sidebar").waitFor({ state: "hidden" });
-  // "Start here" has an open bar too, and may not have closed yet.
   const reader = await webviewFrame(page, ".path.open .path-track");
   await openStep(reader, "My brief");
   await openSidebar(page);

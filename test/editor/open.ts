@@ -53,7 +53,7 @@ async function lookOnce(vsix: string, folder: string): Promise<void> {
   const editor = await startDrivenEditor({ vsix });
   try {
     const workbench = await openWorkbench(editor.browser, editor.server, { folder });
-    await webviewFrame(workbench.page, ".start-season");
+    await webviewFrame(workbench.page, ".start-here");
     const picture = outPath("shots", "open.png");
     await workbench.page.screenshot({ path: picture });
     await closeWorkbench(workbench, editor.server);

@@ -36,6 +36,7 @@ export function registerPapers(
     lookUp: async (link) => (await loadAuthoring()).lookUpDetails(link),
     readBibtex: async (text) => (await loadAuthoring()).detailsFromBibtex(text),
     separate: (entry, file) => papers.separate(entry, file),
+    keepOneTab: (entry, file) => papers.keepOneTab(entry, file),
     identify: async (entry, identity, file, isReplaced) => {
       const isNew =
         entry.pdf !== undefined &&

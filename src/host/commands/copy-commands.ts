@@ -71,6 +71,7 @@ async function linksTo(
       return { editor: await writeRunLink(linkBase, run), web };
     }
     case "season":
+    case "part":
     case "lost":
     case "earlier":
       return undefined;

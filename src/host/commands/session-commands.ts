@@ -1,7 +1,7 @@
 // The commands for opening, navigating, marking and exporting sessions.
 import * as vscode from "vscode";
 import { withPathResumed } from "../../reading/path/progress";
-import { withAllSteps, outlineOf, outlineSteps } from "../../reading/path/outline";
+import { withAllSteps, withPartOpen, outlineOf, outlineSteps } from "../../reading/path/outline";
 import { treeNodeOf, pointIdOf, readingIdOf, resolveOrPickSession, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import { meetingToLead } from "../library/agenda-sessions";
@@ -60,6 +60,8 @@ async function open(services: FeatureServices, subject: unknown, beside: boolean
   const entry = await resolveSession(services, subject);
   if (entry === undefined) return openPicked(services);
   chooseOption(services, entry, subject);
+  if (node?.kind === "part")
+    services.sessions.changePath(entry, (before) => withPartOpen(before, entry.session, node.part));
   services.sessions.open(entry, {
     beside,
     ...(node?.kind === "note" && { navigation: { method: "showNote", params: { id: node.note.id } } }),

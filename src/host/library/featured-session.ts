@@ -1,4 +1,6 @@
 // Chooses the session that "Start here" offers, and the season that the sidebar opens.
+import { uniqueBy } from "../../base/maps";
+import { progressScope } from "../../reading/papers/session-papers";
 import { isStarted, minutesLeft, type PathProgress } from "../../reading/path/progress";
 import { outlineSteps } from "../../reading/path/outline";
 import { isMeeting } from "../../reading/schedule/calendar";
@@ -37,6 +39,17 @@ export const startedSessions = (catalogue: Catalogue, progress: PaperProgress): 
       .filter((each) => isStarted(progress.pathIn(each)))
       // A group's session shares its progress with the guide to the same paper, and takes precedence.
       .toSorted((one, other) => Number(other.origin === "workspace") - Number(one.origin === "workspace")),
+  );
+
+const papersKeyOf = ({ uri, session }: SessionEntry): string =>
+  progressScope(uri, session)
+    .papers.map(({ id }) => id)
+    .join() || uri;
+
+/** Returns what is in progress, the latest first. A group's session and the guide to the same paper count once. */
+export const unfinishedSessions = (catalogue: Catalogue, progress: PaperProgress): readonly SessionEntry[] =>
+  uniqueBy(startedSessions(catalogue, progress), papersKeyOf).filter(
+    (each) => !isFinished(each, progress.pathIn(each)),
   );
 
 /** Returns the topic or season in which a session is read, in order. The reader's own PDFs have no order. */

@@ -1,21 +1,34 @@
 // Decides what "Start here" offers to this reader.
-import { uniqueBy } from "../../base/maps";
-import { upperFirst } from "../../base/text";
+import { formatCount, upperFirst } from "../../base/text";
 import { isUnresolved, type Note } from "../../reading/notes/note";
-import type { SessionCard, Shortcut, StartHere, WorkCard } from "../../reading/page/start-here";
-import { progressScope } from "../../reading/papers/session-papers";
+import { htmlAttributes } from "../../reading/markdown/escape";
+import { renderCover } from "../../reading/page/covers";
+import { firstSwitchScene, type Shelf, type ShelfCard, shelfTitle, type StagedScene } from "../../reading/page/opening";
+import type { Featured, Shortcut, StartHere, WorkCard } from "../../reading/page/start-here";
 import { type KnownPdfs, trackOf } from "../../reading/path/track";
 import { composePage } from "../../reading/path/compose-page";
 import { outlineOf } from "../../reading/path/outline";
-import type { StepOutline } from "../../reading/path/path";
+import type { Path, PathStep } from "../../reading/path/path";
 import { isStarted, resumeStep } from "../../reading/path/progress";
+import { labOf, sceneOfRun } from "../../reading/scenes/scene";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { formatDaysUntil, formatMeetingDay } from "../../reading/schedule/meeting-day";
+import { guideAuthor } from "../../reading/session/point-header";
 import type { CommandName } from "../platform/commands";
 import { allSessions, type Catalogue, type SessionEntry } from "./catalogue";
-import { homeSeason, isFinished, seriesOf, startedSessions, upcomingMeetings } from "./featured-session";
+import {
+  homeSeason,
+  isFinished,
+  seriesOf,
+  startedSessions,
+  unfinishedSessions,
+  upcomingMeetings,
+} from "./featured-session";
 import type { PaperProgress } from "./paper-progress";
 import { posterImages, posterLabOf, type Posters } from "./posters";
+import type { ReadingProgress } from "./progress";
+import { readingStatus } from "./reading-state";
+import { builtInLabs } from "./simulations/known-labs";
 import { authorAndYear, tabTitle } from "./session-names";
 import { topicTitleOf } from "./topics";
 
@@ -34,6 +47,8 @@ export const startPageCommands = [
 interface StartContext {
   readonly catalogue: Catalogue;
   readonly progress: PaperProgress;
+  /** The reader's place in each guide. */
+  readonly places: Pick<ReadingProgress, "placeIn">;
   readonly posters: Posters;
   /** Which PDFs the reader has, for each session that they have started. */
   readonly pdfs: ReadonlyMap<SessionEntry, KnownPdfs>;
@@ -51,56 +66,104 @@ const commandLink = (name: (typeof startPageCommands)[number], subject: object =
   `command:idsrg.${name}?${encodeURIComponent(JSON.stringify([subject]).replaceAll("%", "\\u0025"))}`;
 
 export function startPage(entry: SessionEntry, context: StartContext): StartHere {
-  const { catalogue, progress, posters, noteCount, now } = context;
+  const { catalogue, progress } = context;
   const path = progress.pathIn(entry);
   const started = startedSessions(catalogue, progress);
-  // A group's session and the guide to the same paper share their progress, and count once.
-  const unfinished = uniqueBy([entry, ...started], papersKeyOf).filter(
-    (each) => each !== entry && !isFinished(each, progress.pathIn(each)),
-  );
+  const unfinished = unfinishedSessions(catalogue, progress).filter((each) => each !== entry);
   const annotated = annotatedCards(context, isStarted(path) ? [entry, ...unfinished] : unfinished);
   const isNewcomer = annotated.length === 0 && started.length === 0 && entry.origin === "built-in";
-  const meetings = upcomingMeetings(catalogue, now);
-  const series = seriesOf(entry, catalogue);
-  const at = series.indexOf(entry);
-  // Built-in sessions can be read in any order, so those that were skipped stay on offer.
-  const rest = [...series.slice(at + 1), ...(entry.origin === "built-in" ? series.slice(0, at) : [])];
-  const following = (meetings.length > 0 ? meetings : rest).filter(
-    (each) =>
-      each !== entry &&
-      !unfinished.includes(each) &&
-      (isMeeting(each.session) || each.session.closing) &&
-      !isFinished(each, progress.pathIn(each)),
-  );
-  const season = isNewcomer ? homeSeason(catalogue, now) : undefined;
-  const next = isNewcomer ? "New to the field? Begin here" : `Next in ${seriesTitle(entry)}`;
-  const poster = posters[posterLabOf(entry, path, posters) ?? ""];
   return {
+    isNewcomer,
+    featured: featuredOf(entry, isNewcomer, context),
     inProgress: unfinished.map((each) => progressCard(each, context)),
     annotated,
-    season: season?.season,
-    featured: cardOf(entry, context),
-    picture: poster && posterImages(poster),
-    reason: describeMeeting(entry, context) ?? (isStarted(path) ? "Where you left off" : next),
-    progress: path,
-    steps: stepsOf(entry, context),
-    noteCount,
-    following: (season?.sessions ?? following).map((each) => cardOf(each, context)),
+    shelf: groupShelf([entry, ...unfinished], context) ?? seasonShelf(context),
     shortcuts: shortcuts(context),
-    forwardHref: commandLink("startRoute", { session: entry.uri }),
+  };
+}
+
+function featuredOf(entry: SessionEntry, isNewcomer: boolean, context: StartContext): Featured {
+  const { session, uri } = entry;
+  const { noteCount } = context;
+  const path = trackIn(entry, context);
+  const asked = session.points.filter(({ by }) => by !== undefined && by !== guideAuthor).length;
+  const remarks = [
+    describeMeeting(entry, context),
+    asked > 0 && `${formatCount(asked, "question")} from members`,
+    noteCount > 0 && `${formatCount(noteCount, "note")} so far`,
+  ];
+  return {
+    title: tabTitle(entry),
+    name: session.short ?? session.title,
+    href: commandLink("startRoute", { session: uri }),
+    summary: path.summary ?? "",
+    place: placeIn(entry, context),
+    remarks: remarks.filter((remark) => typeof remark === "string"),
+    staged: isNewcomer ? firstSwitchScene(path) : sceneAtPlace(entry, context),
   };
 }
 
 /** A reader without the PDF has not seen the sections of the paper. */
-function stepsOf(entry: SessionEntry, { progress, pdfs }: StartContext): readonly StepOutline[] {
+function trackIn(entry: SessionEntry, { progress, pdfs }: StartContext): Path {
   const path = progress.pathIn(entry);
-  return trackOf(composePage(outlineOf(entry.session), path), pdfs.get(entry) ?? {}, path).steps;
+  return trackOf(composePage(outlineOf(entry.session), path), pdfs.get(entry) ?? {}, path);
 }
 
-const papersKeyOf = ({ uri, session }: SessionEntry): string =>
-  progressScope(uri, session)
-    .papers.map(({ id }) => id)
-    .join();
+function stepIn(entry: SessionEntry, context: StartContext): PathStep | undefined {
+  const progress = context.progress.pathIn(entry);
+  return isStarted(progress) ? resumeStep(trackIn(entry, context).steps, progress) : undefined;
+}
+
+/** Names the step at which the reader stopped or, in a guide, its section. */
+function placeIn(entry: SessionEntry, context: StartContext): string | undefined {
+  const step = stepIn(entry, context);
+  const heading = step?.part === "guide" ? context.places.placeIn(entry.uri)?.heading : undefined;
+  return heading ?? step?.name;
+}
+
+/** Returns the picture that the reader saw last, or else the guide's first. The page runs only built-in code. */
+function sceneAtPlace(entry: SessionEntry, context: StartContext): StagedScene | undefined {
+  const { scenes, casts, picture, title } = trackIn(entry, context);
+  const step = stepIn(entry, context);
+  const last = step?.part === "guide" ? context.places.placeIn(entry.uri)?.scene : undefined;
+  const reached = scenes.slice(0, scenes.findIndex(({ id }) => id === last) + 1);
+  const ofSection = step?.part === "read" && !step.covers ? step.lab : undefined;
+  const candidates = [
+    ...(ofSection ? [sceneOfRun({ target: ofSection }, step?.part === "read" ? step.title : title)] : []),
+    ...reached.toReversed(),
+    ...scenes,
+    ...(picture ? [sceneOfRun({ target: picture }, title)] : []),
+  ];
+  const scene = candidates.find(
+    ({ cue }) => cue.kind === "figure" || (cue.kind === "run" && builtInLabs.some(({ id }) => id === labOf(cue))),
+  );
+  return scene && { scene, casts };
+}
+
+const followingMax = 6;
+
+/** Returns the group's meetings to come, or else its unread sessions. `shown` are on the page already. */
+function groupShelf(shown: readonly SessionEntry[], context: StartContext): Shelf | undefined {
+  const { catalogue, progress, now } = context;
+  const meetings = upcomingMeetings(catalogue, now);
+  const series = shown[0]?.origin === "workspace" ? seriesOf(shown[0], catalogue) : [];
+  const later = series.slice(series.findIndex((each) => each === shown[0]) + 1);
+  const following = (meetings.length > 0 ? meetings : later).filter(
+    (each) => !shown.includes(each) && isMeeting(each.session) && !isFinished(each, progress.pathIn(each)),
+  );
+  if (following.length === 0) return undefined;
+  return { title: "After that", cards: following.slice(0, followingMax).map((each) => cardOf(each, context)) };
+}
+
+function seasonShelf(context: StartContext): Shelf {
+  const { season, sessions = [] } = context.catalogue.find(({ origin }) => origin === "built-in") ?? {};
+  const closing = sessions.find(({ session }) => session.closing);
+  const answer = closing && { title: closing.session.title, href: commandLink("open", { session: closing.uri }) };
+  const cards = sessions
+    .filter((each) => each !== closing)
+    .map((each) => ({ ...cardOf(each, context), title: each.session.short ?? each.session.title }));
+  return { title: shelfTitle(season?.title ?? "", cards.length), question: season?.question, answer, cards };
+}
 
 const seriesTitle = (entry: SessionEntry): string => topicTitleOf(entry) ?? entry.season.title;
 
@@ -120,10 +183,8 @@ function workCard(entry: SessionEntry, detail: string, { annotated }: StartConte
 }
 
 function progressCard(entry: SessionEntry, context: StartContext): WorkCard {
-  const path = context.progress.pathIn(entry);
-  const step = resumeStep(stepsOf(entry, context), path);
   return {
-    ...workCard(entry, upperFirst(step?.name ?? ""), context),
+    ...workCard(entry, upperFirst(placeIn(entry, context) ?? ""), context),
     href: commandLink("startRoute", { session: entry.uri }),
   };
 }
@@ -147,13 +208,25 @@ function describeMeeting({ season, session }: SessionEntry, { now, zone, locale 
   return days && `${group} meets ${days} · ${formatMeetingDay(season, session, locale, "long")}`;
 }
 
-function cardOf(entry: SessionEntry, { locale }: StartContext): SessionCard {
+function pictureOf(entry: SessionEntry, { posters, progress }: StartContext): string {
+  const cover = renderCover(entry.labs.map(({ id }) => id));
+  const poster = posters[posterLabOf(entry, progress.pathIn(entry), posters) ?? ""];
+  if (cover !== undefined || !poster) return cover ?? "";
+  const images = Object.entries(posterImages(poster)).map(
+    ([theme, src]) => `<img alt=""${htmlAttributes({ class: theme, src })}>`,
+  );
+  return `<div class="poster">${images.join("")}</div>`;
+}
+
+function cardOf(entry: SessionEntry, context: StartContext): ShelfCard {
   const { session, season, origin, uri } = entry;
+  const date = origin === "workspace" ? formatMeetingDay(season, session, context.locale, "long") : undefined;
   return {
-    session,
     title: tabTitle(entry),
     href: commandLink("open", { session: uri }),
-    date: origin === "workspace" ? formatMeetingDay(season, session, locale, "long") : undefined,
+    picture: pictureOf(entry, context),
+    line: date ?? outlineOf(session).summary ?? "",
+    status: readingStatus(session, context.progress.pathIn(entry)),
   };
 }
 

@@ -4,6 +4,7 @@ import { renderStartHere } from "../../reading/page/start-here";
 import type { KnownPdfs } from "../../reading/path/track";
 import { mainReadings } from "../../reading/path/steps";
 import { commandId } from "../platform/commands";
+import { readPrerendered } from "../platform/panel-resources";
 import { viewTypes } from "../platform/view-types";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import type { CoreServices } from "../library/core";
@@ -46,7 +47,7 @@ function createPanel({ resources }: Dependencies, html: string, preserveFocus: b
     { ...resources.options(), enableCommandUris: startPageCommands.map(commandId) },
   );
   panel.iconPath = resources.icon("reader");
-  panel.webview.html = resources.document(panel.webview, "start", { title, html, script: "none" });
+  panel.webview.html = resources.document(panel.webview, "start", { title, html, script: "after paint" });
   const watcher = vscode.window.tabGroups.onDidChangeTabs(({ opened }) => {
     if (!opened.every(isStartHere)) panel.dispose();
   });
@@ -64,7 +65,12 @@ async function findPdfs({ paperFiles }: Dependencies, entry: SessionEntry): Prom
 
 async function renderPage(services: Dependencies): Promise<string> {
   const { library, notes, paperProgress: progress, resources } = services;
-  const [catalogue, posters] = await Promise.all([library.annotatable(), resources.posters()]);
+  const [catalogue, still] = await Promise.all([
+    library.annotatable(),
+    readPrerendered(resources.extensionUri, "opening.html"),
+  ]);
+  // Only a group's sessions are pictured by their posters.
+  const posters = catalogue.some(({ origin }) => origin === "workspace") ? await resources.posters() : {};
   const now = Date.now();
   const entry = featuredSession(catalogue, progress, now);
   if (!entry) throw new Error(vscode.l10n.t("No sessions found."));
@@ -76,6 +82,7 @@ async function renderPage(services: Dependencies): Promise<string> {
     startPage(entry, {
       catalogue,
       progress,
+      places: services.progress,
       posters,
       pdfs: new Map(await Promise.all(pdfs)),
       noteCount: written.filter(({ author }) => author === undefined).length,
@@ -84,5 +91,6 @@ async function renderPage(services: Dependencies): Promise<string> {
       zone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
       locale: vscode.env.language,
     }),
+    still,
   );
 }

@@ -1,6 +1,11 @@
 // The structure of the Sessions view as plain data. Labels and icons are in session-rows.ts.
 import { withoutParts } from "../../lab-kit/charts/study-parts";
 import type { LabDescription } from "../../labs/descriptions";
+import { outlineSteps } from "../../reading/path/outline";
+import { summariseParts } from "../../reading/path/parts";
+import type { PathPart } from "../../reading/path/path";
+import { pathNotStarted } from "../../reading/path/progress";
+import { isMeeting } from "../../reading/schedule/calendar";
 import { type Catalogue, workspaceFirst, type SeasonEntry, type SessionEntry } from "../library/catalogue";
 import { homeSeason } from "../library/featured-session";
 import { isListedByTopic, type LibraryTopic, type TopicPaper, topicsOf } from "../library/topics";
@@ -9,12 +14,15 @@ interface InSession {
   readonly entry: SessionEntry;
   /** Set under a topic, where a session of Summer 2021 appears a second time, and once for each of its papers. */
   readonly paper?: TopicPaper | undefined;
+  /** Set under In progress, where a session appears once more. */
+  readonly isRecent?: true;
 }
 
 /** A node that commands accept as their argument. */
 export type SessionNode =
   | { readonly kind: "season"; readonly season: SeasonEntry; readonly isHome: boolean }
   | ({ readonly kind: "session" } & InSession)
+  | ({ readonly kind: "part"; readonly part: PathPart } & InSession)
   | ({ readonly kind: "lab"; readonly lab: LabDescription } & InSession);
 
 export type SidebarAction = "startHere" | "openLibrary" | "readPdf" | "newSession" | "moveSeason";
@@ -23,6 +31,7 @@ export type SidebarNode =
   | SessionNode
   | { readonly kind: "topic"; readonly topic: LibraryTopic }
   | { readonly kind: "papers" }
+  | { readonly kind: "inProgress"; readonly sessions: readonly SessionEntry[] }
   /** Leads to My papers in the library. */
   | { readonly kind: "allPapers"; readonly count: number }
   /** Says where the reader's notes on a group's season go. */
@@ -32,11 +41,19 @@ export type SidebarNode =
 
 const recentPapersMax = 6;
 
-export function rootNodes(catalogue: Catalogue, now: number): readonly SidebarNode[] {
+const inProgressMax = 4;
+
+/** `unfinished` has the session that was read last first. */
+export function rootNodes(
+  catalogue: Catalogue,
+  now: number,
+  unfinished: readonly SessionEntry[] = [],
+): readonly SidebarNode[] {
   const home = homeSeason(catalogue, now);
   return [
     { kind: "action", command: "startHere" },
     { kind: "action", command: "openLibrary" },
+    ...(unfinished.length > 0 ? [{ kind: "inProgress", sessions: unfinished.slice(0, inProgressMax) } as const] : []),
     ...workspaceFirst(catalogue)
       .filter(({ origin, name }) => origin !== "pdf" && !isListedByTopic(origin, name))
       .map((season) => ({ kind: "season" as const, season, isHome: season === home })),
@@ -57,6 +74,12 @@ export function paperNodes(recent: readonly SessionEntry[], count: number): read
   ];
 }
 
+/** A paper of the reader's own is one screen, and a day off has nothing to read. */
+function partsOf({ origin, session }: SessionEntry): readonly PathPart[] {
+  if (origin === "pdf" || !(isMeeting(session) || session.closing)) return [];
+  return summariseParts(outlineSteps(session), pathNotStarted).map(({ part }) => part);
+}
+
 export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): readonly SidebarNode[] {
   switch (node.kind) {
     case "season": {
@@ -69,8 +92,14 @@ export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): read
     }
     case "topic":
       return node.topic.papers.map((paper) => ({ kind: "session", entry: paper.entry, paper }));
+    case "inProgress":
+      return node.sessions.map((entry) => ({ kind: "session", entry, isRecent: true }));
     case "session":
-      return withoutParts(node.entry.labs).map((lab) => ({ ...node, kind: "lab", lab }));
+      return [
+        ...partsOf(node.entry).map((part) => ({ ...node, kind: "part" as const, part })),
+        ...withoutParts(node.entry.labs).map((lab) => ({ ...node, kind: "lab" as const, lab })),
+      ];
+    case "part":
     case "allPapers":
     case "lab":
     case "action":
@@ -79,7 +108,10 @@ export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): read
   }
 }
 
-const sessionId = ({ entry, paper }: InSession): string => (paper ? `${entry.uri}#${paper.reading.id}` : entry.uri);
+function sessionId({ entry, paper, isRecent }: InSession): string {
+  if (isRecent) return `${entry.uri}?recent`;
+  return paper ? `${entry.uri}#${paper.reading.id}` : entry.uri;
+}
 
 /** Returns a unique id that is stable across reloads. */
 export function nodeId(node: SidebarNode): string {
@@ -90,9 +122,12 @@ export function nodeId(node: SidebarNode): string {
       return sessionId(node);
     case "lab":
       return `${sessionId(node)}?simulations/${node.lab.id}`;
+    case "part":
+      return `${sessionId(node)}?parts/${node.part}`;
     case "topic":
       return `topic:${node.topic.title}`;
     case "papers":
+    case "inProgress":
     case "allPapers":
       return node.kind;
     case "sharing":

@@ -2,12 +2,14 @@
 import * as vscode from "vscode";
 import { labSummaries } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
-import type { ReadingStatus } from "../../reading/path/parts";
-import type { PathProgress } from "../../reading/path/progress";
+import { outlineSteps } from "../../reading/path/outline";
+import { partOf, type ReadingStatus, summariseParts } from "../../reading/path/parts";
+import { partTitle, type PathPart } from "../../reading/path/path";
+import { type PathProgress, resumeStep } from "../../reading/path/progress";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { formatMeetingDay, hasMet } from "../../reading/schedule/meeting-day";
 import type { SeasonEntry, SessionEntry } from "../library/catalogue";
-import { isOption, readingStatus } from "../library/reading-state";
+import { isOption, readingStatus, withOptionChosen } from "../library/reading-state";
 import { authorAndYear, tabTitle } from "../library/session-names";
 import type { LibraryTopic, TopicPaper } from "../library/topics";
 import type { SidebarAction, SidebarNode } from "./session-nodes";
@@ -36,6 +38,14 @@ export function rowOf(node: SidebarNode, { pathIn, isSharing, notesInGroup }: Ro
       return seasonRow(node.season);
     case "papers":
       return { label: vscode.l10n.t("My papers") };
+    case "inProgress":
+      return { label: vscode.l10n.t("In progress") };
+    case "part":
+      return partRow(
+        node.part,
+        node.entry,
+        withOptionChosen(node.entry.session, pathIn(node.entry), node.paper?.reading.id),
+      );
     case "topic":
       return topicRow(node.topic, pathIn);
     case "allPapers":
@@ -115,7 +125,6 @@ function topicRow({ title, summary, papers }: LibraryTopic, pathIn: RowContext["
 function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper | undefined): Row {
   const { session, season, problems, origin } = entry;
   const status = readingStatus(session, path, paper?.reading.id);
-  const progress = { new: undefined, started: vscode.l10n.t("in progress"), done: vscode.l10n.t("done") }[status];
   const day = origin === "workspace" ? formatMeetingDay(season, session, vscode.env.language, "short") : undefined;
   const date = session.cancelled ? vscode.l10n.t("cancelled") : day;
   const problem = problems.length === 0 ? undefined : vscode.l10n.t("Problems in this file: {0}", problems.length);
@@ -137,11 +146,28 @@ function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper |
       ...readings.map((reading) => formatPlainCitation(reading)),
       problem,
     ]),
-    spoken: [paper?.name ?? name, byline, date, progress, problem],
+    spoken: [paper?.name ?? name, byline, date, statusLabel(status), problem],
     // Marking as read or unread applies to a whole session, so the row of one option does not offer it.
     context: `session.${origin}.${isOption(session, paper?.reading.id) ? "option" : status}`,
   };
 }
+
+function partRow(part: PathPart, { session }: SessionEntry, path: PathProgress): Row {
+  const steps = outlineSteps(session, path);
+  const { status = "new" } = summariseParts(steps, path).find((summary) => summary.part === part) ?? {};
+  const step = readingStatus(session, path) === "started" ? resumeStep(steps, path) : undefined;
+  const label = partTitle(part);
+  const description = step && partOf(step) === part ? vscode.l10n.t("continue here") : undefined;
+  return {
+    label,
+    icon: part === "ready" ? new vscode.ThemeIcon("note") : statusIcon(status),
+    description,
+    spoken: [label, statusLabel(status), description],
+  };
+}
+
+const statusLabel = (status: ReadingStatus): string | undefined =>
+  ({ new: undefined, started: vscode.l10n.t("in progress"), done: vscode.l10n.t("done") })[status];
 
 const statusIcon = (status: ReadingStatus): vscode.ThemeIcon =>
   status === "new"

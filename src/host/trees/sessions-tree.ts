@@ -1,11 +1,10 @@
 // The Sessions view's data provider.
 import * as vscode from "vscode";
-import { isStarted, type PathProgress } from "../../reading/path/progress";
+import type { PathProgress } from "../../reading/path/progress";
 import type { SeasonEntry, SessionEntry } from "../library/catalogue";
-import { featuredSession } from "../library/featured-session";
+import { unfinishedSessions } from "../library/featured-session";
 import type { SessionLibrary } from "../library/library";
 import type { PaperProgress } from "../library/paper-progress";
-import { topicTitleOf } from "../library/topics";
 import type { NoteStore } from "../notes/note-store";
 import { recentPapers } from "../notes/recent-papers";
 import { executeCommand } from "../platform/commands";
@@ -22,9 +21,9 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
   readonly #commands = new RowCommands();
   readonly #subscriptions: vscode.Disposable;
   readonly #pathIn = (entry: SessionEntry): PathProgress => this.#progress.pathIn(entry);
-  /** The topic that starts unfolded. It is chosen once, so that rows do not jump. */
-  #unfolded: { readonly topic?: string | undefined } | undefined;
 
+  /** The first row of In progress, which starts unfolded. */
+  #latestSession: string | undefined;
   readonly #notes: NoteStore;
   /** By the folder of each season that has been shown. */
   readonly #notesInGroup = new Map<string, number>();
@@ -68,12 +67,9 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
     if (node?.kind === "season" && node.season.origin === "workspace") await this.#recount(node.season);
     if (node) return [...childrenOf(node)];
     const catalogue = await this.#library.annotatable();
-    if (this.#unfolded === undefined) {
-      const entry = featuredSession(catalogue, this.#progress, Date.now());
-      const isBegun = entry !== undefined && isStarted(this.#pathIn(entry));
-      this.#unfolded = isBegun ? { topic: topicTitleOf(entry) } : {};
-    }
-    return [...rootNodes(catalogue, Date.now())];
+    const unfinished = unfinishedSessions(catalogue, this.#progress);
+    this.#latestSession = unfinished[0]?.uri;
+    return [...rootNodes(catalogue, Date.now(), unfinished)];
   }
 
   getTreeItem(node: SidebarNode): vscode.TreeItem {
@@ -131,11 +127,14 @@ export class SessionsTree implements vscode.TreeDataProvider<SidebarNode>, vscod
       case "season":
         return node.isHome ? Expanded : Collapsed;
       case "topic":
-        return node.topic.title === this.#unfolded?.topic ? Expanded : Collapsed;
+        return Collapsed;
+      case "inProgress":
       case "papers":
         return Expanded;
       case "session":
-        return childrenOf(node).length > 0 ? Collapsed : None;
+        if (childrenOf(node).length === 0) return None;
+        return node.isRecent && node.entry.uri === this.#latestSession ? Expanded : Collapsed;
+      case "part":
       case "allPapers":
       case "sharing":
       case "lab":

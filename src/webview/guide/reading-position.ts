@@ -13,6 +13,20 @@ export function currentReadingPosition(): ReadingPosition {
   return { block: Number(block.dataset["block"]), offset: Math.round(offset) };
 }
 
+/** The share of the window's height at which the text is being read. */
+const READING_LINE = 0.4;
+
+export function currentLandmarks(): Pick<ReadingPosition, "heading" | "scene"> {
+  const lastPassed = (selector: string): HTMLElement | undefined =>
+    [...document.querySelectorAll<HTMLElement>(selector)].findLast(
+      (element) => element.offsetParent && element.getBoundingClientRect().top < innerHeight * READING_LINE,
+    );
+  return {
+    heading: lastPassed(".body h2[id]")?.innerText.trim(),
+    scene: lastPassed(".body [data-scene]")?.dataset["scene"],
+  };
+}
+
 function goTo(position: ReadingPosition): void {
   const block = blocksOf().find(({ dataset }) => Number(dataset["block"]) === position.block);
   const from = block ? block.getBoundingClientRect().top + window.scrollY : 0;

@@ -127,13 +127,14 @@ test("a PDF is highlighted in three actions, recognised, listed, reloaded when i
   await page.getByRole("button", { name: "Simulate Figure 8" }).click();
   await simulation.getByRole("button", { name: /Figure 8/ }).waitFor();
 
-  await step("the PDF and its guide have one row in the sidebar, and take turns in one tab", async () => {
+  await step("the PDF and its guide have one row in the sidebar, and one tab with the session's name", async () => {
     const titles = () => window.tabs.map(({ panel }) => panel.title);
     await page.getByRole("button", { name: "Close the simulation" }).click();
     await window.run("idsrg.open", { session: "raft" });
     expect(titles()).toEqual(["Raft"]);
     await window.run("idsrg.readPdf", uriOf(`${folder}/download.pdf`));
-    await eventually(titles).toEqual([title]);
+    await line(window.page, "A second edition.").waitFor();
+    expect(titles()).toEqual(["Raft"]);
     expect(await window.services.sessionsTree.getChildren({ kind: "papers" })).toMatchObject([
       { command: "readPdf" },
       { kind: "allPapers", count: 1 },

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { allSessions, type Catalogue, findSession } from "../../../src/host/library/catalogue";
 import { childrenOf, nodeId, rootNodes, type SidebarNode } from "../../../src/host/trees/session-nodes";
 import { studies } from "../../../src/labs/index";
+import { outlineSteps, withPartOpen } from "../../../src/reading/path/outline";
 import { groupFile, groupSeasonEntry } from "./group-sessions";
 import { shippedCatalogue } from "./shipped-catalogue";
 
@@ -31,10 +32,25 @@ it("lists a group's seasons first, and opens only the one with the next meeting"
   );
 });
 
-it("lists only its simulations under a session", () => {
+it("lists a session's four parts, and then its simulations", () => {
   const children = childrenOf({ kind: "session", entry: findSession(catalogue, "s4")! });
-  expect(children[0]).toMatchObject({ lab: { id: "clocks" } });
-  expect(children.filter(({ kind }) => kind !== "lab")).toEqual([]);
+  const names = children.map((node) => (node.kind === "part" ? node.part : node.kind));
+  expect(names.join(" ")).toMatch(/^guide read check ready( lab)+$/);
+});
+
+it("lists what is in progress above the seasons, under ids of its own", () => {
+  const nodes = rootNodes(catalogue, 0, [findSession(catalogue, "raft")!, findSession(catalogue, "s2")!]);
+  expect(nodes.slice(2, 4).map(({ kind }) => kind)).toEqual(["inProgress", "season"]);
+  const ids = nodes.flatMap(below).map(nodeId);
+  expect(new Set(ids).size).toBe(ids.length);
+});
+
+it("opens a part where the reader left it, and the guide without losing that place", () => {
+  const { session } = findSession(catalogue, "raft")!;
+  const [first, second] = outlineSteps(session).filter(({ part }) => part === "check");
+  const opened = withPartOpen({ isOpen: false, done: [first!.id] }, session, "check");
+  expect(opened).toMatchObject({ isOpen: true, at: second!.id });
+  expect(withPartOpen(opened, session, "guide")).toMatchObject({ isOpen: false, at: second!.id });
 });
 
 it("lists every simulation of every session, except the charts that are part of another", () => {

@@ -9,6 +9,7 @@ import { outlineSteps, withAllSteps } from "../../../src/reading/path/outline";
 import { pathNotStarted } from "../../../src/reading/path/progress";
 import { progressEntries } from "../../../src/reading/path/progress-changes";
 import { formatDaysUntil, formatMeetingDay } from "../../../src/reading/schedule/meeting-day";
+import type { ReadingPosition } from "../../../src/wire/reader";
 import { groupFile, groupSeasonEntry } from "./group-sessions";
 import { MemoryStore } from "./memory-store";
 import { shippedCatalogue } from "./shipped-catalogue";
@@ -22,10 +23,12 @@ const pageFor = (
   progress = noProgress(),
   annotated: Parameters<typeof startPage>[1]["annotated"] = [],
   hasPdfs = true,
+  place?: ReadingPosition,
 ): StartHere =>
   startPage(featuredSession(catalogue, progress, now)!, {
     catalogue,
     progress,
+    places: { placeIn: () => place },
     posters: {},
     pdfs: new Map(
       allSessions(catalogue).map((each) => [
@@ -41,10 +44,23 @@ const pageFor = (
   });
 const textOf = (page: StartHere): string => renderStartHere(page).replaceAll(/(?:<[^>]*>|\s)+/g, " ");
 
-it("leads with Summer 2021's question and its evenings, and offers Raft to a newcomer", () => {
-  expect(textOf(pageFor(shipped))).toMatch(
-    /Summer 2021 · Six sessions.*\? 1\. .*2\. .*6\. .*New to the field\?.* Raft.*Browse the library.*Open my group’s folder.*Start with Raft/,
+it("offers a newcomer one of Raft's sentences to cross out, and then the six sessions", () => {
+  const page = pageFor(shipped);
+  expect(page.featured.staged?.scene.switches[0]?.id).toBe("oneVote");
+  expect(textOf(page)).toMatch(
+    /Cross it out.* A server votes for at most one.*Start with Raft.*Summer 2021, in six sessions\. .*\?.* Paxos How three.* gRPC .*Browse the library/,
   );
+  expect(page.shelf.cards.filter(({ picture }) => picture.startsWith("<svg"))).toHaveLength(6);
+});
+
+it("shows a returning reader the section and the picture at which they stopped", async () => {
+  const progress = noProgress();
+  const entry = shipped[0]!.sessions[1]!;
+  await progress.change(entry, progressEntries({ at: "guide", isOpen: false, done: [] }));
+  const scene = entry.session.scenes[2]!;
+  const page = pageFor(shipped, progress, [], true, { block: 9, offset: 0, heading: "Tea <b>", scene: scene.id });
+  expect(textOf(page)).toMatch(/You stopped at Tea &lt;b&gt;\. .*Continue Paxos.* Paxos In progress/);
+  expect(page.featured.staged?.scene.id).toBe(scene.id);
 });
 
 it("leads with the reader's own annotated papers if there is no progress, as on a new computer", () => {
@@ -63,9 +79,7 @@ it("leads with the reader's own annotated papers if there is no progress, as on 
     { entry: raft!, notes: [note, { ...note, kind: "todo" }, { ...note, done: true }] },
   ] as const;
   const text = textOf(pageFor(shipped, noProgress(), annotated));
-  expect(text).toMatch(
-    /^ Welcome back.* Recently annotated Raft Consensus · 3 notes · 1 open question · 1 to-do Next in/,
-  );
+  expect(text).toMatch(/^ Welcome back.* Recently annotated Raft Consensus · 3 notes · 1 open question · 1 to-do /);
 });
 
 it("shows a member their place, the next meeting and what follows", async () => {
@@ -78,10 +92,8 @@ it("shows a member their place, the next meeting and what follows", async () => 
   const at = steps.findIndex((id) => id.endsWith("/5.3"));
   await progress.change(own.sessions[0]!, progressEntries({ at: steps[at], isOpen: false, done: steps.slice(0, at) }));
   const text = textOf(pageFor([...shipped, own], progress));
-  expect(text).toMatch(
-    /You stopped at §5\.3.*meets in 3 days · 13 January.*✓ The guide 2 The paper 3 Think it over.*3 notes so far/,
-  );
-  expect(text).toMatch(/After that 2\. Boats &lt;b&gt; 13 January.*Schedule.*Continue reading/);
+  expect(text).toMatch(/You stopped at §5\.3.*Continue .*meets in 3 days · 13 January.*3 notes so far/);
+  expect(text).toMatch(/After that 2\. Boats &lt;b&gt; 13 January.*Schedule/);
 });
 
 it("names no section of a paper that the reader lacks, and keeps the rest of the season on offer", async () => {
@@ -91,8 +103,8 @@ it("names no section of a paper that the reader lacks, and keeps the rest of the
     await progress.change(entry, progressEntries({ at, isOpen: false, done: [] }));
   }
   const text = textOf(pageFor(shipped, progress, [], false));
-  expect(text).toMatch(/You stopped at “[^§]*Also in progress [^§]* After that/);
-  for (const entry of shipped[0]!.sessions) expect(text).toContain(tabTitle(entry));
+  expect(text).toMatch(/You stopped at “[^§]*Also in progress [^§]* Summer 2021/);
+  for (const { session } of shipped[0]!.sessions.slice(0, 6)) expect(text).toContain(session.short);
 });
 
 it("lists everything in progress, each paper once, and nothing that is finished", async () => {
@@ -109,13 +121,13 @@ it("lists everything in progress, each paper once, and nothing that is finished"
   expect([page.featured, ...page.inProgress].map(({ title }) => title).toSorted()).toEqual(
     begun.map(tabTitle).toSorted(),
   );
-  expect(textOf(page)).toMatch(/Also in progress .*§1.* 2 more /);
+  expect(textOf(page)).toMatch(/Also in progress .*§1.* 5 more /);
   expect(textOf(page)).not.toMatch(/\d min/);
 });
 
 it("starts a session through a link that survives a folder name with a space", () => {
   const own = groupSeasonEntry([{ ...groupFile(1, ["Boats", "Ferries"], "choose-one"), fileName: "a%20b/1.md" }]);
-  const [command, query = ""] = pageFor([own]).forwardHref.split("?");
+  const [command, query = ""] = pageFor([own]).featured.href.split("?");
   expect(command).toBe("command:idsrg.startRoute");
   expect(JSON.parse(decodeURIComponent(decodeURIComponent(query)))).toEqual([{ session: "file:///club/a%20b/1.md" }]);
 });

@@ -12,7 +12,7 @@ import { currentEntry } from "../../library/papers/my-papers";
 import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
 import { fingerprintsOf } from "../../library/papers/fingerprint";
 import { readPaperFile } from "../../library/papers/read-files";
-import type { SessionReading } from "../../library/papers/same-paper";
+import { homeOf, type SessionReading } from "../../library/papers/same-paper";
 import type { NoteStore } from "../../notes/note-store";
 import { baseName, exists } from "../../platform/files";
 import { showMessageInPanel } from "../../platform/message-panel";
@@ -113,23 +113,44 @@ export class PaperPanels {
     if (page > 0) reader.navigate({ method: "showPaper", params: { reading, page } }, false);
   }
 
-  /** Opens a PDF as its paper's only tab, and adds it to My papers once it has proved readable. */
+  /**
+   * Opens a PDF as its paper's only tab, and adds it to My papers once it has proved readable. If a session reads the
+   * paper, that is the session's tab.
+   */
   async openAndAdd(file: vscode.Uri): Promise<void> {
     this.#requested.add(file.toString());
     const shown = this.#sessions().entryShowing(file);
-    if (shown?.pdf?.details?.authors) await this.addIfRequested(shown, file);
+    if (shown?.pdf?.details?.authors) {
+      await this.addIfRequested(shown, file);
+      if (await this.keepOneTab(shown, file)) return;
+    }
     await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { preview: false });
-    this.#sessions().keepOnly(file);
   }
 
   /** Call this when a file has opened as `entry`. A failure is shown, and leaves the PDF readable. */
   async addIfRequested(entry: SessionEntry, file: vscode.Uri | undefined): Promise<void> {
-    if (!file || !this.#requested.delete(file.toString())) return;
-    // Only now is the paper's title known, and with it its guide.
-    this.#sessions().keepOnly(file, entry);
+    if (!file || !this.#requested.has(file.toString())) return;
     await this.#services.notes
       .prepare(entry)
       .catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
+  }
+
+  /** Call this once a requested file's title is known. Returns whether a session's tab has replaced the file's. */
+  async keepOneTab(entry: SessionEntry, file: vscode.Uri | undefined): Promise<boolean> {
+    if (!file || !this.#requested.delete(file.toString())) return false;
+    const home = await this.#sessionReading(file, entry);
+    if (home) this.#sessions().moveToSession(file, home);
+    else this.#sessions().keepOnly(file, entry);
+    return home !== undefined;
+  }
+
+  /** Returns the session's reading that would show this very file, if there is one. */
+  async #sessionReading(file: vscode.Uri, entry: SessionEntry): Promise<SessionReading | undefined> {
+    const { library, paperFiles } = this.#services;
+    const own = entry.origin === "pdf" ? { entry, reading: entry.session.id } : await this.#readingOf(file);
+    const home = homeOf(own, await library.openable());
+    const shown = home.entry.origin === "pdf" ? undefined : await paperFiles.find(home.entry, home.reading);
+    return shown?.toString() === file.toString() ? home : undefined;
   }
 
   /** Tries again when the file changes, since the program that writes it may not have finished. */

@@ -144,10 +144,17 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     for (const { panel } of this.#panelsOf(uri)) panel.dispose();
   }
 
-  /** Closes the other tabs that show the session, or the same paper as a guide or a PDF, in favour of a file's tab. */
-  keepOnly(file: vscode.Uri, entry = this.entryShowing(file)): void {
-    const others = entry ? [...this.#panelsOf(entry.uri), ...this.#twinsOf(entry)] : [];
+  /** Closes the other tabs that show the same paper, in favour of a file's tab. */
+  keepOnly(file: vscode.Uri, entry: SessionEntry): void {
+    const others = [...this.#panelsOf(entry.uri), ...this.#twinsOf(entry)];
     for (const { tab, panel } of others) if (tab.file?.toString() !== file.toString()) panel.dispose();
+  }
+
+  /** Closes a file's tab, and shows the paper in its session's own. */
+  moveToSession(file: vscode.Uri, { entry, reading }: SessionReading): void {
+    const tabs = [...this.#open].filter(({ tab }) => tab.file?.toString() === file.toString());
+    for (const { panel } of tabs) panel.dispose();
+    this.open(entry, { navigation: { method: "showPaper", params: { reading } } });
   }
 
   /** Returns the panels of a standalone PDF's guide, or of a guide's standalone PDFs. */

@@ -1,10 +1,10 @@
 // The proof of a switch: its run with the rule and without it.
 import type { Lab } from "../../lab-kit/lab";
+import { describeEnding } from "../../lab-kit/story/ending";
 import { pairOfSwitch, startsOff } from "../../lab-kit/story/guide-runs";
 import type { Pair, Side } from "../../lab-kit/story/pair";
 import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../../reading/scenes/scene";
 import { applyVocabulary } from "../../views/presenter";
-import { describeEnding } from "../../views/diagram/board/props/ending";
 import { numbersMissingFrom } from "./claims";
 import { checkLabels } from "./label-faults";
 import { clipPanels, clipPicture } from "./panels";

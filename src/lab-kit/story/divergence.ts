@@ -96,7 +96,7 @@ export function valuesAt(played: ScenarioRun, cursor: number): ReadonlyMap<strin
 /**
  * Returns the id of the mark that best shows how two runs differ in a state. It prefers one that the last step has
  * changed, one that both pictures have, a cell to a label, and other words to another look. Among equals, it
- * takes one whose id ends with the node that acted.
+ * passes over those whose id ends with a node that did not act.
  */
 export function decidingMark(one: ScenarioRun, other: ScenarioRun, state: number): string | undefined {
   const both = (cursor: number) => [one, other].map((played) => valuesAt(played, clamp(cursor, 0, played.run.length)));
@@ -111,5 +111,6 @@ export function decidingMark(one: ScenarioRun, other: ScenarioRun, state: number
   const best = Math.max(1, ...scores.map(({ score }) => score));
   const ids = scores.filter(({ score }) => score === best).map(({ id }) => id);
   const actor = other.run.events[state - 1]?.node;
-  return ids.find((id) => id.split(" ").at(-1) === actor) ?? ids[0];
+  const bystanders = other.run.model.nodes.filter((node) => node !== actor);
+  return ids.find((id) => !bystanders.includes(id.split(" ").at(-1) ?? "")) ?? ids[0];
 }

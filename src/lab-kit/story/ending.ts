@@ -1,6 +1,7 @@
 // A run's *ending* is what it leaves people holding: an answer, beside the earlier one that it should agree with.
-import { isRunning } from "../../kernel/world";
+import { isRunning, type NetAction } from "../../kernel/world";
 import { applyVocabulary } from "../../views/presenter";
+import { actionsOf } from "../play/moves";
 import { nextStep } from "../play/next-step";
 import { appendWhile, nextDelivery } from "../play/replay-steps";
 import type { Observation } from "../public/contract";
@@ -9,11 +10,16 @@ import type { ScenarioRun } from "./story";
 /** A run, up to state `to`. */
 export type EndedRun = ScenarioRun & { readonly to: number };
 
-/** Nobody is wronged in a run that keeps every promise, whatever the simulation reports. */
-function observationsAt({ lab, setup, run }: ScenarioRun, cursor: number): readonly Observation[] {
+export interface JudgedObservation extends Observation {
+  /** The simulation reports it as wrong, but no invariant has been violated. */
+  readonly isMishap?: boolean;
+}
+
+/** No observation is wrong in a run that violates no invariant, whatever the simulation reports. */
+function observationsAt({ lab, setup, run }: ScenarioRun, cursor: number): readonly JudgedObservation[] {
   const observations = lab.ending?.observe({ run, setup, from: 0, cursor }) ?? [];
   const isViolated = run.violations().some(({ step }) => step <= cursor);
-  return observations.map((one) => ({ ...one, isWrong: isViolated && one.isWrong === true }));
+  return observations.map((one) => (one.isWrong && !isViolated ? { ...one, isWrong: false, isMishap: true } : one));
 }
 
 const isHarmedAt = (played: ScenarioRun, cursor: number): boolean =>
@@ -23,7 +29,7 @@ const isHarmedAt = (played: ScenarioRun, cursor: number): boolean =>
  * Returns at most two observations, in the reader's words: the first, and the first wrong one or else the last. In a
  * run that `isStuck`, waiting is the harm.
  */
-export function endingOf(played: EndedRun, isStuck = false): readonly Observation[] {
+export function endingOf(played: EndedRun, isStuck = false): readonly JudgedObservation[] {
   const { presenter } = played.lab;
   const all = observationsAt(played, played.to).map((one) =>
     isStuck && one.isWaiting ? { ...one, isWrong: true } : one,
@@ -37,13 +43,28 @@ export function endingOf(played: EndedRun, isStuck = false): readonly Observatio
   }));
 }
 
+export const sentenceOf = ({ who, text }: Observation): string => `${who} ${text}`.trim().replace(/\.$/, "");
+
+/** Returns an ending's text alternative. */
+export const describeEnding = (ending: readonly Observation[]): string =>
+  ending.map((one) => `${sentenceOf(one)}${one.isWrong ? " (wrong)" : ""}.`).join(" ");
+
+/** Returns the actions of the simulation's next follow-up. Its request need not be one that free play offers. */
+function followUpActions({ lab, setup, run }: ScenarioRun): readonly NetAction<unknown>[] {
+  const position = { lab, setup, run, from: 0, cursor: run.length };
+  const move = lab.ending?.followUp(position);
+  if (!move) return [];
+  if (move.kind !== "request") return actionsOf(position, move);
+  return isRunning(run.last, move.node) ? [{ type: "input", node: move.node, input: move.request }] : [];
+}
+
 /** How far a run's own later steps are searched for a wrong answer. */
 const LATER_STEPS_MAX = 16;
 const FOLLOW_UPS_MAX = 3;
 
 /**
  * A violation often comes before anybody notices it. Extends a run until somebody has a wrong answer, by its own later
- * steps or else by the simulation's follow-up requests. A run that harms nobody gets those requests too.
+ * steps or else by the simulation's follow-up moves. A run that harms nobody gets those moves too.
  */
 export function untilObserved(played: EndedRun): EndedRun {
   const { lab, setup } = played;
@@ -52,10 +73,10 @@ export function untilObserved(played: EndedRun): EndedRun {
   for (let to = played.to; to <= last; to++) if (isHarmedAt(played, to)) return { ...played, to };
   const run = played.run.fork(played.to);
   for (let count = 0; count < FOLLOW_UPS_MAX && !isHarmedAt({ ...played, run }, run.length); count++) {
-    const move = lab.ending.followUp({ run, setup, from: 0, cursor: run.length });
-    if (move?.kind !== "request" || !isRunning(run.last, move.node)) break;
+    const actions = followUpActions({ ...played, run });
+    if (actions.length === 0) break;
     const firstNew = run.last.nextPacket;
-    run.append({ action: { type: "input", node: move.node, input: move.request }, at: run.schedule.now });
+    for (const action of actions) run.append({ action, at: run.schedule.now });
     appendWhile(run, () => nextDelivery(run, ({ id }) => id >= firstNew));
     // The answer may have to wait for a retry, or for messages that were already in flight.
     const isWaiting = (): boolean => observationsAt({ ...played, run }, run.length).at(-1)?.isWaiting === true;

@@ -3,12 +3,11 @@
 import { applyVocabulary } from "../../views/presenter";
 import type { ProtocolRule } from "../lab";
 import { ADDED_STEPS_MAX, pauseBefore, type ReplayedRun, replaySteps } from "../play/replay-steps";
-import type { Observation } from "../public/contract";
 import { ScriptRunner } from "../runs/script-runner";
 import { openScenario } from "../settings";
 import { firstDeviation } from "./conclusion";
 import { leftToItself, withReplies } from "./continuations";
-import { type EndedRun, endingOf, untilObserved } from "./ending";
+import { type EndedRun, endingOf, type JudgedObservation, untilObserved } from "./ending";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, firstNoticed, divergenceOf } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
@@ -20,7 +19,7 @@ export interface Side extends Clip {
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
   readonly decision: string;
   /** One or two observations. If the simulation has none, a sentence without a name says how the run ends. */
-  readonly ending: readonly Observation[];
+  readonly ending: readonly JudgedObservation[];
 }
 
 export interface Pair {
@@ -83,11 +82,12 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   };
 }
 
-/** Falls back on the promise that one side keeps and the other breaks, unless the simulation can say who is harmed. */
+/** Falls back on the promise that one side keeps and the other breaks, unless only the latter harms a person. */
 function endingsOf(kept: EndedRun, broken: EndedRun, harm: Harm): readonly [Side["ending"], Side["ending"]] {
   const good = endingOf(kept);
   const bad = endingOf(broken, harm.property === undefined);
-  if (good.length > 0 && bad.some(({ isWrong }) => isWrong)) return [good, bad];
+  const isHarmed = (ending: Side["ending"]): boolean => ending.some(({ isWrong }) => isWrong);
+  if (good.length > 0 && !isHarmed(good) && isHarmed(bad)) return [good, bad];
   const promise = kept.run.model.properties.find(({ id }) => id === harm.property)?.title ?? "The work gets done";
   return [
     [{ who: "", text: applyVocabulary(promise, kept.lab.presenter) }],

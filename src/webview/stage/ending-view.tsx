@@ -1,17 +1,36 @@
 // Shows how one side of a pair has turned out.
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
+import { describeEnding, sentenceOf } from "../../lab-kit/story/ending";
 import type { Side } from "../../lab-kit/story/pair";
-import { describeEnding, drawEnding } from "../../views/diagram/board/props/ending";
+import { drawPortrait, PORTRAIT_SIZE } from "../../views/diagram/board/props/portrait";
 import { MarksView } from "../../views/draw/marks-view";
-import { useSize } from "../ui/use-size";
 
+const looks = {
+  failure: { mood: "shocked", sign: "failure" },
+  waiting: { mood: "calm", sign: "waiting" },
+  mishap: { mood: "sad", sign: undefined },
+  success: { mood: "glad", sign: "success" },
+} as const;
+
+function verdictOf(ending: Side["ending"]): keyof typeof looks {
+  if (ending.some(({ isWrong }) => isWrong)) return "failure";
+  if (ending.at(-1)?.isWaiting) return "waiting";
+  return ending.at(-1)?.isMishap ? "mishap" : "success";
+}
+
+/** The last observation is the verdict. The one before it is what that verdict should agree with. */
 export function EndingView({ ending }: Pick<Side, "ending">): JSX.Element {
-  const [ref, { width }] = useSize<HTMLSpanElement>({ width: 0, height: 0 });
-  const drawn = useMemo(() => (width > 0 ? drawEnding(ending, width) : undefined), [ending, width]);
+  const verdict = verdictOf(ending);
+  const { mood, sign } = looks[verdict];
+  const face = ending.findLast((one) => one.face)?.face;
   return (
-    <span class="stage-ending" ref={ref}>
-      {drawn && <MarksView marks={drawn.marks} size={drawn.size} label={describeEnding(ending)} />}
+    <span class={`stage-ending ${verdict}`} role="img" aria-label={describeEnding(ending)}>
+      <MarksView marks={drawPortrait(face, mood, sign)} size={PORTRAIT_SIZE} label={verdict} />
+      <span>
+        {ending.map((observation, at) => (
+          <span key={at}>{sentenceOf(observation)}</span>
+        ))}
+      </span>
     </span>
   );
 }

@@ -7,6 +7,7 @@ import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
 import type { Clip } from "../../../src/lab-kit/story/clip";
 import { pairOfSwitch } from "../../../src/lab-kit/story/guide-runs";
+import { albumProps } from "../../../src/labs/protocols/spanner/album";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import type { Mark } from "../../../src/views/diagram/board/contract";
 import { masked } from "../../../src/views/diagram/board/masking";
@@ -26,20 +27,23 @@ function pairIn(file: string, link: string) {
 const boardAtEnd = (clip: Clip) => drawnBoard({ ...clip, cursor: clip.to }).board;
 const shownBy = (root: Mark): string => allMarks(root).filter(isProp).map(describeProp).join(" ");
 
+const isRed = (root: Mark): boolean => /"wrong":true|:"wrong"/.test(JSON.stringify(allMarks(root).filter(isProp)));
+
+const paxos = "summer-2021/2-part-time-parliament.md";
+const f4 = "summer-2021/3-fantastic-failures.md";
 const time = "summer-2021/4-time.md";
 const grpc = "summer-2021/6-grpc.md";
 const raft = "classics/1-raft.md";
-const bossSeesIt = /boss's view shows a photo of the party/;
+const readsNothing = /x=1 saved.*then “Read: no x”, which is wrong/;
+const bossSeesIt = /boss's view, in red, shows a photo of the party/;
 
 describe("only the side without the rule harms somebody", () => {
   it.each([
     [time, "spanner/wait", bossSeesIt],
     [time, "spanner/start", bossSeesIt],
     [time, "spanner/bound", bossSeesIt],
-    [time, "spanner/safe", /Ben's phone shows Uploads with no photo and Party with no photo/],
-    [time, "clocks/IR1", /“renames it” and “makes it private” are both 0/],
+    [time, "spanner/safe", /Ben's phone, in red, shows Uploads with no photo and Party with no photo/],
     [time, "clocks/IR2", /“hears of that” before its cause, “makes it private”/],
-    [time, "clocks/tie-break", /“renames it” and “writes a caption” are both 1/],
     [time, "clocks/rule-5ii", /The album is yours.*The album is yours/],
     [time, "clocks/by-hand", bossSeesIt],
     [grpc, "rollout/unknown", /Your order has no discount/],
@@ -48,13 +52,58 @@ describe("only the side without the rule harms somebody", () => {
     [grpc, "grpc/oneDeadline", /after 330 ms/],
     [raft, "raft/upToDate", /x=1 saved.{0,3}which is wrong/],
     [raft, "raft/match", /x=2 saved.{0,3}which is wrong/],
-    [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1: out of date/],
+    [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1”, which is wrong/],
+    [raft, "raft/oneVote", readsNothing],
+    [raft, "raft/disk", readsNothing],
+    [raft, "raft/joint", readsNothing],
+    [paxos, "paxos/B3", /ordered coffee and tea/],
+    [paxos, "paxos/quorumVoted", /Oslo is served tea/],
+    [f4, "f4/everyCopy", /Key store 2 holds the moon's key.*Deleted, yet here/],
+    [f4, "f4/keysLikeData", /Key store 1 has no keys.*Key store 2 has no keys.*Still loading/],
   ])("%s: %s", (file, link, harm) => {
     const { kept, broken } = pairIn(file, link);
     expect(shownBy(boardAtEnd(broken).root)).toMatch(harm);
     expect(shownBy(boardAtEnd(kept).root)).not.toMatch(harm);
-    expect(shownBy(boardAtEnd(kept).root)).not.toContain("which is wrong");
+    // Whatever the rules, a call that has failed may have been charged.
+    expect(isRed(boardAtEnd(kept).root)).toBe(link === "grpc/status");
   });
+});
+
+it("grpc/status: the side with the rule does not hide its charge", () => {
+  const verdict = pairIn(grpc, "grpc/status").kept.ending.at(-1);
+  expect(verdict).toMatchObject({ text: expect.stringContaining("the card is charged"), isMishap: true });
+});
+
+it("paxos/promise: an islander who has not been told the result is not served", () => {
+  expect(shownBy(boardAtEnd(pairIn(paxos, "paxos/promise").broken).root)).not.toContain("served");
+});
+
+it.each([
+  ["clocks/IR1", /renames, 0; private, 0.*Or else: private, 0; renames, 0/],
+  ["clocks/tie-break", /renames, 1; caption, 1.*Or else: caption, 1; renames, 1/],
+])("%s: the same timestamps give two histories", (link, histories) => {
+  const { kept, broken } = pairIn(time, link);
+  expect(boardAtEnd(broken).description).toMatch(histories);
+  expect(boardAtEnd(kept).description).not.toContain("Or else");
+});
+
+it("raft/joint: the tally counts the old and the new members apart", () => {
+  const marks = allMarks(boardAtEnd(pairIn(raft, "raft/joint").kept).root);
+  const counts = marks.flatMap((mark) => (mark.kind === "cell" && mark.id.startsWith("count for S3") ? mark : []));
+  expect(counts.map(({ text, detail }) => `${text}: ${detail}`)).toEqual(["1 of 3: too few", "3 of 5: majority"]);
+});
+
+it("zab/whole: the ending names the payment that is lost", () => {
+  expect(pairIn("classics/8-zab.md", "zab/whole").broken.ending.at(-1)?.text).toContain("the €50 has gone");
+});
+
+it.each([
+  ["Ann has not written", undefined, { at: 100, began: 100, told: 108 }],
+  ["the two writes overlap", { at: 108, began: 100, told: 108 }, { at: 100, began: 100, told: 109 }],
+  ["Ann's earlier write is still waiting", { at: 108, began: 100 }, { at: 120, began: 120, told: 128 }],
+])("the boss is no victim if %s", (_, lock, post) => {
+  const root = albumProps({ lock: lock && { id: "A1.1", ...lock }, post: { id: "B1.1", ...post }, hasCalled: false });
+  expect(isRed(root)).toBe(false);
 });
 
 it.each([
@@ -69,13 +118,13 @@ it.each([
 });
 
 it.each(["paxos/promise", "paxos/ledger"])("%s: the decision's ring is on Lima", (link) => {
-  const { broken } = pairIn("summer-2021/2-part-time-parliament.md", link);
+  const { broken } = pairIn(paxos, link);
   expect(broken.staging.decision?.mark).toMatch(/ Lima$/);
 });
 
 it("clocks/IR2: the ending cites the event that sent the message", () => {
   const { ending } = pairIn(time, "clocks/IR2").broken;
-  expect(ending.map(({ text }) => text)).toEqual(["stamps an event 2", "stamps its effect 1"]);
+  expect(ending.map(({ text }) => text)).toEqual(["stamps an event 2", "stamps its effect 1, which sorts first"]);
 });
 
 it("physical-clocks/forward: both endings follow the same message", () => {
@@ -89,6 +138,11 @@ describe("while a question is open", () => {
   it("a hidden prop shows nothing", () => {
     const { root } = masked(board(), { hidesId: (id) => id === "Ada" || id === "statement", hidesText: () => false });
     expect(shownBy(root)).not.toMatch(/failed|330|42/);
+  });
+
+  it("a photo in a folder loses its red rim", () => {
+    const shared = boardAtEnd(pairIn(time, "clocks/rule-5ii").broken);
+    expect(isRed(masked(shared, { hidesId: () => false, hidesText: () => false }).root)).toBe(false);
   });
 
   it("the other props keep their words, but lose their verdicts", () => {

@@ -1,8 +1,9 @@
 // What a run leaves people holding, on a server that may confirm a write without storing it.
 import { expect, it } from "vitest";
+import type { UserLab } from "../../../src/lab-kit/public/user-lab";
 import { playCue } from "../../../src/lab-kit/story/cue-run";
+import { describeEnding } from "../../../src/lab-kit/story/ending";
 import { pairOf } from "../../../src/lab-kit/story/pair";
-import { describeEnding } from "../../../src/views/diagram/board/props/ending";
 import { labFrom } from "../../own-lab";
 
 const source = (ending: string): string => `import { cue, protocol, requestMove } from "./lab-kit";
@@ -65,7 +66,18 @@ it.each([
   ["has no ending", ""],
   ["has nobody who notices", `ending: { ${observe("true")} },`],
   ["returns malformed observations", "ending: { observe: () => [{ who: 1 }] },"],
-  ["has an empty ending", "ending: {},"],
 ])("ends with the invariant and its violation if the simulation %s", (_, ending) => {
   expect(endingsOf(ending)).toEqual(promiseAndViolation);
+});
+
+it.each(["[{ who: 1 }]", '({ who: "Ann", text: "saved" })'])("reports an ending that observes %s", (result) => {
+  const { broken } = pairWith(`ending: { observe: () => ${result} },`);
+  expect((broken.lab as UserLab).thrown()?.message).toContain("“ending.observe” must return a list");
+});
+
+it.each([
+  ["ending: {},", "ending needs “observe”"],
+  ["ending: { observe: () => [], followup() {} },", "Did you mean “followUp”?"],
+])("refuses %s", (ending, message) => {
+  expect(() => pairWith(ending)).toThrow(message);
 });

@@ -59,6 +59,15 @@ it("draws props", () => {
 it.each([
   [withMarks('draw.phone("p", {})'), "In “p”, “screen” must be an object, but it is undefined."],
   [withMarks('draw.phone("p", { screen: { messages: [{ text: 1 }] } })'), "“screen.messages[0].text” must be a string"],
+  [withMarks('draw.phone("p", { screen: { messages: [], photos: undefined } })'), "“screen” may have only one of"],
+  [
+    withMarks('draw.photo("p", { of: { width: 1, height: 1, bytes: Uint8Array.of(2), palette: [0, 1] } })'),
+    "“of.palette” must have a colour for every byte",
+  ],
+  [
+    withMarks('draw.illustration("i", { across: 1, down: 1, description: "", parts: [{ d: "", colour: "#12345" }] })'),
+    "“parts[0].colour” must be a colour",
+  ],
   [withMarks('draw.folder("f", { name: "", photo: { of: "cat" } })'), "“photo.of” must be one of party, hills"],
   [withMarks('draw.message("m", { text: "", height: 0 / 0 })'), "In “m”, a position or size is NaN"],
   ["{}", "picture() must return a board"],

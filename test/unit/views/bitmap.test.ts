@@ -25,6 +25,8 @@ it.each([1, 2, 3, 300])("writes rows of %i pixels as a PNG that zlib reads back"
     0,
     ...bytes.subarray(width),
   ]);
+  const header = chunks.get("IHDR")!.data;
+  expect([header.readUInt32BE(0), header.readUInt32BE(4)]).toEqual([width, 2]);
   expect(chunks.get("PLTE")!.data.toString("hex")).toBe("102030ffeedd");
   expect(chunks.get("IEND")!.crc).toBe(0xae426082);
 });

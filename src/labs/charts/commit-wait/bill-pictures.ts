@@ -70,8 +70,8 @@ export const billPicture = kit.definePicture<Settings, Bills>({
     bills: (["america", "near"] as const).map((where) => ({
       place: places[where],
       replicated: meanOf("latency", { ...settings, where, wait: "no" }, seed),
-      replied: meanOf("latency", { ...settings, where }, seed),
-      repliedAtBest: meanOf("latency", { ...settings, where, epsilon: 1 }, seed),
+      replied: meanOf("latency", { ...settings, where, wait: "yes" }, seed),
+      repliedAtBest: meanOf("latency", { ...settings, where, wait: "yes", epsilon: 1 }, seed),
     })),
   }),
   headline({ epsilon, bills }) {

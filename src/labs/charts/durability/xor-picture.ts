@@ -111,7 +111,7 @@ function drawBits(blocks: Blocks, box: kit.Box, size: number): kit.Marks {
 function captionOf(blocks: Blocks): string {
   const site = wantedSite(blocks);
   const others = sites.filter((_, at) => at !== site).map(({ letter }) => letter);
-  if (!blocks[site]?.bytes) return "Lost for good";
+  if (!blocks[site]?.bytes) return `${sites[site]?.letter}’s block is lost for good`;
   return blocks[site].isLost ? `Every pixel of ${others.join(" XOR ")}` : "Your moon, read from A";
 }
 

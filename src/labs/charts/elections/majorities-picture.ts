@@ -48,7 +48,7 @@ export const alwaysOverlap = (size: number): boolean =>
     Array.from(loops.asked.moves).every((other) => quorumsAfter(`${size}${one}${other}`).witnesses.length > 0),
   );
 
-/** Returns the drink that an islander has voted for, once the new leader's ballot is over. */
+/** Returns the drink that an islander is served once the new leader's ballot is over, if it is in either loop. */
 function drinkOf(at: number, { size, starts, witnesses }: Quorums): string | undefined {
   if (isInside(at, starts.voters, size)) return "tea";
   if (!isInside(at, starts.asked, size)) return undefined;
@@ -60,11 +60,12 @@ function drawIslander(at: number, quorums: Quorums, box: kit.Box): kit.Marks {
   const served = quorums.witnesses.length > 0 ? "glad" : "shocked";
   const moved = (parts: ReturnType<typeof cup>, y: number) =>
     parts.map((part) => ("text" in part ? { ...part, x: 32, y: part.y + y } : { ...part, x: 32, y }));
-  // Whoever votes for tea only in the new ballot must not look like one of its first voters.
+  // An islander who is only asked gets its cup from the new ballot, so it must not look like one of the first voters.
   const isConverted = drink === "tea" && !isInside(at, quorums.starts.voters, quorums.size);
-  const ownCup = cup(drink, !isConverted).map((part) =>
-    isConverted && "text" in part ? { ...part, text: "tea next" } : part,
-  );
+  const ownCup = (drink === undefined ? [] : cup(drink)).map((part) => {
+    if (!isConverted) return part;
+    return "text" in part ? { ...part, text: "tea next" } : { ...part, opacity: 0.35 };
+  });
   const parts = [
     ...moved(islander(faces[at] ?? at, drink ? served : "calm"), 38),
     { text: names[at] ?? "", x: 32, y: 6 },

@@ -41,44 +41,66 @@ const disc = (event: PlottedEvent, isPlain = false): Pin => {
 
 const nthOf = ({ previous }: PlottedEvent): number => (previous ? 1 : 0);
 
-/** Says what is wrong with two events of the sorted history, from the side of the person whom it wrongs. */
-function verdictOn(mistake: readonly [PlottedEvent, PlottedEvent] | undefined, isComplete: boolean): Mark {
-  const size = { height: 44 };
+const EVENT_COUNT = eventNames.flat().length;
+const nameOf = (event: PlottedEvent): string => shortNames[event.stamp.process]?.[nthOf(event)] ?? "";
+const describeHistory = (history: readonly PlottedEvent[]): string =>
+  history.map((event) => `${nameOf(event)}, ${event.stamp.clock}`).join("; ") || "nothing yet";
+
+/** Draws a sorted history, in which the `misplaced` events are red. */
+function historyRow(
+  id: string,
+  title: string,
+  history: readonly PlottedEvent[],
+  misplaced: readonly PlottedEvent[],
+): Mark {
+  const cells = Array.from({ length: EVENT_COUNT }, (_, at) => {
+    const event = history[at];
+    if (!event) return cell(`${id} slot ${at}`, { state: "empty" });
+    return cell(`${id} ${event.step}`, {
+      text: `${event.stamp.clock}`,
+      detail: nameOf(event),
+      tint: requestTint(event.stamp),
+      state: misplaced.includes(event) ? "wrong" : "context",
+    });
+  });
+  return row(cells, { title, gap: "tight" });
+}
+
+/** Draws the one history that the timestamps allow, and says whether it puts causes first. */
+function agreedHistory(sorted: readonly PlottedEvent[]): readonly Mark[] {
+  const pairs = sorted.flatMap((early, at) => sorted.slice(at + 1).map((late) => [early, late] as const));
+  const reversed = pairs.find(([early, late]) => happenedBefore(late, early));
+  const history = historyRow("history", "The album’s history, sorted by timestamp", sorted, reversed ?? []);
+  const size = { height: 36 };
+  if (reversed) {
+    const [effect, cause] = reversed.map((event) => `“${eventNames[event.stamp.process]?.[nthOf(event)]}”`);
+    const text = `It lists ${effect} before its cause, ${cause}.`;
+    return [history, message("verdict", { ...size, sign: "failure", wrong: true, text })];
+  }
+  if (sorted.length < EVENT_COUNT) return [history, sign("verdict", size)];
   const text = "Every laptop keeps this same history, with causes first.";
-  if (!mistake) return isComplete ? message("verdict", { ...size, sign: "success", text }) : sign("verdict", size);
-  const [first, second] = mistake;
-  const { clock, process } = first.stamp;
-  const [one, other] = mistake.map((event) => `“${eventNames[event.stamp.process]?.[nthOf(event)]}”`);
-  const { id, face } = friend(requestTint(first.stamp), process);
-  const complaint = (words: string): Mark =>
-    message("verdict", { ...size, name: id, tint: id, face, mood: "shocked", wrong: true, text: words });
-  if (clock !== second.stamp.clock) return complaint(`The history puts ${one} before its cause, ${other}.`);
-  return complaint(`${one} and ${other} are both ${clock}, so another laptop may list them the other way round.`);
+  return [history, message("verdict", { ...size, sign: "success", text })];
+}
+
+/** Draws two histories that the same timestamps allow. */
+function rivalHistories(one: readonly PlottedEvent[], other: readonly PlottedEvent[]): readonly Mark[] {
+  const misplaced = one.filter((event, at) => event !== other[at]);
+  return [
+    historyRow("history", "One laptop may sort the history like this", one, misplaced),
+    historyRow("other history", "And another like this", other, misplaced),
+  ];
 }
 
 function countingPicture(view: ClocksView): Board<Message> {
   const events = plotEvents(view);
   const order = totalOrderOf(view);
-  const nameOf = (event: PlottedEvent): string => shortNames[event.stamp.process]?.[nthOf(event)] ?? "";
   const isBefore = (a: PlottedEvent, b: PlottedEvent): boolean => precedes(order, a.stamp, b.stamp);
-  const sorted = events.toSorted((a, b) => Number(isBefore(b, a)) - Number(isBefore(a, b)));
-  const pairs = sorted.flatMap((early, at) => sorted.slice(at + 1).map((late) => [early, late] as const));
-  const reversed = pairs.find(([early, late]) => isBefore(early, late) && happenedBefore(late, early));
-  const mistakes = pairs.filter(([early, late]) => !isBefore(early, late) || happenedBefore(late, early));
-  const history = Array.from({ length: 6 }, (_, at) => {
-    const event = sorted[at];
-    if (!event) return cell(`history slot ${at}`, { state: "empty" });
-    const state = mistakes.flat().includes(event) ? "wrong" : "context";
-    return cell(`history ${event.step}`, {
-      text: `${event.stamp.clock}`,
-      detail: nameOf(event),
-      tint: requestTint(event.stamp),
-      state,
-    });
-  });
-  const mistake = reversed ?? mistakes[0];
-  const victim = mistake?.[0].stamp.process;
-  const heads = view.nodes.map((id, process) => friend(id, process, process === victim ? "shocked" : "calm"));
+  const byTimestamp = (a: PlottedEvent, b: PlottedEvent): number => Number(isBefore(b, a)) - Number(isBefore(a, b));
+  const sorted = events.toSorted(byTimestamp);
+  // The sort is stable, so this settles every tie the other way.
+  const resorted = events.toReversed().toSorted(byTimestamp);
+  const mayTie = !view.rules.IR1 || !view.rules["tie-break"];
+  const heads = view.nodes.map((id, process) => friend(id, process));
   const items = events.flatMap((event) => [
     disc(event),
     eventName(event.stamp.process, nthOf(event), event.column, 0.6),
@@ -92,12 +114,14 @@ function countingPicture(view: ClocksView): Board<Message> {
   });
   const [lock, post] = [0, 1].map((process) => events.find((one) => one.stamp.process === process && one.previous));
   const isExposed = lock && post && isBefore(post, lock);
+  const isNarrowEscape = !isExposed && post !== undefined && post.stamp.clock === lock?.stamp.clock;
   const usual = lock ? "private" : "public";
   const root = column(
     [
-      row([diagram, bossView(isExposed ? "exposed" : usual)], { gap: "tight" }),
-      row(history, { title: "The album’s history, sorted by timestamp", gap: "tight" }),
-      verdictOn(mistake, events.length === history.length),
+      row([diagram, bossView(isExposed ? "exposed" : usual, isNarrowEscape ? "only by a tie-break" : "")], {
+        gap: "tight",
+      }),
+      ...(mayTie ? rivalHistories(sorted, resorted) : agreedHistory(sorted)),
     ],
     { gap: "tight" },
   );
@@ -109,7 +133,7 @@ function countingPicture(view: ClocksView): Board<Message> {
         : arrow;
     }),
     message: messageLooks(events, view),
-    description: `Sorted by timestamp: ${sorted.map((event) => `${nameOf(event)}, ${event.stamp.clock}`).join("; ") || "nothing yet"}.`,
+    description: `Sorted by timestamp: ${describeHistory(sorted)}.${mayTie ? ` Or else: ${describeHistory(resorted)}.` : ""}`,
   });
 }
 

@@ -1,6 +1,7 @@
 // Who gets the resource or, without requests, whether the timestamps put the events in one order, with causes first.
 import type { Ending, Observation, PlayView } from "../lab-kit";
 import { friend } from "./album";
+import { totalOrderOf } from "./protocol";
 import {
   type ClocksEvent,
   type ClocksTypes,
@@ -10,6 +11,7 @@ import {
   resourceHolders,
   resourceUses,
 } from "./state";
+import { precedes } from "./total-order";
 
 type ClocksView = PlayView<ClocksTypes>;
 
@@ -24,7 +26,7 @@ function requestObservations(view: ClocksView): readonly Observation[] {
   const one = personOf(first.request.process, view);
   const other = personOf(second.request.process, view);
   if (view.steps.some(({ request }) => request?.type === "call")) {
-    const isAhead = second.request.clock < first.request.clock;
+    const isAhead = precedes(totalOrderOf(view), second.request, first.request);
     const text = `asks after her call, at ${second.request.clock}, and ${isAhead ? "jumps the queue" : "goes second"}`;
     return [
       { ...one, text: `asks first, at ${first.request.clock}` },
@@ -55,11 +57,18 @@ function orderObservations(view: ClocksView): readonly Observation[] {
       { who: "Every effect", text: "is stamped later than its cause" },
       { who: "Everybody", text: "sorts the events in the same order" },
     ];
+  const one = personOf(first.stamp.process, view);
+  const other = personOf(second.stamp.process, view);
   const { clock } = second.stamp;
-  const text = reversed ? `stamps its effect ${clock}` : `stamps another ${clock}: neither comes first`;
+  if (clock < first.stamp.clock)
+    return [
+      { ...one, text: `stamps an event ${first.stamp.clock}` },
+      { ...other, text: `stamps its effect ${clock}, which sorts first`, isWrong: true },
+    ];
+  const text = one.who === other.who ? `stamps two events ${clock}` : `and ${other.who} both stamp an event ${clock}`;
   return [
-    { ...personOf(first.stamp.process, view), text: `stamps an event ${first.stamp.clock}` },
-    { ...personOf(second.stamp.process, view), text, isWrong: true },
+    { who: one.who, text },
+    { who: "Two copies", text: "may sort them differently", isWrong: true },
   ];
 }
 

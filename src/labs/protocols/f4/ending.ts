@@ -12,7 +12,7 @@ export const ending: Ending<F4Types> = {
     const isDeleted = deletions.requested.length > 0;
     const before = { ...user, text: isDeleted ? "has deleted the photo" : "has stored a photo" };
     if (memory !== null || !disk.last)
-      return [before, { ...user, text: "asks for it, and has not got it", isWaiting: true, isWrong: !isDeleted }];
+      return [before, { ...user, text: "asks for it, and gets nothing", isWaiting: true, isWrong: !isDeleted }];
     if (disk.last.text === null)
       return [before, { ...user, text: `cannot get it back: ${disk.last.why}`, isWrong: !isDeleted }];
     return [

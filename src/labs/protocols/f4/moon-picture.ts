@@ -13,6 +13,7 @@ import {
   type Pin,
   type Stroke,
 } from "../lab-kit";
+import { holdsMoonKey, keyStore } from "./key-store";
 import { nodeSummary } from "./narration";
 import { asPixels, asThumbnail } from "./photos";
 import {
@@ -56,12 +57,11 @@ const closeUpId = "stored photo";
 const blank: Photo = { of: "sea", state: "empty" };
 const gap: Photo = { of: "sea", state: "missing" };
 
-/** Returns a block's bytes as they can be seen now: decrypted, unless their key is gone. */
-function visibleBytes(volume: Volume, block: number, view: F4View): Uint8Array {
-  const noise = noiseIn(view);
-  const isSealed = noise === "every photo" || (noise === "this photo" && volume === "A" && block === 0);
-  return (isSealed ? storedBytes : viewedBytes)(volume, block, view);
-}
+const isAboutKeys = (view: F4View): boolean => view.peak(losesKeys) > 0;
+
+/** A story about keys shows the ciphertext that the disks really hold. The others show each photo decrypted. */
+const visibleBytes = (volume: Volume, block: number, view: F4View): Uint8Array =>
+  (isAboutKeys(view) ? storedBytes : viewedBytes)(volume, block, view);
 
 const thumbnail = (id: string, volume: Volume, block: number, view: F4View): CellMark =>
   cell(id, { pixels: asThumbnail(visibleBytes(volume, block, view)), tint: blockTint(volume, block, view) });
@@ -121,7 +121,7 @@ function wideSite(state: Cell, view: F4View): Mark {
   const size = data + parity;
   const items = [
     ...racks(nodeIds.a, state, size, view),
-    ...bracket("blocks of photos", 0, data, "volume A"),
+    ...bracket(isAboutKeys(view) ? "encrypted blocks" : "blocks of photos", 0, data, "volume A"),
     ...(view.rules.anyTen ? bracket("of parity", data, size, "parity") : bracket("copies", data, size, "volume A")),
   ];
   return server(nodeIds.a, {
@@ -180,7 +180,8 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
   const last = router?.disk.last;
   const lost = { notice: { text: "No photo", sign: "failure", wrong: true, mood: "sad" }, photo: gap } as const;
   const isBeyondRecovery = !view.live && (isLost(view) || noiseIn(view) === "every photo");
-  if (router?.memory) return isBeyondRecovery ? lost : { notice: { text: "Loading…", sign: "waiting" } };
+  const stuck = { notice: { text: "Still loading…", sign: "waiting", wrong: true, mood: "sad" }, photo: gap } as const;
+  if (router?.memory) return isBeyondRecovery ? stuck : { notice: { text: "Loading…", sign: "waiting" } };
   if (router?.disk.deleting) return { notice: { text: "Deleting…", sign: "waiting" } };
   const isDeleted = router?.disk.deleted.includes("moon") === true;
   const operands = [sourceOf("A⊕B", activity), sourceOf("B", activity)].filter((one) => one !== undefined);
@@ -192,10 +193,7 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
       : { notice: { text: "Here it is", sign: "success", mood: "glad" }, photo: { of } };
   }
   if (isDeleted) return { notice: { text: "Deleted", sign: "success", mood: "glad" } };
-  // A story may end as soon as the photo is beyond recovery, before anybody has asked for it.
-  if (view.violation && isBeyondRecovery)
-    return { notice: { text: "Has lost the photo", wrong: true, mood: "sad" }, photo: gap };
-  return last?.text === null ? lost : { notice: { text: "Not looking" } };
+  return last?.text === null ? lost : { notice: { text: "Has not asked yet" } };
 }
 
 /** Draws the photo that the user has received, or the empty screen where it would appear. */
@@ -208,17 +206,12 @@ function user({ notice }: Outcome, view: F4View): Mark {
 }
 
 /** Magnifies the photo on the first rack's disk. */
-function closeUp(state: Cell, width: number, view: F4View): Items {
-  const isSealed = noiseIn(view) !== undefined;
+function closeUp(state: Cell, view: F4View): Items {
   const isGone = failureOf(state, 0) !== undefined;
-  const photo = isGone ? gap : { of: asPixels(visibleBytes("A", 0, view), isSealed ? "noise" : "the moon") };
-  const caption = (): Mark => {
-    const id = "photo place";
-    if (isGone) return label(id, isLost(view) ? "It cannot be rebuilt" : "Its disk is dead", { tone: "bad" });
-    if (isSealed) return label(id, "On disk, with no key", { tone: "strong" });
-    return label(id, view.peak(losesKeys) > 0 ? "On disk, shown decrypted" : "On disk, in rack 1", { tone: "strong" });
-  };
-  return [pin(width / 2, 62, caption()), box(0, 66, width, 34, draw.photo(closeUpId, photo))];
+  const photo = isGone ? gap : { of: asPixels(viewedBytes("A", 0, view), "the moon") };
+  const loss = isLost(view) ? "It cannot be rebuilt" : "Its disk is dead";
+  const caption = label("photo place", isGone ? loss : "On disk, in rack 1", { tone: isGone ? "bad" : "strong" });
+  return [pin(17, 62, caption), box(0, 66, 34, 34, draw.photo(closeUpId, photo))];
 }
 
 /** Draws a decoder with a slot for each block that it needs. With too few survivors, it shows those. */
@@ -241,16 +234,6 @@ function decoder(id: NodeId, job: DecodeJob | undefined, view: F4View): Mark {
     role: view.rules.anyTen ? count : "no copy of block 1",
     nameAt: "above",
     holds: plot(`${id} blocks`, slots, { x: [0, columns], y: [0, 2] }),
-  });
-}
-
-function keyStores(view: F4View): Items {
-  return view.nodes.map((id, at) => {
-    const store = view.stateOf(id);
-    const hasKey = store.role === "keys" && "moon" in store.disk.keys;
-    const look = hasKey ? ({ icon: "key", tint: "key" } as const) : ({ state: "empty", detail: "no key" } as const);
-    const pitch = 38 / view.nodes.length;
-    return box(36, 67.5 + at * pitch, 26, pitch - 7, cell(id, { text: nameOf(id), ...look }));
   });
 }
 
@@ -282,7 +265,6 @@ function rebuiltBlock(job: DecodeJob | undefined, view: F4View): Items {
 function oneSite(state: Cell, activity: ReadActivity, view: F4View): Layout {
   const worker = view.settings.repair ? nodeIds.rebuilder : nodeIds.backoffA;
   const job = activity.decodes.get(worker);
-  const isAboutKeys = view.peak(losesKeys) > 0;
   const isRebuild = worker === nodeIds.rebuilder;
   const isDecoding =
     isRebuild || job !== undefined || (failureOf(state, 0) !== undefined && survivorsOf(view, view) !== undefined);
@@ -292,8 +274,7 @@ function oneSite(state: Cell, activity: ReadActivity, view: F4View): Layout {
   return {
     items: [
       box(0, 0.5, 100, 46, wideSite(state, view)),
-      ...(isDecoding ? [box(0, 58, 57, 41.5, decoder(worker, job, view))] : closeUp(state, 34, view)),
-      ...(isAboutKeys ? keyStores(view) : []),
+      ...(isDecoding ? [box(0, 58, 57, 41.5, decoder(worker, job, view))] : closeUp(state, view)),
       ...(isRebuild
         ? rebuiltBlock(job, view)
         : [box(63, 52, 37, 12, user(outcome, view)), box(64, 66, 36, 34, screen(outcome))]),
@@ -311,12 +292,35 @@ function oneSite(state: Cell, activity: ReadActivity, view: F4View): Layout {
       !isDecoding && { id: "close-up", from: rackId(nodeIds.a, 1), to: "photo place", state: "pending", route: "flow" },
       hasResult && resultArrow("A", isDecoding ? worker : closeUpId, "photo"),
     ],
-    shown: [
-      nodeIds.a,
-      ...(isDecoding ? [worker] : []),
-      ...(isAboutKeys ? view.nodes : []),
-      ...(isRebuild ? [] : [nodeIds.router]),
+    shown: [nodeIds.a, ...(isDecoding ? [worker] : []), ...(isRebuild ? [] : [nodeIds.router])],
+  };
+}
+
+/** Follows the photo from its disk, through the key stores, to what can still be made of its bytes. */
+function keysAndPhoto(state: Cell, activity: ReadActivity, view: F4View): Layout {
+  const hasKey = noiseIn(view) === undefined;
+  const ciphertext = { of: asPixels(storedBytes("A", 0, view), "noise") };
+  const plaintext = { of: asPixels(viewedBytes("A", 0, view), "the moon") };
+  const pitch = 41 / view.nodes.length;
+  const stores = view.nodes.map((id, at) => box(35.5, 46.5 + at * pitch, 29, pitch - 1.5, keyStore(id, view)));
+  const keeper = view.nodes.find((id) => holdsMoonKey(id, view));
+  const { notice, photo } = outcomeOf(activity, view);
+  const result = hasKey ? { ...plaintext, state: photo?.state === "wrong" ? photo.state : undefined } : ciphertext;
+  return {
+    items: [
+      box(0, 0.5, 100, 42, wideSite(state, view)),
+      pin(15, 50, label("photo place", "On disk, in rack 1", { tone: "strong" })),
+      box(0, 53, 30, 31, draw.photo(closeUpId, failureOf(state, 0) ? gap : ciphertext)),
+      ...stores,
+      pin(85, 50, label("result place", hasKey ? "With its key" : "Without its key", { tone: "strong" })),
+      box(70, 53, 30, 31, draw.photo("photo", result)),
+      box(52, 88, 48, 12, user({ notice }, view)),
     ],
+    arrows:
+      keeper === undefined
+        ? []
+        : [resultArrow("A", closeUpId, keeper), { ...resultArrow("A", keeper, "photo"), id: "decrypted" }],
+    shown: [nodeIds.a, ...view.nodes, nodeIds.router],
   };
 }
 
@@ -363,12 +367,13 @@ export function moonPicture(view: F4View): Board<Message> | undefined {
   if (state.role !== "cell" || view.settings.coming > 0) return undefined;
   const activity = currentReadActivity(view);
   const isLocal = !view.settings.fallback || (!view.live && view.peak(needsOtherCells) === 0);
-  const { items, arrows, shown } = isLocal ? oneSite(state, activity, view) : threeSites(activity, view);
+  const localLayout = isAboutKeys(view) ? keysAndPhoto : oneSite;
+  const { items, arrows, shown } = isLocal ? localLayout(state, activity, view) : threeSites(activity, view);
   return board(plot("story", items, { x: [0, 100], y: [0, 100], width: 560, height: 450 }), {
     arrows,
     omits: Object.keys(view.states).filter((id) => !shown.includes(id)),
     message: (message, from, to) => {
-      if (view.peak(losesKeys) > 0 && message.type === "Bytes") return { hidden: true };
+      if (isAboutKeys(view) && message.type === "Bytes") return { hidden: true };
       const route = routeOf(message, from, to, activity, isLocal);
       return route?.to === "photo" && from === nodeIds.a && isLocal ? { from: closeUpId, to: "photo" } : route;
     },

@@ -25,6 +25,7 @@ import {
   type MessageOf,
   readableBlocks,
   type Request,
+  sizeOf,
   type Volume,
 } from "./state";
 
@@ -249,8 +250,7 @@ export const narration: Narration<F4Types> = {
 
 const arrivalStatus = (bytes: string | null): string => (bytes === null ? "pending" : "received");
 const presentLines = (lines: readonly (Field | false)[]): readonly Field[] => lines.filter((line) => line !== false);
-const rangeText = ({ block, from, length }: ByteRange): string =>
-  `${length} bytes of ${blockName(block)}${from === 0 ? "" : ` at offset ${from}`}`;
+const rangeText = ({ block, length }: ByteRange): string => `${sizeOf(length)} of ${blockName(block)}`;
 
 interface NodeSummary {
   readonly status: string;
@@ -272,7 +272,7 @@ export function nodeSummary(state: F4Node): NodeSummary {
           last !== null && onDisk("last read", outcome),
           last !== null &&
             last.blocks > 0 &&
-            onDisk("cost of that read", `${last.bytes} bytes from ${last.blocks} blocks`),
+            onDisk("cost of that read", `${last.blocks} × ${sizeOf(last.bytes / last.blocks)}`),
           deleted.length > 0 && onDisk("deleted", deleted.join(", ")),
         ]),
       };

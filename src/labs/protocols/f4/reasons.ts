@@ -1,6 +1,14 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
 import { formatCount, type NodeId, phrase, ruleRef, valueRef } from "../lab-kit";
-import { type ByteRange, type Here, nodeIds, type ReadResult, type StripeDecode, type XorRecovery } from "./state";
+import {
+  type ByteRange,
+  type Here,
+  nodeIds,
+  type ReadResult,
+  sizeOf,
+  type StripeDecode,
+  type XorRecovery,
+} from "./state";
 
 export const why = {
   locksVolume: (here: Here): void =>
@@ -22,8 +30,7 @@ export const why = {
     here.explain("The location and the key are fetched in parallel.", { section: "§5.3" }),
   readsRange: (range: ByteRange, here: Here): void =>
     here.explain(
-      () =>
-        phrase`With the location known, the read fetches only the photo's ${valueRef(range.length)} bytes, at offset ${valueRef(range.from)}.`,
+      () => phrase`With the location known, the read fetches only the photo's ${valueRef(sizeOf(range.length))}.`,
       { section: "§5.3" },
     ),
   turnsToDecoder: (here: Here): void =>
@@ -65,7 +72,7 @@ export const why = {
         if (here.self === nodeIds.rebuilder)
           return phrase`With these settings, the rebuilder requests the other ${valueRef(others)} blocks in full. Any ${valueRef(data)} of them are enough.`;
         return range === requestedRange
-          ? phrase`The code works byte by byte, so the decoder needs only the same ${valueRef(range.length)} bytes from any ${valueRef(data)} of the other ${valueRef(others)} blocks.`
+          ? phrase`The code works byte by byte, so the decoder needs only the same ${valueRef(sizeOf(range.length))} from any ${valueRef(data)} of the other ${valueRef(others)} blocks.`
           : phrase`${ruleRef("onlyTheBytes")} is off, so the decoder reads whole ${valueRef(range.length)}-byte blocks for a ${valueRef(requestedRange.length)}-byte photo.`;
       },
       { rule: "onlyTheBytes" },

@@ -48,6 +48,11 @@ export const blobNames: readonly string[] = Object.keys(keys);
 export const blobLength = 4;
 export const blockLength = blobLength * blobNames.length;
 
+/** The sizes that a BLOB and a block stand for, as the guide gives them. */
+export const blobSize = "40 KB";
+export const blockSize = "1 GB";
+export const sizeOf = (length: number): string => (length > blobLength ? blockSize : blobSize);
+
 /** A byte range within one block. */
 export interface ByteRange {
   readonly block: number;

@@ -26,8 +26,9 @@ import {
   withRole,
 } from "./properties";
 import {
-  blobLength,
+  blobSize,
   blockName,
+  blockSize,
   type Cell,
   type F4Types,
   failureCount,
@@ -104,7 +105,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<F4Types>) => Ph
     const found = findExcessRead(viewsOf(last.states));
     const read = last.steps.findLast((step) => step.request?.type === "read")?.request;
     if (!found || read?.type !== "read") return [];
-    return phrase`The disk holding “${valueRef(read.blob)}” had failed, so ${found.self} had to decode the photo. It requested whole ${valueRef(found.excess)}-byte blocks where ${valueRef(blobLength)} bytes of each would have been enough.`;
+    return phrase`The disk holding “${valueRef(read.blob)}” had failed, so ${found.self} had to decode the photo. It requested whole ${valueRef(blockSize)} blocks where ${valueRef(blobSize)} of each would have been enough.`;
   },
   everyCopy: (last) => {
     const [deleted] = last.missed;
@@ -216,10 +217,10 @@ export const invariants: Readonly<Record<string, Invariant<F4Types>>> = {
     exercised: ({ failures, operations }) => failures > 0 && operations > 0,
     holds: (views) => !findExcessRead(views),
     violated: (_, { states }) => {
-      const { self = "", excess = 0 } = findExcessRead(viewsOf(states)) ?? {};
+      const { self = "" } = findExcessRead(viewsOf(states)) ?? {};
       return {
-        sentence: phrase`${self} reads ${valueRef(excess)} bytes of each block to recover a photo of ${valueRef(blobLength)} bytes.`,
-        callout: { title: "The decoder reads whole blocks", text: `The photo needs only ${blobLength} bytes of each.` },
+        sentence: phrase`${self} reads ${valueRef(blockSize)} of each block to recover a photo of ${valueRef(blobSize)}.`,
+        callout: { title: "The decoder reads whole blocks", text: `The photo needs only ${blobSize} of each.` },
         on: [self],
       };
     },

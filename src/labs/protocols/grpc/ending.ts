@@ -23,8 +23,9 @@ export const ending: Ending<GrpcTypes> = {
     const told = { ...customer, text: `is told ${newsOf(first)}` };
     if (second !== undefined) return [told, { ...customer, text: `is then told ${newsOf(second)}`, isWrong: true }];
     if (client.hasOutlived) return [told, { ...customer, text: "had to wait beyond the deadline", isWrong: true }];
+    if (first === "OK" || charges > 1) return [told, chargesOf(charges)];
     // A call that fails may still be charged, whatever the rules.
-    const isUncertain = first !== "OK" && charges <= 1;
-    return [told, isUncertain ? { who: "The shop", text: "gives one answer, in time" } : chargesOf(charges)];
+    const caveat = charges > 0 ? ", though the card is charged" : ", in time";
+    return [told, { who: "The shop", text: `gives one answer${caveat}`, isWrong: charges > 0 }];
   },
 };

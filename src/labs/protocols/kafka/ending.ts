@@ -1,4 +1,4 @@
-// What the producer has been promised, beside what the leader's log can still give a consumer.
+// What has been committed for the producer, beside what the leader's log can still give a consumer.
 import { type Ending, joinList, type Observation } from "../lab-kit";
 import { brokersOf, controller, type KafkaTypes, type Log, messageName } from "./state";
 
@@ -21,15 +21,15 @@ export const ending: Ending<KafkaTypes> = {
     if (sent.length + committed.length === 0) return [];
     const promise: Observation =
       sent.length > committed.length
-        ? { ...producer, text: `is not told that ${nameAt(sent, committed.length)} is safe`, isWaiting: true }
-        : { ...producer, text: `is told: ${nameAt(committed, committed.length - 1)} is safe` };
+        ? { ...producer, text: `waits for ${nameAt(sent, committed.length)} to commit`, isWaiting: true }
+        : { ...producer, text: `gets ${nameAt(committed, committed.length - 1)} committed` };
     const { leader } = stateOf(controller).partition;
-    if (leader === null) return [promise, { ...consumer, text: "waits, but nothing is lost", isWaiting: true }];
+    if (leader === null) return [promise, { ...consumer, text: "waits for a leader", isWaiting: true }];
     const { log } = stateOf(leader);
     const lost = committed.findIndex((epoch, offset) => log[offset] !== epoch);
     if (lost < 0) return [promise, logObservation(log)];
     return [
-      { ...producer, text: `is told: ${nameAt(committed, lost)} is safe` },
+      { ...producer, text: `gets ${nameAt(committed, lost)} committed` },
       { ...consumer, text: `will never get ${nameAt(committed, lost)}`, isWrong: true },
     ];
   },

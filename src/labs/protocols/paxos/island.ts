@@ -76,51 +76,36 @@ const saucer = "M-19 16h38";
 const cupBody = "M-15-12h30q0 25-15 25t-15-25z";
 const handle = "M14-7q11-1 9 7t-12 7";
 
-/** A cup around the origin, about 40 across. One that is only ordered is pale, and one that is served steams. */
-export function cup(drink: string | undefined, isServed: boolean): Parts {
-  if (drink === undefined) return [{ d: `${cupBody}${handle}${saucer}`, weight: 1.6, opacity: 0.6 }];
-  const name = { text: drink, tint: drink, x: 0, y: 28 };
-  const rim = { d: `${cupBody}${handle}${saucer}`, tint: drink, weight: 2.4 };
-  if (!isServed) return [{ d: cupBody, tint: drink, opacity: 0.25 }, rim, name];
-  return [
-    { d: cupBody, tint: drink },
-    rim,
-    { d: "M-5-18q-5-5 0-9t0-9M5-18q-5-5 0-9t0-9", tint: drink, weight: 2 },
-    name,
-  ];
-}
-
-function cups(drinks: readonly string[], isServed: boolean): Parts {
-  if (drinks.length < 2) return placed(cup(drinks[0], isServed), 96, 42);
-  const unnamed = (drink: string): Parts => cup(drink, isServed).filter((part) => !("text" in part));
-  const pair = drinks.slice(0, 2).flatMap((drink, at) => placed(unnamed(drink), 73 + 38 * at, 42, 0.85));
-  return [...pair, { text: "both!", x: 93, y: 70, tone: "bad" }];
-}
+/** A steaming cup around the origin, about 40 across, above the name of its drink. */
+export const cup = (drink: string): Parts => [
+  { d: cupBody, tint: drink },
+  { d: `${cupBody}${handle}${saucer}`, tint: drink, weight: 2.4 },
+  { d: "M-5-18q-5-5 0-9t0-9M5-18q-5-5 0-9t0-9", tint: drink, weight: 2 },
+  { text: drink, tint: drink, x: 0, y: 28 },
+];
 
 interface Seat {
   readonly nth: number;
   readonly mood: Mood;
   readonly condition: "present" | "away" | "struck" | "bandaged";
-  readonly drinks: readonly string[];
-  readonly isServed: boolean;
+  /** The result that the islander has been told, if any. */
+  readonly drink: string | undefined;
   readonly description: string;
 }
 
-/** Draws an islander beside a cup for each drink, or beside an empty one. */
-export function seat(id: string, { nth, mood, condition, drinks, isServed, description }: Seat): IllustrationMark {
+/** Draws an islander, who is served a cup once it has been told the result. */
+export function seat(id: string, { nth, mood, condition, drink, description }: Seat): IllustrationMark {
   const bodies = {
     present: islander(nth, mood),
     away: emptySeat,
     struck: [...islander(nth, "sad"), ...fallingStatue],
     bandaged: [...islander(nth, mood), ...bandage],
   };
-  const parts = [
-    ...placed(bodies[condition], drinks.length > 1 ? 27 : 36, 25),
-    ...(condition === "struck" ? [] : cups(drinks, isServed)),
-  ];
-  const unaware = condition === "away" ? emptySeat : islander(nth, "calm");
-  const concealed = [...placed(unaware, 36, 25), ...placed(cup(undefined, false), 96, 42)];
-  return draw.illustration(id, { across: 132, down: 78, parts, concealed, description, width: 132, height: 78 });
+  const served = drink === undefined || condition === "struck" ? [] : placed(cup(drink), 98, 40);
+  const isAlone = served.length === 0 && condition !== "struck";
+  const parts = [...placed(bodies[condition], isAlone ? 66 : 36, 25), ...served];
+  const concealed = placed(condition === "away" ? emptySeat : islander(nth, "calm"), 66, 25);
+  return draw.illustration(id, { across: 132, down: 78, parts, concealed, description, width: 132 });
 }
 
 const pot = (drink: string | undefined): Parts => {
@@ -132,24 +117,23 @@ const pot = (drink: string | undefined): Parts => {
 };
 
 const onePot = (drink: string | undefined, text: string): Parts => [
-  ...placed(pot(drink), 43, 36, 1.2),
-  { text, x: 43, y: 70, tint: drink },
+  ...placed(pot(drink), 60, 28, 1.55),
+  { text, x: 60, y: 68, tint: drink },
 ];
 
 function pots([first, second]: readonly string[]): Parts {
   if (first === undefined) return onePot(undefined, "no order");
   if (second === undefined) return onePot(first, first);
-  const both = [...placed(pot(first), 21, 40, 0.82), ...placed(pot(second), 65, 40, 0.82)];
-  return [...both, { text: "two pots!", x: 43, y: 70, tone: "bad" }];
+  const both = [...placed(pot(first), 30, 32, 1.15), ...placed(pot(second), 90, 32, 1.15)];
+  return [...both, { text: "two pots!", x: 60, y: 68, tone: "bad" }];
 }
 
 /** Draws a pot for each drink that has been chosen. */
 export const order = (id: string, drinks: readonly string[]): IllustrationMark =>
   draw.illustration(id, {
-    across: 86,
+    across: 120,
     down: 78,
-    width: 110,
-    height: 78,
+    width: 130,
     parts: pots(drinks),
     concealed: onePot(undefined, "?"),
     description: drinks.length === 0 ? "" : `The island has ordered ${drinks.join(" and ")}.`,

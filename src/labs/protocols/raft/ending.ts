@@ -1,11 +1,13 @@
-// Whether the cluster honours the client's latest receipt or, without a client, who has won the latest election.
-import type { Ending, Observation, Operation, PlayView } from "../lab-kit";
-import { breachOf } from "./receipts";
-import { commandName, type RaftTypes, serversIn } from "./state";
+// Whether the cluster honours the client's latest receipt.
+import { type Ending, type Move, type Observation, type Operation, type PlayView, requestMove } from "../lab-kit";
+import { breachOf, isStale } from "./receipts";
+import { commandName, leadersIn, type RaftTypes, type Request, serversIn } from "./state";
+import { contestIn } from "./tally";
 
 type RaftView = PlayView<RaftTypes>;
 
 const client = { who: "Client", face: "curls" } as const;
+const probe = { type: "write", command: "1" } as const;
 
 const nameOf = ({ input }: Operation): string => commandName(String(input));
 
@@ -15,30 +17,37 @@ function receiptFor(write: Operation): Observation {
     : { ...client, text: `is told: ${nameOf(write)} is saved` };
 }
 
-function readObservation({ output, returned }: Operation, { violated }: RaftView): Observation {
+function readObservation(read: Operation, { operations }: RaftView): Observation {
+  const { output, returned } = read;
   if (returned === undefined) return { ...client, text: "is given no stale answer", isWaiting: true };
-  const value = output === null ? "no x" : commandName(String(output));
-  return { ...client, text: `then reads ${value}`, isWrong: violated.includes("linearizable") };
+  const text = output === null ? "then reads, and x has gone" : `then reads ${commandName(String(output))}`;
+  return { ...client, text, isWrong: isStale(read, operations) };
 }
 
-function electionObservations(view: RaftView): readonly Observation[] {
-  const wins = serversIn(view).flatMap(({ id, reigns }) => reigns.map(({ term }) => ({ id, term })));
-  const latest = Math.max(...wins.map(({ term }) => term));
-  const [winner, rival] = wins.filter(({ term }) => term === latest);
-  if (!winner) return [];
-  return [
-    { who: winner.id, text: `wins term ${latest}` },
-    rival ? { who: rival.id, text: `wins term ${latest} too`, isWrong: true } : { who: "Nobody else", text: "does" },
-  ];
+/**
+ * Two leaders of one term harm nobody until each has a client. So after a contested election, this separates the
+ * rivals, writes to the winner, and reads from the other rival if that leads too.
+ */
+function followUp(view: RaftView): Move<Request> | undefined {
+  const contest = contestIn(view);
+  const leaders = leadersIn(view).filter(({ currentTerm }) => currentTerm === contest?.term);
+  const [winner, second] = leaders.map(({ id }) => id);
+  const rival = second ?? contest?.candidates.find((id) => id !== winner);
+  if (winner === undefined || rival === undefined) return undefined;
+  const [write, read] = view.operations;
+  if (write)
+    return write.input === probe.command && !read ? requestMove(second ?? winner, { type: "read" }) : undefined;
+  return view.connected(winner, rival) ? { kind: "cut", links: [[winner, rival]] } : requestMove(winner, probe);
 }
 
 export const ending: Ending<RaftTypes> = {
+  followUp,
   observe(view) {
     const writes = view.operations.filter(({ kind }) => kind === "write");
     const saved = writes.filter(({ returned }) => returned !== undefined);
     const last = view.operations.at(-1);
     const latest = saved.at(-1) ?? writes.at(-1);
-    if (!last || !latest) return electionObservations(view);
+    if (!last || !latest) return [];
     if (last.kind === "read") return [receiptFor(latest), readObservation(last, view)];
     // A write without a receipt may be lost, unless a server has committed it.
     const commands = serversIn(view).flatMap(({ commits }) => commits.map(({ entry }) => entry.command));

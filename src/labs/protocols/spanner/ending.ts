@@ -1,7 +1,7 @@
 // How the album's story ends: what the boss can see, or where Ben finds the photo that Ann has moved.
 import type { Ending, Operation } from "../lab-kit";
 import { ann, ben } from "./album";
-import type { SpannerTypes } from "./state";
+import { clientOf, type SpannerTypes } from "./state";
 
 /** Ann's move removes the photo from shard A's folder, and adds it to shard B's. */
 function foldersWithPhoto(move: Operation, read: Operation): number {
@@ -22,10 +22,12 @@ export const ending: Ending<SpannerTypes> = {
         { who: ben.name, face: ben.face, text: `finds it in ${place}`, isWrong: count !== 1 },
       ];
     }
+    const isStory = clientOf(first.process) === ann.name && clientOf(second.process) === ben.name;
+    if (!isStory || first.output === second.output) return [];
     const isExposed = Number(second.output) < Number(first.output);
-    const text = `${isExposed ? "can" : "cannot"} see Ben's photo, stamped ${second.output}`;
+    const text = `${isExposed ? "can" : "cannot"} see Ben's photo`;
     return [
-      { ...owner, text: `makes the album private, at ${first.output}` },
+      { ...owner, text: "has made the album private" },
       { who: "The boss", face: "glasses", text, isWrong: isExposed },
     ];
   },

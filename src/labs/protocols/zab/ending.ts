@@ -8,25 +8,37 @@ function confirmedIn({ initial, steps }: Trace<ZabTypes>): History {
   return all.filter((one, at) => all.findIndex((other) => hasSameZxid(one, other)) === at);
 }
 
+const client = { who: "Client", face: "long hair" } as const;
+
+function receiptFor(payment: History[number], previous: History[number] | undefined): Observation {
+  const paid = `pays in ${euros(paymentAmount(payment))}`;
+  const balance = euros(payment.balance);
+  // Payments only add, so a smaller starting balance cannot include the previous one.
+  if (previous && balanceBefore(payment) < previous.balance) {
+    const sequel = payment.balance > previous.balance ? `${paid} more, and has` : "then has only";
+    const text = `${sequel} ${balance}: the ${euros(paymentAmount(previous))} has gone`;
+    return { ...client, text, isWrong: true };
+  }
+  const isWrong = balanceBefore(payment) !== (previous?.balance ?? initialBalance);
+  return { ...client, text: `${paid}, and has ${balance}`, isWrong };
+}
+
 export const ending: Ending<ZabTypes> = {
   observe(view) {
     const confirmed = confirmedIn(view);
-    const receipts = confirmed.map((one, at): Observation => {
-      const isWrong = balanceBefore(one) !== (confirmed[at - 1]?.balance ?? initialBalance);
-      const text = `pays in ${euros(paymentAmount(one))}, and is told: balance ${euros(one.balance)}`;
-      return { who: "Client", face: "long hair", text, isWrong };
-    });
+    const receipts = confirmed.map((one, at) => receiptFor(one, confirmed[at - 1]));
     const pending = view.steps.some(({ request }) => request?.type === "pay") && confirmed.length === 0;
     const epochs = view.nodes.flatMap((node) => view.stateOf(node).epochs.map((one) => ({ ...one, node })));
     const newest = epochs.toSorted((a, b) => a.epoch - b.epoch).at(-1);
-    const isLost = confirmed.some(
+    const lost = confirmed.find(
       (one) => newest && one.epoch < newest.epoch && !newest.history.some((other) => hasSameZxid(one, other)),
     );
     const balance = euros(newest?.history.at(-1)?.balance ?? initialBalance);
+    const loss = lost ? `: the ${euros(paymentAmount(lost))} has gone` : "";
     return [
       ...receipts,
-      pending && { who: "Client", face: "long hair", text: "has had no payment confirmed", isWaiting: true },
-      newest && { who: newest.node, text: `takes over with a balance of ${balance}`, isWrong: isLost },
+      pending && { ...client, text: "has had no payment confirmed", isWaiting: true },
+      newest && { who: newest.node, text: `takes over with ${balance}${loss}`, isWrong: lost !== undefined },
     ];
   },
 };

@@ -4,17 +4,19 @@ import type { Folder, Notice, Photo, PropMark, Screen } from "../contract";
 
 const subjects = { party: "the party", hills: "hills", sea: "the sea", tree: "a tree" } as const;
 
+const verdictOn = (isWrong = false): string => (isWrong ? ", which is wrong" : "");
+
 function describePhoto({ of, state }: Photo): string {
   if (state === "missing" || state === "empty") return "no photo";
   if (state === "unknown") return "something hidden";
   const subject = typeof of === "string" ? subjects[of] : (of.subject ?? "something");
-  return `a ${state === "pending" ? "pending " : ""}photo of ${subject}`;
+  return `a ${state === "pending" ? "pending " : ""}photo of ${subject}${verdictOn(state === "wrong")}`;
 }
 
 const describeFolder = ({ name, photo }: Folder): string => `${name} with ${photo ? describePhoto(photo) : "no photo"}`;
 
 const describeNotice = ({ text, detail, wrong }: Notice): string =>
-  `“${[text, detail].filter(Boolean).join(": ")}”${wrong ? ", which is wrong" : ""}`;
+  `“${[text, detail].filter(Boolean).join(": ")}”${verdictOn(wrong)}`;
 
 function describeScreen(screen: Screen): string {
   if ("photos" in screen) return joinList(screen.photos.map(describePhoto));
@@ -27,10 +29,11 @@ function describeScreen(screen: Screen): string {
 export function describeProp(mark: PropMark): string {
   switch (mark.kind) {
     case "phone": {
-      const { name, page, screen, status } = mark;
+      const { name, page, screen, status, button, wrong } = mark;
       const device = `${name === undefined ? "The" : `${name}'s`} ${page ? "view" : "phone"}`;
-      const foot = status?.text ? `, and ${describeNotice(status)}` : "";
-      return `${device} shows ${describeScreen(screen) || "nothing"}${foot}.`;
+      const statusLine = status?.text ? `, and ${describeNotice(status)}` : "";
+      const foot = button === undefined ? statusLine : `, and the button “${button}”`;
+      return `${device}${wrong ? ", in red," : ""} shows ${describeScreen(screen) || "nothing"}${foot}.`;
     }
     case "message":
       return `${mark.name ?? "A message"}: ${describeNotice(mark)}.`;
@@ -40,7 +43,9 @@ export function describeProp(mark: PropMark): string {
       return `There is a folder ${describeFolder(mark)}.`;
     case "statement": {
       const recent = mark.entries.filter(({ state }) => state !== "old");
-      return `${mark.title} shows ${joinList(recent.map(({ text, amount }) => `${text} ${amount}`)) || "nothing new"}.`;
+      const entries = joinList(recent.map(({ text, amount }) => `${text} ${amount}`)) || "nothing new";
+      const verdict = verdictOn(recent.some(({ state }) => state === "wrong"));
+      return `${mark.title} shows ${entries}${verdict}. The balance is ${mark.balance}.`;
     }
     case "illustration":
       return mark.description;

@@ -1,5 +1,5 @@
 // Edits a prop so that it does not answer an open question.
-import type { Notice, PropMark, Screen } from "../contract";
+import type { Folder, Notice, Photo, PropMark, Screen } from "../contract";
 
 const hiddenPhoto = { of: "party", state: "unknown" } as const;
 
@@ -36,9 +36,18 @@ export function coveredProp(mark: PropMark): PropMark {
 
 const unjudged = <T extends Notice>(notice: T): T => ({ ...notice, wrong: undefined });
 
+const unjudgedPhoto = <T extends Photo>(photo: T): T =>
+  photo.state === "wrong" ? { ...photo, state: undefined } : photo;
+
+const unjudgedFolder = <T extends Folder>(folder: T): T => ({
+  ...folder,
+  photo: folder.photo && unjudgedPhoto(folder.photo),
+});
+
 function unjudgedScreen(screen: Screen): Screen {
   if ("messages" in screen) return { messages: screen.messages.map(unjudged) };
-  return "text" in screen ? unjudged(screen) : screen;
+  if ("photos" in screen) return { photos: screen.photos.map(unjudgedPhoto) };
+  return "folders" in screen ? { folders: screen.folders.map(unjudgedFolder) } : unjudged(screen);
 }
 
 /** Keeps what a prop shows, but not whether that is right or wrong. */
@@ -51,9 +60,9 @@ export function withoutVerdict(mark: PropMark): PropMark {
     case "message":
       return { ...unjudged(mark), mood: undefined };
     case "photo":
-      return mark.state === "wrong" ? { ...mark, state: undefined } : mark;
+      return unjudgedPhoto(mark);
     case "folder":
-      return mark;
+      return unjudgedFolder(mark);
     case "statement": {
       const entries = mark.entries.map((entry) =>
         entry.state === "right" || entry.state === "wrong" ? { ...entry, state: undefined } : entry,

@@ -32,12 +32,12 @@ export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box): voi
   const rows = [...all.slice(0, last), all.slice(last).join(" ")].filter(Boolean);
   const extra = rows.length * pitch + details.length * detailHeight <= room ? details : [];
   const top = middle - (rows.length * pitch + extra.length * detailHeight) / 2;
-  const font = { size, bold: true, colour: wrong ? "red" : "bright", align: "start", within } as const;
+  const font = { size, bold: true, colour: wrong ? "red" : "bright", align: "start", within, isWrapped: true } as const;
   for (const [nth, row] of rows.entries())
     pen.text(`${key} text ${nth}`, { x, y: top + (nth + 0.5) * pitch }, row, font);
   for (const [nth, row] of extra.entries()) {
     const at = { x, y: top + rows.length * pitch + (nth + 0.5) * detailHeight };
-    pen.text(`${key} detail ${nth}`, at, row, { size: LEGIBLE_SIZE, align: "start", within });
+    pen.text(`${key} detail ${nth}`, at, row, { size: LEGIBLE_SIZE, align: "start", within, isWrapped: true });
   }
 }
 

@@ -15,6 +15,8 @@ interface Lettering {
   /** "tint" is the prop's own tint. */
   readonly colour?: Colour | "tint";
   readonly align?: "start" | "middle" | "end";
+  /** The words come from `wrap`, and so are in the guide's vocabulary already. */
+  readonly isWrapped?: boolean;
   /** Shrinks the text to this width or, failing that, cuts it short. */
   readonly within?: number;
 }
@@ -130,8 +132,8 @@ export class Pen {
     if (fitted.text !== "") this.shapes.push({ kind: "text", key, x, y, align, ...fitted, ...ink });
   }
 
-  #fitted(words: string, { size: wanted = this.size, bold = false, within = Infinity }: Lettering) {
-    const whole = this.#options.say(words);
+  #fitted(words: string, { size: wanted = this.size, bold = false, within = Infinity, isWrapped }: Lettering) {
+    const whole = isWrapped ? words : this.#options.say(words);
     const fitting = (wanted * within) / Math.max(measureText(whole, { size: wanted, bold }), 1);
     const size = Math.max(Math.min(wanted, fitting), LEGIBLE_SIZE);
     const text = fitting >= LEGIBLE_SIZE ? whole : plainText(truncateText(whole, within, { size, bold }));

@@ -150,10 +150,10 @@ function drawNotice(pen: Pen, key: string, notice: Notice, room: Box): void {
   const x = room.x + room.width / 2;
   drawSign(pen, key, notice, { x, y: top + sign / 2 }, sign);
   const below = top + sign + gap;
-  const font = { size, bold: true, colour: wrong ? "red" : "bright", within } as const;
+  const font = { size, bold: true, colour: wrong ? "red" : "bright", within, isWrapped: true } as const;
   for (const [nth, row] of rows.entries()) pen.text(`${key} ${nth}`, { x, y: below + (nth + 0.5) * pitch }, row, font);
   for (const [nth, row] of extra.entries()) {
     const at = { x, y: below + rows.length * pitch + (nth + 0.6) * 16 };
-    pen.text(`${key} detail ${nth}`, at, row, { size: LEGIBLE_SIZE, colour: "muted", within });
+    pen.text(`${key} detail ${nth}`, at, row, { size: LEGIBLE_SIZE, colour: "muted", within, isWrapped: true });
   }
 }

@@ -59,7 +59,7 @@ describe("only the side without the rule harms somebody", () => {
     [paxos, "paxos/B3", /ordered coffee and tea/],
     [paxos, "paxos/quorumVoted", /Oslo is served tea/],
     [f4, "f4/everyCopy", /Key store 2 holds the moon's key.*Deleted, yet here/],
-    [f4, "f4/keysLikeData", /Key store 1 has no keys.*Key store 2 has no keys.*Still loading/],
+    [f4, "f4/keysLikeData", /Key store 1 has no keys.*Key store 2 has no keys.*No reply/],
   ])("%s: %s", (file, link, harm) => {
     const { kept, broken } = pairIn(file, link);
     expect(shownBy(boardAtEnd(broken).root)).toMatch(harm);

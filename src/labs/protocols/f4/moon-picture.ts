@@ -116,7 +116,7 @@ function wideSite(state: Cell, view: F4View): Mark {
       ],
       { tint, style: "thin" },
     ),
-    pin((from + to) / 2, -0.19, label(`${name} blocks`, `${to - from} ${name}`, { tint })),
+    pin((from + to) / 2, -0.19, label(`${name} blocks`, `${to - from} ${name}`, { tint, width: 2 })),
   ];
   const size = data + parity;
   const items = [
@@ -180,7 +180,7 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
   const last = router?.disk.last;
   const lost = { notice: { text: "No photo", sign: "failure", wrong: true, mood: "sad" }, photo: gap } as const;
   const isBeyondRecovery = !view.live && (isLost(view) || noiseIn(view) === "every photo");
-  const stuck = { notice: { text: "Still loading…", sign: "waiting", wrong: true, mood: "sad" }, photo: gap } as const;
+  const stuck = { notice: { text: "No reply", sign: "waiting", wrong: true, mood: "sad" }, photo: gap } as const;
   if (router?.memory) return isBeyondRecovery ? stuck : { notice: { text: "Loading…", sign: "waiting" } };
   if (router?.disk.deleting) return { notice: { text: "Deleting…", sign: "waiting" } };
   const isDeleted = router?.disk.deleted.includes("moon") === true;

@@ -67,7 +67,8 @@ interface Question {
 
 /**
  * Returns the state after the decision: the last step that cites the rule and goes differently, up to the first that
- * another node could notice. Earlier differences are private, like a promise that a node forgets in a crash. Returns 0
+ * another node could notice. Earlier differences are private, like a promise that a node forgets in a crash. If the
+ * runs part at a timer that expires only without the rule (`other`), the rule acted when it was last cited. Returns 0
  * if the rule shapes the system before its first step.
  */
 export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, isNamed }: Question): number {
@@ -78,8 +79,11 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
   const noticed = steps.find(acts);
   const isCited = (index: number): boolean => [one, other].some(({ run }) => cites(run.events[index], rule));
   const before = steps.slice(0, (noticed ?? limit) + 1);
-  const decided =
-    before.findLast((index) => isCited(index) && (index === noticed || reads(index))) ?? before.find(reads) ?? noticed;
+  const isDecisive = (index: number): boolean => isCited(index) && (index === noticed || reads(index));
+  const expires = ({ run }: ScenarioRun): boolean => run.events[noticed ?? -1]?.action.type === "fire";
+  const isStrayTimer = expires(other) && !expires(one);
+  const cited = before.findLast(isDecisive) ?? (isStrayTimer ? before.findLast(isCited) : undefined);
+  const decided = cited ?? before.find(reads) ?? noticed;
   const told = decided === undefined || isNamed ? decided : (steps.slice(decided).find(reads) ?? decided);
   return told === undefined ? Math.min(divergenceOf(one, other), limit) : told + 1;
 }

@@ -20,7 +20,7 @@ export const claims: readonly Claim<MapReduceTypes>[] = [
     ({ stateOf }, map) => stateOf("Master").locations.some((one) => one.map === +map),
     { picture: true },
   ],
-  [/^(W\d): presumed dead/, ({ stateOf }, id) => stateOf("Master").failed.includes(id), { picture: true }],
+  [/^(W\d): written off/, ({ stateOf }, id) => stateOf("Master").failed.includes(id), { picture: true }],
   [
     /^file (\d): (?:no result|still waiting)/,
     ({ stateOf }, file) => !(file in stateOf("GFS").output),

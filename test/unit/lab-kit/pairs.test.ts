@@ -20,6 +20,7 @@ export default protocol({
     retry: { title: "Retry", statement: "A repeats a payment.", section: "§1", protects: "paid" },
     dedupe: { title: "Count once", statement: "B ignores a repeat.", section: "§2", protects: "once" },
     stop: { title: "Trust the receipt", statement: "A does not pay again later.", section: "§3", protects: "once" },
+    forget: { title: "Cancel the reminder", statement: "A sets no reminder.", section: "§4", protects: "once" },
   },
   init: () => ({ asked: false, done: false, count: 0 }),
   requests: ({ asked }, self) => (self === "A" && !asked ? [{ type: "pay" }] : []),
@@ -42,6 +43,8 @@ export default protocol({
     Again: (state) => ({ ...state, count: state.count + 1 }),
     Receipt: (state, _, from, here) => {
       if (!here.rules.stop) here.setTimer("later", 900);
+      if (!here.rules.forget) here.setTimer("later", 900);
+      here.cite("forget");
       return { ...state, done: true };
     },
   },
@@ -99,6 +102,16 @@ describe("a pair", () => {
           beat.to >= side.decidedAt,
         );
     }
+  });
+
+  it("marks the step that sets a timer as the decision, and not whichever step the timer displaces", () => {
+    const { kept, broken } = pairOf(
+      playCue(lab, { lab: lab.id, scenario: "calm" }, {}),
+      lab.rules.find(({ id }) => id === "forget")!,
+      { decisions: ["No reminder", "A reminder"] },
+    )!;
+    const received = [kept, broken].map(({ run, decidedAt }) => run.events[decidedAt - 1]?.packet?.from);
+    expect([kept.decidedAt, broken.decidedAt, ...received]).toEqual([3, 3, "B", "B"]);
   });
 
   it("does not exist for a run that never needs the rule", () => {

@@ -91,7 +91,7 @@ export default defineStudy<Settings>({
       question: "How many confirmations make a payment safe?",
       claim:
         "Against an attacker with 10% of the CPU power, each confirmation divides the risk by about four. Against 30%, it removes only about a quarter.",
-      over: { parameter: "z", measure: "success", values: depths, by: "q", among: [10, 30, 45] },
+      over: { parameter: "z", measure: "success", values: depths, by: "q", among: [10, 30] },
       chart: { y, name: (share) => `Attacker has ${String(share)} %` },
       controls: ["method"],
       headline: ({ print, settings: { z } }) =>

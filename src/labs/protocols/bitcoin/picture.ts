@@ -112,6 +112,7 @@ function verdict(branch: Branch, tip: Block | undefined, hasFork: boolean, view:
   if (tip.id.startsWith("X") && containsBlock(view.stateOf("Attacker").secret, tip.id)) return say(`${length}, secret`);
   const depth = confirmations(chain) > 0 ? `the payment has ${formatCount(confirmations(chain), "confirmation")}` : "";
   if (!containsBlock(blocks, tip.id)) return say(length, "strong", tip.parent === tipOf(chain) ? depth : "");
+  if (!containsBlock(chain, tip.id) && tip.height === chain.length) return say(`${length}, tied`);
   if (!containsBlock(chain, tip.id))
     return say(`${length}, ${tip.height < chain.length ? "loses" : "set aside"}`, "bad");
   const hasRival = blocks.some(({ id }) => !containsBlock(chain, id));

@@ -44,6 +44,9 @@ export const narration: Narration<CopsTypes> = {
     Put: ({ write }, from, step) => {
       const [entry] = committedEntries(step);
       if (!entry) return `${step.self} recognises ${from}'s write as a retry, and repeats its answer.`;
+      const released = step.sent.find(({ message }) => message.type === "DepOk");
+      if (released)
+        return `${step.self} commits a new version, ${formatVersion(entry)}, and lets it satisfy ${released.to}'s dependency check.`;
       const after = write.deps.length > 0 ? `, which depends on ${namesOf(write.deps)}` : "";
       return `${step.self} commits a new version, ${formatVersion(entry)}${after}. It answers ${from} at once and replicates later.`;
     },
@@ -74,7 +77,7 @@ export const narration: Narration<CopsTypes> = {
     DepCheck: (need, from, { self, sent }) =>
       sent.length > 0
         ? `${self} answers ${from}'s dependency check for ${formatVersion(need)} at once.`
-        : `${self} does not have ${formatVersion(need)} yet, so ${from} has to wait for its answer.`,
+        : `${self} has not committed ${formatVersion(need)} yet, so ${from} has to wait for its answer.`,
     DepOk: (need, _, step) =>
       committedEntries(step).length > 0
         ? `${step.self} commits ${namesOf(committedEntries(step))}, now that its check for ${formatVersion(need)} has returned.${describeConsequences(step)}`

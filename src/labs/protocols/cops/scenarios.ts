@@ -169,7 +169,10 @@ export const scenarios: Readonly<Record<string, Scenario<CopsTypes>>> = {
       cue.deliver("PutAfter", "E1", "W1"),
       cue.deliver("PutAfter", "W1", "E1"),
     ],
-    moments: { diverged: { title: "The datacentres disagree", when: receives("Stored", "Alice") } },
+    moments: {
+      diverged: { title: "The datacentres disagree", when: receives("Stored", "Alice") },
+      resolved: { title: "W1 receives Bob's write", when: receives("PutAfter", "W1") },
+    },
     claim: "The writes arrived in opposite orders, but both datacentres show the one with the higher version number.",
     shows: (run) => ["W1", "E1"].every((node) => valueAt(run, node, "event") === "10 pm"),
     tryNext: { text: "Show whichever write arrived last", breakRule: "lastWriter" },

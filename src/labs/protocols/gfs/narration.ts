@@ -34,7 +34,7 @@ export const narration: Narration<GfsTypes> = {
         : `${step.self} ignores the master's late reply.`,
     Read: ({ version }, client, { self, before, sent }) =>
       sent.length > 0
-        ? `${self} has version ${before.version} and ${client} asks for version ${version}, so it serves the read.`
+        ? `${self} serves ${client}'s read${before.version < version ? " from its stale replica" : ""}.`
         : `${self} refuses ${client}'s read, because it has only version ${before.version}.`,
     Data: ({ chunk }, from, { self, before, after }) =>
       before.reader?.waiting && !after.reader?.waiting

@@ -196,7 +196,15 @@ function trail(view: Facts): BoardArrow[] {
     if (!message || !envelope) return [];
     const { from, to } = envelope;
     if (message.type === "Data")
-      return [{ id: "read", from: portOf(from), to, text: formatRecords(message.chunk) || "nothing", weight: "thin" }];
+      return [
+        {
+          id: "read",
+          from: portOf(from),
+          to: `${to} is told`,
+          text: formatRecords(message.chunk) || "nothing",
+          weight: "thin",
+        },
+      ];
     const look = stepsOfFigure[message.type];
     const owner = "client" in message ? message.client : message.type === "Lease" ? to : from;
     if (!look || owner !== start?.node) return [];

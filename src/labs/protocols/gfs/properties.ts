@@ -70,9 +70,12 @@ export function findDifferentReplicas(run: Cluster) {
     const offset = Number(at);
     if (mutations.some(([other, later]) => other === at && later.version > version)) continue;
     if (!run.stateOf(client).succeeded.some((one) => one.attempt === attempt && one.offset === offset)) continue;
-    const [first = "", ...others] = currentReplicas(run);
-    const other = others.find((id) => run.stateOf(id).chunk[offset] !== run.stateOf(first).chunk[offset]);
-    if (other !== undefined) return { first, other, offset };
+    // Neighbours are compared, so that the picture's line between the two crosses no other replica.
+    const replicas = currentReplicas(run);
+    for (const [nth, other] of replicas.entries()) {
+      const first = replicas[nth - 1] ?? other;
+      if (run.stateOf(other).chunk[offset] !== run.stateOf(first).chunk[offset]) return { first, other, offset };
+    }
   }
   return undefined;
 }

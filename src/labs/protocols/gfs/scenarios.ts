@@ -108,6 +108,10 @@ export const scenarios: Readonly<Record<string, Scenario<GfsTypes>>> = {
         when: (step) => step.node === "Bob" && sends("Write")(step),
       },
       overtaken: { title: "Write 2 reaches S3 first", when: receives("Apply", "S3") },
+      late: {
+        title: "Write 1 reaches S3 too late",
+        when: (step) => receives("Apply", "S3")(step) && chunkOf("S3", step.previous) === "Bob",
+      },
       done: { title: "Bob's write succeeds", when: succeeded("Bob") },
     },
     claim: "S3 did not apply write 1 after write 2, so all three replicas end with Bob's data.",

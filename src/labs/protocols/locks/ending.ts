@@ -9,7 +9,7 @@ const beliefs: Readonly<Partial<Record<State["phase"], string>>> = {
 };
 
 export const ending: Ending<ChubbyTypes> = {
-  observe({ states, stateOf }) {
+  observe({ states, stateOf, steps }) {
     const applied = Object.values(states).flatMap((state) => state.applied);
     const newest = applied.toSorted((a, b) => a.generation - b.generation).at(-1);
     const last = applied.at(-1);
@@ -22,7 +22,9 @@ export const ending: Ending<ChubbyTypes> = {
     return clients.map((client) => {
       const { phase } = stateOf(client);
       const isWrong = holders.indexOf(client) > 0;
-      const text = isWrong ? "believes so too" : (beliefs[phase] ?? "does not have the lock");
+      const lastRequest = steps.findLast(({ node, request }) => node === client && request)?.request;
+      const otherwise = lastRequest?.type === "release" ? "has released the lock" : "does not have the lock";
+      const text = isWrong ? "believes so too" : (beliefs[phase] ?? otherwise);
       return { who: client, text, isWrong, isWaiting: phase === "asking" };
     });
   },

@@ -33,6 +33,13 @@ export const narration: Narration<ChubbyTypes> = {
       write: { command: "Write to the file server", event: `${self} sends a write to the file server.` },
       release: { command: "Release the lock", event: `${self} releases the lock.` },
     })[type],
+  summary: ({ kind, node, stateOf }, { rules }) => {
+    if (kind !== "restart" || node !== "Master") return undefined;
+    const { holder, until } = stateOf("Master");
+    if (!holder) return { sentence: "A new master takes over." };
+    const lease = rules.extend ? `runs until ${formatSeconds(until)}` : "is over";
+    return { sentence: `A new master takes over, and assumes that ${holder.client}'s lease ${lease}.` };
+  },
   requested: ({ type }, { self, after, sent }) => {
     if (type === "acquire") return `${self} asks the master for the lock.`;
     if (sent.length === 0) return `${self} does not ${type}, because its local lease has ended.`;

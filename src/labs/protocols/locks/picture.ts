@@ -74,9 +74,14 @@ function clientLane(client: string, view: Facts): BoardSpan[] {
 
 /** The writes that have reached the file server, in order. */
 const writesOf = ({ steps }: Facts) =>
-  steps.flatMap(({ message, envelope, cited }) =>
+  steps.flatMap(({ message, envelope, cited, stateOf }) =>
     envelope && message?.type === "Write"
-      ? { ...message, client: envelope.from, refused: cited.includes("sequencer") }
+      ? {
+          ...message,
+          client: envelope.from,
+          refused: cited.includes("sequencer"),
+          isLate: message.sequencer < stateOf("Master").generation,
+        }
       : [],
   );
 
@@ -140,7 +145,9 @@ function filesOf({ generation, overwritten }: State, view: Facts): Mark {
   const [latest, previous] = applied
     .toReversed()
     .map((one) => ({ text: `“${dayOf(one.sequencer)}”`, tint: one.client }));
-  const seen = view.rules.sequencer && latest ? `has seen sequencer ${generation}` : "";
+  // In the story of a delayed write, the note would give away who stops it.
+  const isInSuspense = isAboutWrite(view) && view.inFlight.some(({ message }) => message.type === "Write");
+  const seen = view.rules.sequencer && latest && !isInSuspense ? `has seen sequencer ${generation}` : "";
   const note = overwritten
     ? ({ ...previous, state: "discarded" } as const)
     : ({ text: seen, short: seen && `seen ${generation}`, state: seen ? "empty" : "unused" } as const);
@@ -152,7 +159,7 @@ export function picture(_: unknown, view: Facts): Board<ChubbyTypes["message"]> 
   const { stateOf } = view;
   const writes = writesOf(view);
   const late = lateReply(view);
-  const isLate = (writes.at(-1)?.sequencer ?? Infinity) < stateOf("Files").generation;
+  const isLate = writes.at(-1)?.isLate === true;
   const [a, b] = clients.map((id) => clientOf(id, stateOf(id), view));
   const files = filesOf(stateOf("Files"), view);
   const below = view.live

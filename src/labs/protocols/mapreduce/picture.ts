@@ -104,7 +104,7 @@ function mapWorkers(view: Facts): Pin[] {
     const isSuspect = view.stateOf("Master").failed.includes(id) && (own.length > 0 || !findLostOutput(view));
     const work =
       !view.connected(id, "Master") && !view.down.includes("Master") ? "silent" : own.length > 0 ? "map" : "no task";
-    const role = view.down.includes(id) ? "crashed" : isSuspect ? "presumed dead" : work;
+    const role = view.down.includes(id) ? "crashed" : isSuspect ? "written off" : work;
     return [
       pin([from + 0.004, to - 0.004], [0.18, 0.41], server(id, { role, holds: space() })),
       ...own.flatMap((one, nth) => mapTask(one, from + nth * width + 0.011, width - 0.022, view)),

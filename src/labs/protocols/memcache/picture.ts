@@ -39,7 +39,7 @@ function deedOf(step: Event, view: Facts): string | undefined {
     case "Delete": {
       const before = previous.stateOf(node);
       if (isEmpty(before)) return undefined;
-      return before.token ? `cancels ${leaseName(before.token, view)}` : "deletes";
+      return before.token && view.rules.leases ? `cancels ${leaseName(before.token, view)}` : "deletes";
     }
     case "Set":
       return `${isRefusal(step) ? "offers" : "stores"} ${quoted(message.value)}${message.value === step.stateOf("DB").value ? "" : ", late"}`;
@@ -135,13 +135,15 @@ export function picture(_: unknown, view: Facts): Board<MemcacheTypes["message"]
   const servers = view.nodes.filter((id) => !webServers.includes(id) && (id !== "Gutter" || usesGutter));
   const reach = servers.length > 2 ? 0.16 : 0.19;
   const centres: Readonly<Record<string, number>> = view.nodes.includes("Replica")
-    ? { Gutter: 0.16, Pool: 0.84, Replica: 0.24, DB: 0.76 }
+    ? { Gutter: 0.16, Pool: 0.84, Replica: 0.76, DB: 0.24 }
     : { Gutter: 0.16 };
   const cards = servers.map((id) => {
     const x = centres[id] ?? 0.5;
     const holds = cell(`${id} value`, contentOf(id, episode, view));
     const queries = view.steps.filter(({ node, message }) => node === id && message?.type === "Select").length;
-    const look = { holds, name: names[id], nameAt: "above", role: queries > 1 ? `${queries} queries` : "" } as const;
+    const region = id === "DB" && view.nodes.includes("Replica") ? "master region" : "";
+    const role = queries > 1 ? `${queries} queries` : region;
+    const look = { holds, name: names[id], nameAt: "above", role } as const;
     const across = [x - reach, x + reach] as const;
     return isDatabase(id) ? pin(across, [0, 0.28], store(id, look)) : pin(across, [0.76, 1], server(id, look));
   });

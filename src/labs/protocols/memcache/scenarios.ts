@@ -245,6 +245,7 @@ export const scenarios: Readonly<Record<string, Scenario<MemcacheTypes>>> = {
         meanwhile: "Ann writes, deletes the key, reloads the page and misses.",
         when: receives("Marker", "Ann"),
       },
+      read: { title: "Ann reads her own write", when: receives("Row", "Ann") },
       cleared: { title: "The marker is removed", when: receives("Delete", "Pool") },
     },
     claim: "The marker sent Ann's miss to the master database, so she read her own write before the replica had it.",

@@ -57,14 +57,15 @@ function lookOf(partition: string, { holders, computing, lost }: Partitions, vie
   const rdd = rddOf(partition, view);
   const records = (holder && view.stateOf(holder).stored[partition]) || results[partition];
   const listed = view.settings.program === "shuffle" && records ? records.join(", ") || "none" : undefined;
-  const sign = partition in results ? "success" : undefined;
+  const isReturned = partition in results;
+  const sign = isReturned && !view.violation ? "success" : undefined;
   if (checkpoints?.[partition]) return { state: "context", text: "on disk", short: "disk", sign };
   if (holder && job === "failed" && givenUp.includes(holder))
     return { state: "wrong", text: `lost with ${holder}`, short: "×" };
   if (holder) return { tint: holder, text: listed ? `${holder} has ${listed}` : `on ${holder}`, short: holder, sign };
   if (worker) return { state: "pending", tint: worker, text: worker };
   if (lost.includes(partition)) return { state: "wrong", text: "lost", short: "×" };
-  if (sign) return { state: "selected", text: listed ?? "done", short: "", sign };
+  if (isReturned) return { state: "selected", text: listed ?? "done", short: "", sign };
   return rdd.via ? { state: "empty" } : { state: "context", text: "on disk", short: "file" };
 }
 

@@ -6,7 +6,7 @@ import { card, type StaticFigure, step } from "./figure";
 const hueOf = { east: "blue", west: "orange" } as const satisfies Record<string, Hue>;
 const columns = [85, 240, 395] as const;
 const note = (y: number, words: string): Marks => text({ x: 240, y }, words, { align: "middle", size: 15 });
-const proposer = (x: number, value: keyof typeof hueOf, title = "A proposer"): Marks =>
+const proposer = (x: number, value: keyof typeof hueOf, title = "Proposer"): Marks =>
   card({ x, y: 40 }, 136, [title, value], hueOf[value]);
 
 export const oneAcceptorFigure: StaticFigure = {

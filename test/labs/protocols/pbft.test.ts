@@ -2,6 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { Recording } from "../../../src/kernel/recording";
 import { cue } from "../../../src/lab-kit/public/kit-cues";
+import { playCue } from "../../../src/lab-kit/story/cue-run";
+import { pairOf } from "../../../src/lab-kit/story/pair";
 import { pbft } from "../../../src/labs/index";
 import type { Message, PbftNode, Request } from "../../../src/labs/protocols/pbft/state";
 import { scriptedRun, violatedIn } from "../scripted-run";
@@ -96,4 +98,14 @@ it("does not make a quorum out of a duplicated view-change message, except in a 
       .some(({ message }) => expect.objectContaining({ type: "NewView" }).asymmetricMatch(message));
   };
   expect([true, false].map(beginsView)).toEqual([false, true]);
+});
+
+describe("the switch on signed proofs", () => {
+  it("marks the arrival of the liar's report as its decision", () => {
+    const shown = playCue(pbft, { lab: pbft.id, scenario: "false-witness" }, {});
+    const rule = pbft.rules.find(({ id }) => id === "proof")!;
+    const { kept, broken } = pairOf(shown, rule, { decisions: ["Rejects", "Believes"] })!;
+    const senders = [kept, broken].map(({ run, decidedAt }) => run.events[decidedAt - 1]?.packet?.from);
+    expect(senders).toEqual(["R3", "R3"]);
+  });
 });

@@ -181,7 +181,7 @@ function label(message: Message): MessageLook {
     case "Copy":
       return { detail: message.history.map(sequenceOf).join(", "), says: "my history", tint: "update" };
     case "Crashed":
-      return { name: "Crash notice" };
+      return { name: "Crash notice", says: "not responding" };
     case "NewPredecessor":
       return message.previous === null
         ? { name: "New head", says: "you are the head" }

@@ -111,6 +111,17 @@ const nextUpdates = (view: Facts): readonly object[] =>
     update,
   }));
 
+const latestReplier = ({ steps }: Facts): NodeId | undefined =>
+  steps.findLast((step) => !isRead(step) && step.recorded.some(({ type }) => type === "answer"))?.node;
+
+/** Returns the tail, unless it is down or no running server has the update. */
+function expectedReplier(write: Step<ChainTypes>, { nodes, down, stateOf }: Facts): NodeId | undefined {
+  const tail = stateOf(master).chain.at(-1);
+  if (write.node === undefined || tail === undefined || down.includes(tail)) return undefined;
+  const update = lastUpdate(write.stateOf(write.node));
+  return nodes.some((node) => !down.includes(node) && stateOf(node).history.includes(update)) ? tail : undefined;
+}
+
 /** The clients on either side of the master, and the arrows of their latest update and query. */
 function clientsOf(view: Facts): { readonly figures: Mark; readonly arrows: MarkList<BoardArrow> } {
   const { chain } = view.stateOf(master);
@@ -123,7 +134,7 @@ function clientsOf(view: Facts): { readonly figures: Mark; readonly arrows: Mark
     query?.node !== undefined &&
     seen?.length === view.stateOf(query.node).history.length &&
     query === view.steps.findLast((step) => isRead(step) || isUpdate(step));
-  const replier = view.rules.tailReplies ? chain.at(-1) : write?.node;
+  const replier = write && (isSaved ? latestReplier(view) : expectedReplier(write, view));
   const figures = row(
     [
       person("Writer", {

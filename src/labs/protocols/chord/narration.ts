@@ -11,12 +11,14 @@ import {
 } from "./state";
 
 /** Describes what a node did with a lookup, as a verb phrase. */
-function describeRouting({ self, after, sent }: NodeStep<ChordTypes>, id: number, asker: NodeId): string {
+function describeRouting({ self, before, after, sent }: NodeStep<ChordTypes>, id: number, asker: NodeId): string {
   const query = id === ringIdOf(asker) ? `the lookup for ${asker}'s successor` : `the lookup for key ${id}`;
   for (const { to, message } of sent) {
     if (message.type === "FindSuccessor") return `${asker === self ? "sends" : "forwards"} ${query} to ${to}`;
-    if (message.type === "Successor")
-      return `tells ${to} that ${id === ringIdOf(to) ? "its successor is" : `key ${id} belongs to`} ${message.successors[0] ?? self}`;
+    if (message.type !== "Successor") continue;
+    const subject = id === ringIdOf(to) ? "its successor is" : `key ${id} belongs to`;
+    const adoptsAsker = after.successors[0] === to && !before.successors.includes(to);
+    return `tells ${to} that ${subject} ${message.successors[0] ?? self}${adoptsAsker ? `, and points to ${to} at once` : ""}`;
   }
   return asker === self && after.lookup?.found
     ? `finds that key ${id} belongs to ${after.lookup.found}`

@@ -41,6 +41,9 @@ function turnOf(id: number, { nodes }: Facts): number {
   return ((next - 1 + (share < 1 ? clamp(share, 0.3, 0.7) : 1)) / nodes.length + 1) % 1;
 }
 
+/** Labels below the ring must sit side by side, because the distance bars leave no room to stack them. */
+const isAtBottom = (turn: number): boolean => Math.abs(turn - 0.5) < 0.06;
+
 function ringTint(node: NodeId, rings: Rings): string | undefined {
   const at = rings.length > 1 ? rings.findIndex((one) => one.includes(node)) : -1;
   return at < 0 ? undefined : (["lookup", "key"][at] ?? `ring ${at}`);
@@ -106,7 +109,11 @@ function keyMarks(key: number, path: readonly NodeId[], isFound: boolean, view: 
       ],
       { tint: "key" },
     ),
-    pin(turn + 0.008, 1.36, cell("key", { text: `key ${key}`, tint: "key", shape: "pill", size: "small" })),
+    pin(
+      turn + (isAtBottom(turn) ? -0.02 : 0.008),
+      1.36,
+      cell("key", { text: `key ${key}`, tint: "key", shape: "pill", size: "small" }),
+    ),
     ...arcs,
     ...origins,
   ];
@@ -124,7 +131,8 @@ function answerPin(node: NodeId, rings: Rings, view: Facts): Pin {
 
 /** Marks the last running node to which the query was sent, if that node has no successor left to try. */
 function deadEndPins(lookup: Lookup | undefined, view: Facts): readonly Pin[] {
-  const hop = lookup?.found ? undefined : lookup?.hops.findLast(({ to }) => !view.down.includes(to));
+  if (!lookup || lookup.found || lookup.isJoin) return [];
+  const hop = lookup.hops.findLast(({ to }) => !view.down.includes(to));
   if (!hop) return [];
   const node = hop.to;
   const { successors, forwarded } = view.stateOf(hop.to);
@@ -217,6 +225,11 @@ const ownerLabel = ({ key, found }: Lookup, { nodes, stateOf }: Facts) =>
     ? label("owner", "has the key", { tone: "good" })
     : label("owner", "old answer", { tone: "bad" });
 
+function ownerPin(owner: NodeId, lookup: Lookup, view: Facts): Pin {
+  const turn = turnOf(ringIdOf(owner), view);
+  return pin(turn + (isAtBottom(turn) ? 0.035 : 0.02), 1.27, ownerLabel(lookup, view));
+}
+
 /** Sums up a lookup that has been answered. */
 function costOf({ key, path, found, isJoin }: Lookup, view: Facts): BoardFocus | undefined {
   if (found === undefined || isJoin || path.length < 3 || (view.live && view.down.length > 0)) return undefined;
@@ -244,9 +257,7 @@ export function picture(_: unknown, view: Facts): Board<Message> {
   const path = lookup && !lookup.isJoin ? lookup.path : [];
   const marks = [
     ...view.nodes.map((node) => nodePin(node, lookup, rings, view)),
-    lookup?.found !== undefined &&
-      !lookup.isJoin &&
-      pin(turnOf(ringIdOf(lookup.found), view) + 0.02, 1.27, ownerLabel(lookup, view)),
+    lookup?.found !== undefined && !lookup.isJoin && ownerPin(lookup.found, lookup, view),
     ...deadEndPins(lookup, view),
     ...answers.map((node) => answerPin(node, rings, view)),
     ...(hasKey && view.settings.lookups > 0

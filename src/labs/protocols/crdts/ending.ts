@@ -21,7 +21,9 @@ export const ending: Ending<CrdtTypes> = {
       const hasDiverged = nodes
         .map(stateOf)
         .some((other) => haveSameUpdates(other, replica) && valueText(other) !== valueText(replica));
-      return { who: node, face: faces[at], text: describe(replica), isWrong: hasDiverged || !hasCorrectCount(replica) };
+      // A counter has one right value, so a replica that shows it is not to blame for a disagreement.
+      const isWrong = replica.of === "counter" ? !hasCorrectCount(replica) : hasDiverged;
+      return { who: node, face: faces[at], text: describe(replica), isWrong };
     });
     // Two people who see the same wrong thing would crowd out the one who disagrees with them.
     return views.filter(({ text, isWrong }, at) => !isWrong || views.findIndex((other) => other.text === text) === at);

@@ -49,7 +49,7 @@ export default protocol<FlpTypes>({
         paper: "Asynchronous and deterministic, as in the paper",
         coin: "Processes can toss a coin",
         timeouts: "Processes have timeouts",
-        "no-crash": "No process crashes",
+        "no-crash": "Processes count on nobody crashing",
       },
     },
     rounds: { title: "Rounds", min: 1, max: 999, initial: 99, help: "The last round that a process may start." },

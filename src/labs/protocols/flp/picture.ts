@@ -216,7 +216,7 @@ function valencyCells(possible: readonly Value[], risks: readonly Risk[]): reado
     if (state === "unused") return cell(`risk ${value}`, { state, ...PILL });
     return cell(`risk ${value}`, {
       text,
-      short: risk ? `${valueName(value)}?` : `Only ${valueName(value)}`,
+      short: risk ? `Risk of ${valueName(value)}` : `Only ${valueName(value)}`,
       tint: `${value}`,
       state,
       ...PILL,

@@ -267,6 +267,7 @@ export const scenarios: Readonly<Record<string, Scenario<FlpTypes>>> = {
       deliverPreference("P1", "P3"),
     ],
     moments: {
+      voted: { title: "P3 hears P2 first, and votes", when: ({ node }) => node === "P3" },
       harmless: {
         title: "P1's preference arrives too late to matter",
         when: ({ envelope }) => envelope?.from === "P1" && envelope.to === "P3",

@@ -30,7 +30,7 @@ export default protocol<OneCopyTypes>({
         overlap: "A slow write",
         stale: "A quick write",
         session: "Readers change replica",
-        partition: "A partition",
+        partition: "A link that can be cut",
         converge: "Two writes",
         queues: "Four queue histories",
       },

@@ -36,7 +36,7 @@ function describeAgainstOneCopy(read: Call, state: State): string {
   if (!state.calls.some((call) => isWrite(call) && call.to === null))
     return `${reads}, which is what a single, unreplicated copy would hold.`;
   return read.value === state.london
-    ? `${reads}. That is allowed, but it pins Ann's dot before this read.`
+    ? `${reads}. That is allowed, although Ann's call has not returned.`
     : `${reads}. That is allowed: each call takes effect at one instant, its dot, and Ann's can come later.`;
 }
 

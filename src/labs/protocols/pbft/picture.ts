@@ -165,8 +165,7 @@ function routeOf(message: Message, from: NodeId, to: NodeId, view: Facts): Board
   const isAmongBackups = ![from, to].some((id) => id === view.nodes[0] || id === client);
   if (message.type === "PrePrepare" && from === view.settings.liar)
     return { from: `${from} says ${message.operation}`, text: requestName(message.operation) };
-  if (isAmongBackups && (message.type === "ViewChange" || message.type === "NewView"))
-    return { route: "arch", text: message.type === "ViewChange" ? "new primary?" : undefined };
+  if (isAmongBackups && (message.type === "ViewChange" || message.type === "NewView")) return { route: "arch" };
   if ((message.type !== "Prepare" && message.type !== "Commit") || state.role !== "replica") return undefined;
   const voters = votersAt(to, state, message.type, view);
   const pip = voters.includes(from) ? voters.indexOf(from) : voters.length;

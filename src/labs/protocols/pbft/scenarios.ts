@@ -309,14 +309,20 @@ export const scenarios: Readonly<Record<string, PbftScenario>> = {
       cue.request("R0", { type: "ask" }),
       cue.drop("PrePrepare", "R0", "R1"),
       cue.deliver("PrePrepare", "R0", "R2"),
-      ...["Prepare", "Commit"].map((type) => cue.deliver(type, "R2", "R0")),
+      ...["R1", "R0"].flatMap((to) => ["Prepare", "Commit"].map((type) => cue.deliver(type, "R2", to))),
+      cue.timer("R1"),
       cue.timer("R2"),
+      // R3's report arrives second, so that believing it would start the new view in the same step.
+      cue.deliver("ViewChange", "R2", "R1"),
       cue.request("R3", { type: "report", operation: "y" }),
       cue.deliver("ViewChange", "R3", "R1"),
     ],
     moments: {
       paid: { title: "R0 pays Ann", when: (after) => haveExecuted(after, "x", "R0") },
-      rejected: { title: "R1 rejects R3's unproven claim", when: receives("ViewChange", "R1") },
+      rejected: {
+        title: "R1 rejects R3's unproven claim",
+        when: (step) => receives("ViewChange", "R1")(step) && step.envelope?.from === "R3",
+      },
     },
     claim: "R3 had no signed votes to show, so R1 waited for honest reports and proposed “pay Ann” again.",
     tryNext: { text: "Accept claims without proof", breakRule: "proof" },

@@ -102,7 +102,7 @@ function markerName({ id, from, to, sent, received = sent }: Flight, nodes: read
 }
 
 /** Marks where a message is sent and received. A marker's ends are invisible, as is a receipt that is still to come. */
-function flightEnds(flight: Flight, { nodes, steps }: SnapshotView): readonly (Pin | Stroke)[] {
+function flightEnds(flight: Flight, { nodes, steps, inFlight }: SnapshotView): readonly (Pin | Stroke)[] {
   const { id, from, to, sent, received, message } = flight;
   const end = (name: string, time: number, node: NodeId, verb: string | false) => {
     const lane = nodes.indexOf(node);
@@ -110,7 +110,9 @@ function flightEnds(flight: Flight, { nodes, steps }: SnapshotView): readonly (P
     const text = `${verb} ${message.content}`;
     return pin(time, lane, cell(name, { text, short: verb, tint: message.content, size: "small" }));
   };
-  const due = steps.length + (message.type === "Marker" ? 1.4 : 1);
+  // Messages on one channel are drawn arriving in the order in which they were sent.
+  const ahead = inFlight.filter((other) => other.from === from && other.to === to && other.id < id);
+  const due = steps.length + 1 + 0.6 * Math.min(ahead.length, 2);
   return [
     end(`sent ${id}`, sent, from, "sends"),
     end(`received ${id}`, received ?? due, to, received !== undefined && "gets"),

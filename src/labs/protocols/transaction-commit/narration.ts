@@ -127,13 +127,16 @@ const requestText = ({ type }: Request, self: NodeId): ActionText =>
 
 function summarizeRestart(step: Step<CommitTypes>, { rules }: Run<CommitTypes>): StepSummary | undefined {
   const { kind, node, previous, stateOf } = step;
-  if (kind !== "restart" || node === undefined || !rules.disk) return undefined;
-  if (previous.stateOf(node).decision !== null || stateOf(node).decision !== "abort") return undefined;
-  return {
-    sentence: phrase`${node} restarts, finds no decision on its disk, and aborts.`,
-    reason: "Nobody can have been told to commit, so aborting is safe.",
-    usual: true,
-  };
+  if (kind !== "restart" || node === undefined) return undefined;
+  const stored = previous.stateOf(node).decision;
+  if (stored !== null) {
+    const sentence = phrase`${node} restarts, finds the decision to ${stored} on its disk, and announces it again.`;
+    return step.sent.length > 0 ? { sentence, usual: true } : undefined;
+  }
+  if (stateOf(node).decision !== "abort") return undefined;
+  const sentence = phrase`${node} restarts, finds no decision on its disk, and aborts.`;
+  if (!rules.disk) return { sentence, usual: true };
+  return { sentence, reason: "Nobody can have been told to commit, so aborting is safe.", usual: true };
 }
 
 const narration: Narration<CommitTypes> = {
@@ -183,7 +186,7 @@ function label(message: Message): MessageLook {
     }
     case "StoreVotes": {
       const votes = list(Object.entries(message.votes).map(([by, vote]) => ({ by, vote })));
-      return { name: "Phase 2a", detail: votes, says: `store: ${votes}` };
+      return { name: "Phase 2a", detail: votes, says: message.ballot === 0 ? `store: ${votes}` : "store these votes" };
     }
     case "StoredVotes":
       return { name: "Phase 2b", detail: `ballot ${message.ballot}`, says: "all stored" };

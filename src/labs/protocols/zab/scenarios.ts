@@ -278,6 +278,10 @@ export const scenarios: Readonly<Record<string, Scenario<ZabTypes>>> = {
     ],
     watch: "S1 is cut off before it proposes two balances. Watch what the next leader builds on.",
     moments: {
+      logged: {
+        title: "S1 logs two balances that nobody receives",
+        when: (after) => historyAt(after, "S1") === "110 130",
+      },
       succeeded: {
         title: "S2 leads epoch 2",
         meanwhile: "S2 and S3 give up on S1, and S2 becomes the leader of epoch 2.",

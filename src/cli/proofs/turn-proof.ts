@@ -7,6 +7,7 @@ import { clipOf } from "../../lab-kit/story/clip";
 import { applyVocabulary } from "../../views/presenter";
 import { clipPanels } from "./panels";
 import { emptyProof, error, type Proof } from "./proof";
+import { verdictOf, winOf } from "../../lab-kit/play/win";
 
 export function turnProof(lab: Lab, id: string, headline: string): Proof {
   const challenge = findChallenge(lab, id);
@@ -15,8 +16,8 @@ export function turnProof(lab: Lab, id: string, headline: string): Proof {
     const message = `The simulation has no challenge "${id}"; it has ${ids.join(", ") || "none"}.`;
     return { ...emptyProof, faults: [error(message)] };
   }
-  const { title, hint, lesson, property } = challenge;
-  const words = [`Goal: ${title}`, `Hint: ${hint}`, `Once won: ${lesson}`];
+  const { title, hint, property } = challenge;
+  const words = [`Goal: ${title}`, `Hint: ${hint}`];
   const notes = words.map((note) => applyVocabulary(note, lab.presenter));
   const start = startChallenge(lab, id);
   const opening = clipPanels(clipOf(start, start.cursor, start.cursor), headline, "last");
@@ -25,9 +26,10 @@ export function turnProof(lab: Lab, id: string, headline: string): Proof {
   // A scenario's goal may be impossible on purpose, which the reader proves with the checker.
   if (property !== undefined) return { panels: opening, notes: [...notes, "This goal was not solved."], faults: [] };
   const end = demonstrate(startDemonstration(lab, id));
+  const win = winOf(end);
   return {
     panels: [...opening, ...clipPanels(clipOf(end, end.from, end.cursor), "Show me", "last")],
-    notes,
+    notes: win ? [...notes, applyVocabulary(`Once won: ${verdictOf(win, lab.presenter)}`, lab.presenter)] : notes,
     faults: end.showing === undefined ? [] : [error("The challenge's own “showMe” does not win it.")],
   };
 }

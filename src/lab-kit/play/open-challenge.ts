@@ -8,6 +8,8 @@ import { playOpening } from "./opening";
 import { canBeShown } from "./show-me";
 import { startChallenge } from "./start";
 import { challengeOf, isAtRest, isManual, movesOf, outlookOf, rehearsalOf, rewind, truncate, type Turn } from "./turn";
+import { steppedValues } from "./steppers";
+import { findChallenge } from "./challenges";
 
 /** Plays one request, or else lets the system run, provided that the goal is still open afterwards. */
 function withDefaultOpening(start: Turn): Turn {
@@ -23,9 +25,13 @@ function withDefaultOpening(start: Turn): Turn {
   return start;
 }
 
-/** The opening lies ahead of the cursor, like steps that were rewound, so the user's first move replaces the rest. */
-export function openChallenge(lab: Lab, id: string, won: readonly string[] = []): Turn {
-  const start = startChallenge(lab, id, won);
+/**
+ * The opening lies ahead of the cursor, like steps that were rewound, so the user's first move replaces the rest. The
+ * wins and the steppers' values carry over from the `previous` turn.
+ */
+export function openChallenge(lab: Lab, id: string, previous?: Turn): Turn {
+  const parameters = previous && { ...steppedValues(previous), ...findChallenge(lab, id)?.parameters };
+  const start = startChallenge(lab, id, previous?.won, parameters && { parameters });
   const opened = challengeOf(start)?.opening || isManual(start) ? start : withDefaultOpening(start);
   return { ...opened, cursor: opened.from };
 }

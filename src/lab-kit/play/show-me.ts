@@ -5,6 +5,8 @@ import { findChallenge } from "./challenges";
 import { isPossible } from "./moves";
 import { restartRoute, startChallenge, startingPoint } from "./start";
 import { act, advance, isAtRest, movesOf, rehearsalOf, truncate, type Turn } from "./turn";
+import { steppedValues } from "./steppers";
+import type { RunSetup } from "../../kernel/model";
 
 /** A strategy that needs more moves or steps than these is going round in circles. */
 const MOVES_MAX = 30;
@@ -41,18 +43,28 @@ export const canBeShown = (turn: Turn, id: string): boolean =>
   demonstrate({ ...rehearsalOf(turn), challenge: id, showing: id }, REHEARSAL_STEPS).showing === undefined;
 
 /** Begins a demonstration at the challenge's start, without the first of any rules that guard its goal. */
-export function startDemonstration(lab: Lab, id: string, won: readonly string[] = []): Turn {
+export function startDemonstration(
+  lab: Lab,
+  id: string,
+  won: readonly string[] = [],
+  parameters: RunSetup["parameters"] = {},
+): Turn {
   const { from, off, guards: [guard] = [] } = findChallenge(lab, id) ?? {};
   const changes = guard === undefined ? {} : { off: [...(off ?? startingPoint(lab, from).scenario.off), guard] };
-  return { ...startChallenge(lab, id, won, changes), showing: id };
+  return { ...startChallenge(lab, id, won, { ...changes, parameters }), showing: id };
 }
 
-/** Begins a demonstration: from the cursor if a rehearsal succeeds there, and otherwise from the challenge's start. */
+/**
+ * Begins a demonstration: from the cursor if a rehearsal succeeds there, and otherwise from the challenge's start. The
+ * steppers keep their values if the solution works with them.
+ */
 export function showMe(turn: Turn, id: string): Turn {
   const challenge = turn.eligible.find((one) => one.id === id);
   if (challenge && !challenge.reached(turn) && canBeShown(turn, id))
     return { ...truncate(turn), challenge: id, showing: id, wonAt: undefined, blockedBy: undefined, replay: undefined };
-  return challenge?.route
-    ? { ...restartRoute(turn, challenge), showing: id }
-    : startDemonstration(turn.lab, id, turn.won);
+  if (challenge?.route) return { ...restartRoute(turn, challenge), showing: id };
+  const stepped = steppedValues(turn);
+  const start = startDemonstration(turn.lab, id, turn.won, stepped);
+  const isUsable = Object.keys(stepped).length === 0 || canBeShown(start, id);
+  return isUsable ? start : startDemonstration(turn.lab, id, turn.won);
 }

@@ -1,6 +1,7 @@
 // Validates what `situation` and the functions in `play` return. Users' files run without type-checking.
 import { isObject } from "../../base/json";
-import type { Move, Nudge, Outlook } from "./contract";
+import { faces } from "./check-prop";
+import type { Move, Nudge, Observation, Outlook, WinReport } from "./contract";
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const fieldTests = {
@@ -50,4 +51,21 @@ export function validNudge(nudge: Nudge | undefined): Nudge | undefined {
   // Files that were written before `restart` existed ask for the button with these words.
   const restart = nudge.restart ?? nudge.text.includes("Start over");
   return { ...nudge, move: validMove(nudge.move), ...(restart && { restart }) };
+}
+
+export function validObservation(observation: Observation, malformed: string): Observation {
+  const { who, text, face } = observation;
+  if (typeof who !== "string" || typeof text !== "string")
+    throw new Error(malformed);
+  if (face !== undefined && !faces.includes(face)) throw new Error(`A face must be one of: ${faces.join(", ")}.`);
+  return observation;
+}
+
+export function validWinReport(report: WinReport | undefined): WinReport | undefined {
+  if (!report) return undefined;
+  const { title, text, on = [], told = [] } = report;
+  if (!isText(title) || !isText(text) || !Array.isArray(on) || !on.every(isText) || !Array.isArray(told))
+    throw new Error("“won” must return { title, text } or undefined, with “on” and “told” as lists.");
+  for (const one of told) validObservation(one, "A win's “told” must be a list of { who, text }.");
+  return report;
 }

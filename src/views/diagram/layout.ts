@@ -7,6 +7,6 @@ export interface HitTarget extends PictureTarget {
   readonly rect: Rect;
   /** The text of the button that free play shows above the target. */
   readonly prompt?: string;
-  /** Set if that button takes the target's own place instead, as on a phone. */
-  readonly inPlace?: { readonly tint: string | undefined };
+  /** Set if that button takes the target's own place instead: tinted on a phone, and plain in an unused cell. */
+  readonly inPlace?: { readonly tint: string | undefined } | "plain";
 }

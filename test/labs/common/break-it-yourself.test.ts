@@ -34,7 +34,7 @@ function counterexample(id: string, ruleId: string): PlayerState {
 const effectsOf = (state: PlayerState) =>
   recordingOf(state).events.map(({ action, at, node, sent }) => [action.type, at, node, sent]);
 
-const outcomeIn = (state: TurnState) => outcomeOf(state, state.lab.presenter, false);
+const outcomeIn = (state: TurnState) => outcomeOf(state, state.lab.presenter);
 const hintIn = (state: TurnState) => outcomeIn(update(state, { kind: "hint" }));
 const nextMoveIn = ({ mode }: TurnState) => hintOf(mode.turn)?.move;
 

@@ -40,7 +40,7 @@ function randomStart(lab: Lab, dice: Dice): Turn {
 }
 
 /** Picks the kind of move first, so that the many links and messages do not crowd out the rest. */
-function randomMove(turn: Turn, dice: Dice): Move | undefined {
+export function randomMove(turn: Turn, dice: Dice): Move | undefined {
   const moves = allMoves(turn);
   const { offer } = outlookOf(turn);
   if (offer && dice.below(5) === 0) return offer;

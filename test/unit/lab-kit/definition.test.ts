@@ -59,7 +59,7 @@ it.each([
   ['scenarios: { s: { title: "S" } }, play: { from: "s#late" }', "play.from: there is no moment “late”"],
   ["play: { values: { rounds: 9 } }", "play.values: there is no key “rounds”"],
   ["play: { suspectsAfter: 9 }", "needs “onCrash”"],
-  ['play: { challenges: { c: { title: "C", hint: "H" } } }', "play.challenges.c needs “lesson”"],
+  ['play: { challenges: { c: { title: "C", hint: "H" } } }', "play.challenges.c needs “reached”"],
   ["timerDrift: 0", "needs “times”"],
 ])("rejects %s", (more, problem) => expect(() => define(more)).toThrow(problem));
 

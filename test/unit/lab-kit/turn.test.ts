@@ -304,13 +304,6 @@ it("records each change of headline once, and forgets the moves that a new one r
   expect(movesOf(play(rewind(crashed, 0), ping, ping)).map(({ move }) => move)).toEqual([ping, ping]);
 });
 
-it("says that a goal has been reached, since it has no lesson of its own", () =>
-  expect(challengeOf(goal())).toMatchObject({
-    title: "Overdo it",
-    lesson: "You have reached the goal.",
-    manual: true,
-  }));
-
 it("restores a win whether or not the saved turn names its challenge, but only if its scenario offers it", () => {
   const turn = attempt(ping, ping);
   const wins = (challenge?: string) => restoreTurn(turn, { ...saveTurn(turn), challenge }).won;

@@ -9,6 +9,7 @@ import {
   type PlayView,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import { findReversal } from "./properties";
 import { requestsOf } from "./protocol";
@@ -158,6 +159,25 @@ function nudgeToAbandon({ stateOf, connected }: Facts): Nudge<Request> {
     : { text: "A and B cannot hear each other. What if both found a block?" };
 }
 
+/** Returns a block that an honest miner has found, but that is no longer in its own chain. */
+const abandonedBlock = ({ stateOf }: Facts) =>
+  miners.flatMap((miner) =>
+    stateOf(miner)
+      .blocks.filter(({ id }) => id.startsWith(miner) && !containsBlock(stateOf(miner).chain, id))
+      .map(({ id }) => ({ miner, id })),
+  )[0];
+
+function describeAbandonment(view: Facts): WinReport | undefined {
+  const block = abandonedBlock(view);
+  return (
+    block && {
+      title: `${block.miner} abandons ${block.id}`,
+      text: `${block.miner} found block ${block.id} itself, but has switched to the branch that ends in ${tipOf(view.stateOf(block.miner).chain)}.`,
+      on: [block.miner],
+    }
+  );
+}
+
 export const play: FreePlay<BitcoinTypes> = {
   requests: (node, { stateOf }) =>
     hasFailed(stateOf(node))
@@ -174,7 +194,6 @@ export const play: FreePlay<BitcoinTypes> = {
       from: "chain#0",
       opening: buyGoods,
       nudge: nudgeToDoubleSpend,
-      lesson: "A payment is never final, but each confirmation demands a longer run of luck from the attacker.",
       waives: ["majority"],
       reached: (view) => {
         const node = findReversal(view);
@@ -200,11 +219,8 @@ export const play: FreePlay<BitcoinTypes> = {
       from: "chain#0",
       opening: buyGoods,
       nudge: nudgeToAbandon,
-      lesson: "A miner gives up even its own block for a longer chain, which is how forks are settled.",
-      reached: ({ stateOf }) =>
-        miners.some((miner) =>
-          stateOf(miner).blocks.some(({ id }) => id.startsWith(miner) && !containsBlock(stateOf(miner).chain, id)),
-        ),
+      reached: (view) => abandonedBlock(view) !== undefined,
+      won: describeAbandonment,
       showMe: [
         { kind: "cut", links: [["A", "B"]] },
         ask("A", "mine"),

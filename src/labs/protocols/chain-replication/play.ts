@@ -9,6 +9,7 @@ import {
   type PlayView,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import { missingUpdates, staleReadsIn } from "./properties";
 import { type ChainTypes, master, nextUpdate, queryResult, type Request, updatesText } from "./state";
@@ -204,13 +205,14 @@ function exposedUpdates({ nodes, played }: ChainView): readonly number[] {
   return shared.filter((update) => !complete.includes(update));
 }
 
-function hasLostSharedUpdate(view: ChainView): boolean {
+function lostSharedUpdates(view: ChainView): readonly number[] {
   const { nodes, stateOf, inFlight } = view;
   const surviving = [
     ...nodes.flatMap((id) => stateOf(id).history),
     ...inFlight.flatMap(({ message }) => (message.type === "Update" ? message.updates : [])),
   ];
-  return nodes.some((id) => stateOf(id).member) && exposedUpdates(view).some((update) => !surviving.includes(update));
+  const lost = new Set(exposedUpdates(view).filter((update) => !surviving.includes(update)));
+  return nodes.some((id) => stateOf(id).member) ? [...lost] : [];
 }
 
 function nudgeToLoss(view: ChainView): Nudge<Request> | undefined {
@@ -239,6 +241,24 @@ function nudgeToOldTail({ nodes, stateOf }: ChainView): Nudge<Request> {
     : { text: `${removed} does not know that it was removed. What could it miss?` };
 }
 
+function describeRescue({ played }: ChainView): WinReport | undefined {
+  const { message, envelope } = played.at(-1) ?? {};
+  if (message?.type !== "Update" || !envelope) return undefined;
+  const updates = updatesText(message.updates);
+  return {
+    title: `${envelope.from} resends ${updates}`,
+    text: `A server crashed after storing the update. ${envelope.from} had kept its own copy of ${updates}, and has resent it to its new successor, ${envelope.to}.`,
+  };
+}
+
+function describeLoss(view: ChainView): WinReport {
+  const updates = updatesText(lostSharedUpdates(view));
+  return {
+    title: `No copy of ${updates} is left`,
+    text: `Two servers had stored ${updates}, but crashed before the tail had it.`,
+  };
+}
+
 export const play: FreePlay<ChainTypes> = {
   values: { updates: 99, reads: 99, rejoins: 9 },
   // The paper assumes reliable links, so no message is ever dropped.
@@ -248,8 +268,6 @@ export const play: FreePlay<ChainTypes> = {
     missed: {
       title: "Make a read miss a confirmed update",
       hint: "Press Update, and then Query before the update has reached C.",
-      lesson:
-        "Reads are fresh only because one server, the tail, answers them all and has the last word on every update.",
       guards: ["tailReplies", "tailReads", "missing"],
       from: "one-update#0",
       opening: [sendUpdate],
@@ -260,12 +278,11 @@ export const play: FreePlay<ChainTypes> = {
     resent: {
       title: "Make the chain rescue a stranded update",
       hint: "Send an update, and crash B before it forwards it.",
-      lesson:
-        "Each server keeps an update until the tail acknowledges it, so it can fill the gap if its successor crashes.",
       from: "one-update#0",
       opening: [sendUpdate],
       nudge: nudgeToResend,
       reached: hasResentHeldUpdate,
+      won: describeRescue,
       failed: ({ played, isAtRest, inFlight }) =>
         isAtRest && inFlight.length === 0 && played.some(({ kind }) => kind === "crash")
           ? "None of the updates that the server held was resent. Crash a middle server after it receives an update, and before it forwards it."
@@ -278,11 +295,11 @@ export const play: FreePlay<ChainTypes> = {
     lost: {
       title: "Lose an update that two servers stored",
       hint: "Send an update. When it has reached B but not C, crash both A and B.",
-      lesson: "A majority means nothing to a chain. An update is safe, and is confirmed, only once the tail has it.",
       from: "one-update#0",
       opening: [sendUpdate],
       nudge: nudgeToLoss,
-      reached: hasLostSharedUpdate,
+      reached: (view) => lostSharedUpdates(view).length > 0,
+      won: describeLoss,
       showMe: [
         sendUpdate,
         ({ stateOf }) => (stateOf("B").waiting.length > 0 ? { kind: "crash", node: "B" } : undefined),
@@ -292,7 +309,6 @@ export const play: FreePlay<ChainTypes> = {
     stale: {
       title: "Read from a server that was written off",
       hint: "Let the master remove C, and press Update. Then query C, which still thinks that it is the tail.",
-      lesson: "The chain is consistent only if a server that is declared dead has really stopped.",
       without: ["crashed"],
       from: "one-update#0",
       opening: [sendUpdate],

@@ -10,6 +10,7 @@ import {
   type PlayView,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { firstLiveSuccessor, strandedNodes, successorCycles } from "./properties";
 import { type ChordNode, type ChordTypes, latestLookup, type Request, ringIdOf, successorOf, timers } from "./state";
@@ -186,6 +187,27 @@ const nudgeToHeir = (view: ChordView): Nudge<Request> =>
     ? { text: "Who is now the first node after position 54? Would a lookup agree?" }
     : { text: "A key belongs to the first node at or after it. What would make that a different node?" };
 
+function describeDetour(view: ChordView): WinReport | undefined {
+  const lookup = latestLookup(view);
+  if (!lookup) return undefined;
+  const silent = [...new Set(lookup.hops.filter(({ hasArrived }) => !hasArrived).map(({ to }) => to))];
+  return {
+    title: "The lookup takes a detour",
+    text: `${joinList(silent) || "A node"} did not answer in time. The lookup went ${lookup.path.join(" → ")}, and still found key ${lookup.key} at ${lookup.found}.`,
+    on: silent,
+  };
+}
+
+function describeHeir(view: ChordView): WinReport {
+  const heir = ownerFound(view) ?? "";
+  const key = latestLookup(view)?.key;
+  return {
+    title: `${heir} owns key ${key}`,
+    text: `${heir} is now the first node on the ring at or after ${key}, and ${latestLookup(view)?.asker}'s lookup has found it.`,
+    on: [heir],
+  };
+}
+
 export const play: FreePlay<ChordTypes> = {
   requests: (node, { stateOf }) => (hasLeft(stateOf(node)) ? [{ type: "join" }] : undefined),
   values: { lookups: 99, rounds: 99, timeouts: 99 },
@@ -193,6 +215,8 @@ export const play: FreePlay<ChordTypes> = {
   faults: ["crash", "drop", "delay"],
   losesMessages: true,
   settings: ["nodes", "fingers", "key", "joins"],
+  countdown: (timer, node, view) =>
+    timer === timers.hop && view.arriving.every(({ from, to }) => from !== node && to !== node) ? "timeout" : undefined,
   challenges: {
     detour: {
       title: "Force a lookup to take a detour",
@@ -200,14 +224,13 @@ export const play: FreePlay<ChordTypes> = {
       from: "lookup#0",
       opening: [lookUp("N8")],
       nudge: nudgeToDetour,
-      lesson: "Fingers make lookups fast, but only successors are needed to make them correct.",
       reached: (view) => view.recent.some(({ timer }) => timer === timers.hop) && ownerFound(view) !== undefined,
+      won: describeDetour,
       showMe: [{ kind: "crash", node: "N42" }, lookUp("N8")],
     },
     broken: {
       title: "Break the ring",
       hint: "Crash two neighbours, such as N32 and N38, without letting the run play on in between.",
-      lesson: "The ring holds only while each node knows a live successor, so real nodes keep a long list of spares.",
       from: "lookup#0",
       settings: { nodes: 6, lookups: 0, rounds: 0 },
       waives: ["survivor"],
@@ -222,9 +245,9 @@ export const play: FreePlay<ChordTypes> = {
       from: "lookup#0",
       opening: [lookUp("N8")],
       nudge: nudgeToHeir,
-      lesson: "When a node fails, its successor becomes responsible for its keys, and no other key moves.",
       settings: { key: "54", nodes: 10 },
-      reached: (view) => (ownerFound(view) ?? "N56") !== "N56",
+      reached: (view) => latestLookup(view)?.key === 54 && (ownerFound(view) ?? "N56") !== "N56",
+      won: describeHeir,
       showMe: [{ kind: "crash", node: "N56" }, lookUp("N8")],
     },
   },

@@ -8,6 +8,7 @@ import {
   type PlayView,
   requestMove,
   upperFirst,
+  type WinReport,
 } from "../lab-kit";
 import { runCleaner } from "./protocol";
 import {
@@ -92,6 +93,24 @@ function nudgeToOutlive({ stateOf }: PlayView<CleanerTypes>): Nudge<Request> {
     : { text: "Every week to undo has run out. Which of the old versions will the cleaner keep?" };
 }
 
+/** Returns a version that has been removed, although an older one of the same file is kept. */
+const outlivedVersion = ({ stateOf }: PlayView<CleanerTypes>): VersionId | undefined =>
+  filterVersions(
+    stateOf(system),
+    ({ saved, history, version }) => saved.freed === true && history.slice(0, version).some(({ freed }) => !freed),
+  )[0];
+
+function describeOutliving(view: PlayView<CleanerTypes>): WinReport | undefined {
+  const removed = outlivedVersion(view);
+  if (!removed) return undefined;
+  const { file } = removed;
+  const version = view.stateOf(system)[file].findLastIndex(({ freed }, at) => at < removed.version && !freed);
+  return {
+    title: "The older version survives",
+    text: `The cleaner has removed ${versionName(removed)}, but kept the older ${versionName({ file, version })}.`,
+  };
+}
+
 export const play: FreePlay<CleanerTypes> = {
   values: { saves: 99, months: 99 },
   settings: ["policy"],
@@ -100,7 +119,6 @@ export const play: FreePlay<CleanerTypes> = {
     "no-undo": {
       title: "Lose what you had a minute ago",
       hint: "Save over a report that is a month old, and run the cleaner at once.",
-      lesson: "The time allowed for undoing must start when a version is replaced, not when it is written.",
       from: "spoilt#0",
       guards: ["successor"],
       opening: [move("month"), move("report"), move("month"), move("clean")],
@@ -111,16 +129,11 @@ export const play: FreePlay<CleanerTypes> = {
     "older-wins": {
       title: "Make an older version outlive a newer one",
       hint: "Save the report again at once, let a month pass, and run the cleaner.",
-      lesson: "How long a version was in use says more about its worth than its age does.",
       from: "burst#0",
       opening: [move("month"), move("report")],
       nudge: nudgeToOutlive,
-      reached: ({ stateOf }) =>
-        filterVersions(
-          stateOf(system),
-          ({ saved, history, version }) =>
-            saved.freed === true && history.slice(0, version).some(({ freed }) => !freed),
-        ).length > 0,
+      reached: (view) => outlivedVersion(view) !== undefined,
+      won: describeOutliving,
       showMe: [move("report"), move("month"), move("clean")],
     },
   },

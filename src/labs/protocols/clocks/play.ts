@@ -10,6 +10,8 @@ import {
   type PlayView,
   repairOf,
   requestMove,
+  subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { totalOrderOf } from "./protocol";
 import {
@@ -24,6 +26,7 @@ import {
   telephone,
 } from "./state";
 import { precedes } from "./total-order";
+import { markOf } from "./picture";
 
 type ClocksView = PlayView<ClocksTypes>;
 
@@ -173,6 +176,28 @@ function nudgeToAnomaly(view: ClocksView): Nudge<Request> {
     : { text: "A call carries no timestamp. Which number will the friend's request get?" };
 }
 
+function describeSmallerTimestamp({ played, nodes }: ClocksView): WinReport | undefined {
+  const [second, first] = latestEvents(played, nodes);
+  if (!first || !second) return undefined;
+  const reason = happenedBefore(first, second)
+    ? ""
+    : " No chain of messages links them, so nothing orders their numbers.";
+  return {
+    title: `${second.stamp.clock} came after ${first.stamp.clock}`,
+    text: `P${second.stamp.process}'s event is numbered ${second.stamp.clock}, although it happened after P${first.stamp.process}'s event ${first.stamp.clock}.${reason}`,
+    on: [markOf(second)],
+  };
+}
+
+function describeLockout(view: ClocksView): WinReport {
+  const waiting = processesIn(view).flatMap(({ id, own }) => (own !== null && view.connected(id, id) ? id : []));
+  return {
+    title: "Free, but nobody can take it",
+    text: `Nobody holds the resource, yet ${subjectIs(waiting)} left waiting, and no message can arrive.${describeObstacles(view, waiting[0] ?? "", view.nodes)}`,
+    on: waiting,
+  };
+}
+
 export const play: FreePlay<ClocksTypes> = {
   values: ({ nodes, settings: { events, requests, calls } }) => ({
     askers: nodes.length,
@@ -195,17 +220,16 @@ export const play: FreePlay<ClocksTypes> = {
       from: "relay#0",
       opening: relay,
       nudge: nudgeToSmallerTimestamp,
-      lesson: "Logical clocks put causes before effects, but say nothing about the real order of concurrent events.",
       reached: ({ played, nodes }) => {
         const [second, first] = latestEvents(played, nodes);
         return first !== undefined && second !== undefined && second.stamp.clock < first.stamp.clock;
       },
+      won: describeSmallerTimestamp,
       showMe: [requestMove("P1", { type: "act" })],
     },
     blocked: {
       title: "Keep everyone out of an unused resource",
       hint: "Crash P2, and then let P1 ask.",
-      lesson: "The algorithm has no coordinator, but it needs every process, so one failure stops them all.",
       from: "crossing#3",
       opening: [requestMove("P1", { type: "ask" })],
       nudge: nudgeToBlock,
@@ -214,12 +238,12 @@ export const play: FreePlay<ClocksTypes> = {
         resourceHolders(view).length === 0 &&
         processesIn(view).some(({ id, own }) => own !== null && view.connected(id, id)) &&
         !view.inFlight.some(({ from, to }) => view.connected(from, to)),
+      won: describeLockout,
       showMe: [{ kind: "crash", node: "P2" }, requestMove("P1", { type: "ask" })],
     },
     anomaly: {
       title: "Let a friend jump the queue",
       hint: "Let P2 ask, hold its request to P1, and then let P2 call P1.",
-      lesson: "Logical clocks capture only the causality that flows through the system's own messages.",
       from: "goal-anomaly#0",
       nudge: nudgeToAnomaly,
       reached: ({ violated }) => violated.includes("no-anomaly"),

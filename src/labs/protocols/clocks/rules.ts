@@ -24,15 +24,6 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     withoutIt: "the receiver ignores the timestamp.",
     cause: causes.IR2,
   },
-  merge: {
-    title: "Vector clocks merge on receipt",
-    section: "later than the paper, beside § Logical Clocks",
-    protects: "vectors",
-    settings: { ...withoutResource, processes: 2 },
-    statement: "A receiver takes the element-wise maximum of the two vectors and increments its own entry.",
-    withoutIt: "it only increments its own entry.",
-    cause: causes.merge,
-  },
   "tie-break": {
     title: "Ties are broken by process order",
     section: paperSections.order,
@@ -87,6 +78,15 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
     statement: "The caller tells the friend the request's timestamp, and the friend's request gets a later one.",
     withoutIt: "the call carries no timestamp.",
     cause: causes["by-hand"],
+  },
+  merge: {
+    title: "Vector clocks merge on receipt",
+    section: "later than the paper, beside § Logical Clocks",
+    protects: "vectors",
+    settings: { ...withoutResource, processes: 2 },
+    statement: "A receiver takes the element-wise maximum of the two vectors and increments its own entry.",
+    withoutIt: "it only increments its own entry.",
+    cause: causes.merge,
   },
 };
 

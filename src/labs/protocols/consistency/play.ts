@@ -15,6 +15,7 @@ import {
   requestMove,
   type Run,
   type Step,
+  type WinReport,
 } from "../lab-kit";
 import { enabledRequests } from "./protocol";
 import {
@@ -181,6 +182,18 @@ function nudgeBen(view: Facts, finish: (stale: NodeId) => string): Nudge<Request
     : { text: `${stale.id} is behind. What must Ben see first, for its answer to be a step back?` };
 }
 
+function describeHeldRead(view: Facts): WinReport | undefined {
+  const replica = replicasIn(view).find(({ early }) => early.some(({ client }) => client === "Ben"));
+  if (!replica) return undefined;
+  const known = replica.early.find(({ client }) => client === "Ben")?.after;
+  return {
+    title: `${replica.id} makes Ben wait`,
+    text: `Ben has seen version ${known}, and ${replica.id} has only version ${replica.copy.number}. It holds his read until it has caught up.`,
+    on: [replica.id],
+    told: [{ who: "Ben", face: "short hair", text: `is waiting for version ${known}`, isWaiting: true }],
+  };
+}
+
 export const play: FreePlay<StoreTypes> = {
   requests,
   from: "your-turn#0",
@@ -199,7 +212,6 @@ export const play: FreePlay<StoreTypes> = {
     "back-in-time": {
       title: "Send a reader back in time",
       hint: "Let Ann write, and hold the message to R3. Then let Ben read from R1, and after that from R3.",
-      lesson: "Eventual consistency says where the replicas end up, but not what you see on the way.",
       settings: { story: "price" },
       opening: [annWrites],
       nudge: (view) => nudgeBen(view, () => "Ben has seen the new price. Would every replica tell him the same?"),
@@ -209,7 +221,6 @@ export const play: FreePlay<StoreTypes> = {
     "made-to-wait": {
       title: "Make a stale replica keep Ben waiting",
       hint: "Let Ann write, and hold the message to R3. Then let Ben read from R1, and after that from R3.",
-      lesson: "A session token makes a lagging replica wait until it has caught up, instead of serving a stale read.",
       settings: { story: "price", reads: "session" },
       opening: [annWrites],
       nudge: (view) =>
@@ -218,6 +229,7 @@ export const play: FreePlay<StoreTypes> = {
           (stale) => `Ben's reads now carry the newest version number that he has seen. What will ${stale} do?`,
         ),
       reached: (view) => replicasIn(view).some(({ early }) => early.some(({ client }) => client === "Ben")),
+      won: describeHeldRead,
       showMe: [cutOffR3, annWrites, benReads("R1"), benReads("R3")],
     },
   },

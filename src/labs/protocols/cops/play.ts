@@ -12,10 +12,12 @@ import {
   requestMove,
   type Run,
   type Trace,
+  type WinReport,
 } from "../lab-kit";
 import {
   clients,
   type CopsTypes,
+  type Entry,
   get,
   includesVersion,
   isInWestDatacentre,
@@ -150,8 +152,8 @@ export function situation(view: Facts): Outlook<Operation> {
   };
 }
 
-/** Returns whether the latest write has reached both datacentres, and neither shows it. */
-function hasLastWriteLost(view: Facts): boolean {
+/** Returns the latest write if it has reached both datacentres, and neither shows it. */
+function lostLastWrite(view: Facts): Entry | undefined {
   const stored = view.played.flatMap(({ sent, previous }) =>
     // The answer to a retry is no new write.
     sent.flatMap(({ from, message }) =>
@@ -161,14 +163,11 @@ function hasLastWriteLost(view: Facts): boolean {
     ),
   );
   const last = stored.at(-1);
-  return (
+  const isHiddenIn = (west: boolean): boolean =>
     last !== undefined &&
-    [true, false].every(
-      (west) =>
-        includesVersion(view.stateOf(primaryFor(last.key, west)).entries, last.version) &&
-        shown(last.key, west, view).version !== last.version,
-    )
-  );
+    includesVersion(view.stateOf(primaryFor(last.key, west)).entries, last.version) &&
+    shown(last.key, west, view).version !== last.version;
+  return isHiddenIn(true) && isHiddenIn(false) ? last : undefined;
 }
 
 function label(move: Move<Operation>): string | undefined {
@@ -223,6 +222,22 @@ const nudgeToLastLoses = ({ connected }: Facts): Nudge<Operation> =>
       }
     : { text: "Neither side sees the other's writes. If both write, who wins when they are reconnected?" };
 
+function describeLostWrite(view: Facts): WinReport | undefined {
+  const lost = lostLastWrite(view);
+  if (!lost) return undefined;
+  const west = shown(lost.key, true, view).value;
+  const east = shown(lost.key, false, view).value;
+  const winners = west === east ? `both show “${west}”` : `they show “${west}” and “${east}”`;
+  return {
+    title: `“${lost.value}” came last, but lost`,
+    text: `“${lost.value}” was the last write, and has reached both datacentres, but ${winners}.`,
+    told: [
+      { who: "The last writer", face: "long hair", text: `chose “${lost.value}”` },
+      { who: "Neither datacentre", text: `shows “${lost.value}”`, isWrong: true },
+    ],
+  };
+}
+
 export const play: FreePlay<CopsTypes> = {
   requests,
   from: "photo#0",
@@ -240,7 +255,6 @@ export const play: FreePlay<CopsTypes> = {
     overtaken: {
       title: "Get an album shown without its photo",
       hint: "Hold the photo on its way from W1 to E1, and then let Alice add it to the album.",
-      lesson: "Each write names the versions that it depends on, and a datacentre must hide it until it has them all.",
       settings: { workload: "photo" },
       guards: ["depCheck", "exactVersion"],
       opening: [requestMove("Alice", put("photo", "coast"))],
@@ -257,10 +271,10 @@ export const play: FreePlay<CopsTypes> = {
     "last-loses": {
       title: "Make the last writer lose",
       hint: "Separate the datacentres, and write in both. If the Lamport clocks are equal, the east wins.",
-      lesson: "Causality does not order concurrent writes, so “last” only means the higher version number.",
       from: "conflict#0",
       nudge: nudgeToLastLoses,
-      reached: hasLastWriteLost,
+      reached: (view) => lostLastWrite(view) !== undefined,
+      won: describeLostWrite,
       failed: (view) =>
         view.played.filter(({ request }) => request?.type === "put").length > 1 && openCalls(view).length === 0
           ? "The last write also had the highest version number, so it won."

@@ -12,6 +12,7 @@ import {
   repairOf,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { divergentPair, hasCorrectCount } from "./properties";
 import { dataTypeNamed, isSetType, valueText } from "./protocol";
@@ -123,6 +124,22 @@ const annOffline: Move<Request> = { kind: "isolate", node: "R1" };
 const annOnline: Move<Request> = { kind: "reconnect", node: "R1" };
 const removeDuringAddition = [annOffline, update("R2", "add"), update("R1", "remove"), annOnline];
 
+function describeSurvivor({ played }: CrdtView): WinReport {
+  const remover = nameOf(played.findLast(({ request }) => request)?.node ?? "R1");
+  return {
+    title: "The milk stays",
+    text: `${remover}'s removal was the last change, but it did not cancel every addition. Everyone has the same updates, and sees milk.`,
+  };
+}
+
+function describeOverdraft({ played }: CrdtView): WinReport {
+  const spenders = played.flatMap(({ node = "", request }) => (request?.type === "lower" ? nameOf(node) : []));
+  return {
+    title: "Overdrawn: −1",
+    text: `${joinList([...new Set(spenders)])} spent against their own copies of the balance. With every update applied, it is −1.`,
+  };
+}
+
 export const play: FreePlay<CrdtTypes> = {
   values: { changes: 99 },
   // A register's scripted values run out, so continue with values that nobody has written.
@@ -150,7 +167,6 @@ export const play: FreePlay<CrdtTypes> = {
     diverge: {
       title: "Make two lists disagree for good",
       hint: "Take Ann offline. Add milk at Ben, remove it at Ann, and bring her online.",
-      lesson: "Replicas that receive the same updates in different orders agree only if the order makes no difference.",
       from: "shopping-list#0",
       settings: { type: "or-set" },
       guards: ["tags", "causal"],
@@ -162,24 +178,23 @@ export const play: FreePlay<CrdtTypes> = {
     survivor: {
       title: "Remove the milk last, yet keep it",
       hint: "Take Ann offline. Add milk at Ben, then remove it at Ann, and bring her online.",
-      lesson: "A removal cancels only the additions that it has seen, so a concurrent addition wins everywhere.",
       from: "shopping-list#0",
       settings: { type: "or-set" },
       opening: [update("R1", "add")],
       nudge: (view) => nudgeAboutMilk(view, "A removal names the additions that it cancels. Which could it not name?"),
       reached: (view) =>
         view.played.findLast(({ request }) => request)?.request?.type === "remove" && hasConvergedOn(view, "milk"),
+      won: describeSurvivor,
       showMe: removeDuringAddition,
     },
     overdrawn: {
       title: "Spend one euro twice",
       hint: "Take Ann offline. Spend at Ann and at Ben, and bring her online.",
-      lesson:
-        "Replicas can converge without coordinating, but that does not enforce a rule such as “never below zero”.",
       from: "repeated-state#0",
       opening: [update("R1", "raise")],
       nudge: nudgeToOverdraw,
       reached: (view) => hasConvergedOn(view, "−1"),
+      won: describeOverdraft,
       showMe: [annOffline, update("R1", "lower"), update("R2", "lower"), annOnline],
     },
   },

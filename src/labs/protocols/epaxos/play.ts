@@ -15,6 +15,7 @@ import {
   repairOf,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { knownCommands } from "./picture";
 import { canRecover } from "./protocol";
@@ -188,8 +189,8 @@ function explainNoWait(view: PlayView<EPaxos>): string | undefined {
 }
 
 /** A recovery may merely rediscover a commit, so only a write's first commit counts. */
-function hasCommittedWithoutLeader(view: PlayView<EPaxos>): boolean {
-  return commitsIn(view).some(
+function commitWithoutLeader(view: PlayView<EPaxos>) {
+  return commitsIn(view).find(
     ({ name, on, step: { previous, down } }) =>
       on !== null &&
       down.includes(leaderOf(name)) &&
@@ -246,6 +247,27 @@ function nudgeToTwoOrders(view: EPaxosView): Nudge<Request> | undefined {
     : { text: `${outsider} still thinks that nobody has written x. What could it do in ignorance?` };
 }
 
+function describeWait(view: EPaxosView): WinReport | undefined {
+  const id = view.nodes.find((one) => blockedAt(one, view));
+  const found = id === undefined ? undefined : blockedAt(id, view);
+  if (id === undefined || !found) return undefined;
+  return {
+    title: "Committed, but waiting",
+    text: `${titleOf(found.name)} is committed at ${id}, but depends on ${titleOf(found.dependency)}, whose outcome ${id} does not know yet.`,
+    on: [id],
+  };
+}
+
+function describeRecovery(view: EPaxosView): WinReport | undefined {
+  const commit = commitWithoutLeader(view);
+  return (
+    commit && {
+      title: `${commit.step.node} commits ${titleOf(commit.name)}`,
+      text: `${leaderOf(commit.name)} crashed before its write was committed. ${commit.step.node} recovered that one write, and has committed it.`,
+    }
+  );
+}
+
 export const play: FreePlay<EPaxos> = {
   values: ({ nodes }) => ({ commands: 99, ballotMax: 9999, leaders: nodes.length }),
   settings: ["replicas", "quorum", "patient"],
@@ -254,8 +276,6 @@ export const play: FreePlay<EPaxos> = {
     twoOrders: {
       title: "Get two writes applied in different orders",
       hint: "Hold the “commit” on its way to C, and then press the second client's Write, so that C leads a write of its own.",
-      lesson:
-        "Conflicting writes get one order only if a shared replica reports the conflict, and every replica heeds it.",
       from: "no-leader#0",
       guards: ["union", "order", "fastQuorum"],
       opening: [writeAt("A")],
@@ -272,25 +292,25 @@ export const play: FreePlay<EPaxos> = {
     waiting: {
       title: "Make a committed write wait",
       hint: "Write the same key at two replicas, in quick succession.",
-      lesson: "A commit fixes only a write's dependencies, from which each replica then works out the order.",
       from: "no-leader#0",
       reached: (view) => view.nodes.some((id) => blockedAt(id, view) !== undefined),
       opening: [],
       nudge: (view) => nudgeAtFirstWrite(view, "What could it come to depend on?"),
+      won: describeWait,
       failed: explainNoWait,
       showMe: [writeAt("A"), () => writeAt("C")],
     },
     recovered: {
       title: "Commit a write after its replica crashes",
       hint: "Crash it mid-write, then write the same key at another replica.",
-      lesson: "There is no leader to replace, so the survivors recover just the unfinished write.",
       from: "no-leader#0",
-      reached: hasCommittedWithoutLeader,
+      reached: (view) => commitWithoutLeader(view) !== undefined,
       opening: [],
       nudge: (view) =>
         view.down.length > 0
           ? { text: "Nobody misses an unfinished write until another depends on it. Which write would?" }
           : nudgeAtFirstWrite(view, "Could anybody else finish it?"),
+      won: describeRecovery,
       failed: explainNoRecovery,
       showMe: [writeAt("A"), () => ({ kind: "crash", node: "A" }), writeAt("C")],
     },

@@ -214,6 +214,10 @@ function requestText(input: Request, self: NodeId): ActionText {
         event: phrase`The failed hosts and racks in ${self} recover.`,
         command: phrase`Bring back the hosts and racks in ${self}`,
       };
+    case "repair": {
+      const disk = phrase`the disk that holds ${valueRef(blockName(input.block))}`;
+      return { event: phrase`In ${self}, ${disk} works again.`, command: phrase`Repair ${disk} in ${self}` };
+    }
     case "lose":
       return { event: phrase`${self} loses all its keys.`, command: phrase`Wipe the keys in ${self}` };
     case "fail": {

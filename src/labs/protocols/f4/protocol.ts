@@ -551,7 +551,7 @@ export const blocksOnRack = (rack: number, config: Config): readonly number[] =>
  * Returns the failures and repairs that a cell accepts. Without `anyBlock`, only the first and last readable blocks can
  * fail, which keeps a search small and still reaches any number of failures.
  */
-function enabledFailures(cell: Cell, config: Config): readonly Request[] {
+export function enabledFailures(cell: Cell, config: Config): readonly Request[] {
   const volume = volumesOf(cell)[0];
   const readable =
     volume === undefined || failureCount(cell) >= config.settings.failures ? [] : readableBlocks(cell, volume);
@@ -562,6 +562,18 @@ function enabledFailures(cell: Cell, config: Config): readonly Request[] {
     ),
     ...(cell.disk.away.length > 0 ? [{ type: "return" } as const] : []),
   ];
+}
+
+/** Free play lets the user take back a disk failure. The checker is never offered this. */
+export const diskRepairs = ({ disk }: Cell): readonly Request[] =>
+  (Object.values(disk.volumes)[0] ?? []).flatMap((bytes, block) => (bytes === null ? { type: "repair", block } : []));
+
+function repairDisk(cell: Cell, block: number, config: Config): Cell {
+  const originals = stripes(config);
+  const volumes = Object.fromEntries(
+    volumesOf(cell).map((volume) => [volume, cell.disk.volumes[volume]?.with(block, originals[volume][block] ?? null)]),
+  );
+  return { ...cell, disk: { ...cell.disk, volumes } };
 }
 
 const compareFailureDomains = (a: Cell["disk"]["away"][number], b: Cell["disk"]["away"][number]): number =>
@@ -671,6 +683,7 @@ function onRequest(state: F4Node, request: Request, here: Here): F4Node {
   if (state.role === "router") return handleRequest(state, request, here);
   if (state.role === "keys") return { ...state, disk: { keys: {}, lost: true } };
   if (state.role !== "cell") return state;
+  if (request.type === "repair") return repairDisk(state, request.block, here);
   return request.type === "fail"
     ? failComponent(state, request.what, request.block, here)
     : { ...state, disk: { ...state.disk, away: [] } };

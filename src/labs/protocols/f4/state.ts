@@ -280,6 +280,7 @@ export type FailureDomain = "disk" | "host" | "rack";
 export type Request =
   | { readonly type: "read" | "delete"; readonly blob: string }
   | { readonly type: "write" | "return" | "lose" }
+  | { readonly type: "repair"; readonly block: number }
   | { readonly type: "fail"; readonly what: FailureDomain; readonly block: number };
 
 export interface F4Types {

@@ -15,6 +15,7 @@ import {
   requestMove,
   runningNodes,
   upperFirst,
+  type WinReport,
 } from "../lab-kit";
 import { hasSplit, talliesIn, type Tally, winnerOf } from "./picture";
 import { chosenValues, learnedValue, votesInRound } from "./properties";
@@ -204,6 +205,25 @@ function holdTea(view: FastView): Move<Request> | undefined {
   return next && { kind: "hold", id: next.id };
 }
 
+function describeSplit(view: FastView): WinReport {
+  const round = talliesIn(view.states).find((tally) => hasSplit(tally, view))?.round ?? 1;
+  const votes = votesInRound(view, round);
+  const countFor = (id: NodeId): number => votes.filter((value) => value === proposalOf(id).value).length;
+  return {
+    title: "The vote is split",
+    text: `Tea has ${formatCount(countFor("Ann"), "vote")} and coffee has ${countFor("Bob")}, so neither can reach the ${quorumSize(round, view)} that round ${round} needs.`,
+  };
+}
+
+function describeSlowAnswer(view: FastView): WinReport {
+  const lead = view.stateOf(coordinator);
+  return {
+    title: "Ann is answered late",
+    text: `The shortcut needs ${quorumSize(1, view)} matching votes. Lead had to go on to round ${lead.role === "coordinator" ? lead.round : 2}, a classic round, before it could answer Ann.`,
+    on: ["Ann"],
+  };
+}
+
 export const play: FreePlay<FastPaxos> = {
   from: "same-order#0",
   values: { roundMax: 999, waits: true },
@@ -218,25 +238,26 @@ export const play: FreePlay<FastPaxos> = {
     "drop",
     "delay",
   ],
+  countdown: (timer) => (timer === "patience" ? "next round" : undefined),
   challenges: {
     split: {
       title: "Split the vote between tea and coffee",
       hint: "Let Bob propose, and hold two of Ann's messages, so that those voters hear of coffee first.",
-      lesson: "With no leader to order them, concurrent proposals can cost more time than the shortcut saves.",
       opening: [propose("Ann")],
       nudge: nudgeToSplit,
       reached: isSplit,
+      won: describeSplit,
       failed: (view) => decidingTally(view) && "One proposal reached a whole quorum first, so the vote did not split.",
       showMe: [propose("Bob"), holdTea, holdTea],
     },
     slowed: {
       title: "Slow Ann down without stopping her",
       hint: "Crash two voters before they vote, and wait for Lead to start a classic round.",
-      lesson: "Saving a message delay requires a larger quorum, so the fast path survives fewer failures.",
       from: "two-delays#0",
       opening: [propose("Ann")],
       nudge: nudgeToSlow,
       reached: (view) => wasAnsweredFast(view) === false,
+      won: describeSlowAnswer,
       failed: (view) =>
         wasAnsweredFast(view) ? "Enough voters were left for the fast round, so Ann lost no time." : undefined,
       showMe: [{ kind: "crash", node: "D" }, () => ({ kind: "crash", node: "E" })],

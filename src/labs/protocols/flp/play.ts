@@ -130,10 +130,16 @@ function nudgeToStall(view: FlpView): Nudge<never> {
 }
 
 /** Keeps both decisions possible until every process has reached `round`. */
-const stallUntil = (round: number): Pick<Challenge<FlpTypes>, "hint" | "nudge" | "reached" | "failed" | "showMe"> => ({
+const stallUntil = (
+  round: number,
+): Pick<Challenge<FlpTypes>, "hint" | "nudge" | "reached" | "won" | "failed" | "showMe"> => ({
   hint: "In each round, let exactly one process vote for coffee, and let only one other hear that vote first.",
   nudge: nudgeToStall,
   reached: (view) => roundOf(view) >= round && possibleDecisions(view, view).length > 1,
+  won: (view) => ({
+    title: "Either drink can still win",
+    text: `Every running process has reached round ${roundOf(view)}, and the order of the next deliveries can still lead to tea or to coffee.`,
+  }),
   failed: (view) => {
     const [only, second] = possibleDecisions(view, view);
     const reason =
@@ -153,27 +159,27 @@ export const play: FreePlay<FlpTypes> = {
   faults: ["crash", "isolate", "delay"],
   settings: ["assumptions", "start"],
   challenges: {
-    "one-round": {
-      title: "Keep both drinks possible for a round",
-      lesson: "Nobody crashed, yet the outcome is as open as before. FLP proves that you could keep this up for ever.",
-      settings: { start: "110", assumptions: "paper" },
-      ...stallUntil(2),
-    },
     coffee: {
       title: "Make them decide on coffee",
       hint: "Whatever P1 hears, deliver P3's preference to P2, and P2's to P3, so that both vote for coffee. Then let P2 hear P3's vote.",
       nudge: nudgeToCoffee,
-      lesson:
-        "The same inputs can lead to either decision, and the proof uses that freedom to postpone deciding for ever.",
       settings: { start: "011", assumptions: "paper" },
       reached: (view) => deciders(view, 1).length > 0,
+      won: (view) => ({
+        title: "Coffee is decided",
+        text: `${joinList(deciders(view, 1))} decided on coffee, although P1 began by preferring tea.`,
+      }),
       failed: (view) =>
         deciders(view, 0).length > 0 ? "Tea has won, because P1's preference for it was heard too early." : undefined,
       showMe: [{ kind: "isolate", node: "P1" }],
     },
+    "one-round": {
+      title: "Keep both drinks possible for a round",
+      settings: { start: "110", assumptions: "paper" },
+      ...stallUntil(2),
+    },
     undecided: {
       title: "Keep both drinks possible until round 3",
-      lesson: "Some delivery always keeps both decisions open, so the adversary can go on for ever.",
       settings: { assumptions: "paper" },
       ...stallUntil(3),
     },
@@ -183,10 +189,14 @@ export const play: FreePlay<FlpTypes> = {
       nudge: () => ({
         text: "These processes wait for both peers, so the order no longer matters. What else can go wrong?",
       }),
-      lesson: "Waiting for everyone makes the timing irrelevant, but then one crash blocks them all.",
       settings: { assumptions: "no-crash" },
       // A partition only delays messages, so it does not count if they could still lead to a decision.
       reached: (view) => view.down.length === 1 && isBlocked(view) && possibleDecisions(view, view).length === 0,
+      won: ({ down }) => ({
+        title: `Everyone waits for ${down[0]}`,
+        text: `Each process waits to hear from both peers. With ${down[0]} down, no delivery can lead to a decision.`,
+        on: down,
+      }),
       failed: (view) =>
         deciders(view, null).length < view.nodes.length
           ? "A process heard from everyone and decided. Crash one before it has sent its vote."

@@ -10,6 +10,7 @@ import {
   repairAmong,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import {
   chunkserversOf,
@@ -190,6 +191,29 @@ function nudgeToStale(view: Facts): Nudge<Request> {
     : { text: `${away} is down, but the version number has not changed. What would make the others move on?` };
 }
 
+function describeDuplicate(view: Facts): WinReport {
+  const holders = chunkserversOf(view).filter((id) => hasDuplicate(view.stateOf(id)));
+  const chunk = holders.flatMap((id) => view.stateOf(id).chunk.filter((one, at, all) => all.indexOf(one) < at));
+  const record = chunk.find((one) => one !== null);
+  const name = record ? `“${recordName(record)}”` : "The record";
+  return {
+    title: `${name} is stored twice`,
+    text: `The client appended ${name} once, but heard no “success” in time and retried. It is now stored more than once at ${joinList(holders)}.`,
+  };
+}
+
+const droppedReplica = (view: Facts): string | undefined =>
+  staleReplicas(view).find((id) => !view.stateOf("Master").replicas.includes(id));
+
+function describeDroppedReplica(view: Facts): WinReport {
+  const id = droppedReplica(view) ?? "";
+  return {
+    title: `${id} is stale`,
+    text: `${id} has version ${view.stateOf(id).version} of the chunk, and the master has moved on to ${view.stateOf("Master").version}. It no longer sends clients to ${id}.`,
+    on: [id],
+  };
+}
+
 export const play: FreePlay<GfsTypes> = {
   requests: (node, run) => {
     if (!clientsOf(run).includes(node)) return [];
@@ -201,15 +225,16 @@ export const play: FreePlay<GfsTypes> = {
   },
   from: "concurrent#0",
   settings: ["mutation"],
+  countdown: (timer) => (timer === "retry" ? timer : undefined),
   challenges: {
     duplicate: {
       title: "Append once, and store the record twice",
       hint: "Once the primary has written the record, hold one of its “write it too” messages, so that the client retries.",
-      lesson: "GFS appends at least once, and leaves duplicates and padding to the application.",
       settings: { mutation: "append" },
       reached: ({ states }) => Object.values(states).some(hasDuplicate),
       opening: [ask("Ann", "append")],
       nudge: nudgeToDuplicate,
+      won: describeDuplicate,
       showMe: [
         ({ inFlight }) => {
           const apply = inFlight.findLast(({ message }) => message.type === "Apply");
@@ -220,7 +245,6 @@ export const play: FreePlay<GfsTypes> = {
     everywhere: {
       title: "Store a record twice on every replica",
       hint: "Let all three replicas write the record, and then hold an “applied” or the “success”, so that the client retries.",
-      lesson: "A client cannot tell a failed append from a lost reply, so even a flawless append may be repeated.",
       settings: { mutation: "append" },
       reached: ({ stateOf }) => {
         const { replicas } = stateOf("Master");
@@ -228,6 +252,7 @@ export const play: FreePlay<GfsTypes> = {
       },
       opening: [ask("Ann", "append")],
       nudge: nudgeToRepeatEverywhere,
+      won: describeDuplicate,
       showMe: [
         ({ inFlight }) => {
           const success = inFlight.find(({ message }) => message.type === "Success");
@@ -238,10 +263,10 @@ export const play: FreePlay<GfsTypes> = {
     stale: {
       title: "Make the master drop a stale replica",
       hint: "Crash S1, let Bob append, and restart S1 once he has succeeded.",
-      lesson: "Each new lease raises the chunk's version number, which exposes any replica that was away.",
-      reached: (view) => staleReplicas(view).some((id) => !view.stateOf("Master").replicas.includes(id)),
+      reached: (view) => droppedReplica(view) !== undefined,
       opening: [ask("Ann", "append")],
       nudge: nudgeToStale,
+      won: describeDroppedReplica,
       showMe: [{ kind: "crash", node: "S1" }, ask("Bob", "append"), { kind: "restart", node: "S1" }],
     },
   },

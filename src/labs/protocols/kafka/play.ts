@@ -1,6 +1,7 @@
 // Free play: a producer keeps sending messages, while the user decides which brokers can keep up.
 import {
   describeObstacles,
+  formatCount,
   type FreePlay,
   joinList,
   type Move,
@@ -12,6 +13,7 @@ import {
   repairOf,
   requestMove,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { brokersOf, controller, designCitation, hasPrefix, isBelowMinIsr, type KafkaTypes, messageName } from "./state";
 
@@ -159,16 +161,30 @@ function nudgeToOneCopy({ stateOf, steps }: Situation): Nudge<Request> {
     : { text: `Only ${subjectIs(isr)} in sync. How many copies will the next commit need?` };
 }
 
+function describeSoleCopy({ played }: Situation): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.node === undefined) return undefined;
+  const { log, hw, partition } = step.stateOf(step.node);
+  const name = `“${messageName(hw - 1, log[hw - 1])}”`;
+  return {
+    title: `One copy of ${name}`,
+    text: `${step.node} has committed ${name}, which no other broker has. It counts ${formatCount(partition.isr.length, "in-sync replica")}, itself included.`,
+  };
+}
+
 export const play: FreePlay<KafkaTypes> = {
   requests: (node, { stateOf }) => (stateOf(node).role === "leader" ? [{ type: "produce" }] : []),
   values: { heartbeats: 99_999 },
   settings: ["acks", "minIsr", "pageCache"],
   losesMessages: true,
+  countdown: (timer, node, view) =>
+    node === controller && view.nodes.includes(timer) && !view.connected(timer, node)
+      ? `${timer}'s session`
+      : undefined,
   challenges: {
     "lost-commit": {
       title: "Lose a committed message",
       hint: "Hold the new message on its way to B, and crash A, so that B is elected without it.",
-      lesson: "A commit is safe only if every broker that could be elected has the message, and keeps it.",
       from: "replicate#0",
       guards: ["allInSync", "clean", "recorded", "epochs"],
       opening: sendTwo,
@@ -179,17 +195,16 @@ export const play: FreePlay<KafkaTypes> = {
     "one-copy": {
       title: "Commit a message that only one broker has",
       hint: "Crash B and C, and send a message. The leader waits only until they are dropped from the in-sync replicas.",
-      lesson: "With acks=all, “all” may mean the leader alone, unless min.insync.replicas forbids it.",
       from: "replicate#0",
       opening: [produce("A")],
       nudge: nudgeToOneCopy,
       reached: hasCommittedAlone,
+      won: describeSoleCopy,
       showMe: [{ kind: "crash", node: "B" }, () => ({ kind: "crash", node: "C" }), () => produce("A")],
     },
     "lost-ack": {
       title: "Lose a message acknowledged with acks=1",
       hint: "The leader now acknowledges at once. Hold the new message on its way to B, and crash A.",
-      lesson: "With acks=1 the leader answers before anyone has a copy, so an election can lose the message.",
       from: "replicate#0",
       settings: { acks: "leader" },
       opening: sendTwo,

@@ -9,6 +9,7 @@ import {
   type Outlook,
   type PlayView,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import { hasFoundAny, isAltered, type Ledger, type Replica } from "./state";
 
@@ -81,6 +82,27 @@ function nudgeForger({ nodes, stateOf, rules }: PlayView<Ledger>, question: stri
     : { text: "Every copy is forged. Will that survive a comparison?" };
 }
 
+function describeUnnoticed(view: PlayView<Ledger>): WinReport {
+  const forged = view.nodes.filter((id) => isAltered(view.stateOf(id)));
+  return {
+    title: "The forgery passes",
+    text: `Entry 2 is forged at ${joinList(forged)}, yet ${finishedChecker(view)}'s check has found no difference.`,
+  };
+}
+
+/** Returns an honest replica whose last hash differs from every other's. */
+const outvotedReplica = ({ nodes, stateOf }: PlayView<Ledger>): NodeId | undefined =>
+  nodes.find((id) => !isAltered(stateOf(id)) && new Set(stateOf(id).differs).size === nodes.length - 1);
+
+function describeOddOneOut(view: PlayView<Ledger>): WinReport {
+  const honest = outvotedReplica(view) ?? "";
+  return {
+    title: `Honest ${honest} looks wrong`,
+    text: `${honest} has the true entry, but its last hash differs from the one at ${joinList(view.stateOf(honest).differs)}. The hashes cannot say who is right.`,
+    on: [honest],
+  };
+}
+
 export const play: FreePlay<Ledger> = {
   from: "your-turn#0",
   settings: ["nodes"],
@@ -98,8 +120,6 @@ export const play: FreePlay<Ledger> = {
     unnoticed: {
       title: "Forge a payment and pass the check",
       hint: "Forge entry 2 at every replica, and only then let one of them compare.",
-      lesson:
-        "A forgery shows only if the last hash covers every entry, and is compared with a copy that the forger cannot reach.",
       waives: ["honest"],
       opening: [ask("compare", "R3")],
       nudge: (view) => nudgeForger(view, "Would that survive a comparison?"),
@@ -111,6 +131,7 @@ export const play: FreePlay<Ledger> = {
           Object.values(view.states).some(isAltered)
         );
       },
+      won: describeUnnoticed,
       failed: ({ states }) =>
         Object.values(states).some(hasFoundAny)
           ? "A replica has noticed the forgery, because the last hashes differed. What would leave no difference?"
@@ -120,11 +141,10 @@ export const play: FreePlay<Ledger> = {
     "odd-one-out": {
       title: "Make the honest replica the odd one out",
       hint: "Forge every copy but one, then let that replica compare.",
-      lesson: "Hashes show that copies differ, but not which one is true.",
       opening: [ask("compare", "R3")],
       nudge: (view) => nudgeForger(view, "Who would look wrong in a comparison?"),
-      reached: ({ states, nodes }) =>
-        Object.values(states).some((one) => !isAltered(one) && new Set(one.differs).size === nodes.length - 1),
+      reached: (view) => outvotedReplica(view) !== undefined,
+      won: describeOddOneOut,
       failed: ({ states }) =>
         Object.values(states).every(isAltered) ? "Every copy is forged, so no honest replica is left." : undefined,
       showMe: [ask("alter", "R1"), ask("alter", "R2"), ask("compare", "R3")],

@@ -10,6 +10,7 @@ import {
   repairOf,
   requestMove,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { awaitedOrphan, type LockRecipeTypes, type State, znodeName } from "./state";
 
@@ -121,6 +122,30 @@ function nudgeToTwoHolders(view: Facts): Nudge<Request> {
     : { text: "The lock goes to whoever is first in the queue. Who will that be?" };
 }
 
+function describeTwoHolders(view: Facts): WinReport {
+  const holders = believers(view);
+  const unaware = holders.find((id) => view.stateOf("ZK").ended.includes(id));
+  const reason =
+    unaware === undefined ? "" : ` ZooKeeper has ended ${unaware}'s session, but ${unaware} has not heard.`;
+  return {
+    title: "Two holders",
+    text: `${joinList(holders)} each believe that they hold the lock.${reason}`,
+    on: holders,
+    told: holders
+      .slice(0, 2)
+      .map((who, at) => ({ who, text: at === 0 ? "holds the lock" : "holds the same lock", isWrong: at > 0 })),
+  };
+}
+
+function describeEarlyWake({ played, stateOf }: Facts): WinReport {
+  const woken = played.at(-1)?.node ?? "";
+  return {
+    title: `${woken} wakes too early`,
+    text: `The znode that ${woken} was watching has gone, but ${stateOf("ZK").znodes[0]?.owner} is still ahead of it in the queue.`,
+    on: [woken],
+  };
+}
+
 export const play: FreePlay<LockRecipeTypes> = {
   requests: (node, { stateOf }) => (mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined),
   from: "queue#queued",
@@ -128,6 +153,8 @@ export const play: FreePlay<LockRecipeTypes> = {
   settings: [],
   losesMessages: true,
   label: (move) => (move.kind === "request" ? `Let ${move.node} ${move.request.type}` : undefined),
+  countdown: (timer, node, view) =>
+    node === "ZK" && view.nodes.includes(timer) && !view.connected(timer, node) ? `${timer}'s session` : undefined,
   challenges: {
     "two-holders": {
       title: "Make two clients think they hold the lock",
@@ -135,9 +162,8 @@ export const play: FreePlay<LockRecipeTypes> = {
       from: "queue#first",
       opening: joinQueue,
       nudge: nudgeToTwoHolders,
-      lesson:
-        "A holder that pauses, or ignores a lost connection, outlives its session. So other resources need fencing.",
       reached: (view) => believers(view).length > 1,
+      won: describeTwoHolders,
       showMe: [{ kind: "cut", links: [["ZK", "A"]] }],
     },
     "woken-early": {
@@ -149,12 +175,12 @@ export const play: FreePlay<LockRecipeTypes> = {
         text: "Each client sleeps until the one just ahead of it leaves the queue. Must that one have had the lock?",
         waits: hasJustQueued(view),
       }),
-      lesson: "The watch says only that the client ahead has gone, so a woken client must check the queue again.",
       reached: ({ played }) =>
         played.some(
           ({ node, cited, stateOf }) =>
             cited.includes("recheck") && stateOf("ZK").znodes.findIndex(({ owner }) => owner === node) > 0,
         ),
+      won: describeEarlyWake,
       showMe: [{ kind: "crash", node: "B" }],
     },
   },

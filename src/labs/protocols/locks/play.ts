@@ -9,6 +9,7 @@ import {
   repairAmong,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import { clientRequests } from "./protocol";
 import { type ChubbyTypes, clients, formatSeconds } from "./state";
@@ -208,6 +209,14 @@ function nudgeToGrace({ stateOf, down, steps }: Facts): Nudge<Request> {
     : { text: "A's lock lasts as long as its lease, which the master keeps renewing. Who ends it if that stops?" };
 }
 
+function describeUnfencedWrite({ played, stateOf }: Facts): WinReport {
+  const writer = played.at(-1)?.envelope?.from;
+  return {
+    title: `${writer}'s old write gets through`,
+    text: `The lock has moved on to sequencer ${stateOf("Master").generation}, but the file server has applied ${writer}'s write with sequencer ${stateOf("Files").generation}.`,
+  };
+}
+
 export const play: FreePlay<ChubbyTypes> = {
   requests: (node, { stateOf, settings }) =>
     clientRequests({ ...stateOf(node), wrote: false }, { ...settings, sessions: Infinity }),
@@ -217,12 +226,45 @@ export const play: FreePlay<ChubbyTypes> = {
     move.kind === "request"
       ? `Let ${move.node} ${move.request.type}${move.request.type === "write" ? "" : " the lock"}`
       : undefined,
+  countdown: (timer, node, view) => {
+    const client = node === "Master" ? view.stateOf(node).holder?.client : node;
+    if (timer !== "lease" || client === undefined || view.connected(client, "Master")) return undefined;
+    return view.stateOf(node).phase === "jeopardy" ? "grace period" : "lease";
+  },
   challenges: {
+    grace: {
+      title: "Keep A's lock after its lease runs out",
+      hint: "Crash the master, and restart it once A is unsure of its lock.",
+      nudge: nudgeToGrace,
+      reached: ({ played }) =>
+        played.some(
+          ({ previous, stateOf }) => previous.stateOf("A").phase === "jeopardy" && stateOf("A").phase === "holding",
+        ),
+      won: ({ stateOf }) => ({
+        title: "A keeps its lock",
+        text: `A's own lease ran out, and it waited in its grace period. The master has renewed the session in time, so A holds the lock with sequencer ${stateOf("A").generation}.`,
+        on: ["A"],
+      }),
+      failed: ({ played, stateOf }) => {
+        if (stateOf("Master").holder?.client === "A")
+          return stateOf("A").phase === "expired"
+            ? "The grace period ended before a master could answer A."
+            : undefined;
+        return played.some(
+          ({ node, timer, before, states }) =>
+            node === "Master" && timer && before[node]?.holder && !states[node]?.holder,
+        )
+          ? "The master was running when A's lease ran out, so it ended the session and freed the lock."
+          : undefined;
+      },
+      showMe: [
+        { kind: "crash", node: "Master" },
+        (view) => (view.stateOf("A").phase === "jeopardy" ? repairOf(view) : undefined),
+      ],
+    },
     "late-write": {
       title: "Overwrite the next lock holder's data",
       hint: "Hold A's write and let A release the lock. Let B acquire it and write, and then let A's write through.",
-      lesson:
-        "No lock can recall a message, so the file server has to check the lock's number, its sequencer, on every write.",
       from: "keep-alive#0",
       guards: ["sequencer"],
       opening: [
@@ -246,8 +288,6 @@ export const play: FreePlay<ChubbyTypes> = {
     unfenced: {
       title: "Slip an old write past the sequencer check",
       hint: "Hold A's write and let A release the lock. Let B acquire it, and let A's write through before B writes.",
-      lesson:
-        "This file server learns of a new holder only from its first request, so B should send its sequencer even to read.",
       from: "keep-alive#0",
       opening: [ask("A", "acquire"), () => ask("A", "write")],
       nudge: nudgeToUnfencedWrite,
@@ -259,36 +299,11 @@ export const play: FreePlay<ChubbyTypes> = {
             message.sequencer === stateOf("Files").generation &&
             message.sequencer < stateOf("Master").generation,
         ),
+      won: describeUnfencedWrite,
       showMe: [
         ...handOver,
         ({ stateOf, held: [id] }) =>
           stateOf("B").phase === "holding" && id !== undefined ? { kind: "deliver", id } : undefined,
-      ],
-    },
-    grace: {
-      title: "Keep A's lock after its lease runs out",
-      hint: "Crash the master, and restart it once A is unsure of its lock.",
-      nudge: nudgeToGrace,
-      lesson: "The grace period turns a change of master into a delay instead of a lost lock.",
-      reached: ({ played }) =>
-        played.some(
-          ({ previous, stateOf }) => previous.stateOf("A").phase === "jeopardy" && stateOf("A").phase === "holding",
-        ),
-      failed: ({ played, stateOf }) => {
-        if (stateOf("Master").holder?.client === "A")
-          return stateOf("A").phase === "expired"
-            ? "The grace period ended before a master could answer A."
-            : undefined;
-        return played.some(
-          ({ node, timer, before, states }) =>
-            node === "Master" && timer && before[node]?.holder && !states[node]?.holder,
-        )
-          ? "The master was running when A's lease ran out, so it ended the session and freed the lock."
-          : undefined;
-      },
-      showMe: [
-        { kind: "crash", node: "Master" },
-        (view) => (view.stateOf("A").phase === "jeopardy" ? repairOf(view) : undefined),
       ],
     },
   },

@@ -9,6 +9,7 @@ import {
   type PlayView,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import { sequentialOutputs } from "./properties";
 import { type MapReduceTypes, workersOf } from "./state";
@@ -203,16 +204,56 @@ function nudgeToRepeat(view: Facts): Nudge<Request> {
       };
 }
 
+function describeRedoneMap(view: Facts): WinReport {
+  const task = repeatedTasks(view).find((name) => name.startsWith("m"));
+  const workers = view.steps.flatMap(({ message, node = "" }) =>
+    message?.type === "Map" && `m${message.map}` === task ? node : [],
+  );
+  return {
+    title: `${task} runs again`,
+    text: `${workers[0]} had run map task ${task}, and kept the output on its own disk. ${workers.at(-1)} has now run it again from the input.`,
+  };
+}
+
+function describeOverwrite({ played }: Facts): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.message?.type !== "Rename") return undefined;
+  const { reduce } = step.message;
+  const isSame = step.previous.stateOf("GFS").output[reduce] === step.stateOf("GFS").output[reduce];
+  return {
+    title: `${step.envelope?.from} writes r${reduce}'s result again`,
+    text: `The master had given up on ${step.envelope?.from}, and r${reduce} was already stored. The late result has ${isSame ? "left the file as it was" : "changed the file"}.`,
+    on: ["GFS"],
+  };
+}
+
 export const play: FreePlay<MapReduceTypes> = {
   from: "six-words#0",
   values: { rounds: 999 },
   settings: ["M", "R", "backups", "straggler"],
   faults: (node) => (node === "GFS" ? ["delay"] : ["crash", "isolate", "pause", "delay"]),
+  countdown: (timer, _, view) =>
+    timer === "ping" &&
+    workersOf(view).some((id) => !view.connected("Master", id) && !view.stateOf("Master").failed.includes(id))
+      ? "next ping"
+      : undefined,
   challenges: {
+    redone: {
+      title: "Make a finished map task run again",
+      hint: "Crash W3 once its map tasks are done, before the reducers have fetched their output from its disk.",
+      opening: [submit],
+      nudge: nudgeToRedo,
+      reached: (view) => repeatedTasks(view).some((task) => task.startsWith("m")),
+      won: describeRedoneMap,
+      failed: (view) =>
+        isOver(view)
+          ? "The job is complete: the reducers had what they needed before any map output was missed."
+          : undefined,
+      showMe: [{ kind: "crash", node: "W3" }],
+    },
     miscount: {
       title: "Get a word counted twice",
       hint: "Pause W2 as the reduce tasks start. Once another worker has done its task, resume it.",
-      lesson: "The master cannot tell slow from dead, so any task may finish twice, but must not be counted twice.",
       // With backups, almost any delay runs a task twice.
       settings: { backups: false },
       guards: ["atomicRename", "firstCompletion"],
@@ -228,23 +269,9 @@ export const play: FreePlay<MapReduceTypes> = {
         { kind: "resume", node: "W2" },
       ],
     },
-    redone: {
-      title: "Make a finished map task run again",
-      hint: "Crash W3 once its map tasks are done, before the reducers have fetched their output from its disk.",
-      lesson: "Map output is not replicated, because it can always be recomputed from the input.",
-      opening: [submit],
-      nudge: nudgeToRedo,
-      reached: (view) => repeatedTasks(view).some((task) => task.startsWith("m")),
-      failed: (view) =>
-        isOver(view)
-          ? "The job is complete: the reducers had what they needed before any map output was missed."
-          : undefined,
-      showMe: [{ kind: "crash", node: "W3" }],
-    },
     "written-twice": {
       title: "Make a “dead” worker overwrite a result",
       hint: "Pause W2 as the reduce tasks start, and resume it once the job is complete.",
-      lesson: "Deterministic tasks and an atomic rename make it harmless to mistake a slow worker for a dead one.",
       opening: [submit],
       nudge: nudgeToOverwrite,
       reached: ({ played }) =>
@@ -254,6 +281,7 @@ export const play: FreePlay<MapReduceTypes> = {
             message.reduce in previous.stateOf("GFS").output &&
             previous.stateOf("Master").failed.includes(envelope?.from ?? ""),
         ),
+      won: describeOverwrite,
       failed: (view) =>
         isOver(view) && view.paused.length === 0
           ? "The job is complete, and no reducer outlived the master's verdict on it. One has to fall silent, and finish later."

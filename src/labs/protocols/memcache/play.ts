@@ -9,6 +9,7 @@ import {
   repairOf,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { displayNames, isWriter, type MemcacheTypes, type State, valueName, webServers } from "./state";
 
@@ -149,6 +150,16 @@ function nudgeToGutter({ stateOf, connected, steps }: Facts): Nudge<Request> {
       };
 }
 
+function describeGutterHit({ played }: Facts): WinReport {
+  const step = played.at(-1);
+  const reader = step?.node ?? "";
+  return {
+    title: "A hit from Gutter",
+    text: `The cache did not answer, so ${reader} asked Gutter. It had ${quoted(step?.stateOf(reader).seen ?? null)} from an earlier read, which spared the database.`,
+    on: ["Gutter"],
+  };
+}
+
 export const play: FreePlay<MemcacheTypes> = {
   requests: (node, view) => {
     if (!webServers.includes(node) || view.stateOf(node).phase !== "idle") return [];
@@ -161,12 +172,14 @@ export const play: FreePlay<MemcacheTypes> = {
       : ["crash", "isolate", "pause", "cut", "drop", "delay"],
   losesMessages: true,
   label: (move) => (move.kind === "request" ? `Let ${move.node} ${move.request.type}` : undefined),
+  countdown: (timer, node, view) => {
+    if (timer === "expiry") return "entry expires";
+    return timer === "reply" && !view.connected(node, "Cache") ? "timeout" : undefined;
+  },
   challenges: {
     refused: {
       title: "Leave a stale value stuck in the cache",
       hint: "Hold Bob's “store” message, and let Ann write. Once her delete has reached the cache, let his message through.",
-      lesson:
-        "Every write must reach the cache as a delete, and cancel the lease of any reader that is still filling it.",
       from: "stale-set#0",
       guards: ["leases", "mcsqueal"],
       opening: [ask("Bob", "read")],
@@ -184,7 +197,6 @@ export const play: FreePlay<MemcacheTypes> = {
     gutter: {
       title: "Get a cache hit while the cache is down",
       hint: "Crash the cache and let Bob read, which fills Gutter. Let Ann read before the entry expires.",
-      lesson: "A few spare servers absorb the misses that would otherwise overwhelm the database.",
       from: "stale-set#0",
       opening: [ask("Bob", "read")],
       nudge: nudgeToGutter,
@@ -196,6 +208,7 @@ export const play: FreePlay<MemcacheTypes> = {
             previous.stateOf(envelope.to).phase !== stateOf(envelope.to).phase &&
             nodes.every((id) => id === "Cache" || !connected(id, "Cache")),
         ),
+      won: describeGutterHit,
       showMe: [
         { kind: "crash", node: "Cache" },
         ask("Bob", "read"),

@@ -13,6 +13,7 @@ import {
   repairOf,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { majoritiesIn } from "./picture";
 import { latinise } from "./settings";
@@ -230,17 +231,50 @@ function nudgeToStaleRead(view: ParliamentView): Nudge<Request> {
     : { text: "Here any server answers reads from its own list. How could one of them miss an item?" };
 }
 
+/** Returns an item that one leader got agreed, although another server had been asked to add it. */
+const inheritedPassage = ({ played }: ParliamentView) =>
+  majoritiesIn({ steps: played }).passages.find(({ decree, president }) => decree.set?.startsWith(president) === false);
+
+function describeInheritance(view: ParliamentView): WinReport | undefined {
+  const passage = inheritedPassage(view);
+  if (!passage) return undefined;
+  const { president, number, decree, voters } = passage;
+  return {
+    title: `${president} finishes entry ${number}`,
+    text: `Another server had proposed “${decreeText(decree)}” as entry ${number}. ${president} learnt of it in its election, and ${joinList(voters)} voted for it.`,
+  };
+}
+
+function describeTwoLeaders(view: ParliamentView): WinReport {
+  const [latest = "", old = ""] = presidentsIn(view);
+  const ballotOf = (id: NodeId): number | undefined => view.stateOf(id).reign?.ballot;
+  return {
+    title: `${old} still thinks it leads`,
+    text: `${latest} has been elected with ballot ${ballotOf(latest)}, while ${old} still leads with ballot ${ballotOf(old)}.`,
+    on: [old],
+  };
+}
+
 export const play: FreePlay<Parliament> = {
   values: ({ nodes }) => ({ ballotMax: 9999, writes: 999, reads: 999, presidents: nodes.length }),
   settings: ["priests", "reading", "site", "detection"],
   losesMessages: true,
   suspectsAfter: 100,
   challenges: {
+    twoLeaders: {
+      title: "Get two leaders at once",
+      hint: "Cut both of the leader's lines, and wait for the others to hold an election.",
+      opening: [addItem],
+      nudge: () => ({
+        text: "A leader that crashes forgets that it led. How else could the others lose touch with it?",
+      }),
+      reached: (view) => presidentsIn(view).length > 1,
+      won: describeTwoLeaders,
+      showMe: [{ kind: "isolate", node: "A" }],
+    },
     lost: {
       title: "Make the list lose an agreed item",
       hint: "Add an item. When the clock stops, cut both of the leader's lines, so that the others elect a new one.",
-      lesson:
-        "An agreed item survives only because a new leader asks a majority for their votes, and proposes it again.",
       guards: ["latestVote"],
       opening: [addItem],
       nudge: nudgeToLoss,
@@ -250,30 +284,15 @@ export const play: FreePlay<Parliament> = {
     inherited: {
       title: "Make one leader finish another's work",
       hint: "Add an item, and crash the leader before the votes come back.",
-      lesson: "An election also collects the votes on unfinished entries, so the new leader knows what to complete.",
       opening: [addItem],
       nudge: nudgeToInherit,
-      reached: ({ played }) =>
-        majoritiesIn({ steps: played }).passages.some(
-          ({ decree, president }) => decree.set?.startsWith(president) === false,
-        ),
+      reached: (view) => inheritedPassage(view) !== undefined,
+      won: describeInheritance,
       showMe: [addItem, () => ({ kind: "crash", node: "A" })],
-    },
-    twoLeaders: {
-      title: "Get two leaders at once",
-      hint: "Cut both of the leader's lines, and wait for the others to hold an election.",
-      lesson: "Two servers may both believe that they lead, but only the higher ballot can still win a majority.",
-      opening: [addItem],
-      nudge: () => ({
-        text: "A leader that crashes forgets that it led. How else could the others lose touch with it?",
-      }),
-      reached: (view) => presidentsIn(view).length > 1,
-      showMe: [{ kind: "isolate", node: "A" }],
     },
     staleRead: {
       title: "Read an out-of-date list",
       hint: "Cut both of C's lines and add an item. Then read at C.",
-      lesson: "Paxos keeps logs from contradicting each other, but any one of them may be behind.",
       settings: { reading: "any" },
       opening: [addItem],
       nudge: nudgeToStaleRead,

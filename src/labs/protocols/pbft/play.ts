@@ -13,6 +13,7 @@ import {
   requestMove,
   subjectIs,
   upperFirst,
+  type WinReport,
 } from "../lab-kit";
 import { quorumSize, supporters } from "./protocol";
 import {
@@ -214,17 +215,27 @@ const explainAgreement = (view: PbftView): string | undefined =>
     ? "Every honest replica has made the same payment. What if they had heard different stories?"
     : undefined;
 
+function describeReplacement(view: PbftView): WinReport {
+  const latest = Math.max(...honestReplicas(view).map((one) => one.view));
+  const deeds = executedRequests(view).map((one) => `${joinList(replicasThatExecuted(view, one))} ${resultName(one)}`);
+  return {
+    title: "The liar is replaced",
+    text: `You told two stories as R0, and the others moved on to view ${latest}, whose primary is ${primaryOf(latest, view.nodes)}. ${deeds.join(", but ")}.`,
+    on: ["R0"],
+  };
+}
+
 export const play: FreePlay<PbftTypes> = {
   from: "one-winner#0",
   // The liar's votes are never sent, so no fault could stop them.
   faults: (node, { settings }) =>
     node === settings.liar ? ["drop", "delay"] : ["crash", "isolate", "pause", "cut", "drop", "delay"],
   settings: ["replicas", "liar", "clients"],
+  countdown: (timer, _, view) => (timer === "view" && view.arriving.length === 0 ? "view change" : undefined),
   challenges: {
     split: {
       title: "Make honest replicas pay different people",
       hint: "R1 and R2 have paid Ann, so propose “pay Bob” to R3.",
-      lesson: "A liar can split the others unless every two quorums share an honest replica that sticks to one story.",
       settings: { replicas: 4 },
       guards: ["quorum", "once"],
       opening: leaveOneOut,
@@ -236,7 +247,6 @@ export const play: FreePlay<PbftTypes> = {
     three: {
       title: "Split a cluster of only three replicas",
       hint: "Propose “pay Bob” to R2. Two votes must be enough here, and one of them is yours.",
-      lesson: "Two quorums must share an honest replica, so it takes four replicas to tolerate one liar.",
       settings: { replicas: 3 },
       opening: leaveOneOut,
       nudge: nudgeToLie,
@@ -247,10 +257,10 @@ export const play: FreePlay<PbftTypes> = {
     replaced: {
       title: "Lie, and get yourself replaced",
       hint: "You are R0. Propose different payments to two backups.",
-      lesson: "A lying primary can delay the honest replicas, but cannot make them disagree.",
       settings: { replicas: 4 },
       nudge: nudgeToLie,
       reached: (view) => hasLiedAsPrimary(view) && honestReplicas(view).every((one) => one.executed && one.view > 0),
+      won: describeReplacement,
       failed: (view) =>
         honestReplicas(view).every(({ executed }) => executed)
           ? "Every honest replica has executed the same request. Tell two stories, and leave each too few backers."

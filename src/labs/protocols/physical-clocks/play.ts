@@ -1,6 +1,7 @@
 // Free play: one sentence for any state, and the challenges.
 import {
   type FreePlay,
+  joinList,
   type Move,
   type NodeId,
   type Outlook,
@@ -9,6 +10,7 @@ import {
   repairOf,
   requestMove,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { errorOf, isGross, skewOf } from "./measures";
 import { formatSpan, hour, maxAcceptedSkew, type PhysicalTypes, type Request } from "./state";
@@ -112,6 +114,15 @@ function drifting(view: ClocksView): Outlook<Request> {
 export const situation = (view: ClocksView): Outlook<Request> =>
   latestCall(view) ?? lostCall(view) ?? wrongClocks(view) ?? drifting(view);
 
+function describeContagion(view: ClocksView): WinReport {
+  const source = view.played.find(({ kind }) => kind === "clock")?.node ?? "";
+  const others = view.nodes.filter((id) => id !== source);
+  return {
+    title: "Every clock is wrong",
+    text: `You changed only ${source}'s clock. ${joinList(others)} have adopted its time, and are about ${formatSpan(Math.abs(errorOf(source, view)))} out.`,
+  };
+}
+
 export const play: FreePlay<PhysicalTypes> = {
   from: "together#again",
   values: ({ settings }) => ({ calls: 999, messages: settings.messages > 0 ? 1000 : 0 }),
@@ -127,7 +138,6 @@ export const play: FreePlay<PhysicalTypes> = {
     anomaly: {
       title: "Have a call answered before it is made",
       hint: "Let P0, whose clock is furthest ahead, call P2.",
-      lesson: "Timestamps put a call before its answer only if the call takes longer than the gap between the clocks.",
       from: "telephone#0",
       opening: [telephone("P2", "P1"), telephone("P1", "P0")],
       nudge: () => ({
@@ -148,10 +158,10 @@ export const play: FreePlay<PhysicalTypes> = {
               text: "Every 30 s, the clocks tell each other the time. What if one were badly wrong?",
               move: setAhead("P1"),
             },
-      lesson: "Clocks are never set back, so they all follow the one furthest ahead, even when it is wrong.",
       reached: (view) =>
         view.played.filter(({ kind }) => kind === "clock").length === 1 &&
         view.nodes.every((id) => isGross(errorOf(id, view))),
+      won: describeContagion,
       failed: ({ played }) =>
         played.filter(({ kind }) => kind === "clock").length > 1
           ? "You have changed a clock twice. Once is enough."

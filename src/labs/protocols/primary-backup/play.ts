@@ -179,11 +179,28 @@ export const play: FreePlay<BackupTypes> = {
   alwaysConnected: ["Ann"],
   label: (move) =>
     move.kind === "request" ? `${move.request.type === "add" ? "Add" : "Reload"} at ${move.request.at}` : undefined,
+  countdown: (timer, node, view) => {
+    if (timer === "lease") return timer;
+    return servers.includes(timer) && !view.connected(timer, node) ? `gives up on ${timer}` : undefined;
+  },
   challenges: {
+    "two-primaries": {
+      title: "Make both servers think they are primary",
+      hint: "Cut the line between A and the arbiter, and wait for the timeout.",
+      opening: addFirstItem,
+      nudge: nudgeToTwoPrimaries,
+      applies: ({ design }) => design === "arbiter",
+      reached: (view) => primariesOf(view).length === 2,
+      won: (view) => ({
+        title: "A still thinks it is primary",
+        text: `B has been promoted, but A is still running as a primary. ${describeFence(view)}`,
+        on: ["A"],
+      }),
+      showMe: [{ kind: "isolate", node: "A" }],
+    },
     "lost-write": {
       title: "Lose a write that Ann was told is saved",
       hint: "Add an item at A, and hold its copy on the way to B. Give A a few seconds to answer Ann, and then crash it.",
-      lesson: "Until the backup has a write, a failover loses it, whatever the client has been told.",
       guards: ["output"],
       opening: addFirstItem,
       nudge: nudgeToLoseWrite,
@@ -198,20 +215,9 @@ export const play: FreePlay<BackupTypes> = {
         ({ stateOf }) => (stateOf("Ann").saved.length > 2 ? { kind: "crash", node: "A" } : undefined),
       ],
     },
-    "two-primaries": {
-      title: "Make both servers think they are primary",
-      hint: "Cut the line between A and the arbiter, and wait for the timeout.",
-      opening: addFirstItem,
-      nudge: nudgeToTwoPrimaries,
-      lesson: "A timeout can replace a primary that is still running, so the old one has to be fenced off.",
-      applies: ({ design }) => design === "arbiter",
-      reached: (view) => primariesOf(view).length === 2,
-      showMe: [{ kind: "isolate", node: "A" }],
-    },
     stalled: {
       title: "Stall both servers without a crash",
       hint: "Cut both lines to the shared disk, and then the line between A and B.",
-      lesson: "The disk is a third party that the pair depends on. A server that cannot reach it has to wait.",
       from: "replayed#0",
       applies: ({ design }) => design === "vmware",
       opening: addFirstItem,
@@ -219,6 +225,11 @@ export const play: FreePlay<BackupTypes> = {
       reached: (view) =>
         view.stateOf("Arbiter").winner === null &&
         servers.every((node) => isAwaitingFlag(node, view) && !view.connected(node, "Arbiter")),
+      won: () => ({
+        title: "Both wait for the disk",
+        text: "A and B have each given the other up for dead, but neither can reach the shared disk to set its flag.",
+        on: servers,
+      }),
       showMe: [
         { kind: "cut", links: [["A", "Arbiter"]] },
         { kind: "cut", links: [["B", "Arbiter"]] },
@@ -228,7 +239,6 @@ export const play: FreePlay<BackupTypes> = {
     "old-lease": {
       title: "Get a stale answer from a lease holder",
       hint: "The arbiter no longer waits for A's lease. Isolate A, write through B, and quickly reload from A.",
-      lesson: "A lease lets its holder answer alone only if nobody else takes over before it expires.",
       from: "lease#granted",
       without: ["lease"],
       nudge: nudgeToOldLease,

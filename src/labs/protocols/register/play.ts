@@ -13,6 +13,7 @@ import {
   repairOf,
   requestMove,
   runningNodes,
+  type WinReport,
 } from "../lab-kit";
 import { quorumSize } from "./protocol";
 import { clientOf, displayValue, newerVersion, type Operation, type RegisterTypes } from "./state";
@@ -155,6 +156,17 @@ function nudgeToMissedValue(view: Facts): Nudge<Request> {
     : { text: `${stale} lacks ${quoted(value)}. Does the value still depend on its writer, ${writer}?` };
 }
 
+function describeFoundWrite({ played }: Facts): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.node === undefined) return undefined;
+  const { value, writer } = step.stateOf(step.node).stored;
+  return {
+    title: `${step.node} finds ${quoted(value)}`,
+    text: `${step.node} had missed a write, and its writer, ${writer}, is down. The read's quorum included a replica that had it.`,
+    on: [step.node],
+  };
+}
+
 export const play: FreePlay<RegisterTypes> = {
   values: { clients: 5, operations: 99 },
   settings: ["nodes"],
@@ -167,8 +179,6 @@ export const play: FreePlay<RegisterTypes> = {
     "back-in-time": {
       title: "Read a new value, and then the old one",
       hint: "Read at R1, and hold its question to R2. Then read at R2, and hold its question to R3.",
-      lesson:
-        "Reads move only forwards because quorums overlap, and a reader who sees an unfinished write finishes it.",
       from: "write-then-read#written",
       guards: ["writeBack"],
       opening: [
@@ -188,9 +198,9 @@ export const play: FreePlay<RegisterTypes> = {
     "writer-gone": {
       title: "Find a missed write after its writer crashes",
       hint: "Cut both of R3's lines, and write at R1. Then crash R1, restore only the line between R2 and R3, and read at R3.",
-      lesson: "Any two majorities overlap, so a read always reaches a replica that has the last completed write.",
       nudge: nudgeToMissedValue,
       reached: hasReadMissedValue,
+      won: describeFoundWrite,
       showMe: [
         { kind: "isolate", node: "R3" },
         (view) => write("R1", view),

@@ -91,7 +91,6 @@ export const play: FreePlay<RolloutTypes> = {
     "looks-paid": {
       title: "Make an unpaid order look paid",
       hint: "Delete “discount” from the schema, add “paid”, and update the office.",
-      lesson: "Stored data carries field numbers rather than names, so a number must never be reused.",
       from: "old-order#0",
       guards: ["reserved"],
       opening: [move("gift"), move("shop"), move("write"), move("office")],
@@ -119,7 +118,6 @@ export const play: FreePlay<RolloutTypes> = {
     vanishes: {
       title: "Make a payment vanish",
       hint: "Add “paid”, update the shop and let it write an order. Then let the office change that order.",
-      lesson: "Old and new code run side by side, so old code must keep the fields that it does not understand.",
       from: "old-program#0",
       without: ["unknown"],
       opening: [move("write")],

@@ -11,6 +11,7 @@ import {
   repairOf,
   requestMove,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { fanOuts, sampleSize, slowCount } from "./hashing";
 import { misplacedKeys } from "./properties";
@@ -117,6 +118,17 @@ const nudgeToOverload = (view: Situation): Nudge<Request> =>
     ? { text: `Five servers now share the keys. Which of them has ${hotKey}'s, and what would test it?` }
     : { text: `${hotKey}'s post has gone viral. Will one more server take the strain?`, move: grow };
 
+function describeMiss({ played }: Situation): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.node === undefined) return undefined;
+  const key = step.stateOf(step.node).lookup?.key;
+  return {
+    title: `${key}'s record is not found`,
+    text: `The router sent the lookup to ${serverName(step.node)}, which does not have ${key}'s record at this moment.`,
+    on: [step.node],
+  };
+}
+
 export const play: FreePlay<ShardTypes> = {
   from: "modulo#0",
   values: { requests: 99 },
@@ -130,14 +142,13 @@ export const play: FreePlay<ShardTypes> = {
     miss: {
       title: "Make a lookup miss a key that exists",
       hint: `Grow the cluster, hold ${hotKey}'s record on its way to the new server, and look her up.`,
-      lesson:
-        "The router asked a key's new server before the key was there. A real store forwards or delays such lookups.",
       from: "modulo#stored",
       opening: [ask({ type: "find", key: "Ann" }), findHotKey],
       nudge: nudgeToMiss,
       applies: ({ mode }) => mode !== "hot" && mode !== "tail",
       reached: ({ played }) =>
         played.some(({ message, node = "", stateOf }) => message?.type === "Get" && !stateOf(node).lookup?.isFound),
+      won: describeMiss,
       failed: (view) =>
         hasGrown(view) && misplacedKeys(view).length === 0
           ? "Every key has reached its new server. What if one of them had been slower?"
@@ -147,12 +158,16 @@ export const play: FreePlay<ShardTypes> = {
     overload: {
       title: "Overload the server that was added to help",
       hint: "Grow the cluster, and send viral traffic again.",
-      lesson: "More shards spread the keys, but all requests for one key still go to one server.",
       from: "hot-key#0",
       opening: [evenTraffic, skewedTraffic],
       nudge: nudgeToOverload,
       applies: ({ mode }) => mode !== "tail",
       reached: ({ stateOf }) => stateOf("S4").queued > 0,
+      won: ({ stateOf }) => ({
+        title: "The new server is overloaded",
+        text: `${serverName("S4")} was added to help, but new requests now wait ${stateOf("S4").queued / capacity} s there.`,
+        on: ["S4"],
+      }),
       showMe: [grow, skewedTraffic],
     },
   },

@@ -11,6 +11,7 @@ import {
   repairOf,
   requestMove,
   upperFirst,
+  type WinReport,
 } from "../lab-kit";
 import { reachabilityOf, recordedTotal } from "./properties";
 import { requestsOf } from "./protocol";
@@ -142,6 +143,23 @@ function nudgeWhileMoving(view: SnapshotView, question: string): Nudge<Request> 
   return { text: question, waits: view.held.length === 0 };
 }
 
+function describeHiddenToken(view: SnapshotView): WinReport {
+  const [caught] = recordedMessages(view);
+  const fate = caught
+    ? `The record of the channel from ${caught.from} to ${caught.to} has it.`
+    : "No channel's record has it either.";
+  return { title: "No process recorded the token", text: `${joinList(view.nodes)} each recorded “no token”. ${fate}` };
+}
+
+function describeUnrealState(view: SnapshotView): WinReport {
+  const states = view.nodes.map((id) => `${id} in state ${view.stateOf(id).recorded}`);
+  const messages = recordedMessages(view).map(({ content }) => content);
+  return {
+    title: "This moment never happened",
+    text: `The snapshot shows ${joinList(states)}, with ${joinList(messages) || "nothing"} in flight. At no step of the run was all of that true at once.`,
+  };
+}
+
 export const play: FreePlay<SnapshotTypes> = {
   requests: (node, run) => {
     const process = run.stateOf(node);
@@ -160,10 +178,22 @@ export const play: FreePlay<SnapshotTypes> = {
     return request.type === "record" ? `Start snapshot at ${node}` : undefined;
   },
   challenges: {
+    hidden: {
+      title: "Hide the token from both processes",
+      hint: "Start a snapshot at Q, and send the token before the marker reaches P.",
+      opening: [passToken, passBack],
+      nudge: (view) => nudgeWhileMoving(view, "Nobody holds the token now. Who must record before it lands?"),
+      reached: (view) => isComplete(view) && view.nodes.every((id) => view.stateOf(id).recorded === "no token"),
+      won: describeHiddenToken,
+      failed: (view) =>
+        isComplete(view)
+          ? "A process recorded that it held the token. It must be in flight while both record."
+          : undefined,
+      showMe: [requestMove("Q", { type: "record" }), sendAtOnce("P", "Q", "token")],
+    },
     lost: {
       title: "Make the snapshot lose the token",
       hint: "Send the token from P, and click it to hold it. Then start a snapshot at P, so that its marker follows the token.",
-      lesson: "A snapshot finds a moving token only if its receiver records the channel, and no marker overtakes it.",
       guards: ["order", "underWay"],
       opening: [passToken, requestMove("Q", { type: "record" }), passBack],
       nudge: (view) =>
@@ -184,23 +214,9 @@ export const play: FreePlay<SnapshotTypes> = {
         () => requestMove("P", { type: "record" }),
       ],
     },
-    hidden: {
-      title: "Hide the token from both processes",
-      hint: "Start a snapshot at Q, and send the token before the marker reaches P.",
-      opening: [passToken, passBack],
-      nudge: (view) => nudgeWhileMoving(view, "Nobody holds the token now. Who must record before it lands?"),
-      lesson: "The snapshot still finds the token, because it records the channels too.",
-      reached: (view) => isComplete(view) && view.nodes.every((id) => view.stateOf(id).recorded === "no token"),
-      failed: (view) =>
-        isComplete(view)
-          ? "A process recorded that it held the token. It must be in flight while both record."
-          : undefined,
-      showMe: [requestMove("Q", { type: "record" }), sendAtOnce("P", "Q", "token")],
-    },
     unreal: {
       title: "Record a moment that never happened",
       hint: "Start a snapshot at P, and send from P and then Q while the marker is in flight.",
-      lesson: "A snapshot shows a state that the same events could have produced in another order.",
       settings: { system: "letters" },
       nudge: (view) =>
         hasStarted(view)
@@ -213,6 +229,7 @@ export const play: FreePlay<SnapshotTypes> = {
               move: requestMove("P", { type: "record" }),
             },
       reached: (view) => isComplete(view) && !hasOccurred(view),
+      won: describeUnrealState,
       failed: (view) =>
         isComplete(view)
           ? "The system really was in the recorded state. Let both processes move while the marker travels."

@@ -11,6 +11,7 @@ import {
   repairOf,
   requestMove,
   type Snapshot,
+  type WinReport,
 } from "../lab-kit";
 import { narrowParent, programOf, rddOf } from "./lineage";
 import { isResultCorrect } from "./properties";
@@ -133,6 +134,33 @@ function nudgeToDouble(view: Facts): Nudge<Request> {
     : { text: "No worker has more than one partition in memory. How could one come to have two?" };
 }
 
+function describeDoubleLoss({ played }: Facts): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.node === undefined) return undefined;
+  const lost = Object.keys(step.previous.stateOf(step.node).stored).toSorted();
+  return {
+    title: `${formatCount(lost.length, "partition")} lost at once`,
+    text: `${step.node} had ${joinList(lost)} in memory when it crashed.`,
+    on: [step.node],
+  };
+}
+
+function describeNarrowRecovery(view: Facts): WinReport {
+  const [partition = ""] = rebuilt(view);
+  return {
+    title: `Only ${partition} is rebuilt`,
+    text: `The query rebuilt ${partition} from ${narrowParent(partition, view) ?? "one block of the input"}, and no other cached partition.`,
+  };
+}
+
+function describeWideRecovery(view: Facts): WinReport {
+  const partition = rebuilt(view).find((name) => rddOf(name, view).wide) ?? "";
+  return {
+    title: "The shuffle is repeated",
+    text: `Rebuilding ${partition} took records from every partition of ${rddOf(partition, view).wide}.`,
+  };
+}
+
 export const play: FreePlay<SparkTypes> = {
   requests: (node, run) =>
     node === "Driver" && run.stateOf(node).job === "idle"
@@ -144,35 +172,35 @@ export const play: FreePlay<SparkTypes> = {
   losesMessages: true,
   faults: (node) =>
     node === "Driver" ? ["cut", "drop", "delay"] : ["crash", "isolate", "pause", "cut", "drop", "delay"],
+  countdown: (timer, node, view) =>
+    view.nodes.includes(timer) && !view.connected(timer, node) ? `gives up on ${timer}` : undefined,
   challenges: {
+    narrow: {
+      title: "Make Spark rebuild exactly one partition",
+      hint: "Crash one worker, and then press “Collect times”. Nothing is rebuilt until a query needs it.",
+      settings: { program: "logs" },
+      reached: (view) => view.stateOf("Driver").job === "idle" && rebuilt(view).length === 1,
+      from: "figure-1#0",
+      opening: [collect("errors")],
+      nudge: nudgeToNarrow,
+      won: describeNarrowRecovery,
+      showMe: [{ kind: "crash", node: "W2" }, collect("times")],
+    },
     double: {
       title: "Lose two partitions in a single crash",
       hint: "Crash one worker and press “Collect times”. Then crash the worker that has rebuilt the lost partition.",
-      lesson: "A rebuilt partition has no replica either. It needs none, since the recipe works any number of times.",
       settings: { program: "logs" },
       reached: ({ played }) =>
         played.some(({ kind, node = "", previous }) => kind === "crash" && partitionCount(node, previous) > 1),
       from: "figure-1#0",
       opening: [collect("errors")],
       nudge: nudgeToDouble,
+      won: describeDoubleLoss,
       showMe: [{ kind: "crash", node: "W2" }, collect("times"), { kind: "crash", node: "W1" }],
-    },
-    narrow: {
-      title: "Make Spark rebuild exactly one partition",
-      hint: "Crash one worker, and then press “Collect times”. Nothing is rebuilt until a query needs it.",
-      lesson: "Spark remembers how each partition was made, so it needs no replica and rebuilds only what was lost.",
-      settings: { program: "logs" },
-      reached: (view) => view.stateOf("Driver").job === "idle" && rebuilt(view).length === 1,
-      from: "figure-1#0",
-      opening: [collect("errors")],
-      nudge: nudgeToNarrow,
-      showMe: [{ kind: "crash", node: "W2" }, collect("times")],
     },
     wide: {
       title: "Make recovery repeat a shuffle",
       hint: "Crash W3, which holds a partition of B, and then collect B again.",
-      lesson:
-        "After a shuffle, each partition depends on all of its parent's partitions, so recovery is no longer local.",
       from: "figure-5#cached",
       reached: (view) => rebuilt(view).some((name) => rddOf(name, view).wide),
       nudge: ({ down }) =>
@@ -181,6 +209,7 @@ export const play: FreePlay<SparkTypes> = {
           : {
               text: "B was made by a shuffle, which regroups records from every partition of A. What if part of B were lost?",
             },
+      won: describeWideRecovery,
       showMe: [{ kind: "crash", node: "W3" }, collect("B")],
     },
   },

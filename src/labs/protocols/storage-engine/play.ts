@@ -8,6 +8,7 @@ import {
   type PlayView,
   requestMove,
   type Strategy,
+  type WinReport,
 } from "../lab-kit";
 import { formatEntries, pageAccessesIn, pageNumber } from "./narration";
 import { lostWrites } from "./properties";
@@ -91,6 +92,16 @@ function isThrashing(view: PlayView<StorageTypes>): boolean {
   return recent.filter(({ isMiss }) => isMiss).length === 6 && new Set(recent.map(({ key }) => key)).size === 3;
 }
 
+function describeThrashing(view: PlayView<StorageTypes>): WinReport {
+  const keys = pageAccessesIn(view.played, view)
+    .slice(-6)
+    .map(({ key }) => key);
+  return {
+    title: "Six misses in a row",
+    text: `You asked for ${keys.join(", ")}. None of those pages was in memory when it was needed.`,
+  };
+}
+
 export const play: FreePlay<StorageTypes> = {
   from: "write-ahead-log#0",
   settings: ["design"],
@@ -99,7 +110,6 @@ export const play: FreePlay<StorageTypes> = {
     "lose-a-write": {
       title: "Lose a saved write in a power cut",
       hint: "Let Ann write, and cut the power before you flush the log. Then restart, and replay the log.",
-      lesson: "A write is durable only once its log record is on disk, so the reply has to wait for the flush.",
       guards: ["flush"],
       opening: [nextStep, nextStep],
       nudge: nudgeToLose,
@@ -110,11 +120,11 @@ export const play: FreePlay<StorageTypes> = {
     thrash: {
       title: "Make three pages cause six misses in a row",
       hint: "Always ask for the page that was evicted last.",
-      lesson: "A loop over slightly more pages than the pool holds defeats LRU: it always evicts the page needed next.",
       from: "buffer-pool#0",
       applies: ({ design }) => design === "b-tree" || design === "pool",
       nudge: nudgeToThrash,
       reached: isThrashing,
+      won: describeThrashing,
       showMe: ["egg", "ham", "jam", "egg", "ham", "jam"].map(read),
     },
   },

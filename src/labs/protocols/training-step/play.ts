@@ -11,6 +11,7 @@ import {
   requestMove,
   type Strategy,
   sum,
+  type WinReport,
 } from "../lab-kit";
 import { isDone } from "./properties";
 import {
@@ -155,6 +156,16 @@ const nudgeToFill = ({ stateOf }: Facts): Nudge<Request> => ({
       : "Each GPU holds some layers, and waits for the one before. Into how many pieces would you cut the batch?",
 });
 
+function describeTornStep(view: Facts): WinReport {
+  const updated = updatedIn(view);
+  const behind = gpus.filter((node) => !updated.includes(node));
+  return {
+    title: "The models differ",
+    text: `${joinList(updated.map(gpuName))} got all four sums and updated the model. ${joinList(behind.map(gpuName))} did not, and no more sums can arrive.`,
+    on: updated,
+  };
+}
+
 export const play: FreePlay<TrainingTypes> = {
   from: "data#0",
   settings: ["mode"],
@@ -163,8 +174,6 @@ export const play: FreePlay<TrainingTypes> = {
     torn: {
       title: "Update the model on only some GPUs",
       hint: "Let it play until each GPU has one finished sum. Then hold a number, or crash a GPU.",
-      lesson:
-        "Each GPU finishes on its own, so a late failure leaves different models. Real jobs go back to a checkpoint.",
       opening: [start],
       nudge: (view) =>
         nudgeInStep(view, {
@@ -174,6 +183,7 @@ export const play: FreePlay<TrainingTypes> = {
         }),
       applies: ({ mode }) => mode === "data",
       reached: (view) => isStuck(view) && updatedIn(view).length % gpus.length > 0,
+      won: describeTornStep,
       failed: (view) =>
         updatedIn(view).length === gpus.length
           ? "All four GPUs have updated their models. Could the last sums have reached only some of them?"
@@ -185,7 +195,6 @@ export const play: FreePlay<TrainingTypes> = {
     straggler: {
       title: "Stall all four GPUs without a crash",
       hint: "Click one number on its way to the next GPU, early on, to hold it.",
-      lesson: "Every sum needs every GPU and every link, so training runs at the speed of the slowest.",
       opening: [start],
       nudge: (view) =>
         nudgeInStep(view, {
@@ -198,6 +207,10 @@ export const play: FreePlay<TrainingTypes> = {
       applies: ({ mode }) => mode === "data" || mode === "ring",
       reached: (view) =>
         isStuck(view) && view.down.length === 0 && gpus.every((node) => view.stateOf(node).isExchanging),
+      won: () => ({
+        title: "All four are waiting",
+        text: "No GPU has crashed, but each needs a number from the one before it, and none can arrive.",
+      }),
       failed: (view) => {
         const [finished] = summedIn(view);
         return finished && isStuck(view)
@@ -209,12 +222,15 @@ export const play: FreePlay<TrainingTypes> = {
     bubble: {
       title: "Get the GPUs' idle time below 30%",
       hint: "Split the batch in 8. The smaller the pieces, the sooner the last GPU has work.",
-      lesson: "GPUs wait only while the pipeline fills and drains, and smaller pieces (microbatches) shorten both.",
       from: "pipeline#0",
       opening: [train(1)],
       nudge: nudgeToFill,
       applies: ({ mode }) => mode === "data" || isPipelined(mode),
       reached: ({ steps, stateOf }) => stateOf(gpu(0)).completed > 1 && timingOf(steps, 1).idle < 30,
+      won: ({ steps }) => ({
+        title: `Idle for ${timingOf(steps, 1).idle}%`,
+        text: `In smaller pieces, the step took ${Math.round(timingOf(steps, 1).took)} ms and the GPUs were idle for ${timingOf(steps, 1).idle}% of it. In one piece, they were idle for ${timingOf(steps, 0).idle}%.`,
+      }),
       failed: ({ steps, stateOf }) => {
         const { idle } = timingOf(steps, 1);
         return stateOf(gpu(0)).completed > 1 && idle >= 30

@@ -12,6 +12,7 @@ import {
   requestMove,
   sends,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { acceptors, type CommitTypes, leaderOf, type Request, type Server, usesPaxos } from "./state";
 
@@ -159,22 +160,34 @@ function nudgeToSplit(view: CommitView): Nudge<Request> | undefined {
     : { text: `${waiting} has voted yes, and heard nothing since. How long will it wait?` };
 }
 
+const describeFreeze = (view: CommitView): WinReport => ({
+  title: "Locked, and waiting for A",
+  text: `${have(inDoubt(view))} voted yes, and timed out without a decision. With A down, they keep their locks.`,
+  on: inDoubt(view),
+});
+
+const describeTakeover = (view: CommitView): WinReport => ({
+  title: "Committed without A",
+  text: `${firstDecision(view)?.node} made the decision while A was down, and ${have(inState(view, "committed"))} committed.`,
+});
+
 export const play: FreePlay<CommitTypes> = {
   from: "normal#0",
   values: { ballotMax: 99 },
   losesMessages: true,
   settings: ["protocol", "servers"],
+  countdown: (timer, node, view) => (timer === "decision" && inDoubt(view).includes(node) ? "timeout" : undefined),
   challenges: {
     freeze: {
       title: "Freeze two healthy servers with one crash",
       hint: "Crash A, the coordinator, after it has asked for votes and before it decides.",
-      lesson: "A server that votes yes gives up the right to decide, so it blocks when the coordinator fails.",
       settings: { protocol: "two-phase" },
       opening: [commit],
       nudge: nudgeToFreeze,
       reached: (view) =>
         view.down.join() === "A" &&
         inDoubt(view).filter((id) => view.recent.some(({ kind, node }) => kind === "timer" && node === id)).length > 1,
+      won: describeFreeze,
       failed: (view) => {
         const free = inState(view, "committed", "aborted").filter((id) => id !== "A");
         return view.nodes.length - 1 - free.length < 2
@@ -186,8 +199,6 @@ export const play: FreePlay<CommitTypes> = {
     split: {
       title: "Commit at one server and abort at another",
       hint: "Cut the line between A and C while the decision is on its way, and wait for C to time out.",
-      lesson:
-        "Servers agree only if a commit needs every vote, is never forgotten, and is awaited by all who voted yes.",
       settings: { protocol: "two-phase" },
       guards: ["wait", "all", "disk"],
       opening: [commit],
@@ -200,11 +211,11 @@ export const play: FreePlay<CommitTypes> = {
     survive: {
       title: "Commit without the coordinator",
       hint: "Crash A before it decides, and wait for another server to take over.",
-      lesson: "Paxos Commit replicates the votes, so a new leader can recover them and finish.",
       settings: { protocol: "paxos" },
       opening: [commit],
       nudge: askAtLastVote("This is Paxos Commit, in which several servers store each vote. Is A still indispensable?"),
       reached: (view) => inState(view, "committed").length > 1 && firstDecision(view)?.down.includes("A") === true,
+      won: describeTakeover,
       failed: (view) => {
         if (inState(view, "aborted").length > 0)
           return "The transaction has aborted. A new leader commits only if it finds a yes vote from every server.";

@@ -1,5 +1,13 @@
 // Free play: the user decides whose statement runs next.
-import { type FreePlay, type Move, type Nudge, type Outlook, type PlayView, requestMove } from "../lab-kit";
+import {
+  type FreePlay,
+  type Move,
+  type Nudge,
+  type Outlook,
+  type PlayView,
+  requestMove,
+  type WinReport,
+} from "../lab-kit";
 import { rowNames } from "./narration";
 import { equivalentOrder } from "./properties";
 import { awaitedRows, isDeadlocked } from "./protocol";
@@ -86,6 +94,13 @@ const nudgeWith =
     return { text: people.every((who) => isActive(state[who])) ? questions.together : questions.alone };
   };
 
+function describeDeadlock(view: PlayView<TransactionTypes>): WinReport {
+  const waits = people.map(
+    (who) => `${who} waits for ${rowNames(awaitedRows(view.stateOf(database), who, view), view)}`,
+  );
+  return { title: "Deadlock", text: `${waits.join(", and ")}. Each has locked what the other needs.` };
+}
+
 export const play: FreePlay<TransactionTypes> = {
   from: "write-skew#0",
   settings: ["workload", "control"],
@@ -94,8 +109,6 @@ export const play: FreePlay<TransactionTypes> = {
     "nobody-on-call": {
       title: "Leave the hospital with no doctor on call",
       hint: "Let both doctors count before either commits. Then let each sign off and commit.",
-      lesson:
-        "This is write skew: each changed a row that the other had only read, so snapshot isolation saw no conflict.",
       settings: { control: "snapshot" },
       opening: [next("Ann")],
       nudge: nudgeWith({
@@ -113,7 +126,6 @@ export const play: FreePlay<TransactionTypes> = {
     "wrong-total": {
       title: "Make Ann report the wrong total",
       hint: "Let Ben move the money between her two reads.",
-      lesson: "Every value that Ann read was committed, but they were never true at the same time.",
       from: "mvcc#0",
       settings: { control: "none" },
       opening: [next("Ann")],
@@ -129,7 +141,6 @@ export const play: FreePlay<TransactionTypes> = {
     "deadlocked-doctors": {
       title: "With locks, deadlock the two doctors",
       hint: "Readers may share a lock, but a writer needs it alone. Let both count before either signs off.",
-      lesson: "Locks prevent write skew, because neither doctor can change a row that the other has read.",
       settings: { control: "locking" },
       opening: [next("Ann")],
       nudge: nudgeWith({
@@ -138,6 +149,7 @@ export const play: FreePlay<TransactionTypes> = {
         together: "Each holds a lock on the other's row. What does signing off require?",
       }),
       reached: (view) => isDeadlocked(view.stateOf(database), view),
+      won: describeDeadlock,
       failed: missedChance,
       showMe: [next("Ben"), next("Ann"), next("Ben")],
     },

@@ -1,6 +1,8 @@
 // Free play in Zab: who leads, and which payments are safe.
 import {
+  formatCount,
   type FreePlay,
+  joinList,
   majority,
   type Move,
   type NodeId,
@@ -13,6 +15,7 @@ import {
   runningNodes,
   type Step,
   subjectIs,
+  type WinReport,
 } from "../lab-kit";
 import { findBrokenLink, lostAt } from "./properties";
 import { canPropose } from "./protocol";
@@ -204,6 +207,30 @@ function nudgeToOutgrow(view: ZabView): Nudge<Request> {
 const joinsEpoch = ({ node = "", before, states }: Step<ZabTypes>): boolean =>
   before[node]?.accepted !== states[node]?.accepted;
 
+function describeCatchUp({ played }: ZabView): WinReport | undefined {
+  const step = played.at(-1);
+  if (!step) return undefined;
+  const [before, after] = historyChange(step);
+  const missed = after.filter((one) => lacks(before, one));
+  const payments = joinList(missed.map((one) => euros(paymentAmount(one))));
+  const balanceOf = (history: History): string => euros(history.at(-1)?.balance ?? initialBalance);
+  return {
+    title: `${step.node} copies the ${payments} that it missed`,
+    text: `${step.node} was elected with a balance of ${balanceOf(before)}. Before leading, it copied ${payments} from its followers' histories, and now has ${balanceOf(after)}.`,
+  };
+}
+
+function describeTruncation({ played }: ZabView): WinReport | undefined {
+  const step = played.at(-1);
+  if (step?.node === undefined) return undefined;
+  const [before, after] = historyChange(step);
+  const dropped = joinList(before.filter((one) => lacks(after, one)).map((one) => euros(paymentAmount(one))));
+  return {
+    title: `${step.node} drops ${dropped}`,
+    text: `${step.node} had ${formatCount(before.length, "payment")}, but adopted a history of ${after.length} on joining epoch ${step.stateOf(step.node).accepted}. That drops ${dropped}.`,
+  };
+}
+
 export const play: FreePlay<ZabTypes> = {
   requests: (node, { nodes, rules, settings, stateOf }) => [
     ...(canPropose(stateOf(node), { nodes, rules, settings: { ...settings, payments: Infinity } })
@@ -213,19 +240,23 @@ export const play: FreePlay<ZabTypes> = {
   ],
   losesMessages: ({ settings }) => settings.elections,
   settings: ["servers", "elections"],
+  countdown: (timer, node, view) => {
+    if (timer === "election") return leadersIn(view).some((id) => view.connected(id, node)) ? undefined : "election";
+    return timer === "answers" && !hasQuorum(node, view) ? "gives up" : undefined;
+  },
   challenges: {
     behind: {
       title: "Elect a leader that missed a payment",
       hint: "Crash S2 and pay in. Then crash S1 and restart S2, which wins as the lowest-numbered server.",
       from: "new-epoch",
       nudge: nudgeToElectStale,
-      lesson: "A leader adopts the newest history in its quorum before it proposes anything.",
       reached: ({ played }) =>
         played
           .slice(-1)
           .filter(({ message }) => message?.type === "ACK-E")
           .map(historyChange)
           .some(([before, after]) => after.some((one) => lacks(before, one))),
+      won: describeCatchUp,
       showMe: [
         { kind: "crash", node: "S2" },
         (view) => payAt("S1", view),
@@ -238,13 +269,13 @@ export const play: FreePlay<ZabTypes> = {
       hint: "Cut both of S1's lines, and pay in before it notices. Once S2 leads, restore the lines.",
       from: "new-epoch",
       nudge: nudgeToOutgrow,
-      lesson: "A later epoch outranks a longer history, whose extra entries cannot have been committed.",
       reached: ({ played }) =>
         played
           .slice(-1)
           .filter(joinsEpoch)
           .map(historyChange)
           .some(([before, after]) => after.length < before.length),
+      won: describeTruncation,
       showMe: [
         { kind: "isolate", node: "S1" },
         (view) => payAt("S1", view),

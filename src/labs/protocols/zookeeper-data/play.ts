@@ -7,6 +7,7 @@ import {
   type PlayView,
   repairOf,
   requestMove,
+  type WinReport,
 } from "../lab-kit";
 import {
   annsServer,
@@ -129,6 +130,20 @@ function nudgeToTwoMasters(view: PlayView<DataTypes>): Nudge<Request> {
       };
 }
 
+function describeStaleRead({ stateOf }: PlayView<DataTypes>): WinReport {
+  const anns = treeAt(stateOf(annsServer)).x;
+  const bens = treeAt(stateOf(bensServer)).x;
+  return {
+    title: "Ben reads an old value",
+    text: `Ann's write of ${anns} is complete, but ${bensServer} has not applied it, and answered Ben from its own copy.`,
+    on: [bensServer],
+    told: [
+      { who: "Ann", face: "long hair", text: `has written /x = ${anns}` },
+      { who: "Ben", face: "short hair", text: `then reads /x = ${bens}`, isWrong: true },
+    ],
+  };
+}
+
 export const play: FreePlay<DataTypes> = {
   from: "write#0",
   values: { calls: 99 },
@@ -141,13 +156,12 @@ export const play: FreePlay<DataTypes> = {
       hint: "Cut the line from S1 to S3. Write at S2, and then read at S3.",
       opening: [write(1)],
       nudge: nudgeToStaleRead,
-      lesson:
-        "All writes go through the leader in one order, but a read asks just one server, which may be far behind.",
       reached: ({ played }) =>
         played.some(({ node, request, stateOf }) => {
           const isBensRead = node === bensServer && request?.type === "read";
           return isBensRead && treeAt(stateOf(bensServer)).x < treeAt(stateOf(annsServer)).x;
         }),
+      won: describeStaleRead,
       showMe: [{ kind: "cut", links: [[leader, bensServer]] }, write(2), requestMove(bensServer, { type: "read" })],
     },
     "two-masters": {
@@ -155,9 +169,16 @@ export const play: FreePlay<DataTypes> = {
       hint: "Cut the line from S1 to S2. Expire Ann's session at S1, and then create /master at S3.",
       opening: [write(1)],
       nudge: nudgeToTwoMasters,
-      lesson:
-        "Reading your own lock proves nothing, because the read may be stale. Only a write is checked by the leader.",
       reached: (view) => followers.every((node) => ownsMaster(node, view)),
+      won: () => ({
+        title: "Two owners of /master",
+        text: `Ben has created /master through the leader. ${annsServer} has not applied the end of Ann's session, so its copy still names her.`,
+        on: [annsServer],
+        told: [
+          { who: "Ben", face: "short hair", text: "owns /master" },
+          { who: "Ann", face: "long hair", text: "would read that she owns it", isWrong: true },
+        ],
+      }),
       showMe: [
         { kind: "cut", links: [[leader, annsServer]] },
         requestMove(leader, { type: "expire" }),
@@ -169,9 +190,13 @@ export const play: FreePlay<DataTypes> = {
       hint: "Expire Ann's session at S1, and then write at S2.",
       opening: [write(1)],
       nudge: nudgeToRefusal,
-      lesson: "The leader puts writes and expiries in one order, so ZooKeeper's own znodes need no fencing token.",
       reached: ({ stateOf }) =>
         stateOf(annsServer).result?.isError === true && stateOf(annsServer).result?.type === "write",
+      won: ({ stateOf }) => ({
+        title: "Ann's write is refused",
+        text: `The leader had ended Ann's session before her write reached it, so /x is still ${treeAt(stateOf(leader)).x}.`,
+        on: [annsServer],
+      }),
       showMe: [requestMove(leader, { type: "expire" }), write(2)],
     },
   },

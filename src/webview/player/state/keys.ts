@@ -31,16 +31,18 @@ export interface KeyPress {
   readonly tag: string;
   readonly role: string;
   readonly type: string;
+  /** Whether the element has the focus only because it was clicked. */
+  readonly wasClicked?: boolean;
 }
 
-export function commandForKey({ key, plain, tag, role, type }: KeyPress): PlayerCommand | undefined {
+export function commandForKey({ key, plain, tag, role, type, wasClicked }: KeyPress): PlayerCommand | undefined {
   if (!plain || role === "menuitem" || tag === "TEXTAREA" || tag === "SELECT") return undefined;
   if (key === "Escape") return "dismiss";
   if (tag === "INPUT" && type !== "checkbox") return undefined;
   switch (key) {
-    // Space activates a focused control, and toggles playback everywhere else.
+    // Space activates a control that the keyboard has focused, and toggles playback everywhere else.
     case " ":
-      return tag === "BUTTON" || tag === "INPUT" || tag === "A" || tag === "SUMMARY" ? undefined : "toggle";
+      return ["BUTTON", "INPUT", "A", "SUMMARY"].includes(tag) && !wasClicked ? undefined : "toggle";
     case "ArrowRight":
       return "step";
     case "ArrowLeft":
@@ -126,6 +128,8 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
   }
 }
 
+const focusKeys: ReadonlySet<string> = new Set(["Tab", "Enter", "ArrowUp", "ArrowDown", "PageUp", "PageDown"]);
+
 /** Installs the shortcuts: on the whole document in a panel, and only on `root` when embedded in text (`compact`). */
 export function useShortcuts(
   root: { readonly current: HTMLElement | null },
@@ -137,14 +141,24 @@ export function useShortcuts(
   latest.current = run;
   useEffect(() => {
     const target: HTMLElement | Document | null = compact ? root.current : document;
+    // True from a press of the pointer inside the player until a key moves the focus.
+    let wasClicked = false;
+    const onPointerDown = ({ target: pressed }: Event): void => {
+      wasClicked = pressed instanceof Node && root.current?.contains(pressed) === true;
+    };
     const onKeyDown = (event: Event): void => {
+      if (event instanceof KeyboardEvent && focusKeys.has(event.key)) wasClicked = false;
       if (!(event instanceof KeyboardEvent) || busy || event.defaultPrevented) return;
-      const command = commandForKey(toKeyPress(event));
+      const command = commandForKey({ ...toKeyPress(event), wasClicked });
       if (!command) return;
       event.preventDefault();
       latest.current(command);
     };
     target?.addEventListener("keydown", onKeyDown);
-    return () => target?.removeEventListener("keydown", onKeyDown);
+    target?.addEventListener("pointerdown", onPointerDown);
+    return () => {
+      target?.removeEventListener("keydown", onKeyDown);
+      target?.removeEventListener("pointerdown", onPointerDown);
+    };
   }, [root, compact, busy]);
 }

@@ -1,19 +1,11 @@
 // The lines that introduce a turn's picture: what the system is for, what a click does, and the paper's own settings.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { Parameter } from "../../../lab-kit/lab";
-import { playSettings } from "../../../lab-kit/play/offers";
+import { type Count, steppersOf } from "../../../lab-kit/play/steppers";
 import { challengeOf } from "../../../lab-kit/play/turn";
 import { applyVocabulary } from "../../../views/presenter";
 import { gesturesOf } from "./touch";
 import type { TurnControls } from "./use-turn";
-
-type Count = Parameter & { readonly kind: "integer" };
-
-const STEPPERS_MAX = 3;
-const RANGE_MAX = 15;
-
-const isSmallCount = (one: Parameter): one is Count => one.kind === "integer" && one.max - one.min <= RANGE_MAX;
 
 function Stepper({ count, state: { setup }, dispatch }: TurnControls & { readonly count: Count }): JSX.Element {
   const { id, title, help, min, max, most } = count;
@@ -58,10 +50,7 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
   const { source, state } = controls;
   const { lab, setup } = state;
   const gestures = useMemo(() => gesturesOf(state.mode.turn, source), [setup, state.mode.turn.challenge]);
-  const counts = playSettings(lab)
-    .filter(isSmallCount)
-    .filter(({ id, applies }) => isPage && !lab.bounds?.includes(id) && applies?.(setup.parameters) !== false)
-    .slice(0, STEPPERS_MAX);
+  const counts = isPage ? steppersOf(state.mode.turn) : [];
   const invitation = isPage && challengeOf(state.mode.turn)?.guards && (
     <>
       {" "}
@@ -80,7 +69,8 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
               {at > 0 && ","} {thing} to <b>{verb}</b> it
             </>
           ))}
-          .<span class="for-touch"> Press and hold for more.</span>
+          .{isPage && <span class="for-pointer"> Point at one for more.</span>}
+          <span class="for-touch"> Press and hold for more.</span>
           {invitation}
         </p>
       )}

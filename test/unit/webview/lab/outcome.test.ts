@@ -22,7 +22,7 @@ import { type TurnEvent, update } from "../../../../src/webview/player/turn/stat
 const start = (id: string, goal: string, parameters = {}): TurnState =>
   openTurn(startChallenge(findLab(id)!, goal, [], { parameters }));
 
-const outcome = (state: TurnState) => outcomeOf(state, state.lab.presenter, true);
+const outcome = (state: TurnState) => outcomeOf(state, state.lab.presenter);
 const labels = (state: TurnState): readonly string[] => outcome(state).offers.map(({ label }) => label);
 
 /** Lets the clock run until it stops, or for `steps` steps. */
@@ -131,7 +131,7 @@ it("stops at the refusal, names the rule, and wins the replay without it", () =>
   expect([outcome(foiled).title, foiled.playing]).toEqual(["One rule stopped you: “Keep your promise”", false]);
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("Lima");
   const won = press(foiled, "Switch it off and replay");
-  expect([outcome(won).title, won.playing]).toEqual(["Done, without “Keep your promise”", false]);
+  expect([outcome(won).title, won.playing]).toEqual(["Done in 3 moves, without “Keep your promise”", false]);
   expect(outcome(press(won, "Replay with the rule")).title).toBe("With “Keep your promise” on, the same moves fail");
 });
 
@@ -147,17 +147,12 @@ it("keeps the moves when a rule is switched, and stops where their next choice i
     outcome(racing).text,
   ]);
   expect(outcome(flip(flipped)).tone).toBe("plain");
-  expect(outcome(play(flipped, "Hold “tea is chosen” to Rome")).title).toMatch(/^Done, without/);
+  expect(outcome(play(flipped, "Hold “tea is chosen” to Rome")).title).toMatch(/^Done in 2 moves, without/);
 });
 
 it("explains a win by the rule that it needed, if the goal is about something else", () => {
   const forged = play(flip(start("ledger", "unnoticed"), "chain"), "Forge entry 2 at R1", "Compare hashes at R2");
-  expect(outcome(forged).text).toMatch(/^Each hash covers .* with that rule on\?$/);
-});
-
-it("ends with its own lesson a goal that begins without a rule", () => {
-  const won = openTurn(demonstrate(startDemonstration(findLab("grpc")!, "twice")));
-  expect(outcome(won).text).toContain("paid twice");
+  expect(outcome(forged).text).toMatch(/^Entry 2 is forged at R1, yet R2's check has found no difference\. \w/);
 });
 
 it("blames no rule before the moves would win without it, and ticks a goal that is reached on the way", () => {

@@ -1,0 +1,41 @@
+// Finds the values that a turn's picture showed on the way to a win, and no longer shows anywhere.
+import type { CellMark } from "../../views/diagram/board/contract";
+import { allMarks } from "../../views/diagram/board/tree";
+import { diagramSourceOf } from "../diagram-of-run";
+import { movesOf, type Turn } from "./turn";
+
+export interface LostValue {
+  /** The id of the cell that showed it last, in state `cursor`. */
+  readonly cell: string;
+  readonly cursor: number;
+  readonly text: string;
+  readonly tint: string;
+}
+
+const LOST_MAX = 3;
+/** The states before this many of the latest moves are searched, and the one before the winning step. */
+const MOVES_SEARCHED = 3;
+
+function cellsAt(turn: Turn, cursor: number): readonly CellMark[] {
+  const { picture } = diagramSourceOf({ ...turn, cursor }, { live: true });
+  const marks = picture && typeof picture !== "function" ? allMarks(picture.root) : [];
+  return marks.filter((mark) => mark.kind === "cell").filter(({ state }) => state !== "unused" && state !== "empty");
+}
+
+/**
+ * A value is identified by its tint together with its text. It counts as lost only if its own cell has been emptied or
+ * has taken another tint, so that a counter that has merely moved on is not reported.
+ */
+export function lostValues(turn: Turn): readonly LostValue[] {
+  const remaining = cellsAt(turn, turn.cursor);
+  const moves = movesOf(turn).slice(-MOVES_SEARCHED);
+  const earlier = new Set([turn.cursor - 1, ...moves.map(({ before }) => before).toReversed()]);
+  const lost = [...earlier].flatMap((cursor) =>
+    cellsAt(turn, cursor).flatMap(({ id, text, tint, state }): LostValue | [] => {
+      if (!text || tint === undefined || state === "discarded" || state === "wrong") return [];
+      const survives = remaining.some((cell) => cell.text === text || (cell.tint === tint && cell.id === id));
+      return survives ? [] : { cell: id, cursor, text, tint };
+    }),
+  );
+  return lost.filter(({ text }, at) => lost.findIndex((one) => one.text === text) === at).slice(0, LOST_MAX);
+}

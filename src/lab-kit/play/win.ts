@@ -1,0 +1,97 @@
+// The ending of a turn that has been won. The verdict, the numbers on the picture and the victim's messages are all
+// drawn from this one account of the run.
+import { getOrInsert } from "../../base/maps";
+import { applyVocabulary, formatPhrase, type Presenter } from "../../views/presenter";
+import { explainViolation } from "../checks/explain-violation";
+import type { Move, Observation, WinReport } from "../public/contract";
+import { accountText } from "../story/describe-state";
+import { endingOf } from "../story/ending";
+import { splitSentences } from "../story/poster";
+import { violationsUpTo } from "../story/violations";
+import { rulesBehindWin } from "./blocking-rule";
+import { type LostValue, lostValues } from "./lost-values";
+import { challengeOf, hasWon, movesOf, outlookOf, rewind, type Turn } from "./turn";
+
+export interface Win {
+  /** The turn in the state that reached the goal. */
+  readonly at: Turn;
+  /** The user's moves in order, each with the state in which it was made. */
+  readonly moves: readonly { readonly move: Move; readonly before: number }[];
+  /** The ids of the rules without which the same moves fail. */
+  readonly needed: readonly string[];
+  readonly report: WinReport | undefined;
+  /** What people are left holding. Empty if the win wrongs no one. */
+  readonly told: readonly Observation[];
+  readonly lost: readonly LostValue[];
+}
+
+/** Returns the state in which a win's ending is shown. A replay first lets the moves after the win take effect. */
+const endOfWin = ({ wonAt = Infinity, replay }: Turn): number => Math.max(wonAt, replay?.to ?? 0);
+
+/** Returns whether the picture at the cursor is the last frame of a win. */
+export const showsWin = (turn: Turn): boolean => turn.cursor === endOfWin(turn);
+
+function toldIn(end: Turn, report: WinReport | undefined): readonly Observation[] {
+  const { presenter } = end.lab;
+  if (report?.told)
+    return report.told.map((one) => ({
+      ...one,
+      who: presenter.word(one.who),
+      text: applyVocabulary(one.text, presenter),
+    }));
+  const ending = endingOf({ ...end, to: end.cursor });
+  return ending.some(({ isWrong }) => isWrong) ? ending : [];
+}
+
+/** Keyed by the last move of the win, and then by the state that ends it. */
+const wins = new WeakMap<object, Map<number, Win>>();
+
+/** Returns the turn's win, once the cursor has reached its last frame. */
+export function winOf(turn: Turn): Win | undefined {
+  const goal = challengeOf(turn);
+  if (!goal || !hasWon(turn) || turn.showing !== undefined || turn.cursor < endOfWin(turn)) return undefined;
+  const end = rewind(turn, endOfWin(turn));
+  const moves = movesOf(end);
+  const known = getOrInsert(wins, moves.at(-1) ?? turn, () => new Map<number, Win>());
+  return getOrInsert(known, end.cursor, () => {
+    const at = rewind(turn, turn.wonAt ?? 0);
+    const report = goal.won?.(at);
+    const needed = goal.route ? turn.setup.off : rulesBehindWin(turn);
+    return { at, moves, needed, report, told: toldIn(end, report), lost: lostValues(end) };
+  });
+}
+
+/** A longer explanation is cut after its last sentence that fits. */
+const CAUSE_LENGTH_MAX = 230;
+
+/** Explains how the absence of a rule led to the win: with this run's values if it violated the rule's invariant. */
+function causeOf(id: string, { lab, run, cursor }: Turn, presenter: Presenter): string {
+  const rule = lab.rules.find((one) => one.id === id);
+  if (!rule) return "";
+  const cause = formatPhrase(explainViolation(run.fork(cursor), rule, presenter)?.cause ?? [], presenter);
+  const sentences = splitSentences(cause);
+  const fitting = sentences.filter((_, last) => sentences.slice(0, last + 1).join(" ").length <= CAUSE_LENGTH_MAX);
+  if (fitting.length > 0) return fitting.join(" ");
+  return rule.withoutIt === undefined ? "" : `Without that rule, ${rule.withoutIt}`;
+}
+
+/** Says what happened: in the challenge's own words, or else in those of the violation or the situation. */
+function summaryOf({ at, report }: Win, presenter: Presenter): string {
+  if (report) return report.text;
+  const [violation] = violationsUpTo(at).filter((one) => one.at > at.from);
+  if (!violation) return accountText(outlookOf(at));
+  return formatPhrase(presenter.violation(violation.property.id, at.run, violation.at), presenter);
+}
+
+/** Returns the verdict on a win: what happened and, if it needed a rule off, how that mattered. */
+export function verdictOf(win: Win, presenter: Presenter): string {
+  const { at, needed, report } = win;
+  const goal = challengeOf(at);
+  const [rule] = needed;
+  const cause = rule === undefined ? "" : causeOf(rule, at, presenter);
+  const isExplained = cause !== "" && !report && violationsUpTo(at).length > 0;
+  // A fixed lesson is about the goal's own rules, so it does not explain a win that needed another one off.
+  const ownRules = [...(goal?.guards ?? []), ...at.scenario.off, ...(goal?.off ?? [])];
+  const lesson = needed.every((id) => ownRules.includes(id)) ? goal?.lesson : undefined;
+  return [!isExplained && summaryOf(win, presenter), cause, lesson].filter(Boolean).join(" ");
+}

@@ -1,0 +1,139 @@
+// The ending of a win, and the controls that lead to one.
+import { expect, it } from "vitest";
+import { worldAt } from "../../../../src/lab-kit/play/lab-play";
+import { moveLabel } from "../../../../src/lab-kit/play/moves";
+import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
+import { openChallenge } from "../../../../src/lab-kit/play/open-challenge";
+import { startChallenge, startOver } from "../../../../src/lab-kit/play/start";
+import { steppersOf } from "../../../../src/lab-kit/play/steppers";
+import { act, advance, failureOf, isAtRest, outlookOf, rewind, type Turn } from "../../../../src/lab-kit/play/turn";
+import { verdictOf, winOf } from "../../../../src/lab-kit/play/win";
+import { findLab } from "../../../../src/labs/index";
+import { movesFor } from "../../../../src/webview/player/clicks";
+import { openTurn } from "../../../../src/webview/player/state/opening";
+import { commandForKey } from "../../../../src/webview/player/state/keys";
+import { outcomeOf } from "../../../../src/webview/player/turn/outcome";
+import { withNewWins } from "../../../../src/webview/player/turn/records";
+import { layoutsOf, panes } from "../../../labs/play/live-problems";
+import { solve } from "../../../labs/play/problems";
+
+const start = (id: string, goal: string, off?: readonly string[]): Turn =>
+  startChallenge(findLab(id)!, goal, [], off && { off });
+
+function make(turn: Turn, label: string): Turn {
+  const moves = [...allMoves(turn), ...worldAt(turn).packets.flatMap((one) => holdMoves(turn, one))];
+  const move = moves.find((one) => moveLabel(turn, one) === label);
+  expect(move, label).toBeDefined();
+  return act(turn, move!);
+}
+
+/** Makes each move, and lets the run go on until it rests or is won. */
+function play(from: Turn, ...labels: readonly string[]): Turn {
+  let turn = from;
+  for (const label of labels) {
+    turn = make(turn, label);
+    while (!isAtRest(turn) && turn.wonAt === undefined) turn = advance(turn);
+  }
+  return turn;
+}
+
+const layoutOf = (turn: Turn) => layoutsOf([turn], panes["1440×900"])[0]!;
+const verdict = (turn: Turn): string => verdictOf(winOf(turn)!, turn.lab.presenter);
+const endingTexts = (turn: Turn): readonly string[] =>
+  layoutOf(turn).ending.flatMap((shape) => (shape.kind === "text" ? shape.text : []));
+
+it("numbers the moves on the last frame, and leaves a ghost of the entry that was erased", () => {
+  const won = solve(findLab("raft")!, "erased");
+  expect(endingTexts(won)).toEqual(["x=3", "1", "2", "3", "4"]);
+  expect(endingTexts(rewind(won, won.cursor - 1))).toEqual([]);
+});
+
+it("shows the lost write when a higher version wins, rather than a tie", () => {
+  const moves = ["Write to Canada", "Write to Canada", "Write to Seoul", "Call Canada from Seoul"];
+  const won = play(start("anti-entropy", "stomped"), ...moves);
+  expect(verdict(won)).toBe(
+    "Seoul wrote “milk” after Canada wrote “tea 3”. It was version 2, and “tea 3” was version 3.",
+  );
+  expect(outlookOf(won).headline).toContain("“milk” has disappeared");
+  expect(endingTexts(won)).toContain("milk");
+});
+
+it("blames the rule that was off, with the run's own timestamps", () => {
+  const won = play(start("spanner", "undercut", ["start"]), "Let Ann write at A1", "Let Ben write at B1");
+  expect(winOf(won)!.needed).toEqual(["start"]);
+  expect(verdict(won)).toMatch(/timestamp 101.* did not take the end of its interval.* 94/);
+  expect(verdict(won)).not.toContain("future");
+});
+
+it("ends a goal that has only a fixed lesson with its moves, what happened and that lesson", () => {
+  const lab = findLab("raft")!;
+  const { won: _, ...goal } = lab.play.challenges[0]!;
+  const older = { ...lab, play: { ...lab.play, challenges: [{ ...goal, lesson: "Terms differ." }] } };
+  const won = solve(older, goal.id);
+  expect(verdict(won)).toMatch(/^Two leaders, but only S\d can commit\..* Terms differ\.$/);
+  expect(endingTexts(won)).toEqual(["1"]);
+});
+
+it("gives Raft five members when it has five servers, in the next goal too", () => {
+  const stepped = [4, 5].reduce((turn, servers) => startOver(turn, { parameters: { servers } }), start("raft", "lost"));
+  const next = openChallenge(stepped.lab, "erased", stepped);
+  for (const { setup } of [stepped, next]) expect(setup.parameters).toMatchObject({ servers: 5, members: 5 });
+});
+
+it("offers no stepper for a count that the goal fixes", () => {
+  expect(steppersOf(start("pbft", "three"))).toEqual([]);
+});
+
+it("repairs f4's disk with a second click, and then no longer counts its failure", () => {
+  const click = (turn: Turn, block: number): Turn => {
+    const target = layoutOf(turn).diagram.targets.find(({ key }) => key === `Cell A block ${block}`)!;
+    return act(turn, movesFor(turn, { kind: "target", target })[0]!);
+  };
+  const fresh = start("f4", "alone");
+  expect(worldAt([3, 3].reduce(click, fresh)).nodes).toEqual(worldAt(fresh).nodes);
+  const surplus = [1, 2, 3, 4, 5, 6].reduce(click, fresh);
+  expect(failureOf(surplus)).toContain("6 failures");
+  expect([5, 6, 0].reduce(click, surplus).wonAt).toBeDefined();
+});
+
+it("keeps every write and call of anti-entropy on screen", () => {
+  const { buttons } = layoutOf(play(start("anti-entropy", "stomped"), "Write to Canada", "Write to Canada"));
+  expect(buttons.filter(({ move }) => move)).toHaveLength(9);
+});
+
+it("lets Raft's client try to write while there is no leader", () => {
+  const leaderless = make(start("raft", "lost"), "Crash S1");
+  const write = layoutOf(leaderless).buttons.find(({ text }) => text === "Write")!.move!;
+  expect(outlookOf(act(leaderless, write)).headline).toMatch(/redirect/);
+});
+
+it("counts down gRPC's deadline and Zab's election", () => {
+  const names = (turn: Turn): readonly string[] => layoutOf(turn).countdowns.map(({ node, name }) => `${node} ${name}`);
+  expect(names(start("grpc", "falseFailure"))).toEqual([]);
+  expect(names(make(start("grpc", "falseFailure"), "Make a payment"))).toEqual(["Client deadline"]);
+  expect(names(start("zab", "behind"))).toEqual([]);
+  expect(names(make(start("zab", "behind"), "Crash S1"))).toEqual(["S2 election", "S3 election"]);
+});
+
+it("records the fewest moves of the user's own wins", () => {
+  const fresh = start("raft", "twoLeaders");
+  const quick = play(fresh, "Isolate S1");
+  const slow = play(fresh, "Crash S3", "Restart S3", "Isolate S1");
+  const bestOf = (...turns: readonly Turn[]) =>
+    turns.reduce((records, turn) => withNewWins(records, fresh, turn), new Map() as ReadonlyMap<string, number>);
+  expect([...bestOf(slow)]).toEqual([["twoLeaders", 3]]);
+  expect([...bestOf(slow, quick, slow)]).toEqual([["twoLeaders", 1]]);
+  expect([...bestOf(solve(fresh.lab, "twoLeaders"))]).toEqual([]);
+});
+
+it("pauses on Space after a click on a button, but not after tabbing to it", () => {
+  const press = { key: " ", plain: true, tag: "BUTTON", role: "", type: "button" };
+  expect([commandForKey({ ...press, wasClicked: true }), commandForKey(press)]).toEqual(["toggle", undefined]);
+});
+
+it("offers Play only once beside a text", () => {
+  const state = openTurn(start("paxos", "overtaken"));
+  const labels = (isInline: boolean) =>
+    outcomeOf(state, state.lab.presenter, isInline).offers.map(({ label }) => label);
+  expect([labels(false), labels(true)]).toEqual([["Play", "Hint"], ["Hint"]]);
+});

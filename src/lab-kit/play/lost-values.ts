@@ -19,22 +19,28 @@ const MOVES_SEARCHED = 3;
 function cellsAt(turn: Turn, cursor: number): readonly CellMark[] {
   const { picture } = diagramSourceOf({ ...turn, cursor }, { live: true });
   const marks = picture && typeof picture !== "function" ? allMarks(picture.root) : [];
-  return marks.filter((mark) => mark.kind === "cell").filter(({ state }) => state !== "unused" && state !== "empty");
+  return marks.filter((mark) => mark.kind === "cell");
 }
 
+const isBlank = ({ state }: CellMark): boolean => state === "unused" || state === "empty";
+
 /**
- * A value is identified by its tint together with its text. It counts as lost only if its own cell has been emptied or
- * has taken another tint, so that a counter that has merely moved on is not reported.
+ * A value is lost if no cell shows its text, and either the last step replaced it or its cell has been blank since an
+ * earlier move. A counter that keeps its tint has merely moved on, and a cell that has scrolled away is not blank.
  */
 export function lostValues(turn: Turn): readonly LostValue[] {
   const remaining = cellsAt(turn, turn.cursor);
   const moves = movesOf(turn).slice(-MOVES_SEARCHED);
   const earlier = new Set([turn.cursor - 1, ...moves.map(({ before }) => before).toReversed()]);
   const lost = [...earlier].flatMap((cursor) =>
-    cellsAt(turn, cursor).flatMap(({ id, text, tint, state }): LostValue | [] => {
-      if (!text || tint === undefined || state === "discarded" || state === "wrong") return [];
-      const survives = remaining.some((cell) => cell.text === text || (cell.tint === tint && cell.id === id));
-      return survives ? [] : { cell: id, cursor, text, tint };
+    cellsAt(turn, cursor).flatMap((cell): LostValue | [] => {
+      const { id, text, tint, state } = cell;
+      if (!text || tint === undefined || isBlank(cell) || state === "discarded" || state === "wrong") return [];
+      if (remaining.some((one) => one.text === text)) return [];
+      const successor = remaining.find((one) => one.id === id);
+      const isEmptied = successor !== undefined && isBlank(successor);
+      const isReplaced = cursor === turn.cursor - 1 && successor?.tint !== tint;
+      return isEmptied || isReplaced ? { cell: id, cursor, text, tint } : [];
     }),
   );
   return lost.filter(({ text }, at) => lost.findIndex((one) => one.text === text) === at).slice(0, LOST_MAX);

@@ -57,12 +57,16 @@ export function winOf(turn: Turn): Win | undefined {
     const at = rewind(turn, turn.wonAt ?? 0);
     const report = goal.won?.(at);
     const needed = goal.route ? turn.setup.off : rulesBehindWin(turn);
-    return { at, moves, needed, report, told: toldIn(end, report), lost: lostValues(end) };
+    const told = toldIn(end, report);
+    // In a harmless win, a value that has gone was merely superseded.
+    const isHarmful = told.length > 0 || violationsUpTo(at).some((one) => one.at > at.from);
+    return { at, moves, needed, report, told, lost: isHarmful ? lostValues(end) : [] };
   });
 }
 
 /** A longer explanation is cut after its last sentence that fits. */
 const CAUSE_LENGTH_MAX = 230;
+const SELF_CONTAINED_LENGTH = 120;
 
 /** Explains how the absence of a rule led to the win: with this run's values if it violated the rule's invariant. */
 function causeOf(id: string, { lab, run, cursor }: Turn, presenter: Presenter): string {
@@ -71,8 +75,8 @@ function causeOf(id: string, { lab, run, cursor }: Turn, presenter: Presenter): 
   const cause = formatPhrase(explainViolation(run.fork(cursor), rule, presenter)?.cause ?? [], presenter);
   const sentences = splitSentences(cause);
   const fitting = sentences.filter((_, last) => sentences.slice(0, last + 1).join(" ").length <= CAUSE_LENGTH_MAX);
-  if (fitting.length > 0) return fitting.join(" ");
-  return rule.withoutIt === undefined ? "" : `Without that rule, ${rule.withoutIt}`;
+  if (cause !== "" && fitting.length > 0) return fitting.join(" ");
+  return rule.withoutIt === undefined ? "" : `${rule.statement} Without that rule, ${rule.withoutIt}`;
 }
 
 /** Says what happened: in the challenge's own words, or else in those of the violation or the situation. */
@@ -89,9 +93,11 @@ export function verdictOf(win: Win, presenter: Presenter): string {
   const goal = challengeOf(at);
   const [rule] = needed;
   const cause = rule === undefined ? "" : causeOf(rule, at, presenter);
-  const isExplained = cause !== "" && !report && violationsUpTo(at).length > 0;
+  const summary = summaryOf(win, presenter);
+  // A long cause goes on to say what the violation was.
+  const isRedundant = !report && violationsUpTo(at).length > 0 && cause.length > SELF_CONTAINED_LENGTH;
   // A fixed lesson is about the goal's own rules, so it does not explain a win that needed another one off.
   const ownRules = [...(goal?.guards ?? []), ...at.scenario.off, ...(goal?.off ?? [])];
   const lesson = needed.every((id) => ownRules.includes(id)) ? goal?.lesson : undefined;
-  return [!isExplained && summaryOf(win, presenter), cause, lesson].filter(Boolean).join(" ");
+  return [!isRedundant && summary, cause, lesson].filter(Boolean).join(" ");
 }

@@ -10,7 +10,6 @@ import { beginTurn, startChallenge, startOver, startTurn, takeOver } from "../..
 import {
   act,
   advance,
-  challengeOf,
   failureOf,
   movesOf,
   outlookOf,

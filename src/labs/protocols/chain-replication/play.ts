@@ -256,6 +256,7 @@ function describeLoss(view: ChainView): WinReport {
   return {
     title: `No copy of ${updates} is left`,
     text: `Two servers had stored ${updates}, but crashed before the tail had it.`,
+    told: [{ who: "The chain", text: `has lost ${updates}`, isWrong: true }],
   };
 }
 

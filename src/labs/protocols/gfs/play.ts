@@ -198,7 +198,7 @@ function describeDuplicate(view: Facts): WinReport {
   const name = record ? `“${recordName(record)}”` : "The record";
   return {
     title: `${name} is stored twice`,
-    text: `The client appended ${name} once, but heard no “success” in time and retried. It is now stored more than once at ${joinList(holders)}.`,
+    text: `The client appended ${name} once, but heard no “success” in time and retried. The record is now stored twice at ${joinList(holders)}.`,
   };
 }
 

@@ -23,7 +23,7 @@ import {
 
 export const price = "€42";
 
-export const timesInWords = (times: number): string => (times === 2 ? "twice" : `${times} times`);
+export const timesInWords = (times: number): string => ["once", "twice"][times - 1] ?? `${times} times`;
 
 /**
  * Returns the display text of a DATA frame. The payloads themselves cannot change, because shared runs depend on them.

@@ -149,9 +149,15 @@ export function picture(_: unknown, view: View<KafkaTypes>): Board<KafkaTypes["m
   const facts = factsOf(view);
   const { stateOf, brokers, isr, leader, log, hw, offsets, slot } = facts;
   const isControllerIdle = !view.live && stateOf(controller).partition.version === 0;
-  const click = leader
-    ? { label: "Produce a message", prompt: "Send", node: leader, requests: [{ type: "produce" }] }
-    : undefined;
+  // The button stays in place while there is no leader.
+  const click = {
+    label: "Produce a message",
+    prompt: "Send",
+    node: leader ?? brokers,
+    requests: [{ type: "produce" }],
+  };
+  const { minIsr } = view.settings;
+  const isrTitle = `in-sync replicas${view.live && minIsr > 1 ? ` (a write needs ${minIsr})` : ""}`;
   const readable = hw > 0 ? `sees “${value(hw - 1, log[hw - 1]).text}”` : "sees nothing";
   const cards = brokers.map((broker) => {
     const holds = row(offsets.map((offset) => cellOf(broker, offset, facts)));
@@ -167,7 +173,7 @@ export function picture(_: unknown, view: View<KafkaTypes>): Board<KafkaTypes["m
       person("Consumer", { role: leader ? readable : "cannot read" }),
       person("Producer", { role: producerRole(facts), click }),
     ]),
-    column(cards, { title: "in-sync replicas", members: isr }),
+    column(cards, { title: isrTitle, members: isr }),
     callout(remark(facts)),
   ]);
   return board(root, {

@@ -11,6 +11,15 @@ const sendersOf = (type: MapReduceTypes["message"]["type"], { steps }: Trace<Map
     ].sort(),
   );
 
+/** Names the workers that have finished a reduce task which finished more than once. */
+function repeatedReducers({ steps }: Trace<MapReduceTypes>): string {
+  const renames = steps.flatMap(({ message, envelope }) =>
+    message?.type === "Rename" && envelope ? { task: message.reduce, worker: envelope.from } : [],
+  );
+  const repeated = renames.findLast((one) => renames.some((other) => other !== one && other.task === one.task));
+  return joinList([...new Set(renames.flatMap(({ task, worker }) => (task === repeated?.task ? worker : [])))].sort());
+}
+
 export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, Rule<MapReduceTypes>>> = {
   redoMaps: {
     title: "Re-execute completed map tasks",
@@ -42,7 +51,7 @@ export const rules: Readonly<Record<Exclude<MapReduceTypes["rule"], Proposals>, 
     section: "§3.3",
     protects: "eachFile",
     cause: (run) =>
-      `The same reduce task ran twice, on ${sendersOf("Rename", run)}. Each execution appended its result to the final file, where a rename would have replaced it.`,
+      `The same reduce task ran twice, on ${repeatedReducers(run)}. Each execution appended its result to the final file, where a rename would have replaced it.`,
   },
   deterministic: {
     title: "Map is deterministic",

@@ -180,6 +180,8 @@ export const play: FreePlay<RegisterTypes> = {
       title: "Read a new value, and then the old one",
       hint: "Read at R1, and hold its question to R2. Then read at R2, and hold its question to R3.",
       from: "write-then-read#written",
+      // The opening and the hint name these three replicas.
+      settings: { nodes: 3 },
       guards: ["writeBack"],
       opening: [
         (view) => write("R3", view),
@@ -198,6 +200,7 @@ export const play: FreePlay<RegisterTypes> = {
     "writer-gone": {
       title: "Find a missed write after its writer crashes",
       hint: "Cut both of R3's lines, and write at R1. Then crash R1, restore only the line between R2 and R3, and read at R3.",
+      settings: { nodes: 3 },
       nudge: nudgeToMissedValue,
       reached: hasReadMissedValue,
       won: describeFoundWrite,

@@ -48,7 +48,11 @@ const describeUnreachableSnapshot = (all: readonly Process[], { states }: World<
 
 export const causes: Readonly<Record<Rules, (run: Counterexample<SnapshotTypes>) => Phrase>> = {
   order: ({ steps }) => {
-    const overtaken = steps.find(({ envelope }) => envelope?.message.type === "Marker")?.envelope;
+    const overtaken = steps.findLast(
+      ({ envelope: marker, inFlight }) =>
+        marker?.message.type === "Marker" &&
+        inFlight.some(({ id, from, to }) => id < marker.id && from === marker.from && to === marker.to),
+    )?.envelope;
     return overtaken
       ? phrase`${overtaken.from}'s marker overtook the token, so ${overtaken.to} closed the channel while the token was still in it. Neither a process nor a channel recorded the token.`
       : [];

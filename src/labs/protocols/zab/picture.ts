@@ -3,6 +3,7 @@
 import {
   type Board,
   type BoardArrow,
+  type BoardClick,
   type BoardFocus,
   clamp,
   draw,
@@ -23,6 +24,7 @@ import {
   type Transaction,
   type ZabTypes,
 } from "./state";
+import { nextPayment } from "./play";
 
 const { board, callout, cell, column, grid, label, person, row, server, space } = draw;
 
@@ -217,6 +219,12 @@ function slotSources(view: Facts): readonly BoardArrow[] {
   });
 }
 
+/** The client pays at the leader of the latest epoch. Its button stays in place while there is none. */
+function paymentClick({ nodes, stateOf }: Facts): BoardClick {
+  const node = nodes.toSorted((a, b) => stateOf(b).accepted - stateOf(a).accepted);
+  return { label: "Client", prompt: "Pay in", node, requests: node.map((id) => nextPayment(stateOf(id))) };
+}
+
 export function picture(states: States, view: Facts): Board<Message> {
   const leader = leaderIn(view);
   const adoption = view.live ? undefined : adoptionIn(view);
@@ -229,6 +237,7 @@ export function picture(states: States, view: Facts): Board<Message> {
     role: told ? `told: balance ${balanceOf(told)}` : "",
     tint: epochTint(told?.epoch ?? 0),
     nameAt: view.live ? "below" : "beside",
+    click: view.live && view.settings.elections ? paymentClick(view) : undefined,
   });
   const heads = view.nodes.map((node) => {
     const phase = view.stateOf(node).leads?.phase ?? 0;

@@ -34,7 +34,7 @@ import {
 
 type ZabView = PlayView<ZabTypes>;
 
-const nextPayment = ({ leads, history }: Server): Request => ({
+export const nextPayment = ({ leads, history }: Server): Request => ({
   type: "pay",
   amount: paymentAmount(nextZxid(leads?.epoch ?? 0, history)),
 });
@@ -228,6 +228,7 @@ function describeTruncation({ played }: ZabView): WinReport | undefined {
   return {
     title: `${step.node} drops ${dropped}`,
     text: `${step.node} had ${formatCount(before.length, "payment")}, but adopted a history of ${after.length} on joining epoch ${step.stateOf(step.node).accepted}. That drops ${dropped}.`,
+    told: [{ who: step.node, text: `no longer has the payment of ${dropped}`, isWrong: true }],
   };
 }
 

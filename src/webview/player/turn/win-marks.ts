@@ -5,7 +5,7 @@ import type { LostValue } from "../../../lab-kit/play/lost-values";
 import { rewind, type Turn } from "../../../lab-kit/play/turn";
 import type { Win } from "../../../lab-kit/play/win";
 import type { Move } from "../../../lab-kit/public/contract";
-import { inflateRect, type Rect } from "../../../views/draw/geometry";
+import type { Rect } from "../../../views/draw/geometry";
 import { measureText } from "../../../views/draw/text-metrics";
 import { applyVocabulary } from "../../../views/presenter";
 import { pointOnRoute } from "../../../views/diagram/board/router";
@@ -17,9 +17,10 @@ import type { LiveButton } from "./live-buttons";
 import { diagramAt, type LiveOptions, rectOfMove } from "./live-diagram";
 
 const BADGE = { width: 20, height: 20 };
-const GHOST_HEIGHT = 22;
+const GHOST_HEIGHT = 26;
+const GHOST_TEXT = 16;
 /** A target up to this size has neighbours so close that its number has to overlap it. */
-const SMALL_TARGET = 70;
+const SMALL_TARGET = 110;
 
 /** What has been placed so far. `labels` gives the bounds of each message that is still in the picture, by id. */
 interface Placed {
@@ -40,10 +41,9 @@ function siteOf(before: Turn, move: Move, { diagram, buttons, labels }: Placed):
 function badgeRect(site: Rect, space: Space, badges: readonly Rect[]): Rect | undefined {
   const corners = [left(site), right(site)].map((x) => ({ ...BADGE, x, y: top(site) }));
   const isSmall = site.width > 0 && Math.max(site.width, site.height) <= SMALL_TARGET;
-  // The site itself is taken, but its corner may be covered.
-  const around = { ...space, taken: space.taken.filter((one) => !isSmall || !collides(one, inflateRect(site, 4))) };
-  const corner = corners.find((rect) => isFree(rect, around, false) && !badges.some((one) => collides(one, rect)));
-  return corner ?? nearestFree(BADGE, { x: left(site), y: top(site) }, space);
+  const isUsable = (rect: Rect): boolean =>
+    isSmall ? !badges.some((one) => collides(one, rect)) : isFree(rect, space, false);
+  return corners.find(isUsable) ?? nearestFree(BADGE, { x: left(site), y: top(site) }, space);
 }
 
 function numberShapes({ at, moves }: Win, placed: Placed, space: Space): readonly Shape[] {
@@ -69,17 +69,17 @@ const cellRect = (id: string, { bodies }: Diagram): Rect | undefined =>
 /** Draws a lost value, struck out, in its old cell if that is blank and otherwise next to it. */
 function ghostShapes(lost: LostValue, cell: Rect, words: string, space: Space): readonly Shape[] {
   const { tint } = lost;
-  const size = { width: Math.ceil(measureText(words, { size: 13, bold: true })) + 18, height: GHOST_HEIGHT };
+  const size = { width: Math.ceil(measureText(words, { size: GHOST_TEXT, bold: true })) + 22, height: GHOST_HEIGHT };
   const rect = nearestFree(size, cell, space);
   if (!rect) return [];
   space.taken.push(rect);
   const key = `ghost ${lost.cell}`;
-  const label = text(`${key} text`, rect, words, { ink: "tinted", tint, bold: true });
+  const label = text(`${key} text`, rect, words, { ink: "tinted", tint, size: GHOST_TEXT, bold: true });
   return [
     box(`${key} ground`, rect, 5, { paint: "paper" }),
     box(key, rect, 5, { paint: "dashed", tint, weight: 1.5 }),
     label,
-    { ...strikeThrough(`${key} strike`, textBounds(label)), tint },
+    { ...strikeThrough(`${key} strike`, textBounds(label)), tint, weight: 1 },
   ];
 }
 

@@ -1,7 +1,6 @@
 // Shows what a run leaves people holding, after a switch or a win.
 import type { JSX } from "preact";
-import { describeEnding, sentenceOf } from "../../lab-kit/story/ending";
-import type { Observation } from "../../lab-kit/public/contract";
+import { describeEnding, type JudgedObservation, sentenceOf } from "../../lab-kit/story/ending";
 import { drawPortrait, PORTRAIT_SIZE } from "../../views/diagram/board/props/portrait";
 import { MarksView } from "../../views/draw/marks-view";
 
@@ -12,19 +11,19 @@ const looks = {
   success: { mood: "glad", sign: "success" },
 } as const;
 
-function verdictOf(ending: readonly Observation[]): keyof typeof looks {
+function verdictOf(ending: readonly JudgedObservation[]): keyof typeof looks {
   if (ending.some(({ isWrong }) => isWrong)) return "failure";
   if (ending.at(-1)?.isWaiting) return "waiting";
   return ending.at(-1)?.isMishap ? "mishap" : "success";
 }
 
 /** The last observation is the verdict. The one before it is what that verdict should agree with. */
-export function EndingView({ ending }: { readonly ending: readonly Observation[] }): JSX.Element {
+export function EndingView({ ending }: { readonly ending: readonly JudgedObservation[] }): JSX.Element {
   const verdict = verdictOf(ending);
   const { mood, sign } = looks[verdict];
   const face = ending.findLast((one) => one.face)?.face;
   return (
-    <span class={`stage-ending ${verdict}`} role="img" aria-label={describeEnding(ending)}>
+    <span class={`run-ending ${verdict}`} role="img" aria-label={describeEnding(ending)}>
       <MarksView marks={drawPortrait(face, mood, sign)} size={PORTRAIT_SIZE} label={verdict} />
       <span>
         {ending.map((observation, at) => (

@@ -193,7 +193,7 @@ export const play: FreePlay<BackupTypes> = {
       reached: (view) => primariesOf(view).length === 2,
       won: (view) => ({
         title: "A still thinks it is primary",
-        text: `B has been promoted, but A is still running as a primary. ${describeFence(view)}`,
+        text: `B has been promoted, but A has not stepped down. ${describeFence(view)}`,
         on: ["A"],
       }),
       showMe: [{ kind: "isolate", node: "A" }],

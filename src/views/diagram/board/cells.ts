@@ -93,6 +93,8 @@ export function drawValue(value: Value, area: Rect, canvas: Canvas, around: Surr
     else canvas.bodies.push(...cylinderShapes(id, rect, lid, look, paint === "solid" ? "soft" : paint));
     canvas.occupied.push({ rect, cost: 0.15 });
   }
+  // A button will take this cell's place.
+  if (!paint && value.click?.prompt !== undefined) canvas.occupied.push({ rect, cost: 1 });
   if (canvas.faulty.includes(id) && state !== "wrong")
     canvas.bodies.push(
       box(`${id} ring`, inflateRect(rect, 4), corner + 4, { paint: "failed", weight: m.stroke * 1.8 }),

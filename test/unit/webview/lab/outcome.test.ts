@@ -187,7 +187,7 @@ it("lets the reader predict Raft's vote, and then stops on the refusal", () => {
 it("credits Dynamo's stand-ins only if they took part", () => {
   const cut = play(start("dynamo", "missed"), "Cut the link A–B", "Cut the link A–C", "Add lamp at A", "Read at C");
   const small = play(start("dynamo", "missed", { readNodes: 1, writeNodes: 1 }), "Add lamp at A", "Read at B");
-  expect([cut, small].map(labels)).toEqual([["Next goal", expect.stringContaining("stand-ins")], ["Next goal"]]);
+  expect([cut, small].map(labels)).toEqual([["Next goal", expect.stringContaining("Strict quorum")], ["Next goal"]]);
 });
 
 it("keeps the recipe behind Hint, says why an attempt is lost, and starts it again", () => {

@@ -80,7 +80,7 @@ export function withoutCallLinks<T extends Season>(season: T, moved: readonly st
   const json = JSON.stringify(season);
   const hasCall =
     locationsOf(season).some((location) => privateLocationPattern.test(location) || location.includes(withheldText)) ||
-    json.search(calls) >= 0;
+    marker.test(json);
   if (!hasCall) return season;
   return JSON.parse(json, (key, value: unknown) => {
     if (typeof value !== "string") return value;

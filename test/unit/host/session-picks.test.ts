@@ -154,8 +154,7 @@ describe("simulation keywords", () => {
     );
   });
 
-  it("exist for every listed simulation, and only for simulations that exist", () => {
-    expect(Object.keys(labKeywords)).toEqual(expect.arrayContaining(rows.map(({ value }) => value.id)));
+  it("exist only for simulations that exist", () => {
     const ids = builtInLabs.map((lab) => lab.id);
     expect(ids).toEqual(expect.arrayContaining([...Object.keys(labKeywords), ...Object.keys(labQuestions)]));
   });

@@ -11,6 +11,7 @@ import { violationsUpTo } from "../story/violations";
 import { rulesBehindWin } from "./blocking-rule";
 import { type LostValue, lostValues } from "./lost-values";
 import { challengeOf, hasWon, movesOf, outlookOf, rewind, type Turn } from "./turn";
+import type { ProtocolRule } from "../lab";
 
 export interface Win {
   /** The turn in the state that reached the goal. */
@@ -66,17 +67,22 @@ export function winOf(turn: Turn): Win | undefined {
 
 /** A longer explanation is cut after its last sentence that fits. */
 const CAUSE_LENGTH_MAX = 230;
+/** A whole explanation of at least this length goes on to say what the violation was. */
 const SELF_CONTAINED_LENGTH = 120;
 
+interface Cause {
+  readonly text: string;
+  readonly isSelfContained?: boolean;
+}
+
 /** Explains how the absence of a rule led to the win: with this run's values if it violated the rule's invariant. */
-function causeOf(id: string, { lab, run, cursor }: Turn, presenter: Presenter): string {
-  const rule = lab.rules.find((one) => one.id === id);
-  if (!rule) return "";
-  const cause = formatPhrase(explainViolation(run.fork(cursor), rule, presenter)?.cause ?? [], presenter);
-  const sentences = splitSentences(cause);
+function causeOf(rule: ProtocolRule, { run, cursor }: Turn, presenter: Presenter): Cause {
+  const whole = formatPhrase(explainViolation(run.fork(cursor), rule, presenter)?.cause ?? [], presenter);
+  const sentences = splitSentences(whole);
   const fitting = sentences.filter((_, last) => sentences.slice(0, last + 1).join(" ").length <= CAUSE_LENGTH_MAX);
-  if (cause !== "" && fitting.length > 0) return fitting.join(" ");
-  return rule.withoutIt === undefined ? "" : `${rule.statement} Without that rule, ${rule.withoutIt}`;
+  const text = fitting.join(" ");
+  if (text !== "") return { text, isSelfContained: text === whole && text.length >= SELF_CONTAINED_LENGTH };
+  return { text: rule.withoutIt === undefined ? "" : `${rule.statement} Without that rule, ${rule.withoutIt}` };
 }
 
 /** Says what happened: in the challenge's own words, or else in those of the violation or the situation. */
@@ -91,13 +97,11 @@ function summaryOf({ at, report }: Win, presenter: Presenter): string {
 export function verdictOf(win: Win, presenter: Presenter): string {
   const { at, needed, report } = win;
   const goal = challengeOf(at);
-  const [rule] = needed;
-  const cause = rule === undefined ? "" : causeOf(rule, at, presenter);
-  const summary = summaryOf(win, presenter);
-  // A long cause goes on to say what the violation was.
-  const isRedundant = !report && violationsUpTo(at).length > 0 && cause.length > SELF_CONTAINED_LENGTH;
+  const rule = at.lab.rules.find(({ id }) => id === needed[0]);
+  const cause = rule && causeOf(rule, at, presenter);
+  const summary = cause?.isSelfContained && !report ? "" : summaryOf(win, presenter);
   // A fixed lesson is about the goal's own rules, so it does not explain a win that needed another one off.
   const ownRules = [...(goal?.guards ?? []), ...at.scenario.off, ...(goal?.off ?? [])];
   const lesson = needed.every((id) => ownRules.includes(id)) ? goal?.lesson : undefined;
-  return [!isRedundant && summary, cause, lesson].filter(Boolean).join(" ");
+  return [summary, cause?.text, lesson].filter(Boolean).join(" ");
 }

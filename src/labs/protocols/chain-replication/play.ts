@@ -255,7 +255,7 @@ function describeLoss(view: ChainView): WinReport {
   const updates = updatesText(lostSharedUpdates(view));
   return {
     title: `No copy of ${updates} is left`,
-    text: `Two servers had stored ${updates}, but crashed before the tail had it.`,
+    text: `More than one server had stored ${updates}, but each crashed before the tail had it.`,
     told: [{ who: "The chain", text: `has lost ${updates}`, isWrong: true }],
   };
 }

@@ -255,8 +255,9 @@ export const play: FreePlay<FastPaxos> = {
       hint: "Crash two voters before they vote, and wait for Lead to start a classic round.",
       from: "two-delays#0",
       opening: [propose("Ann")],
+      applies: ({ first }) => first === "fast",
       nudge: nudgeToSlow,
-      reached: (view) => wasAnsweredFast(view) === false,
+      reached: (view) => isFastRound(1, view) && wasAnsweredFast(view) === false,
       won: describeSlowAnswer,
       failed: (view) =>
         wasAnsweredFast(view) ? "Enough voters were left for the fast round, so Ann lost no time." : undefined,

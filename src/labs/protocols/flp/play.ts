@@ -167,7 +167,7 @@ export const play: FreePlay<FlpTypes> = {
       reached: (view) => deciders(view, 1).length > 0,
       won: (view) => ({
         title: "Coffee is decided",
-        text: `${joinList(deciders(view, 1))} decided on coffee, although P1 began by preferring tea.`,
+        text: `${joinList(deciders(view, 1))} decided on coffee, after hearing enough votes for it.`,
       }),
       failed: (view) =>
         deciders(view, 0).length > 0 ? "Tea has won, because P1's preference for it was heard too early." : undefined,

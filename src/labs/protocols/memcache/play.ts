@@ -38,7 +38,7 @@ function describeActivity(id: string, { stateOf, recent, rules }: Facts): string
   if (phase !== "idle") return `${id} ${activities[phase]}.`;
   const reply = recent.findLast(({ node, previous }) => node === id && previous.stateOf(id).phase !== "idle");
   return reply && seen
-    ? `${id} read ${quoted(seen)} ${reply.message?.type === "Hit" ? "from a cache" : "from a database"}.`
+    ? `${id} read ${quoted(seen)} ${reply.message?.type === "Hit" ? `from ${reply.envelope?.from === "Gutter" ? "Gutter" : "the cache"}` : "from a database"}.`
     : "";
 }
 

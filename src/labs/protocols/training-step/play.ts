@@ -209,7 +209,7 @@ export const play: FreePlay<TrainingTypes> = {
         isStuck(view) && view.down.length === 0 && gpus.every((node) => view.stateOf(node).isExchanging),
       won: () => ({
         title: "All four are waiting",
-        text: "No GPU has crashed, but each needs a number from the one before it, and none can arrive.",
+        text: "No GPU is down, but each needs a number from the one before it, and none can arrive.",
       }),
       failed: (view) => {
         const [finished] = summedIn(view);

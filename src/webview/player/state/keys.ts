@@ -139,17 +139,17 @@ export function useShortcuts(
 ): void {
   const latest = useRef(run);
   latest.current = run;
+  // True from a press of the pointer inside the player until a key moves the focus.
+  const wasClicked = useRef(false);
   useEffect(() => {
     const target: HTMLElement | Document | null = compact ? root.current : document;
-    // True from a press of the pointer inside the player until a key moves the focus.
-    let wasClicked = false;
     const onPointerDown = ({ target: pressed }: Event): void => {
-      wasClicked = pressed instanceof Node && root.current?.contains(pressed) === true;
+      wasClicked.current = pressed instanceof Node && root.current?.contains(pressed) === true;
     };
     const onKeyDown = (event: Event): void => {
-      if (event instanceof KeyboardEvent && focusKeys.has(event.key)) wasClicked = false;
+      if (event instanceof KeyboardEvent && focusKeys.has(event.key)) wasClicked.current = false;
       if (!(event instanceof KeyboardEvent) || busy || event.defaultPrevented) return;
-      const command = commandForKey({ ...toKeyPress(event), wasClicked });
+      const command = commandForKey({ ...toKeyPress(event), wasClicked: wasClicked.current });
       if (!command) return;
       event.preventDefault();
       latest.current(command);

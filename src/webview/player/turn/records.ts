@@ -1,7 +1,7 @@
 // Remembers which goals the user has won, and in how few moves. A win by “Show me” is not remembered.
 import { useEffect, useRef, useState } from "preact/hooks";
 import * as z from "zod/mini";
-import { hasWon, movesOf, rewind, type Turn } from "../../../lab-kit/play/turn";
+import { movesOf, rewind, type Turn } from "../../../lab-kit/play/turn";
 import { storedValue } from "../../platform/stored";
 
 /** The fewest moves in which each of a simulation's goals has been won, by the goal's id. */
@@ -11,11 +11,11 @@ const storeOf = (lab: string) => storedValue(`goals ${lab}`, z.array(z.tuple([z.
 
 /** Returns the records after the step from one turn to the next, or the same records if it has set none. */
 export function withNewWins(records: Records, before: Turn, turn: Turn): Records {
-  if (turn.wasShown) return records;
+  if (turn.wasShown || turn.challenge !== before.challenge) return records;
   const inPassing = turn.won.filter((id) => id !== turn.challenge && !before.won.includes(id));
   const wins = inPassing.map((id) => [id, movesOf(turn).length] as const);
-  if (turn.challenge !== undefined && hasWon(turn) && !hasWon(before))
-    wins.push([turn.challenge, movesOf(rewind(turn, turn.wonAt ?? 0)).length]);
+  if (turn.challenge !== undefined && turn.wonAt !== undefined && before.wonAt === undefined)
+    wins.push([turn.challenge, movesOf(rewind(turn, turn.wonAt)).length]);
   const better = wins.filter(([id, moves]) => moves > 0 && moves < (records.get(id) ?? Infinity));
   return better.length > 0 ? new Map([...records, ...better]) : records;
 }
@@ -28,7 +28,7 @@ export function useRecords(lab: string, turn: Turn | undefined): Records {
   useEffect(() => {
     const before = previous.current;
     previous.current = turn;
-    if (!before || !turn || (before.won === turn.won && hasWon(before) === hasWon(turn))) return;
+    if (!before || !turn || (before.won === turn.won && before.wonAt === turn.wonAt)) return;
     // Another window may have stored a record meanwhile.
     const known = new Map([...records, ...(storeOf(lab).get() ?? [])]);
     const next = withNewWins(known, before, turn);

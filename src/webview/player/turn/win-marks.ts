@@ -9,7 +9,7 @@ import type { Rect } from "../../../views/draw/geometry";
 import { measureText } from "../../../views/draw/text-metrics";
 import { applyVocabulary } from "../../../views/presenter";
 import { pointOnRoute } from "../../../views/diagram/board/router";
-import { left, right, top } from "../../../views/diagram/board/rects";
+import { left, top } from "../../../views/diagram/board/rects";
 import type { Diagram } from "../../../views/diagram/diagram";
 import { collides, isFree, nearestFree, type Space } from "../../../views/diagram/live/free-space";
 import { box, disc, type Shape, strikeThrough, text, textBounds } from "../../../views/diagram/shapes";
@@ -39,7 +39,8 @@ function siteOf(before: Turn, move: Move, { diagram, buttons, labels }: Placed):
 }
 
 function badgeRect(site: Rect, space: Space, badges: readonly Rect[]): Rect | undefined {
-  const corners = [left(site), right(site)].map((x) => ({ ...BADGE, x, y: top(site) }));
+  // The numbers of several moves read from left to right, along the top edge.
+  const corners = [0, 1, 2, 3].map((nth) => ({ ...BADGE, x: left(site) + nth * (BADGE.width + 2), y: top(site) - 4 }));
   const isSmall = site.width > 0 && Math.max(site.width, site.height) <= SMALL_TARGET;
   const isUsable = (rect: Rect): boolean =>
     isSmall ? !badges.some((one) => collides(one, rect)) : isFree(rect, space, false);

@@ -126,6 +126,11 @@ it("records the fewest moves of the user's own wins", () => {
   expect([...bestOf(solve(fresh.lab, "twoLeaders"))]).toEqual([]);
 });
 
+it("records nothing for stepping across a win that was already in the run", () => {
+  const won = play(start("raft", "twoLeaders"), "Isolate S1");
+  expect(withNewWins(new Map(), rewind(won, won.cursor - 1), won).size).toBe(0);
+});
+
 it("pauses on Space after a click on a button, but not after tabbing to it", () => {
   const press = { key: " ", plain: true, tag: "BUTTON", role: "", type: "button" };
   expect([commandForKey({ ...press, wasClicked: true }), commandForKey(press)]).toEqual(["toggle", undefined]);

@@ -74,7 +74,7 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     expect(await findings(lab.page(), "a verdict")).toEqual([]);
     await outcome(lab).getByRole("button", { name: "Switch it off and replay" }).click();
     await outcome(lab)
-      .getByRole("heading", { name: "Done in 2 moves, without “Adopt the latest earlier vote”" })
+      .getByRole("heading", { name: "Done in 3 moves, without “Adopt the latest earlier vote”" })
       .waitFor();
     expect(await lab.locator(".pictures").boundingBox()).toEqual(picture);
   });

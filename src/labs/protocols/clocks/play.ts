@@ -184,7 +184,7 @@ function describeSmallerTimestamp({ played, nodes }: ClocksView): WinReport | un
     : " No chain of messages links them, so nothing orders their numbers.";
   return {
     title: `${second.stamp.clock} came after ${first.stamp.clock}`,
-    text: `P${second.stamp.process}'s event is numbered ${second.stamp.clock}, although it happened after P${first.stamp.process}'s event ${first.stamp.clock}.${reason}`,
+    text: `P${second.stamp.process}'s event is numbered ${second.stamp.clock}, although it came later in real time than P${first.stamp.process}'s event ${first.stamp.clock}.${reason}`,
     on: [markOf(second)],
   };
 }

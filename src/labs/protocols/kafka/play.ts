@@ -124,10 +124,12 @@ const failOverEarly: Moves<KafkaTypes> = [
   () => ({ kind: "crash", node: "A" }),
 ];
 
-function nudgeToLoss({ steps, stateOf, down, nodes }: Situation): Nudge<Request> | undefined {
+function nudgeToLoss({ steps, stateOf, down, nodes, connected }: Situation): Nudge<Request> | undefined {
   const { leader, epoch } = stateOf(controller).partition;
   if (leader === null || down.includes(leader))
-    return { text: "The controller will elect a new leader. Will that broker have every message?" };
+    return connected(controller, controller)
+      ? { text: "The controller has to find a new leader. Will that broker have every message?" }
+      : { text: "Only a running controller can elect a leader. Whom would it choose?" };
   const { log } = stateOf(leader);
   const name = `“${messageName(log.length - 1, log.at(-1))}”`;
   const lacking = brokersOf(nodes).filter((id) => !down.includes(id) && stateOf(id).log.length < log.length);

@@ -47,7 +47,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     cause: causes.distinctRacks,
   },
   anyTen: {
-    title: "Any ten of the fourteen blocks are enough",
+    title: "Parity can rebuild any block",
     section: "§5.3",
     protects: "local",
     settings: { failures: 1 },

@@ -115,7 +115,7 @@ function holdHotKey(view: Situation): Move<Request> | undefined {
 
 const nudgeToOverload = (view: Situation): Nudge<Request> =>
   hasGrown(view)
-    ? { text: `Five servers now share the keys. Which of them has ${hotKey}'s, and what would test it?` }
+    ? { text: `There are five servers now. Which of them gets ${hotKey}'s key, and what would test it?` }
     : { text: `${hotKey}'s post has gone viral. Will one more server take the strain?`, move: grow };
 
 function describeMiss({ played }: Situation): WinReport | undefined {

@@ -40,7 +40,11 @@ function siteOf(before: Turn, move: Move, { diagram, buttons, labels }: Placed):
 
 function badgeRect(site: Rect, space: Space, badges: readonly Rect[]): Rect | undefined {
   // The numbers of several moves read from left to right, along the top edge.
-  const corners = [0, 1, 2, 3].map((nth) => ({ ...BADGE, x: left(site) + nth * (BADGE.width + 2), y: top(site) - 4 }));
+  const corners = [0, 1, 2, 3].map((nth) => ({
+    ...BADGE,
+    x: left(site) + nth * (BADGE.width + 2),
+    y: Math.max(top(site) - 4, top(space.bounds) + BADGE.height / 2),
+  }));
   const isSmall = site.width > 0 && Math.max(site.width, site.height) <= SMALL_TARGET;
   const isUsable = (rect: Rect): boolean =>
     isSmall ? !badges.some((one) => collides(one, rect)) : isFree(rect, space, false);

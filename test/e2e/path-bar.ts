@@ -21,7 +21,7 @@ export async function openStep(reader: Frame | Page, name: string | RegExp): Pro
 export const openOverview = (reader: Frame | Page): Promise<void> => openStep(reader, /^The (guide|session)$/);
 
 export async function countDoneSteps(reader: Frame | Page): Promise<number> {
-  const count = await (await stepList(reader)).getByRole("button", { name: /, done$/ }).count();
+  const count = await (await stepList(reader)).getByRole("button", { name: /, done(\.|$)/ }).count();
   await currentPart(reader).click();
   return count;
 }

@@ -150,8 +150,8 @@ function withoutMarkup(markdown: string, sourced: ReadonlySet<string>): Pick<Pas
     .replaceAll(/\[([^[\]]*)\]\(((?:[^()]|\([^()]*\))*)\)/g, (_, label: string, href: string, at: number) => {
       // What the text takes from a run is checked against the run, and not against the paper.
       if (href.startsWith("run:")) return ` ${blank(label + href)}   `;
-      // A rule's sentence is checked like any other prose.
-      if (!href.startsWith("rule:")) links.push({ start: at + 1, end: at + 1 + label.length, href });
+      // A rule's sentence and a remark are checked like any other prose.
+      if (!/^(?:rule|beside):/.test(href)) links.push({ start: at + 1, end: at + 1 + label.length, href });
       return ` ${label}${blank(href)}   `;
     })
     // An ellipsis makes a quotation skip the code or the formula.

@@ -96,8 +96,8 @@ test("the guide's answers wait for the reader's, and the group's discussion foll
   await page.locator(".brief-mine").getByText("To ask, <b>if</b> anybody has voted.").waitFor();
   await page.locator("section", { hasText: /^My questionsMy view · How large.*Small\./ }).waitFor();
   await eventually(async () => (await storedNotes()).map(({ body }) => body.split("\n\n")[1])).toEqual([
-    "To ask, <b>if</b> anybody has voted.",
     "Small.",
+    "To ask, <b>if</b> anybody has voted.",
   ]);
   await (await stepList(page)).getByText("All done").waitFor();
 });

@@ -27,7 +27,7 @@ export function AnswerCard({ state, label, placeholder, question, reveal }: Card
   return (
     <div class="writing-card" onKeyDown={revealOnShortcut}>
       <AnswerField state={state} aria-label={label} aria-describedby={question} placeholder={placeholder} />
-      <footer>
+      <div class="card-actions">
         <Flag state={state} />
         {reveal ? (
           <Button variant="primary" aria-keyshortcuts="Control+Enter Meta+Enter" onClick={reveal}>
@@ -36,7 +36,7 @@ export function AnswerCard({ state, label, placeholder, question, reveal }: Card
         ) : (
           <span role="status">{answer.note && !answer.isDraft && "Saved to your notes"}</span>
         )}
-      </footer>
+      </div>
       <Alert kind="banner" text={error} />
     </div>
   );

@@ -111,7 +111,7 @@ async function resumePath(page: Page): Promise<void> {
   await reader.locator("body:not(.on-path) .guide-stage").waitFor();
   // The tree renders only the rows that fit, and the next steps need its last ones.
   await openSidebar(page);
-  await row(page, /^Consensus/).click();
+  await row(page, /^In progress/).click();
   await raft.waitFor({ state: "detached" });
 }
 

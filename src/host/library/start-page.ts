@@ -134,9 +134,11 @@ function sceneAtPlace(entry: SessionEntry, context: StartContext): StagedScene |
     ...scenes,
     ...(picture ? [sceneOfRun({ target: picture }, title)] : []),
   ];
-  const scene = candidates.find(
-    ({ cue }) => cue.kind === "figure" || (cue.kind === "run" && builtInLabs.some(({ id }) => id === labOf(cue))),
-  );
+  // A scene with a prediction is left out, because this page cannot ask its question.
+  const scene = candidates.find(({ cue, prediction }) => {
+    const isBuiltIn = cue.kind === "figure" || (cue.kind === "run" && builtInLabs.some(({ id }) => id === labOf(cue)));
+    return isBuiltIn && !prediction;
+  });
   return scene && { scene, casts };
 }
 

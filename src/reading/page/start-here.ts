@@ -69,7 +69,7 @@ function renderWelcome({ featured, inProgress, annotated }: StartHere): string {
   const label = place === undefined ? `Start ${subject === name ? "with " : ""}${subject}` : `Continue ${subject}`;
   const words =
     (summary && `<p>${escapeProse(summary)}</p>`) +
-    renderAction(label, href, remarks.join(" · ")) +
+    renderAction(label, href, [...(place !== undefined && subject !== name ? [title] : []), ...remarks].join(" · ")) +
     renderWork("Also in progress", inProgress) +
     renderWork("Recently annotated", annotated);
   return renderOpening({ heading, words, staged });

@@ -1,7 +1,7 @@
 // Divides a question into the situation that it describes and the sentences that ask something.
 
 /** A tag, or the space between two sentences. */
-const boundary = /<(\/?)([a-z]+)[^>]*>|(?<=[.!?][”’)]?) (?=[\p{Lu}§“<])/gu;
+const boundary = /<(\/?)([a-z]+)[^>]*>|(?<=[.!?][”’)]?)(?<!\b(?:vs|cf|e\.g|i\.e|al|Fig|Dr)\.) (?=[\p{Lu}§“<])/gu;
 const voidTags = new Set(["br", "img"]);
 
 /** Splits inline HTML before its first sentence with a question mark, but never within an element. */

@@ -23,7 +23,7 @@ export function currentLandmarks(): Pick<ReadingPosition, "heading" | "scene"> {
     );
   return {
     heading: lastPassed(".body h2[id]")?.innerText.trim(),
-    scene: lastPassed(".body [data-scene]")?.dataset["scene"],
+    scene: lastPassed(".body [data-scene]:not(.veiled, .solution)")?.dataset["scene"],
   };
 }
 

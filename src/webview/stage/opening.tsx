@@ -19,7 +19,7 @@ export async function playOpening(stage: HTMLElement): Promise<void> {
   const pair = toggle && rule && lab && lab.kind !== "study" ? guidePair(lab, [scene], { scene, rule }) : undefined;
   stage.replaceChildren();
   if (!toggle || !pair) {
-    const showing = { id: 0, scene, plays: false, isAsking: scene.prediction !== undefined };
+    const showing = { id: 0, scene, plays: false, isAsking: false };
     return render(<SceneView scenes={[]} {...{ casts, showing }} />, stage);
   }
   const show = (): void =>

@@ -7,6 +7,7 @@ it.each([
   ["What is its idea? Explain it.", "", "What is its idea? Explain it."],
   ["Explain it. Be brief.", "", "Explain it. Be brief."],
   ["It takes 4.5 ms, e.g. in Iowa. Why?", "It takes 4.5 ms, e.g. in Iowa.", "Why?"],
+  ["Which is simpler, Raft vs. Paxos?", "", "Which is simpler, Raft vs. Paxos?"],
   ["<em>It fails. Why?</em>", "", "<em>It fails. Why?</em>"],
   ['See <a href="x?y">it</a>. Why?', 'See <a href="x?y">it</a>.', "Why?"],
 ])("splits %j", (html, situation, question) => {

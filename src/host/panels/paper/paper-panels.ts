@@ -119,12 +119,23 @@ export class PaperPanels {
    */
   async openAndAdd(file: vscode.Uri): Promise<void> {
     this.#requested.add(file.toString());
-    const shown = this.#sessions().entryShowing(file);
-    if (shown?.pdf?.details?.authors) {
-      await this.addIfRequested(shown, file);
-      if (await this.keepOneTab(shown, file)) return;
+    const identified = await this.#identifiedEntry(file);
+    if (identified) {
+      await this.addIfRequested(identified, file);
+      if (await this.keepOneTab(identified, file)) return;
     }
     await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { preview: false });
+  }
+
+  /** Returns the entry of a file whose page will not report its title: a session's paper, or one that is open. */
+  async #identifiedEntry(file: vscode.Uri): Promise<SessionEntry | undefined> {
+    const shown = this.#sessions().entryShowing(file);
+    if (shown?.pdf?.details?.authors) return shown;
+    const { library, paperFiles } = this.#services;
+    // The tab reports a file that cannot be read.
+    const fingerprints = await fingerprintsOf(file).catch(() => undefined);
+    const known = fingerprints && (await paperFiles.readingOf(file, fingerprints, await library.openable()));
+    return known && known.entry.origin !== "pdf" ? known.entry : undefined;
   }
 
   /** Call this when a file has opened as `entry`. A failure is shown, and leaves the PDF readable. */

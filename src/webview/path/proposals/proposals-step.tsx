@@ -86,8 +86,9 @@ function OpenProposal(props: OpenProps): JSX.Element {
     choose: () => open(index),
   }));
   const markOf = (answer: Guess): string => {
-    if (answer === verdict.result?.verdict) return "right";
-    return answer === guess && verdict.result ? "wrong" : "";
+    const { verdict: found = "undecided" } = verdict.result ?? {};
+    if (answer === found) return "right";
+    return answer === guess && found !== "undecided" ? "wrong" : "";
   };
   const stage = isTrying ? (
     <ProposalTrial {...{ lab, proposal }} />

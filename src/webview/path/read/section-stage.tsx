@@ -23,7 +23,9 @@ export function SectionStage({
   const headline = scene.headline || (target ? titleOf(lab, withScenario(lab, target)) : "");
   const detail = rule && !hasSwitchedRule.get() ? "Switch off the blue sentence, and watch again." : "";
   const shown = useMemo(() => ({ ...scene, headline, detail }), [scene, headline, detail]);
-  const takeControls = (): void => target && paper.actions.play({ lab: target.lab, scenario: target.scenario });
+  // The player opens at the start of the run, so that there is something to watch.
+  const takeControls = (): void =>
+    target && paper.actions.play({ ...target.run, lab: target.lab, scenario: target.scenario });
   return (
     <section class="read-picture" aria-label="Picture">
       <PathScene path={path} host={{ openLab: takeControls }} scene={shown} isStill />

@@ -11,7 +11,7 @@ interface CardProps {
   readonly state: AnswerState;
   readonly label: string;
   readonly placeholder: string;
-  /** The id of the element that holds the question. */
+  /** The ids of the elements that hold the question. */
   readonly question: string;
   /** Shows the guide's answer. Undefined if there is none, or if it is on screen. */
   readonly reveal?: (() => void) | undefined;

@@ -43,7 +43,7 @@ export function Check(props: StepProps<CheckStep>): JSX.Element {
   return (
     <Split class="think" textRef={text} stage={(step.evidence ?? step.standard) && <CheckStage {...props} />}>
       <p class="eyebrow">{[questionNumber(props), paper].filter(Boolean).join(" · ")}</p>
-      {situation && <p {...rendered(situation)} />}
+      {situation && <p id="think-situation" {...rendered(situation)} />}
       <h1
         id="think-question"
         class={plainText(question).length > LONG_QUESTION ? "is-long" : undefined}
@@ -54,7 +54,7 @@ export function Check(props: StepProps<CheckStep>): JSX.Element {
         state={state}
         label="My answer"
         placeholder="Your answer. A line is enough…"
-        question="think-question"
+        question={situation ? "think-situation think-question" : "think-question"}
         reveal={isHidden ? reveal : undefined}
       />
       {!isDone && <p class="path-meta">Nobody marks this. It goes into your brief.</p>}

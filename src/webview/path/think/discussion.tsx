@@ -9,6 +9,7 @@ import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
 import type { DiscussStep, GroupQuestion, Path, Topic } from "../../../reading/path/path";
 import { isRemark } from "../../../reading/path/topics";
 import { type QuestionRun, sceneOfRun } from "../../../reading/scenes/scene";
+import { Alert } from "../../ui/alert";
 import { Split } from "../../ui/split";
 import { useLoaded } from "../../ui/use-loaded";
 import { NewQuestion } from "../brief/ask-form";
@@ -43,18 +44,25 @@ export function Discussion(props: Props): JSX.Element {
   const { path, host, openQuestion } = props;
   const { value: group } = useLoaded(host.group);
   const text = useRef<HTMLDivElement>(null);
+  /** The scroll position that a link has led to, at which its point stays the current one. */
+  const linkedAt = useRef<number | undefined>(undefined);
   const [currentId, setCurrentId] = useState(openQuestion);
   const [revealed, setRevealed] = useState<readonly string[]>([]);
   useLayoutEffect(() => {
     const page = text.current;
-    const follow = (): void => setCurrentId(page ? pointAtReadingLine(page) : undefined);
+    const follow = (): void => {
+      if (page && page.scrollTop !== linkedAt.current) setCurrentId(pointAtReadingLine(page));
+    };
     page?.addEventListener("scroll", follow, { passive: true });
     return () => page?.removeEventListener("scroll", follow);
   }, []);
   useLayoutEffect(() => {
     const linked = text.current && pointsIn(text.current).find(({ dataset }) => dataset["question"] === openQuestion);
-    linked?.scrollIntoView();
-    linked?.querySelector("h3")?.focus({ preventScroll: true });
+    if (!linked) return;
+    linked.scrollIntoView();
+    linkedAt.current = text.current?.scrollTop;
+    setCurrentId(openQuestion);
+    linked.querySelector("h3")?.focus({ preventScroll: true });
   }, [openQuestion]);
   const points = path.topics.flatMap((topic) => topic.questions.map((question) => ({ topic, question })));
   const current = points.find(({ question }) => question.id === currentId) ?? points[0];
@@ -158,6 +166,7 @@ function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointPro
           <TextAction aria-describedby={headingId} onClick={() => setWriting(true)}>
             Add my view
           </TextAction>
+          <Alert kind="banner" text={state.error} />
         </footer>
       )}
     </article>

@@ -21,23 +21,22 @@ interface Opening {
   readonly words: string;
   readonly still?: string | undefined;
   readonly staged: StagedScene | undefined;
-  readonly headingTag?: "h1" | "h2";
 }
 
-export function renderOpening({ heading, words, still = "", staged, headingTag = "h1" }: Opening): string {
+export function renderOpening({ heading, words, still = "", staged }: Opening): string {
   const stage =
     staged &&
     `<section class="opening-stage" aria-label="Picture"${htmlAttributes({ "data-staged": JSON.stringify(staged) })}>` +
       `<div class="stage-frame scene-cover"><div class="stage-heading"><p class="stage-headline">${escapeHtml(staged.scene.headline)}</p></div>` +
       `<div class="stage-picture">${still}</div><p class="stage-caption"></p></div></section>`;
-  return `<div class="opening"><${headingTag}>${heading}</${headingTag}><div class="opening-words">${words}</div>${stage ?? ""}</div>`;
+  return `<div class="opening"><h1>${heading}</h1><div class="opening-words">${words}</div>${stage ?? ""}</div>`;
 }
 
 export const renderAction = (label: string, href: string, remark: string): string =>
   `<p class="opening-action"><a class="primary"${htmlAttributes({ href })}>${escapeHtml(label)} <span aria-hidden="true">→</span></a>
 <span class="path-meta">${escapeProse(remark)}</span></p>`;
 
-interface Invitation extends Pick<Opening, "still" | "headingTag"> {
+interface Invitation extends Pick<Opening, "still"> {
   readonly staged: StagedScene;
   /** The guide's short name, and its link. */
   readonly name: string;

@@ -12,7 +12,6 @@ import { type Entry, entriesOf, entryPath, guideAndLabOf } from "./guides";
 import { siteUrls } from "./link-urls";
 import { hasMet, MeetingFacts, startOf, timeAttributes, ToRead } from "./meeting-facts";
 import { hasPoster, IconLink, Poster, raw } from "./parts";
-import { renderSeasonOpening } from "./season-opening";
 import { OfferToLead, Schedule } from "./schedule";
 
 export function homePage(site: SiteContent, brand: Brand): SitePage {
@@ -21,7 +20,6 @@ export function homePage(site: SiteContent, brand: Brand): SitePage {
   const description = seasons.find(({ season }) => season.description !== "")?.season.description;
   const features = featuredMeetings(site, seasons);
   const about = seasons.map((source) => renderSeasonText(site, source, source.about, "")).join("");
-  const opening = features.every(isOver) ? renderSeasonOpening(site, features[0]?.entry.source) : undefined;
   const pictured = [...features.map(({ entry }) => entry), ...entriesOf(seasons)];
   return {
     title: name,
@@ -29,7 +27,6 @@ export function homePage(site: SiteContent, brand: Brand): SitePage {
     data: { page: "list", root: "" },
     section: "Schedule",
     hasBand: true,
-    scripts: opening === undefined ? [] : ["start.js"],
     poster: pictured.map((entry) => guideAndLabOf(site, entry).lab).find((lab) => hasPoster(site, lab)),
     main: (
       <>
@@ -41,11 +38,9 @@ export function homePage(site: SiteContent, brand: Brand): SitePage {
           </div>
         </div>
         <div class="site-wrap site-home">
-          {opening === undefined ? (
-            features.map((feature, at) => <Feature site={site} isHidden={at > 0} {...feature} />)
-          ) : (
-            <div class="site-opening" {...raw(opening)} />
-          )}
+          {features.map((feature, at) => (
+            <Feature site={site} isHidden={at > 0} {...feature} />
+          ))}
           {seasons.map((source) => (
             <Schedule
               site={site}
@@ -74,9 +69,6 @@ interface Featured {
   readonly entry: Entry;
   readonly kind: "Next meeting" | "Latest meeting" | "First session";
 }
-
-/** Whether a meeting leaves a visitor nothing to prepare for, and no minutes to read. */
-const isOver = ({ kind, entry }: Featured): boolean => kind === "Latest meeting" && !hasMinutes(entry.session);
 
 /** Covers a meeting that has begun, and one whose day has not yet ended in every time zone. */
 const GRACE_MS = 36 * 3_600_000;

@@ -1,16 +1,17 @@
 // The library of guides and the gallery of simulations.
 import type { ComponentChildren, JSX } from "preact";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
-import { formatCount, lettersAndDigits, spellNumber, upperFirst } from "../../base/text";
+import { formatCount, lettersAndDigits } from "../../base/text";
 import { keywordsOf } from "../../labs/lab-keywords";
 import { labQuestions } from "../../labs/lab-questions";
 import { listedTopics, simulationsByTopic } from "../../reading/library-topics";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { simulationPath } from "../../wire/site-links";
-import { isLibrary, type SiteContent, type SiteLab, type SiteSeason } from "../content";
+import { isLibrary, type SiteContent, type SiteLab } from "../content";
 import type { SitePage } from "./document";
 import { allGuides, assignedReadings, type Entry, entryPath, guideNamed, pictureOf } from "./guides";
-import { byline, type Place, Poster } from "./parts";
+import { renderLibraryOpening } from "./library-opening";
+import { byline, type Place, Poster, raw } from "./parts";
 
 interface CardProps extends Place {
   readonly lab: string | undefined;
@@ -43,10 +44,7 @@ export function libraryPage(site: SiteContent): SitePage {
   }));
   const listed = new Set(topics.flatMap(({ entries }) => entries.map(({ session }) => session)));
   const others = guides.filter(({ session }) => !listed.has(session));
-  const first = guides.find(({ session }) => session.id === featured) ?? guides[0];
-  // A group's own site has its own season to lead with.
-  const season = isLibrary(site) ? site.seasons.find((each) => each.season.question !== undefined) : undefined;
-  const Heading = season ? "h2" : "h1";
+  const opening = renderLibraryOpening(site);
   const description = `${formatCount(guides.length, "guide")}, with simulations in which you crash the servers and lose the messages.`;
   return {
     title: isLibrary(site) ? "IDSRG Reader" : "Guides",
@@ -54,28 +52,17 @@ export function libraryPage(site: SiteContent): SitePage {
     data: { page: "list", root: "" },
     section: "Guides",
     poster: featured,
+    scripts: opening === undefined ? [] : ["start.js"],
     main: (
       <div class="site-wrap">
-        {season && <SeasonShelf site={site} source={season} />}
-        <section class="site-hero">
-          <div class="site-stack">
-            <Heading>
-              Read the great papers on distributed systems, <em>then try to break them.</em>
-            </Heading>
+        {opening === undefined ? (
+          <section class="site-section">
+            <h1>Guides</h1>
             <p class="site-lead">{description}</p>
-            <div class="flex-row">
-              {first && (
-                <a class="primary large" href={entryPath(first)}>
-                  Start with {first.session.short ?? first.session.title}
-                </a>
-              )}
-              <a class="secondary large" href="simulations.html">
-                See all {withoutParts(site.listedLabs).length} simulations
-              </a>
-            </div>
-          </div>
-          <iframe class="card" src={simulationPath(featured)} title="A simulation of Raft" loading="lazy" />
-        </section>
+          </section>
+        ) : (
+          <div class="site-opening" {...raw(opening)} />
+        )}
         {[...topics, { title: "More guides", summary: "", entries: others }]
           .filter(({ entries }) => entries.length > 0)
           .map(({ title, summary, entries }) => (
@@ -98,30 +85,6 @@ export function libraryPage(site: SiteContent): SitePage {
   };
 }
 
-/** The evenings of a season in order, under the group's own titles. */
-function SeasonShelf({ site, source }: { readonly site: SiteContent; readonly source: SiteSeason }): JSX.Element {
-  const { title, group, question = "" } = source.season;
-  const meetings = source.sessions.filter(({ closing }) => !closing);
-  const answer = source.sessions.find(({ closing }) => closing);
-  return (
-    <section class="site-season">
-      <p class="eyebrow">{[group, title].filter(Boolean).join(" · ")}</p>
-      <h1>{withCurlyQuotes(question)}</h1>
-      <h2 class="site-lead">
-        {upperFirst(spellNumber(meetings.length))} meetings, each with a guide that you can play.
-        {answer && [" Our answer: ", <a href={entryPath({ source, session: answer })}>{answer.title}</a>]}
-      </h2>
-      <ol class="site-posters">
-        {meetings.map((session) => (
-          <li>
-            <GuideCard site={site} guide={{ source, session }} number={session.number} title={session.title} />
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
-}
-
 /** The guides spell out their authors' given names, for which a card has no room. */
 const surname = (name: string): string => name.replace(/^(?:\p{Lu}\S* )+(?=\S)/u, "");
 
@@ -129,12 +92,10 @@ function GuideCard({
   site,
   guide,
   number,
-  title = guide.session.short ?? guide.session.title,
 }: {
   readonly site: SiteContent;
   readonly guide: Entry;
   readonly number: number;
-  readonly title?: string;
 }): JSX.Element {
   const { standfirst = "", labs } = guide.session;
   const simulations = withoutParts(site.labs.filter(({ id }) => labs.includes(id))).length;
@@ -144,7 +105,7 @@ function GuideCard({
       root=""
       lab={pictureOf(guide.session)}
       href={entryPath(guide)}
-      title={title}
+      title={guide.session.short ?? guide.session.title}
       number={number}
     >
       <p class="site-meta">{withCurlyQuotes(standfirst)}</p>

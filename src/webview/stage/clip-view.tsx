@@ -20,9 +20,9 @@ import { useSize } from "../ui/use-size";
 import { Caption } from "./frame";
 
 /** Opens a clip playing, or else at its end. */
-export const startClip = (clip: Clip, plays: boolean, from = clip.from): PlayerState =>
+export const startClip = (clip: Clip, plays: boolean): PlayerState =>
   plays && clip.from < clip.to && !prefersReducedMotion()
-    ? play({ ...openClip(clip), cursor: from })
+    ? play(openClip(clip))
     : { ...openClip(clip), cursor: clip.to };
 
 export const isResting = (state: PlayerState): boolean => !state.playing && !animationOf(state);

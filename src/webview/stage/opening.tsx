@@ -1,7 +1,9 @@
 // The picture at the top of "Start here": a run that follows the page's switch, or the reader's last scene.
 import { type JSX, render } from "preact";
-import { useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
+import { type Clip, clipOf } from "../../lab-kit/story/clip";
 import type { Pair } from "../../lab-kit/story/pair";
+import { beatAt } from "../../lab-kit/story/story";
 import type { StagedScene } from "../../reading/page/opening";
 import { labOf } from "../../reading/scenes/scene";
 import { loadGuideLab } from "../player/guide-lab";
@@ -34,10 +36,18 @@ interface SideProps {
   readonly headline: string;
 }
 
-/** Plays only from just before the decision, so that the result follows the click within seconds. */
+/** Cuts a side down to its decision and the first result, so that the picture answers the click within seconds. */
+function shortClip({ kept, broken }: Pair, isOn: boolean): Clip {
+  const side = isOn ? kept : broken;
+  const failsAt = Math.min(broken.to, ...broken.violations);
+  const to = isOn ? Math.min(beatAt(kept, kept.decidedAt)?.to ?? kept.to, failsAt) : failsAt;
+  const staging = isOn ? {} : { harm: { at: to, isStuck: false } };
+  return clipOf({ ...side, run: side.run.fork(to) }, Math.max(side.from, side.decidedAt - 1), to, staging);
+}
+
 function Side({ pair, isOn, headline }: SideProps): JSX.Element {
-  const clip = isOn ? pair.kept : pair.broken;
-  const [state, setState] = useState(() => startClip(clip, true, Math.max(clip.from, clip.decidedAt - 1)));
+  const clip = useMemo(() => shortClip(pair, isOn), []);
+  const [state, setState] = useState(() => startClip(clip, true));
   const hasFailed = !isOn && state.cursor === clip.to && isResting(state);
   return (
     <Frame

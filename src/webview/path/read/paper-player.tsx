@@ -9,6 +9,7 @@ import type { Playing } from "../../player/playing";
 import { excerptHtml } from "../guide-excerpt";
 import type { PaperProps } from "../step-props";
 import { BesidePlayer } from "./beside-player";
+import { sceneOfRule } from "./section-scene";
 
 /** Returns a section's own run, followed by the scenarios that its note, and the guide's paragraphs on it, link to. */
 function sectionRuns({ lab, number, html, passages = [] }: ReadStep): readonly LabTarget[] {
@@ -40,6 +41,14 @@ export function PaperPlayer(props: PaperProps & { readonly playing: Playing }): 
     if (givesWay && isCrossedOut) show(undefined);
     else if (givesWay && !deepEqual(target, playing.target)) show({ target, waits: true });
   }, [step.id, progress.done.length]);
+  // The guide's pair gives way to the next section's picture, once the crossed-out sentence has left the screen.
+  const firstStep = useRef(step.id);
+  useLayoutEffect(() => {
+    const rule = state.rules.find(({ id }) => id === playing.breaks);
+    if (step.id === firstStep.current || !rule || playing.turn || !sceneOfRule(path.scenes, rule)) return;
+    const lines = state.content?.passages.paper.lines ?? [];
+    if (!props.paper.navigation.visibleLines().some((at) => lines[at] === rule.firstLine)) show(undefined);
+  }, [step.id]);
   return (
     <BesidePlayer
       {...{ path, playing, progress, update }}

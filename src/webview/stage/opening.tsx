@@ -3,7 +3,6 @@ import { type JSX, render } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { type Clip, clipOf } from "../../lab-kit/story/clip";
 import type { Pair } from "../../lab-kit/story/pair";
-import { beatAt } from "../../lab-kit/story/story";
 import type { StagedScene } from "../../reading/page/opening";
 import { labOf } from "../../reading/scenes/scene";
 import { loadGuideLab } from "../player/guide-lab";
@@ -40,9 +39,9 @@ interface SideProps {
 function shortClip({ kept, broken }: Pair, isOn: boolean): Clip {
   const side = isOn ? kept : broken;
   const failsAt = Math.min(broken.to, ...broken.violations);
-  const to = isOn ? Math.min(beatAt(kept, kept.decidedAt)?.to ?? kept.to, failsAt) : failsAt;
+  const to = isOn ? kept.decidedAt : failsAt;
   const staging = isOn ? {} : { harm: { at: to, isStuck: false } };
-  return clipOf({ ...side, run: side.run.fork(to) }, Math.max(side.from, side.decidedAt - 1), to, staging);
+  return clipOf({ ...side, run: side.run.fork(to) }, isOn ? side.from : Math.max(side.from, side.decidedAt - 1), to, staging);
 }
 
 function Side({ pair, isOn, headline }: SideProps): JSX.Element {

@@ -48,7 +48,7 @@ export function PaperPlayer(props: PaperProps & { readonly playing: Playing }): 
     if (step.id === firstStep.current || !rule || playing.turn || !sceneOfRule(path.scenes, rule)) return;
     const lines = state.content?.passages.paper.lines ?? [];
     if (!props.paper.navigation.visibleLines().some((at) => lines[at] === rule.firstLine)) show(undefined);
-  }, [step.id]);
+  }, [step.id, state.extent]);
   return (
     <BesidePlayer
       {...{ path, playing, progress, update }}

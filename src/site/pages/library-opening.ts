@@ -31,6 +31,7 @@ function renderSeason(source: SiteSeason): string {
       const { short, title, labs, standfirst = "" } = entry.session;
       return { title: short ?? title, href: entryPath(entry), picture: renderCover(labs) ?? "", line: standfirst };
     });
-  const { title, question } = source.season;
-  return renderShelf({ title: shelfTitle(title, cards.length), question, answer, cards });
+  const { title, group, question } = source.season;
+  const name = [group, title].filter(Boolean).join(": ");
+  return renderShelf({ title: shelfTitle(name, cards.length), question, answer, cards });
 }

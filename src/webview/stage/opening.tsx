@@ -41,7 +41,12 @@ function shortClip({ kept, broken }: Pair, isOn: boolean): Clip {
   const failsAt = Math.min(broken.to, ...broken.violations);
   const to = isOn ? kept.decidedAt : failsAt;
   const staging = isOn ? {} : { harm: { at: to, isStuck: false } };
-  return clipOf({ ...side, run: side.run.fork(to) }, isOn ? side.from : Math.max(side.from, side.decidedAt - 1), to, staging);
+  return clipOf(
+    { ...side, run: side.run.fork(to) },
+    isOn ? side.from : Math.max(side.from, side.decidedAt - 1),
+    to,
+    staging,
+  );
 }
 
 function Side({ pair, isOn, headline }: SideProps): JSX.Element {

@@ -6,6 +6,8 @@ import type { Lab, LabProposal } from "../../../lab-kit/lab";
 import { type Clip, clipOf, lineOf } from "../../../lab-kit/story/clip";
 import { beatLeadingTo } from "../../../lab-kit/story/story";
 import { proposalClips } from "../../../lab-kit/story/proposal-clips";
+import { violationAt } from "../../../lab-kit/story/subjects";
+import { formatPhrase } from "../../../views/presenter";
 import { PlayerView } from "../../player/player-view";
 import { trialRun } from "../../player/proposals/proposal-runs";
 import { turnWithout } from "../../player/turn/entering";
@@ -50,9 +52,16 @@ export function ProposalRun({
   const tone = isOver && result.run ? "failure" : undefined;
   return (
     <Frame kind="run" headline={isOver ? endings[result.verdict] : "What happens next"} tone={tone}>
-      <ClipView {...{ clip, state, setState }} />
+      <ClipView {...{ clip, state, setState }} problem={isOver ? violationLine(clip) : undefined} />
     </Frame>
   );
+}
+
+/** Names the guarantee that a clip ends by violating, if there is one. */
+function violationLine(clip: Clip): string | undefined {
+  const { presenter } = clip.lab;
+  const report = violationAt(clip, clip.to, presenter);
+  return report && formatPhrase(report.violation, presenter);
 }
 
 /** Returns the caption of the step that led to a clip's last state. */

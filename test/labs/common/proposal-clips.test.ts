@@ -9,8 +9,10 @@ const cases = testedLabs.flatMap((lab) =>
 
 it.each(cases)("%s/%s waits in a cluster at work, and fails only after the guess", (_, __, lab, proposal) => {
   const { asked, answered } = proposalClips(lab, proposal, proposal.result!)!;
-  expect(asked.to).toBeGreaterThan(0);
-  expect(asked.violations.filter((at) => at <= asked.to)).toEqual([]);
+  // A run that fails at once, such as a bad placement, can only wait in its first state.
+  const failsAtOnce = asked.violations.some((at) => at <= 1);
+  expect(asked.to > 0).toBe(!failsAtOnce);
+  expect(asked.violations.filter((at) => at > 0 && at <= asked.to)).toEqual([]);
   expect(answered.from).toBeLessThan(answered.to);
   expect(answered.staging.harm?.at).toBe(proposal.verdict === "works" ? undefined : answered.run.length);
 });

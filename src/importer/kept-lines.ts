@@ -1,11 +1,11 @@
 // Finds the fences of kept lines on an exported page, where their content must not be mistaken for headings.
-import { keptLinesHeading, keptLinesOpening } from "../reading/session/kept-lines";
+import { keptLinesHeading } from "../reading/session/kept-lines";
 import { fieldLabels } from "./text/labels";
 
 export function findKeptLineFences(lines: readonly string[]): ReadonlyMap<number, "fence" | "content"> {
   const found = new Map<number, "fence" | "content">();
   for (let at = 0; at < lines.length; at++) {
-    const fence = keptLinesOpening.exec(lines[at] ?? "")?.[1];
+    const fence = /^(`{3,})page$/.exec(lines[at] ?? "")?.[1];
     if (fence === undefined) continue;
     const label = lines.slice(0, at).findLast((line) => line.trim() !== "");
     const end =

@@ -1,12 +1,9 @@
 // Text that fits no field is stored in a code fence under its own heading, in session files and in season.md.
+import { allBlocks, type Block, type Fence, readBlocks, splitIntoLines } from "../markdown/block-model";
+import { findFrontMatter, withoutFrontMatter } from "../markdown/front-matter";
 import type { TextEdit } from "./edit-front-matter";
 
 export const keptLinesHeading = "Also on the group’s page";
-export const keptLinesOpening = /^(`{3,})page$/;
-const section = new RegExp(
-  `^(## ${keptLinesHeading}\\s*\\n)?(\`{3,})page[ \\t]*\\n([^]*?)(?:^\\2[ \\t]*$|(?![^]))`,
-  "gm",
-);
 
 /** Wraps lines in a fence that none of them can close. */
 export function fenceKeptLines(lines: readonly string[]): string {
@@ -15,37 +12,60 @@ export function fenceKeptLines(lines: readonly string[]): string {
   return `${fence}page\n${lines.join("\n")}\n${fence}`;
 }
 
-/** Returns the lines inside every such fence. */
-export function extractKeptLines(body: string): readonly string[] {
-  const kept: string[] = [];
-  let fence: string | undefined;
-  for (const line of body.split("\n")) {
-    if (fence === undefined) fence = keptLinesOpening.exec(line)?.[1];
-    else if (line === fence) fence = undefined;
-    else kept.push(line);
-  }
-  return kept;
+interface KeptFence {
+  readonly fence: Fence;
+  /** The heading directly above the fence, if it is ours. */
+  readonly heading: Block | undefined;
 }
 
-/** Removes lines from every such fence. A fence that is left empty goes too, with its heading. */
-export function filterKeptLines(body: string, isKept: (line: string) => boolean): string {
-  return body.replaceAll("\r\n", "\n").replace(section, (_, heading: string | undefined, _fence, content: string) => {
-    const lines = content.trimEnd().split("\n").filter(isKept);
-    return lines.join("").trim() === "" ? "" : (heading ?? "") + fenceKeptLines(lines);
+function keptFences(markdown: string): readonly KeptFence[] {
+  // A quick test spares most sessions a parse.
+  if (!/[`~][ \t]*page/.test(markdown)) return [];
+  const blocks = allBlocks(readBlocks(markdown));
+  return blocks.flatMap((fence, at) => {
+    if (fence.kind !== "fence" || fence.info !== "page") return [];
+    const above = blocks[at - 1];
+    return { fence, heading: above?.kind === "heading" && above.text === keptLinesHeading ? above : undefined };
   });
 }
+
+const linesIn = ({ text }: Fence): readonly string[] => (text === "" ? [] : text.split("\n"));
+
+/** Returns the lines inside every such fence. */
+export const extractKeptLines = (body: string): readonly string[] =>
+  keptFences(body).flatMap(({ fence }) => linesIn(fence));
+
+/** Replaces the lines of each fence. A fence that is left empty goes too, with its heading. */
+function replaceKeptLines(
+  text: string,
+  replace: (lines: readonly string[], index: number) => readonly string[],
+): string {
+  const { bodyOffset = 0 } = findFrontMatter(text) ?? {};
+  const body = text.slice(bodyOffset);
+  const lines = [...splitIntoLines(body)];
+  for (const [index, { fence, heading }] of [...keptFences(body).entries()].toReversed()) {
+    const kept = replace(linesIn(fence), index);
+    const isEmpty = kept.join("").trim() === "";
+    const start = isEmpty ? (heading ?? fence).start : fence.start;
+    // A fence in a list or a quotation stays there.
+    const opening = lines[fence.start] ?? "";
+    const lead = opening.slice(0, opening.indexOf(fence.mark));
+    const fenced = lead + fenceKeptLines(kept).replaceAll("\n", `\n${lead.replaceAll(/[^\s>]/g, " ")}`);
+    lines.splice(start, fence.end - start, isEmpty ? "" : fenced);
+  }
+  return text.slice(0, bodyOffset).replaceAll("\r\n", "\n") + lines.join("\n");
+}
+
+/** Removes lines from every such fence. */
+export const filterKeptLines = (body: string, isKept: (line: string) => boolean): string =>
+  replaceKeptLines(body, (lines) => lines.join("\n").trimEnd().split("\n").filter(isKept));
 
 /** Replaces a file's kept lines. They go where its first fence is, or else at its end. */
 export const setKeptLines =
   (lines: readonly string[]): TextEdit =>
   (file) => {
-    const fence = lines.length === 0 ? "" : fenceKeptLines(lines);
-    let isPlaced = fence === "";
-    const text = file.replaceAll("\r\n", "\n").replace(section, (_, heading: string | undefined) => {
-      if (isPlaced) return "";
-      isPlaced = true;
-      return (heading ?? "") + fence;
-    });
-    const result = isPlaced ? text : `${text.trimEnd()}\n\n## ${keptLinesHeading}\n\n${fence}\n`;
+    const text = replaceKeptLines(file, (_, index) => (index === 0 ? lines : []));
+    const isPlaced = lines.length === 0 || keptFences(withoutFrontMatter(text)).length > 0;
+    const result = isPlaced ? text : `${text.trimEnd()}\n\n## ${keptLinesHeading}\n\n${fenceKeptLines(lines)}\n`;
     return file.includes("\r\n") ? result.replaceAll("\n", "\r\n") : result;
   };

@@ -1,6 +1,6 @@
 // Reads a reference manager's export as papers for My papers, with their tags and the paths of their PDFs.
 import { parseBibliography, referenceToReading } from "./formats/bibliography";
-import type { PaperDetails } from "../reading/notes/paper-index";
+import { type PaperDetails, parseCitekey } from "../reading/notes/paper-index";
 
 export interface ExportedPaper {
   readonly details: PaperDetails;
@@ -14,7 +14,7 @@ export function readLibraryExport(text: string): readonly ExportedPaper[] | unde
   return parseBibliography(text.replace(/^\uFEFF/, "").split(/\r\n?|\n/))?.map((reference) => {
     const { title, authors = [], year, venue, link } = referenceToReading(reference);
     return {
-      details: { title, authors, year, venue, link, confirmed: true },
+      details: { title, authors, year, venue, link, citekey: parseCitekey(reference.key), confirmed: true },
       tags: reference.tags ?? [],
       pdfs: (reference.files ?? []).map((file) => file.trim()).filter((file) => /\.pdf$/i.test(file)),
     };

@@ -1,5 +1,6 @@
 // Reads BibTeX, RIS, CSL JSON and Zotero's CSV. Each reference becomes an undated session with one reading.
 import { isObject } from "../../base/json";
+import { lettersAndDigits } from "../../base/text";
 import { firstNameFirst, lastYearInText } from "../citations/citation";
 import { findPaperId } from "../citations/identifiers";
 import type { PageDraft } from "../draft";
@@ -8,6 +9,7 @@ import { isWebUrl } from "../text/links";
 import { valueToMarkdown } from "../text/markdown";
 import { withoutEmphasis } from "../text/plain";
 import { isBibtex, parseBibtex } from "./bibtex";
+import { crossrefToText, withoutMathMl } from "./crossref-markup";
 import { entryLineRanges, tryParseJson } from "./json-ranges";
 import { hasLatex, latexToText, latexToUrl } from "./latex";
 import { addScheduleSession } from "./schedule-json";
@@ -22,6 +24,8 @@ interface Reference {
   readonly venue: string;
   readonly doi: string;
   readonly url: string;
+  /** The citation key. */
+  readonly key?: string;
   readonly tags?: readonly string[];
   /** The paths of attached files. */
   readonly files?: readonly string[];
@@ -82,7 +86,7 @@ const firstOf =
 function fromBibtex(lines: readonly string[]): readonly Located[] | undefined {
   const text = lines.join("\n");
   if (!isBibtex(text)) return undefined;
-  return parseBibtex(text).map(({ fields, authors, from, to }) => {
+  return parseBibtex(text).map(({ key, fields, authors, from, to }) => {
     const raw = firstOf((name) => fields.get(name));
     const field = (...names: readonly string[]): string => latexToText(raw(...names));
     const venue = field("booktitle", "journal", "journaltitle", "school", "institution", "publisher");
@@ -92,12 +96,12 @@ function fromBibtex(lines: readonly string[]): readonly Located[] | undefined {
       /\\url\s*\{((?:[^{}]|\{[^{}]*\})*)\}|(https?:\S*[^\s.,;])/.exec(`${raw("howpublished")} ${raw("note")}`) ?? [];
     const doi = latexToUrl(raw("doi"));
     const url = latexToUrl(raw("url")) || (findPaperId(doi) ? "" : latexToUrl(braced ?? bare ?? "") || preprint);
-    const title = [field("title"), field("subtitle")].filter(Boolean).join(": ");
+    const title = withSubtitle(field("title"), field("subtitle"));
     const isUnconverted = [title, venue, ...authors].some(hasLatex);
     const remark = isUnconverted ? "These entries contain LaTeX that could not be converted." : undefined;
     const tags = field("keywords").split(/[,;]/);
     const files = bibtexFiles(raw("file"));
-    return { title, authors, date: field("year", "date"), venue, doi, url, tags, files, from, to, remark };
+    return { key, title, authors, date: field("year", "date"), venue, doi, url, tags, files, from, to, remark };
   });
 }
 
@@ -150,13 +154,14 @@ export function parseCslReference(item: Readonly<Record<string, unknown>>): Refe
       const parts = ["given", "dropping-particle", "non-dropping-particle", "family"].map((part) => text(name[part]));
       return text(name["literal"] ?? name["name"]) ?? parts.filter(Boolean).join(" ");
     });
-  const title = [field("title"), field("subtitle")].filter(Boolean).join(": ");
+  const title = withSubtitle(crossrefToText(field("title")), crossrefToText(field("subtitle")));
   const date = /\d{4}/.exec(JSON.stringify(item["issued"] ?? ""))?.[0] ?? "";
   return {
     title,
     authors,
     date,
-    venue: field("container-title", "event-title", "event", "publisher"),
+    venue: crossrefToText(field("container-title", "event-title", "event", "publisher")),
+    key: field("citation-key"),
     doi: field("DOI"),
     url: field("URL"),
     tags: field("keyword").split(/[,;]/),
@@ -206,8 +211,9 @@ function fromZotero(lines: readonly string[]): readonly Located[] | undefined {
     });
 }
 
-/** Crossref allows MathML in titles. Keeps its text, but not the annotation that repeats it in TeX. */
-const withoutMathMl = (text: string): string =>
-  text.replaceAll(/<((?:mml:)?math)\b.*?<\/\1>/gs, (math) =>
-    math.replaceAll(/<((?:mml:)?annotation)\b.*?<\/\1>|<[^<>]*>|\s/gs, ""),
-  );
+/** Some publishers repeat the subtitle in the title, or end the title in its colon. */
+function withSubtitle(title: string, subtitle: string): string {
+  if (lettersAndDigits(title).endsWith(lettersAndDigits(subtitle))) return title;
+  if (title === "" || /[:?!]$/.test(title)) return `${title} ${subtitle}`.trim();
+  return `${title}: ${subtitle}`;
+}

@@ -5,6 +5,7 @@ import { LimitError, sessionsMax, tooManySessions } from "../limits";
 import { latexToText } from "./latex";
 
 interface BibtexEntry {
+  readonly key: string;
   /** LaTeX, by lower-case field name. */
   readonly fields: ReadonlyMap<string, string>;
   /** Plain text, given names first. */
@@ -45,10 +46,10 @@ export function parseBibtex(text: string): readonly BibtexEntry[] {
       for (const [name, value] of fields) macros.set(name, value);
       return [];
     }
-    const key = body.slice(0, body.indexOf(",")).trim().toLowerCase();
+    const key = body.slice(0, body.indexOf(",")).trim();
     return [{ key, type, fields, from: line, to: line + body.trimEnd().split("\n").length }];
   });
-  const byKey = new Map(entries.map((entry) => [entry.key, entry]));
+  const byKey = new Map(entries.map((entry) => [entry.key.toLowerCase(), entry]));
   const parentOf = ({ fields }: (typeof entries)[number]): (typeof entries)[number] | undefined =>
     fields.has("crossref") ? byKey.get(fields.get("crossref")?.trim().toLowerCase() ?? "") : undefined;
   const parents = new Set(entries.map(parentOf));
@@ -57,7 +58,7 @@ export function parseBibtex(text: string): readonly BibtexEntry[] {
     .map((entry) => {
       const fields = new Map([...inherited(parentOf(entry)?.fields), ...entry.fields]);
       const names = splitOutsideBraces(fields.get("author") ?? fields.get("editor") ?? "", /\s+and\s+/i);
-      return { fields, authors: names.map(formatName), from: entry.from, to: entry.to };
+      return { key: entry.key, fields, authors: names.map(formatName), from: entry.from, to: entry.to };
     });
 }
 

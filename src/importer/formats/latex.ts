@@ -26,7 +26,7 @@ const scripts = {
 };
 
 /** Raises or lowers digits. "TLA+" and "9th" are written on the line, and "2^k" keeps its sign. */
-function script(sign: "^" | "_", text: string, isMath: boolean): string {
+export function script(sign: "^" | "_", text: string, isMath: boolean): string {
   const shifted = [...text].map((each) => scripts[sign].get(each));
   if (shifted.every(Boolean)) return shifted.join("");
   return !isMath || /^(?:[+*-]+|st|nd|rd|th)$/.test(text) ? text : text.length > 1 ? `${sign}(${text})` : sign + text;
@@ -34,8 +34,11 @@ function script(sign: "^" | "_", text: string, isMath: boolean): string {
 
 /** `\"{o}`, `\'e`, `\c c` or `\"{\i}`: the accent, then the letter. */
 const accented = /\\([`'^~=."]|[urHvckbdt](?=[\s{]))\s*(?:\{\s*\\?(\p{L})\s*\}|\\([ij])(?![a-z]) ?|\{?(\p{L}))/gu;
-/** `\textsuperscript{+}`, or a formula between dollar signs or `\(` and `\)`. */
+/** `\textsuperscript{+}`. */
 const textScript = /\\text(super|sub)script\s*\{([^{}]*)\}/g;
+/** Google Scholar escapes the braces that protect capitals, and so writes "{OSDI}" as `$\{$OSDI$\}$`. */
+const scholarBrace = /\$\\[{}]\$/g;
+/** A formula between dollar signs, or between `\(` and `\)`. */
 const formula = /(?<!\\)\$([^$]*)\$|\\\((.*?)\\\)/g;
 /** A command with the space that ends it and any simple argument, or else a brace or a tie. */
 const token = /\\(?:([a-zA-Z]+)(\s*)|([^]))(\{[^{}\\]*\})?|[{}~]/g;
@@ -43,7 +46,7 @@ const token = /\\(?:([a-zA-Z]+)(\s*)|([^]))(\{[^{}\\]*\})?|[{}~]/g;
 export function latexToText(latex: string): string {
   const inFormula = (_: string, dollars = "", brackets = ""): string =>
     `${dollars}${brackets}`
-      .replace(/(?<!\\)([_^])(?:\{([^{}]*)\}|([^\\{]))/g, (__, sign, group, one) => script(sign, group ?? one, true))
+      .replace(/\s*(?<!\\)([_^])(?:\{([^{}]*)\}|([^\\{]))/g, (__, sign, group, one) => script(sign, group ?? one, true))
       .replace(/\\(?!(?:log|ln|lg|exp|min|max|mod)\b)[a-zA-Z]+(?![a-zA-Z{])/g, "{$&}");
   const convert = (whole: string, word?: string, space = "", sign?: string, argument = ""): string => {
     const name = word ?? sign;
@@ -54,6 +57,7 @@ export function latexToText(latex: string): string {
     return symbols.has(name) ? `${symbols.get(name)}${text}` : whole;
   };
   return latex
+    .replace(scholarBrace, "")
     .replace(accented, (_, accent: string, a = "", b = "", c = "") => `${a}${b}${c}${accents.get(accent)}`)
     .replace(textScript, (_, kind, text: string) => script(kind === "sub" ? "_" : "^", text, false))
     .replace(formula, inFormula)

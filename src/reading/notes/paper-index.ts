@@ -15,6 +15,8 @@ export interface PaperIndex {
 export interface PaperDetails extends Publication {
   readonly title: string;
   readonly authors?: readonly string[] | undefined;
+  /** The key of the entry in the user's bibliography that supplied the details. */
+  readonly citekey?: string | undefined;
   /** Set once the user has checked the details. Until then they are guesses. */
   readonly confirmed?: boolean | undefined;
 }
@@ -76,6 +78,10 @@ export const normaliseTags = (tags: readonly string[]): readonly string[] =>
 export const tagsIn = ({ json }: PaperIndex): ReadonlyMap<string, readonly string[]> =>
   new Map(entriesOf(json, "tags").map(([id, tags]) => [id, normaliseTags([tags].flat().map(stringOrEmpty))]));
 
+/** Returns undefined for a key that BibTeX would not accept. */
+export const parseCitekey = (key = ""): string | undefined =>
+  /^[^\s\p{C},{}"\\%#~=]{1,100}$/u.test(key) ? key : undefined;
+
 /** An id becomes the name of a notes file, so entries whose id could be a path are skipped. */
 export function paperDetailsIn({ json }: PaperIndex): ReadonlyMap<string, PaperDetails> {
   return new Map(
@@ -88,7 +94,10 @@ export function paperDetailsIn({ json }: PaperIndex): ReadonlyMap<string, PaperD
       const year = /^[12]\d{3}$/.test(String(details["year"])) ? Number(details["year"]) : undefined;
       const link = /^https?:\/\/\S+$/.test(text("link") ?? "") ? text("link") : undefined;
       const confirmed = details["confirmed"] === true || undefined;
-      return [[id, { title: text("title") ?? id, authors, year, venue: text("venue"), link, confirmed }] as const];
+      const citekey = parseCitekey(text("citekey"));
+      return [
+        [id, { title: text("title") ?? id, authors, year, venue: text("venue"), link, citekey, confirmed }] as const,
+      ];
     }),
   );
 }

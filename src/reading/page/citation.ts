@@ -25,8 +25,9 @@ export function formatPlainCitation(reading: Reading): string {
     .join(" ");
 }
 
-/** Returns a key such as "khandelwal2022jiffy", for a paper whose id is only a file name. */
-export function citationKey({ id, authors: [author = ""], year, title }: Reading): string {
+/** Returns the reader's own key, or else one such as "khandelwal2022jiffy", for a paper whose id is only a file name. */
+export function citationKey({ id, citekey, authors: [author = ""], year, title }: Reading): string {
+  if (citekey !== undefined) return citekey;
   const wordsOf = (text: string): readonly string[] => foldText(text).match(/[a-z\d]+/g) ?? [];
   const surname = wordsOf((author.split(",")[0] ?? "").replaceAll(/['’-]/g, "")).at(-1);
   const word = wordsOf(title).find((each) => !/^(?:an?|the|on|in|of|to|towards?)$/.test(each));
@@ -64,8 +65,10 @@ export function formatBibtex(reading: Reading): string {
 }
 
 /** Extracts a DOI. Publishers' URLs may continue after it and may escape some of its characters. */
-function doiIn(link: string): string | undefined {
-  const found = /\b10\.\d{4,9}\/[^\s?#]+/.exec(link)?.[0].replace(/\/?\.?(?:pdf|epdf|full|html|abstract)$/i, "");
+export function doiIn(link: string): string | undefined {
+  const found = /\b10\.\d{4,9}(?:\/|%2f)[^\s?#&]+/i
+    .exec(link)?.[0]
+    .replace(/\/?\.?(?:pdf|epdf|full|html|abstract)$/i, "");
   return found?.replace(/%[0-7][\da-f]/gi, decodeURIComponent);
 }
 

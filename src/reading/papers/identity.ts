@@ -9,6 +9,8 @@ export interface PaperIdentity extends Publication {
   /** Empty if none was found. */
   readonly title: string;
   readonly authors: readonly string[];
+  /** Set only if the details come from the user's bibliography. */
+  readonly citekey?: string | undefined;
 }
 
 interface PdfMetadata {

@@ -42,11 +42,13 @@ export function draftSessionSource(
   ].join("");
 }
 
-type PaperDetails = Pick<PaperSession, "title" | "authors" | "note" | keyof Publication>;
+type PaperDetails = Pick<PaperSession, "title" | "authors" | "note" | keyof Publication> & {
+  readonly citekey?: string | undefined;
+};
 
 /** Presents a standalone PDF as a session with one reading and no meeting. */
 export function undatedSession(id: string, number: number, details: PaperDetails): Session {
-  const { authors = [], year, venue, link = "", note } = details;
+  const { authors = [], year, venue, link = "", note, citekey } = details;
   const title = details.title.trim() || id;
   const reading: Reading = {
     id,
@@ -58,6 +60,7 @@ export function undatedSession(id: string, number: number, details: PaperDetails
     ...(venue && { venue }),
     ...(/^https?:\/\/\S+$/i.test(link) && { link }),
     ...(note && { note }),
+    ...(citekey && { citekey }),
     line: 0,
   };
   const labs = resolvePaper(reading).closest?.labs ?? [];

@@ -79,8 +79,8 @@ export function publicationIn(lines: readonly PaperLine[]): Publication {
   const conferenceYear = shortYear === undefined ? fullYear : `${Number(shortYear) < 50 ? 20 : 19}${shortYear}`;
   const printedYear = conferenceYear ?? journalYear ?? datePatterns.map((pattern) => first(pattern)[1]).find(Boolean);
   const venue = conference === undefined ? journal : `${conference} ${conferenceYear ?? ""}`;
-  // Templates carry a placeholder DOI of repeated letters.
-  const [, doi] = first(/\bdoi\b.{0,12}?\b(10\.\d{4,9}\/(?!\S*(?:nnnn|xxxx))\S*[a-z\d])\.?(?: |$)/i);
+  // Templates carry a placeholder DOI: repeated letters, or words in brackets.
+  const [, doi] = first(/\bdoi\b.{0,12}?\b(10\.\d{4,9}\/(?![([<]|\S*(?:nnnn|xxxx))\S*[a-z\d])\.?(?: |$)/i);
   const link = doi === undefined ? usenixLink.exec(text)?.[0] : `https://doi.org/${doi}`;
   return {
     ...(printedYear === undefined ? {} : { year: Number(printedYear) }),

@@ -14,16 +14,17 @@ interface DetailsActions {
   readonly close: () => void;
 }
 
-const fieldsOf = ({ title, authors, year, venue = "", link = "" }: PaperIdentityMessage) => ({
+const fieldsOf = ({ title, authors, year, venue = "", link = "", citekey }: PaperIdentityMessage) => ({
   title,
   authors: authors.join("; "),
   year: String(year ?? ""),
   venue,
   link,
+  citekey,
 });
 type Fields = ReturnType<typeof fieldsOf>;
 
-const detailsOf = ({ title, authors, year, venue, link }: Fields): PaperIdentityMessage => ({
+const detailsOf = ({ title, authors, year, venue, link, citekey }: Fields): PaperIdentityMessage => ({
   title: title.trim(),
   // Split on commas only if there is no other separator, and never split a single "Lamport, Leslie".
   authors: authors
@@ -33,7 +34,11 @@ const detailsOf = ({ title, authors, year, venue, link }: Fields): PaperIdentity
   year: year.trim() === "" ? undefined : Number(year),
   venue: venue.trim() || undefined,
   link: findPaperId(link)?.link ?? (link.trim() || undefined),
+  citekey,
 });
+
+const isValidLink = (link: string): boolean =>
+  /^\s*(?:https?:\/\/\S+)?\s*$/.test(link) || findPaperId(link) !== undefined;
 
 const isBibtex = (text: string): boolean => /^\s*@\w+\s*[{(]/m.test(text);
 const advice = "Look the paper up by its DOI or arXiv id, or paste its BibTeX into any field.";
@@ -61,7 +66,7 @@ export function DetailsForm({
     setStatus("These are the details in the BibTeX. Save to use them.");
   };
   const field = (
-    name: keyof Fields,
+    name: Exclude<keyof Fields, "citekey">,
     label: string,
     rules: { required?: true; pattern?: string; title?: string } = {},
   ): JSX.Element => (
@@ -99,7 +104,8 @@ export function DetailsForm({
       {field("year", "Year", { pattern: "\\s*[12]\\d{3}\\s*", title: "Four digits" })}
       {field("venue", "Venue")}
       {field("link", "DOI, arXiv id or link", {
-        pattern: "\\s*(https?://\\S+|(doi:\\s*)?10\\.\\d{4,9}/\\S+|(ar[Xx]iv:\\s*)?\\d{4}\\.\\d{4,5}(v\\d+)?)\\s*",
+        // No text matches this pattern, so the browser refuses the field.
+        ...(!isValidLink(fields.link) && { pattern: "(?!)" }),
         title: "A DOI, an arXiv id or a web address",
       })}
       <p>

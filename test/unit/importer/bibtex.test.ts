@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { findPaperId } from "../../../src/importer/citations/identifiers";
 import { latexToText } from "../../../src/importer/formats/latex";
-import { metadataRequest } from "../../../src/importer/formats/metadata";
+import { metadataRequest, parseMetadataResponse } from "../../../src/importer/formats/metadata";
+import { readLibraryExport } from "../../../src/importer/library-export";
 import type { PageReading } from "../../../src/importer/page";
 import { readGroupPage } from "../../../src/importer/read-page";
 import { linesToCheck } from "./findings";
@@ -57,7 +58,15 @@ it.each([
   ["https://doi.org/10.1145/3149.214121.", "10.1145/3149.214121"],
   ["doi.org/10.1145/3149.214121", "10.1145/3149.214121"],
   ["https://dl.acm.org/doi/epdf/10.1145/3149.214121", "10.1145/3149.214121"],
-  ["https://dl.acm.org/doi/10.5555/2643634.2643666", "10.5555/2643634.2643666"],
+  ["https://link.springer.com/content/pdf/10.1007/s00446-006-0005-x.pdf", "10.1007/s00446-006-0005-x"],
+  ["https://link.springer.com/content/pdf/10.1007%2F11561927_1.pdf", "10.1007/11561927_1"],
+  ["https://onlinelibrary.wiley.com/doi/10.1002/spe.2608/full", "10.1002/spe.2608"],
+  ["https://epubs.siam.org/doi/abs/10.1137/0212045?journalCode=smjcat", "10.1137/0212045"],
+  [
+    "https://journals.plos.org/plosone/article/file?id=10.1371/journal.pone.01&type=printable",
+    "10.1371/journal.pone.01",
+  ],
+  ["cs/0701001", "cs/0701001"],
   ["https://link.springer.com/article/10.1007/s00446-006-0005-x", "10.1007/s00446-006-0005-x"],
   ["1608.06696", "1608.06696"],
   ["arXiv:1608.06696v1 [cs.DC]", "1608.06696v1"],
@@ -68,4 +77,35 @@ it.each([
   expect(paper?.id).toBe(id);
   expect(paper && metadataRequest(paper).url.endsWith(id.replace(/v1$/, ""))).toBe(true);
   if (text.startsWith("https:")) expect(paper?.link).toBe(text.replace(/\.$/, ""));
+});
+
+it("advises BibTeX for a paper that ACM only lists, instead of asking doi.org", () =>
+  expect(() => metadataRequest(findPaperId("https://dl.acm.org/doi/10.5555/1.2")!)).toThrow("Paste its BibTeX"));
+
+it("drops the braces that Google Scholar has escaped, and keeps the entry's key", () => {
+  const entry = String.raw`@inproceedings{lampKey19, title={$\{$LampKeeper$\}$: $\{$Island-scale$\}$ sets $\{a\}$},
+    booktitle={9th $\{$USENIX$\}$ Symposium ($\{$LSDI$\}$ 19)}}`;
+  expect(readLibraryExport(entry)?.[0]?.details).toMatchObject({
+    title: "LampKeeper: Island-scale sets {a}",
+    venue: "9th USENIX Symposium (LSDI 19)",
+    citekey: "lampKey19",
+  });
+});
+
+it.each([
+  ["Votes when f&lt;n/3 &amp; n&amp;gt;4", "", "Votes when f<n/3 & n>4"],
+  ["Votes in O(n<sup>2</sup>) on H<sub>2</sub> and 2<sup><i>k</i></sup>", "", "Votes in O(n²) on H₂ and 2^k"],
+  ["<b>A</b> <u>B</u> <ovl>C</ovl> <scp>Dee</scp> <tt>fsync</tt> &lt;i&gt;x&lt;/i&gt;", "", "A B C Dee fsync x"],
+  [
+    "On\n      <i>k</i>\n      -set votes (\n   <i>a</i>\n   ) in\n  <scp>DNA</scp>\n  now",
+    "",
+    "On k-set votes (a) in DNA now",
+  ],
+  [String.raw`Votes in $$O(\log ^2 n)$$ rounds for $5 or $6`, "", "Votes in O(log² n) rounds for $5 or $6"],
+  ["Lamps:", "a survey", "Lamps: a survey"],
+  ["Lamps: A Survey", "a survey", "Lamps: A Survey"],
+  ["Lamps", "a survey", "Lamps: a survey"],
+])("cleans Crossref's title %j with the subtitle %j", (title, subtitle, text) => {
+  const record = JSON.stringify({ title, subtitle: [subtitle] });
+  expect(parseMetadataResponse(findPaperId("10.1145/1.2")!, 200, record).title).toBe(text);
 });

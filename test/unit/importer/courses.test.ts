@@ -142,13 +142,13 @@ describe("the schedule JSON", () => {
 
 it("looks up metadata on a mock of doi.org, and explains its errors", async () => {
   const replies: Readonly<Record<string, readonly [number, string]>> = {
-    "/10.5555/ok": [
+    "/10.1145/ok": [
       200,
       '{"title":"Old <i>Logs</i>","author":[{"given":"Ada","family":"Holm"}],"issued":{"date-parts":[[2019,3]]}}',
     ],
-    "/10.5555/none": [204, ""],
-    "/10.5555/page": [200, "<html>"],
-    "/10.5555/busy": [429, ""],
+    "/10.1145/none": [204, ""],
+    "/10.1145/page": [200, "<html>"],
+    "/10.1145/busy": [429, ""],
     "/10.48550/arXiv.2101.00001": [
       200,
       '{"title":"Old Logs","author":[{"literal":"Ada Holm"}],"issued":{"date-parts":[[2019]]}}',
@@ -162,12 +162,12 @@ it("looks up metadata on a mock of doi.org, and explains its errors", async () =
   const base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const ask = (id: string): Promise<unknown> => fetchPaperMetadata(findPaperId(id)!, base);
   try {
-    for (const id of ["10.5555/ok", "arXiv:2101.00001v2"])
+    for (const id of ["10.1145/ok", "arXiv:2101.00001v2"])
       expect(await ask(id)).toMatchObject({ title: "Old Logs", authors: ["Ada Holm"], year: 2019 });
-    for (const id of ["10.5555/none", "10.5555/page"]) await expect(ask(id)).rejects.toThrow("no details");
+    for (const id of ["10.1145/none", "10.1145/page"]) await expect(ask(id)).rejects.toThrow("no details");
     expect(await ask("arXiv:cs.DC/0701001")).toMatchObject({ title: "Logs of n Keepers" });
-    await expect(ask("10.5555/busy")).rejects.toThrow("busy");
-    await expect(ask("10.5555/unknown")).rejects.toThrow("does not know");
+    await expect(ask("10.1145/busy")).rejects.toThrow("busy");
+    await expect(ask("10.1145/unknown")).rejects.toThrow("does not know");
   } finally {
     server.closeAllConnections();
     server.close();

@@ -63,7 +63,8 @@ export function planAdditions(incoming: readonly IncomingPaper[], papers: readon
     const id = former?.id ?? repeated ?? uniquePaperId(paper.details.title, ids);
     const listed = former?.isInMyPapers ? former : undefined;
     const earlier = additions.get(id);
-    const checked = listed?.details?.confirmed ? listed.details : undefined;
+    const citekey = listed?.details?.citekey ?? paper.details.citekey;
+    const checked = listed?.details?.confirmed ? { ...listed.details, ...(citekey && { citekey }) } : undefined;
     additions.set(id, {
       id,
       listed,

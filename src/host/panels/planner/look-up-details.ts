@@ -18,6 +18,6 @@ export function detailsFromBibtex(text: string): PaperIdentityMessage {
   if (!entry?.details.title) throw new Error(vscode.l10n.t("This BibTeX has no entry with a title."));
   if (others.length > 0)
     throw new Error(vscode.l10n.t("This BibTeX has {0} entries. Paste only one.", others.length + 1));
-  const { title, authors = [], year, venue, link } = entry.details;
-  return { title, authors: authors.slice(0, 100), year, venue, link };
+  const { title, authors = [], year, venue, link, citekey } = entry.details;
+  return { title, authors: authors.slice(0, 100), year, venue, link, citekey };
 }

@@ -64,6 +64,11 @@ describe("identifyPaper", () => {
     });
   });
 
+  it("takes no link from a template's placeholder", () => {
+    const footer = piece("https://doi.org/10.1145/(to be assigned)", 54, 80, 8);
+    expect(identifyPaper([[...plain, footer]], noMetadata).link).toBeUndefined();
+  });
+
   it("takes the year and venue from the publisher's notice, but not from running text", () => {
     const withLine = (text: string) => identifyPaper([[...plain, piece(text, 54, 80, 8)]], noMetadata);
     expect(withLine("SOSP’03, October 19–22, 2003, Bolton Landing")).toMatchObject({ year: 2003, venue: "SOSP 2003" });

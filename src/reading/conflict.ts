@@ -1,4 +1,4 @@
-// Finds Git merge conflict markers in a file, and hides the second side of each conflict.
+// Finds Git merge conflict markers in a file, and hides one side of each conflict.
 import { fencedLines, readIntendedBlocks, splitIntoLines } from "./markdown/block-model";
 
 interface Conflict {
@@ -43,5 +43,12 @@ export function keepFirstSides(text: string, conflicts: readonly Conflict[]): st
   const lines = text.split("\n");
   for (const { first, base: end, middle: half, last } of conflicts)
     lines.fill("", first, first + 1).fill("", end ?? half, last + 1);
+  return lines.join("\n");
+}
+
+/** Like `keepFirstSides`, for the second side. */
+export function keepSecondSides(text: string, conflicts: readonly Conflict[]): string {
+  const lines = text.split("\n");
+  for (const { first, middle, last } of conflicts) lines.fill("", first, middle + 1).fill("", last, last + 1);
   return lines.join("\n");
 }

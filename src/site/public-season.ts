@@ -2,8 +2,6 @@
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/text";
-import { authorOfNotes } from "../reading/notes/note-author";
-import { readNotes } from "../reading/notes/notes";
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { publicNotes } from "../reading/publishing/public-notes";
@@ -17,8 +15,9 @@ import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
 import { minutesLines } from "./minutes";
-import { contentHash, isInsideFolder, listFolder, readText } from "./files";
+import { contentHash, isInsideFolder } from "./files";
 import type { RedactedFolder } from "./private-text";
+import { notesOn, readNotesFolder } from "./published-note-files";
 import { folderName, projectRootOf, readMovedCalls, type SeasonFolder } from "./read-season-folder";
 import { linesOf, type PublishedText, textsOf } from "./review";
 import { SeasonFiles } from "./season-files";
@@ -216,14 +215,16 @@ async function readSeasonNotes(
   isWithheld: WithheldTest,
 ): Promise<Disclosure & { readonly bySession: SiteSeason["notes"]; readonly filtered: readonly FilteredText[] }> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
-  const names = await listFolder(notesFolder);
+  const files = await readNotesFolder(notesFolder);
   const bySession = new Map<string, readonly Public<Note>[]>();
   const filtered = new Array<FilteredText>();
   const published = new Array<string>();
   const commented = new Array<string>();
+  const copies = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
-    const all = await notesOn(notesFolder, names, session);
+    const { notes: all, skipped } = await notesOn(files, session);
+    copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
     const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
@@ -239,21 +240,13 @@ async function readSeasonNotes(
   }
   const withheld =
     formatCount(withheldCount, "note") + (mayPublish(season, "notes") ? ", marked as private or on private text" : "");
-  return { bySession, filtered, published, withheld: withheldCount === 0 ? [] : [withheld, ...commented] };
+  return {
+    bySession,
+    filtered,
+    published,
+    withheld: [...(withheldCount === 0 ? [] : [withheld, ...commented]), ...copies],
+  };
 }
 
 const bodiesOf = (notes: readonly Note[]): string =>
   notes.map(({ body, citation }) => `${citation?.quotation ?? ""}\n${body}`).join("\n");
-
-async function notesOn(notesFolder: string, names: readonly string[], session: Session): Promise<readonly Note[]> {
-  const found: Note[] = [];
-  for (const name of names) {
-    const author = name === session.fileName ? "The organiser" : authorOfNotes(session.fileName, name);
-    if (author === undefined) continue;
-    const [markdown = "", anchors = ""] = await Promise.all(
-      [name, name.replace(/\.md$/i, ".anchors.json")].map((file) => readText(join(notesFolder, file))),
-    );
-    found.push(...readNotes(markdown, anchors, session).notes.map((note) => ({ ...note, author })));
-  }
-  return found;
-}

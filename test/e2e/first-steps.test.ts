@@ -155,7 +155,7 @@ test("a PDF of the reader's own is opened from the sidebar, zoomed, annotated an
       await eventually(typed).toBe(text);
     }
     await note.press("ControlOrMeta+Enter");
-    const file = join(home, "pdfs/ledger.md");
+    const file = join(home, "pdfs/The Ledger of the Lighthouse.md");
     await eventually(() => existsSync(file) && readFileSync(file, "utf8")).toMatch(/^Nothing ?$/m);
     await shot("note");
   });

@@ -23,7 +23,11 @@ import {
 async function anotherWindow(uri: vscode.Uri): Promise<NoteStore> {
   const { log, versions, linkBase } = await theReader();
   const folders: NoteFolderList = [{ uri, kind: "elsewhere", member: "" }];
-  const layout = { foldersOf: () => folders, onDidChange: () => new vscode.Disposable(() => {}) };
+  const layout = {
+    usedRoots: new Set<string>(),
+    foldersOf: () => folders,
+    onDidChange: () => new vscode.Disposable(() => {}),
+  };
   return new NoteStore({
     files: new FileCache(log),
     layout,

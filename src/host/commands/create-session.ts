@@ -1,19 +1,19 @@
 // Turns a standalone paper into a session in the workspace, together with its PDF and its notes.
 import * as vscode from "vscode";
 import { copyKey } from "../../reading/notes/note";
+import { authorOfNotes } from "../../reading/notes/note-author";
 import { newSeasonText } from "../../reading/session/season-file";
-import { listFolder } from "../platform/files";
+import { baseName, isSameFolder, listFolder, parentOf } from "../platform/files";
 import { draftSessionSource, uniquePaperId } from "../../reading/papers/paper-session";
 import { pickSessionsFolder } from "../panels/planner/group-folder";
 import { builtInLabs } from "../library/simulations/known-labs";
-import { stemOf } from "../library/note-locations";
+import { ownFilesIn } from "../library/note-locations";
 import type { FeatureServices } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { findShippedPaper } from "../library/papers/mentions";
 import { progressEntries } from "../../reading/path/progress-changes";
 import { textFromNotes } from "../notes/text-from-notes";
 import { randomId } from "../platform/random-id";
-import type { NoteFolders } from "../library/note-folders";
 import { writeFile } from "../platform/group-gate";
 
 const defaultSeason = "my-papers";
@@ -52,8 +52,10 @@ export async function createSession(services: FeatureServices, paper: SessionEnt
   await services.paperProgress.change(entry, progressEntries({ ...path, isOpen: false }));
   services.sessions.close(paper);
   const before = await notes.notesOf(paper);
-  await moveNoteFiles(paper, entry, library.noteFolders);
+  await moveNoteFiles(paper, entry, services);
   await services.files.revalidate();
+  // The files still carry the paper's id.
+  await notes.updateDetails(entry);
   // Copy the notes of any file that could not be moved, or that is in a folder that is not open.
   const moved = new Set((await notes.notesOf(entry)).map(copyKey));
   const unmoved = before.filter((note) => !moved.has(copyKey(note)));
@@ -92,14 +94,18 @@ async function pickSeasonFolder({ library }: FeatureServices): Promise<vscode.Ur
  * Moves whole files, other members' included, so that text written between the notes moves too. Personal files stay
  * personal.
  */
-async function moveNoteFiles(from: SessionEntry, to: SessionEntry, folders: NoteFolders): Promise<void> {
-  for (const { uri: folder, kind } of folders.foldersOf(from)) {
-    const target = folders.foldersOf(to).find((each) => each.kind === kind)?.uri;
-    if (kind === "elsewhere" || !target) continue;
-    for (const name of await listFolder(folder)) {
-      if (!name.startsWith(`${stemOf(from)}.`) || !/\.(md|anchors\.json)$/.test(name)) continue;
-      const renamed = vscode.Uri.joinPath(target, stemOf(to) + name.slice(stemOf(from).length));
-      await vscode.workspace.fs.rename(vscode.Uri.joinPath(folder, name), renamed).then(undefined, () => {});
-    }
+async function moveNoteFiles(from: SessionEntry, to: SessionEntry, { notes, library }: FeatureServices): Promise<void> {
+  for (const files of await notes.filesOf(from)) {
+    const folder = notes.folderOf(from, files.markdown);
+    const target = library.noteFolders.foldersOf(to).find(({ kind }) => kind === folder?.kind);
+    // A file that the reader has moved within their vault stays there.
+    if (!folder || !target || folder.kind === "elsewhere" || !isSameFolder(parentOf(files.markdown), folder.uri))
+      continue;
+    const member = authorOfNotes(from.session.fileName, baseName(files.markdown)) ?? "";
+    const renamed = ownFilesIn({ ...target, member }, to);
+    await vscode.workspace.fs.rename(files.markdown, renamed.markdown).then(
+      () => vscode.workspace.fs.rename(files.anchors, renamed.anchors).then(undefined, () => {}),
+      () => {},
+    );
   }
 }

@@ -5,7 +5,6 @@ import type { NoteFileContents } from "../../reading/notes/notes";
 import { type FileVersion, versionAt } from "../../reading/notes/versions";
 import { resolveOrPickSession, treeNodeOf } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
-import { noteFilesFor } from "../library/note-locations";
 import type { FeatureServices } from "./services";
 import { versionUri } from "../notes/versions/version-file-system";
 import { versionScheme } from "../notes/versions/version-scheme";
@@ -125,7 +124,7 @@ async function bringBackVersion(
       vscode.l10n.t("Restore a version of the Markdown file instead. The places of the notes are restored with it."),
     );
   }
-  const files = noteFilesFor(await versions.fileOf(folder));
+  const files = notes.filesAround(await versions.fileOf(folder));
   const next = (await versions.list(folder)).find(({ time: savedAt }) => savedAt > version.time);
   const contents: NoteFileContents = {
     markdown: await versions.read(folder, version),

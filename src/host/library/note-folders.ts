@@ -44,6 +44,7 @@ export class NoteFolders implements vscode.Disposable {
   #surveys: readonly FolderSurvey[] = [];
   /** Everything besides the settings that determined `#lists`. */
   #inputs = "";
+  #usedRoots: ReadonlySet<string> | undefined;
   readonly #lists = new Map<string, NoteFolderList>();
   #listsByEntry = new WeakMap<SessionEntry, NoteFolderList>();
 
@@ -72,6 +73,12 @@ export class NoteFolders implements vscode.Disposable {
   /** The workspace folders that have sessions or notes. */
   get readingFolders(): readonly vscode.Uri[] {
     return this.#surveys.filter(isInUse).map(({ folder }) => folder);
+  }
+
+  /** The URIs of the roots that hold notes or are meant to. Other workspace folders merely could. */
+  get usedRoots(): ReadonlySet<string> {
+    const roots = () => [this.home, this.#storage.uri, ...this.readingFolders.map(notesRoot)].map(String);
+    return (this.#usedRoots ??= new Set([...roots(), ...this.#known.map(({ notes }) => notes)]));
   }
 
   /** Finds out which workspace folders are used for reading, and records their roots for other windows. */
@@ -171,6 +178,7 @@ export class NoteFolders implements vscode.Disposable {
   }
 
   #reset(): void {
+    this.#usedRoots = undefined;
     this.#lists.clear();
     this.#listsByEntry = new WeakMap();
     this.#changed.fire();

@@ -1,5 +1,8 @@
-// Validates the settings that determine the paths of notes files.
+// Validates the settings and the names that determine the paths of notes files.
+import { collapseWhitespace } from "../../base/text";
 import { isAuthorName } from "../../reading/notes/note-author";
+import { mainTitle } from "../../reading/notes/paper-link";
+import type { Reading } from "../../reading/session/session";
 
 /**
  * Returns the folder setting as path segments. An untrusted workspace may supply it, so anything invalid or outside the
@@ -66,12 +69,18 @@ export function parseAuthorName(setting: unknown): string {
   return isAuthorName(name) ? name : "";
 }
 
-const anchorsEnd = ".anchors.json";
+/** Whether a file is "STEM.anchors.json" or a member's "STEM.NAME.anchors.json". */
+export const isNamedAfter = (anchorsName: string, stem: string): boolean =>
+  anchorsName.startsWith(`${stem}.`) && /^(?:[^.]+\.)?anchors\.json$/.test(anchorsName.slice(stem.length + 1));
 
-/** Returns the stems of notes files that match none of the season's sessions, as happens after a rename. */
-export function orphanedNoteStems(names: readonly string[], sessionFiles: readonly string[]): readonly string[] {
-  const stems = new Set(sessionFiles.map((file) => file.replace(/\.md$/i, "")));
-  return names
-    .flatMap((name) => (name.endsWith(anchorsEnd) ? [name.slice(0, -anchorsEnd.length)] : []))
-    .filter((stem) => !stems.has(stem) && !stems.has(stem.replace(/\.[^.]*$/, "")));
+const stemLengthMax = 60;
+
+/**
+ * Names a paper's notes file by the key in the reader's bibliography, or else by its title. Omits the characters that
+ * a file system or a wiki link refuses, and the dot that would start a member's name. Empty if nothing is left.
+ */
+export function paperFileStem({ citekey, title }: Pick<Reading, "citekey" | "title">): string {
+  const words = collapseWhitespace((citekey ?? mainTitle(title)).replaceAll(/[\p{C}\\/:*?"<>|#^[\].]/gu, " "));
+  const stem = words.length <= stemLengthMax ? words : words.slice(0, stemLengthMax + 1).replace(/ \S*$|.$/su, "");
+  return /^(?:con|prn|aux|nul|com\d|lpt\d)$/i.test(stem) ? "" : stem.normalize();
 }

@@ -1,41 +1,36 @@
 // The images of annotated areas. A note's first is named "ID.png", and one from a later PDF "ID.VERSION.png".
 import * as vscode from "vscode";
-import { pictureFolder } from "../../reading/notes/citation-block";
 import type { Note } from "../../reading/notes/note";
-import type { NoteFiles } from "../library/note-locations";
-import { listFolder } from "../platform/files";
+import { baseName, listFolder, parentOf } from "../platform/files";
 import { writeFile } from "../platform/group-gate";
 
-const folderOf = (notesFile: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(notesFile, "..", pictureFolder);
 const noteIdIn = (name: string): string | undefined => /^(n-[\w-]+)(?:\.[\w-]+)?\.png$/.exec(name)?.[1];
+const nameIn = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
-/** Returns the image's path, relative to the notes file. */
+/** Returns the image's path, relative to the notes file, which lies somewhere under the parent of `folder`. */
 export async function savePicture(
+  folder: vscode.Uri,
   notesFile: vscode.Uri,
-  id: string,
-  version: string | undefined,
-  bytes: Uint8Array,
+  { id, version, bytes }: { readonly id: string; readonly version?: string | undefined; readonly bytes: Uint8Array },
 ): Promise<string> {
   const name = version === undefined ? `${id}.png` : `${id}.${version}.png`;
-  await writeFile(vscode.Uri.joinPath(folderOf(notesFile), name), bytes);
-  return `${pictureFolder}/${name}`;
+  await writeFile(vscode.Uri.joinPath(folder, name), bytes);
+  const depthOf = (uri: vscode.Uri): number => parentOf(uri).path.split("/").filter(Boolean).length;
+  return `${"../".repeat(depthOf(notesFile) - depthOf(folder))}${baseName(folder)}/${name}`;
 }
 
-/** Returns undefined if the image is missing. A path comes from a notes file, so any other than ours is ignored. */
-export async function readPicture(notesFile: vscode.Uri, path: string): Promise<Uint8Array | undefined> {
-  const name = path.slice(pictureFolder.length + 1);
-  if (path !== `${pictureFolder}/${name}` || noteIdIn(name) === undefined) return undefined;
-  return vscode.workspace.fs.readFile(vscode.Uri.joinPath(folderOf(notesFile), name)).then(
+/** Returns undefined if the image is missing. A path comes from a notes file, so only a name of ours is taken from it. */
+export async function readPicture(folder: vscode.Uri, path: string): Promise<Uint8Array | undefined> {
+  if (noteIdIn(nameIn(path)) === undefined) return undefined;
+  return vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, nameIn(path))).then(
     (bytes) => new Uint8Array(bytes),
     () => undefined,
   );
 }
 
 /** Moves the images of a note's area along with the note. An image that the user linked by hand stays where it is. */
-export async function movePictures({ id, citation }: Note, from: NoteFiles, to: NoteFiles): Promise<void> {
-  const source = folderOf(from.markdown);
-  const target = folderOf(to.markdown);
-  if (!citation?.picture?.startsWith(`${pictureFolder}/${id}.`) || String(source) === String(target)) return;
+export async function movePictures({ id, citation }: Note, source: vscode.Uri, target: vscode.Uri): Promise<void> {
+  if (noteIdIn(nameIn(citation?.picture ?? "")) !== id || String(source) === String(target)) return;
   for (const name of (await listFolder(source)).filter((each) => noteIdIn(each) === id)) {
     const picture = vscode.Uri.joinPath(source, name);
     await writeFile(vscode.Uri.joinPath(target, name), await vscode.workspace.fs.readFile(picture));

@@ -3,9 +3,8 @@
 import * as vscode from "vscode";
 import { getOrInsert, memoize, uniqueBy } from "../../base/maps";
 import { matchesWords } from "../../base/text";
-import { mainTitle } from "../../reading/notes/front-matter";
 import { isSummary } from "../../reading/notes/note";
-import { sourceName } from "../../reading/notes/paper-link";
+import { mainTitle, sourceName } from "../../reading/notes/paper-link";
 import { formatWikiLink, nameKey, wikiLinksIn } from "../../reading/notes/personal-links";
 import { citationKey } from "../../reading/page/citation";
 import { uniquePaperId } from "../../reading/papers/paper-session";
@@ -16,16 +15,15 @@ import type { SessionLibrary } from "../library/library";
 import { pdfsInWorkspace } from "../library/papers/fingerprint";
 import type { PaperFiles } from "../library/papers/paper-files";
 import { homeOf } from "../library/papers/same-paper";
-import { baseName, listEntries } from "../platform/files";
+import { baseName, filesUnder } from "../platform/files";
 import type { NoteIndex } from "./note-index";
 import { notePreview } from "./note-previews";
 import { recentPapers } from "./recent-papers";
+import { resolvePath, vaultAround } from "./vault-files";
 
 const choicesMax = 6;
-/** The personal folder may be a whole vault, or even a home directory. */
-const searched = { depthMax: 4, foldersMax: 200 };
-/** How long a search for PDFs is reused, so that it is not repeated for each letter. */
-const pdfsLastMs = 5000;
+/** How long a search for files is reused, so that it is not repeated for each letter. */
+const searchLastsMs = 5000;
 
 /** How many unopened PDFs may be read for one query. */
 const recognisedMax = 3;
@@ -54,6 +52,7 @@ export class LinkTargets {
   readonly #notes: NoteIndex;
   readonly #paperFiles: PaperFiles;
   #pdfs: { readonly at: number; readonly found: Promise<readonly UnopenedPdf[]> } | undefined;
+  #ownFiles: { readonly at: number; readonly found: Promise<readonly vscode.Uri[]> } | undefined;
   readonly #recognise: (pdf: vscode.Uri) => Promise<void>;
   /** The attempts to recognise a PDF, by its URI. */
   readonly #attempts = new Map<string, Promise<void>>();
@@ -85,10 +84,14 @@ export class LinkTargets {
     return (await this.#findUnopened()).find((pdf) => [pdf.id, pdf.name].map(nameKey).includes(key))?.file;
   }
 
-  /** Returns the Markdown file whose path ends in this name. */
-  async file(name: string): Promise<vscode.Uri | undefined> {
-    const end = `/${name.replace(/\.md$/i, "")}.md`.toLowerCase();
-    return (await this.#ownFiles()).find(({ path }) => path.toLowerCase().endsWith(end));
+  /** Returns the file at a path, or the session whose notes that file holds. `source` is the file with the link. */
+  async atPath(
+    path: string,
+    source: vscode.Uri | undefined,
+  ): Promise<{ file: vscode.Uri; session: SessionEntry | undefined } | undefined> {
+    const file = await resolvePath(path, source, this.#library.noteFolders.home);
+    const named = file && (await this.session(stemOf(file)));
+    return file && { file, session: this.#notes.isNotesFile(file) ? named : undefined };
   }
 
   /** Offers the reader's papers, the open folder's other PDFs, the guides, their other files, and then single notes. */
@@ -118,11 +121,14 @@ export class LinkTargets {
       choicesMax,
     );
     if (query.trim() === "" || papers.length === choicesMax) return papers;
-    const files = (await this.#ownFiles())
+    const annotated = await this.#notes.annotated(entries);
+    if (!this.#ownFiles || Date.now() - this.#ownFiles.at > searchLastsMs)
+      this.#ownFiles = { at: Date.now(), found: this.#findOwnFiles() };
+    const files = (await this.#ownFiles.found)
       .map(({ path }) => /([^/]*)\.md$/i.exec(path)?.[1] ?? "")
       .filter((name) => matchesWords(query, [name]))
       .map((name) => ({ link: formatWikiLink(name, ""), label: name, detail: vscode.l10n.t("File") }));
-    const notes = (await this.#notes.annotated(entries))
+    const notes = annotated
       .flatMap(({ entry, notes: all }) => all.map((note) => ({ entry, note })))
       .filter(({ note }) => note.author === undefined && !isSummary(note))
       .filter(({ note }) => matchesWords(query, [note.body, note.citation?.quotation]))
@@ -141,7 +147,7 @@ export class LinkTargets {
     const entries = allSessions(await this.#library.annotatable());
     const home = homeOf({ entry: page, reading: page.session.id }, entries).entry;
     const isNamed = ({ name }: { readonly name: string }): boolean =>
-      [page, home].some((entry) => this.#isNamed(entry, name));
+      [page, home].some((entry) => this.#isNamed(entry, name) || this.#isNamed(entry, name.replace(/.*\//, "")));
     return (await this.#notes.annotated(entries.filter(({ uri }) => uri !== page.uri && uri !== home.uri)))
       .filter(({ notes }) => notes.some(({ author, body }) => author === undefined && wikiLinksIn(body).some(isNamed)))
       .map(({ entry }) => this.#paperChoice(entry));
@@ -168,7 +174,7 @@ export class LinkTargets {
 
   /** A link must name the notes file, and only a PDF's title tells which that will be. An unreadable PDF gets none. */
   async #recogniseMatching(query: string): Promise<void> {
-    if (!this.#pdfs || Date.now() - this.#pdfs.at > pdfsLastMs)
+    if (!this.#pdfs || Date.now() - this.#pdfs.at > searchLastsMs)
       this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
     const matches = (await this.#pdfs.found).filter(({ name }) => matchesWords(query, [name]));
     for (const { file } of matches.slice(0, recognisedMax))
@@ -191,22 +197,9 @@ export class LinkTargets {
       .toSorted((one, other) => one.name.localeCompare(other.name));
   }
 
-  /** Lists the Markdown files in the personal folder, nearest first, except the notes files, which have anchors. */
-  async #ownFiles(): Promise<readonly vscode.Uri[]> {
-    const files: vscode.Uri[] = [];
-    let folders = [this.#library.noteFolders.home];
-    for (let depth = 0; depth < searched.depthMax; depth++) {
-      const inside: vscode.Uri[] = [];
-      const listings = folders.map(async (folder) => [folder, new Map(await listEntries(folder))] as const);
-      for (const [folder, listing] of await Promise.all(listings))
-        for (const [name, type] of listing) {
-          if (name.startsWith(".")) continue;
-          if (type === vscode.FileType.Directory) inside.push(vscode.Uri.joinPath(folder, name));
-          else if (/\.md$/i.test(name) && !listing.has(name.replace(/md$/i, "anchors.json")))
-            files.push(vscode.Uri.joinPath(folder, name));
-        }
-      folders = inside.slice(0, searched.foldersMax);
-    }
-    return files;
+  /** Lists the vault's Markdown files, nearest first, except the notes files. */
+  async #findOwnFiles(): Promise<readonly vscode.Uri[]> {
+    const files = await filesUnder(await vaultAround(this.#library.noteFolders.home));
+    return files.filter((file) => /^[^.].*\.md$/i.test(baseName(file)) && !this.#notes.isNotesFile(file));
   }
 }

@@ -2,22 +2,22 @@
 // files changes.
 import * as vscode from "vscode";
 import { getOrInsert, memoize, uniqueBy } from "../../base/maps";
-import { sessionIdInAnchors } from "../../reading/notes/anchors-file";
+import { anchoredNoteIds, parseAnchorsFile, summaryAnchorOf } from "../../reading/notes/anchors-file";
+import { fileIdIn, isConflictCopy, originalName } from "../../reading/notes/file-identity";
 import { copyKey, type Note } from "../../reading/notes/note";
-import { authorOfNotes } from "../../reading/notes/note-author";
-import { noteHeadingLine, type NoteFileContents, readNotes, summaryIn } from "../../reading/notes/notes";
-import { noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
+import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes, summaryIn } from "../../reading/notes/notes";
+import { noteBlocks } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
 import { isMarkedPrivate } from "../../reading/publishing/privacy";
 import type { Problem } from "../../reading/session/problem";
-import type { Season, Session } from "../../reading/session/session";
+import type { Session } from "../../reading/session/session";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder, NoteFolderList, NoteFolders } from "../library/note-folders";
-import { filesAt, type NoteFiles, ownFilesIn, stemOf, summaryIdOf } from "../library/note-locations";
-import { orphanedNoteStems } from "../library/notes-path";
+import { type NoteFiles, noteFilesFor, stemOf, summaryIdOf } from "../library/note-locations";
 import { familyOf, type FileCache } from "../platform/file-cache";
-import { baseName } from "../platform/files";
+import { baseName, parentOf } from "../platform/files";
 import { NoteDiagnostics } from "./note-diagnostics";
+import { type FoundFiles, NoteFileFinder } from "./note-file-finder";
 import { watchFilesIn, watchFolder } from "../platform/watch-file";
 
 interface NotesFile extends NoteFiles {
@@ -29,7 +29,34 @@ interface NotesFile extends NoteFiles {
   readonly author: string | undefined;
 }
 
-interface SessionNotes {
+/** A Markdown file that is gone, although its anchors list notes. */
+export interface MissingFile {
+  readonly file: vscode.Uri;
+  readonly files: FoundFiles;
+  readonly folder: NoteFolder;
+  readonly noteCount: number;
+}
+
+/** A second copy of one of the reader's files, such as a sync program makes in a conflict. */
+export interface FileCopy {
+  /** A Markdown file or, if only the anchors have a copy, that. */
+  readonly file: vscode.Uri;
+  /** The copies of the original's anchors. */
+  readonly anchors: readonly vscode.Uri[];
+  readonly original: NoteFiles;
+  readonly folder: NoteFolder;
+}
+
+interface Troubles {
+  readonly missing: readonly MissingFile[];
+  readonly copies: readonly FileCopy[];
+}
+
+interface FolderNotes extends Troubles {
+  readonly files: readonly NotesFile[];
+}
+
+interface SessionNotes extends Troubles {
   /** The files that are not empty, the one for new notes first. */
   readonly files: readonly NotesFile[];
   readonly notes: readonly Note[];
@@ -49,7 +76,7 @@ export interface AnnotatedSession {
   readonly notes: readonly Note[];
 }
 
-export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange">;
+export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots">;
 
 const changeDelayMs = 50;
 
@@ -64,12 +91,11 @@ export class NoteIndex implements vscode.Disposable {
   readonly onDidChange = this.#changed.event;
   protected readonly files: FileCache;
   protected readonly layout: NoteLayout;
+  protected readonly finder: NoteFileFinder;
   /** By session URI. */
   readonly #sessions = new Map<string, IndexedSession>();
   /** The URIs of the sessions that have read from a folder, by folder and then by family of files. */
   readonly #readers = new Map<string, Map<string, Set<string>>>();
-  /** By folder, and then by season. The inner map leads from a session's id to the stems of its orphaned files. */
-  readonly #orphans = new Map<string, WeakMap<Season, Promise<ReadonlyMap<string, readonly string[]>>>>();
   /** By the Markdown file's URI. */
   readonly #parsed = new Map<string, NotesFile>();
   readonly #problems = new NoteDiagnostics();
@@ -79,12 +105,15 @@ export class NoteIndex implements vscode.Disposable {
   constructor(files: FileCache, layout: NoteLayout) {
     this.files = files;
     this.layout = layout;
+    this.finder = new NoteFileFinder(files, layout);
     // Unsaved edits count from the next read onwards, but the views do not follow each keystroke.
     const onEdit = ({ uri }: vscode.TextDocument): void => void this.#forgetReadersOf(uri);
     this.#subscriptions = vscode.Disposable.from(
       this.#changed,
       this.#problems,
-      files.onDidChange(({ uri }) => this.#onFileChange(uri)),
+      this.finder,
+      this.finder.onDidChange((ids) => this.#forgetSessions(new Set(ids))),
+      files.onDidChange(({ uri }) => void (this.#forgetReadersOf(uri) && this.notify())),
       layout.onDidChange(() => this.notify()),
       vscode.workspace.onDidChangeTextDocument(({ document }) => onEdit(document)),
       vscode.workspace.onDidCloseTextDocument(onEdit),
@@ -98,6 +127,10 @@ export class NoteIndex implements vscode.Disposable {
 
   async filesOf(entry: SessionEntry): Promise<readonly NotesFile[]> {
     return (await this.#indexed(entry).loaded).files;
+  }
+
+  troublesOf(entry: SessionEntry): Promise<Troubles> {
+    return this.#indexed(entry).loaded;
   }
 
   /** Returns those of the sessions that have notes, the most recently annotated first. */
@@ -118,18 +151,41 @@ export class NoteIndex implements vscode.Disposable {
 
   /** Returns the files to which the reader's new notes go, which may not exist yet. */
   destinationOf(entry: SessionEntry): NoteFiles {
-    return ownFilesIn(this.layout.foldersOf(entry)[0], entry);
+    return this.finder.destinationIn(this.layout.foldersOf(entry)[0], entry);
   }
 
   /** Returns the files for the notes that no group may get. */
   personalFilesOf(entry: SessionEntry): NoteFiles {
     const folders = this.layout.foldersOf(entry);
-    return ownFilesIn(folders.find(({ kind }) => kind === "personal") ?? folders[0], entry);
+    return this.finder.destinationIn(folders.find(({ kind }) => kind === "personal") ?? folders[0], entry);
   }
 
   /** Returns the kind of folder that holds a pair of a session's files. */
-  kindOf(entry: SessionEntry, { markdown }: NoteFiles): NoteFolder["kind"] | undefined {
-    return this.layout.foldersOf(entry).find(({ uri }) => uri.toString() === folderKeyOf(markdown))?.kind;
+  kindOf(entry: SessionEntry, files: NoteFiles): NoteFolder["kind"] | undefined {
+    return this.folderOf(entry, files.markdown)?.kind;
+  }
+
+  /** Returns the session's folder that a file is in, or from which it has been moved within the same root. */
+  folderOf(entry: SessionEntry, file: vscode.Uri): NoteFolder | undefined {
+    const folders = this.layout.foldersOf(entry);
+    const own = folders.find(({ uri }) => uri.toString() === folderKeyOf(file));
+    const moved = own ? [] : folders.filter((folder) => this.isSearched(folder, file));
+    return own ?? moved.find((folder) => this.finder.idOf(folder, entry, file)) ?? moved[0];
+  }
+
+  /** Returns a Markdown file together with its anchors, which may have another name. */
+  filesAround(markdown: vscode.Uri): NoteFiles {
+    return this.#parsed.get(markdown.toString()) ?? noteFilesFor(markdown);
+  }
+
+  /** Looks through a whole notes folder again for files that have been moved. */
+  search(folder: NoteFolder): Promise<void> {
+    return this.finder.search(folder);
+  }
+
+  /** Whether a file lies where the folder's notes are looked for. */
+  isSearched(folder: NoteFolder, file: vscode.Uri): boolean {
+    return this.finder.covers(folder, file);
   }
 
   /** Returns a note's file and heading line. Without an id, returns the first file that is not empty. */
@@ -139,7 +195,7 @@ export class NoteIndex implements vscode.Disposable {
   ): Promise<{ readonly uri: vscode.Uri; readonly line: number } | undefined> {
     for (const file of await this.filesOf(entry)) {
       const { markdown, texts } = file;
-      if (id === summaryIdOf(file)) return { uri: markdown, line: readSummary(texts.markdown).line };
+      if (id === summaryIdOf(file)) return { uri: markdown, line: readSummary(parseFiles(texts, entry.session)).line };
       const line = id === undefined ? 0 : noteHeadingLine(texts.markdown, id);
       if (line !== undefined) return { uri: markdown, line };
     }
@@ -159,13 +215,21 @@ export class NoteIndex implements vscode.Disposable {
     this.#subscriptions.dispose();
   }
 
+  /** Whether a file has been read as a session's notes. */
+  isNotesFile(markdown: vscode.Uri): boolean {
+    return this.#parsed.has(markdown.toString());
+  }
+
   /** Reads one pair of files. Unchanged notes keep their identity, so that results such as their HTML stay cached. */
   protected async readFile(files: NoteFiles, entry: SessionEntry, author?: string): Promise<NotesFile> {
     const { session } = entry;
     const [markdown, anchors] = await Promise.all([this.files.read(files.markdown), this.files.read(files.anchors)]);
     const key = files.markdown.toString();
     const last = this.#parsed.get(key);
-    const before = last?.session === session && last.author === author ? last : undefined;
+    const before =
+      last?.session === session && last.author === author && String(last.anchors) === String(files.anchors)
+        ? last
+        : undefined;
     if (before?.texts.markdown === markdown && before.texts.anchors === anchors) return before;
     const found = readNotes(markdown, anchors, session);
     const previous = new Map(before?.notes.map((note) => [note.id, note]));
@@ -189,7 +253,7 @@ export class NoteIndex implements vscode.Disposable {
       session,
       author,
     };
-    const problems = [...found.problems, ...exposureProblems(markdown, notes)];
+    const problems = [...found.problems, ...exposureProblems(file, notes)];
     if (last || problems.length > 0) this.#problems.set(files.markdown, markdown === "" ? [] : problems);
     this.#parsed.set(key, file);
     return file;
@@ -206,13 +270,15 @@ export class NoteIndex implements vscode.Disposable {
 
   async #load(entry: SessionEntry, folders: NoteFolderList): Promise<SessionNotes> {
     const found = await Promise.all(folders.map((folder) => this.#filesIn(folder, entry)));
-    const files = found.flat().filter(({ texts }) => texts.markdown !== "");
+    const files = found.flatMap((each) => each.files);
     const sorted = files.toSorted(
       (one, other) => Number(one.author !== undefined) - Number(other.author !== undefined),
     );
     // Two clones of a repository hold the same notes.
     return {
       files: sorted,
+      missing: found.flatMap(({ missing }) => missing),
+      copies: found.flatMap(({ copies }) => copies),
       notes: uniqueBy(
         sorted.flatMap(({ notes }) => notes),
         copyKey,
@@ -220,54 +286,74 @@ export class NoteIndex implements vscode.Disposable {
     };
   }
 
-  /**
-   * Returns the reader's files, those of other members, and those from before the session's file was renamed. A folder
-   * that is not open contributes only the reader's own.
-   */
-  async #filesIn(folder: NoteFolder, entry: SessionEntry): Promise<readonly NotesFile[]> {
-    const stem = stemOf(entry);
-    const family = familyOf(stem);
-    this.#addReader(folder, family, entry);
+  /** Returns the reader's files and those of other members. A folder that is not open contributes only the former. */
+  async #filesIn(folder: NoteFolder, entry: SessionEntry): Promise<FolderNotes> {
+    this.#addReader(folder.uri, stemOf(entry), entry);
     const isOpen = folder.kind !== "elsewhere";
     // A checkout may replace a workspace's whole notes folder. A personal one may be as large as a home directory.
-    if (folder.kind === "workspace") this.files.watch(vscode.Uri.joinPath(folder.uri, ".."), watchFolder);
+    if (folder.kind === "workspace") this.files.watch(parentOf(folder.uri), watchFolder);
     else if (isOpen) this.files.watch(folder.uri, watchFilesIn);
-    const listing = await this.files.list(folder.uri);
-    const own = folder.member === "" ? [stem] : [`${stem}.${folder.member}`, stem];
-    const members = (isOpen ? (listing.get(family) ?? []) : []).flatMap((name) => {
-      const author = authorOfNotes(entry.session.fileName, name);
-      return author === undefined || author === folder.member ? [] : [author];
-    });
-    const orphans = isOpen ? ((await this.#orphansIn(folder, entry.season)).get(entry.session.id) ?? []) : [];
-    for (const orphan of orphans) this.#addReader(folder, familyOf(orphan), entry);
-    return Promise.all([
-      ...[...(listing.size === 0 || listing.has(family) ? own : []), ...orphans].map((each) =>
-        this.readFile(filesAt(folder.uri, each), entry),
-      ),
-      ...members.map((author) => this.readFile(filesAt(folder.uri, `${stem}.${author}`), entry, author)),
-    ]);
+    const authorOf = ({ id: { member } }: FoundFiles) =>
+      member === "" || member === folder.member ? undefined : member;
+    const found = (await this.finder.filesIn(folder, entry)).filter((each) => isOpen || authorOf(each) === undefined);
+    for (const file of found.flatMap(({ markdown, anchors }) => [markdown, anchors])) {
+      this.#addReader(parentOf(file), baseName(file), entry);
+      if (folder.kind === "personal") this.files.watch(parentOf(file), watchFilesIn);
+    }
+    const read = await Promise.all(
+      found.map(async (each) => ({ found: each, file: await this.readFile(each, entry, authorOf(each)) })),
+    );
+    const present = read.filter(({ file }) => file.texts.markdown !== "");
+    const originalOf = (copy: (typeof present)[number]) =>
+      present.find(
+        (each) => each.found.id.member === copy.found.id.member && (each === copy || isCopyOf(copy.file, each.file)),
+      );
+    const originals = present.filter((each) => originalOf(each) === each);
+    const copies = originals
+      .filter(({ file }) => file.author === undefined)
+      .map((original) => {
+        const others = present.filter((each) => each !== original && originalOf(each) === original);
+        return this.#copiesOf(
+          original.file,
+          others.map(({ file }) => file),
+          folder,
+        );
+      });
+    const gone = read.filter(
+      ({ found: { isMissing }, file }) => isMissing && file.author === undefined && file.texts.markdown === "",
+    );
+    return {
+      files: originals.map(({ file }) => file),
+      missing: gone.flatMap((each) => missingFile(each.found, each.file.texts.anchors, folder) ?? []),
+      copies: (await Promise.all(copies)).flat(),
+    };
   }
 
-  /** Recognises the files of a renamed session by the session id in their anchors. */
-  #orphansIn({ uri }: NoteFolder, season: Season): Promise<ReadonlyMap<string, readonly string[]>> {
-    const bySeason = getOrInsert(this.#orphans, uri.toString(), () => new WeakMap());
-    return getOrInsert(bySeason, season, async () => {
-      const names = [...(await this.files.list(uri)).values()].flat();
-      const orphans = new Map<string, string[]>();
-      for (const stem of orphanedNoteStems(
-        names,
-        season.sessions.map(({ fileName }) => fileName),
-      )) {
-        const id = sessionIdInAnchors(await this.files.read(filesAt(uri, stem).anchors));
-        if (id !== undefined) getOrInsert(orphans, id, () => []).push(stem);
-      }
-      return orphans;
+  async #copiesOf(original: NoteFiles, others: readonly NoteFiles[], folder: NoteFolder): Promise<readonly FileCopy[]> {
+    const name = baseName(original.anchors);
+    const family = (await this.files.list(parentOf(original.anchors))).get(familyOf(name)) ?? [];
+    const named = family
+      .filter((each) => each !== name && originalName(each) === name)
+      .map((each) => vscode.Uri.joinPath(original.anchors, "..", each));
+    const texts = await Promise.all(named.map((uri) => this.files.read(uri)));
+    const conflicts = named.filter((_, at) => texts[at] !== "");
+    if (others.length === 0)
+      return conflicts.slice(0, 1).map((file) => ({ file, anchors: conflicts, original, folder }));
+    return others.map(({ markdown, anchors }) => {
+      const own = String(anchors) === String(original.anchors) ? [] : [anchors];
+      return { file: markdown, anchors: [...own, ...conflicts], original, folder };
     });
   }
 
-  #addReader(folder: NoteFolder, family: string, { uri }: SessionEntry): void {
-    const families = getOrInsert(this.#readers, folder.uri.toString(), () => new Map());
-    getOrInsert(families, family, () => new Set()).add(uri);
+  #addReader(folder: vscode.Uri, name: string, { uri }: SessionEntry): void {
+    const families = getOrInsert(this.#readers, folder.toString(), () => new Map());
+    getOrInsert(families, familyOf(name), () => new Set()).add(uri);
+  }
+
+  #forgetSessions(ids: ReadonlySet<string>): void {
+    const affected = ids.size === 0 ? [] : [...this.#sessions].filter(([, { session }]) => ids.has(session.id));
+    for (const [uri] of affected) this.#sessions.delete(uri);
+    if (affected.length > 0) this.notify();
   }
 
   /** Returns whether any session has read the file. */
@@ -276,29 +362,34 @@ export class NoteIndex implements vscode.Disposable {
     for (const uri of readers ?? []) this.#sessions.delete(uri);
     return readers !== undefined;
   }
-
-  #onFileChange(file: vscode.Uri): void {
-    const families = this.#readers.get(folderKeyOf(file));
-    if (!families) return;
-    if (this.#forgetReadersOf(file)) return this.notify();
-    if (!file.path.endsWith(".anchors.json")) return;
-    // No session claims these anchors by name, so they may be the orphans of any.
-    this.#orphans.delete(folderKeyOf(file));
-    for (const readers of families.values()) for (const uri of readers) this.#sessions.delete(uri);
-    this.notify();
-  }
 }
 
-function exposureProblems(markdown: string, notes: readonly Note[]): readonly Problem[] {
+/** A second file with notes of its own is no copy. Earlier releases showed the notes of every file that they found. */
+function isCopyOf(file: NotesFile, original: NotesFile): boolean {
+  if (isConflictCopy(baseName(file.markdown))) return true;
+  const keys = new Set(original.notes.map(copyKey));
+  return fileIdIn(file.texts.markdown) !== undefined && file.notes.some((note) => keys.has(copyKey(note)));
+}
+
+function missingFile(files: FoundFiles, anchors: string, folder: NoteFolder): MissingFile | undefined {
+  const parsed = parseAnchorsFile(anchors) ?? {};
+  const noteCount = anchoredNoteIds(parsed).length;
+  return noteCount > 0 || summaryAnchorOf(parsed).source !== ""
+    ? { file: files.markdown, files, folder, noteCount }
+    : undefined;
+}
+
+function exposureProblems({ texts, session }: NotesFile, notes: readonly Note[]): readonly Problem[] {
   const exposed = notes.filter(({ isExposed }) => isExposed);
   if (exposed.length === 0) return [];
-  const lines = new Map(noteBlocks(parseNotesFile(markdown)).map(({ id, line }) => [id, line]));
+  const file = parseFiles(texts, session);
+  const lines = new Map(noteBlocks(file).map(({ id, line }) => [id, line]));
   const message = vscode.l10n.t(
     "This note is private, but your group can read this file. Choose “Move to my folder” on its card.",
   );
-  return exposed.map(({ id }) => ({ line: lines.get(id) ?? readSummary(markdown).line, message, severity: "warning" }));
+  return exposed.map(({ id }) => ({ line: lines.get(id) ?? readSummary(file).line, message, severity: "warning" }));
 }
 
-const folderKeyOf = (file: vscode.Uri): string => vscode.Uri.joinPath(file, "..").toString();
+const folderKeyOf = (file: vscode.Uri): string => parentOf(file).toString();
 
 export const compareDescending = (one: string, other: string): number => (one === other ? 0 : one < other ? 1 : -1);

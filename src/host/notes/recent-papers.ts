@@ -1,6 +1,7 @@
 // Orders My papers by when the reader last worked on them.
 import { getOrInsert, memoize } from "../../base/maps";
 import type { Note } from "../../reading/notes/note";
+import { paperTags } from "../../reading/notes/paper-tags";
 import { allSessions, type Catalogue, type SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
 import { homeOf, type SessionReading } from "../library/papers/same-paper";
@@ -34,6 +35,17 @@ export async function recentPapers(
   return papers
     .map((entry, at) => recentPaper(entry, homes[at] ?? home(entry), own[at] ?? [], filed[at] ?? []))
     .toSorted((one, other) => compareDescending(one.time, other.time));
+}
+
+/** Returns a paper's tags: those that the library lists, as changed in the front matter of its personal notes. */
+export async function tagsOfPaper(
+  index: Pick<NoteIndex, "filesOf" | "kindOf">,
+  { entry, home }: Pick<RecentPaper, "entry" | "home">,
+): Promise<readonly string[]> {
+  const texts = [...new Set([entry, home])].map(async (each) =>
+    (await index.filesOf(each)).filter((file) => index.kindOf(each, file) === "personal").map((file) => file.texts),
+  );
+  return paperTags(entry.pdf?.tags ?? [], (await Promise.all(texts)).flat());
 }
 
 /** Cached, because every saved note reorders all papers, and `lastWritten` is cached by the list's identity. */

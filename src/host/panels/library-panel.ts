@@ -1,5 +1,6 @@
 // The Library page: the guides, ideas and simulations by topic, and the reader's own papers.
 import * as vscode from "vscode";
+import { normaliseTags } from "../../reading/notes/paper-index";
 import { formatCount, lettersAndDigits } from "../../base/text";
 import { formatOwnBibtex } from "../../reading/page/citation";
 import {
@@ -15,7 +16,7 @@ import { posterImages, type Posters } from "../library/posters";
 import { readingStatus } from "../library/reading-state";
 import { ideaShelves, paperShelves, simulationShelves } from "../library/shelves";
 import type { NoteStore } from "../notes/note-store";
-import { recentPapers } from "../notes/recent-papers";
+import { recentPapers, tagsOfPaper } from "../notes/recent-papers";
 import { executeCommand } from "../platform/commands";
 import { PageConnection } from "../platform/page-connection";
 import { viewTypes } from "../platform/view-types";
@@ -109,9 +110,11 @@ function handlersOf(services: Dependencies, posters: Promise<Posters>): RpcHandl
     search: ({ query }) => services.search(query),
     run: ({ command }) => void executeCommand(command),
     setTags: async ({ session, tags }) => {
-      const paper = (await library.session(session))?.pdf;
-      if (!paper?.isInMyPapers) throw new Error(vscode.l10n.t("This paper is no longer in My papers."));
-      await standalonePapers.setTags(paper, tags);
+      const paper = (await recentPapers(library, services.notes)).find(({ entry }) => entry.uri === session);
+      if (!paper?.entry.pdf) throw new Error(vscode.l10n.t("This paper is no longer in My papers."));
+      const change = { formerTags: await tagsOfPaper(services.notes, paper), tags: normaliseTags(tags) };
+      await standalonePapers.setTags(paper.entry.pdf, tags);
+      for (const entry of new Set([paper.entry, paper.home])) await services.notes.updateDetails(entry, change);
       await library.refreshPapers();
     },
     copyBibtex: async ({ sessions }) => {
@@ -150,7 +153,9 @@ async function contentOf(services: Dependencies, posters: Posters): Promise<Libr
 }
 
 async function ownPapers({ library, notes, paperProgress }: Dependencies): Promise<OwnPaper[]> {
-  return (await recentPapers(library, notes)).map(({ entry, notes: written }) => {
+  const papers = await recentPapers(library, notes);
+  const tags = await Promise.all(papers.map((paper) => tagsOfPaper(notes, paper)));
+  return papers.map(({ entry, notes: written }, at) => {
     const { authors = [], year, venue = "" } = entry.pdf?.details ?? {};
     return {
       session: entry.uri,
@@ -158,7 +163,7 @@ async function ownPapers({ library, notes, paperProgress }: Dependencies): Promi
       authors: [...authors],
       year,
       venue,
-      tags: [...(entry.pdf?.tags ?? [])],
+      tags: [...(tags[at] ?? [])],
       noteCount: written.length,
       status: readingStatus(entry.session, paperProgress.pathIn(entry)),
     };

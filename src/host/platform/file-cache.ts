@@ -5,7 +5,7 @@ import { addToGroup, getOrInsert } from "../../base/maps";
 import type { Change } from "./apply-change";
 import { draftTarget, readWhenStable } from "./atomic-write";
 import { sharedFileAt } from "./editor-file";
-import { baseName } from "./files";
+import { baseName, parentOf } from "./files";
 import { findDirtyDocument, SharedTextFiles } from "./shared-text-file";
 import type { FolderWatch } from "./watch-file";
 
@@ -43,7 +43,6 @@ const fold = (text: string): string => text.normalize().toLowerCase();
 export const familyOf = (name: string): string => fold(name).replace(/\..*/s, "");
 
 const isCached = (name: string): boolean => /\.(md|json)$/i.test(name);
-const parentOf = (uri: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(uri, "..");
 
 export class FileCache implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<FileChange>();

@@ -4,6 +4,8 @@ import * as vscode from "vscode";
 /** Returns the last segment of a URI's path. */
 export const baseName = (uri: vscode.Uri): string => uri.path.split("/").at(-1) ?? "";
 
+export const parentOf = (uri: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(uri, "..");
+
 export const exists = (uri: vscode.Uri): Thenable<boolean> => vscode.workspace.fs.stat(uri).then(Boolean, () => false);
 
 export const statIfExists = (uri: vscode.Uri): Thenable<vscode.FileStat | undefined> =>
@@ -32,6 +34,30 @@ export const listEntries = async (folder: vscode.Uri): Promise<readonly [string,
 
 export const listFolder = async (folder: vscode.Uri): Promise<readonly string[]> =>
   (await listEntries(folder)).map(([name]) => name);
+
+/** A personal folder may be a whole vault, or even a home directory. */
+const foldersMax = 2000;
+
+export const isVisibleFolder = (folder: vscode.Uri): boolean => !/^\.|^node_modules$/.test(baseName(folder));
+
+/** Lists the files under a folder, nearest first, up to a limit. */
+export async function filesUnder(root: vscode.Uri, isEntered = isVisibleFolder): Promise<readonly vscode.Uri[]> {
+  const files: vscode.Uri[] = [];
+  let folders = [root];
+  for (let count = 1; folders.length > 0; count += folders.length) {
+    const listings = folders.map(async (folder) => ({ folder, entries: await listEntries(folder) }));
+    const inside: vscode.Uri[] = [];
+    for (const { folder, entries } of await Promise.all(listings))
+      for (const [name, type] of entries) {
+        // A link deeper down may lead back up.
+        const isFollowed = folder === root || !(type & vscode.FileType.SymbolicLink);
+        if (!(type & vscode.FileType.Directory)) files.push(vscode.Uri.joinPath(folder, name));
+        else if (isFollowed) inside.push(vscode.Uri.joinPath(folder, name));
+      }
+    folders = inside.filter((folder) => isEntered(folder)).slice(0, Math.max(0, foldersMax - count));
+  }
+  return files;
+}
 
 export const isWritable = ({ scheme }: vscode.Uri): boolean =>
   vscode.workspace.fs.isWritableFileSystem(scheme) !== false;

@@ -30,14 +30,16 @@ function plainHeadings(on: MarkdownIt): void {
   });
 }
 
-/** Where it cannot be followed, a wiki link leaves its label. */
+/** Where it cannot be followed, a wiki link leaves its label. An embed, "![[…]]", is shown as a link. */
 function wikiLinks(on: MarkdownIt): void {
-  const pattern = new RegExp(`${wikiLinkPattern.source}(?!\\()`, "y");
+  const pattern = new RegExp(`!?${wikiLinkPattern.source}(?!\\()`, "y");
   on.inline.ruler.before("link", "wiki-link", (state, silent) => {
     pattern.lastIndex = state.pos;
     const [whole, target = "", label = ""] = pattern.exec(state.src) ?? [];
     if (whole === undefined || state.pos + whole.length > state.posMax) return false;
-    if (!silent) Object.assign(state.push("wiki_link", "a", 0), { content: label.trim() || target, info: whole });
+    // An embed's label may be a picture's size.
+    const content = (whole.startsWith("!") ? "" : label.trim()) || target;
+    if (!silent) Object.assign(state.push("wiki_link", "a", 0), { content, info: whole.replace(/^!/, "") });
     state.pos += whole.length;
     return true;
   });

@@ -1,6 +1,7 @@
 // The format of the anchors file: JSON beside the Markdown that records what each note is attached to, in the terms of
-// the W3C annotation model. Unknown fields are preserved.
+// the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
+import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../conflict";
 import {
   type Citation,
   type HighlightColour,
@@ -19,35 +20,63 @@ export interface NoteAnchor {
   readonly colour?: HighlightColour | undefined;
   readonly creator?: string | undefined;
   readonly answers?: string | undefined;
+  /** The keys of the headings, rules and definitions that were typed into the note's card. Earlier releases lack it. */
+  readonly ownBlocks?: readonly string[] | undefined;
   readonly created: string;
   readonly modified: string;
 }
 
 export type CitationAnchor = NonNullable<Citation["around"]> &
-  Partial<Pick<Citation, "reading" | "page" | "area" | "landmark" | "version">>;
+  Partial<Pick<Citation, "reading" | "page" | "area" | "landmark" | "version">> & {
+    /** The quotation as we wrote it, whatever the Markdown has become. Earlier releases lack it. */
+    readonly exact?: string | undefined;
+  };
 
 /** The complete parsed file. */
-type AnchorsFile = JsonObject;
+export type AnchorsFile = JsonObject;
 
-/** Returns undefined if the text is not a valid anchors file, in which case it must not be overwritten. */
+/** The last key among the anchors. It lets every anchor's line end in a comma, so lines can be added anywhere. */
+const endKey = "end";
+
+/**
+ * Returns undefined if the text is not a valid anchors file, in which case it must not be overwritten. An unresolved
+ * Git conflict yields the anchors of both sides, because a vault's editor does not show this file.
+ */
 export function parseAnchorsFile(text: string): AnchorsFile | undefined {
   if (text.trim() === "") return { version: 1, notes: {} };
+  const conflicts = findMergeConflicts(text);
+  if (conflicts.length === 0) return parseJsonAnchors(text);
+  const ours = parseJsonAnchors(keepFirstSides(text, conflicts));
+  const theirs = parseJsonAnchors(keepSecondSides(text, conflicts));
+  return ours && theirs && withMissingAnchors(ours, theirs);
+}
+
+function parseJsonAnchors(text: string): AnchorsFile | undefined {
   const parsed = parseJson(text);
   const usable =
     isObject(parsed) && parsed["version"] === 1 && (parsed["notes"] === undefined || isObject(parsed["notes"]));
-  return usable ? parsed : undefined;
+  return usable ? withoutAnchor(parsed, endKey) : undefined;
 }
 
 export function serializeAnchorsFile(file: AnchorsFile): string {
-  return `${JSON.stringify(file, undefined, 2)}\n`;
+  const linesOf = (object: JsonObject, indent: string): string =>
+    Object.entries(object)
+      .filter(([, value]) => value !== undefined)
+      .map(([key, value]) => `${indent}${JSON.stringify(key)}: ${JSON.stringify(value)},\n`)
+      .join("");
+  const fields = linesOf({ ...file, notes: undefined }, "  ");
+  return `{\n${fields}  "notes": {\n${linesOf(entries(file), "    ")}    "${endKey}": null\n  }\n}\n`;
 }
+
+const sessionOf = (entry: unknown): string | undefined =>
+  (isObject(entry) && isObject(entry["target"]) && stringOrEmpty(entry["target"]["source"])) || undefined;
 
 export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined {
   const entry = entries(file)[id];
   if (!Object.hasOwn(entries(file), id) || !isObject(entry)) return undefined;
   const target = isObject(entry["target"]) ? entry["target"] : {};
-  const session = stringOrEmpty(target["source"]);
-  if (session === "") return undefined;
+  const session = sessionOf(entry);
+  if (session === undefined) return undefined;
   const selectors = Array.isArray(target["selector"]) ? target["selector"].filter(isObject) : [];
   const fragment = stringOrEmpty(selectors.find(({ type }) => type === "FragmentSelector")?.["value"]);
   const location =
@@ -57,7 +86,9 @@ export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined 
   const colour = parseHighlightColour(entry["colour"]);
   const creator = isObject(entry["creator"]) ? stringOrEmpty(entry["creator"]["name"]) : "";
   const answers = stringOrEmpty(entry["answers"]);
+  const { ownBlocks } = entry;
   return {
+    ...(Array.isArray(ownBlocks) && { ownBlocks: ownBlocks.map(stringOrEmpty) }),
     ...(answers === "" ? {} : { answers }),
     ...(creator === "" ? {} : { creator }),
     ...(kind === undefined ? {} : { kind }),
@@ -76,6 +107,7 @@ function parseCitationAnchor(cited: JsonObject): CitationAnchor {
     prefix: stringOrEmpty(cited["prefix"]),
     suffix: stringOrEmpty(cited["suffix"]),
     start: offsetFrom(cited["start"]),
+    ...(typeof cited["exact"] === "string" && { exact: cited["exact"] }),
     ...(typeof cited["printed"] === "string" && { printed: cited["printed"] }),
     ...(reading === "" ? {} : { reading, page }),
     ...parseArea(cited["area"]),
@@ -104,9 +136,10 @@ function citationAnchorToJson({ reading, ...cited }: CitationAnchor): JsonObject
 /** Returns the part of a citation that is stored in the anchor. A citation that was typed by hand has none. */
 export function citationAnchorOf(citation: Citation | undefined): CitationAnchor | undefined {
   if (!citation?.around && !citation?.area && !citation?.version) return undefined;
-  const { around, area, landmark, version, reading, page } = citation;
+  const { around, area, landmark, version, reading, page, quotation } = citation;
+  const words = quotation.trim() === "" ? {} : { exact: quotation.trim() };
   const optional = { ...(area && { area }), ...(landmark && { landmark }), ...(version && { version }) };
-  return { prefix: "", suffix: "", start: 0, ...around, reading, page, ...optional };
+  return { ...words, prefix: "", suffix: "", start: 0, ...around, reading, page, ...optional };
 }
 
 function offsetFrom(value: unknown): number {
@@ -118,18 +151,14 @@ export function withAnchors(
   file: AnchorsFile,
   added: readonly { readonly id: string; readonly anchor: NoteAnchor; readonly before?: string | undefined }[],
 ): AnchorsFile {
-  const all = Object.entries(entries(file));
-  const ids = new Set(all.map(([id]) => id));
-  const positionOf = (id: string | undefined): number =>
-    id !== undefined && ids.has(id) ? all.findIndex((each) => each[0] === id) : -1;
+  const byId = new Map(Object.entries(entries(file)));
+  const order = [...byId.keys()];
   for (const { id, anchor, before } of added) {
-    const position = positionOf(id);
-    const next = positionOf(before);
-    if (position >= 0) all[position] = [id, entryOf(anchor, all[position]?.[1])];
-    else all.splice(next < 0 ? all.length : next, 0, [id, entryOf(anchor, undefined)]);
-    ids.add(id);
+    if (!byId.has(id))
+      order.splice(before !== undefined && byId.has(before) ? order.indexOf(before) : order.length, 0, id);
+    byId.set(id, entryOf(anchor, byId.get(id)));
   }
-  return { ...file, notes: Object.fromEntries(all) };
+  return { ...file, notes: Object.fromEntries(order.map((id) => [id, byId.get(id)])) };
 }
 
 /** Preserves the unknown fields of the existing entry. */
@@ -144,6 +173,7 @@ function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
     ...(anchor.colour === undefined ? {} : { colour: anchor.colour }),
     ...(anchor.creator === undefined ? {} : { creator: { type: "Person", name: anchor.creator } }),
     ...(anchor.answers === undefined ? {} : { answers: anchor.answers }),
+    ...(anchor.ownBlocks === undefined ? {} : { ownBlocks: anchor.ownBlocks }),
     target: { ...oldTarget, source: anchor.target.session, selector: selectors(anchor.target, oldTarget["selector"]) },
     created: anchor.created,
     modified: anchor.modified,
@@ -155,10 +185,8 @@ export function withoutAnchor(file: AnchorsFile, id: string): AnchorsFile {
 }
 
 /** Returns the id of the session that the notes belong to; undefined if there is none, or more than one. */
-export function sessionIdInAnchors(text: string): string | undefined {
-  const file = parseAnchorsFile(text);
-  if (!file) return undefined;
-  const sessions = new Set(Object.keys(entries(file)).map((id) => anchorOf(file, id)?.target.session));
+export function sessionIdInAnchors(file: AnchorsFile): string | undefined {
+  const sessions = new Set(Object.values(entries(file)).map(sessionOf));
   if (sessions.size === 0) return summaryAnchorOf(file).source || undefined;
   return sessions.size === 1 ? [...sessions][0] : undefined;
 }
@@ -169,18 +197,16 @@ export function summaryAnchorOf(file: AnchorsFile): { readonly source: string; r
   return { source: stringOrEmpty(source), modified: stringOrEmpty(modified) };
 }
 
-/** Adds the anchors that only an older version has. Returns `now` unchanged if either version is invalid. */
-export function mergeMissingAnchors(now: string, olderText: string): string {
-  const file = parseAnchorsFile(now);
-  const older = parseAnchorsFile(olderText);
-  const missing =
-    file && older ? Object.entries(entries(older)).filter(([id]) => !Object.hasOwn(entries(file), id)) : [];
-  return missing.length === 0
-    ? now
-    : serializeAnchorsFile({
-        ...file,
-        notes: Object.fromEntries([...Object.entries(entries(file ?? {})), ...missing]),
-      });
+function withMissingAnchors(file: AnchorsFile, other: AnchorsFile): AnchorsFile {
+  const missing = Object.entries(entries(other)).filter(([id]) => !Object.hasOwn(entries(file), id));
+  return { ...other, ...file, notes: Object.fromEntries([...Object.entries(entries(file)), ...missing]) };
+}
+
+/** Adds the anchors that only `other` has. Returns `preferred` unchanged if either text is invalid. */
+export function mergeMissingAnchors(preferred: string, other: string): string {
+  const file = parseAnchorsFile(preferred);
+  const otherFile = parseAnchorsFile(other);
+  return file && otherFile ? serializeAnchorsFile(withMissingAnchors(file, otherFile)) : preferred;
 }
 
 /** The annotation model's motivations. It defines none for a to-do. */

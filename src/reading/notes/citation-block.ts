@@ -5,6 +5,7 @@
 import { collapseWhitespace } from "../../base/text";
 import { safeDecodeUri } from "../page/anchor";
 import type { Citation } from "./note";
+import { escapeQuotation } from "./quotation-text";
 
 interface CitedWords {
   readonly citation: Citation;
@@ -17,13 +18,16 @@ interface CitedWords {
  * season.
  */
 export const pictureFolder = "../pictures";
-const picturePattern = /^!\[Area on p\. [^\]]*\]\((\S+\.png)\)$/;
+/** Our own markup for an area's image, or any other for a file that we named: Obsidian rewrites links. */
+const picturePattern =
+  /^!\[Area on p\. [^\]]*\]\(([^\s<>]+\.png)\)$|!\[(?:\[|[^\]]*\]\()(?:[^\])]*\/|<)?(n-[\w.-]+\.png)[^\])]*(?:\]\]|\))/m;
 
 /** Returns the quoted part of a citation. For a note on a page area, that is the area's image. */
 function quotationOf(lines: readonly string[]): Pick<Citation, "quotation" | "picture"> {
   const quotation = joinTrimmed(lines);
-  const picture = picturePattern.exec(quotation)?.[1];
-  return picture === undefined ? { quotation } : { quotation: "", picture };
+  const [markup, path, name] = picturePattern.exec(quotation) ?? [];
+  if (markup === undefined) return { quotation };
+  return { quotation: quotation.replace(markup, "").trim(), picture: path ?? `${pictureFolder}/${name}` };
 }
 
 const attributionPattern = /^— (\S+), pp?\. ?(.*\S)[ \t]*$/;
@@ -94,11 +98,13 @@ export const plainAttribution = ({ reading, page }: Citation): string =>
   `— ${reading.replace(/\s+/g, "-")}, p. ${collapseWhitespace(page)}`;
 
 export function formatCitationBlock(citation: Citation, eol: string): string {
-  const { page, quotation, picture } = citation;
-  const image = picture === undefined ? "" : `![Area on p. ${page.replaceAll(/[^\w-]/g, "")}](${picture})\n\n`;
+  const { page, quotation, picture, landmark } = citation;
+  const figure = /^(?:Fig(?:ure|\.)|Table|Algorithm|Listing) ?\w+/i.exec(landmark?.text ?? "")?.[0];
+  const name = `Area on p. ${page.replaceAll(/[^\w-]/g, "")}${figure === undefined ? "" : `, near ${figure}`}`;
+  const image = picture === undefined ? "" : `![${name}](${picture})\n\n`;
   // The blank line stops formatters from joining the attribution to the quotation.
-  const words = quotation.trim() === "" ? image : `${quotation.trim()}\n\n`;
-  return `${toBlockQuote(words + plainAttribution(citation), eol)}${eol}`;
+  const words = quotation.trim() === "" ? "" : `${escapeQuotation(quotation.trim())}\n\n`;
+  return `${toBlockQuote(image + words + plainAttribution(citation), eol)}${eol}`;
 }
 
 export function toBlockQuote(text: string, eol: string): string {

@@ -1,10 +1,16 @@
-// The paper's details at the top of a notes file, as the YAML properties that Obsidian and Foam read. Each is one line.
-// A line that the user has changed or deleted stays as they left it.
+// The paper's details at the top of a notes file, as the YAML properties that Obsidian and Foam read. A value that the
+// user has changed or deleted stays as they left it. A value that was only written in another style is still ours.
+import { parseDocument } from "yaml";
+import { isObject, type JsonObject } from "../../base/json";
 import { collapseWhitespace } from "../../base/text";
 import { findFrontMatter } from "../markdown/front-matter";
+import { replaceLines } from "../session/edit-front-matter";
 import type { Reading } from "../session/session";
+import { fileIdIn, formatFileId, idProperty } from "./file-identity";
+import { tagKey } from "./notes-tags";
+import { mainTitle } from "./paper-link";
 
-/** Whole lines, by their key. */
+/** Whole lines as we write them, by their key. */
 export type Properties = Readonly<Record<string, string>>;
 
 /** Returns the front matter with which a text starts, including both fences. Empty if it has none. */
@@ -15,8 +21,9 @@ export function frontMatterIn(text: string): string {
   return isYaml ? text.slice(0, bodyOffset) : "";
 }
 
-/** Returns the part of a title before its subtitle. */
-export const mainTitle = (title: string): string => title.split(/:\s/)[0] ?? title;
+// JSON is valid YAML, and quotes whatever a PDF may contain.
+const formatText = (value: string): string => JSON.stringify(collapseWhitespace(value));
+const formatList = (values: readonly string[]): string => `[${values.map(formatText).join(", ")}]`;
 
 export function propertiesOf(
   { title, authors, year, venue, link }: Reading,
@@ -24,37 +31,98 @@ export function propertiesOf(
   pdf: string | undefined,
   short = mainTitle(title),
 ): Properties {
-  // JSON is valid YAML, and quotes whatever a PDF may contain.
-  const text = (value: string): string => JSON.stringify(collapseWhitespace(value));
-  const list = (values: readonly string[]): string => `[${values.map(text).join(", ")}]`;
   const values = {
-    title: text(title),
-    authors: authors.length > 0 && list(authors),
+    title: formatText(title),
+    authors: authors.length > 0 && formatList(authors),
     year,
-    venue: venue && text(venue),
-    url: link && text(link),
-    pdf: pdf && text(pdf),
-    citekey: text(citekey),
-    aliases: list([...new Set([short, citekey])]),
+    venue: venue && formatText(venue),
+    url: link && formatText(link),
+    pdf: pdf && formatText(pdf),
+    citekey: formatText(citekey),
+    aliases: formatList([...new Set([short, citekey])]),
   };
   return Object.fromEntries(
     Object.entries(values).flatMap(([key, value]) => (value ? [[key, `${key}: ${value}`]] : [])),
   );
 }
 
-/** Applies the change from the properties that were `written` last time to those that are `wanted` now. */
-export function withProperties(markdown: string, written: Properties, wanted: Properties, eol: string): string {
-  const frontMatter = frontMatterIn(markdown);
-  const lines = frontMatter.match(/.*\r?\n|.+$/g) ?? [];
-  const updated = lines.flatMap((line) => {
-    const key = Object.keys(written).find((each) => written[each] === line.trimEnd());
-    if (key === undefined || wanted[key] === written[key]) return [line];
-    return wanted[key] === undefined ? [] : [wanted[key] + eol];
-  });
-  const isNew = (key: string): boolean =>
-    written[key] === undefined && !lines.some((line) => new RegExp(`^["']?${key}["']?\\s*:`).test(line));
-  const added = Object.entries(wanted).flatMap(([key, line]) => (isNew(key) ? [line + eol] : []));
-  if (frontMatter !== "") return updated.toSpliced(-1, 0, ...added).join("") + markdown.slice(frontMatter.length);
-  const wasDeleted = Object.keys(written).length > 0;
-  return wasDeleted || added.length === 0 ? markdown : `---${eol}${added.join("")}---${eol}${eol}${markdown}`;
+/** Every scalar is read as a string. Returns undefined if the YAML is invalid. */
+function parseValues(yaml: string): JsonObject | undefined {
+  const document = parseDocument(yaml, { schema: "failsafe", logLevel: "silent" });
+  if (document.errors.length > 0) return undefined;
+  try {
+    const values: unknown = document.toJS() ?? {};
+    return isObject(values) ? values : undefined;
+  } catch {
+    return undefined; // An alias is unresolved, or expands too far.
+  }
+}
+
+const valuesIn = (markdown: string): JsonObject | undefined =>
+  parseValues(findFrontMatter(frontMatterIn(markdown))?.yaml ?? "");
+
+/** Obsidian turns a single value into a list if the property is a list elsewhere in the vault. */
+const itemsOf = (value: unknown): readonly string[] =>
+  [value].flat().flatMap((item) => (typeof item === "string" && item !== "" ? collapseWhitespace(item) : []));
+
+/** Replaces or adds a property's lines, or removes them. Front matter in an unusual style may not allow that. */
+function withLine(markdown: string, key: string, line: string | undefined, eol: string): string {
+  const text = frontMatterIn(markdown) === "" ? `---${eol}---${eol}${eol}${markdown}` : markdown;
+  try {
+    return replaceLines(text, key, () => (line === undefined ? "" : `${line}\n`));
+  } catch {
+    return markdown;
+  }
+}
+
+/**
+ * Applies the change from the properties that were `written` last time to those that are `wanted` now. Returns undefined
+ * if the front matter has an error, so that the change can be made later.
+ */
+export function withProperties(
+  markdown: string,
+  written: Properties,
+  wanted: Properties,
+  eol: string,
+): string | undefined {
+  const changed = Object.keys({ ...written, ...wanted }).filter((key) => written[key] !== wanted[key]);
+  if (changed.length === 0) return markdown;
+  const values = valuesIn(markdown);
+  if (!values) return undefined;
+  const isOurs = (key: string): boolean => {
+    const line = written[key];
+    if (line === undefined) return !Object.hasOwn(values, key);
+    return JSON.stringify(itemsOf(values[key])) === JSON.stringify(itemsOf(parseValues(line)?.[key]));
+  };
+  return changed.filter(isOurs).reduce((text, key) => withLine(text, key, wanted[key], eol), markdown);
+}
+
+/** Unlike the other properties, the id returns if it is deleted. */
+export function withFileId(markdown: string, id: string, eol: string): string {
+  const present = fileIdIn(markdown);
+  return present && formatFileId(present) === id
+    ? markdown
+    : withLine(markdown, idProperty, `${idProperty}: ${formatText(id)}`, eol);
+}
+
+/** Returns the tags among a file's properties. Older versions of Obsidian also accepted a string of several. */
+export function tagsInProperties(markdown: string): readonly string[] {
+  const value = /^["']?tags\b/m.test(frontMatterIn(markdown)) ? valuesIn(markdown)?.["tags"] : undefined;
+  const tags = itemsOf(typeof value === "string" ? value.split(/[\s,]+/) : value);
+  return tags.map((tag) => tag.replace(/^#/, ""));
+}
+
+/** Applies the change from one list of tags to another. Any other tags in the file stay. */
+export function withTagChange(markdown: string, from: readonly string[], to: readonly string[], eol: string): string {
+  const lacking = (tags: readonly string[]) => (tag: string) => !tags.some((other) => tagKey(other) === tagKey(tag));
+  const removed = from.filter(lacking(to));
+  const added = to.filter(lacking(from));
+  if (removed.length + added.length === 0) return markdown;
+  const present = tagsInProperties(markdown);
+  const kept = present.filter(lacking(removed));
+  // A tag in Obsidian cannot contain a space.
+  const fresh = added.filter(lacking(present)).map((tag) => tag.replaceAll(" ", "-"));
+  if (kept.length === present.length && fresh.length === 0) return markdown;
+  const tags = [...kept, ...fresh];
+  return withLine(markdown, "tags", tags.length === 0 ? undefined : `tags: ${formatList(tags)}`, eol);
 }

@@ -1,4 +1,5 @@
 // Members who share a notes folder each write to files that carry their name, such as "3-dynamo.ada.md".
+import { isConflictCopy } from "./file-identity";
 
 /** Whether a name can be part of a notes file's name. */
 export const isAuthorName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N} _-]{0,39}$/u.test(name);
@@ -7,5 +8,6 @@ export const isAuthorName = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}
 export function authorOfNotes(sessionFile: string, notesFile: string): string | undefined {
   const prefix = `${sessionFile.replace(/\.md$/i, "")}.`;
   const name = notesFile.slice(prefix.length, -".md".length);
-  return notesFile.startsWith(prefix) && notesFile.endsWith(".md") && isAuthorName(name) ? name : undefined;
+  const isMembers = notesFile.startsWith(prefix) && notesFile.endsWith(".md") && !isConflictCopy(notesFile);
+  return isMembers && isAuthorName(name) ? name : undefined;
 }

@@ -36,7 +36,7 @@ export interface Citation {
   /** The printed page number: "7", "142–143", "iv". */
   readonly page: string;
   readonly quotation: string;
-  /** The quotation's context, if it was selected in the PDF. After a correction, `printed` has the PDF's text. */
+  /** The quotation's context, if it was selected in the PDF. After an edit, `printed` has the PDF's text. */
   readonly around?: (Omit<Quote, "exact" | "gone"> & { readonly printed?: string | undefined }) | undefined;
   /** The rectangle on the page, for a note on a figure or formula. */
   readonly area?: PdfBox | undefined;
@@ -78,8 +78,11 @@ export interface NoteContent {
   readonly answers?: string | undefined;
 }
 
-/** A private file, section or passage, a comment around the note, or the private note that a summary continues. */
-export const noteCovers = ["file", "section", "passage", "comment", "note above"] as const;
+/**
+ * A private file, section or passage, a comment around the note, the private note that a summary continues, or private
+ * text that may continue the note.
+ */
+export const noteCovers = ["file", "section", "passage", "comment", "note above", "text below"] as const;
 
 export interface Note extends NoteContent {
   readonly id: string;

@@ -1,317 +1,296 @@
-// Parses and edits the Markdown file of notes, preserving every byte outside the change. A note starts at a line
-// that ends in its id, and extends to the next note or the next heading of level one or two.
-import { collapseWhitespace } from "../../base/text";
-import { fencedLines, mayHaveFence, readIntendedBlocks, withFenceClosed } from "../markdown/block-model";
-import { formatCitationBlock, toBlockQuote as quoted, parseCitationBlock, blockQuoteLines } from "./citation-block";
-import { type Citation, type Note, type NoteContent, sameCitation } from "./note";
-import { trimBlankLines, trimBody } from "./note-body";
-import { formatNoteLine, type NoteLine, parseNoteLine, splitLines } from "./note-line";
-import { type NamedTarget, parseNoteHeading, updateNoteHeading, formatNoteHeading, withoutPage } from "./notes-heading";
+// Parses the Markdown file of notes into notes and the text between them. The parts add up to the file, byte for byte.
+import { anchorOf, type AnchorsFile, type NoteAnchor } from "./anchors-file";
+import { blockQuoteLines, parseCitationBlock } from "./citation-block";
+import type { Citation } from "./note";
+import { trimBlankLines } from "./note-body";
+import {
+  boundariesIn,
+  firstForeign,
+  isBlank,
+  isSiblingItem,
+  majorHeadingsIn,
+  nestedLines,
+  openingLength,
+  withoutSharedIndent,
+} from "./note-extent";
+import { findLabels, type Label } from "./note-labels";
+import { splitLead } from "./note-line";
+import { unescapeBody } from "./note-text";
+import { parseNoteHeading } from "./notes-heading";
+import { quotesSamePassage } from "./quotation-text";
 
-export interface NoteBlock {
-  readonly kind: "note";
-  readonly id: string;
-  /**
-   * The raw text of the first line, the quoted passage and the citation. `rest` is the remaining text of the note.
-   */
-  readonly title: string;
+/** A note's lines below its label, in the order of the file. */
+interface NoteLines {
+  /** Text that the user typed between the label and the quotation. It is part of the body. */
+  readonly between: string;
+  /** The quoted passage of a guide, and the citation of a paper. */
   readonly passage: string;
   readonly cited: string;
   /** Text that the user typed inside the block quote, below the attribution. It is part of the body. */
   readonly typed: string;
   readonly rest: string;
-  /** The first line's text, without its markup and the id. */
+}
+
+export interface NoteBlock extends NoteLines {
+  readonly kind: "note";
+  readonly id: string;
+  /** The lines above the label that open the callout or list item around it. They are not the note's to change. */
+  readonly opening: string;
+  /** The label as it is written. */
+  readonly title: string;
+  /** The label's text, without its markup and the id. */
   readonly heading: string;
+  /** Set if the note's lines lie in a list item or a callout. The fields above then lack their margin. */
+  readonly nesting: { readonly margin: string; readonly raw: string; readonly unnested: string } | undefined;
+  /** Set if `rest` ends in a heading, rule or definition, and what follows it, that may not be the note's own. */
+  readonly doubtful: string | undefined;
+  /** The Markdown of the passage. That of the paper's words is the citation's `quotation`. */
   readonly quote: string | undefined;
   readonly citation: Citation | undefined;
+  /** The label's 0-based line. */
   readonly line: number;
 }
 
-type Part = NoteBlock | { readonly kind: "text"; readonly raw: string };
+export type Part = NoteBlock | { readonly kind: "text"; readonly raw: string };
 
 export interface NotesFile {
   readonly parts: readonly Part[];
   readonly eol: "\n" | "\r\n";
 }
 
-const topHeading = /^#{1,2}([ \t]|$)/;
-const annotationsHeading = "## Annotations";
-/** Matches the heading that we put above the first note, at the end of a text. */
-export const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
-const noReadings: ReadonlySet<string> = new Set();
+interface Context {
+  /** The session's reading ids, by which citations are recognised. */
+  readonly readings?: ReadonlySet<string>;
+  /** They record which headings were typed into a note's card, and so do not end it. */
+  readonly anchors?: AnchorsFile | undefined;
+}
 
-/** `readings` are the session's reading ids, by which citations are recognised. */
-export function parseNotesFile(text: string, readings: ReadonlySet<string> = noReadings): NotesFile {
-  const lines = splitLines(text);
+export const annotationsHeading = "## Annotations";
+
+/** A quick test. A link to a note, "[[a#^n-…]]", does not pass it. */
+export const mayHaveNotes = (text: string): boolean => /\s\^n-/.test(text);
+
+/** Splits a text into lines that keep their endings. */
+export const splitLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
+
+const endingOf = (raw: string): string => /\r?\n$/.exec(raw)?.[0] ?? "";
+
+/** A lone carriage return would be a line break to the Markdown parser. */
+export function textOfLine(raw: string): string {
+  if (raw.includes("\r")) return raw.replace(/\r?\n$/, "").replaceAll("\r", " ");
+  return raw.endsWith("\n") ? raw.slice(0, -1) : raw;
+}
+
+export function parseNotesFile(text: string, { readings = new Set(), anchors }: Context = {}): NotesFile {
+  const raw = splitLines(text);
+  const lines = raw.map(textOfLine);
+  const labels = findLabels(lines);
   const parts: Part[] = [];
-  const candidates = lines.map((raw) => parseNoteLine(withoutLineEnding(raw)));
-  const markedIds = new Set(candidates.flatMap((each) => (each && !each.isPlain ? each.id : [])));
-  const isFenced = fenceTest(lines, candidates);
-  let start = 0;
-  let startLine = 0;
-  let firstLine: NoteLine | undefined;
-  const flush = (end: number): void => {
-    const raw = lines.slice(start, end);
-    if (end > start) parts.push(parsePart(raw, firstLine, startLine, readings));
-    startLine += raw.length + (raw[0]?.trimEnd().match(/\n/g)?.length ?? 0);
-    start = end;
-  };
-  lines.forEach((raw, index) => {
-    const line = withoutLineEnding(raw);
-    const candidate = candidates[index];
-    const isNote = candidate !== undefined && !(candidate.isPlain && (markedIds.has(candidate.id) || isFenced(index)));
-    if (isNote || (topHeading.test(line) && !isFenced(index))) {
-      flush(index);
-      firstLine = isNote ? candidate : undefined;
+  const addText = (start: number, end: number): void => {
+    if (end === start) return;
+    // Each major section is a part, so that new notes can go between two of them.
+    const starts = majorHeadingsIn(lines.slice(start, end)).map((line) => start + line);
+    for (const [at, from] of [start, ...starts].entries()) {
+      const to = starts[at] ?? end;
+      if (to > from) parts.push({ kind: "text", raw: raw.slice(from, to).join("") });
     }
-  });
-  flush(lines.length);
-  const windows = /\r\n/.test(text) && !/(^|[^\r])\n/.test(text);
-  return { parts, eol: windows ? "\r\n" : "\n" };
-}
-
-/**
- * Returns a test of whether a line lies in a code fence, to be called with ascending lines. The text between two labels
- * is parsed by itself and on demand, so one missing fence cannot swallow later notes, and most notes need no parse.
- */
-function fenceTest(lines: readonly string[], labels: readonly (NoteLine | undefined)[]): (line: number) => boolean {
-  const isLabel = (line: number): boolean => labels[line]?.isPlain === false;
-  let start = 0;
-  let end = 0;
-  let fenced: ReadonlySet<number> = new Set();
-  return (line) => {
-    if (line >= end) {
-      for (start = line; start > 0 && !isLabel(start - 1);) start--;
-      for (end = line + 1; end < lines.length && !isLabel(end);) end++;
-      fenced = fencedLinesOf(lines.slice(start, end).map((raw) => withoutLineEnding(raw).replace(/[\r\n]/g, " ")));
-    }
-    return fenced.has(line - start);
   };
-}
-
-function fencedLinesOf(lines: readonly string[]): ReadonlySet<number> {
-  const text = lines.join("\n");
-  return fencedLines(mayHaveFence(text) ? readIntendedBlocks(text) : []);
-}
-
-export function serializeNotesFile(file: NotesFile): string {
-  return file.parts.map(rawTextOf).join("");
-}
-
-/** Returns a part's raw text. */
-export function rawTextOf(part: Part): string {
-  return part.kind === "note" ? part.title + part.passage + part.cited + part.typed + part.rest : part.raw;
-}
-
-export function noteBlocks(file: NotesFile): readonly NoteBlock[] {
-  return file.parts.filter((each) => each.kind === "note");
-}
-
-export function bodyOf(block: NoteBlock): string {
-  const typed = block.typed.replaceAll(/^> ?/gm, "").trim();
-  const rest = trimBlankLines(unescapeBody(block.rest.replaceAll("\r\n", "\n")));
-  return typed === "" || rest === "" ? typed + rest : `${typed}\n\n${rest}`;
-}
-
-/** Replaces a note's body. No other lines change. */
-export function withBody(file: NotesFile, id: string, body: string): NotesFile {
-  return updateBlock(file, id, (block) => {
-    if (trimBody(body) === bodyOf(block)) return block;
-    const text = serializeBody(body, file.eol);
-    const after = block === file.parts.at(-1) ? file.eol : file.eol + file.eol;
-    return {
-      ...block,
-      ...closedHead(block, file.eol),
-      typed: "",
-      rest: text === "" ? (after === file.eol ? "" : file.eol) : file.eol + text + after,
-    };
-  });
-}
-
-/** Replaces a note's kind, its citation and, if given, its target. Only the affected lines change. */
-export function withNoteHeader(file: NotesFile, id: string, note: Omit<NoteContent, "body"> & NamedTarget): NotesFile {
-  const { eol } = file;
-  return updateBlock(file, id, (before) => {
-    const typed = before.typed === "" ? {} : { typed: "", rest: eol + serializeBody(bodyOf(before), eol) + eol + eol };
-    const block = { ...before, ...closedHead(before, eol), ...typed };
-    const quote = note.target?.quote;
-    const isSame = sameCitation(note.citation, block.citation);
-    const heading = updateNoteHeading(isSame ? block.heading : withoutPage(block.heading), note);
-    const title = titleWith(block, heading, eol);
-    const passage =
-      quote === undefined || quote.exact === block.quote || !parseNoteHeading(heading).passage
-        ? block.passage
-        : `${eol}${quoted(quote.exact, eol)}${eol}`;
-    const cited = isSame ? block.cited : note.citation ? eol + formatCitationBlock(note.citation, eol) : "";
-    return { ...block, title, passage, cited };
-  });
-}
-
-/** Returns a note's first line with another text. A heading stays a heading. */
-export function titleWith({ id, title, heading: before }: NoteBlock, heading: string, eol: string): string {
-  if (heading === before) return title;
-  return title.startsWith("#") ? title.replace(before, () => heading) : formatNoteLine(heading, id) + eol;
-}
-
-/** `remainder` takes the note's place. Also removes the heading above the notes, if it would be left empty. */
-export function withoutNote(file: NotesFile, id: string, remainder = ""): NotesFile {
-  const at = file.parts.findIndex((each) => each.kind === "note" && each.id === id);
-  if (at < 0) return file;
-  if (remainder !== "") return { ...file, parts: file.parts.with(at, { kind: "text", raw: remainder }) };
-  const isAlone = isAnnotationsHeading(file.parts[at - 1]) && file.parts[at + 1]?.kind !== "note";
-  return { ...file, parts: isAlone ? file.parts.toSpliced(at - 1, 2) : file.parts.toSpliced(at, 1) };
-}
-
-const isAnnotationsHeading = (part: Part | undefined): boolean =>
-  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
-
-/** Puts a heading between the summary and the first note. */
-export function withAnnotationsHeading({ parts, eol }: NotesFile): NotesFile {
-  const first = parts.findIndex(({ kind }) => kind === "note");
-  if (first < 0 || isAnnotationsHeading(parts[first - 1])) return { parts, eol };
-  return { parts: parts.toSpliced(first, 0, { kind: "text", raw: annotationsHeading + eol + eol }), eol };
-}
-
-/** A new note, and the id of the note to insert it before. Without an id it follows the last note. */
-interface AddedNote {
-  readonly note: Pick<Note, "id" | "target"> & NoteContent & Pick<NamedTarget, "label">;
-  readonly before: string | undefined;
-}
-
-/** Inserts notes in order. `title` becomes the heading of an empty file. */
-export function withNotes(file: NotesFile, added: readonly AddedNote[], title: string): NotesFile {
-  const { eol } = file;
-  const parts = [...file.parts];
-  for (const { note, before } of added) {
-    const at = before === undefined ? -1 : parts.findIndex((each) => each.kind === "note" && each.id === before);
-    const split = at < 0 ? parts.findLastIndex(({ kind }) => kind === "note") + 1 || parts.length : at;
-    const end = parts
-      .slice(Math.max(0, split - 2), split)
-      .map(rawTextOf)
-      .join("");
-    const gap = gapAfter(end, eol, parts.length === 0 ? `# ${collapseWhitespace(title)}${eol}${eol}` : "");
-    const block = parseNotesFile(blockOf(note, eol, split === parts.length)).parts;
-    const last = parts[split - 1];
-    parts.splice(Math.max(0, split - 1), last ? 1 : 0, ...withTrailingGap(last, gap), ...block);
+  const openingOf = (label: Label | undefined, earliest: number): number =>
+    label ? label.start - openingLength(lines.slice(earliest, label.start), lines[label.start] ?? "") : lines.length;
+  let start = openingOf(labels[0], 0);
+  addText(0, start);
+  for (const [at, label] of labels.entries()) {
+    const next = labels[at + 1];
+    const source = { label, anchor: anchors && anchorOf(anchors, label.id), readings };
+    const readUpTo = (end: number): NoteReading =>
+      readNote(source, lines[label.start] ?? "", raw.slice(label.end, end));
+    const whole = readUpTo(next?.start ?? lines.length);
+    const nextStart = openingOf(next, label.end + whole.certainLength);
+    const { fields, length } = nextStart < label.end + whole.length ? readUpTo(nextStart) : whole;
+    parts.push({
+      kind: "note",
+      id: label.id,
+      heading: label.heading,
+      line: label.start,
+      opening: raw.slice(start, label.start).join(""),
+      title: raw.slice(label.start, label.end).join(""),
+      ...fields,
+    });
+    addText(label.end + length, nextStart);
+    start = nextStart;
   }
-  return noteBlocks(file).length === 0 ? withAnnotationsHeading({ parts, eol }) : { parts, eol };
+  const isWindows = /\r\n/.test(text) && !/(^|[^\r])\n/.test(text);
+  return { parts, eol: isWindows ? "\r\n" : "\n" };
 }
 
-/** Returns the separator needed before a new note. */
-function gapAfter(end: string, eol: string, title: string): string {
-  if (end === "") return title;
-  if (/(^|\n)[ \t]*\r?\n$/.test(end)) return "";
-  return end.endsWith("\n") ? eol : eol + eol;
+interface NoteSource {
+  readonly label: Label;
+  readonly anchor: NoteAnchor | undefined;
+  readonly readings: ReadonlySet<string>;
 }
 
-function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): string {
-  const { quote } = note.target;
-  const sections = [
-    ...(quote ? [`${quoted(quote.exact, eol)}${eol}`] : []),
-    ...(note.citation ? [formatCitationBlock(note.citation, eol)] : []),
-    ...(note.body.trim() === "" ? [] : [`${serializeBody(note.body, eol)}${eol}`]),
-  ];
-  const heading = formatNoteLine(formatNoteHeading(note.kind, note.done, note.target, note.label), note.id) + eol;
-  return [heading, ...sections].join(eol) + (isLast ? "" : eol);
+interface NoteReading {
+  readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "quote" | "citation">;
+  /** How many of the lines below the label are the note's, and how many of those cannot open the next one's container. */
+  readonly length: number;
+  readonly certainLength: number;
 }
 
-/** Appends blank lines to a part. */
-function withTrailingGap(part: Part | undefined, gap: string): readonly Part[] {
-  if (part === undefined) return gap === "" ? [] : [{ kind: "text", raw: gap }];
-  return [part.kind === "note" ? { ...part, rest: part.rest + gap } : { kind: "text", raw: part.raw + gap }];
+/** Reads the lines below a label. If the label is in a list or a callout, the rest of its note may be there or not. */
+function readNote(source: NoteSource, title: string, below: readonly string[]): NoteReading {
+  const lead = splitLead(title);
+  const flat = readLines(source, title, below);
+  if (lead.margin === "" && lead.bullet === "") return flat;
+  const lines = below.map(textOfLine);
+  const nested = nestedLines(lead, lines);
+  if (nested) {
+    const unnested = nested.lines.map((line, at) => line + endingOf(below[at] ?? ""));
+    const inner = readLines(source, title, unnested);
+    const isNested = inner.certainLength > 0 || (lead.margin !== "" && flat.certainLength === 0);
+    if (isNested) {
+      // The blank lines that follow a callout are outside it.
+      const after = inner.length < unnested.length ? 0 : leadingBlankLines(lines.slice(inner.length));
+      const length = inner.length + after;
+      const raw = below.slice(0, length).join("");
+      const nesting = { margin: nested.margin, raw, unnested: joinLines(inner.fields) };
+      return { fields: { ...inner.fields, nesting }, length, certainLength: length };
+    }
+  }
+  // The user's own items may continue the list that a label is in.
+  const gap = lines.findIndex(isBlank);
+  const sibling = lines.slice(0, gap < 0 ? undefined : gap).findIndex((line) => isSiblingItem(line, lead.margin));
+  const endsAtSibling = lead.bullet !== "" && sibling >= 0 && flat.certainLength === 0;
+  return endsAtSibling ? readLines(source, title, below.slice(0, sibling)) : flat;
 }
 
-function parsePart(
-  raw: readonly string[],
-  first: NoteLine | undefined,
-  line: number,
-  readings: ReadonlySet<string>,
-): Part {
-  if (!first) return { kind: "text", raw: raw.join("") };
-  const { heading, id } = first;
-  const afterPassage = parseNoteHeading(heading).passage ? endOfQuote(raw, 1) : 1;
+function leadingBlankLines(lines: readonly string[]): number {
+  const first = lines.findIndex((line) => !isBlank(line));
+  return first < 0 ? lines.length : first;
+}
+
+/** Reads lines that have no margin, up to the boundary that ends their note. */
+function readLines(source: NoteSource, title: string, raw: readonly string[]): NoteReading {
+  const { label, anchor } = source;
+  const lines = raw.map(textOfLine);
+  const boundaries = boundariesIn(lines);
+  const foreign = firstForeign(boundaries, anchor?.ownBlocks ?? [])?.line ?? lines.length;
+  const { length: certainLength, ...head } = readHead(source, raw.slice(0, foreign));
+  const isBareHighlight = (): boolean =>
+    parseNoteHeading(label.heading).kind === "highlight" && lines.slice(certainLength, foreign).every(isBlank);
+  // Earlier releases let a note run to the next major heading, and did not record what was typed into its card.
+  const isReleased = anchor ? anchor.ownBlocks === undefined : title.startsWith("#");
+  const major = boundaries.find(({ isMajor }) => isMajor)?.line ?? lines.length;
+  const length = isReleased && major > foreign && !isBareHighlight() ? major : foreign;
+  const rest = raw.slice(certainLength, length).join("");
+  const doubtful = length > foreign ? raw.slice(foreign, length).join("") : undefined;
+  return { fields: { ...head, rest, doubtful, nesting: undefined }, length, certainLength };
+}
+
+type NoteHead = Omit<NoteLines, "rest"> & Pick<NoteBlock, "quote" | "citation"> & { readonly length: number };
+
+const noHead: NoteHead = {
+  between: "",
+  passage: "",
+  cited: "",
+  typed: "",
+  quote: undefined,
+  citation: undefined,
+  length: 0,
+};
+
+/** Finds a note's quotations. They follow its label, unless the user has typed something in between. */
+function readHead(source: NoteSource, raw: readonly string[]): NoteHead {
+  const { label, anchor } = source;
+  // A card leaves a blank line below the label, so its own text never counts as typed there.
+  const touchesLabel = !isBlank(raw[0] ?? "");
+  const isAnchoredPassage = (quote: string): boolean => quotesSamePassage(quote, anchor?.target.quote?.exact ?? "");
+  let first: NoteHead | undefined;
+  for (let start = 0; start < raw.length; start++) {
+    const isQuoteStart = raw[start]?.startsWith(">") === true && !raw[start - 1]?.startsWith(">");
+    if (!isQuoteStart) continue;
+    let from = start;
+    while (from > 0 && isBlank(raw[from - 1] ?? "")) from--;
+    const head = readQuotations(source, raw, from);
+    if (head.length === from) continue;
+    const isKnown =
+      head.quote === undefined
+        ? anchor?.cited !== undefined || head.cited.includes(`&note=${label.id}`)
+        : isAnchoredPassage(head.quote);
+    if (isKnown || (from === 0 && head.quote === undefined)) return head;
+    if (from === 0 || touchesLabel) first ??= head;
+  }
+  return first ?? noHead;
+}
+
+/** Reads the passage and the citation that start at line `from`. */
+function readQuotations({ label, readings }: NoteSource, raw: readonly string[], from: number): NoteHead {
+  const afterPassage = parseNoteHeading(label.heading).passage ? endOfQuote(raw, from) : from;
   const afterCited = endOfQuote(raw, afterPassage);
-  const isSeparated = withoutLineEnding(raw[afterCited] ?? "").trim() === "";
-  const quotedLines = raw.slice(afterPassage, afterCited).join("");
-  const cited = parseCitationBlock(quotedLines, isSeparated, readings);
-  const quote = blockQuoteLines(raw.slice(1, afterPassage).join("")).join("\n");
+  const quoted = raw.slice(afterPassage, afterCited).join("");
+  const cited = parseCitationBlock(quoted, isBlank(raw[afterCited] ?? ""), readings);
+  const passage = raw.slice(from, afterPassage).join("");
   return {
-    kind: "note",
-    id,
-    heading,
-    line,
+    between: raw.slice(0, from).join(""),
+    passage,
+    cited: quoted.slice(0, cited?.length ?? 0),
+    typed: cited ? quoted.slice(cited.length) : "",
+    quote: blockQuoteLines(passage).join("\n") || undefined,
     citation: cited?.citation,
-    title: raw[0] ?? "",
-    passage: raw.slice(1, afterPassage).join(""),
-    cited: quotedLines.slice(0, cited?.length ?? 0),
-    typed: cited ? quotedLines.slice(cited.length) : "",
-    rest: raw.slice(cited ? afterCited : afterPassage).join(""),
-    quote: quote === "" ? undefined : quote,
+    length: cited ? afterCited : afterPassage,
   };
 }
 
 /** Returns the index after the next block quote, or `start` if other text comes first. */
 function endOfQuote(raw: readonly string[], start: number): number {
-  const blank = (at: number): boolean => at < raw.length && withoutLineEnding(raw[at] ?? "").trim() === "";
   let at = start;
-  while (blank(at)) at++;
-  if (!(raw[at] ?? "").startsWith(">")) return start;
-  while ((raw[at] ?? "").startsWith(">")) at++;
+  while (at < raw.length && isBlank(raw[at] ?? "")) at++;
+  if (!raw[at]?.startsWith(">")) return start;
+  while (raw[at]?.startsWith(">")) at++;
   return at;
 }
 
-function updateBlock(file: NotesFile, id: string, change: (block: NoteBlock) => NoteBlock): NotesFile {
-  const block = noteBlocks(file).find((each) => each.id === id);
-  return block ? { ...file, parts: file.parts.map((each) => (each === block ? change(block) : each)) } : file;
+const joinLines = ({ between, passage, cited, typed, rest }: NoteLines): string =>
+  between + passage + cited + typed + rest;
+
+/** Returns a part's text as it appears in the file. */
+export function rawTextOf(part: Part): string {
+  if (part.kind === "text") return part.raw;
+  const { opening, title, nesting } = part;
+  const own = joinLines(part);
+  if (!nesting) return opening + title + own;
+  if (own === nesting.unnested) return opening + title + nesting.raw;
+  const lines = splitLines(own.trimEnd()).map((line) =>
+    isBlank(line) ? nesting.margin.trimEnd() + endingOf(line) : nesting.margin + line,
+  );
+  // The note keeps the lines that separated it from the next, within the container or not.
+  const gap = /\r?\n[\s>]*$/.exec(nesting.raw)?.[0] ?? "";
+  return opening + title + (lines.length === 0 ? gap.replace(/^\r?\n/, "") : lines.join("") + gap);
 }
 
-/** Terminates each part of a block's header with a line break, which the last line of a file may lack. */
-function closedHead({ title, passage, cited }: NoteBlock, eol: string): Pick<NoteBlock, "title" | "passage" | "cited"> {
-  const closed = (text: string): string => (text === "" || text.endsWith("\n") ? text : text + eol);
-  return { title: closed(title), passage: closed(passage), cited: closed(cited) };
+export const serializeNotesFile = (file: NotesFile): string => file.parts.map(rawTextOf).join("");
+
+export const noteBlocks = (file: NotesFile): readonly NoteBlock[] => file.parts.filter((each) => each.kind === "note");
+
+/** Returns the text that was typed above a note's quotation. */
+export const textAbove = ({ between }: NoteBlock): string =>
+  between === "" ? "" : trimBlankLines(withoutSharedIndent(splitLines(between).map(textOfLine)).join("\n"));
+
+/** Returns the text below a note's quotation. */
+export function textBelow(block: NoteBlock): string {
+  const typed = block.typed.replaceAll(/^> ?/gm, "").trim();
+  const rest = block.rest.replaceAll("\r\n", "\n");
+  const touchesLabel = block.passage === "" && block.cited === "";
+  return joinParagraphs(typed, unescapeBody(trimBlankLines(touchesLabel ? withFirstLinesUnindented(rest) : rest)));
 }
 
-/** Serialises a body: escapes headings that would end the note, and closes an open fence. */
-function serializeBody(body: string, eol: string, needsEscape = endsNote): string {
-  const lines = trimBody(body).split("\n");
-  const close = (text: readonly string[]): readonly string[] => withFenceClosed(text.join("\n")).split("\n");
-  let written = close(lines);
-  // Escaping a heading can change which of the lines below it are code, so this repeats until nothing changes.
-  for (let pass = 0; pass <= lines.length; pass++) {
-    const fenced = fencedLinesOf(written);
-    const escaped = close(lines.map((line, at) => (needsEscape(line, fenced.has(at)) ? `\\${line}` : line)));
-    if (escaped.join("\n") === written.join("\n")) break;
-    written = escaped;
-  }
-  return written.join(eol);
-}
-
-function unescapeBody(text: string, needsEscape = endsNote): string {
-  if (!/^\\/m.test(text)) return text;
+/** Lines that are indented directly below a task continue it, and are not code. */
+function withFirstLinesUnindented(text: string): string {
   const lines = text.split("\n");
-  const fenced = fencedLinesOf(lines);
-  return lines
-    .map((line, at) => (line.startsWith("\\") && needsEscape(line, fenced.has(at)) ? line.slice(1) : line))
-    .join("\n");
+  const gap = lines.findIndex(isBlank);
+  const continued = withoutSharedIndent(gap < 0 ? lines : lines.slice(0, gap));
+  return [...continued, ...lines.slice(continued.length)].join("\n");
 }
 
-/** Whether a line, ignoring leading backslashes, would end the note or start another. */
-function endsNote(line: string, inCode: boolean): boolean {
-  return startsNote(line) || (!inCode && topHeading.test(line.replace(/^\\+/, "")));
-}
+export const joinParagraphs = (...texts: readonly string[]): string => texts.filter((text) => text !== "").join("\n\n");
 
-const startsNote = (line: string): boolean => parseNoteLine(line.replace(/^\\+/, "")) !== undefined;
-
-/** Serialises text that lies outside the notes, and so may have headings. */
-export const escapeProse = (text: string): string => serializeBody(text, "\n", startsNote);
-export const unescapeProse = (text: string): string => unescapeBody(text, startsNote);
-
-/** Splits escaped prose before each heading that would end a note. The first piece has no heading, and may be empty. */
-export function splitAtHeadings(prose: string): readonly string[] {
-  const pieces = parseNotesFile(prose).parts.map(rawTextOf);
-  return topHeading.test(prose.split("\n", 1)[0] ?? "") ? ["", ...pieces] : pieces;
-}
-
-function withoutLineEnding(raw: string): string {
-  return raw.replace(/\r?\n$/, "");
-}
+export const bodyOf = (block: NoteBlock): string => joinParagraphs(textAbove(block), textBelow(block));

@@ -1,7 +1,7 @@
 // Filters notes by facets such as "kind:todo", "open:todo", "tag:lease" and "session:<uri>". Facets are combined with
 // OR within a group and with AND between groups.
 import { isUnresolved, type Note, noteKinds } from "./note";
-import { tagsOf } from "./notes-tags";
+import { tagsOf, withParentTags } from "./notes-tags";
 
 export type Facet = `${"kind" | "open" | "tag" | "session"}:${string}`;
 
@@ -11,7 +11,7 @@ export function facetsOf(note: Pick<Note, "kind" | "done" | "body">, session: st
   return [
     `kind:${note.kind}`,
     ...(isUnresolved(note) ? [`open:${note.kind}` as const] : []),
-    ...tagsOf(note.body).map((tag) => `tag:${tag}` as const),
+    ...[...new Set(tagsOf(note.body).flatMap(withParentTags))].map((tag) => `tag:${tag}` as const),
     `session:${session}`,
   ];
 }

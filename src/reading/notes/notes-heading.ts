@@ -25,7 +25,7 @@ const kinds: Readonly<Record<string, NoteKind>> = {
   todo: "todo",
 };
 
-const checkboxPattern = /^\[([ xX])\][ \t]+/;
+const checkboxPattern = /^\[(.)\][ \t]+/u;
 const colourPattern = new RegExp(` \\((${highlightColours.join("|")})\\)$`, "i");
 const pagePattern = /(?<=^[\w-]+) on p\. [\p{L}\d–-]+(: “[^“”]*”)?$/u;
 /** How many words of its quotation a heading repeats, so that a list of tasks tells them apart. */
@@ -47,7 +47,7 @@ export interface NamedTarget {
 interface NoteHeading {
   /** Undefined if the user has reworded the heading. */
   readonly kind: NoteKind | undefined;
-  /** Undefined if there is no checkbox. */
+  /** Undefined if there is no checkbox. As in Obsidian, any character in the box completes a task. */
   readonly done: boolean | undefined;
   readonly colour: HighlightColour | undefined;
   readonly passage: boolean;
@@ -60,9 +60,9 @@ interface NoteHeading {
 const bareHeading = (heading: string): string =>
   heading.replace(checkboxPattern, "").replace(colourPattern, "").replace(pagePattern, "");
 
-/** Removes the page and the opening words, which no longer hold when the quotation has changed. */
+/** Removes the page and the opening words, which no longer hold when the citation has changed. */
 export const withoutPage = (heading: string): string =>
-  heading.replace(/(?<=^(?:\[.\][ \t]+)?[\w-]+) on p\. [\p{L}\d–-]+: “[^“”]*”/u, "");
+  heading.replace(/(?<=^(?:\[.\][ \t]+)?[\w-]+) on p\. [\p{L}\d–-]+(?:: “[^“”]*”|(?=(?: \(\w+\))?$))/u, "");
 
 /**
  * Gives a standard heading its note's page, unless it names another target, and its colour, unless that is yellow. A
@@ -71,12 +71,13 @@ export const withoutPage = (heading: string): string =>
 export function withPageAndColour(heading: string, { citation, colour = "yellow" }: Note): string {
   if (parseNoteHeading(heading).kind === undefined) return heading;
   const bare = bareHeading(heading);
-  const present = pagePattern.exec(heading.replace(checkboxPattern, "").replace(colourPattern, ""))?.[1];
+  const written = heading.replace(checkboxPattern, "").replace(colourPattern, "");
+  const present = pagePattern.exec(written)?.[1];
   const quoted = collapseWhitespace((citation?.quotation ?? "").replaceAll(/[“”[\]^#|*`$<\\]/g, "")).split(" ");
   const opening = quoted.length > openingWords ? `: “${quoted.slice(0, openingWords).join(" ")}…”` : "";
   const isOwnWording = present !== undefined && !present.endsWith("…”");
   const withPage = `${bare} on p. ${citation?.page}${checkboxPattern.test(heading) || isOwnWording ? (present ?? opening) : ""}`;
-  const words = citation && pagePattern.test(withPage) ? withPage : bare;
+  const words = citation && pagePattern.test(withPage) ? withPage : written;
   const hasColour = colour !== "yellow" || colourPattern.test(heading);
   return `${checkboxPattern.exec(heading)?.[0] ?? ""}${words}${hasColour ? ` (${colour})` : ""}`;
 }
@@ -89,7 +90,8 @@ export function parseNoteHeading(heading: string): NoteHeading {
     kind: kinds[match?.[1]?.toLowerCase() ?? ""],
     done: box === undefined ? undefined : box !== " ",
     colour: match ? parseHighlightColour(colourPattern.exec(heading)?.[1]?.toLowerCase()) : undefined,
-    passage: match?.[2] !== undefined,
+    // Words that the user has appended do not change what follows the label.
+    passage: /^(?:Note|Highlight|Question|To-?do) on a passage\b/i.test(bareHeading(heading)),
     point: match?.[3] ?? match?.[5] ?? match?.[6] ?? match?.[8],
     section: section === undefined ? undefined : `section-${section}`,
   };
@@ -122,11 +124,13 @@ export function updateNoteHeading(
 ): string {
   const before = parseNoteHeading(heading);
   const words = heading.replace(checkboxPattern, "");
-  if (before.kind === undefined) return `${checkboxFor(kind, done)}${words}`;
+  // A state such as "[/]" stays until the task is reopened.
+  const keepsBox = before.done === done && checkboxFor(kind, done) !== "";
+  const box = keepsBox ? heading.slice(0, heading.length - words.length) : checkboxFor(kind, done);
+  if (before.kind === undefined) return `${box}${words}`;
   const ownWords = before.colour === colour ? words : words.replace(colourPattern, "");
-  return target
-    ? formatNoteHeading(kind, done, target, label)
-    : `${checkboxFor(kind, done)}${ownWords.replace(/^[\w-]+/, kindLabels[kind])}`;
+  if (target) return box + formatNoteHeading(kind, done, target, label).replace(checkboxPattern, "");
+  return box + ownWords.replace(/^[\w-]+/, kindLabels[kind]);
 }
 
 function checkboxFor(kind: NoteKind, done: boolean): string {

@@ -1,52 +1,61 @@
 // Uses the anchors file, which records what each note is attached to, to recover what users and formatters have removed
 // from a notes file.
+import { unescapeMarkdown } from "../export/text-as-markdown";
 import type { CitationAnchor } from "./anchors-file";
 import { blockQuoteLines } from "./citation-block";
 import type { Citation, Quote } from "./note";
 import { parseNoteLine } from "./note-line";
 import { bodyOf, type NoteBlock, type NotesFile, rawTextOf } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
+import { calloutLine, plainLetters, quotationWords, quotesSamePassage } from "./quotation-text";
 import type { Problem } from "../session/problem";
 
-/** Returns a note's citation and body. If the attribution line is gone, the citation comes from the anchor. */
+/**
+ * Returns a note's citation and body. The anchor says where the mark is, and the Markdown what its quotation shows. If
+ * the attribution line is gone, the whole citation comes from the anchor.
+ */
 export function recoverCitation(
   block: NoteBlock,
   anchor: CitationAnchor | undefined,
 ): { readonly citation: Citation | undefined; readonly body: string } {
   const body = bodyOf(block);
-  const { reading, page = "", area, landmark, version } = anchor ?? {};
+  const written = block.citation;
+  const quotation = quotationWords(written?.quotation ?? "", anchor?.exact);
+  if (!anchor) return { citation: written && { ...written, quotation }, body };
+  const { reading, page = "", exact, area, landmark, version } = anchor;
   const source = { ...(landmark && { landmark }), ...(version && { version }) };
   if (area && reading !== undefined)
-    return { citation: { reading, page, quotation: "", ...block.citation, area, ...source }, body };
+    return { citation: { reading, ...written, quotation, page, area, ...source }, body };
   // The anchor of a note on a whole page has no context.
-  if (version && anchor?.prefix === "" && anchor.suffix === "" && !block.citation?.quotation)
-    return { citation: block.citation && { ...block.citation, ...source }, body };
-  if (block.citation)
-    return { citation: { ...block.citation, ...(anchor ? { around: contextOf(anchor) } : {}), ...source }, body };
-  const quotation = /^(?:>.*(?:\n|$))+/.exec(body)?.[0];
-  if (anchor === undefined || reading === undefined || quotation === undefined) return { citation: undefined, body };
-  const words = blockQuoteLines(quotation).join("\n").trim();
+  if (version && anchor.prefix === "" && anchor.suffix === "" && quotation === "")
+    return { citation: written && { ...written, ...source }, body };
+  const passage = (words: string) => ({ quotation: words, around: contextOf(anchor, words), ...source });
+  if (written) return { citation: { ...written, ...(exact !== undefined && { page }), ...passage(quotation) }, body };
+  const quoted = /^(?:>.*(?:\n|$))+/.exec(body)?.[0] ?? "";
+  const words = blockQuoteLines(quoted).join("\n");
+  if (reading === undefined || (quoted === "" && exact === undefined)) return { citation: undefined, body };
+  if (exact !== undefined && !quotesSamePassage(words, exact))
+    return { citation: { reading, page, ...passage(exact) }, body };
   return {
-    citation: { reading, page, quotation: words, around: contextOf(anchor), ...source },
-    body: body.slice(quotation.length).replace(/^\n+/, ""),
+    citation: { reading, page, ...passage(quotationWords(words, exact)) },
+    body: body.slice(quoted.length).replace(/^\n+/, ""),
   };
 }
 
-const contextOf = ({ prefix, suffix, start, printed }: CitationAnchor): NonNullable<Citation["around"]> => ({
-  prefix,
-  suffix,
-  start,
-  ...(printed !== undefined && { printed }),
-});
+function contextOf(anchor: CitationAnchor, shown: string): NonNullable<Citation["around"]> {
+  const { prefix, suffix, start, exact = shown } = anchor;
+  const printed = anchor.printed ?? (exact === shown ? undefined : exact);
+  return { prefix, suffix, start, ...(printed !== undefined && { printed }) };
+}
 
 /**
- * Whether a note quotes a different passage from its anchor, as after checking out only one of the two files. Half of
- * the text is enough to count as the same, because formatters reflow quotations and users shorten them.
+ * Whether a note quotes another passage of the guide than its anchor does, as after checking out only one of the two
+ * files. Words that the guide lacks are the user's own version of the quotation.
  */
-export function quotesOtherPassage(quoted: string | undefined, anchored: Quote | undefined): boolean {
-  const anchoredLetters = plainLetters(anchored?.exact ?? "");
-  const chunks = plainLetters(quoted ?? "").match(/.{1,8}/gsu) ?? [];
-  return chunks.filter((chunk) => anchoredLetters.includes(chunk)).length * 2 < chunks.length;
+export function quotesOtherPassage(quoted: string | undefined, anchored: Quote | undefined, guide: string): boolean {
+  if (quoted === undefined || plainLetters(quoted) === "") return false;
+  if (anchored === undefined) return true;
+  return !quotesSamePassage(quoted, anchored.exact) && plainLetters(guide).includes(plainLetters(quoted));
 }
 
 /**
@@ -54,8 +63,9 @@ export function quotesOtherPassage(quoted: string | undefined, anchored: Quote |
  * passage in its source do not count: they remain when a passage is shortened and only its anchor has been written so
  * far.
  */
-export function textAfterQuote(quoted: string | undefined, anchored: Quote | undefined): string {
-  if (quoted === undefined || anchored === undefined || quoted === anchored.exact) return "";
+export function textAfterQuote(markdown: string | undefined, anchored: Quote | undefined): string {
+  if (markdown === undefined || anchored === undefined || markdown === anchored.exact) return "";
+  const quoted = unescapeMarkdown(markdown.replace(calloutLine, ""));
   let at = 0;
   for (const word of anchored.exact.split(/\s+/)) {
     while (/\s/.test(quoted[at] ?? "")) at++;
@@ -68,8 +78,6 @@ export function textAfterQuote(quoted: string | undefined, anchored: Quote | und
   const isFromSource = added !== "" && following !== "" && (following.startsWith(added) || added.startsWith(following));
   return isFromSource ? "" : typed;
 }
-
-const plainLetters = (text: string): string => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join("");
 
 /**
  * Reports the first lines of notes that lack an id while the anchors have an unused one. Such a note has no card until

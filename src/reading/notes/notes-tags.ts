@@ -1,9 +1,10 @@
-// Finds tags such as "#lease" and "#open/question" in a note, except in code, in URLs and inside words.
+// Finds tags such as "#lease" and "#open/question" in a note, except in code, in URLs and inside words. As in Obsidian,
+// a tag may start with a digit, but needs some other character too.
 
 type TagPiece = { readonly kind: "text" | "tag"; readonly text: string };
 
 const codeOrTag =
-  /```[\s\S]*?(?:```|$)|`[^`\n]*`|(?<![\p{L}\p{N}_&/#.:?=])#(\p{L}[\p{L}\p{N}_-]*(?:\/[\p{L}\p{N}_-]+)*)/gu;
+  /```[\s\S]*?(?:```|$)|`[^`\n]*`|(?<![\p{L}\p{N}_&/#.:?=])#(?=[\p{N}_/-]*[\p{L}_]|\p{N}+[/-]\p{N})([\p{L}\p{M}\p{N}_-]+(?:\/[\p{L}\p{M}\p{N}_-]+)*)/gu;
 
 /** Splits a body into text and tags, without losing any characters. */
 export function splitAtTags(body: string): readonly TagPiece[] {
@@ -29,3 +30,10 @@ export function tagsOf(body: string): readonly string[] {
     ),
   ];
 }
+
+/** Returns "inbox" and "inbox/to-read" for the latter, since a search for a tag also finds those nested in it. */
+export const withParentTags = (tag: string): readonly string[] =>
+  tag.split("/").map((_, at, levels) => levels.slice(0, at + 1).join("/"));
+
+/** Is equal for the spellings of one tag. */
+export const tagKey = (tag: string): string => tag.toLowerCase().replaceAll(" ", "-");

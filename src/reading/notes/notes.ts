@@ -2,9 +2,17 @@
 // alone defines the notes; the anchors add exact positions and timestamps.
 import { lettersAndDigits } from "../../base/text";
 import { findMergeConflicts } from "../conflict";
-import { hasPrivateTag, privacyOf, privatePoints, withOwnTag } from "../publishing/privacy";
+import {
+  hasPrivateTag,
+  isMarkedPrivate,
+  privacyOf,
+  privatePoints,
+  withoutPrivateTags,
+  withOwnTag,
+} from "../publishing/privacy";
 import { isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
 import {
+  type AnchorsFile,
   type NoteAnchor,
   anchoredNoteIds,
   anchorOf,
@@ -15,8 +23,16 @@ import {
   serializeAnchorsFile,
   summaryAnchorOf,
 } from "./anchors-file";
+import {
+  blockKeysOf,
+  withBody,
+  withDoubtfulTextDetached,
+  withNoteHeader,
+  withNotes,
+  withoutNote,
+} from "./edit-notes-file";
 import { mergeNoteBodies } from "./merge-bodies";
-import { isSummary, type Note, type NoteTarget, summaryStep } from "./note";
+import { isSummary, type Note, type NoteTarget, sameCitation, summaryStep } from "./note";
 import {
   type AddedNote,
   applyNoteChange,
@@ -25,18 +41,12 @@ import {
   type NoteFields,
   rebaseFields,
 } from "./note-change";
-import {
-  noteBlocks,
-  parseNotesFile,
-  withBody,
-  withNoteHeader,
-  withNotes,
-  withoutNote,
-  serializeNotesFile,
-} from "./notes-file";
+import { boundariesIn } from "./note-extent";
+import { joinParagraphs, noteBlocks, type NotesFile, parseNotesFile, serializeNotesFile } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
 import { coversIn, marksForTextBelow } from "./private-notes";
+import { quotationWords } from "./quotation-text";
 import { readSummary, withSummary } from "./summary";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
@@ -54,7 +64,7 @@ export type NoteChangeResult =
 export const gitConflictMessage =
   "Unresolved Git conflict in your notes. Keep the lines you want, delete the conflict markers and save the file.";
 const unreadableAnchorsMessage =
-  "Could not read the anchors file beside your notes. Fix or delete it, then save the note again.";
+  "Could not read the anchors file (.anchors.json), which holds the only copy of your marks’ positions. Repair it, or rename it to keep it aside, then save the note again.";
 const missingCitationMessage =
   "This note no longer names its paper. Below the words from the paper, add a line such as “> — lamport98, p. 7”.";
 const noteGoneMessage = "This note no longer exists in the notes file.";
@@ -67,7 +77,7 @@ export function reasonNotToWrite(
   texts: NoteFileContents,
   anchorsFile = parseAnchorsFile(texts.anchors),
 ): string | undefined {
-  if ([texts.markdown, texts.anchors].some((text) => findMergeConflicts(text).length > 0)) return gitConflictMessage;
+  if (findMergeConflicts(texts.markdown).length > 0) return gitConflictMessage;
   return anchorsFile === undefined ? unreadableAnchorsMessage : undefined;
 }
 
@@ -91,7 +101,7 @@ export function readNotes(markdown: string, anchors: string, session: Session): 
 }
 
 function parseNotes(markdown: string, anchors: string, session: Session): FoundNotes {
-  const anchorsFile = parseAnchorsFile(anchors);
+  const { anchors: anchorsFile, ...file } = parseFiles({ markdown, anchors }, session);
   const conflict = findMergeConflicts(markdown)[0]?.first;
   const refusal = conflict === undefined ? reasonNotToWrite({ markdown, anchors }, anchorsFile) : gitConflictMessage;
   const problems: Problem[] =
@@ -99,7 +109,6 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ? []
       : [{ line: conflict ?? 0, message: refusal, severity: refusal === gitConflictMessage ? "error" : "warning" }];
   const notes = new Map<string, Note>();
-  const file = parseNotesFile(markdown, readingsOf(session));
   const covers = coversIn(file, markdown);
   for (const block of noteBlocks(file)) {
     if (notes.has(block.id)) {
@@ -115,7 +124,7 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ? {
           ...storedAnchor,
           target:
-            typed === "" && quotesOtherPassage(block.quote, storedAnchor.target.quote)
+            typed === "" && quotesOtherPassage(block.quote, storedAnchor.target.quote, session.body)
               ? byWords()
               : storedAnchor.target,
         }
@@ -138,7 +147,7 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ...(anchor.answers ? { answers: anchor.answers } : {}),
       target: retargetIfRemoved(anchor.target, session),
       ...(citation ? { citation } : {}),
-      body: [typed, body, isOnlyHeadPrivate ? "#private" : ""].filter((part) => part !== "").join("\n\n"),
+      body: joinParagraphs(typed, body, isOnlyHeadPrivate ? "#private" : ""),
       created: anchor.created,
       modified: anchor.modified,
     };
@@ -158,7 +167,7 @@ function isOnPrivatePassage(note: Note, session: Session): boolean {
 
 /** Returns a file's summary as a note, or undefined if it has none. The caller supplies an id that names the file. */
 export function summaryIn({ markdown, anchors }: NoteFileContents, session: Session, id: string): Note | undefined {
-  const body = readSummary(markdown).text;
+  const body = readSummary(parseFiles({ markdown, anchors }, session)).text;
   if (body === "") return undefined;
   const { modified } = summaryAnchorOf(parseAnchorsFile(anchors) ?? {});
   const target = { session: session.id };
@@ -182,10 +191,11 @@ export function changeSummary(
   if (outcome.kind === "refused") return outcome;
   const body =
     change.kind === "add" ? mergeNoteBodies("", change.note.body, current?.body ?? "") : (outcome.note?.body ?? "");
-  const markdown = body === current?.body ? texts.markdown : withSummary(texts.markdown, body, titleOf(session));
+  const markdown =
+    body === current?.body ? texts.markdown : withSummary(parseFiles(texts, session), body, titleOf(session));
   if (markdown === texts.markdown) return texts;
   const anchors = serializeAnchorsFile({ ...anchorsFile, summary: { source: session.id, modified: at } });
-  const isOnlyUntagged = lettersAndDigits(current?.body.replaceAll(/#private/gi, "") ?? "") === lettersAndDigits(body);
+  const isOnlyUntagged = lettersAndDigits(withoutPrivateTags(current?.body ?? "")) === lettersAndDigits(body);
   return { markdown: isOnlyUntagged ? markdown : withPrivacyKept(texts, markdown, session), anchors };
 }
 
@@ -195,14 +205,14 @@ function withPrivacyKept(before: NoteFileContents, markdown: string, session: Se
     (note) => privacyOf(note) === "section",
   );
   if (covered.length === 0) return markdown;
-  const file = parseNotesFile(markdown, readingsOf(session));
+  const file = parseFiles({ ...before, markdown }, session);
   const covers = coversIn(file, markdown).notes;
   const uncovered = covered.filter(({ id }) => covers.get(id) === undefined);
   return serializeNotesFile(uncovered.reduce((edited, note) => withBody(edited, note.id, withOwnTag(note).body), file));
 }
 
 /** The file of a session on one paper is named after the paper. */
-function titleOf({ title, readings }: Session): string {
+export function titleOf({ title, readings }: Session): string {
   const [paper, ...others] = readings.filter(({ role }) => role !== "related");
   return `Notes on “${paper && others.length === 0 ? paper.title : title}”`;
 }
@@ -241,6 +251,7 @@ export function addNotes(
     id: note.id,
     place: sortKeyOf(note, session),
   }));
+  const summaryText = readSummary(parseFiles(texts, session)).text;
   const existingIds = new Set(order.map(({ id }) => id));
   const added = notes.flatMap((note) => {
     if (existingIds.has(note.id)) return [];
@@ -250,18 +261,31 @@ export function addNotes(
     const later = order.findIndex((other) => sortKey < other.place);
     const before = order[later]?.id;
     order.splice(later < 0 ? order.length : later, 0, { id: note.id, place: sortKey });
-    return [{ note: { ...note, target, label: nameOf(target, session) }, before }];
+    return [
+      {
+        note: { ...note, target, body: withoutKeptEnd(note.body, summaryText), label: nameOf(target, session) },
+        before,
+      },
+    ];
   });
-  const file = parseNotesFile(texts.markdown, readingsOf(session));
   const anchors = added.map(({ note, before }) => ({
     id: note.id,
-    anchor: { ...note, cited: citationAnchorOf(note.citation) },
+    anchor: { ...note, cited: citationAnchorOf(note.citation), ownBlocks: blockKeysOf(note.body) },
     before,
   }));
   return {
-    markdown: serializeNotesFile(withNotes(file, added, titleOf(session))),
+    markdown: withNotes(parseFiles(texts, session), added, titleOf(session)),
     anchors: serializeAnchorsFile(withAnchors(anchorsFile, anchors)),
   };
+}
+
+/** Undoing a deletion sends the whole body, although its end may have stayed in the file as part of the summary. */
+function withoutKeptEnd(body: string, summary: string): string {
+  const lines = body.split("\n");
+  const start = summary === "" ? undefined : boundariesIn(lines)[0]?.line;
+  const end = lines.slice(start).join("\n");
+  const isKept = start !== undefined && start > 0 && lettersAndDigits(end) !== "" && summary.includes(end);
+  return isKept ? lines.slice(0, start).join("\n") : body;
 }
 
 export interface NoteEdit extends NoteFields {
@@ -281,7 +305,7 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
   const outcome = applyNoteChange(before, { kind: "edit", id: edit.id, fields: { ...edit, target } }, edit.at);
   if (outcome.kind === "refused") return outcome;
   const after = { ...before, ...outcome.note, target: { ...target, session: session.id } };
-  const file = parseNotesFile(texts.markdown, readingsOf(session));
+  const file = parseFiles(texts, session);
   const block = noteBlocks(file).find(({ id }) => id === edit.id);
   const hasLostCitation = after.citation !== undefined && block?.citation === undefined;
   // Text that was typed into the quotation has moved to the body, so the quotation is rewritten.
@@ -290,8 +314,14 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
     hasLostCitation ||
     hasNewQuote ||
     [edit.kind, edit.done, edit.colour, edit.citation].some((field) => field !== undefined);
-  const attached = { target: hasNewQuote ? after.target : undefined, label: nameOf(after.target, session) };
-  const bodied = withBody(asked ? withNoteHeader(file, edit.id, { ...after, ...attached }) : file, edit.id, after.body);
+  const hasNewCitation = hasLostCitation || !sameCitation(after.citation, before.citation);
+  const header = {
+    ...after,
+    citation: hasNewCitation ? (after.citation ?? null) : undefined,
+    target: hasNewQuote ? after.target : undefined,
+    label: nameOf(after.target, session),
+  };
+  const bodied = withBody(asked ? withNoteHeader(file, edit.id, header) : file, edit.id, after.body);
   const anchor = {
     kind: after.kind,
     colour: after.colour,
@@ -300,6 +330,7 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
     created: before.created,
     modified: edit.at,
     cited: citationAnchorOf(after.citation),
+    ownBlocks: block?.doubtful === undefined ? blockKeysOf(after.body) : undefined,
   };
   const anchored = withAnchors(anchorsFile, [{ id: edit.id, anchor }]);
   return changeResult(
@@ -309,8 +340,17 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
   );
 }
 
-/** Deletes a note and returns it as `note`. Refuses if its text is no longer `seenBody`, which the user last saw. */
-export function deleteNote(texts: NoteFileContents, session: Session, id: string, seenBody?: string): NoteChangeResult {
+/**
+ * Deletes a note and returns it as `note`. Refuses if its text is no longer `seenBody`, which the user last saw. Text
+ * that may not be the note's own stays, unless the note `isMoved` to another file with it.
+ */
+export function deleteNote(
+  texts: NoteFileContents,
+  session: Session,
+  id: string,
+  seenBody?: string,
+  isMoved = false,
+): NoteChangeResult {
   const anchorsFile = parseAnchorsFile(texts.anchors);
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
@@ -318,7 +358,8 @@ export function deleteNote(texts: NoteFileContents, session: Session, id: string
   if (!note) return { kind: "refused", reason: noteGoneMessage };
   const outcome = applyNoteChange(note, { kind: "delete", id, seenBody }, "");
   if (outcome.kind === "refused") return outcome;
-  const file = parseNotesFile(texts.markdown, readingsOf(session));
+  const whole = parseFiles(texts, session);
+  const file = isMoved ? whole : withDoubtfulTextDetached(whole, id, isMarkedPrivate(note) ? "#private" : "");
   const markdown = serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id)));
   return { kind: "changed", texts: { markdown, anchors: serializeAnchorsFile(withoutAnchor(anchorsFile, id)) }, note };
 }
@@ -328,7 +369,23 @@ export function noteHeadingLine(markdown: string, id: string): number | undefine
   return noteBlocks(parseNotesFile(markdown)).find((block) => block.id === id)?.line;
 }
 
-export const readingsOf = ({ readings }: Session): ReadonlySet<string> => new Set(readings.map(({ id }) => id));
+/** Cached for the same reason as the notes. */
+const lastParsed = new WeakMap<Session, { readonly texts: NoteFileContents; readonly parsed: ParsedFiles }>();
+
+interface ParsedFiles extends NotesFile {
+  readonly anchors: AnchorsFile | undefined;
+}
+
+export function parseFiles({ markdown, anchors }: NoteFileContents, session: Session): ParsedFiles {
+  const last = lastParsed.get(session);
+  if (last?.texts.markdown === markdown && last.texts.anchors === anchors) return last.parsed;
+  const anchorsFile = parseAnchorsFile(anchors);
+  const file = parseNotesFile(markdown, { readings: readingsOf(session), anchors: anchorsFile });
+  lastParsed.set(session, { texts: { markdown, anchors }, parsed: { ...file, anchors: anchorsFile } });
+  return { ...file, anchors: anchorsFile };
+}
+
+const readingsOf = ({ readings }: Session): ReadonlySet<string> => new Set(readings.map(({ id }) => id));
 
 function changeResult(texts: NoteFileContents, session: Session, id: string): NoteChangeResult {
   const note = readNotes(texts.markdown, texts.anchors, session).notes.find((each) => each.id === id);
@@ -364,7 +421,10 @@ function inferTarget(
   session: Session,
 ): NoteTarget {
   const { point, section } = parseNoteHeading(block.heading);
-  const quote = block.quote === undefined ? undefined : { exact: block.quote, prefix: "", suffix: "", start: 0 };
+  const quote =
+    block.quote === undefined
+      ? undefined
+      : { exact: quotationWords(block.quote, undefined), prefix: "", suffix: "", start: 0 };
   const location = point !== undefined ? { point } : section !== undefined ? { section } : {};
   return { session: session.id, ...location, ...(quote ? { quote } : {}) };
 }

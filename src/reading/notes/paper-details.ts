@@ -2,31 +2,32 @@
 // page becomes a link, and notes give their page and colour. Only lines that we wrote, and that the user has left
 // alone, are changed. The anchors file records those lines.
 import { isObject, stringOrEmpty } from "../../base/json";
+import { hasPrivateMarks } from "../publishing/privacy";
 import type { Session } from "../session/session";
-import { parseAnchorsFile, serializeAnchorsFile } from "./anchors-file";
+import { anchorOf, type AnchorsFile, parseAnchorsFile, serializeAnchorsFile, withAnchors } from "./anchors-file";
 import { plainAttribution } from "./citation-block";
-import { type Properties, propertiesOf, withProperties } from "./front-matter";
+import { blockKeysOf, titleWith, withAnnotationsHeading } from "./edit-notes-file";
+import { type Properties, propertiesOf, withFileId, withProperties, withTagChange } from "./front-matter";
 import type { Note } from "./note";
-import { type NoteFileContents, readingsOf, readNotes, reasonNotToWrite } from "./notes";
+import { type NoteFileContents, parseFiles, readNotes, reasonNotToWrite } from "./notes";
 import { formatNoteLine } from "./note-line";
-import {
-  type NoteBlock,
-  noteBlocks,
-  parseNotesFile,
-  serializeNotesFile,
-  titleWith,
-  withAnnotationsHeading,
-} from "./notes-file";
+import { type NoteBlock, noteBlocks, type NotesFile, serializeNotesFile } from "./notes-file";
 import { parseNoteHeading, withPageAndColour } from "./notes-heading";
 import { linkLabel, paperLink, sourceName } from "./paper-link";
+import { copiedTags } from "./paper-tags";
 
-interface DetailsOptions {
+export interface DetailsOptions {
   /** The prefix of links to this extension. */
   readonly linkBase: string;
   /** The key of the main paper's BibTeX entry, if that is not its id. */
   readonly citekey?: string | undefined;
   /** The URL of the main paper's PDF. */
   readonly pdf?: string | undefined;
+  /** The id by which the file is found. */
+  readonly id?: string | undefined;
+  /** The paper's tags in the library and, if the reader has just changed them there, those that it showed before. */
+  readonly tags?: readonly string[] | undefined;
+  readonly formerTags?: readonly string[] | undefined;
 }
 
 const stringsIn = (value: unknown): Properties =>
@@ -40,7 +41,7 @@ const isReleasedHeading = ({ title, heading, id }: NoteBlock): boolean =>
 export function withPaperDetails(
   texts: NoteFileContents,
   session: Session,
-  { linkBase, citekey, pdf }: DetailsOptions,
+  { linkBase, citekey, pdf, id: fileId, tags, formerTags }: DetailsOptions,
 ): NoteFileContents {
   const anchors = parseAnchorsFile(texts.anchors);
   if (!anchors || texts.markdown === "" || reasonNotToWrite(texts, anchors) !== undefined) return texts;
@@ -62,7 +63,8 @@ export function withPaperDetails(
       .replace(/^>.*(?=\s*$(?![^]))/m, (line) => (line === plain ? linked : line))
       .replace(`— ${formerLabel}(`, () => `— ${linkLabel(source, citation.page)}(`);
   };
-  const file = parseNotesFile(texts.markdown, readingsOf(session));
+  const file = parseFiles(texts, session);
+  const completed = withAnchorsCompleted(anchors, file, notes);
   const describe = (block: NoteBlock, note: Note): NoteBlock => {
     const heading = withPageAndColour(block.heading, note);
     const title = isReleasedHeading(block)
@@ -79,9 +81,27 @@ export function withPaperDetails(
   const described = { ...file, parts };
   const [wasHeading, isHeading] = [file, described].map((each) => noteBlocks(each)[0]?.title.startsWith("#"));
   const markdown = serializeNotesFile(wasHeading && !isHeading ? withAnnotationsHeading(described) : described);
-  const { notes: entries, ...others } = anchors;
+  const written = stringsIn(anchors["properties"]);
+  const detailed = withProperties(markdown, written, properties, file.eol);
+  if (detailed === undefined) return { markdown, anchors: serializeAnchorsFile({ ...completed, id: fileId, sources }) };
+  const tagged = tags ? withTagChange(detailed, formerTags ?? copiedTags(anchors), tags, file.eol) : detailed;
+  const copied = tags && { tags: tags.length === 0 ? undefined : tags };
   return {
-    markdown: withProperties(markdown, stringsIn(anchors["properties"]), properties, file.eol),
-    anchors: serializeAnchorsFile({ ...others, properties, sources, notes: entries }),
+    markdown: fileId === undefined ? tagged : withFileId(tagged, fileId, file.eol),
+    anchors: serializeAnchorsFile({ ...completed, id: fileId, properties, ...copied, sources }),
   };
+}
+
+/** Gives an earlier release's anchors their note's extent and selected words, while the Markdown still shows them. */
+function withAnchorsCompleted(anchors: AnchorsFile, file: NotesFile, notes: ReadonlyMap<string, Note>): AnchorsFile {
+  const completed = noteBlocks(file).flatMap(({ id, doubtful }) => {
+    const anchor = anchorOf(anchors, id);
+    const note = notes.get(id);
+    if (!anchor || !note || anchor.ownBlocks !== undefined) return [];
+    const exact = note.citation?.quotation ?? "";
+    const lacksWords = anchor.cited?.exact === undefined && exact !== "" && !hasPrivateMarks(exact);
+    const cited = anchor.cited && lacksWords ? { exact, ...anchor.cited } : anchor.cited;
+    return { id, anchor: { ...anchor, cited, ownBlocks: doubtful === undefined ? blockKeysOf(note.body) : undefined } };
+  });
+  return completed.length === 0 ? anchors : withAnchors(anchors, completed);
 }

@@ -3,11 +3,14 @@ import { collapseWhitespace, ellipsise } from "../../base/text";
 import { shortAuthors, surnameOf } from "../page/citation";
 import type { Reading } from "../session/session";
 import { toBlockQuote } from "./citation-block";
-import { mainTitle } from "./front-matter";
 import type { Citation } from "./note";
+import { escapeQuotation } from "./quotation-text";
 
 const titleLengthMax = 40;
 const linkedWordsMax = 5;
+
+/** Returns the part of a title before its subtitle. */
+export const mainTitle = (title: string): string => title.split(/:\s/)[0] ?? title;
 
 /** Returns "Ongaro and Ousterhout 2014", or the start of the title if the authors are unknown. */
 export function sourceName({ authors, year, title }: Reading): string {
@@ -49,5 +52,5 @@ export function linkedQuotation(
     { reading: paper.id, page },
     session === paper.id ? { text } : { session, text },
   );
-  return `${toBlockQuote(`${quotation}\n\n— ${link}`, "\n")}\n`;
+  return `${toBlockQuote(`${escapeQuotation(quotation)}\n\n— ${link}`, "\n")}\n`;
 }

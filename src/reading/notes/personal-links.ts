@@ -5,7 +5,7 @@ import { safeDecodeUri } from "../page/anchor";
 type PersonalLink =
   /** `name` is empty for a link within the same file. `note` is the id that follows "#^". */
   | { readonly kind: "wiki"; readonly name: string; readonly note: string | undefined }
-  /** `path` is decoded, and relative to the notes file. */
+  /** `path` is decoded, and relative to the notes file or the vault. */
   | { readonly kind: "file"; readonly path: string }
   /** One of this extension's links to a passage of a paper or to a note. */
   | { readonly kind: "own" }
@@ -28,7 +28,7 @@ export function parsePersonalLink(href: string): PersonalLink | undefined {
   const scheme = /^([a-z][a-z\d+.-]*):\S+$/i.exec(href)?.[1]?.toLowerCase();
   if (scheme !== undefined) return refusedScheme.test(scheme) ? undefined : { kind: "application", scheme };
   const path = safeDecodeUri(href.replace(/[?#].*/, ""));
-  return /^(?![/\\]|www\.)[^:\p{Cc}]+$/u.test(path) ? { kind: "file", path } : undefined;
+  return /^(?!\/?\\|\/\/|www\.)[^:\p{Cc}]+$/u.test(path) ? { kind: "file", path } : undefined;
 }
 
 /** Returns the wiki links in a text. */

@@ -7,9 +7,8 @@ import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 import { isDashedHeading, opensWithTags, withParagraphsJoined } from "../publishing/private-blocks";
 import { isPrivateFile } from "../publishing/private-text";
 import type { Note } from "./note";
-import { type NotesFile, rawTextOf } from "./notes-file";
-
-type Part = NotesFile["parts"][number];
+import { splitLead } from "./note-line";
+import { type NotesFile, type Part, rawTextOf } from "./notes-file";
 
 /** What is open between two parts. */
 interface Scope {
@@ -21,16 +20,28 @@ interface Scope {
 
 /** Returns the scope before each part, and after the last. */
 function scopesOf({ parts }: NotesFile): readonly Scope[] {
+  const lastClosings = new Map(
+    [...commentMarks.keys()].map((mark) => [mark, parts.findLastIndex((part) => hasSpareClosing(part, mark))]),
+  );
   let scope: Scope = {};
-  return [scope, ...parts.map((part) => (scope = scopeAfter(part, scope)))];
+  const scopes = parts.map(
+    (part, at) => (scope = scopeAfter(part, scope, (mark) => (lastClosings.get(mark) ?? 0) > at)),
+  );
+  return [{}, ...scopes];
 }
 
-function scopeAfter(part: Part, before: Scope): Scope {
+/** Whether a part may close a comment that an earlier one has opened with this mark. */
+function hasSpareClosing(part: Part, opening: string): boolean {
+  const count = (mark: string): number => rawTextOf(part).split(mark).length - 1;
+  const closing = commentMarks.get(opening) ?? opening;
+  return closing === opening ? count(closing) % 2 === 1 : count(closing) > count(opening);
+}
+
+function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) => boolean): Scope {
   const raw = rawTextOf(part);
   if (!hasPrivateMarks(raw) && !before.comment && !(before.section && /[#=-]/.test(raw))) return before;
   // A note's first line is never a section's heading, even where an earlier release wrote it as one.
-  const title = part.kind === "note" ? part.title.replace(/^#+/, "") : "";
-  const own = part.kind === "note" ? `${title}\n${raw.slice(part.title.length)}` : raw;
+  const own = part.kind === "note" ? raw.replace(part.title, (title) => `${title.replace(/^#+/, "")}\n`) : raw;
   const lines = splitIntoLines(before.comment ? `${before.comment}\n${own}` : own);
   const text = lines.join("\n");
   const blocks = withParagraphsJoined(readIntendedBlocks(text), lines);
@@ -47,7 +58,11 @@ function scopeAfter(part: Part, before: Scope): Scope {
     const heading = lines.slice(block.start, last?.end).join("\n");
     if (hasPrivateTag(heading)) section ??= { level: block.level, raw: heading, isDashed };
   }
-  return { section, comment: unclosed?.opening };
+  if (!unclosed) return { section };
+  // A stray mark hides only the rest of its note. One on a line of its own at the very end is meant for what follows.
+  const isLastLine = text.slice(text.lastIndexOf("\n", unclosed.from) + 1).trim() === unclosed.opening;
+  const isStray = part.kind === "note" && !isLastLine && !isClosedBelow(unclosed.opening);
+  return { section, comment: isStray ? undefined : unclosed.opening };
 }
 
 interface Covers {
@@ -62,22 +77,38 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   const scopes = hasPrivateMarks(markdown) ? scopesOf(file) : [];
   const notes = new Map<string, Note["coveredBy"]>();
   let summary: Note["coveredBy"] = isFilePrivate ? "file" : undefined;
+  let isInPrivateItem = false;
   for (const [at, part] of parts.entries()) {
     const { section, comment } = scopes[at] ?? {};
     const above = parts[at - 1];
     const isBelowTag = above !== undefined && scopes.length > 0 && hasPrivateTag(rawTextOf(above));
+    const continuesItem: boolean = /^[ \t>]/.test(rawTextOf(part)) && (isBelowTag || isInPrivateItem);
+    isInPrivateItem = continuesItem || (part.kind === "note" && opensPrivately(part.opening, part.title));
     if (part.kind === "text") {
       if (comment) summary ??= "comment";
       // A heading ends a note, though its author may have meant to go on with it.
-      else if (above?.kind === "note" && isBelowTag) summary ??= "note above";
+      else if (above?.kind === "note" && (isBelowTag || continuesItem || section)) summary ??= "note above";
     } else if (notes.has(part.id)) continue;
     else if (isFilePrivate) notes.set(part.id, "file");
     else if (comment) notes.set(part.id, "comment");
-    // An indented note may be nested in a private list item.
-    else if (section || (isBelowTag && /^\s/.test(part.title))) notes.set(part.id, "section");
-    else notes.set(part.id, undefined);
+    else if (section || isInPrivateItem) notes.set(part.id, "section");
+    else notes.set(part.id, scopes.length > 0 && mayTagNoteAbove(parts[at + 1]) ? "text below" : undefined);
   }
   return { notes, summary };
+}
+
+/** Whether the list item or callout around a label is tagged. */
+const opensPrivately = (opening: string, label: string): boolean => hasPrivateTag(opening + splitLead(label).callout);
+
+/**
+ * Whether the text that directly follows a note has a tag that may be meant for the note too. A major section is apart,
+ * and a heading's tag is about what lies below it.
+ */
+function mayTagNoteAbove(part: Part | undefined): boolean {
+  if (part?.kind !== "text" || !hasPrivateTag(part.raw)) return false;
+  const [first] = readIntendedBlocks(part.raw);
+  if (first?.kind !== "heading" || isDashedHeading(first)) return true;
+  return first.level > 2 && !hasPrivateTag(first.text);
 }
 
 /**

@@ -3,16 +3,12 @@
 // stretch.
 import { getOrInsert } from "../../base/maps";
 import { collapseWhitespace } from "../../base/text";
+import { readIntendedBlocks } from "../markdown/block-model";
 import { frontMatterIn } from "./front-matter";
 import { trimBlankLines } from "./note-body";
-import {
-  annotationsHeadingAtEnd,
-  escapeProse,
-  parseNotesFile,
-  rawTextOf,
-  splitAtHeadings,
-  unescapeProse,
-} from "./notes-file";
+import { boundariesIn } from "./note-extent";
+import { escapeProse, unescapeProse } from "./note-text";
+import { annotationsHeading, type NotesFile, rawTextOf } from "./notes-file";
 
 /** A file is its head, followed by the text of each stretch and the note that ends it. */
 interface Layout {
@@ -24,8 +20,9 @@ interface Layout {
 
 const titlePattern = /^(?:[ \t]*\r?\n)*#[ \t].*\r?(?:\n|$)/;
 
-function layoutOf(markdown: string): Layout {
-  const { parts, eol } = parseNotesFile(markdown);
+const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
+
+function layoutOf({ parts, eol }: NotesFile): Layout {
   const stretches: { raw: string; note: string }[] = [];
   let raw = "";
   for (const part of parts) {
@@ -48,8 +45,8 @@ function layoutOf(markdown: string): Layout {
 const textOf = (raw: string): string => trimBlankLines(raw.replaceAll("\r\n", "\n"));
 
 /** Returns the summary's text, and the 0-based line on which it starts. */
-export function readSummary(markdown: string): { readonly text: string; readonly line: number } {
-  const { head, stretches } = layoutOf(markdown);
+export function readSummary(file: NotesFile): { readonly text: string; readonly line: number } {
+  const { head, stretches } = layoutOf(file);
   const first = stretches.findIndex(({ raw }) => raw.trim() !== "");
   const above = head + stretches.slice(0, Math.max(first, 0)).reduce((text, { raw, note }) => text + raw + note, "");
   const blank = /^\s*\n/.exec(stretches[first]?.raw ?? "")?.[0] ?? "";
@@ -58,10 +55,10 @@ export function readSummary(markdown: string): { readonly text: string; readonly
 }
 
 /** Replaces the summary. Stretches whose text is unchanged keep their bytes. `title` is for a file that lacks one. */
-export function withSummary(markdown: string, summary: string, title: string): string {
-  const { head, hasTitle, stretches, eol } = layoutOf(markdown);
+export function withSummary(file: NotesFile, summary: string, title: string): string {
+  const { head, hasTitle, stretches, eol } = layoutOf(file);
   const old = stretches.map(({ raw }) => textOf(raw));
-  const texts = distribute(splitAtHeadings(escapeProse(summary)), old);
+  const texts = distribute(sectionsOf(escapeProse(summary), old), old);
   const written = stretches.map(({ raw, note }, at) => {
     const text = texts[at] ?? "";
     if (text === old[at]) return raw + note;
@@ -76,8 +73,25 @@ export function withSummary(markdown: string, summary: string, title: string): s
 }
 
 /**
+ * Splits prose before each block that may follow a note without extending it: one that ends any note, or one that starts
+ * an `old` stretch. The first piece starts with neither, and may be empty.
+ */
+function sectionsOf(prose: string, old: readonly string[]): readonly string[] {
+  const lines = prose.split("\n");
+  const firstLines = new Set(old.slice(1).map((text) => text.split("\n", 1)[0]));
+  const openings = readIntendedBlocks(prose).flatMap(({ start }) => (firstLines.has(lines[start]) ? start : []));
+  const starts = [...new Set([...boundariesIn(lines).map(({ line }) => line), ...openings])].toSorted((a, b) => a - b);
+  return [0, ...starts].map((start, at) =>
+    lines
+      .slice(start, starts[at])
+      .map((line) => `${line}\n`)
+      .join(""),
+  );
+}
+
+/**
  * Assigns the sections to the stretches, in order, so that as much text as possible stays where it was. A new section
- * joins the one before it. Only the first stretch can take text without a heading, which would otherwise extend a note.
+ * joins the one before it. Only the first stretch can take the leading text, which would otherwise extend a note.
  */
 function distribute([lead = "", ...sections]: readonly string[], old: readonly string[]): readonly string[] {
   const places = old.flatMap((text, at) => (at === 0 || text !== "" ? at : []));

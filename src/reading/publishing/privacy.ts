@@ -14,9 +14,13 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 
 /**
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
- * does the mark of a callout, "[!private]".
+ * does any level of a nested tag, as in "#work/private", and the mark of a callout, "[!private]".
  */
-export const hasPrivateTag = (text: string): boolean => /#private(?![a-z\d])|\[!private[\]|]/i.test(text);
+const privateTag = /#(?:[\p{L}\p{M}\p{N}_/-]*\/)?private(?![a-z\d])|\[!private[\]|]/iu;
+
+export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
+
+export const withoutPrivateTags = (text: string): string => text.split(privateTag).join("");
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>
@@ -61,7 +65,7 @@ export const isPrivateNote = (note: NoteText): boolean => privacyOf(note) !== un
 /** Whether the reader has marked a note as private, as opposed to its being withheld out of caution. */
 export function isMarkedPrivate(note: NoteText): boolean {
   const cause = privacyOf(note);
-  return cause !== undefined && cause !== "passage" && cause !== "note above";
+  return cause !== undefined && !["passage", "note above", "text below"].includes(cause);
 }
 
 /** Tags a note that is private only because of its place in a file, so that it stays private in another place. */

@@ -13,7 +13,7 @@ import {
   withoutRanges,
   withoutSyntaxComments,
 } from "./comments";
-import { hasPrivateTag, newPrivateLineTest, type Public } from "./privacy";
+import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
 import { coveredRanges, opensWithTags, pointComment, withParagraphsJoined } from "./private-blocks";
 
 export interface AlsoWithheld {
@@ -96,7 +96,7 @@ function markedLines(
   blocks: readonly Block[],
   { isTagged, minutes = false, points = [] }: Rules,
 ): ReadonlySet<number> {
-  const questions = new Set(points.map(({ text }) => lettersAndDigits(text.replaceAll(/#private/gi, ""))));
+  const questions = new Set(points.map(({ text }) => lettersAndDigits(withoutPrivateTags(text))));
   const isWithheldTitle = (title: string): boolean =>
     (minutes && isMinutesTitle(title)) || questions.has(lettersAndDigits(title));
   const opensWithheldPart = (block: Block): boolean => {

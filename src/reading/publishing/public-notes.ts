@@ -48,16 +48,18 @@ function withoutWithheldContext(note: Note, isWithheld: WithheldTest): Note {
 function withoutNoteComments(note: Note): Note {
   const { body, citation, target } = note;
   const { quote } = target;
-  const texts = [body, citation?.quotation ?? "", quote?.exact ?? ""];
+  const around = citation?.around;
+  const texts = [body, citation?.quotation ?? "", around?.printed ?? "", quote?.exact ?? ""];
   if (texts.every((text) => withoutComments(text) === text)) return note;
   const strip = (text: string): string =>
     withoutComments(text)
       .replace(/^\s*\n/, "")
       .trimEnd();
+  const printed = around?.printed !== undefined && { around: { ...around, printed: strip(around.printed) } };
   return {
     ...note,
     body: strip(body),
-    ...(citation && { citation: { ...citation, quotation: strip(citation.quotation) } }),
+    ...(citation && { citation: { ...citation, ...printed, quotation: strip(citation.quotation) } }),
     ...(quote && { target: { ...target, quote: { ...quote, exact: strip(quote.exact) } } }),
   };
 }

@@ -21,7 +21,7 @@ const findPair = (map: unknown, name: unknown): Pair | undefined =>
   isMap(map) ? map.items.find(({ key }) => isScalar(key) && key.value === name) : undefined;
 
 /** Replaces the lines of a top-level field, which are empty if it is missing. Throws if the YAML is invalid. */
-function replaceLines(text: string, field: string, replace: TextEdit): string {
+export function replaceLines(text: string, field: string, replace: TextEdit): string {
   const { opening, yaml = "" } = findFrontMatter(text) ?? {};
   const { contents, errors } = parse(yaml);
   const pair = findPair(contents, field);

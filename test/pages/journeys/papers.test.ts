@@ -149,7 +149,7 @@ test("a paper is shared with consent, its draft opens with the reader's notes an
   await window.run("idsrg.readPdf", uriOf(`${folder}/preprint.pdf`));
   const { page } = window;
   await highlight(workspace, page, "We believe");
-  expect(read(`${home}/pdfs/preprint.md`)).toContain("We believe");
+  expect(read(`${home}/pdfs/Ferry.md`)).toContain("We believe");
 
   await page.getByRole("tab", { name: "About" }).click();
   const draft = async (): Promise<void> => {

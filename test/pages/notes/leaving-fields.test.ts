@@ -116,7 +116,7 @@ test("notes on a passage and on a section are saved when the reader moves on, an
   });
 
   const list = window.page.getByRole("tabpanel", { name: "Notes" });
-  const file = (): string => editor.disk.textsUnder(home)["pdfs/words.md"] ?? "";
+  const file = (): string => editor.disk.textsUnder(home)["pdfs/A Spelling Alphabet.md"] ?? "";
   await step("the summary completes a link, and is saved above the notes", async () => {
     const { page } = window;
     await page.getByRole("tab", { name: "Notes" }).or(page.getByTitle("My summary and notes")).click();

@@ -45,6 +45,8 @@ function memoryNotes() {
       if (change.kind === "delete") stored.get(entry)!.delete(change.id);
       return stored.get(entry)!.get(changedNoteId(change));
     },
+    reportTroubles: async () => {},
+    pictureFolderOf: () => expect.unreachable(),
     addAll: () => expect.unreachable(),
     locate: () => expect.unreachable(),
   };

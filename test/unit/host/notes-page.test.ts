@@ -34,7 +34,7 @@ async function start(files: Record<string, string> = {}) {
   await paper.add({ ...highlight("n-tide", "tides", "the tide turns"), colour: "green" });
   const commands: unknown[][] = [];
   world.runCommand = (...call) => void commands.push(call.map(String));
-  const path = `${home}/pdfs/tides.md`;
+  const path = `${home}/pdfs/Tides.md`;
   const read = (): string => machine.disk.textsUnder("")[path.slice(1)] ?? "";
   const edit = async (change: (text: string) => string): Promise<void> => {
     machine.disk.put(path, change(read()));
@@ -100,7 +100,13 @@ describe("the paper's details", () => {
   it("are front matter, and each quotation has its page, its colour and a link to its passage", async () => {
     const { services, read } = await start();
     const citekey = "keepertides";
-    expect(properties(read())).toEqual({ ...tides, pdf: "file:///in/tides.pdf", citekey, aliases: ["Tides", citekey] });
+    expect(properties(read())).toEqual({
+      ...tides,
+      pdf: "file:///in/tides.pdf",
+      citekey,
+      aliases: ["Tides", citekey],
+      idsrg: "pdfs/tides",
+    });
     const [, link = ""] = /^> — \[Keeper and Pilot, p\. 1\]\((.*)\)$/m.exec(read()) ?? [];
     expect(read()).toContain("**Highlight** on p. 1 (green) ^n-tide\n");
     const open = vi.spyOn(services.papers, "open").mockResolvedValue();
@@ -122,7 +128,7 @@ describe("the paper's details", () => {
     await edit((text) => text.replace(/^title: .*/m, "title: Mine\ntags: [sea]").replace(/^aliases.*\n/m, ""));
     await paper.call("saveDetails", { reading: "tides", details: { ...tides, authors: ["D. Mate"], year: 2031 } });
     const details = { authors: ["D. Mate"], year: 2031, pdf: "file:///in/tides.pdf", citekey: "mate2031tides" };
-    expect(properties(read())).toEqual({ title: "Mine", tags: ["sea"], ...details });
+    expect(properties(read())).toEqual({ title: "Mine", tags: ["sea"], idsrg: "pdfs/tides", ...details });
     expect(read()).toContain("> — [Mate 2031, p. 1](");
   });
 
@@ -207,10 +213,10 @@ describe("a link in the reader's note", () => {
     const { paper, lamps, change } = await start({ [`${home}/lamp oil.md`]: "Mine" });
     const { choices } = await paper.call("completeLink", { query: "lamp" });
     const links = choices.map(({ link }) => link);
-    expect(links).toEqual(["[[lamps|Lamps at Dusk]]", "[[lamp oil]]", "[[lamps#^n-lamp|the lamp is lit]]"]);
+    expect(links).toEqual(["[[Lamps at Dusk]]", "[[lamp oil]]", "[[Lamps at Dusk#^n-lamp|the lamp is lit]]"]);
     expect((await lamps.call("aboutNotes", {})).linkedFrom).toEqual([]);
     await change({ kind: "add", note: { ...summary, body: `Unlike ${links[0]}.` } });
-    expect((await lamps.call("aboutNotes", {})).linkedFrom).toMatchObject([{ link: "[[tides|Tides]]" }]);
+    expect((await lamps.call("aboutNotes", {})).linkedFrom).toMatchObject([{ link: "[[Tides]]" }]);
   });
 
   it("names a PDF in the open folder before it is opened, and still leads to it afterwards", async () => {
@@ -224,16 +230,16 @@ describe("a link in the reader's note", () => {
     expect(commands).toMatchObject([
       ["vscode.openWith", expect.stringContaining("Buoys.pdf"), "idsrg.paper", expect.anything()],
     ]);
-    expect([await offered(""), await offered("buoy")]).toEqual([["[[lamps|Lamps at Dusk]]"], [link]]);
+    expect([await offered(""), await offered("buoy")]).toEqual([["[[Lamps at Dusk]]"], ["[[Moorings]]"]]);
     await change({ kind: "add", note: { ...summary, body: link } });
     const buoys = await openPdf(services, "/in/old/2019 Buoys.pdf", { title: "Moorings", authors: ["E. Diver"] });
     await pause(10_000);
-    expect(await offered("moor")).toEqual(["[[paper-2019-buoys|Moorings]]"]);
+    expect(await offered("moor")).toEqual(["[[Moorings]]"]);
     const open = vi.spyOn(services.sessions, "open").mockReturnValue();
     await follow(link);
     expect(open.mock.calls.map(([{ session }]) => session.title)).toEqual(["Moorings"]);
     expect(await buoys.call("aboutNotes", {})).toMatchObject({
-      place: { path: `${home}/pdfs/paper-2019-buoys.md` },
+      place: { path: `${home}/pdfs/Moorings.md` },
       linkedFrom: [{ label: "Tides" }],
     });
   });

@@ -1,6 +1,6 @@
 // The notes folder setting may come from an untrusted workspace, so it must never escape the workspace folder.
 import { describe, expect, it } from "vitest";
-import { parseHomeFolder, parseNotesFolder, orphanedNoteStems } from "../../../src/host/library/notes-path";
+import { parseHomeFolder, parseNotesFolder, isNamedAfter } from "../../../src/host/library/notes-path";
 
 describe("parseNotesFolder", () => {
   it.each([
@@ -31,18 +31,9 @@ describe("parseNotesFolder", () => {
     expect(parseNotesFolder("a\0b")).toEqual(["notes"]));
 });
 
-describe("orphanedNoteStems", () => {
-  it("lists any author's notes files that match no session of the season", () => {
-    const names = [
-      "1-logs.md",
-      "1-logs.anchors.json",
-      "1-logs.grace.anchors.json",
-      "1-old-logs.anchors.json",
-      "1-old-logs.grace.anchors.json",
-      "mine.md",
-    ];
-    expect(orphanedNoteStems(names, ["1-logs.md", "2-clocks.md"])).toEqual(["1-old-logs", "1-old-logs.grace"]);
-  });
+it("an anchors file is named after a session with or without a member's name", () => {
+  const names = ["1-logs", "1-logs.grace", "1-old-logs", "1-logs.a.b"].map((stem) => `${stem}.anchors.json`);
+  expect(names.map((name) => isNamedAfter(name, "1-logs"))).toEqual([true, true, false, false]);
 });
 
 describe("the personal notes folder", () => {

@@ -70,7 +70,7 @@ describe("a viewed PDF", () => {
     expect([writesOutsideStorage(), await myPapers(services)]).toEqual([[], []]);
     expect(world.context["idsrg.viewedPaperInFront"]).toBe(true);
     await page.add(highlight("n-1", page.reading, "the salary"));
-    expect(filesWith("the salary")).toEqual([`${home}/pdfs/offer.md`]);
+    expect(filesWith("the salary")).toEqual([`${home}/pdfs/${details.title}.md`]);
 
     const later = await machine.open();
     expect(await myPapers(later)).toEqual([details.title]);
@@ -159,13 +159,17 @@ describe("a viewed PDF", () => {
     const page = await openPdf(later, "/club/b.pdf", details);
     await page.add(highlight("n-2", page.reading, "afterwards"));
     expect(machine.disk.textsUnder("/club/notes")).toEqual(before);
-    expect([page.notes.length, filesWith("afterwards")]).toEqual([1, [`${home}/pdfs/a.md`]]);
+    expect([page.notes.length, filesWith("afterwards")]).toEqual([1, [`${home}/pdfs/${details.title}.md`]]);
     expect(later.paperProgress.pathIn((await later.library.standalone())[0]!).done).toEqual(["read:a/1"]);
   });
 });
 
 describe("a new note", () => {
-  const personal = [`${home}/spring (club)/1-boats.md`, `${home}/classics/1-raft.md`, `${home}/pdfs/offer.md`];
+  const personal = [
+    `${home}/spring (club)/1-boats.md`,
+    `${home}/classics/1-raft.md`,
+    `${home}/pdfs/${details.title}.md`,
+  ];
   const [, guide, pdf] = personal;
   const earlier = { "/club/notes/spring/1-boats.md": "## Note ^n-a\n\nOld\n", "/club/notes/classics/1-raft.md": "Old" };
 

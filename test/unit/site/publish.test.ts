@@ -38,6 +38,25 @@ function project() {
 }
 
 describe("publishing a season", () => {
+  it("takes no note from a renamed file or a copy, and none that is private in a copy", async () => {
+    const site = project();
+    site.write("sessions/spring/season.md", seasonText("publish: [notes]\n"));
+    const file = (id: string, ...notes: string[]): string =>
+      `---\nidsrg: ${id}\n---\n\n${notes.map((body, at) => `**Note** ^n-${id.length}x${at}\n\n${body}\n`).join("\n")}`;
+    const notes = {
+      "2-clocks.ada.md": file("spring/clocks/ada", "SECRETSHARED", "SECRETTAGGED"),
+      "2-clocks.ada (conflicted copy 2027-01-05).md": file("spring/clocks/ada", "SECRETCOPY", "SECRETTAGGED #private"),
+      "2-clocks.ada-LAPTOP.md": file("spring/clocks/ada", "SECRETLAPTOP"),
+      "2-clocks.sync-conflict-20270105-101500-ABCDEFG.md": "**Note** ^n-1\n\nSECRETSYNCED\n",
+      "2-clocks.md": file("spring (club)/clocks", "SECRETPERSONAL"),
+      "Clocks.md": file("spring/clocks", "SECRETRENAMED"),
+    };
+    for (const [name, text] of Object.entries(notes)) site.write(`notes/spring/${name}`, text);
+    const published = await site.publish();
+    expect(site.secrets().filter((word) => word !== "SECRETMINUTES")).toEqual(["SECRETSHARED"]);
+    expect(published.withheld.join().match(/a renamed file or a copy/g)).toHaveLength(5);
+  });
+
   it("withholds private material until season.md opts in, and removes it again", async () => {
     const site = project();
     const source = readFileSync(join(site.season, "2-clocks.md"), "utf8");
@@ -156,7 +175,7 @@ describe("publishing a season", () => {
   it("says whose notes an unclosed comment hides", async () => {
     const site = project();
     site.write("sessions/spring/season.md", seasonText("publish: [notes]\n"));
-    site.write("notes/spring/2-clocks.md", "**Note** ^n-aaaaaaaaa1\n\n100%% sure\n\n**Note** ^n-aaaaaaaaa2\n\nb\n");
+    site.write("notes/spring/2-clocks.md", "**Note** ^n-aaaaaaaaa1\n\na\n\n%%\n\n**Note** ^n-aaaaaaaaa2\n\nb\n");
     expect((await site.prepare()).withheld.join()).toMatch(/1 note on session 2 \(The organiser\).*opens a comment/);
   });
 

@@ -14,7 +14,6 @@ import type { GatheredNotes } from "../../notes/gathered-notes";
 import { LinkTargets } from "../../notes/link-targets";
 import type { NoteStore } from "../../notes/note-store";
 import { executeCommand } from "../../platform/commands";
-import { statIfExists } from "../../platform/files";
 import { openInApplication } from "../../platform/open-external";
 import { viewTypes } from "../../platform/view-types";
 
@@ -45,11 +44,12 @@ export function noteLinkHandlers(
   });
   const homeOfPaper = async (reading: string) =>
     homeOf({ entry: entry(), reading }, allSessions(await library.annotatable()));
-  const followWikiLink = async (name: string, note: string | undefined): Promise<unknown> => {
+  const atPath = async (path: string, from: string) => targets.atPath(path, (await shown.locate(entry(), from))?.uri);
+  const followWikiLink = async (name: string, note: string | undefined, from: string): Promise<unknown> => {
     if (note !== undefined) return executeCommand("openLink", `${linkBase}/note?id=${note}`);
     const session = name === "" ? entry() : await targets.session(name);
-    const file = session ? undefined : await targets.file(name);
-    if (file) return openBeside(file);
+    const found = session ? undefined : await atPath(name, from);
+    if (found) return found.session ? papers.reveal(found.session) : openBeside(found.file);
     // The reader's own PDF comes before a guide of the same name.
     const pdf = name !== "" && (!session || session.origin === "built-in") ? await targets.pdf(name) : undefined;
     if (pdf) return vscode.commands.executeCommand("vscode.openWith", pdf, viewTypes.paper, { preview: false });
@@ -57,16 +57,15 @@ export function noteLinkHandlers(
     return papers.reveal(session);
   };
   const followPath = async (path: string, from: string): Promise<unknown> => {
-    const source = (await shown.locate(entry(), from))?.uri;
-    for (const file of source ? [path, `${path}.md`].map((each) => vscode.Uri.joinPath(source, "..", each)) : [])
-      if (((await statIfExists(file))?.type ?? 0) & vscode.FileType.File) return openBeside(file);
-    throw new Error(vscode.l10n.t("There is no file “{0}”. The path starts in the notes file's folder.", path));
+    const found = await atPath(path, from);
+    if (found) return openBeside(found.file);
+    throw new Error(vscode.l10n.t("There is no file “{0}” beside the notes file or in your notes folder.", path));
   };
   const follow = (href: string, from: string): Thenable<unknown> => {
     const link = parsePersonalLink(href);
     switch (link?.kind) {
       case "wiki":
-        return followWikiLink(link.name, link.note);
+        return followWikiLink(link.name, link.note, from);
       case "file":
         return followPath(link.path, from);
       case "own":
@@ -78,8 +77,12 @@ export function noteLinkHandlers(
     }
   };
   const describePlace = async (): Promise<{ folder: string; path: string }> => {
-    const { markdown } = notes.destinationOf((await homeOfPaper(entry().session.id)).entry);
-    return { folder: vscode.Uri.joinPath(markdown, "..", "..").fsPath, path: markdown.fsPath };
+    const { entry: home } = await homeOfPaper(entry().session.id);
+    const { markdown } = notes.destinationOf(home);
+    return {
+      folder: vscode.Uri.joinPath(library.noteFolders.foldersOf(home)[0].uri, "..").fsPath,
+      path: markdown.fsPath,
+    };
   };
   return {
     followNoteLink: async ({ href, from }) => void (await follow(href, from)),

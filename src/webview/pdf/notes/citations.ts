@@ -4,7 +4,7 @@ import { areaAt, type NoteLocation, onPage, pageAt } from "../../notes/note-loca
 
 /** `page` is the 1-based page that the citation names. */
 export const citedLocation = (citation: Citation, page: number): NoteLocation =>
-  citation.quotation.trim() === ""
+  citation.area || citation.quotation.trim() === ""
     ? onPage(page, citation.area)
     : { kind: "passage", page, quote: citedQuote(citation) };
 

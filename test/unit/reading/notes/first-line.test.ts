@@ -53,7 +53,7 @@ describe("a first line that keeps its id", () => {
     expect(read(texts(deleteNote(file, session, first)))).toMatchObject([question]);
     const ticked = texts(editNote(file, session, { id: second, done: true, at }));
     expect(read(ticked)).toMatchObject([{ body: "A" }, { ...question, done: true }]);
-    expect(ticked.markdown).toMatch(/^- \[x\] [^[\d-]+ \^n-q2w3e4r5t6$/m);
+    expect(ticked.markdown).toMatch(/^\s*(-|1\.) \[x\] [^[\d-]+ \^n-q2w3e4r5t6$/m);
   });
 
   it("still starts its note when words are typed after the id, and keeps them", () => {

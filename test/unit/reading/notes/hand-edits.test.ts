@@ -1,7 +1,7 @@
 // Notes files that users or formatters have edited: a quotation from a paper stays a citation, and text that was
 // typed beside it becomes part of the note.
 import { describe, expect, it } from "vitest";
-import { sessionIdInAnchors } from "../../../../src/reading/notes/anchors-file";
+import { parseAnchorsFile, sessionIdInAnchors } from "../../../../src/reading/notes/anchors-file";
 import type { Note } from "../../../../src/reading/notes/note";
 import {
   addNote,
@@ -97,7 +97,7 @@ describe("citations in a notes file", () => {
   });
 
   it("reports a missing attribution on its line when the anchors come from an earlier release", () => {
-    const older = written.anchors.replace(/\s+"source": "one",/, "").replace(/,\s+"page": "2"/, "");
+    const older = written.anchors.replace(/"source":"one","exact":"[^"]*",/, "").replace(',"page":"2"', "");
     const { problems } = readNotes(file(words), older, session);
     expect(problems).toMatchObject([{ line: 2, message: expect.stringContaining("no longer names its paper") }]);
   });
@@ -132,12 +132,14 @@ it("readNotes prefers the quotation in the Markdown to an outdated anchor, but t
   const before = texts(addNote({ markdown: "", anchors: "" }, session, note));
   const to = { session: "s9", quote: quote("the next keeper finds a dark tower") };
   const { markdown } = texts(editNote(before, session, { id: note.id, at, target: to }));
-  expect(read(markdown, before.anchors)?.target.quote).toEqual({
+  const guide = { ...session, body: `At dusk *${to.quote.exact}*.` };
+  expect(readNotes(markdown, before.anchors, guide).notes[0]?.target.quote).toEqual({
     exact: to.quote.exact,
     prefix: "",
     suffix: "",
     start: 0,
   });
+  expect(read(markdown, before.anchors)?.target, "words that the guide lacks are an edit").toEqual(target);
   const wrapped = before.markdown.replace("長い文", "長\n> い文").replace("the lamp", "the \\*lamp");
   expect(read(wrapped, before.anchors)?.target).toEqual(target);
 });
@@ -206,7 +208,7 @@ it("a note on a retired point keeps that point's question as its passage", () =>
   const { markdown, anchors } = texts(addNote({ markdown: "", anchors: "" }, session, note));
   const retired = parse(sessionText({ retired: "[{ id: s9.first.1, text: Was it? }]" }, "")).session;
   expect(readNotes(markdown, anchors, retired).notes[0]?.target.quote).toMatchObject({ exact: "Was it?", gone: true });
-  expect([sessionIdInAnchors(anchors), sessionIdInAnchors("")]).toEqual(["s9", undefined]);
+  expect([anchors, ""].map((text) => sessionIdInAnchors(parseAnchorsFile(text)!))).toEqual(["s9", undefined]);
 });
 
 it.each(["", "\n", "\n\n"])("a new note follows one blank line in a file that ends in %j", (ending) => {

@@ -173,6 +173,29 @@ describe("notes in a shared repository", () => {
     expect(bodies(edit(chosen, "n-c", "Third again.")).at(-1)).toBe("Third again.");
   });
 
+  it.each([5, 30, 95])(
+    "has valid anchors for every note if both sides of a conflict at offset %i are kept",
+    (start) => {
+      const { of } = merge(
+        { n: base },
+        { n: add(base, "n-m", start, "Mine.") },
+        { n: add(base, "n-t", start + 1, "Theirs.") },
+      );
+      const keepBoth = (text: string): string => text.replaceAll(/^(?:<{7}|={7}|>{7}).*\n/gm, "");
+      const { markdown, anchors } = of("n");
+      expect(Object.keys((JSON.parse(keepBoth(anchors)) as { notes: object }).notes)).toEqual(
+        expect.arrayContaining(["n-m", "n-t"]),
+      );
+      // A vault's editor does not show the anchors, so their markers may stay.
+      for (const text of [keepBoth(anchors), anchors]) {
+        const saved = edit({ markdown: keepBoth(markdown), anchors: text }, "n-a", "First again.");
+        const added = readNotes(saved.markdown, saved.anchors, session).notes.filter(({ id }) => /m|t/.test(id));
+        expect(added).toMatchObject(["Mine.", "Theirs."].map((body, row) => ({ body, target: passage(start + row) })));
+        expect(saved.anchors).not.toContain("<<<");
+      }
+    },
+  );
+
   it("ignores conflict markers inside a code block", () => {
     const shown = edit(base, "n-b", "```\n<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n```");
     expect(readNotes(shown.markdown, shown.anchors, session).problems).toEqual([]);

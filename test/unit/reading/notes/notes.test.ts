@@ -204,9 +204,11 @@ describe("note targets", () => {
             ],
           },
           motivation: "commenting",
+          ownBlocks: [],
           created: at,
           modified: at,
         },
+        end: null,
       },
     });
     const foreign = {

@@ -1,6 +1,7 @@
 // What makes a note private when its file is read, and the edits that must not change that.
 import { expect, it } from "vitest";
 import { changeSummary, deleteNote, editNote, readNotes, summaryIn } from "../../../../src/reading/notes/notes";
+import { parseNotesFile } from "../../../../src/reading/notes/notes-file";
 import { readSummary, withSummary } from "../../../../src/reading/notes/summary";
 import { privacyOf } from "../../../../src/reading/publishing/privacy";
 import { parse, sessionText } from "../session/session-text";
@@ -18,7 +19,7 @@ function afterDeleting(markdown: string, id: string): string {
 
 it.each([
   ["@1|a|## x #private|@2|b|## y|@3|c", [undefined, "section", undefined]],
-  ["@1|a|### x #private|@2|b|### y|@3|c", ["tag", "section", undefined]],
+  ["@1|a|### x #private|@2|b|### y|@3|c", [undefined, "section", undefined]],
   ["## x|#private|@1|a|```\n## y\n```|@2|b", ["section", "section"]],
   ["## x #private|## Note ^n-1|a", ["section"]],
   ["## Note #private ^n-1|a|@2|b", ["tag", undefined]],
@@ -71,6 +72,6 @@ it("saving such a note adds no fence", () => {
 });
 
 it("the heading of the notes is no summary once the last of them has been deleted by hand", () => {
-  expect(readSummary(file("# T|## Annotations")).text).toBe("");
-  expect(withSummary(file("# T|## Annotations"), "a", "T")).toBe(file("# T|a|## Annotations"));
+  expect(readSummary(parseNotesFile(file("# T|## Annotations"))).text).toBe("");
+  expect(withSummary(parseNotesFile(file("# T|## Annotations")), "a", "T")).toBe(file("# T|a|## Annotations"));
 });

@@ -8,11 +8,9 @@ import {
   noteBlocks,
   parseNotesFile,
   rawTextOf,
-  withBody,
-  withNotes,
-  withoutNote,
   serializeNotesFile,
 } from "../../../../src/reading/notes/notes-file";
+import { withBody, withNotes, withoutNote } from "../../../../src/reading/notes/edit-notes-file";
 import { renderPage } from "../../../../src/reading/page/page";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { known } from "../session/known-labs";
@@ -161,12 +159,10 @@ describe("arbitrary text", () => {
           fc.pre(!text.includes("^n-new"));
           const note = { id: "n-new", kind: "note", done: false, target: { session: "s1" }, body } as const;
           const added = parseNotesFile(
-            serializeNotesFile(
-              withNotes(
-                parseNotesFile(text),
-                [{ note: { ...note, label: "Is it [any] good?" }, before: undefined }],
-                "Notes",
-              ),
+            withNotes(
+              parseNotesFile(text),
+              [{ note: { ...note, label: "Is it [any] good?" }, before: undefined }],
+              "Notes",
             ),
           );
           const block = noteBlocks(added).at(-1);

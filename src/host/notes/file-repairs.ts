@@ -1,0 +1,100 @@
+// Mends a session's notes when their file has gone missing or has a second copy. No repair deletes a file.
+import * as vscode from "vscode";
+import { mergeMissingAnchors, parseAnchorsFile, serializeAnchorsFile } from "../../reading/notes/anchors-file";
+import { fileIdIn, formatFileId } from "../../reading/notes/file-identity";
+import { tagsInProperties, withFileId, withTagChange } from "../../reading/notes/front-matter";
+import { changesFromCopy } from "../../reading/notes/merge-copy";
+import type { Note } from "../../reading/notes/note";
+import type { NoteChange } from "../../reading/notes/note-change";
+import { readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
+import { parseNotesFile } from "../../reading/notes/notes-file";
+import type { SessionEntry } from "../library/catalogue";
+import type { NoteFiles } from "../library/note-locations";
+import type { FileCache } from "../platform/file-cache";
+import { baseName, exists } from "../platform/files";
+import { passGate } from "../platform/group-gate";
+import { SharedTextFiles } from "../platform/shared-text-file";
+import type { FileCopy, MissingFile, NoteIndex } from "./note-index";
+
+export interface RepairedStore extends Pick<NoteIndex, "filesOf" | "isSearched" | "search" | "troublesOf"> {
+  addTo(entry: SessionEntry, files: NoteFiles, notes: readonly Note[]): Promise<void>;
+  change(entry: SessionEntry, files: NoteFiles, change: NoteChange): Promise<unknown>;
+  updateDetails(entry: SessionEntry): Promise<void>;
+}
+
+/** The hidden folder, in a notes folder, that keeps the copies that have been merged. */
+const mergedFolder = ".merged";
+
+export class FileRepairs {
+  readonly #store: RepairedStore;
+  readonly #files: FileCache;
+  readonly #disk = new SharedTextFiles();
+
+  constructor(store: RepairedStore, files: FileCache) {
+    this.#store = store;
+    this.#files = files;
+  }
+
+  /** Makes a file the one that is missing. It is moved back if it lies where it would not be found. */
+  async adopt({ session }: SessionEntry, { files, folder }: MissingFile, chosen: vscode.Uri): Promise<void> {
+    const content = await this.#disk.read(chosen);
+    if ((fileIdIn(content)?.session ?? session.id) !== session.id)
+      throw new Error(vscode.l10n.t("“{0}” holds your notes on another paper or session.", baseName(chosen)));
+    const file = this.#store.isSearched(folder, chosen) ? chosen : files.markdown;
+    if (file !== chosen) {
+      await passGate(file, { content });
+      await vscode.workspace.fs.rename(chosen, file, { overwrite: (await this.#disk.read(file)) === "" });
+    }
+    const id = formatFileId(files.id);
+    await this.#files.change(file, (text) => withFileId(text, id, parseNotesFile(text).eol));
+    await this.#changeAnchors(files, { id });
+    await this.#store.search(folder);
+  }
+
+  /** The anchors stay, so the notes have their marks if the missing file returns. */
+  async startAfresh(entry: SessionEntry, { files, folder }: MissingFile): Promise<void> {
+    await this.#changeAnchors(files, { properties: undefined, tags: undefined });
+    await this.#files.change(files.markdown, (text) => text || `# ${titleOf(entry.session)}\n`);
+    await this.#store.search(folder);
+    await this.#store.updateDetails(entry);
+  }
+
+  /** Gives the original whatever its copy holds, and then moves the copy out of sight. Returns where to. */
+  async mergeCopy(entry: SessionEntry, { file, anchors, original, folder }: FileCopy): Promise<vscode.Uri> {
+    const { session } = entry;
+    const markdown = /\.md$/i.test(file.path) ? await this.#disk.read(file) : "";
+    const anchorTexts = await Promise.all([...anchors, original.anchors].map((uri) => this.#disk.read(uri)));
+    const refusal = anchorTexts.map((text) => reasonNotToWrite({ markdown, anchors: text })).find(Boolean);
+    if (refusal !== undefined) throw new Error(refusal);
+    const texts = { markdown, anchors: anchorTexts.reduce((merged, text) => mergeMissingAnchors(merged, text)) };
+    await this.#files.change(original.anchors, (text) => mergeMissingAnchors(text, texts.anchors));
+    const copies = [summaryIn(texts, session, "") ?? [], readNotes(markdown, texts.anchors, session).notes].flat();
+    const isOriginal = (files: NoteFiles): boolean => String(files.markdown) === String(original.markdown);
+    const { added, edits } = changesFromCopy((await this.#store.filesOf(entry)).find(isOriginal)?.notes ?? [], copies);
+    await this.#store.addTo(entry, original, added);
+    for (const { original: note, fields } of edits) {
+      // An earlier edit may have moved the note to the personal folder.
+      const holders = (await this.#store.filesOf(entry)).filter(({ notes }) => notes.some(({ id }) => id === note.id));
+      const files = holders.find(isOriginal) ?? holders[0] ?? original;
+      await this.#store.change(entry, files, { kind: "edit", id: note.id, fields, base: note });
+    }
+    const tags = tagsInProperties(markdown);
+    await this.#files.change(original.markdown, (text) => withTagChange(text, [], tags, parseNotesFile(text).eol));
+    const target = vscode.Uri.joinPath(folder.uri, "..", mergedFolder, new Date().toISOString().replaceAll(":", "."));
+    // Another copy may need the same anchors.
+    const others = (await this.#store.troublesOf(entry)).copies.filter((copy) => String(copy.file) !== String(file));
+    const needed = new Set(others.flatMap((copy) => copy.anchors.map(String)));
+    for (const uri of [file, ...anchors.filter((each) => !needed.has(String(each)))]) {
+      if (await exists(uri)) await vscode.workspace.fs.rename(uri, vscode.Uri.joinPath(target, baseName(uri)));
+      await this.#files.update(uri);
+    }
+    return target;
+  }
+
+  #changeAnchors({ anchors }: NoteFiles, fields: Readonly<Record<string, unknown>>): Promise<void> {
+    return this.#files.change(anchors, (text) => {
+      const file = parseAnchorsFile(text);
+      return file ? serializeAnchorsFile({ ...file, ...fields }) : text;
+    });
+  }
+}

@@ -1,0 +1,140 @@
+// Tells the reader about notes files that are missing or have a second copy, and carries out what they choose.
+import * as vscode from "vscode";
+import { errorMessage } from "../../base/errors";
+import { formatCount } from "../../base/text";
+import type { SessionEntry } from "../library/catalogue";
+import type { FileCache } from "../platform/file-cache";
+import { baseName, browse, parentOf } from "../platform/files";
+import { FileRepairs, type RepairedStore } from "./file-repairs";
+import type { FileCopy, MissingFile } from "./note-index";
+
+/** A first save, or a sync program, may deliver the anchors before their Markdown. */
+export const missingGraceMs = 1500;
+
+export class FileTroubles implements vscode.Disposable {
+  readonly #store: RepairedStore;
+  readonly #repairs: FileRepairs;
+  /** The files whose present trouble has been reported in this window, by session URI. */
+  readonly #reported = new Map<string, ReadonlySet<string>>();
+  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
+
+  constructor(store: RepairedStore, files: FileCache) {
+    this.#repairs = new FileRepairs(store, files);
+    this.#store = store;
+  }
+
+  /** Reports each trouble with a session's files once, if it lasts. */
+  async report(entry: SessionEntry): Promise<void> {
+    const { missing, copies } = await this.#store.troublesOf(entry);
+    if (missing.length + copies.length === 0) return void this.#reported.delete(entry.uri);
+    if (this.#timers.has(entry.uri)) return;
+    this.#timers.set(
+      entry.uri,
+      setTimeout(() => void this.#reportNow(entry), missingGraceMs),
+    );
+  }
+
+  /** Asks what to do about a missing file before a note is saved. Returns false if the reader cancels. */
+  async askBeforeSaving(entry: SessionEntry, missing: MissingFile): Promise<boolean> {
+    const detail = vscode.l10n.t(
+      "If you moved it out of the notes folder or into the trash, locate it. If you deleted it, start a new file.",
+    );
+    const { locate, start } = missingChoices();
+    const answer = await vscode.window.showWarningMessage(
+      describeMissing(entry, missing),
+      { modal: true, detail },
+      locate,
+      start,
+    );
+    return this.#resolveMissing(entry, missing, answer);
+  }
+
+  dispose(): void {
+    this.#timers.forEach(clearTimeout);
+  }
+
+  async #reportNow(entry: SessionEntry): Promise<void> {
+    const { missing, copies } = await this.#store.troublesOf(entry);
+    this.#timers.delete(entry.uri);
+    const before = this.#reported.get(entry.uri);
+    this.#reported.set(entry.uri, new Set([...missing, ...copies].map(({ file }) => String(file))));
+    const isNew = ({ file }: { readonly file: vscode.Uri }): boolean => !before?.has(String(file));
+    const offers = [
+      ...missing.filter(isNew).map((each) => this.#offerToLocate(entry, each)),
+      ...copies.filter(isNew).map((each) => this.#offerToMerge(entry, each)),
+    ];
+    for (const offer of offers)
+      offer.catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
+  }
+
+  async #offerToLocate(entry: SessionEntry, missing: MissingFile): Promise<void> {
+    const { locate, start } = missingChoices();
+    const answer = await vscode.window.showWarningMessage(describeMissing(entry, missing), locate, start);
+    await this.#resolveMissing(entry, missing, answer);
+  }
+
+  async #resolveMissing(entry: SessionEntry, missing: MissingFile, answer: string | undefined): Promise<boolean> {
+    if (answer === undefined) return false;
+    // The file may have returned while the message was showing.
+    if (!(await this.#store.troublesOf(entry)).missing.some(({ file }) => String(file) === String(missing.file)))
+      return true;
+    if (answer === missingChoices().locate) return this.#locate(entry, missing);
+    await this.#repairs.startAfresh(entry, missing);
+    return true;
+  }
+
+  async #locate(entry: SessionEntry, missing: MissingFile): Promise<boolean> {
+    const file = await browse({
+      title: vscode.l10n.t("Locate your notes on “{0}”", entry.session.title),
+      defaultUri: parentOf(missing.folder.uri),
+      filters: { Markdown: ["md"] },
+    });
+    if (!file) return false;
+    if (!this.#store.isSearched(missing.folder, file)) {
+      const detail = vscode.l10n.t(
+        "Notes are found anywhere in {0}, except in hidden folders. To keep them elsewhere in a vault, set idsrg.notes.home to the vault.",
+        parentOf(missing.folder.uri).fsPath,
+      );
+      const question = vscode.l10n.t("Move “{0}” back to your notes folder?", baseName(file));
+      if (!(await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Move It Back"))))
+        return false;
+    }
+    await this.#repairs.adopt(entry, missing, file);
+    return true;
+  }
+
+  async #offerToMerge(entry: SessionEntry, copy: FileCopy): Promise<void> {
+    const merge = vscode.l10n.t("Merge");
+    const compare = vscode.l10n.t("Compare");
+    const isAnchors = !/\.md$/i.test(copy.file.path);
+    const original = isAnchors ? copy.original.anchors : copy.original.markdown;
+    const answer = await vscode.window.showWarningMessage(describeCopy(copy.file, original), merge, compare);
+    if (answer === compare) {
+      await vscode.commands.executeCommand("vscode.diff", copy.file, original);
+      return this.#offerToMerge(entry, copy);
+    }
+    if (answer !== merge) return;
+    const folder = await this.#repairs.mergeCopy(entry, copy);
+    const message = vscode.l10n.t("Merged into “{0}”. The copy is kept in {1}.", baseName(original), folder.fsPath);
+    void vscode.window.showInformationMessage(message);
+  }
+}
+
+const missingChoices = () => ({ locate: vscode.l10n.t("Locate…"), start: vscode.l10n.t("Start a New File") });
+
+function describeMissing({ session }: SessionEntry, { file, noteCount }: MissingFile): string {
+  const content = noteCount === 0 ? "summary" : formatCount(noteCount, "note");
+  return vscode.l10n.t(
+    "The file with your {0} on “{1}” is missing. It was first saved as “{2}”.",
+    content,
+    session.title,
+    baseName(file),
+  );
+}
+
+const describeCopy = (copy: vscode.Uri, original: vscode.Uri): string =>
+  vscode.l10n.t(
+    "“{0}” is a second copy of “{1}”. What only the copy holds is not shown until you merge them.",
+    baseName(copy),
+    baseName(original),
+  );

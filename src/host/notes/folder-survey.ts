@@ -1,0 +1,244 @@
+// Finds the notes files in a notes folder by their ids, wherever they are and whatever they are called. The folder may
+// be a whole vault, so each file is read once, and the folders are listed again only when a file has gone missing.
+import * as vscode from "vscode";
+import { addToGroup } from "../../base/maps";
+import { stringOrEmpty } from "../../base/json";
+import { anchoredNoteIds, parseAnchorsFile, sessionIdInAnchors } from "../../reading/notes/anchors-file";
+import { type FileId, fileIdIn, originalName, parseFileId } from "../../reading/notes/file-identity";
+import { isAuthorName } from "../../reading/notes/note-author";
+import { mayHaveNotes, noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
+import { filesAt, type NoteFiles, noteFilesFor } from "../library/note-locations";
+import { draftTarget } from "../platform/atomic-write";
+import type { FileCache } from "../platform/file-cache";
+import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
+
+export interface SurveyedFiles extends NoteFiles {
+  readonly id: FileId;
+  /** Set if the id was inferred from an earlier release's anchors and the folder that they are in. */
+  readonly isInferred: boolean;
+  /** Set if only the anchors exist. */
+  readonly isMissing: boolean;
+}
+
+/** A Markdown file or an anchors file. */
+interface Sighting {
+  readonly uri: vscode.Uri;
+  readonly id: FileId | undefined;
+  readonly isInferred: boolean;
+  /** Needed only to pair files that have no id, and have been parted. */
+  readonly noteIds: () => readonly string[];
+}
+
+interface SurveyOptions {
+  readonly files: FileCache;
+  readonly isSearched: (folder: vscode.Uri) => boolean;
+  /** Whether a folder directly in the root has the name of a season's. */
+  readonly isSeasonFolder: (name: string) => boolean;
+  /** Receives the keys whose files have changed. */
+  readonly onChange: (keys: readonly string[]) => void;
+}
+
+const concurrentReads = 32;
+const anchorsEnd = ".anchors.json";
+
+/** Takes the place of the season's folder in the id of an earlier release's files that have been moved out of it. */
+export const unknownFolder = "*";
+
+/** Is equal for the files of all members on one session. */
+export const keyOf = ({ folder, session }: Omit<FileId, "member">): string => `${folder}/${session}`;
+
+const isSurveyed = (name: string): boolean =>
+  !name.startsWith(".") && (/\.md$/i.test(name) || name.endsWith(anchorsEnd));
+const isAnchors = ({ uri }: Pick<Sighting, "uri">): boolean => uri.path.endsWith(anchorsEnd);
+
+export class FolderSurvey {
+  readonly #root: vscode.Uri;
+  readonly #options: SurveyOptions;
+  /** By URI. */
+  readonly #sightings = new Map<string, Sighting>();
+  #byKey = new Map<string, SurveyedFiles[]>();
+  /** In lower case, since some file systems ignore it. */
+  #paths = new Set<string>();
+  #hasSearched = false;
+  #queue: Promise<void> = Promise.resolve();
+  /** A search that is queued and has not started, which further requests can share. */
+  #nextSearch: Promise<void> | undefined;
+
+  constructor(root: vscode.Uri, options: SurveyOptions) {
+    this.#root = root;
+    this.#options = options;
+    void this.search();
+  }
+
+  /** Resolves once the survey has caught up with every change that it has been told of. */
+  get settled(): Promise<void> {
+    return this.#queue;
+  }
+
+  get hasSearched(): boolean {
+    return this.#hasSearched;
+  }
+
+  get hasMissingFiles(): boolean {
+    return [...this.#byKey.values()].flat().some(({ isMissing }) => isMissing);
+  }
+
+  filesWith(key: string): readonly SurveyedFiles[] {
+    return this.#byKey.get(key) ?? [];
+  }
+
+  has(file: vscode.Uri): boolean {
+    return this.#sightings.has(file.toString());
+  }
+
+  idOf(file: vscode.Uri): FileId | undefined {
+    return this.#sightings.get(file.toString())?.id;
+  }
+
+  /** Like `has`, but ignores case. */
+  isTaken(file: vscode.Uri): boolean {
+    return this.#paths.has(file.path.toLowerCase());
+  }
+
+  /** Whether a file lies where the survey looks. */
+  covers(file: vscode.Uri): boolean {
+    if (file.scheme !== this.#root.scheme || !contains(this.#root, file)) return false;
+    const names = file.path.slice(this.#root.path.length).split("/").filter(Boolean).slice(0, -1);
+    return names.every((_, at) => this.#isEntered(vscode.Uri.joinPath(this.#root, ...names.slice(0, at + 1))));
+  }
+
+  /** Lists the folders again, and reads the files that are new. */
+  search(): Promise<void> {
+    return (this.#nextSearch ??= this.#enqueue(() => {
+      this.#nextSearch = undefined;
+      return this.#searchNow();
+    }));
+  }
+
+  /** Catches up with a file that has appeared, changed or gone. */
+  update(file: vscode.Uri): void {
+    if (!isSurveyed(baseName(file)) || !this.covers(file)) return;
+    void this.#enqueue(async () => {
+      const before = this.#sightings.get(file.toString());
+      this.#record(file, await this.#options.files.read(file));
+      const after = this.#sightings.get(file.toString());
+      // A file that has gone may have been moved to a folder that is not watched.
+      if (before && !after) await this.#searchNow();
+      else if (JSON.stringify(before) !== JSON.stringify(after)) this.#pair();
+    });
+  }
+
+  async #searchNow(): Promise<void> {
+    const listed = new Map((await this.#list()).map((uri) => [uri.toString(), uri]));
+    for (const key of this.#sightings.keys()) if (!listed.has(key)) this.#sightings.delete(key);
+    const fresh = [...listed.values()].filter((uri) => !this.has(uri));
+    // The cache keeps whatever it reads, so it gets only the files that are known to be ours.
+    const isOurs = (uri: vscode.Uri): boolean => isAnchors({ uri }) || listed.has(String(noteFilesFor(uri).anchors));
+    const read = async (uri: vscode.Uri): Promise<string> => {
+      const { files } = this.#options;
+      const text = isOurs(uri) ? undefined : await readText(uri).catch(() => "");
+      // The cache may have listed the file's folder before the file arrived.
+      if (this.#hasSearched && (text === undefined || fileIdIn(text) || mayHaveNotes(text))) await files.update(uri);
+      return text ?? files.read(uri);
+    };
+    for (let at = 0; at < fresh.length; at += concurrentReads)
+      await Promise.all(fresh.slice(at, at + concurrentReads).map(async (uri) => this.#record(uri, await read(uri))));
+    this.#hasSearched = true;
+    this.#pair();
+  }
+
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => {}); // The caller gets the error, and the queue continues.
+    return done;
+  }
+
+  #isEntered(folder: vscode.Uri): boolean {
+    return isVisibleFolder(folder) && this.#options.isSearched(folder);
+  }
+
+  /** Returns the Markdown and anchors files. One counts even if a crash has left only its draft. */
+  async #list(): Promise<readonly vscode.Uri[]> {
+    return (await filesUnder(this.#root, (folder) => this.#isEntered(folder))).flatMap((file) => {
+      const target = draftTarget(baseName(file));
+      if (!isSurveyed(target ?? baseName(file))) return [];
+      return target === undefined ? file : vscode.Uri.joinPath(file, "..", target);
+    });
+  }
+
+  #record(uri: vscode.Uri, text: string): void {
+    if (text === "") this.#sightings.delete(uri.toString());
+    else
+      this.#sightings.set(uri.toString(), isAnchors({ uri }) ? this.#readAnchors(uri, text) : readMarkdown(uri, text));
+  }
+
+  #readAnchors(uri: vscode.Uri, text: string): Sighting {
+    const file = parseAnchorsFile(text) ?? {};
+    const id = parseFileId(stringOrEmpty(file["id"]));
+    if (id) return { uri, id, isInferred: false, noteIds: () => [] };
+    const session = sessionIdInAnchors(file);
+    const noteIds = anchoredNoteIds(file);
+    const parent = parentOf(uri);
+    const isInSeason =
+      String(parentOf(parent)) === String(this.#root) && this.#options.isSeasonFolder(baseName(parent));
+    const suffix = /\.([^.]+)$/.exec(baseName(uri).slice(0, -anchorsEnd.length))?.[1] ?? "";
+    const member = isInSeason && isAuthorName(suffix) ? suffix : "";
+    const folder = isInSeason ? baseName(parent) : unknownFolder;
+    const inferred = session === undefined ? undefined : { folder, session, member };
+    return { uri, id: inferred, isInferred: true, noteIds: () => noteIds };
+  }
+
+  /** Pairs each Markdown file with its anchors, which stay behind when a vault's editor renames it. */
+  #pair(): void {
+    const all = [...this.#sightings.values()];
+    const markdownFiles = all.filter((each) => !isAnchors(each));
+    const beside = (markdown: vscode.Uri): Sighting | undefined =>
+      this.#sightings.get(noteFilesFor(markdown).anchors.toString());
+    const anchorsFiles = all.filter(isAnchors);
+    const strays = new Set(anchorsFiles.filter(({ uri }) => !this.has(markdownFor(uri))));
+    const unclaimed = new Set(strays);
+    const anchorsById = new Map([...anchorsFiles, ...strays].map((each) => [JSON.stringify(each.id), each]));
+    const anchorsFor = ({ uri, id, noteIds }: Sighting): Sighting | undefined => {
+      const own = beside(uri) ?? beside(vscode.Uri.joinPath(uri, "..", originalName(baseName(uri))));
+      if (own) return own;
+      if (id) return anchorsById.get(JSON.stringify(id));
+      const written = strays.size === 0 ? [] : noteIds();
+      return written.length === 0 ? undefined : [...strays].find((stray) => holdsMostOf(written, stray.noteIds()));
+    };
+    const byKey = new Map<string, SurveyedFiles[]>();
+    for (const markdown of markdownFiles) {
+      const anchors = anchorsFor(markdown);
+      const { id, isInferred } = markdown.id || !anchors ? markdown : anchors;
+      if (anchors) unclaimed.delete(anchors);
+      const files = { markdown: markdown.uri, anchors: anchors?.uri ?? noteFilesFor(markdown.uri).anchors };
+      if (id) addToGroup(byKey, keyOf(id), { ...files, id, isInferred, isMissing: false });
+    }
+    for (const { uri, id, isInferred } of unclaimed)
+      if (id)
+        addToGroup(byKey, keyOf(id), { markdown: markdownFor(uri), anchors: uri, id, isInferred, isMissing: true });
+    const before = this.#byKey;
+    this.#byKey = byKey;
+    this.#paths = new Set(all.map(({ uri }) => uri.path.toLowerCase()));
+    const keys = new Set([...before.keys(), ...byKey.keys()]);
+    this.#options.onChange([...keys].filter((key) => describe(before.get(key)) !== describe(byKey.get(key))));
+  }
+}
+
+function readMarkdown(uri: vscode.Uri, text: string): Sighting {
+  const id = fileIdIn(text);
+  const unpaired = id || !mayHaveNotes(text) ? "" : text;
+  const noteIds = (): readonly string[] => noteBlocks(parseNotesFile(unpaired)).map((block) => block.id);
+  return { uri, id, isInferred: false, noteIds };
+}
+
+const markdownFor = (anchors: vscode.Uri): vscode.Uri =>
+  filesAt(parentOf(anchors), baseName(anchors).slice(0, -anchorsEnd.length)).markdown;
+
+/** An essay into which a note or two were pasted is not their file. */
+const holdsMostOf = (written: readonly string[], anchored: readonly string[]): boolean =>
+  anchored.filter((id) => written.includes(id)).length * 2 > anchored.length;
+
+const describe = (files: readonly SurveyedFiles[] = []): string =>
+  files
+    .map(({ markdown, anchors, id, isMissing }) => [markdown.path, anchors.path, id.member, isMissing].join())
+    .join();

@@ -1,0 +1,198 @@
+// Decides which files in a notes folder belong to a session: those that carry its id, and those that have its name.
+import * as vscode from "vscode";
+import { getOrInsert, uniqueBy } from "../../base/maps";
+import { type FileId, fileIdIn, isConflictCopy } from "../../reading/notes/file-identity";
+import { authorOfNotes } from "../../reading/notes/note-author";
+import { builtInSeasons, standaloneSeasonName } from "../library/built-in-sessions";
+import type { SessionEntry } from "../library/catalogue";
+import type { NoteFolder, NoteFolders } from "../library/note-folders";
+import { filesAt, type NoteFiles, ownFilesIn, stemOf } from "../library/note-locations";
+import { isNamedAfter, paperFileStem } from "../library/notes-path";
+import { familyOf, type FileCache } from "../platform/file-cache";
+import { baseName, isSameFolder, parentOf, userHome } from "../platform/files";
+import { FolderSurvey, keyOf, type SurveyedFiles, unknownFolder } from "./folder-survey";
+
+export interface FoundFiles extends NoteFiles {
+  /** The id that the file has or, at its next save, gets. */
+  readonly id: FileId;
+  /** Set if only the anchors exist. */
+  readonly isMissing: boolean;
+}
+
+/** How long a page waits for the first search of a large vault. Whatever that finds later is then added to the page. */
+const patienceMs = 300;
+
+const isPersonalSeasonFolder = (name: string): boolean =>
+  name === standaloneSeasonName || builtInSeasons.some(({ folder }) => folder === name) || / \(.+\)$/.test(name);
+
+export const idIn = ({ uri, member }: NoteFolder, { session }: SessionEntry): FileId => ({
+  folder: baseName(uri),
+  session: session.id,
+  member,
+});
+
+export class NoteFileFinder implements vscode.Disposable {
+  readonly #changed = new vscode.EventEmitter<readonly string[]>();
+  /** Fires with the ids of the sessions whose files have appeared, moved or gone. */
+  readonly onDidChange = this.#changed.event;
+  readonly #files: FileCache;
+  readonly #layout: Pick<NoteFolders, "usedRoots">;
+  /** By root. */
+  readonly #surveys = new Map<string, FolderSurvey>();
+  readonly #patience = new WeakMap<FolderSurvey, Promise<unknown>>();
+  readonly #subscriptions: vscode.Disposable;
+
+  constructor(files: FileCache, layout: Pick<NoteFolders, "usedRoots">) {
+    this.#files = files;
+    this.#layout = layout;
+    this.#subscriptions = vscode.Disposable.from(
+      this.#changed,
+      files.onDidChange(({ uri }) => this.#surveys.forEach((survey) => survey.update(uri))),
+      // The file may have been put back, into a folder that is not watched.
+      vscode.window.onDidChangeWindowState(({ focused }) =>
+        this.#surveys.forEach((survey) => void (focused && survey.hasMissingFiles && survey.search())),
+      ),
+    );
+  }
+
+  /** Returns a session's files in a folder. Each member's main file comes before its copies. */
+  async filesIn(folder: NoteFolder, entry: SessionEntry): Promise<readonly FoundFiles[]> {
+    const survey = this.#surveyOf(folder);
+    const [listing] = await Promise.all([this.#files.list(folder.uri), survey && this.#caughtUp(survey)]);
+    const stem = stemOf(entry);
+    const names = listing.get(familyOf(stem)) ?? [];
+    const own = listing.size === 0 || names.length > 0 ? [folder.member, ""] : [];
+    const members = names.flatMap((name) => authorOfNotes(entry.session.fileName, name) ?? []);
+    const surveyed = this.#surveyed(folder, entry);
+    const named = [...new Set([...own, ...members])].map((member) => ({
+      ...ownFilesIn({ ...folder, member }, entry),
+      id: { ...idIn(folder, entry), member },
+      isMissing: false,
+    }));
+    // On a file system that ignores case, two spellings are one file.
+    const isSurveyed = ({ markdown }: NoteFiles): boolean =>
+      surveyed.some((each) =>
+        survey?.has(markdown) ? String(each.markdown) === String(markdown) : isSameFolder(each.markdown, markdown),
+      );
+    const others = named.filter((files) => !isSurveyed(files));
+    const texts = await Promise.all(others.map(({ markdown }) => this.#files.read(markdown)));
+    const present = others.filter((_, at) => texts[at] && !isOtherSessions(fileIdIn(texts[at]), folder, entry));
+    return ranked([...surveyed, ...present], folder, entry);
+  }
+
+  /** Returns the files for the reader's new notes in a folder, which may not exist yet. */
+  destinationIn(folder: NoteFolder, entry: SessionEntry): FoundFiles {
+    const survey = this.#surveyOf(folder);
+    const named = { ...ownFilesIn(folder, entry), id: idIn(folder, entry), isMissing: false };
+    const own = this.#surveyed(folder, entry).filter(({ id }) => id.member === folder.member);
+    const [main] = ranked(own, folder, entry);
+    if (main && !main.isMissing) return main;
+    const isNamedTaken = isOtherSessions(survey?.idOf(named.markdown), folder, entry);
+    if (!survey || (survey.has(named.markdown) && !isNamedTaken)) return named;
+    if (main) return main;
+    const [paper] = entry.origin === "pdf" && folder.kind === "personal" ? entry.session.readings : [];
+    if (!paper && !isNamedTaken) return named;
+    const stem = (paper && paperFileStem(paper)) || stemOf(entry);
+    for (let count = 1; ; count++) {
+      const files = filesAt(folder.uri, count === 1 ? stem : `${stem} ${count}`);
+      if (!survey.isTaken(files.markdown) && !survey.isTaken(files.anchors)) return { ...named, ...files };
+    }
+  }
+
+  /** Returns the id of a session's file that was found by it. */
+  idOf(folder: NoteFolder, entry: SessionEntry, file: vscode.Uri): FileId | undefined {
+    return this.#surveyed(folder, entry).find(({ markdown }) => String(markdown) === String(file))?.id;
+  }
+
+  /** Whether a file lies where it would be found by its id. */
+  covers(folder: NoteFolder, file: vscode.Uri): boolean {
+    return this.#surveyOf(folder)?.covers(file) ?? false;
+  }
+
+  /** Looks through the whole folder again. */
+  async search(folder: NoteFolder): Promise<void> {
+    await this.#surveyOf(folder)?.search();
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  #caughtUp(survey: FolderSurvey): Promise<unknown> {
+    const patience = getOrInsert(this.#patience, survey, async () => {
+      await new Promise<void>((resume) => void setTimeout(resume, patienceMs));
+    });
+    return survey.hasSearched ? survey.settled : Promise.race([survey.settled, patience]);
+  }
+
+  #surveyed(folder: NoteFolder, entry: SessionEntry): readonly FoundFiles[] {
+    const survey = this.#surveyOf(folder);
+    const id = idIn(folder, entry);
+    const stem = stemOf(entry);
+    const hasOwnName = ({ anchors }: NoteFiles): boolean => isNamedAfter(baseName(anchors), stem);
+    // An earlier release's file belongs to the session whose name it has, if there is one.
+    const isOwn = (files: SurveyedFiles): boolean =>
+      !files.isInferred ||
+      hasOwnName(files) ||
+      !entry.season.sessions.some(({ fileName }) =>
+        isNamedAfter(baseName(files.anchors), fileName.replace(/\.md$/i, "")),
+      );
+    // Ids such as "s1" recur in every season, so a file without its season also needs its name.
+    const moved =
+      entry.origin === "workspace" ? [] : (survey?.filesWith(keyOf({ ...id, folder: unknownFolder })) ?? []);
+    const ownName = String(ownFilesIn(folder, entry).markdown);
+    return uniqueBy(
+      [...(survey?.filesWith(keyOf(id)) ?? []).filter(isOwn), ...moved.filter((each) => entry.pdf || hasOwnName(each))],
+      ({ markdown }) => String(markdown),
+    ).map(({ markdown, anchors, isMissing, id: { member } }) => ({
+      markdown,
+      anchors,
+      isMissing,
+      id: { ...id, member: String(markdown) === ownName ? folder.member : member },
+    }));
+  }
+
+  /** A workspace's folder is left alone unless it is used for reading. */
+  #surveyOf({ uri, kind }: NoteFolder): FolderSurvey | undefined {
+    const root = parentOf(uri);
+    const known = this.#surveys.get(root.toString());
+    if (known || !this.#layout.usedRoots.has(root.toString())) return known;
+    const home = userHome();
+    // macOS asks for permission to list some of the folders in a home directory.
+    const isHomeDirectory = home !== undefined && isSameFolder(root, home);
+    const survey = new FolderSurvey(root, {
+      files: this.#files,
+      isSearched: (folder) =>
+        !this.#layout.usedRoots.has(folder.toString()) &&
+        (!isHomeDirectory || isPersonalSeasonFolder(baseName(folder))),
+      isSeasonFolder: (name) => kind !== "personal" || isPersonalSeasonFolder(name) || name === baseName(uri),
+      onChange: (keys) => this.#changed.fire(keys.map((key) => key.slice(key.indexOf("/") + 1))),
+    });
+    this.#surveys.set(root.toString(), survey);
+    return survey;
+  }
+}
+
+/** Whether a file that has a session's name carries the id of another in its season. */
+const isOtherSessions = (id: FileId | undefined, folder: NoteFolder, { session, season }: SessionEntry): boolean =>
+  id?.folder === baseName(folder.uri) &&
+  id.session !== session.id &&
+  (id.folder === standaloneSeasonName || season.sessions.some((other) => other.id === id.session));
+
+/** Puts first the file that is the likeliest to be the original, and the reader's own before other members'. */
+function ranked(all: readonly FoundFiles[], folder: NoteFolder, entry: SessionEntry): readonly FoundFiles[] {
+  const drawbacks = ({ markdown, anchors, id, isMissing }: FoundFiles): string =>
+    [
+      id.member !== folder.member,
+      isMissing,
+      isConflictCopy(baseName(markdown)),
+      String(markdown) !== String(ownFilesIn({ ...folder, member: id.member }, entry).markdown),
+      anchors.path !== markdown.path.replace(/md$/i, "anchors.json"),
+    ]
+      .map(Number)
+      .join("");
+  return all.toSorted(
+    (one, other) =>
+      drawbacks(one).localeCompare(drawbacks(other)) || baseName(one.markdown).length - baseName(other.markdown).length,
+  );
+}

@@ -1,0 +1,40 @@
+// Converts between the words of a quotation and the Markdown that shows them.
+import { collapseWhitespace } from "../../base/text";
+import { escapeMarkdown, unescapeMarkdown } from "../export/text-as-markdown";
+
+/** Obsidian's tags, marks and comments, and the underline of a heading. */
+const furtherMarkup = /(?<=\s)#(?=[^\s\d]|\d+\p{L})|(?<==)=|(?<=%)%|^=/gu;
+
+export const escapeQuotation = (words: string): string =>
+  words
+    .split(/\r\n?|\n/)
+    .map((line) => escapeMarkdown(line).replaceAll(furtherMarkup, "\\$&"))
+    .join("\n");
+
+/** The line with which a user has turned a quotation into a callout. */
+export const calloutLine = /^\[![\w-]+\][+-]?(?:[ \t].*)?(?:\n|$)/;
+
+/**
+ * Returns the words that a quotation shows. `written` holds those that we last wrote there. Without it the quotation
+ * may be an earlier release's, which escaped nothing.
+ */
+export function quotationWords(markdown: string, written: string | undefined): string {
+  const text = markdown.replace(calloutLine, "").trim();
+  if (text === written || (written === undefined && !text.includes("\\"))) return text;
+  if (written === undefined) return escapeQuotation(unescapeMarkdown(text)) === text ? unescapeMarkdown(text) : text;
+  const withoutMarkup = text
+    .replaceAll(/(?<!\\)\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, "$1")
+    .replaceAll(/(?<!\\)(==|\*\*|~~|\*|\b_)(?=\S)([^]*?[^\s\\])\1/g, "$2");
+  const shown = unescapeMarkdown(withoutMarkup);
+  const isUnchanged = [text, shown].some((each) => collapseWhitespace(each) === collapseWhitespace(written));
+  return isUnchanged || shown === "" ? written : shown;
+}
+
+export const plainLetters = (text: string): string => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join("");
+
+/** Half of a quotation is enough to count as the same, because formatters reflow quotations and users shorten them. */
+export function quotesSamePassage(quoted: string, passage: string): boolean {
+  const letters = plainLetters(passage);
+  const chunks = plainLetters(quoted.replace(calloutLine, "")).match(/.{1,8}/gsu) ?? [];
+  return chunks.length > 0 && chunks.filter((chunk) => letters.includes(chunk)).length * 2 >= chunks.length;
+}

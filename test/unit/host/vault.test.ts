@@ -1,0 +1,293 @@
+// Notes files that are renamed, moved, copied and deleted in a vault, and whose properties its editor rewrites.
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { parse as parseYaml, stringify } from "yaml";
+import { paperFileStem } from "../../../src/host/library/notes-path";
+import { recentPapers, tagsOfPaper } from "../../../src/host/notes/recent-papers";
+import { choosing } from "../../stand-in/prompts";
+import { world } from "../../stand-in/vscode";
+import { highlight, home, Machine, openPdf, openSession, pause, pdfSaying, storage } from "../../stand-in/window";
+import { sessionText } from "../reading/session/session-text";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
+afterEach(() => void vi.useRealTimers());
+
+const tides = { title: "Tides: A Ledger for Harbours", authors: ["A. Keeper"] };
+const file = `${home}/pdfs/Tides.md`;
+const anchors = `${home}/pdfs/Tides.anchors.json`;
+const around = { prefix: "when ", suffix: " again", start: 40 };
+const mark = (id: string, body: string) => ({
+  ...highlight(id, "tides", "", body),
+  citation: { reading: "tides", page: "1", quotation: "the tide turns", around },
+});
+
+/** Opens a paper that has one highlight. */
+async function start(files: Record<string, string> = {}) {
+  const machine = new Machine({ "/in/tides.pdf": pdfSaying("1"), ...files });
+  const { disk } = machine;
+  disk.guides = "none";
+  let services = await machine.open();
+  let page = await openPdf(services, "/in/tides.pdf", tides);
+  await page.add(mark("n-aaaaaaaaa1", "First"));
+  const read = (path = file): string => disk.textsUnder("")[path.slice(1)] ?? "";
+  const notes = async () => {
+    await pause(1000);
+    const { notes: shown } = await page.call("ready", {});
+    await pause(5000);
+    return shown;
+  };
+  return {
+    disk,
+    read,
+    notes,
+    services: () => services,
+    page: () => page,
+    add: (id: string, body: string) => page.add(mark(id, body)),
+    /** The text of each note that has its mark. */
+    marked: async () => (await notes()).filter(({ citation }) => citation?.around).map(({ body }) => body),
+    markdownFiles: () => Object.keys(disk.textsUnder(home)).filter((path) => /^[^.].*\.md$/.test(path)),
+    move: (from: string, to: string): void => {
+      disk.put(to, read(from), "unnoticed");
+      disk.remove(from);
+    },
+    reopen: async (): Promise<void> => {
+      services = await machine.open();
+      page = await openPdf(services, "/in/tides.pdf", tides);
+    },
+    /** Makes the files look like an earlier release's. */
+    forgetIds: (): void => {
+      disk.put(file, read().replace(/^idsrg.*\n/m, ""));
+      disk.put(anchors, read(anchors).replace(/^ {2}"id".*\n/m, ""));
+    },
+  };
+}
+
+describe("a notes file", () => {
+  it.each([
+    ["renamed", "pdfs/Keeper 2027 - Tides.md", false, false],
+    ["moved deep into the vault", "a/b/c/d/e/Tides.md", false, false],
+    ["moved with its anchors", "Literature/Tides.md", true, false],
+    ["renamed before it had an id", "Literature/Keeper.md", false, true],
+    ["moved with its anchors before it had an id", "Literature/Tides.md", true, true],
+  ])("is found and extended when %s", async (_, path, withAnchors, isReleased) => {
+    const vault = await start();
+    if (isReleased) vault.forgetIds();
+    if (withAnchors) vault.move(anchors, `${home}/${path.replace(".md", ".anchors.json")}`);
+    vault.move(file, `${home}/${path}`);
+    expect(await vault.marked()).toEqual(["First"]);
+    await vault.reopen();
+    await vault.add("n-aaaaaaaaa2", "Second #private");
+    expect([await vault.marked(), vault.markdownFiles(), world.messages]).toEqual([
+      ["First", "Second #private"],
+      [path],
+      [],
+    ]);
+    expect(vault.read(`${home}/${path}`)).toContain('idsrg: "pdfs/tides"');
+    expect((await vault.notes()).filter(({ isExposed }) => isExposed)).toEqual([]);
+  });
+
+  it("is found before a save if no watcher has reported its move", async () => {
+    const { disk, move, add, marked, markdownFiles } = await start();
+    const fire = vi.spyOn(disk.changed, "fire").mockReturnValue();
+    move(file, `${home}/Tides.md`);
+    fire.mockRestore();
+    await add("n-aaaaaaaaa2", "Second");
+    expect([await marked(), markdownFiles()]).toEqual([["First", "Second"], ["Tides.md"]]);
+  });
+
+  it("keeps its pictures in the notes folder, wherever it is", async () => {
+    const { disk, move, page, notes } = await start();
+    move(file, `${home}/Tides.md`);
+    await notes();
+    const saved = await page().call("savePicture", { reading: "tides", id: "n-area", bytes: new Uint8Array(1) });
+    expect([saved.path, disk.paths.includes(`${home}/pictures/n-area.png`)]).toEqual(["pictures/n-area.png", true]);
+  });
+
+  it("does not take the name of the reader's own file, or keep versions of that", async () => {
+    const { disk, markdownFiles, notes } = await start({ [`${home}/pdfs/TIDES.md`]: "Mine" });
+    disk.put(`${home}/pdfs/TIDES.md`, "Mine, still");
+    await notes();
+    disk.put(`${home}/pdfs/TIDES.md`, "Mine, again");
+    await notes();
+    expect(markdownFiles()).toEqual(["pdfs/TIDES.md", "pdfs/Tides 2.md"]);
+    expect(JSON.stringify(disk.textsUnder(storage))).not.toContain("Mine");
+  });
+
+  it.each([
+    [{ title: "Tides", citekey: "tidesKey19" }, "tidesKey19"],
+    [{ title: "I/O at 2.5 [GB]?: A Survey" }, "I O at 2 5 GB"],
+    [{ title: "Lamps and tides ".repeat(5) }, `${"Lamps and tides ".repeat(3)}Lamps and`],
+    [{ title: "Con" }, ""],
+  ])("on %j is named %j", (paper, stem) => expect(paperFileStem(paper)).toBe(stem));
+
+  it("in a group's repository within the vault is never taken for a personal one", async () => {
+    const shared = `${home}/club/notes/classics/Raft.md`;
+    const machine = new Machine({
+      [`${home}/club/sessions/spring/9-test.md`]: sessionText(),
+      [shared]: "---\nidsrg: classics/raft\n---\n\n**Note** ^n-1\n\nShared\n",
+    });
+    const services = await machine.open(`${home}/club`);
+    const { call } = await openSession(services, (await services.library.session("classics/raft"))!);
+    const change = { kind: "edit", id: "n-1", fields: { body: "Frank #private" } } as const;
+    await call("changeNote", { change, records: [] });
+    const holders = Object.entries(machine.disk.textsUnder(home)).filter(([, text]) => text.includes("Frank"));
+    expect(holders.map(([path]) => path)).toEqual(["classics/1-raft.md"]);
+  });
+});
+
+describe("a missing file", () => {
+  const message =
+    "The file with your 1 note on “Tides: A Ledger for Harbours” is missing. It was first saved as “Tides.md”.";
+
+  it("is reported once, and no note starts another until the reader says so", async () => {
+    const { disk, read, add, marked, markdownFiles } = await start();
+    const before = read();
+    disk.remove(file);
+    expect([await marked(), await marked(), world.messages]).toEqual([[], [], [message]]);
+    await expect(add("n-aaaaaaaaa2", "Second")).rejects.toThrow("“Tides.md” is missing");
+    expect(markdownFiles()).toEqual([]);
+    world.answer = choosing(["Start a New File"]);
+    await add("n-aaaaaaaaa2", "Second");
+    expect(read()).toMatch(/^---\ntitle[^]*# Notes on[^]*Second\n$/);
+    disk.put(`${home}/pdfs/Restored.md`, before);
+    expect(await marked()).toEqual(["Second", "First"]);
+  });
+
+  it.each([
+    ["in the trash", `${home}/.trash/Tides.md`, "pdfs/Tides.md"],
+    ["without its id", `${home}/Essay.md`, "Essay.md"],
+  ])("is located %s", async (_, path, place) => {
+    const { disk, read, add, marked, markdownFiles } = await start();
+    disk.put(path, read().replace(/^idsrg.*\n/m, ""), "unnoticed");
+    disk.remove(file);
+    await marked();
+    world.answer = choosing(["Locate…", "Move It Back"], { path });
+    await add("n-aaaaaaaaa2", "Second");
+    expect([await marked(), markdownFiles()]).toEqual([["First", "Second"], [place]]);
+  });
+});
+
+describe("a conflict copy", () => {
+  it.each([" (laptop's conflicted copy 2027-01-05)", ".sync-conflict-20270105-101500-ABCDEFG"])(
+    "named with %j is announced, and merged by id on request",
+    async (suffix) => {
+      const { disk, read, add, page, notes, marked, markdownFiles, reopen } = await start();
+      const base = [read(), read(anchors)] as const;
+      await add("n-aaaaaaaaa2", "Laptop");
+      const copy = read().replace("First", "First\n\nAn afterthought").replace("Harbours”", "$&\n\nA summary");
+      const copiedAnchors = read(anchors);
+      disk.put(file, base[0]);
+      disk.put(anchors, base[1]);
+      await add("n-aaaaaaaaa3", "Desktop");
+      disk.put(file.replace(".md", `${suffix}.md`), copy);
+      disk.put(anchors.replace(".json", `${suffix}.json`), copiedAnchors);
+      expect(await marked()).toEqual(["First", "Desktop"]);
+      expect(world.messages).toEqual([expect.stringContaining(`“Tides${suffix}.md” is a second copy of “Tides.md”`)]);
+      await reopen();
+      world.answer = choosing(["Merge"]);
+      await page().call("ready", {});
+      await pause(10_000);
+      expect((await marked()).toSorted()).toEqual(["Desktop", "First\n\nAn afterthought", "Laptop"]);
+      expect([(await notes())[0]?.body, markdownFiles()]).toEqual(["A summary", ["pdfs/Tides.md"]]);
+      expect(Object.values(disk.textsUnder(`${home}/.merged`))).toEqual([copy, copiedAnchors]);
+    },
+  );
+
+  it("that is private gives a group's file none of its text", async () => {
+    const shared = "/club/notes/spring/9-test";
+    const machine = new Machine(
+      {
+        "/club/sessions/spring/9-test.md": sessionText(),
+        [`${shared}.md`]: "---\nidsrg: spring/s9\n---\n\n**Note** ^n-1\n\nOpen\n",
+        [`${shared} copy.md`]:
+          "---\nidsrg: spring/s9\ntags: [private]\n---\n\n**Note** ^n-1\n\nOpen\n\nFrank\n\n**Note** ^n-2\n\nCandid\n",
+      },
+      { "idsrg.notes.folder": "notes" },
+    );
+    const services = await machine.open("/club");
+    world.answer = choosing(["Merge"]);
+    await openSession(services, (await services.library.session("s9"))!);
+    await pause(10_000);
+    expect(machine.disk.textsUnder("/club/notes/spring")["9-test.md"]).not.toMatch(/Open|Frank|Candid/);
+    expect(
+      machine.disk
+        .textsUnder(home)
+        ["spring (club)/9-test.md"]?.match(/Open|Frank|Candid|#private/g)
+        ?.toSorted(),
+    ).toEqual(["#private", "#private", "Candid", "Frank", "Open"]);
+  });
+});
+
+describe("the properties", () => {
+  const propertiesIn = (text: string) => parseYaml(text.split("---\n")[1] ?? "") as Record<string, unknown>;
+  /** Obsidian writes all of them again, with block lists and without quotes. */
+  const rewritten = (text: string, added: object): string =>
+    text.replace(/^---\n[^]*?---\n/, `---\n${stringify({ ...propertiesIn(text), ...added })}---\n`);
+
+  it("follow the paper's details and the reader's own key after Obsidian has rewritten them", async () => {
+    const { disk, read, page } = await start();
+    disk.put(file, rewritten(read(), { rating: 5 }));
+    const details = await page().call("readBibtex", { text: "@misc{tidesKey19, title={Gauges}, author={Holm, Ada}}" });
+    await page().call("saveDetails", { reading: "tides", details });
+    await page().call("saveDetails", { reading: "tides", details: { title: "Gauges", authors: ["Bo Lind"] } });
+    const wanted = { title: "Gauges", authors: ["Bo Lind"], citekey: "tidesKey19", aliases: ["Gauges", "tidesKey19"] };
+    expect(propertiesIn(read())).toMatchObject({ ...wanted, rating: 5, idsrg: "pdfs/tides" });
+  });
+
+  it("are left alone while they have an error, and catch up once it is mended", async () => {
+    const { disk, read, page, add } = await start();
+    disk.put(file, read().replace("title:", "x: [\ntitle:"));
+    await page().call("saveDetails", { reading: "tides", details: { ...tides, title: "Gauges" } });
+    disk.put(file, read().replace("x: [\n", ""));
+    await add("n-aaaaaaaaa2", "Second");
+    expect(propertiesIn(read())["title"]).toBe("Gauges");
+  });
+
+  it("share the paper's tags with the library, which either may change", async () => {
+    const { disk, read, add, services } = await start();
+    const { library, notes, standalonePapers } = services();
+    const shown = async () => {
+      await pause(1000);
+      return tagsOfPaper(notes, (await recentPapers(library, notes))[0]!);
+    };
+    await standalonePapers.setTags((await library.standalone())[0]!.pdf!, ["to read", "sea"]);
+    await library.refreshPapers();
+    await notes.updateDetails((await library.standalone())[0]!);
+    expect([propertiesIn(read())["tags"], await shown()]).toEqual([
+      ["to-read", "sea"],
+      ["to read", "sea"],
+    ]);
+    disk.put(file, rewritten(read(), { tags: ["to-read", "2pc"] }));
+    await add("n-aaaaaaaaa2", "Second");
+    expect([propertiesIn(read())["tags"], await shown()]).toEqual([
+      ["to-read", "2pc"],
+      ["to read", "2pc"],
+    ]);
+  });
+});
+
+it.each([
+  ["[[../a/idea]]", `${home}/a/idea.md`],
+  ["[[/a/idea]]", `${home}/a/idea.md`],
+  ["a/idea.md", `${home}/a/idea.md`],
+  ["/a/idea.md", `${home}/a/idea.md`],
+  ["[[deep]]", `${home}/a/b/c/d/e/deep.md`],
+  ["[[Pasted image 1.png]]", "/reader/Attachments/Pasted image 1.png"],
+  ["[[Attachments/Pasted image 1.png]]", "/reader/Attachments/Pasted image 1.png"],
+])("the link %s opens %s", async (href, path) => {
+  const { page } = await start({ [path]: "x", "/reader/.obsidian/app.json": "{}" });
+  const opened: unknown[] = [];
+  world.runCommand = (_, uri) => void opened.push((uri as { path: string }).path);
+  await page().call("followNoteLink", { href, from: "n-aaaaaaaaa1" });
+  expect(opened).toEqual([path]);
+});
+
+it("a link to a notes file by its path or its new name opens the paper", async () => {
+  const { page, services, move, notes } = await start();
+  move(file, `${home}/Literature/Keeper 2027.md`);
+  await notes();
+  const reveal = vi.spyOn(services().papers, "reveal").mockResolvedValue();
+  for (const href of ["[[Literature/Keeper 2027|Tides]]", "[[Keeper 2027]]"])
+    await page().call("followNoteLink", { href, from: "" });
+  expect(reveal.mock.calls.map(([{ session }]) => session.id)).toEqual(["tides", "tides"]);
+});

@@ -38,33 +38,47 @@ interface SessionNotes {
   readonly skipped: readonly string[];
 }
 
+interface SessionFile {
+  readonly name: string;
+  readonly markdown: string;
+  readonly member: string;
+  /** Whether the file's name and its id agree on whose it is. */
+  readonly isNamed: boolean;
+  readonly notes: readonly Note[];
+}
+
+async function readSessionFile(folder: NotesFolder, name: string, session: Session): Promise<SessionFile | undefined> {
+  const markdown = folder.texts.get(name) ?? "";
+  const named = memberIn(session, name);
+  const isNamed = named !== undefined && isAsNamed(folder, markdown, named);
+  const id = fileIdIn(markdown);
+  const member = !isNamed && id?.session === session.id ? id.member : memberIn(session, originalName(name));
+  if (member === undefined) return undefined;
+  const anchors = (await readText(join(folder.path, name.replace(/\.md$/i, ".anchors.json")))) ?? "";
+  return { name, markdown, member, isNamed, notes: readNotes(markdown, anchors, session).notes };
+}
+
+/** An earlier release's file has no id, and a file manager calls its copy "ada 2" or "ada - Copy". */
+const isDuplicateOf = (file: SessionFile, other: SessionFile): boolean =>
+  other.member !== "" &&
+  file.member !== other.member &&
+  file.member.startsWith(other.member) &&
+  fileIdIn(file.markdown) === undefined &&
+  file.notes.some(({ id }) => other.notes.some((note) => note.id === id));
+
 /** A note that is private in any copy of its file is private in the original too. */
 export async function notesOn(folder: NotesFolder, session: Session): Promise<SessionNotes> {
-  const files = [...folder.texts].flatMap(([name, markdown]) => {
-    const named = memberIn(session, name);
-    if (named !== undefined && isAsNamed(folder, markdown, named))
-      return { name, markdown, member: named, isOriginal: true };
-    const id = fileIdIn(markdown);
-    const member = id?.session === session.id ? id.member : memberIn(session, originalName(name));
-    return member === undefined ? [] : { name, markdown, member, isOriginal: false };
-  });
-  const copies = files.filter(({ isOriginal }) => !isOriginal);
-  const privateIds = new Set(
-    copies.flatMap(({ markdown }) =>
-      readNotes(markdown, "", session)
-        .notes.filter(isPrivateNote)
-        .map(({ id }) => id),
-    ),
-  );
-  const lists = files
-    .filter(({ isOriginal }) => isOriginal)
-    .map(async ({ name, markdown, member }) => {
-      const anchors = (await readText(join(folder.path, name.replace(/\.md$/i, ".anchors.json")))) ?? "";
-      const hasPrivateCopy = copies.some((copy) => copy.member === member && isPrivateFile(copy.markdown));
-      return readNotes(markdown, anchors, session).notes.map((note): Note => {
-        const isCovered = hasPrivateCopy || privateIds.has(note.id);
-        return { ...note, author: member || "The organiser", ...(isCovered && { coveredBy: "file" }) };
-      });
+  const read = await Promise.all([...folder.texts.keys()].map((name) => readSessionFile(folder, name, session)));
+  const files = read.filter((file) => file !== undefined);
+  const originals = files.filter((file) => file.isNamed && !files.some((other) => isDuplicateOf(file, other)));
+  const copies = files.filter((file) => !originals.includes(file));
+  const privateIds = new Set(files.flatMap(({ notes }) => notes.filter(isPrivateNote).map(({ id }) => id)));
+  const notes = originals.flatMap((file) => {
+    const hasPrivateCopy = copies.some(({ member, markdown }) => member === file.member && isPrivateFile(markdown));
+    return file.notes.map((note): Note => {
+      const isCovered = !isPrivateNote(note) && (hasPrivateCopy || privateIds.has(note.id));
+      return { ...note, author: file.member || "The organiser", ...(isCovered && { coveredBy: "file" }) };
     });
-  return { notes: (await Promise.all(lists)).flat(), skipped: copies.map(({ name }) => name) };
+  });
+  return { notes, skipped: copies.map(({ name }) => name) };
 }

@@ -34,7 +34,7 @@ const citation = z.object({
   ),
   area: z.optional(z.object({ left: z.number(), bottom: z.number(), right: z.number(), top: z.number() })),
   picture: z.optional(z.string().check(z.regex(/^\S+\.png$/))),
-  landmark: z.optional(z.object({ text: z.string(), left: z.number(), top: z.number() })),
+  landmark: z.optional(z.object({ text: z.string(), left: z.number(), top: z.number(), start: z.optional(z.int()) })),
   version: z.optional(z.string()),
 });
 

@@ -25,6 +25,7 @@ async function anotherWindow(uri: vscode.Uri): Promise<NoteStore> {
   const folders: NoteFolderList = [{ uri, kind: "elsewhere", member: "" }];
   const layout = {
     usedRoots: new Set<string>(),
+    isApart: () => false,
     foldersOf: () => folders,
     onDidChange: () => new vscode.Disposable(() => {}),
   };

@@ -52,7 +52,7 @@ async function compareVersions(services: FeatureServices, subject: unknown): Pro
   const file = await notesFileOf(services, subject);
   if (file === undefined) return;
   const { versions } = services;
-  const folder = versions.folderOf(file);
+  const folder = versions.folderOf(services.notes.firstNameOf(file));
   await services.notes.recordVersion(file);
   const history = (await versions.list(folder)).toReversed();
   const name = baseName(file);
@@ -124,7 +124,7 @@ async function bringBackVersion(
       vscode.l10n.t("Restore a version of the Markdown file instead. The places of the notes are restored with it."),
     );
   }
-  const files = notes.filesAround(await versions.fileOf(folder));
+  const files = await notes.filesFirstNamed(await versions.fileOf(folder));
   const next = (await versions.list(folder)).find(({ time: savedAt }) => savedAt > version.time);
   const contents: NoteFileContents = {
     markdown: await versions.read(folder, version),
@@ -152,7 +152,7 @@ async function notesFileOf(services: FeatureServices, subject: unknown): Promise
   if (
     node === undefined &&
     activeUri &&
-    (await services.versions.list(services.versions.folderOf(activeUri))).length > 0
+    (await services.versions.list(services.versions.folderOf(services.notes.firstNameOf(activeUri)))).length > 0
   )
     return activeUri;
   const entry = await resolveOrPickSession(services, subject);

@@ -45,6 +45,7 @@ export class NoteFolders implements vscode.Disposable {
   /** Everything besides the settings that determined `#lists`. */
   #inputs = "";
   #usedRoots: ReadonlySet<string> | undefined;
+  #groups: ReadonlySet<string> | undefined;
   readonly #lists = new Map<string, NoteFolderList>();
   #listsByEntry = new WeakMap<SessionEntry, NoteFolderList>();
 
@@ -79,6 +80,12 @@ export class NoteFolders implements vscode.Disposable {
   get usedRoots(): ReadonlySet<string> {
     const roots = () => [this.home, this.#storage.uri, ...this.readingFolders.map(notesRoot)].map(String);
     return (this.#usedRoots ??= new Set([...roots(), ...this.#known.map(({ notes }) => notes)]));
+  }
+
+  /** Whether a folder is another root or a group's, and so is no part of a root that it lies in. */
+  isApart(folder: vscode.Uri): boolean {
+    this.#groups ??= new Set(this.#known.flatMap(({ group }) => group ?? []));
+    return this.usedRoots.has(folder.toString()) || this.#groups.has(folder.toString());
   }
 
   /** Finds out which workspace folders are used for reading, and records their roots for other windows. */
@@ -179,6 +186,7 @@ export class NoteFolders implements vscode.Disposable {
 
   #reset(): void {
     this.#usedRoots = undefined;
+    this.#groups = undefined;
     this.#lists.clear();
     this.#listsByEntry = new WeakMap();
     this.#changed.fire();

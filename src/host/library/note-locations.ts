@@ -21,6 +21,10 @@ export const ownFilesIn = ({ uri, member }: NoteFolder, entry: SessionEntry): No
 export const noteFilesFor = (markdown: vscode.Uri): NoteFiles =>
   filesAt(vscode.Uri.joinPath(markdown, ".."), baseName(markdown).replace(/\.md$/i, ""));
 
+/** Returns the Markdown file that has the name of an anchors file. */
+export const markdownFor = (anchors: vscode.Uri): vscode.Uri =>
+  anchors.with({ path: anchors.path.replace(/anchors\.json$/, "md") });
+
 export const filesAt = (folder: vscode.Uri, stem: string): NoteFiles => ({
   markdown: vscode.Uri.joinPath(folder, `${stem}.md`),
   anchors: vscode.Uri.joinPath(folder, `${stem}.anchors.json`),

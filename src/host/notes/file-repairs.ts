@@ -2,12 +2,13 @@
 import * as vscode from "vscode";
 import { mergeMissingAnchors, parseAnchorsFile, serializeAnchorsFile } from "../../reading/notes/anchors-file";
 import { fileIdIn, formatFileId } from "../../reading/notes/file-identity";
-import { tagsInProperties, withFileId, withTagChange } from "../../reading/notes/front-matter";
-import { changesFromCopy } from "../../reading/notes/merge-copy";
+import { withFileId, withPropertiesOfCopy } from "../../reading/notes/front-matter";
+import { changesFromCopy, unmergedLines } from "../../reading/notes/merge-copy";
 import type { Note } from "../../reading/notes/note";
 import type { NoteChange } from "../../reading/notes/note-change";
 import { readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
+import { isPrivateFile } from "../../reading/publishing/private-text";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFiles } from "../library/note-locations";
 import type { FileCache } from "../platform/file-cache";
@@ -20,6 +21,13 @@ export interface RepairedStore extends Pick<NoteIndex, "filesOf" | "isSearched" 
   addTo(entry: SessionEntry, files: NoteFiles, notes: readonly Note[]): Promise<void>;
   change(entry: SessionEntry, files: NoteFiles, change: NoteChange): Promise<unknown>;
   updateDetails(entry: SessionEntry): Promise<void>;
+}
+
+interface Merged {
+  /** Where the copy is now. */
+  readonly kept: vscode.Uri;
+  /** The copy's lines that hold words which could not be merged. */
+  readonly unmerged: readonly string[];
 }
 
 /** The hidden folder, in a notes folder, that keeps the copies that have been merged. */
@@ -36,16 +44,20 @@ export class FileRepairs {
   }
 
   /** Makes a file the one that is missing. It is moved back if it lies where it would not be found. */
-  async adopt({ session }: SessionEntry, { files, folder }: MissingFile, chosen: vscode.Uri): Promise<void> {
+  async adopt({ files, folder }: MissingFile, chosen: vscode.Uri): Promise<void> {
     const content = await this.#disk.read(chosen);
-    if ((fileIdIn(content)?.session ?? session.id) !== session.id)
-      throw new Error(vscode.l10n.t("“{0}” holds your notes on another paper or session.", baseName(chosen)));
+    const id = formatFileId(files.id);
+    if (formatFileId(fileIdIn(content) ?? files.id) !== id)
+      throw new Error(
+        vscode.l10n.t("“{0}” is another notes file. To use it anyway, delete its “idsrg” property.", baseName(chosen)),
+      );
+    if (folder.kind !== "personal" && isPrivateFile(content))
+      throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
     const file = this.#store.isSearched(folder, chosen) ? chosen : files.markdown;
     if (file !== chosen) {
       await passGate(file, { content });
       await vscode.workspace.fs.rename(chosen, file, { overwrite: (await this.#disk.read(file)) === "" });
     }
-    const id = formatFileId(files.id);
     await this.#files.change(file, (text) => withFileId(text, id, parseNotesFile(text).eol));
     await this.#changeAnchors(files, { id });
     await this.#store.search(folder);
@@ -59,8 +71,8 @@ export class FileRepairs {
     await this.#store.updateDetails(entry);
   }
 
-  /** Gives the original whatever its copy holds, and then moves the copy out of sight. Returns where to. */
-  async mergeCopy(entry: SessionEntry, { file, anchors, original, folder }: FileCopy): Promise<vscode.Uri> {
+  /** Gives the original whatever its copy holds, and then moves the copy out of sight. */
+  async mergeCopy(entry: SessionEntry, { file, anchors, original, folder }: FileCopy): Promise<Merged> {
     const { session } = entry;
     const markdown = /\.md$/i.test(file.path) ? await this.#disk.read(file) : "";
     const anchorTexts = await Promise.all([...anchors, original.anchors].map((uri) => this.#disk.read(uri)));
@@ -78,8 +90,9 @@ export class FileRepairs {
       const files = holders.find(isOriginal) ?? holders[0] ?? original;
       await this.#store.change(entry, files, { kind: "edit", id: note.id, fields, base: note });
     }
-    const tags = tagsInProperties(markdown);
-    await this.#files.change(original.markdown, (text) => withTagChange(text, [], tags, parseNotesFile(text).eol));
+    await this.#files.change(original.markdown, (text) =>
+      withPropertiesOfCopy(text, markdown, parseNotesFile(text).eol),
+    );
     const target = vscode.Uri.joinPath(folder.uri, "..", mergedFolder, new Date().toISOString().replaceAll(":", "."));
     // Another copy may need the same anchors.
     const others = (await this.#store.troublesOf(entry)).copies.filter((copy) => String(copy.file) !== String(file));
@@ -88,7 +101,8 @@ export class FileRepairs {
       if (await exists(uri)) await vscode.workspace.fs.rename(uri, vscode.Uri.joinPath(target, baseName(uri)));
       await this.#files.update(uri);
     }
-    return target;
+    const merged = (await this.#store.filesOf(entry)).map((each) => each.texts.markdown);
+    return { kept: vscode.Uri.joinPath(target, baseName(file)), unmerged: unmergedLines(markdown, merged) };
   }
 
   #changeAnchors({ anchors }: NoteFiles, fields: Readonly<Record<string, unknown>>): Promise<void> {

@@ -1,7 +1,7 @@
 // Tells the reader about notes files that are missing or have a second copy, and carries out what they choose.
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
-import { formatCount } from "../../base/text";
+import { ellipsise, formatCount } from "../../base/text";
 import type { SessionEntry } from "../library/catalogue";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, browse, parentOf } from "../platform/files";
@@ -92,14 +92,14 @@ export class FileTroubles implements vscode.Disposable {
     if (!file) return false;
     if (!this.#store.isSearched(missing.folder, file)) {
       const detail = vscode.l10n.t(
-        "Notes are found anywhere in {0}, except in hidden folders. To keep them elsewhere in a vault, set idsrg.notes.home to the vault.",
+        "Notes are found anywhere in {0}, except in hidden folders and a group's. To keep them elsewhere in a vault, set idsrg.notes.home to the vault.",
         parentOf(missing.folder.uri).fsPath,
       );
       const question = vscode.l10n.t("Move “{0}” back to your notes folder?", baseName(file));
       if (!(await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Move It Back"))))
         return false;
     }
-    await this.#repairs.adopt(entry, missing, file);
+    await this.#repairs.adopt(missing, file);
     return true;
   }
 
@@ -114,11 +114,29 @@ export class FileTroubles implements vscode.Disposable {
       return this.#offerToMerge(entry, copy);
     }
     if (answer !== merge) return;
-    const folder = await this.#repairs.mergeCopy(entry, copy);
-    const message = vscode.l10n.t("Merged into “{0}”. The copy is kept in {1}.", baseName(original), folder.fsPath);
-    void vscode.window.showInformationMessage(message);
+    // Either file may have been renamed while the message was showing.
+    const current = (await this.#store.troublesOf(entry)).copies.find(({ file }) => String(file) === String(copy.file));
+    if (!current)
+      throw new Error(vscode.l10n.t("“{0}” is no longer a copy, so nothing was merged.", baseName(copy.file)));
+    const { kept, unmerged } = await this.#repairs.mergeCopy(entry, current);
+    const [first] = unmerged;
+    const place = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
+    const show = vscode.l10n.t("Show the Copy");
+    const message =
+      first === undefined
+        ? vscode.l10n.t("Merged into “{0}”. {1}", baseName(current.original.markdown), place)
+        : vscode.l10n.t(
+            "Merged, except for {0}, starting with “{1}”. {2}",
+            formatCount(unmerged.length, "edited line"),
+            ellipsise(first, excerptLengthMax),
+            place,
+          );
+    const report = first === undefined ? vscode.window.showInformationMessage : vscode.window.showWarningMessage;
+    if (await report(message, show)) await vscode.window.showTextDocument(kept);
   }
 }
+
+const excerptLengthMax = 80;
 
 const missingChoices = () => ({ locate: vscode.l10n.t("Locate…"), start: vscode.l10n.t("Start a New File") });
 

@@ -7,7 +7,7 @@ import { anchoredNoteIds, parseAnchorsFile, sessionIdInAnchors } from "../../rea
 import { type FileId, fileIdIn, originalName, parseFileId } from "../../reading/notes/file-identity";
 import { isAuthorName } from "../../reading/notes/note-author";
 import { mayHaveNotes, noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
-import { filesAt, type NoteFiles, noteFilesFor } from "../library/note-locations";
+import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
 import { draftTarget } from "../platform/atomic-write";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
@@ -25,7 +25,7 @@ interface Sighting {
   readonly uri: vscode.Uri;
   readonly id: FileId | undefined;
   readonly isInferred: boolean;
-  /** Needed only to pair files that have no id, and have been parted. */
+  /** Empty for a Markdown file that has an id. Any other is parsed only if it has been parted from its anchors. */
   readonly noteIds: () => readonly string[];
 }
 
@@ -79,8 +79,11 @@ export class FolderSurvey {
     return this.#hasSearched;
   }
 
+  /** Whether any anchors list notes whose file is gone. */
   get hasMissingFiles(): boolean {
-    return [...this.#byKey.values()].flat().some(({ isMissing }) => isMissing);
+    const hasNotes = ({ anchors }: NoteFiles): boolean =>
+      (this.#sightings.get(String(anchors))?.noteIds().length ?? 0) > 0;
+    return [...this.#byKey.values()].flat().some((files) => files.isMissing && hasNotes(files));
   }
 
   filesWith(key: string): readonly SurveyedFiles[] {
@@ -122,8 +125,12 @@ export class FolderSurvey {
       const before = this.#sightings.get(file.toString());
       this.#record(file, await this.#options.files.read(file));
       const after = this.#sightings.get(file.toString());
+      const hasAnchors = isAnchors({ uri: file }) || this.has(noteFilesFor(file).anchors);
+      const mayBeNotes = (each: Sighting | undefined): boolean =>
+        each !== undefined && (hasAnchors || each.id !== undefined || each.noteIds().length > 0);
+      if (!mayBeNotes(before) && !mayBeNotes(after)) return void (after && this.#paths.add(file.path.toLowerCase()));
       // A file that has gone may have been moved to a folder that is not watched.
-      if (before && !after) await this.#searchNow();
+      if (!after) await this.#searchNow();
       else if (JSON.stringify(before) !== JSON.stringify(after)) this.#pair();
     });
   }
@@ -175,9 +182,9 @@ export class FolderSurvey {
   #readAnchors(uri: vscode.Uri, text: string): Sighting {
     const file = parseAnchorsFile(text) ?? {};
     const id = parseFileId(stringOrEmpty(file["id"]));
-    if (id) return { uri, id, isInferred: false, noteIds: () => [] };
-    const session = sessionIdInAnchors(file);
     const noteIds = anchoredNoteIds(file);
+    if (id) return { uri, id, isInferred: false, noteIds: () => noteIds };
+    const session = sessionIdInAnchors(file);
     const parent = parentOf(uri);
     const isInSeason =
       String(parentOf(parent)) === String(this.#root) && this.#options.isSeasonFolder(baseName(parent));
@@ -227,12 +234,10 @@ export class FolderSurvey {
 function readMarkdown(uri: vscode.Uri, text: string): Sighting {
   const id = fileIdIn(text);
   const unpaired = id || !mayHaveNotes(text) ? "" : text;
-  const noteIds = (): readonly string[] => noteBlocks(parseNotesFile(unpaired)).map((block) => block.id);
+  let found: readonly string[] | undefined;
+  const noteIds = (): readonly string[] => (found ??= noteBlocks(parseNotesFile(unpaired)).map((block) => block.id));
   return { uri, id, isInferred: false, noteIds };
 }
-
-const markdownFor = (anchors: vscode.Uri): vscode.Uri =>
-  filesAt(parentOf(anchors), baseName(anchors).slice(0, -anchorsEnd.length)).markdown;
 
 /** An essay into which a note or two were pasted is not their file. */
 const holdsMostOf = (written: readonly string[], anchored: readonly string[]): boolean =>

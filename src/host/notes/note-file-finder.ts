@@ -36,13 +36,13 @@ export class NoteFileFinder implements vscode.Disposable {
   /** Fires with the ids of the sessions whose files have appeared, moved or gone. */
   readonly onDidChange = this.#changed.event;
   readonly #files: FileCache;
-  readonly #layout: Pick<NoteFolders, "usedRoots">;
+  readonly #layout: Pick<NoteFolders, "usedRoots" | "isApart">;
   /** By root. */
   readonly #surveys = new Map<string, FolderSurvey>();
   readonly #patience = new WeakMap<FolderSurvey, Promise<unknown>>();
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(files: FileCache, layout: Pick<NoteFolders, "usedRoots">) {
+  constructor(files: FileCache, layout: Pick<NoteFolders, "usedRoots" | "isApart">) {
     this.#files = files;
     this.#layout = layout;
     this.#subscriptions = vscode.Disposable.from(
@@ -163,8 +163,7 @@ export class NoteFileFinder implements vscode.Disposable {
     const survey = new FolderSurvey(root, {
       files: this.#files,
       isSearched: (folder) =>
-        !this.#layout.usedRoots.has(folder.toString()) &&
-        (!isHomeDirectory || isPersonalSeasonFolder(baseName(folder))),
+        !this.#layout.isApart(folder) && (!isHomeDirectory || isPersonalSeasonFolder(baseName(folder))),
       isSeasonFolder: (name) => kind !== "personal" || isPersonalSeasonFolder(name) || name === baseName(uri),
       onChange: (keys) => this.#changed.fire(keys.map((key) => key.slice(key.indexOf("/") + 1))),
     });

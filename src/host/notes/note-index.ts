@@ -13,7 +13,7 @@ import type { Problem } from "../../reading/session/problem";
 import type { Session } from "../../reading/session/session";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder, NoteFolderList, NoteFolders } from "../library/note-folders";
-import { type NoteFiles, noteFilesFor, stemOf, summaryIdOf } from "../library/note-locations";
+import { markdownFor, type NoteFiles, noteFilesFor, stemOf, summaryIdOf } from "../library/note-locations";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, parentOf } from "../platform/files";
 import { NoteDiagnostics } from "./note-diagnostics";
@@ -76,7 +76,7 @@ export interface AnnotatedSession {
   readonly notes: readonly Note[];
 }
 
-export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots">;
+export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots" | "isApart">;
 
 const changeDelayMs = 50;
 
@@ -173,9 +173,20 @@ export class NoteIndex implements vscode.Disposable {
     return own ?? moved.find((folder) => this.finder.idOf(folder, entry, file)) ?? moved[0];
   }
 
-  /** Returns a Markdown file together with its anchors, which may have another name. */
-  filesAround(markdown: vscode.Uri): NoteFiles {
-    return this.#parsed.get(markdown.toString()) ?? noteFilesFor(markdown);
+  /** Returns the name that a file had before it was parted from its anchors. Its versions are kept under that name. */
+  firstNameOf(file: vscode.Uri): vscode.Uri {
+    const anchors = this.#parsed.get(file.toString())?.anchors;
+    return anchors && !isConflictCopy(baseName(file)) ? markdownFor(anchors) : file;
+  }
+
+  /** The inverse of `firstNameOf`. */
+  async filesFirstNamed(markdown: vscode.Uri): Promise<NoteFiles> {
+    const renamed = [...this.#parsed.values()].filter(
+      (each) => String(this.firstNameOf(each.markdown)) === String(markdown),
+    );
+    for (const files of [noteFilesFor(markdown), ...renamed])
+      if ((await this.files.read(files.markdown)) !== "") return files;
+    return noteFilesFor(markdown);
   }
 
   /** Looks through a whole notes folder again for files that have been moved. */

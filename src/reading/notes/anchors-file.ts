@@ -117,9 +117,9 @@ function parseCitationAnchor(cited: JsonObject): CitationAnchor {
 }
 
 function parseLandmark(landmark: unknown): Pick<Citation, "landmark"> {
-  const { text, left, top } = isObject(landmark) ? landmark : {};
+  const { text, left, top, start } = isObject(landmark) ? landmark : {};
   const isValid = typeof text === "string" && typeof left === "number" && typeof top === "number";
-  return isValid ? { landmark: { text, left, top } } : {};
+  return isValid ? { landmark: { text, left, top, ...(start !== undefined && { start: offsetFrom(start) }) } } : {};
 }
 
 function parseArea(area: unknown): Pick<Citation, "area"> {

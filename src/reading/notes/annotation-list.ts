@@ -4,10 +4,12 @@ import { type HighlightColour, isSummary, type Note } from "./note";
 
 const pages = new Intl.Collator("en", { numeric: true });
 
-/** Compares two notes on one paper by page, and then by their position in its text. Areas end their page. */
+/** Compares two notes on one paper by page, and then by their position in its text. An area is where its caption is. */
 export function byPosition(one: Note, other: Note): number {
   const offset = ({ citation, target }: Note): number =>
-    citation?.area ? Number.MAX_SAFE_INTEGER : (citation?.around?.start ?? target.quote?.start ?? 0);
+    citation?.area
+      ? (citation.landmark?.start ?? Number.MAX_SAFE_INTEGER)
+      : (citation?.around?.start ?? target.quote?.start ?? 0);
   return pages.compare(one.citation?.page ?? "", other.citation?.page ?? "") || offset(one) - offset(other);
 }
 

@@ -1,5 +1,6 @@
 // Edits a parsed notes file, preserving every byte outside the change.
 import { collapseWhitespace } from "../../base/text";
+import { hasPrivateTag } from "../publishing/privacy";
 import { blockQuoteLines, formatCitationBlock, toBlockQuote } from "./citation-block";
 import type { Citation, Note, NoteContent } from "./note";
 import { trimBlankLines, trimBody } from "./note-body";
@@ -20,6 +21,7 @@ import {
   textOfLine,
 } from "./notes-file";
 import { formatNoteHeading, type NamedTarget, parseNoteHeading, updateNoteHeading, withoutPage } from "./notes-heading";
+import { mayTagNote } from "./private-notes";
 import { calloutLine, escapeQuotation } from "./quotation-text";
 
 const indexOfNote = ({ parts }: NotesFile, id: string): number =>
@@ -189,9 +191,13 @@ export function withNotes(file: NotesFile, added: readonly AddedNote[], title: s
 function insertionPoint(parts: readonly Part[], before: string | undefined): number {
   const next = before === undefined ? -1 : parts.findIndex((each) => each.kind === "note" && each.id === before);
   let at = next < 0 ? parts.findLastIndex(({ kind }) => kind === "note") + 1 || parts.length : next;
-  while (continuesContainer(parts[at - 1], parts[at])) at++;
+  while (continuesContainer(parts[at - 1], parts[at]) || sharesPrivacy(parts[at - 1], parts[at])) at++;
   return at;
 }
+
+/** Whether a note and the text below it are withheld together, because either may continue the other. */
+const sharesPrivacy = (note: Part | undefined, text: Part | undefined): boolean =>
+  note?.kind === "note" && text?.kind === "text" && (hasPrivateTag(rawTextOf(note)) || mayTagNote(text, note));
 
 function continuesContainer(above: Part | undefined, part: Part | undefined): boolean {
   if (!above || !part) return false;
@@ -222,6 +228,7 @@ function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): NoteBlo
     rest: (isBlank(body) ? "" : eol + serializeBody(body, eol) + eol) + (isLast ? "" : eol),
     nesting: undefined,
     doubtful: undefined,
+    isEndKnown: true,
     quote: undefined,
     citation,
   };

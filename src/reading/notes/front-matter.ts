@@ -4,7 +4,7 @@ import { parseDocument } from "yaml";
 import { isObject, type JsonObject } from "../../base/json";
 import { collapseWhitespace } from "../../base/text";
 import { findFrontMatter } from "../markdown/front-matter";
-import { replaceLines } from "../session/edit-front-matter";
+import { linesOfField, replaceLines } from "../session/edit-front-matter";
 import type { Reading } from "../session/session";
 import { fileIdIn, formatFileId, idProperty } from "./file-identity";
 import { tagKey } from "./notes-tags";
@@ -125,4 +125,15 @@ export function withTagChange(markdown: string, from: readonly string[], to: rea
   if (kept.length === present.length && fresh.length === 0) return markdown;
   const tags = [...kept, ...fresh];
   return withLine(markdown, "tags", tags.length === 0 ? undefined : `tags: ${formatList(tags)}`, eol);
+}
+
+/** Adds the tags and the other properties that only a copy of the file has. */
+export function withPropertiesOfCopy(markdown: string, copy: string, eol: string): string {
+  const present = valuesIn(markdown) ?? {};
+  return Object.keys(valuesIn(copy) ?? {})
+    .filter((key) => key !== "tags" && !Object.hasOwn(present, key))
+    .reduce(
+      (text, key) => withLine(text, key, linesOfField(copy, key).trimEnd(), eol),
+      withTagChange(markdown, [], tagsInProperties(copy), eol),
+    );
 }

@@ -1,8 +1,8 @@
 // Merges the notes of a conflict copy with the original's, by id. Their common ancestor is unknown, so no text is
 // dropped, and a note that only one side has deleted returns.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace, foldedWords } from "../../base/text";
+import { readBlocks, splitIntoLines } from "../markdown/block-model";
 import { isPrivateNote, withOwnTag } from "../publishing/privacy";
-import { mergeNoteBodies } from "./merge-bodies";
 import { isSummary, type Note, sameCitation } from "./note";
 import type { NoteFields } from "./note-change";
 
@@ -40,15 +40,41 @@ function fieldsFrom(copy: Note, original: Note): NoteFields {
   };
 }
 
-/** Keeps the paragraphs of both texts. A paragraph that the other side has only extended is not repeated. */
+/** Splits a text at the blank lines between its blocks, so that a fence or a list stays whole. */
+function blocksOf(text: string): readonly string[] {
+  const lines = splitIntoLines(text);
+  const starts = readBlocks(text).flatMap(({ start }, at) => (at > 0 && lines[start - 1]?.trim() === "" ? start : []));
+  return [0, ...starts].map((start, at) => lines.slice(start, starts[at]).join("\n").trimEnd());
+}
+
+const extendsText = (whole: string, start: string): boolean =>
+  `${collapseWhitespace(whole)} `.startsWith(`${collapseWhitespace(start)} `.trimStart());
+
+/** Keeps the blocks of both texts. A block that the other side has only continued is not repeated. */
 function unionOfBodies(copy: string, original: string): string {
-  const paragraphsOf = (text: string): readonly string[] => (text === "" ? [] : text.split("\n\n"));
-  const holds = (whole: string, part: string): boolean =>
-    ` ${collapseWhitespace(whole)} `.includes(` ${collapseWhitespace(part)} `);
-  const own = paragraphsOf(original);
-  const theirs = paragraphsOf(copy).map((paragraph) =>
-    own.includes(paragraph) ? paragraph : (own.find((each) => holds(each, paragraph)) ?? paragraph),
-  );
-  const shared = own.filter((paragraph) => theirs.some((each) => holds(each, paragraph)));
-  return mergeNoteBodies(shared.join("\n\n"), theirs.join("\n\n"), original);
+  if (extendsText(original, copy)) return original;
+  if (extendsText(copy, original)) return copy;
+  const theirs = blocksOf(copy);
+  const merged = blocksOf(original).map((text) => ({ text, isPaired: theirs.includes(text) }));
+  let position = 0;
+  for (const block of theirs) {
+    const same = merged.findIndex(({ text }) => text === block);
+    const continued = merged.findIndex(
+      ({ text, isPaired }) => !isPaired && (extendsText(text, block) || extendsText(block, text)),
+    );
+    const at = same < 0 ? continued : same;
+    const own = merged[at]?.text;
+    if (own === undefined) merged.splice(position++, 0, { text: block, isPaired: true });
+    else {
+      merged[at] = { text: extendsText(own, block) ? own : block, isPaired: true };
+      position = at + 1;
+    }
+  }
+  return merged.map(({ text }) => text).join("\n\n");
+}
+
+/** Returns the lines of a copy that have words which the merged files lack, such as an edit of a label or a quotation. */
+export function unmergedLines(copy: string, merged: readonly string[]): readonly string[] {
+  const known = new Set(merged.flatMap(foldedWords));
+  return splitIntoLines(copy).filter((line) => foldedWords(line).some((word) => !known.has(word)));
 }

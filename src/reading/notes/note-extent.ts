@@ -124,3 +124,11 @@ export function openingLength(above: readonly string[], label: string): number {
   if (last?.kind === "list") return above.length - (last.children.at(-1)?.start ?? above.length);
   return last?.kind === "quote" && margin.includes(">") ? above.length - last.start : 0;
 }
+
+/** Undoing a deletion sends the whole body, although its end may have stayed in the file as part of the summary. */
+export function withoutKeptEnd(body: string, summary: string): string {
+  const lines = body.split("\n");
+  const ends = boundariesIn(lines).map(({ line }) => ({ line, text: lines.slice(line).join("\n") }));
+  const kept = ends.find(({ text }) => lettersAndDigits(text) !== "" && `\n${summary}\n`.includes(`\n${text}\n`));
+  return kept && kept.line > 0 ? lines.slice(0, kept.line).join("\n").trimEnd() : body;
+}

@@ -53,6 +53,8 @@ export interface Landmark {
   readonly text: string;
   readonly left: number;
   readonly top: number;
+  /** Its offset in the paper's text, by which an area is sorted among passages. Earlier releases lack it. */
+  readonly start?: number | undefined;
 }
 
 /** Returns what to look for in the PDF. */

@@ -7,8 +7,8 @@ import {
   isMarkedPrivate,
   privacyOf,
   privatePoints,
+  tagged,
   withoutPrivateTags,
-  withOwnTag,
 } from "../publishing/privacy";
 import { isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
 import {
@@ -41,7 +41,6 @@ import {
   type NoteFields,
   rebaseFields,
 } from "./note-change";
-import { boundariesIn } from "./note-extent";
 import { joinParagraphs, noteBlocks, type NotesFile, parseNotesFile, serializeNotesFile } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
@@ -199,16 +198,27 @@ export function changeSummary(
   return { markdown: isOnlyUntagged ? markdown : withPrivacyKept(texts, markdown, session), anchors };
 }
 
-/** Tags the notes that an edit of the summary has taken a private heading from, by rewording, moving or deleting it. */
+/** Tags the notes whose place no longer makes them private, after the summary was edited or another note deleted. */
 function withPrivacyKept(before: NoteFileContents, markdown: string, session: Session): string {
-  const covered = readNotes(before.markdown, before.anchors, session).notes.filter(
-    (note) => privacyOf(note) === "section",
+  const covered = readNotes(before.markdown, before.anchors, session).notes.filter((note) =>
+    ["section", "text below"].includes(privacyOf(note) ?? ""),
   );
   if (covered.length === 0) return markdown;
   const file = parseFiles({ ...before, markdown }, session);
   const covers = coversIn(file, markdown).notes;
   const uncovered = covered.filter(({ id }) => covers.get(id) === undefined);
-  return serializeNotesFile(uncovered.reduce((edited, note) => withBody(edited, note.id, withOwnTag(note).body), file));
+  return serializeNotesFile(
+    uncovered.reduce<NotesFile>((edited, note) => withBody(edited, note.id, tagged(note.body)), file),
+  );
+}
+
+/** Tags a summary that may continue a private note, once that note has been deleted. */
+function withSummaryKeptPrivate(before: NoteFileContents, markdown: string, session: Session): string {
+  if (summaryIn(before, session, "")?.coveredBy !== "note above") return markdown;
+  const after = { ...before, markdown };
+  const summary = summaryIn(after, session, "");
+  if (!summary || privacyOf(summary) !== undefined) return markdown;
+  return withSummary(parseFiles(after, session), tagged(summary.body), titleOf(session));
 }
 
 /** The file of a session on one paper is named after the paper. */
@@ -251,7 +261,6 @@ export function addNotes(
     id: note.id,
     place: sortKeyOf(note, session),
   }));
-  const summaryText = readSummary(parseFiles(texts, session)).text;
   const existingIds = new Set(order.map(({ id }) => id));
   const added = notes.flatMap((note) => {
     if (existingIds.has(note.id)) return [];
@@ -263,7 +272,7 @@ export function addNotes(
     order.splice(later < 0 ? order.length : later, 0, { id: note.id, place: sortKey });
     return [
       {
-        note: { ...note, target, body: withoutKeptEnd(note.body, summaryText), label: nameOf(target, session) },
+        note: { ...note, target, label: nameOf(target, session) },
         before,
       },
     ];
@@ -277,15 +286,6 @@ export function addNotes(
     markdown: withNotes(parseFiles(texts, session), added, titleOf(session)),
     anchors: serializeAnchorsFile(withAnchors(anchorsFile, anchors)),
   };
-}
-
-/** Undoing a deletion sends the whole body, although its end may have stayed in the file as part of the summary. */
-function withoutKeptEnd(body: string, summary: string): string {
-  const lines = body.split("\n");
-  const start = summary === "" ? undefined : boundariesIn(lines)[0]?.line;
-  const end = lines.slice(start).join("\n");
-  const isKept = start !== undefined && start > 0 && lettersAndDigits(end) !== "" && summary.includes(end);
-  return isKept ? lines.slice(0, start).join("\n") : body;
 }
 
 export interface NoteEdit extends NoteFields {
@@ -360,7 +360,8 @@ export function deleteNote(
   if (outcome.kind === "refused") return outcome;
   const whole = parseFiles(texts, session);
   const file = isMoved ? whole : withDoubtfulTextDetached(whole, id, isMarkedPrivate(note) ? "#private" : "");
-  const markdown = serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id)));
+  const rest = withPrivacyKept(texts, serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id))), session);
+  const markdown = isMoved ? rest : withSummaryKeptPrivate(texts, rest, session);
   return { kind: "changed", texts: { markdown, anchors: serializeAnchorsFile(withoutAnchor(anchorsFile, id)) }, note };
 }
 
@@ -398,9 +399,8 @@ function sortKeyOf({ target: { point, quote }, citation }: AddedNote, { points, 
   if (at >= 0 || quote) return (at + 1) * partSize + (quote ? quote.start + 1 : 0);
   if (!citation) return Infinity;
   const part = points.length + 2 + readings.findIndex(({ id }) => id === citation.reading);
-  return (
-    part * partSize + (Number.parseInt(citation.page, 10) || 0) * textMax + (citation.around?.start ?? textMax - 1)
-  );
+  const start = citation.area ? citation.landmark?.start : citation.around?.start;
+  return part * partSize + (Number.parseInt(citation.page, 10) || 0) * textMax + (start ?? textMax - 1);
 }
 
 /** Larger than any offset in a text. */

@@ -8,7 +8,7 @@ import { isDashedHeading, opensWithTags, withParagraphsJoined } from "../publish
 import { isPrivateFile } from "../publishing/private-text";
 import type { Note } from "./note";
 import { splitLead } from "./note-line";
-import { type NotesFile, type Part, rawTextOf } from "./notes-file";
+import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
 
 /** What is open between two parts. */
 interface Scope {
@@ -92,7 +92,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     else if (isFilePrivate) notes.set(part.id, "file");
     else if (comment) notes.set(part.id, "comment");
     else if (section || isInPrivateItem) notes.set(part.id, "section");
-    else notes.set(part.id, scopes.length > 0 && mayTagNoteAbove(parts[at + 1]) ? "text below" : undefined);
+    else notes.set(part.id, scopes.length > 0 && mayTagNote(parts[at + 1], part) ? "text below" : undefined);
   }
   return { notes, summary };
 }
@@ -102,13 +102,13 @@ const opensPrivately = (opening: string, label: string): boolean => hasPrivateTa
 
 /**
  * Whether the text that directly follows a note has a tag that may be meant for the note too. A major section is apart,
- * and a heading's tag is about what lies below it.
+ * and a heading's tag is about what lies below it, unless the heading may be the note's own.
  */
-function mayTagNoteAbove(part: Part | undefined): boolean {
+export function mayTagNote(part: Part | undefined, note: NoteBlock): boolean {
   if (part?.kind !== "text" || !hasPrivateTag(part.raw)) return false;
   const [first] = readIntendedBlocks(part.raw);
   if (first?.kind !== "heading" || isDashedHeading(first)) return true;
-  return first.level > 2 && !hasPrivateTag(first.text);
+  return first.level > 2 && !(hasPrivateTag(first.text) && note.isEndKnown);
 }
 
 /**

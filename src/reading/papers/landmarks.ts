@@ -3,6 +3,7 @@ import type { Landmark } from "../notes/note";
 import { withoutLabel } from "./captions";
 import { findFloats, type PaperFloat, type PdfBox } from "./floats";
 import { joinLines, type PaperLine } from "./lines";
+import type { PaperText } from "./paper-text";
 
 /** Where a landmark is in a PDF. */
 interface Sighting {
@@ -35,7 +36,8 @@ const overlapOf = (one: PdfBox, other: PdfBox): number =>
 const captionOf = ({ captionLines }: PaperFloat): string => joinLines(captionLines).slice(0, textLengthMax);
 
 /** Returns the caption of the figure in an area, or else the nearest line. For a whole page, returns its first line. */
-export function landmarkOf(lines: readonly PaperLine[], page: number, area: PdfBox | undefined): Landmark | undefined {
+export function landmarkOf(paper: PaperText, page: number, area: PdfBox | undefined): Landmark | undefined {
+  const { lines } = paper;
   const distance = ({ left, right, top }: PaperLine): number =>
     area ? Math.hypot(left + right - area.left - area.right, 2 * top - area.top - area.bottom) : 0;
   const [float] = findFloats(lines)
@@ -47,7 +49,9 @@ export function landmarkOf(lines: readonly PaperLine[], page: number, area: PdfB
       .filter((each) => each.page === page && !each.isInMargin && each.text.length >= lineLengthMin)
       .toSorted((one, other) => distance(one) - distance(other))[0];
   const round = (units: number): number => Math.round(100 * units) / 100;
-  return line && { text: float ? captionOf(float) : line.text, left: round(line.left), top: round(line.top) };
+  if (!line) return undefined;
+  const start = paper.offsetOf({ page, piece: line.pieces[0], offset: 0 });
+  return { text: float ? captionOf(float) : line.text, left: round(line.left), top: round(line.top), start };
 }
 
 /** Returns the likeliest places first. A caption may have been renumbered and edited, but a line must be unchanged. */

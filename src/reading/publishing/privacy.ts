@@ -68,6 +68,8 @@ export function isMarkedPrivate(note: NoteText): boolean {
   return cause !== undefined && !["passage", "note above", "text below"].includes(cause);
 }
 
+export const tagged = (body: string): string => `${body}\n\n#private`.trimStart();
+
 /** Tags a note that is private only because of its place in a file, so that it stays private in another place. */
 export const withOwnTag = <N extends NoteText>(note: N): N =>
-  isMarkedPrivate(note) && privacyOf(note) !== "tag" ? { ...note, body: `${note.body}\n\n#private`.trimStart() } : note;
+  isMarkedPrivate(note) && privacyOf(note) !== "tag" ? { ...note, body: tagged(note.body) } : note;

@@ -36,6 +36,13 @@ export function replaceLines(text: string, field: string, replace: TextEdit): st
   return opening + edited + text.slice(opening.length + yaml.length);
 }
 
+/** Returns the lines of a top-level field. Throws if the YAML is invalid. */
+export function linesOfField(text: string, field: string): string {
+  let found = "";
+  replaceLines(text, field, (lines) => (found = lines));
+  return found;
+}
+
 /** `edit` changes a document that holds only this field, or nothing. */
 export const editField =
   (field: string, edit: (fields: Document) => void): TextEdit =>

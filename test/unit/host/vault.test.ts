@@ -3,9 +3,20 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse as parseYaml, stringify } from "yaml";
 import { paperFileStem } from "../../../src/host/library/notes-path";
 import { recentPapers, tagsOfPaper } from "../../../src/host/notes/recent-papers";
+import { versionUri } from "../../../src/host/notes/versions/version-file-system";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
-import { highlight, home, Machine, openPdf, openSession, pause, pdfSaying, storage } from "../../stand-in/window";
+import {
+  highlight,
+  home,
+  Machine,
+  openPdf,
+  openSession,
+  pause,
+  pdfSaying,
+  storage,
+  uriOf,
+} from "../../stand-in/window";
 import { sessionText } from "../reading/session/session-text";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
@@ -95,6 +106,21 @@ describe("a notes file", () => {
     expect([await marked(), markdownFiles()]).toEqual([["First", "Second"], ["Tides.md"]]);
   });
 
+  it("keeps its earlier versions when it is renamed, and gets them back under its new name", async () => {
+    const { move, add, marked, services, markdownFiles } = await start();
+    move(file, `${home}/Keeper.md`);
+    await marked();
+    await add("n-aaaaaaaaa2", "Second");
+    await marked();
+    const { versions, run } = services();
+    const folder = versions.folderOf(uriOf(file));
+    const history = await versions.list(folder);
+    const texts = await Promise.all(history.map((version) => versions.read(folder, version)));
+    expect(texts.at(-1)).toContain("Second");
+    await run("idsrg.bringBackVersion", versionUri(versions, folder, history[texts.findIndex(Boolean)]!));
+    expect([await marked(), markdownFiles()]).toEqual([["First"], ["Keeper.md"]]);
+  });
+
   it("keeps its pictures in the notes folder, wherever it is", async () => {
     const { disk, move, page, notes } = await start();
     move(file, `${home}/Tides.md`);
@@ -174,7 +200,10 @@ describe("a conflict copy", () => {
       const { disk, read, add, page, notes, marked, markdownFiles, reopen } = await start();
       const base = [read(), read(anchors)] as const;
       await add("n-aaaaaaaaa2", "Laptop");
-      const copy = read().replace("First", "First\n\nAn afterthought").replace("Harbours”", "$&\n\nA summary");
+      const copy = read()
+        .replace("First", "First\n\nAn afterthought")
+        .replace("Harbours”", "$&\n\nA summary")
+        .replace("title:", "rating: 5\n$&");
       const copiedAnchors = read(anchors);
       disk.put(file, base[0]);
       disk.put(anchors, base[1]);
@@ -189,6 +218,10 @@ describe("a conflict copy", () => {
       await pause(10_000);
       expect((await marked()).toSorted()).toEqual(["Desktop", "First\n\nAn afterthought", "Laptop"]);
       expect([(await notes())[0]?.body, markdownFiles()]).toEqual(["A summary", ["pdfs/Tides.md"]]);
+      expect([read().includes("\nrating: 5\n"), world.messages.at(-1)]).toEqual([
+        true,
+        expect.stringMatching(/^Merged into/),
+      ]);
       expect(Object.values(disk.textsUnder(`${home}/.merged`))).toEqual([copy, copiedAnchors]);
     },
   );

@@ -49,12 +49,14 @@ describe("publishing a season", () => {
       "2-clocks.ada-LAPTOP.md": file("spring/clocks/ada", "SECRETLAPTOP"),
       "2-clocks.sync-conflict-20270105-101500-ABCDEFG.md": "**Note** ^n-1\n\nSECRETSYNCED\n",
       "2-clocks.md": file("spring (club)/clocks", "SECRETPERSONAL"),
+      "2-clocks.bo.md": "**Note** ^n-2\n\nSECRETOLD #private\n",
+      "2-clocks.bo 2.md": "**Note** ^n-2\n\nSECRETOLD\n\n**Note** ^n-3\n\nSECRETDELETED\n",
       "Clocks.md": file("spring/clocks", "SECRETRENAMED"),
     };
     for (const [name, text] of Object.entries(notes)) site.write(`notes/spring/${name}`, text);
     const published = await site.publish();
     expect(site.secrets().filter((word) => word !== "SECRETMINUTES")).toEqual(["SECRETSHARED"]);
-    expect(published.withheld.join().match(/a renamed file or a copy/g)).toHaveLength(5);
+    expect(published.withheld.join().match(/a renamed file or a copy/g)).toHaveLength(6);
   });
 
   it("withholds private material until season.md opts in, and removes it again", async () => {

@@ -55,7 +55,7 @@ export class PaperVersion {
     // A draft may have been started on an earlier version.
     if (location.kind === "passage")
       return textLayers.locate(location.quote, page) ? { ...citation, version } : citation;
-    const landmark = landmarkOf(textLayers.passages.paper.lines, page, areaAt(location));
+    const landmark = landmarkOf(textLayers.passages.paper, page, areaAt(location));
     return { ...citation, version, ...(landmark && { landmark }) };
   }
 

@@ -17,10 +17,12 @@ const notes = [
   note("a1", "2", 90, { kind: "highlight", colour: "green" }),
 ];
 
-it("lists an area after its page's passages, as the notes file does", () => {
+it("lists an area where its caption is or, if that is unknown, after its page's passages", () => {
   const citation = { reading: "r", page: "9", quotation: "", area: { left: 0, bottom: 0, right: 1, top: 1 } };
-  const listed = listAnnotations([note("area", "9", 0, { citation }), ...notes], { query: "", colours: [] });
-  expect(listed.map(({ id }) => id)).toEqual(["a1", "b2", "c3", "area", "d4"]);
+  const figure = { ...citation, landmark: { text: "Figure 4: Lamps", left: 0, top: 0, start: 20 } };
+  const areas = [note("area", "9", 0, { citation }), note("figure", "9", 0, { citation: figure })];
+  const listed = listAnnotations([...areas, ...notes], { query: "", colours: [] });
+  expect(listed.map(({ id }) => id)).toEqual(["a1", "b2", "figure", "c3", "area", "d4"]);
 });
 
 it.each<[string, HighlightColour[], string]>([

@@ -19,7 +19,7 @@ function afterDeleting(markdown: string, id: string): string {
 
 it.each([
   ["@1|a|## x #private|@2|b|## y|@3|c", [undefined, "section", undefined]],
-  ["@1|a|### x #private|@2|b|### y|@3|c", [undefined, "section", undefined]],
+  ["@1|a|### x #private|@2|b|### y|@3|c", ["text below", "section", undefined]],
   ["## x|#private|@1|a|```\n## y\n```|@2|b", ["section", "section"]],
   ["## x #private|## Note ^n-1|a", ["section"]],
   ["## Note #private ^n-1|a|@2|b", ["tag", undefined]],

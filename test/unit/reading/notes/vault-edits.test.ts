@@ -3,9 +3,10 @@ import { describe, expect, it } from "vitest";
 import { renderNote } from "../../../../src/reading/markdown/note-markdown";
 import { parseAnchorsFile } from "../../../../src/reading/notes/anchors-file";
 import { fileIdIn, originalName } from "../../../../src/reading/notes/file-identity";
-import { changesFromCopy } from "../../../../src/reading/notes/merge-copy";
+import { changesFromCopy, unmergedLines } from "../../../../src/reading/notes/merge-copy";
 import { citedQuote, type Note } from "../../../../src/reading/notes/note";
-import { type AddedNote, inverseChange } from "../../../../src/reading/notes/note-change";
+import type { AddedNote } from "../../../../src/reading/notes/note-change";
+import { withoutKeptEnd } from "../../../../src/reading/notes/note-extent";
 import {
   addNote,
   changeSummary,
@@ -90,9 +91,8 @@ describe("the end of a note", () => {
     expect([bodies(file), bodies(ticked)]).toEqual([[whole], [whole, ""]]);
     const deleted = remove(file, first);
     expect(summary(deleted)).toBe("### Part\n\nMore.");
-    const undo = inverseChange({ kind: "delete", id: first }, read(file)[0]);
-    const restored = undo.kind === "add" ? add(deleted, first, undo.note) : none;
-    expect(restored.markdown.match(/More|Who sets/g)?.toSorted()).toEqual(["More", "Who sets"]);
+    expect(withoutKeptEnd(whole, summary(deleted) ?? "")).toBe("Who sets the clock?");
+    expect(withoutKeptEnd(whole, "### Part\n\nMore. And more.")).toBe(whole);
   });
 
   it("becomes known for an earlier release's notes at their file's next save", () => {
@@ -263,6 +263,22 @@ describe("privacy", () => {
     expect(read(file).map(privacyOf)).toEqual([undefined, "text below", undefined]);
   });
 
+  it("withholds a note whose own tagged heading has been reworded, but not one above the reader's heading", () => {
+    const own = edit(three, third, { body: "Three\n\n### Why #private" });
+    expect(published(byHand(own, (markdown) => markdown.replace("Why", "Why so")))).not.toContain("Three");
+    expect(published(byHand(three, (markdown) => `${markdown}\n### Why #private\n`))).toContain("Three");
+  });
+
+  it("outlasts the addition of a note at the end, and the deletion of the note that has the tag", () => {
+    const below = byHand(question, (markdown) => `${markdown}\n---\n\n#private\n`);
+    expect(read(add(below, second)).map(privacyOf)).toEqual(["text below", undefined]);
+    const above = byHand(question, (markdown) => `${markdown}#private\n\n### More\n\nOn Bo.\n`);
+    for (const texts of [add(above, second), remove(above, first)])
+      expect(privacyOf(summaryIn(texts, session, "")!)).toBeDefined();
+    const nested = { markdown: `- **Note** ^${first}\n  #private\n  - **Note** ^${second}\n    Child\n`, anchors: "" };
+    expect(read(remove(nested, first))).toMatchObject([{ body: "Child\n\n#private" }]);
+  });
+
   it.each(["%%", "<!--"])("lets an unclosed %s hide the rest of its own note, and no more", (mark) => {
     const body = `Shown ${mark} hidden`;
     const typed = edit(edit(three, first, { body }), third, { body });
@@ -311,6 +327,21 @@ it("a copy gives its original new notes and paragraphs, its ticks and its privac
     ["Mine.", "Short and long.", "Theirs.", "Two, and more."],
   ]);
 });
+
+it.each([
+  ["One. Two.", "One.\n\nTwo.", "One. Two."],
+  ["Safe? No idea.\n\nMine", "Safe? No idea.\n\nNo", "Safe? No idea.\n\nNo\n\nMine"],
+  ["```\na\n\nb\n```", "```\na\n\nc\n```", "```\na\n\nc\n```\n\n```\na\n\nb\n```"],
+])("the text %j and its copy %j merge into %j", (body, copied, merged) => {
+  const note = read(question)[0]!;
+  const { edits } = changesFromCopy([{ ...note, body }], [{ ...note, body: copied }]);
+  expect(edits[0]?.fields.body ?? body).toBe(merged);
+});
+
+it("a copy's edit of a quotation, which is not merged, is reported", () =>
+  expect(unmergedLines(question.markdown.replace("minute\n", "minute\n> I doubt it\n"), [question.markdown])).toEqual([
+    "> I doubt it",
+  ]));
 
 it("both sides of an earlier release's anchors are read while Git's markers are in them", () => {
   const side = (id: string): string => `    "${id}": {\n      "created": "${id}",`;

@@ -81,8 +81,12 @@ describe("an area", () => {
     ...rows(y - 15, [text], 8, x),
   ];
   const area = { left: 54, bottom: 420, right: 254, top: 520 };
-  const first = buildPaperText([pageWith(54, 420, caption)]).lines;
-  const citation = { area, landmark: landmarkOf(first, 1, area), version: "1" };
+  const paper = buildPaperText([pageWith(54, 420, caption)]);
+  const first = paper.lines;
+  const citation = { area, landmark: landmarkOf(paper, 1, area), version: "1" };
+
+  it("is sorted where its caption is in the text", () =>
+    expect(citation.landmark?.start).toBe(paper.text.indexOf(caption)));
 
   /** Renders a bar chart whose bottom left corner is (x, y), at one pixel for each PDF unit. */
   function chart(x: number, y: number, bars: readonly number[], { left, right, top, bottom }: PdfBox): Pixels {
@@ -137,7 +141,10 @@ describe("an area", () => {
   it("that is a whole page is kept only while the page starts with the same line", async () => {
     const pages = [["The first page starts with this line."], ["The second page starts with another."]];
     const linesOf = (texts: readonly string[][]) => buildPaperText(texts.map((page) => rows(700, page))).lines;
-    const note = { landmark: landmarkOf(linesOf(pages), 1, undefined), version: "1" };
+    const note = {
+      landmark: landmarkOf(buildPaperText(pages.map((page) => rows(700, page))), 1, undefined),
+      version: "1",
+    };
     const pictures = { saved: undefined, draw: async () => saved };
     expect(await followArea(linesOf(pages), note, 1, pictures)).toMatchObject({ kind: "kept", page: 1 });
     expect(await followArea(linesOf(pages.toReversed()), note, 1, pictures)).toMatchObject({

@@ -149,7 +149,7 @@ it("hand edits and page edits of one file lose, move and duplicate nothing", asy
           const body = act === "git" ? `Plain ${fresh(id)}.` : paragraph(id);
           return send({ kind: "add", note: { ...content, id, kind, citation, body } });
         };
-        /** Adds a note on another computer and one on this. Returns each file's common ancestor and the other's text. */
+        /** Adds a note on each of two computers. Returns each file's ancestor and the other computer's text. */
         const diverge = async () => {
           const bases = [path, anchorsPath].map((file) => ({ file, base: read(file) }));
           await add(true);

@@ -19,7 +19,7 @@ export async function savePicture(
   return `${"../".repeat(depthOf(notesFile) - depthOf(folder))}${baseName(folder)}/${name}`;
 }
 
-/** Returns undefined if the image is missing. A path comes from a notes file, so only a name of ours is taken from it. */
+/** Returns undefined if the image is missing. A path comes from a notes file, so only its name is used. */
 export async function readPicture(folder: vscode.Uri, path: string): Promise<Uint8Array | undefined> {
   if (noteIdIn(nameIn(path)) === undefined) return undefined;
   return vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, nameIn(path))).then(

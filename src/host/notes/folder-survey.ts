@@ -39,6 +39,9 @@ interface SurveyOptions {
 }
 
 const concurrentReads = 32;
+/** How long a page waits for a large vault's own files to be read. Whatever they hold is added to the page later. */
+const patienceMs = 300;
+const impatience = (): Promise<true> => new Promise((resolve) => void setTimeout(() => resolve(true), patienceMs));
 const anchorsEnd = ".anchors.json";
 
 /** Takes the place of the season's folder in the id of an earlier release's files that have been moved out of it. */
@@ -60,6 +63,9 @@ export class FolderSurvey {
   /** In lower case, since some file systems ignore it. */
   #paths = new Set<string>();
   #hasSearched = false;
+  #resolveUsable = (): void => {};
+  /** Resolves when a first search that takes long has read all but the vault's own files. */
+  readonly #usable = new Promise<void>((resolve) => void (this.#resolveUsable = resolve));
   #queue: Promise<void> = Promise.resolve();
   /** A search that is queued and has not started, which further requests can share. */
   #nextSearch: Promise<void> | undefined;
@@ -72,11 +78,7 @@ export class FolderSurvey {
 
   /** Resolves once the survey has caught up with every change that it has been told of. */
   get settled(): Promise<void> {
-    return this.#queue;
-  }
-
-  get hasSearched(): boolean {
-    return this.#hasSearched;
+    return this.#hasSearched ? this.#queue : Promise.race([this.#queue, this.#usable]);
   }
 
   /** Whether any anchors list notes whose file is gone. */
@@ -148,8 +150,18 @@ export class FolderSurvey {
       if (this.#hasSearched && (text === undefined || fileIdIn(text) || mayHaveNotes(text))) await files.update(uri);
       return text ?? files.read(uri);
     };
-    for (let at = 0; at < fresh.length; at += concurrentReads)
-      await Promise.all(fresh.slice(at, at + concurrentReads).map(async (uri) => this.#record(uri, await read(uri))));
+    const readAll = async (files: readonly vscode.Uri[]): Promise<void> => {
+      for (let at = 0; at < files.length; at += concurrentReads)
+        await Promise.all(files.slice(at, at + concurrentReads).map(async (uri) => this.#record(uri, await read(uri))));
+    };
+    await readAll(fresh.filter(isOurs));
+    const others = readAll(fresh.filter((uri) => !isOurs(uri)));
+    const isSlow = await Promise.race([others, this.#hasSearched ? others : impatience()]);
+    if (isSlow) {
+      this.#pair();
+      this.#resolveUsable();
+      await others;
+    }
     this.#hasSearched = true;
     this.#pair();
   }
@@ -220,7 +232,7 @@ export class FolderSurvey {
       const files = { markdown: markdown.uri, anchors: anchors?.uri ?? noteFilesFor(markdown.uri).anchors };
       if (id) addToGroup(byKey, keyOf(id), { ...files, id, isInferred, isMissing: false });
     }
-    for (const { uri, id, isInferred } of unclaimed)
+    for (const { uri, id, isInferred } of this.#hasSearched ? unclaimed : [])
       if (id)
         addToGroup(byKey, keyOf(id), { markdown: markdownFor(uri), anchors: uri, id, isInferred, isMissing: true });
     const before = this.#byKey;

@@ -1,6 +1,6 @@
 // Decides which files in a notes folder belong to a session: those that carry its id, and those that have its name.
 import * as vscode from "vscode";
-import { getOrInsert, uniqueBy } from "../../base/maps";
+import { uniqueBy } from "../../base/maps";
 import { type FileId, fileIdIn, isConflictCopy } from "../../reading/notes/file-identity";
 import { authorOfNotes } from "../../reading/notes/note-author";
 import { builtInSeasons, standaloneSeasonName } from "../library/built-in-sessions";
@@ -19,9 +19,6 @@ export interface FoundFiles extends NoteFiles {
   readonly isMissing: boolean;
 }
 
-/** How long a page waits for the first search of a large vault. Whatever that finds later is then added to the page. */
-const patienceMs = 300;
-
 const isPersonalSeasonFolder = (name: string): boolean =>
   name === standaloneSeasonName || builtInSeasons.some(({ folder }) => folder === name) || / \(.+\)$/.test(name);
 
@@ -39,7 +36,6 @@ export class NoteFileFinder implements vscode.Disposable {
   readonly #layout: Pick<NoteFolders, "usedRoots" | "isApart">;
   /** By root. */
   readonly #surveys = new Map<string, FolderSurvey>();
-  readonly #patience = new WeakMap<FolderSurvey, Promise<unknown>>();
   readonly #subscriptions: vscode.Disposable;
 
   constructor(files: FileCache, layout: Pick<NoteFolders, "usedRoots" | "isApart">) {
@@ -58,7 +54,7 @@ export class NoteFileFinder implements vscode.Disposable {
   /** Returns a session's files in a folder. Each member's main file comes before its copies. */
   async filesIn(folder: NoteFolder, entry: SessionEntry): Promise<readonly FoundFiles[]> {
     const survey = this.#surveyOf(folder);
-    const [listing] = await Promise.all([this.#files.list(folder.uri), survey && this.#caughtUp(survey)]);
+    const [listing] = await Promise.all([this.#files.list(folder.uri), survey?.settled]);
     const stem = stemOf(entry);
     const names = listing.get(familyOf(stem)) ?? [];
     const own = listing.size === 0 || names.length > 0 ? [folder.member, ""] : [];
@@ -116,13 +112,6 @@ export class NoteFileFinder implements vscode.Disposable {
 
   dispose(): void {
     this.#subscriptions.dispose();
-  }
-
-  #caughtUp(survey: FolderSurvey): Promise<unknown> {
-    const patience = getOrInsert(this.#patience, survey, async () => {
-      await new Promise<void>((resume) => void setTimeout(resume, patienceMs));
-    });
-    return survey.hasSearched ? survey.settled : Promise.race([survey.settled, patience]);
   }
 
   #surveyed(folder: NoteFolder, entry: SessionEntry): readonly FoundFiles[] {

@@ -2,6 +2,7 @@
 // the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
 import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../conflict";
+import { annotationMotivations, kindForMotivation } from "./motivations";
 import {
   type Citation,
   type HighlightColour,
@@ -207,18 +208,6 @@ export function mergeMissingAnchors(preferred: string, other: string): string {
   const file = parseAnchorsFile(preferred);
   const otherFile = parseAnchorsFile(other);
   return file && otherFile ? serializeAnchorsFile(withMissingAnchors(file, otherFile)) : preferred;
-}
-
-/** The annotation model's motivations. It defines none for a to-do. */
-export const annotationMotivations: Readonly<Record<NoteKind, string>> = {
-  note: "commenting",
-  highlight: "highlighting",
-  question: "questioning",
-  todo: "idsrg:todo",
-};
-
-export function kindForMotivation(motivation: string): NoteKind | undefined {
-  return (Object.keys(annotationMotivations) as NoteKind[]).find((kind) => annotationMotivations[kind] === motivation);
 }
 
 /** The prefix of section anchors, which distinguishes them from the ids of discussion points. */

@@ -76,8 +76,8 @@ function withLine(markdown: string, key: string, line: string | undefined, eol: 
 }
 
 /**
- * Applies the change from the properties that were `written` last time to those that are `wanted` now. Returns undefined
- * if the front matter has an error, so that the change can be made later.
+ * Applies the change from the properties that were `written` last time to those that are `wanted` now. Returns
+ * undefined if the front matter has an error, so that the change can be made later.
  */
 export function withProperties(
   markdown: string,

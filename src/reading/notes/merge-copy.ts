@@ -11,7 +11,7 @@ interface CopyChanges {
   readonly edits: readonly { readonly original: Note; readonly fields: NoteFields }[];
 }
 
-/** Returns the changes that give the original everything in the copy. A note that is private in either stays private. */
+/** Returns the changes that give the original the notes of the copy. A note that is private in either stays so. */
 export function changesFromCopy(originals: readonly Note[], copies: readonly Note[]): CopyChanges {
   const keyOf = (note: Note): string => (isSummary(note) ? "" : note.id);
   const byKey = new Map(originals.map((note) => [keyOf(note), note]));
@@ -73,7 +73,7 @@ function unionOfBodies(copy: string, original: string): string {
   return merged.map(({ text }) => text).join("\n\n");
 }
 
-/** Returns the lines of a copy that have words which the merged files lack, such as an edit of a label or a quotation. */
+/** Returns a copy's lines with words that the merged files lack, such as an edited label or quotation. */
 export function unmergedLines(copy: string, merged: readonly string[]): readonly string[] {
   const known = new Set(merged.flatMap(foldedWords));
   return splitIntoLines(copy).filter((line) => foldedWords(line).some((word) => !known.has(word)));

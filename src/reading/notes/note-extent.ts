@@ -1,5 +1,5 @@
-// Where a note ends: at a heading, a rule or a definition, or with the list item or callout that holds it. All functions
-// take lines without their endings.
+// Where a note ends: at a heading, a rule or a definition, or with the list item or callout that holds it. All
+// functions take lines without their endings.
 import { lettersAndDigits } from "../../base/text";
 import { hashText } from "../hash";
 import { type Block, readBlocks, readIntendedBlocks } from "../markdown/block-model";

@@ -2,7 +2,7 @@
 // become notes with a quotation, which is anchored as usual, or with a page of the paper.
 import { collapseWhitespace } from "../../base/text";
 import type { Public } from "../publishing/privacy";
-import { kindForMotivation, annotationMotivations } from "./anchors-file";
+import { kindForMotivation, annotationMotivations } from "./motivations";
 import {
   toW3cAnnotations,
   readiumTagsAndColour,

@@ -133,7 +133,7 @@ interface NoteSource {
 
 interface NoteReading {
   readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "isEndKnown" | "quote" | "citation">;
-  /** How many of the lines below the label are the note's, and how many of those cannot open the next one's container. */
+  /** How many lines below the label are the note's, and how many of those cannot open the next one's container. */
   readonly length: number;
   readonly certainLength: number;
 }

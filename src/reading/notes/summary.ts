@@ -73,8 +73,8 @@ export function withSummary(file: NotesFile, summary: string, title: string): st
 }
 
 /**
- * Splits prose before each block that may follow a note without extending it: one that ends any note, or one that starts
- * an `old` stretch. The first piece starts with neither, and may be empty.
+ * Splits prose before each block that may follow a note without extending it: one that ends any note, or one that
+ * starts an `old` stretch. The first piece starts with neither, and may be empty.
  */
 function sectionsOf(prose: string, old: readonly string[]): readonly string[] {
   const lines = prose.split("\n");

@@ -25,7 +25,7 @@ export function formatPlainCitation(reading: Reading): string {
     .join(" ");
 }
 
-/** Returns the reader's own key, or else one such as "khandelwal2022jiffy", for a paper whose id is only a file name. */
+/** Returns the reader's own key for a standalone paper, or else one such as "khandelwal2022jiffy". */
 export function citationKey({ id, citekey, authors: [author = ""], year, title }: Reading): string {
   if (citekey !== undefined) return citekey;
   const wordsOf = (text: string): readonly string[] => foldText(text).match(/[a-z\d]+/g) ?? [];

@@ -53,6 +53,7 @@ it("are read from one BibTeX entry, without the network", async () => {
   const entry = String.raw`@inproceedings{holm22,${"\r\n"} author = {Holm, {\AA}sa and Bo Lind}, title = {Predicting the {T}ides},
     booktitle = "Harbour Systems", year = 2022, doi = {10.1145/1.2}}`;
   expect(await page.call("readBibtex", { text: entry })).toEqual({
+    citekey: "holm22",
     title: "Predicting the Tides",
     authors: ["Åsa Holm", "Bo Lind"],
     year: 2022,

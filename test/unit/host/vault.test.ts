@@ -242,12 +242,14 @@ describe("a conflict copy", () => {
     await openSession(services, (await services.library.session("s9"))!);
     await pause(10_000);
     expect(machine.disk.textsUnder("/club/notes/spring")["9-test.md"]).not.toMatch(/Open|Frank|Candid/);
-    expect(
-      machine.disk
-        .textsUnder(home)
-        ["spring (club)/9-test.md"]?.match(/Open|Frank|Candid|#private/g)
-        ?.toSorted(),
-    ).toEqual(["#private", "#private", "Candid", "Frank", "Open"]);
+    const personal = machine.disk.textsUnder(home)["spring (club)/9-test.md"];
+    expect(personal?.match(/Open|Frank|Candid|#private/g)?.toSorted()).toEqual([
+      "#private",
+      "#private",
+      "Candid",
+      "Frank",
+      "Open",
+    ]);
   });
 });
 

@@ -1,6 +1,7 @@
 // Names the files of a session's notes within a notes folder.
 import * as vscode from "vscode";
 import { hashText } from "../../reading/hash";
+import { summaryPrefix } from "../../reading/notes/note";
 import { baseName } from "../platform/files";
 import type { SessionEntry } from "./catalogue";
 import type { NoteFolder } from "./note-folders";
@@ -30,8 +31,5 @@ export const filesAt = (folder: vscode.Uri, stem: string): NoteFiles => ({
   anchors: vscode.Uri.joinPath(folder, `${stem}.anchors.json`),
 });
 
-const summaryPrefix = "n-summary-";
-
 /** A summary has no id in its file, so it is named after the file. */
 export const summaryIdOf = ({ markdown }: NoteFiles): string => summaryPrefix + hashText(markdown.toString());
-export const isSummaryId = (id: string): boolean => id.startsWith(summaryPrefix);

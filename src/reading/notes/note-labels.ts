@@ -38,7 +38,7 @@ function labelEndingAt(lines: readonly string[], at: number): Label | undefined 
 function wrappedLabelStart(lines: readonly string[], at: number): number | undefined {
   const last = lines[at] ?? "";
   // Text that merely starts like a label may end in a power, "2 ^n-1".
-  if (startsLikeLabel(last) || last.startsWith("\\") || /\^n-\d+\b/.test(last)) return undefined;
+  if (startsLikeLabel(last) || last.startsWith("\\") || /\^n-\d{1,3}\b/.test(last)) return undefined;
   for (let start = at - 1; start > at - wrappedLinesMax; start--) {
     const line = lines[start] ?? "";
     if (splitLead(line).text === "" || line.includes("^n-")) return undefined;

@@ -116,5 +116,10 @@ export const summaryStep = "summary";
 
 export const isSummary = ({ answers }: Pick<Note, "answers">): boolean => answers === summaryStep;
 
+/** Starts the id that the host gives to a file's summary. */
+export const summaryPrefix = "n-summary-";
+
+export const isSummaryId = (id: string): boolean => id.startsWith(summaryPrefix);
+
 /** Is equal for copies of a note. A summary's id derives from its file, so its copies are recognised by their text. */
 export const copyKey = (note: Pick<Note, "id" | "answers" | "body">): string => (isSummary(note) ? note.body : note.id);

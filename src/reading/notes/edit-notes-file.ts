@@ -228,7 +228,7 @@ function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): NoteBlo
     rest: (isBlank(body) ? "" : eol + serializeBody(body, eol) + eol) + (isLast ? "" : eol),
     nesting: undefined,
     doubtful: undefined,
-    isEndKnown: true,
+    lostBlocks: 0,
     quote: undefined,
     citation,
   };

@@ -2,7 +2,8 @@
 // dropped, and a note that only one side has deleted returns.
 import { collapseWhitespace, foldedWords } from "../../base/text";
 import { readBlocks, splitIntoLines } from "../markdown/block-model";
-import { isPrivateNote, withOwnTag } from "../publishing/privacy";
+import { outsideComments } from "../publishing/comments";
+import { isPrivateNote, withCoverAsTag } from "../publishing/privacy";
 import { isSummary, type Note, sameCitation } from "./note";
 import type { NoteFields } from "./note-change";
 
@@ -15,10 +16,10 @@ interface CopyChanges {
 export function changesFromCopy(originals: readonly Note[], copies: readonly Note[]): CopyChanges {
   const keyOf = (note: Note): string => (isSummary(note) ? "" : note.id);
   const byKey = new Map(originals.map((note) => [keyOf(note), note]));
-  const added = copies.filter((copy) => !byKey.has(keyOf(copy))).map(withOwnTag);
+  const added = copies.filter((copy) => !byKey.has(keyOf(copy))).map(withCoverAsTag);
   const edits = copies.flatMap((copy) => {
     const original = byKey.get(keyOf(copy));
-    const fields = original && fieldsFrom(isPrivateNote(original) ? copy : withOwnTag(copy), original);
+    const fields = original && fieldsFrom(isPrivateNote(original) ? copy : withCoverAsTag(copy), original);
     return original && fields && Object.keys(fields).length > 0 ? { original, fields } : [];
   });
   return { added, edits };
@@ -40,10 +41,13 @@ function fieldsFrom(copy: Note, original: Note): NoteFields {
   };
 }
 
-/** Splits a text at the blank lines between its blocks, so that a fence or a list stays whole. */
+/** Splits a text at the blank lines between its blocks, so that a fence, a list or a comment stays whole. */
 function blocksOf(text: string): readonly string[] {
   const lines = splitIntoLines(text);
-  const starts = readBlocks(text).flatMap(({ start }, at) => (at > 0 && lines[start - 1]?.trim() === "" ? start : []));
+  const afterGaps = readBlocks(text).flatMap(({ start }, at) =>
+    at > 0 && lines[start - 1]?.trim() === "" ? start : [],
+  );
+  const starts = afterGaps.filter(outsideComments(lines));
   return [0, ...starts].map((start, at) => lines.slice(start, starts[at]).join("\n").trimEnd());
 }
 

@@ -3,7 +3,8 @@
 import { lettersAndDigits } from "../../base/text";
 import { hashText } from "../hash";
 import { type Block, readBlocks, readIntendedBlocks } from "../markdown/block-model";
-import { type Lead, splitLead } from "./note-line";
+import { outsideComments } from "../publishing/comments";
+import { type Lead, splitLead, startsLikeLabel } from "./note-line";
 
 /** A block that ends a note, unless it was typed into the note's card. */
 interface Boundary {
@@ -24,7 +25,9 @@ const outsideContainers = (blocks: readonly Block[]): readonly Block[] =>
 
 export function boundariesIn(lines: readonly string[]): readonly Boundary[] {
   if (!lines.some(mayStartBoundary)) return [];
+  const isUncommented = outsideComments(lines);
   return outsideContainers(readIntendedBlocks(lines.join("\n"))).flatMap((block) => {
+    if (!isUncommented(block.start)) return [];
     if (block.kind !== "heading" && block.kind !== "rule" && block.kind !== "definition") return [];
     const first = lines[block.start] ?? "";
     // Git separates the two sides of a conflict with what looks like an underline.
@@ -119,7 +122,10 @@ function linesInQuote(lines: readonly string[], depth: number): readonly string[
 /** Returns how many of the lines `above` a label belong to the callout or the outer list item that holds it. */
 export function openingLength(above: readonly string[], label: string): number {
   const { margin } = splitLead(label);
-  if (margin === "" || above.every(isBlank)) return 0;
+  // The Tasks plugin writes a task's next occurrence above it, without the id.
+  const previous = above.at(-1) ?? "";
+  if (margin === "") return Number(splitLead(previous).bullet !== "" && startsLikeLabel(previous));
+  if (above.every(isBlank)) return 0;
   const last = readBlocks([...above, label].join("\n")).at(-1);
   if (last?.kind === "list") return above.length - (last.children.at(-1)?.start ?? above.length);
   return last?.kind === "quote" && margin.includes(">") ? above.length - last.start : 0;

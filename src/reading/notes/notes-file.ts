@@ -44,8 +44,8 @@ export interface NoteBlock extends NoteLines {
   readonly nesting: { readonly margin: string; readonly raw: string; readonly unnested: string } | undefined;
   /** Set if `rest` ends in a heading, rule or definition, and what follows it, that may not be the note's own. */
   readonly doubtful: string | undefined;
-  /** Set if the anchor shows that no heading below the note was typed into its card. */
-  readonly isEndKnown: boolean;
+  /** How many of the headings, rules and definitions that its card wrote the note now lacks. Unknown if unanchored. */
+  readonly lostBlocks: number | undefined;
   /** The Markdown of the passage. That of the paper's words is the citation's `quotation`. */
   readonly quote: string | undefined;
   readonly citation: Citation | undefined;
@@ -132,7 +132,7 @@ interface NoteSource {
 }
 
 interface NoteReading {
-  readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "isEndKnown" | "quote" | "citation">;
+  readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "lostBlocks" | "quote" | "citation">;
   /** How many lines below the label are the note's, and how many of those cannot open the next one's container. */
   readonly length: number;
   readonly certainLength: number;
@@ -172,26 +172,20 @@ function leadingBlankLines(lines: readonly string[]): number {
 
 /** Reads lines that have no margin, up to the boundary that ends their note. */
 function readLines(source: NoteSource, title: string, raw: readonly string[]): NoteReading {
-  const { label, anchor } = source;
+  const { anchor } = source;
   const lines = raw.map(textOfLine);
   const boundaries = boundariesIn(lines);
   const foreign = firstForeign(boundaries, anchor?.ownBlocks ?? [])?.line ?? lines.length;
   const { length: certainLength, ...head } = readHead(source, raw.slice(0, foreign));
-  // A highlight gets its text in an edit.
-  const isBareHighlight = (): boolean =>
-    anchor !== undefined &&
-    anchor.modified === anchor.created &&
-    parseNoteHeading(label.heading).kind === "highlight" &&
-    lines.slice(certainLength, foreign).every(isBlank);
   // Earlier releases let a note run to the next major heading, and did not record what was typed into its card.
   const isReleased = anchor ? anchor.ownBlocks === undefined : title.startsWith("#");
   const major = boundaries.find(({ isMajor }) => isMajor)?.line ?? lines.length;
-  const length = isReleased && major > foreign && !isBareHighlight() ? major : foreign;
+  const length = isReleased ? major : foreign;
   const rest = raw.slice(certainLength, length).join("");
   const ownCount = boundaries.filter(({ line }) => line < foreign).length;
-  const isEndKnown = anchor !== undefined && ownCount >= (anchor.ownBlocks?.length ?? 0);
+  const lostBlocks = anchor && (anchor.ownBlocks?.length ?? 0) - ownCount;
   const doubtful = length > foreign ? raw.slice(foreign, length).join("") : undefined;
-  return { fields: { ...head, rest, doubtful, isEndKnown, nesting: undefined }, length, certainLength };
+  return { fields: { ...head, rest, doubtful, lostBlocks, nesting: undefined }, length, certainLength };
 }
 
 type NoteHead = Omit<NoteLines, "rest"> & Pick<NoteBlock, "quote" | "citation"> & { readonly length: number };

@@ -3,6 +3,7 @@
 import { lettersAndDigits } from "../../base/text";
 import { findMergeConflicts } from "../conflict";
 import {
+  hasPrivateMarks,
   hasPrivateTag,
   isMarkedPrivate,
   privacyOf,
@@ -195,7 +196,8 @@ export function changeSummary(
   if (markdown === texts.markdown) return texts;
   const anchors = serializeAnchorsFile({ ...anchorsFile, summary: { source: session.id, modified: at } });
   const isOnlyUntagged = lettersAndDigits(withoutPrivateTags(current?.body ?? "")) === lettersAndDigits(body);
-  return { markdown: isOnlyUntagged ? markdown : withPrivacyKept(texts, markdown, session), anchors };
+  if (isOnlyUntagged) return { markdown, anchors };
+  return { markdown: withSummaryKeptPrivate(texts, withPrivacyKept(texts, markdown, session), session), anchors };
 }
 
 /** Tags the notes whose place no longer makes them private, after the summary was edited or another note deleted. */
@@ -212,7 +214,7 @@ function withPrivacyKept(before: NoteFileContents, markdown: string, session: Se
   );
 }
 
-/** Tags a summary that may continue a private note, once that note has been deleted. */
+/** Tags a summary that may continue a private note, once a change has parted the two. */
 function withSummaryKeptPrivate(before: NoteFileContents, markdown: string, session: Session): string {
   if (summaryIn(before, session, "")?.coveredBy !== "note above") return markdown;
   const after = { ...before, markdown };
@@ -345,12 +347,14 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
  * that may not be the note's own stays, unless the note `isMoved` to another file with it.
  */
 export function deleteNote(
-  texts: NoteFileContents,
+  found: NoteFileContents,
   session: Session,
   id: string,
   seenBody?: string,
   isMoved = false,
 ): NoteChangeResult {
+  // The note above must not take over the text that follows this one.
+  const texts = { ...found, anchors: completedAnchors(found, session) };
   const anchorsFile = parseAnchorsFile(texts.anchors);
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
@@ -363,6 +367,25 @@ export function deleteNote(
   const rest = withPrivacyKept(texts, serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id))), session);
   const markdown = isMoved ? rest : withSummaryKeptPrivate(texts, rest, session);
   return { kind: "changed", texts: { markdown, anchors: serializeAnchorsFile(withoutAnchor(anchorsFile, id)) }, note };
+}
+
+/**
+ * Gives an earlier release's anchors their note's extent and selected words, while the Markdown still shows them.
+ * Returns the text of the anchors file, unchanged if they lack nothing.
+ */
+export function completedAnchors(texts: NoteFileContents, session: Session): string {
+  const { anchors, ...file } = parseFiles(texts, session);
+  const notes = new Map(readNotes(texts.markdown, texts.anchors, session).notes.map((note) => [note.id, note]));
+  const completed = noteBlocks(file).flatMap(({ id, doubtful }) => {
+    const anchor = anchors && anchorOf(anchors, id);
+    const note = notes.get(id);
+    if (!anchor || !note || anchor.ownBlocks !== undefined) return [];
+    const exact = note.citation?.quotation ?? "";
+    const lacksWords = anchor.cited?.exact === undefined && exact !== "" && !hasPrivateMarks(exact);
+    const cited = anchor.cited && lacksWords ? { exact, ...anchor.cited } : anchor.cited;
+    return { id, anchor: { ...anchor, cited, ownBlocks: doubtful === undefined ? blockKeysOf(note.body) : undefined } };
+  });
+  return anchors && completed.length > 0 ? serializeAnchorsFile(withAnchors(anchors, completed)) : texts.anchors;
 }
 
 /** Returns the 0-based line of a note's heading. */

@@ -2,16 +2,15 @@
 // page becomes a link, and notes give their page and colour. Only lines that we wrote, and that the user has left
 // alone, are changed. The anchors file records those lines.
 import { isObject, stringOrEmpty } from "../../base/json";
-import { hasPrivateMarks } from "../publishing/privacy";
 import type { Session } from "../session/session";
-import { anchorOf, type AnchorsFile, parseAnchorsFile, serializeAnchorsFile, withAnchors } from "./anchors-file";
+import { parseAnchorsFile, serializeAnchorsFile } from "./anchors-file";
 import { plainAttribution } from "./citation-block";
-import { blockKeysOf, titleWith, withAnnotationsHeading } from "./edit-notes-file";
+import { titleWith, withAnnotationsHeading } from "./edit-notes-file";
 import { type Properties, propertiesOf, withFileId, withProperties, withTagChange } from "./front-matter";
 import type { Note } from "./note";
-import { type NoteFileContents, parseFiles, readNotes, reasonNotToWrite } from "./notes";
+import { completedAnchors, type NoteFileContents, parseFiles, readNotes, reasonNotToWrite } from "./notes";
 import { formatNoteLine } from "./note-line";
-import { type NoteBlock, noteBlocks, type NotesFile, serializeNotesFile } from "./notes-file";
+import { type NoteBlock, noteBlocks, serializeNotesFile } from "./notes-file";
 import { parseNoteHeading, withPageAndColour } from "./notes-heading";
 import { linkLabel, paperLink, sourceName } from "./paper-link";
 import { copiedTags } from "./paper-tags";
@@ -64,7 +63,7 @@ export function withPaperDetails(
       .replace(`— ${formerLabel}(`, () => `— ${linkLabel(source, citation.page)}(`);
   };
   const file = parseFiles(texts, session);
-  const completed = withAnchorsCompleted(anchors, file, notes);
+  const completed = parseAnchorsFile(completedAnchors(texts, session));
   const describe = (block: NoteBlock, note: Note): NoteBlock => {
     const heading = withPageAndColour(block.heading, note);
     const title = isReleasedHeading(block)
@@ -90,18 +89,4 @@ export function withPaperDetails(
     markdown: fileId === undefined ? tagged : withFileId(tagged, fileId, file.eol),
     anchors: serializeAnchorsFile({ ...completed, id: fileId, properties, ...copied, sources }),
   };
-}
-
-/** Gives an earlier release's anchors their note's extent and selected words, while the Markdown still shows them. */
-function withAnchorsCompleted(anchors: AnchorsFile, file: NotesFile, notes: ReadonlyMap<string, Note>): AnchorsFile {
-  const completed = noteBlocks(file).flatMap(({ id, doubtful }) => {
-    const anchor = anchorOf(anchors, id);
-    const note = notes.get(id);
-    if (!anchor || !note || anchor.ownBlocks !== undefined) return [];
-    const exact = note.citation?.quotation ?? "";
-    const lacksWords = anchor.cited?.exact === undefined && exact !== "" && !hasPrivateMarks(exact);
-    const cited = anchor.cited && lacksWords ? { exact, ...anchor.cited } : anchor.cited;
-    return { id, anchor: { ...anchor, cited, ownBlocks: doubtful === undefined ? blockKeysOf(note.body) : undefined } };
-  });
-  return completed.length === 0 ? anchors : withAnchors(anchors, completed);
 }

@@ -107,8 +107,8 @@ const opensPrivately = (opening: string, label: string): boolean => hasPrivateTa
 export function mayTagNote(part: Part | undefined, note: NoteBlock): boolean {
   if (part?.kind !== "text" || !hasPrivateTag(part.raw)) return false;
   const [first] = readIntendedBlocks(part.raw);
-  if (first?.kind !== "heading" || isDashedHeading(first)) return true;
-  return first.level > 2 && !(hasPrivateTag(first.text) && note.isEndKnown);
+  if (first?.kind !== "heading" || isDashedHeading(first) || (note.lostBlocks ?? 0) > 0) return true;
+  return first.level > 2 && !(hasPrivateTag(first.text) && note.lostBlocks === 0);
 }
 
 /**

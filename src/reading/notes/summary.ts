@@ -2,7 +2,7 @@
 // heading. The summary may lie in several stretches, between which there are notes. An edit leaves each section in its
 // stretch.
 import { getOrInsert } from "../../base/maps";
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace, foldedWords } from "../../base/text";
 import { readIntendedBlocks } from "../markdown/block-model";
 import { frontMatterIn } from "./front-matter";
 import { trimBlankLines } from "./note-body";
@@ -99,6 +99,12 @@ function distribute([lead = "", ...sections]: readonly string[], old: readonly s
   for (const [place, at] of places.entries())
     for (const line of new Set(old[at]?.split("\n")))
       if (line !== "") getOrInsert(placesOfLine, line, () => []).push(place);
+  // A heading that has been reworded is recognised by how its words start.
+  const stemsOf = (text = ""): ReadonlySet<string> =>
+    new Set(foldedWords(text.split("\n", 1)[0] ?? "").map((word) => word.slice(0, 4)));
+  const placesOfStem = new Map<string, number[]>();
+  for (const [place, at] of places.entries())
+    for (const stem of stemsOf(old[at])) getOrInsert(placesOfStem, stem, () => []).push(place);
   // kept[i][p] is the most characters of sections 0 to i that stay, if section i goes to place p.
   const kept: Int32Array[] = [];
   for (const section of sections) {
@@ -106,6 +112,8 @@ function distribute([lead = "", ...sections]: readonly string[], old: readonly s
     const row = (kept.at(-1) ?? new Int32Array(places.length)).map((count) => (most = Math.max(most, count)));
     for (const line of section.split("\n"))
       for (const place of placesOfLine.get(line) ?? []) row[place] = (row[place] ?? 0) + line.length;
+    for (const stem of stemsOf(section))
+      for (const place of placesOfStem.get(stem) ?? []) row[place] = (row[place] ?? 0) + 1;
     kept.push(row);
   }
   const texts = old.map(() => "");

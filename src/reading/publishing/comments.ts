@@ -76,6 +76,13 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
   return comments;
 }
 
+/** Returns a test of whether a line starts outside every comment that is closed. */
+export function outsideComments(lines: readonly string[]): (line: number) => boolean {
+  const comments = findComments(lines.join("\n")).filter(({ isClosed }) => isClosed);
+  const offsets = comments.length === 0 ? [] : lineOffsets(lines);
+  return (line) => !comments.some(({ from, to }) => from < (offsets[line] ?? 0) && (offsets[line] ?? 0) < to);
+}
+
 /** Removes ranges of a text, which must be ascending by their start. The space before a gap goes if another follows. */
 export function withoutRanges(text: string, ranges: readonly Pick<Comment, "from" | "to">[]): string {
   const pieces: string[] = [];

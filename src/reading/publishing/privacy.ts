@@ -73,3 +73,9 @@ export const tagged = (body: string): string => `${body}\n\n#private`.trimStart(
 /** Tags a note that is private only because of its place in a file, so that it stays private in another place. */
 export const withOwnTag = <N extends NoteText>(note: N): N =>
   isMarkedPrivate(note) && privacyOf(note) !== "tag" ? { ...note, body: tagged(note.body) } : note;
+
+/** Like `withOwnTag`, but also tags a note that is withheld out of caution, because of the text next to it. */
+export const withCoverAsTag = <N extends NoteText>(note: N): N =>
+  ["note above", "text below"].includes(privacyOf(note) ?? "")
+    ? { ...note, body: tagged(note.body) }
+    : withOwnTag(note);

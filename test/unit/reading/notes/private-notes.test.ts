@@ -50,7 +50,7 @@ it.each([
 );
 
 it.each([
-  ["## Reworded #private", "tag"],
+  ["## Reworded #private", "section"],
   ["Something else", "tag"],
   ["## x", undefined],
 ])("when its heading in the summary becomes %j, a note is private because of %s", (body, cause) => {

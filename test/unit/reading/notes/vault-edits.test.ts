@@ -95,6 +95,19 @@ describe("the end of a note", () => {
     expect(withoutKeptEnd(whole, "### Part\n\nMore. And more.")).toBe(whole);
   });
 
+  it("is not handed to an earlier release's note above when its own note is deleted", () => {
+    const after = remove(asReleased(edit(three, second, { body: "Two\n\n### Part" })), second);
+    expect([bodies(after), summary(after)]).toEqual([["Who sets the clock?", "Three"], "### Part"]);
+  });
+
+  it("is not a heading in a comment, and comes before the next occurrence of a recurring task", () => {
+    const body = "Two %% a\n\n### b\n\nc %%";
+    const file = byHand(three, (markdown) =>
+      markdown.replace("Two", body).replace("**Highlight", "- [ ] **Question** 🔁\n$&"),
+    );
+    expect([bodies(file)[1], remove(file, second).markdown.includes("🔁")]).toEqual([body, true]);
+  });
+
   it("becomes known for an earlier release's notes at their file's next save", () => {
     const file = byHand(edit(asReleased(three), first, { done: true }), (markdown) => `${markdown}\n### Mine\n`);
     expect(summary(file)).toBe("### Mine");
@@ -102,8 +115,15 @@ describe("the end of a note", () => {
 
   it("keeps a heading between two notes there when the summary is edited", () => {
     const file = byHand(three, (markdown) => markdown.replace("**Note**", "### Limits\n\n$&"));
-    const after = changeSummary(file, session, { kind: "edit", id: "", fields: { body: "Top\n\n### Limits" } }, at);
-    expect("markdown" in after && after.markdown).toMatch(/Top\n\n## Annotations[^]*clock\?\n\n### Limits\n\n\*\*Note/);
+    const after = changeSummary(
+      file,
+      session,
+      { kind: "edit", id: "", fields: { body: "Top\n\n### Limitations" } },
+      at,
+    );
+    expect("markdown" in after && after.markdown).toMatch(
+      /Top\n\n## Annotations[^]*clock\?\n\n### Limitations\n\n\*\*Note/,
+    );
   });
 
   it("comes before the reader's own task in the same list", () => {
@@ -265,7 +285,8 @@ describe("privacy", () => {
 
   it("withholds a note whose own tagged heading has been reworded, but not one above the reader's heading", () => {
     const own = edit(three, third, { body: "Three\n\n### Why #private" });
-    expect(published(byHand(own, (markdown) => markdown.replace("Why", "Why so")))).not.toContain("Three");
+    for (const heading of ["### Why so", "## Why"])
+      expect(published(byHand(own, (markdown) => markdown.replace("### Why", heading)))).not.toContain("Three");
     expect(published(byHand(three, (markdown) => `${markdown}\n### Why #private\n`))).toContain("Three");
   });
 
@@ -273,7 +294,9 @@ describe("privacy", () => {
     const below = byHand(question, (markdown) => `${markdown}\n---\n\n#private\n`);
     expect(read(add(below, second)).map(privacyOf)).toEqual(["text below", undefined]);
     const above = byHand(question, (markdown) => `${markdown}#private\n\n### More\n\nOn Bo.\n`);
-    for (const texts of [add(above, second), remove(above, first)])
+    const reworded = changeSummary(above, session, { kind: "edit", id: "", fields: { body: "On Bo." } }, at);
+    expect(changesFromCopy([], read(below)).added.map(privacyOf)).toEqual(["tag"]);
+    for (const texts of [add(above, second), remove(above, first), reworded as NoteFileContents])
       expect(privacyOf(summaryIn(texts, session, "")!)).toBeDefined();
     const nested = { markdown: `- **Note** ^${first}\n  #private\n  - **Note** ^${second}\n    Child\n`, anchors: "" };
     expect(read(remove(nested, first))).toMatchObject([{ body: "Child\n\n#private" }]);
@@ -329,6 +352,7 @@ it("a copy gives its original new notes and paragraphs, its ticks and its privac
 });
 
 it.each([
+  ["Hi %% a\n\nb %%", "Hi %% a\n\nc %%", "Hi %% a\n\nc %%\n\nHi %% a\n\nb %%"],
   ["One. Two.", "One.\n\nTwo.", "One. Two."],
   ["Safe? No idea.\n\nMine", "Safe? No idea.\n\nNo", "Safe? No idea.\n\nNo\n\nMine"],
   ["```\na\n\nb\n```", "```\na\n\nc\n```", "```\na\n\nc\n```\n\n```\na\n\nb\n```"],

@@ -23,7 +23,7 @@ function guides() {
  * about it, or else to the first.
  */
 export function guidePapers() {
-  const papers = guides().flatMap(({ season, id, labs, readings }) =>
+  const papers = guides().flatMap(({ season, id, labs, readings = [] }) =>
     readings
       .filter(({ role, kind }) => role !== "related" || kind === "paper")
       .map(({ id: reading, title, authors, year, link, mirror, plan, role }) => ({

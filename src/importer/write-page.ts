@@ -21,7 +21,9 @@ export function writeGroupPage(original: PublicSeason, rebase = (file: string): 
       : { ...reading, link: escapeLinkTarget(rebase(reading.file).replace(/[%#?]/g, encodeURIComponent)) };
   const season = {
     ...original,
-    sessions: original.sessions.map((each) => ({ ...each, readings: each.readings.map(withLink) })),
+    sessions: original.sessions
+      .filter(({ closing }) => !closing)
+      .map((each) => ({ ...each, readings: each.readings.map(withLink) })),
   };
   const page = renderPage(season, false);
   const read = readGroupPage(page, "page").sessions;

@@ -161,6 +161,7 @@ import existentialStudy from "./charts/existential/lab";
 import traceCheckingStudy from "./charts/existential/trace-checking.lab";
 import elephantStudy from "./charts/elephant/lab";
 import banditsStudy from "./charts/bandits/lab";
+import learningStudy from "./charts/bandits/learning.lab";
 import stompingStudy from "./charts/stomping/lab";
 import parrotsStudy from "./charts/parrots/lab";
 import trainingDataStudy from "./charts/training-data/lab";
@@ -192,6 +193,7 @@ const separateStudies: readonly Study[] = [
   traceCheckingStudy,
   elephantStudy,
   banditsStudy,
+  learningStudy,
   stompingStudy,
   parrotsStudy,
   trainingDataStudy,

@@ -55,6 +55,7 @@ export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   existential: ["eventual consistency", "stale reads", "TAO"],
   "trace-checking": ["Jepsen", "linearizability", "testing"],
   elephant: ["versioned file system", "backup", "snapshot", "undo"],
+  learning: ["adaptive", "moving average", "reward design", "chaos"],
   bandits: ["machine learning", "reinforcement learning", "gossip", "replication"],
   stomping: ["last writer wins", "write conflicts", "eventual consistency"],
   parrots: ["LLM", "large language model", "text generation"],

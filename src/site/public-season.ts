@@ -197,10 +197,10 @@ async function readPdfs(folder: string, season: Season): Promise<Papers> {
 
 const EXCERPT_LENGTH = 60;
 
-function describeNote({ author, body, target }: Note, { number }: Session): string {
+function describeNote({ author, body, target }: Note, { number, closing }: Session): string {
   const text = collapseWhitespace(body.trim() === "" ? (target.quote?.exact ?? "") : body);
   const excerpt = ellipsise(text, EXCERPT_LENGTH + 1);
-  return `A note on session ${number} (${author}): “${excerpt}”`;
+  return `A note on ${closing ? "the closing article" : `session ${number}`} (${author}): “${excerpt}”`;
 }
 
 function describeCommented(notes: readonly Note[], { number }: Session): string {

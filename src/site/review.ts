@@ -56,7 +56,7 @@ export function textsOf(season: Season, about: string): readonly PublishedText[]
   const { title, group, description, where, ask, sessions } = season;
   return [
     { place: title, lines: [oneLine([group, description, where, ask]), ...linesOf(about)].filter(Boolean) },
-    ...sessions.map((session) => ({ place: `${title}, session ${session.number}`, lines: sessionLines(session) })),
+    ...sessions.map((session) => ({ place: `${title}, ${placeOf(session)}`, lines: sessionLines(session) })),
   ];
 }
 
@@ -100,3 +100,5 @@ export const contactWarnings = (texts: readonly PublishedText[], intended: reado
       ? []
       : `${place} publishes ${details.join(", ")}. To withhold a paragraph or a list item, add #private to it.`;
   });
+
+const placeOf = ({ number, closing }: Session): string => (closing ? "closing article" : `session ${number}`);

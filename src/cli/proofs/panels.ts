@@ -13,7 +13,7 @@ import { beatLeadingTo } from "../../lab-kit/story/story";
 import { violationAt } from "../../lab-kit/story/subjects";
 import { figureWidth, type StaticFigure } from "../../reading/figures/figure";
 import type { LabReference } from "../../reading/session/session";
-import { type Drawing, fitChartLegibly } from "../../views/chart/drawing";
+import { type Drawing, fitChartLegibly, fitFluidChart } from "../../views/chart/drawing";
 import { diagramShapes } from "../../views/diagram/diagram";
 import { fitDiagram } from "../../views/diagram/scale";
 import { shapeMarks } from "../../views/diagram/shape-marks";
@@ -96,7 +96,9 @@ export function chartPanels(drawings: readonly Drawing[], label: string, frames:
   const captionOf = ({ headline, next }: Drawing, at: number): string =>
     `${at + 1}. ${plainText(headline)}${next ? ` [${next.label}]` : ""}`;
   return chooseFrames([...drawings.entries()], frames).map(([at, drawing]) => {
-    const { size, scale } = fitChartLegibly(pictureSize, drawing.isPicture === true);
+    const { size, scale } = drawing.isFluid
+      ? fitFluidChart(pictureSize)
+      : fitChartLegibly(pictureSize, drawing.isPicture === true);
     const marks = group(drawing.draw({ ...size, progress: 1 }), { scale });
     return at === drawings.length - 1
       ? { label, marks, lines: drawings.map(captionOf) }

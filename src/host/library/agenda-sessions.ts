@@ -18,7 +18,8 @@ export function agendaSessions(catalogue: Catalogue): AgendaSession[] {
       const [next] = season.sessions
         .filter((session) => isMeeting(session) && isUpcoming(session))
         .toSorted((one, other) => startOf(one) - startOf(other));
-      return sessions.map(({ uri, session, formerSeasonName = name }) => ({
+      const meetings = sessions.filter(({ session }) => !session.closing);
+      return meetings.map(({ uri, session, formerSeasonName = name }) => ({
         uri,
         names: [name, formerSeasonName].map((each) => `${each}/${session.id}`),
         guides: (session.borrowed ?? []).map(guideName),

@@ -17,6 +17,7 @@ export const builtInSeasons: readonly SeasonFiles[] = [
       "4-time.md",
       "5-anti-entropy-bandits.md",
       "6-grpc.md",
+      "7-when-to-learn.md",
     ],
   },
   {

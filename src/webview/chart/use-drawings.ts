@@ -4,7 +4,7 @@ import { useMemo, useRef } from "preact/hooks";
 import { readChart } from "../../lab-kit/charts/finding-chart";
 import type { CurveSamples } from "../../lab-kit/charts/study-curves";
 import { pictureDrawing } from "../../lab-kit/charts/study-drawing";
-import type { Drawing } from "../../views/chart/drawing";
+import { type Drawing, provisionalDrawing } from "../../views/chart/drawing";
 import { openingTaskOf, scopeOf, studyQuestionFor, type StudyState } from "./study-state";
 import { type StudyRun, useStudyWork } from "./use-study-work";
 
@@ -55,10 +55,13 @@ export function useChart(state: StudyState, isWanted: boolean): ComputedDrawing 
   const [samples, draft] = [run.latest?.result, run.draft].map((each) =>
     each && "curve" in each ? each.curve : undefined,
   );
+  const isSampled = study.measures.some(({ id, exact }) => id === request?.measure && !exact);
+  const isProvisional = isSampled && run.share !== undefined && !run.isStale;
   const drawing = useMemo(() => {
     if (!request) return undefined;
     const numbers = (request.by?.values ?? [""]).map(() => request.over.values.map(() => []));
-    return readChart(study, finding, samples ?? draft ?? { question: request, numbers }, settings);
-  }, [samples, draft, request]);
+    const chart = readChart(study, finding, samples ?? draft ?? { question: request, numbers }, settings);
+    return isProvisional ? provisionalDrawing(chart) : chart;
+  }, [samples, draft, request, isProvisional]);
   return request && { drawing, run, samples };
 }

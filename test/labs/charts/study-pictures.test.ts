@@ -9,6 +9,7 @@ import type { StudySettings } from "../../../src/lab-kit/charts/study";
 import { openingSeed, pictureDrawing } from "../../../src/lab-kit/charts/study-drawing";
 import { allFindings, groupFindings, withoutParts } from "../../../src/lab-kit/charts/study-parts";
 import { computePicture, framesOf } from "../../../src/lab-kit/charts/study-picture";
+import { rewardPicture } from "../../../src/labs/charts/bandits/reward-picture";
 import { describeLab } from "../../../src/labs/describe-lab";
 import { studies } from "../../../src/labs/index";
 import type { Drawing } from "../../../src/views/chart/drawing";
@@ -65,7 +66,8 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
     );
     const fields = picture.field ? 1 : 0;
     const { below } = arrangeControls(openStudy(study, { scenario: finding.id }), fields);
-    expect(own.length + fields + below.length).toBeLessThanOrEqual(2);
+    // The three weights of a reward are the subject of their picture.
+    expect(own.length + fields + below.length).toBeLessThanOrEqual(picture === rewardPicture ? 3 : 2);
   });
 
   if (picture.next)
@@ -74,8 +76,10 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
       expect(frames.flatMap((data) => problemsOf(pictureDrawing(picture, data)))).toEqual([]);
     });
 
-  // Findings that share a picture share its settings too.
-  if (!picture.ignoresSettings && pictured.find((each) => each.picture === picture)?.finding === finding)
+  // Findings that share a picture, or variants of one, share its settings too.
+  const isVariant = (other: typeof picture): boolean =>
+    other.headline === picture.headline && other.describe === picture.describe;
+  if (!picture.ignoresSettings && pictured.find((each) => isVariant(each.picture))?.finding === finding)
     it("is legible with each setting at its extremes", () => {
       const problems = study.parameters.flatMap((parameter) =>
         extremesOf(parameter).flatMap((value) => {
@@ -108,6 +112,7 @@ describe("merged charts", () => {
       tokens: ["languages"],
       "cell-years": ["cell-failures", "rebuild-order"],
       existential: ["trace-checking"],
+      bandits: ["learning"],
     });
     expect(withoutParts(studies)).toHaveLength(23);
   });

@@ -55,8 +55,8 @@ it("opens a part where the reader left it, and the guide without losing that pla
 
 it("lists every simulation of every session, except the charts that are part of another", () => {
   const listed = allSessions(catalogue)
-    .flatMap(({ session }) => session.labs)
-    .filter((id) => !studies.find((one) => one.id === id)?.partOf);
+    .map(({ session }) => session.labs)
+    .flatMap((labs) => labs.filter((id) => !labs.includes(studies.find((one) => one.id === id)?.partOf ?? "")));
   expect(new Set(all.flatMap((node) => (node.kind === "lab" ? node.lab.id : [])))).toEqual(new Set(listed));
 });
 

@@ -26,14 +26,14 @@ const catalogue = shipped.slice(0, 1);
 describe("session quick pick", () => {
   it("lists sessions by number, each with a description", () => {
     const rows = sessionRows(catalogue, undefined);
-    expect(rows.map(({ label }) => label.slice(0, 2))).toEqual(["1.", "2.", "3.", "4.", "5.", "6."]);
+    expect(rows.map(({ label }) => label.slice(0, 2))).toEqual(["1.", "2.", "3.", "4.", "5.", "6.", "Wh"]);
     for (const { detail } of rows) expect(detail).toMatch(/\w+ \w+/);
     expect(rows[2]?.detail, "one paper's authors stand together").toContain("· Muralidhar, et al. ·");
   });
 
   it("lists the most recently read session first", () => {
     const rows = sessionRows(catalogue, "file:///sessions/summer-2021/4-time.md");
-    expect(rows.map(({ value }) => value.session.number)).toEqual([4, 1, 2, 3, 5, 6]);
+    expect(rows.map(({ value }) => value.session.number)).toEqual([4, 1, 2, 3, 5, 6, 0]);
   });
 
   it("names the season only when there are several", () => {

@@ -158,6 +158,6 @@ describe("a season exported as a page", () => {
         groups.flatMap(({ title: name, ours }) => (ours ? [] : name)),
         points.flatMap(({ text, group }) => (groups.some(({ id, ours }) => ours && id === group) ? [] : text)),
       ]);
-    expect(facts(again)).toEqual(facts(summer.season.sessions));
+    expect(facts(again)).toEqual(facts(summer.season.sessions.filter(({ closing }) => !closing)));
   });
 });

@@ -176,10 +176,11 @@ it("the library and the gallery have the editor's topics", async () => {
   const read = await publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" });
   const titles = listedTopics.map(({ title }) => title);
   expect(texts(read("simulations.html"), /<h2[^>]*>([^]*?)<\/h2>/g)).toEqual([...titles, "Building blocks"]);
-  // No session of Summer 2021 is listed under Replication.
-  expect(texts(read("guides.html"), /<h2[^>]*>([^]*?)<\/h2>/g)).toEqual(
-    titles.filter((title) => title !== "Replication"),
-  );
+  // No session of Summer 2021 is listed under Replication, and its closing article has no topic.
+  expect(texts(read("guides.html"), /<h2[^>]*>([^]*?)<\/h2>/g)).toEqual([
+    ...titles.filter((title) => title !== "Replication"),
+    "More guides",
+  ]);
 });
 
 it("any accent is legible on the pages and cards of both themes", () => {

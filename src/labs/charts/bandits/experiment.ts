@@ -1,6 +1,8 @@
 // The variables of the paper's experiment, and its write workload.
 import type { RewardId, Strategy } from "../../protocols/anti-entropy/bandit";
 import type { Topology } from "../../protocols/anti-entropy/state";
+import type { Conditions } from "./conditions";
+import type { Contender } from "./contenders";
 
 /** Disruptions that affect one region. */
 export const incidents = {
@@ -18,6 +20,8 @@ export interface Experiment {
   readonly order: readonly number[];
   readonly replicas: number;
   readonly strategy: Strategy;
+  /** Replaces the authors' bandit, and with it `strategy`, `step`, `randomTies`, `reward` and `topology`. */
+  readonly contender?: Contender | undefined;
   /** A constant learning rate, or undefined for a sample average. */
   readonly step?: number | undefined;
   readonly randomTies: boolean;
@@ -32,6 +36,10 @@ export interface Experiment {
   readonly incident: Incident;
   /** The affected region, as an index into `cloudRegions`. */
   readonly where: number;
+  /** Changes to the world, in order of time. They replace the incident's own. */
+  readonly changes?: readonly Conditions[];
+  /** Spaces the clients' writes evenly. Otherwise each client starts at a random time in the first second. */
+  readonly isStaggered?: boolean;
   /** Durations in milliseconds: no writes, continuous writes, then measurement with one write every four seconds. */
   readonly phases: { readonly idle: number; readonly learning: number; readonly watched: number };
 }
@@ -39,6 +47,18 @@ export interface Experiment {
 /** Returns the time of the incident: midway through learning or, for a partition, when measurement starts. */
 export const incidentTime = ({ incident, phases: { idle, learning } }: Experiment): number =>
   idle + learning / (incident === "cut" ? 1 : 2);
+
+/** Returns the changes to the world that an experiment goes through. */
+export function changesOf(experiment: Experiment): readonly Conditions[] {
+  const { changes, incident, where, pause } = experiment;
+  if (changes) return changes;
+  const from = incidentTime(experiment);
+  const between = { regions: [where] };
+  if (incident === "cut") return [{ from, faults: [{ between, hangs: 1 }] }];
+  if (incident === "far") return [{ from, faults: [{ between, factor: 5 }] }];
+  if (incident === "eager") return [{ from: 0, pause: { ...between, ms: pause / 4 } }];
+  return [];
+}
 
 /** The interval between a client's measured writes, in milliseconds. */
 export const writeIntervalMs = 4000;
@@ -49,16 +69,38 @@ const busyInterval = 25;
 export interface WriteSchedule {
   readonly times: Float64Array;
   readonly unwatched: number;
+  /** In order of time. */
+  readonly stays: readonly Stay[];
 }
 
-/** Returns a client's write schedule, offset by `late` milliseconds. */
-export function scheduleOfWrites(experiment: Experiment, region: number, late: number): WriteSchedule {
+/** The writes that a client makes in one region, as a range of indices into its `times`. */
+interface Stay {
+  /** An index into the host list, in which a region may appear twice. */
+  readonly host: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+function staysOf({ order, changes = [] }: Experiment, home: number, times: readonly number[]): readonly Stay[] {
+  const moves = [{ host: home, start: 0 }];
+  for (const { from, writers = [] } of changes) {
+    const region = writers[home % writers.length];
+    const host = region === undefined ? home : order.indexOf(region);
+    if (host !== moves.at(-1)?.host) moves.push({ host, start: times.filter((at) => at < from).length });
+  }
+  return moves.map((move, nth) => ({ ...move, end: moves[nth + 1]?.start ?? times.length }));
+}
+
+/** Returns the write schedule of the client whose home is the host at index `home`, offset by `late` milliseconds. */
+export function scheduleOfWrites(experiment: Experiment, home: number, late: number): WriteSchedule {
   const {
     phases: { idle, learning, watched },
     incident,
     where,
     order,
+    changes = [],
   } = experiment;
+  const region = order[home];
   const busy = (at: number): boolean => {
     if (incident === "busy") return region === where;
     return incident !== "moving" || region === (at < incidentTime(experiment) ? order[0] : where);
@@ -66,6 +108,8 @@ export function scheduleOfWrites(experiment: Experiment, region: number, late: n
   const times: number[] = [];
   for (let at = idle; at < idle + learning; at += busy(at) ? busyInterval : writeIntervalMs) times.push(late + at);
   const unwatched = times.length;
-  for (let at = idle + learning; at < idle + learning + watched; at += writeIntervalMs) times.push(late + at);
-  return { times: Float64Array.from(times), unwatched };
+  const intervalAt = (at: number): number =>
+    changes.findLast(({ from }) => from <= late + at)?.writeInterval ?? writeIntervalMs;
+  for (let at = idle + learning; at < idle + learning + watched; at += intervalAt(at)) times.push(late + at);
+  return { times: Float64Array.from(times), unwatched, stays: staysOf(experiment, home, times) };
 }

@@ -3,7 +3,7 @@ import type { Finding } from "../chart-kit";
 import { headlines } from "./headlines";
 import { incidentPicture } from "./incident-picture";
 import { practicePicture } from "./practice-picture";
-import { heldRacePicture, racePicture } from "./race-picture";
+import { baselinePicture, heldRacePicture, racePicture } from "./race-picture";
 import type { Settings } from "./settings";
 import { spreadPicture } from "./spread-picture";
 
@@ -22,6 +22,13 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       of("local", uniform) < 6 &&
       Math.abs(of("crossing") - 33) < 4 &&
       Math.abs(of("crossing", uniform) - 75) < 3,
+  },
+  "random-calls": {
+    title: "Where random calls go",
+    claim: "With random peers, three calls in four leave their continent.",
+    picture: baselinePicture,
+    controls: [],
+    holds: (of) => Math.abs(of("crossing", uniform) - 75) < 3,
   },
   "one-write": {
     title: "One write spreads by gossip",

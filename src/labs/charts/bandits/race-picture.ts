@@ -164,6 +164,12 @@ export const racePicture = kit.definePicture<Settings, Race>({
   compute: (settings, seed) => race(settings, seed, true),
 });
 
+/** The random world alone, at full size. */
+export const baselinePicture = kit.definePicture<Settings, Race>({
+  ...shared,
+  compute: (settings, seed) => race(settings, seed, false),
+});
+
 /** The same race, which waits to be started so that the reader can predict it. */
 export const heldRacePicture = kit.definePicture<Settings, Race>({
   ...shared,

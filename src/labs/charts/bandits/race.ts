@@ -43,7 +43,7 @@ export const lastArrival = (arrivals: readonly Arrival[]): number =>
 export const hasArrived = ({ seconds }: Arrival, now: number): boolean => seconds !== null && seconds <= now;
 
 /** Adds up square tables of calls, whose rows and columns are in the given regions. */
-function linksOf(tables: readonly Uint32Array[], regions: readonly number[]): readonly Link[] {
+export function linksOf(tables: readonly Uint32Array[], regions: readonly number[]): readonly Link[] {
   const calls = new Map<string, Link>();
   const total = sum(tables.map((table) => sum([...table])));
   for (const table of tables) {

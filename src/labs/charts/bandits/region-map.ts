@@ -23,7 +23,7 @@ type Side = "above" | "below" | "left" | "right";
 /** The side of a region on which its name goes, if that is not below. */
 const nameSides: Readonly<Record<string, Side>> = {
   Oregon: "above",
-  Ohio: "above",
+  Ohio: "left",
   Canada: "above",
   Ireland: "left",
   London: "above",
@@ -97,6 +97,8 @@ export function linkMarks(map: RegionMap, links: readonly Link[]): kit.Marks {
 interface Dot {
   readonly region: number;
   readonly isFilled: boolean;
+  /** The colour once it is filled. Defaults to blue. */
+  readonly colour?: kit.Colour;
 }
 
 const regionsOf = (dots: readonly Dot[]): readonly number[] => [...new Set(dots.map(({ region }) => region))];
@@ -107,10 +109,10 @@ export function replicaMarks(map: RegionMap, dots: readonly Dot[]): kit.Marks {
     const centre = map.centreOf(region);
     const own = dots.filter((dot) => dot.region === region);
     const reach = own.length === 1 ? 0 : 0.5 * map.radius;
-    const replicas = own.map(({ isFilled }, nth) => {
+    const replicas = own.map(({ isFilled, colour = "blue" }, nth) => {
       const angle = (2 * Math.PI * nth) / own.length;
       const at = { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
-      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? "blue" : kit.pale("ink", 0.2) });
+      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? colour : kit.pale("ink", 0.2) });
     });
     return [kit.circle(centre, map.radius, { fill: "paper", stroke: "muted" }), replicas];
   });
@@ -119,8 +121,13 @@ export function replicaMarks(map: RegionMap, dots: readonly Dot[]): kit.Marks {
 /** The smallest legible font size in a picture of this width. */
 export const labelSize = (picture: Pick<kit.Size, "width">): number => (kit.isNarrow(picture) ? 12 : 13);
 
-/** Names the regions, clear of their rings. */
-export function nameMarks(map: RegionMap, dots: readonly Dot[], clearance = 0): kit.Marks {
+/** Names the regions, clear of their rings and of `obstacles`. */
+export function nameMarks(
+  map: RegionMap,
+  dots: readonly Dot[],
+  clearance = 0,
+  obstacles: readonly kit.Box[] = [],
+): kit.Marks {
   const font = { size: labelSize(map.box), halo: true } as const;
   const regions = regionsOf(dots);
   const labels = regions.map((region) => {
@@ -143,7 +150,7 @@ export function nameMarks(map: RegionMap, dots: readonly Dot[], clearance = 0): 
     const half = 0.7 * map.radius;
     return { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
   });
-  return kit.labelsThatFit(labels, map.box, discs);
+  return kit.labelsThatFit(labels, map.box, [...discs, ...obstacles]);
 }
 
 /** Draws who calls whom on a map with named regions. */

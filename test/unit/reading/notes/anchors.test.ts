@@ -13,6 +13,7 @@ const find = (where: string, ...rest: [Parameters<typeof findQuote>[1], Paramete
   findQuote(searchableText(where), ...rest);
 const pageLength = 6500;
 const pages = summer.sessions
+  .filter(({ session }) => !session.closing)
   .map(({ session, problems }) => pageWords(renderPage(summer.season, session, problems, known)).text)
   .flatMap((page) => [page.slice(0, pageLength), page.slice(pageLength, 2 * pageLength)]);
 

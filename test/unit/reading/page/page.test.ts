@@ -54,7 +54,7 @@ describe("renderPage", () => {
 
   it("renders each group heading once, before its first point, and every point with its id", () => {
     for (const { session } of summer.sessions) {
-      const root = page(session.number);
+      const root = page(session.number || summer.sessions.length);
       expect(withClass(root, "group").map(textOf)).toEqual(
         session.groups.map(({ title, credit }) => (credit ? `${title} ${credit.label}` : title)),
       );
@@ -113,6 +113,7 @@ describe("renderPage", () => {
     );
     expect(withClass(page(2), "session-link").map(({ attributes }) => attributes["data-session"])).toEqual([
       "s3",
+      "closing",
       "more-classics/paxos-simple",
       "s4",
       "more-classics/paxos-live",
@@ -122,12 +123,12 @@ describe("renderPage", () => {
       "s3",
     ]);
     expect(withClass(page(1), "prev")).toEqual([]);
-    expect(withClass(page(6), "next")).toEqual([]);
+    expect(withClass(page(7), "next")).toEqual([]);
   });
 
   it("links every outline entry to an existing id", () => {
     for (const { session } of summer.sessions) {
-      const root = page(session.number);
+      const root = page(session.number || summer.sessions.length);
       const ids = new Set(elements(root).map(({ attributes }) => attributes["id"]));
       const links = withClass(root, "outline").flatMap((nav) => elements(nav, ({ tag }) => tag === "a"));
       const targets = links.map(({ attributes }) => attributes["href"]?.slice(1));
@@ -150,7 +151,9 @@ describe("renderPage", () => {
 
   it("gives every element a unique id", () => {
     for (const { session } of summer.sessions) {
-      const ids = elements(page(session.number)).flatMap(({ attributes }) => attributes["id"] ?? []);
+      const ids = elements(page(session.number || summer.sessions.length)).flatMap(
+        ({ attributes }) => attributes["id"] ?? [],
+      );
       expect(new Set(ids).size).toBe(ids.length);
     }
   });

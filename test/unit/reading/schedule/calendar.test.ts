@@ -37,7 +37,7 @@ describe("season calendar", () => {
       "2021-07-22T00:30:00.000Z",
     ]);
     expect(events.map(({ summary }) => summary)).toEqual(
-      summer.season.sessions.map(({ number, title }) => `${number}. ${title}`),
+      summer.season.sessions.slice(0, 6).map(({ number, title }) => `${number}. ${title}`),
     );
     for (const { component, duration } of events) {
       expect(duration.toSeconds()).toBe(3600);

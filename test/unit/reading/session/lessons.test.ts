@@ -14,7 +14,7 @@ const sessions = shippedSeasons.flatMap(({ season }) => season.sessions);
 const byId = (id: string) => sessions.find((session) => session.id === id)!;
 const wordCount = (text = ""): number => text.split(/\s+/).length;
 
-describe.each(sessions)("the lesson of $id", (session) => {
+describe.each(sessions.filter(({ closing }) => !closing))("the lesson of $id", (session) => {
   it("explains every section of its plans, even those to skip", () => {
     const steps = session.readings.flatMap(({ plan = [] }) => plan);
     expect(steps.filter(({ text }) => !text || wordCount(text) > 300)).toEqual([]);
@@ -70,16 +70,19 @@ it("links each step of the gRPC documentation to its own heading", () => {
   expect(new Set([link, ...plan.map((step) => step.link ?? link)]).size).toBe(plan.length + 1);
 });
 
-it.each(summer.season.sessions)("$id starts every point with an answer that stands alone", (session) => {
-  const lines = session.body.split("\n");
-  for (const { id, line, end } of session.points) {
-    const text = lines.slice(line - session.bodyLine, end - session.bodyLine).join("\n");
-    const [, answer] = text.replaceAll(/<!--.*-->|\n:::\s*$/g, "").split(/\n{2,}/);
-    expect(wordCount(answer), id).toBeGreaterThanOrEqual(15);
-    expect(wordCount(answer), id).toBeLessThanOrEqual(70);
-    expect(answer, id).not.toMatch(/\bthe (table|figure)\b|:$/i);
-  }
-});
+it.each(summer.season.sessions.filter(({ closing }) => !closing))(
+  "$id starts every point with an answer that stands alone",
+  (session) => {
+    const lines = session.body.split("\n");
+    for (const { id, line, end } of session.points) {
+      const text = lines.slice(line - session.bodyLine, end - session.bodyLine).join("\n");
+      const [, answer] = text.replaceAll(/<!--.*-->|\n:::\s*$/g, "").split(/\n{2,}/);
+      expect(wordCount(answer), id).toBeGreaterThanOrEqual(15);
+      expect(wordCount(answer), id).toBeLessThanOrEqual(70);
+      expect(answer, id).not.toMatch(/\bthe (table|figure)\b|:$/i);
+    }
+  },
+);
 
 it("keeps the tick that version 0.2 stored for the second stop of a route that has been rearranged since", () => {
   const { session } = parseSession(

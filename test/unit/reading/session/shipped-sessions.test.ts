@@ -12,7 +12,7 @@ import { firstRelease } from "./first-release";
 import { shippedSeasons, summer } from "./shipped-sessions";
 import { unsourcedFigures } from "../figures/sourced-figures";
 
-const sessions = summer.season.sessions;
+const sessions = summer.season.sessions.filter(({ closing }) => !closing);
 
 describe("summer 2021 sessions", () => {
   it("parses six sessions without problems", () => {

@@ -1,0 +1,160 @@
+// The closing article's model, its stored means, and the sentences that rest on them.
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { mean } from "../../../src/base/numbers";
+import { runToEnd } from "../../../src/base/generators";
+import { computePicture } from "../../../src/lab-kit/charts/study-picture";
+import { periods, TYPICAL_SEED } from "../../../src/labs/charts/bandits/bench";
+import { Network } from "../../../src/labs/charts/bandits/conditions";
+import { contenders, Ranking } from "../../../src/labs/charts/bandits/contenders";
+import { formatLag } from "../../../src/labs/charts/bandits/scoreboard";
+import { regionIndex } from "../../../src/labs/charts/bandits/settings";
+import { storedLags } from "../../../src/labs/charts/bandits/stored-lags";
+import {
+  meanLag,
+  ranked,
+  savingOf,
+  savingOnSurprises,
+  SEEDS,
+  storedExperiments,
+  surpriseIds,
+  winnersOf,
+} from "../../../src/labs/charts/bandits/stored-results";
+import { flattenMarks } from "../../../src/views/draw/marks";
+import { findTextProblems } from "../../unit/views/text-problems";
+import { openPicture } from "./drawn-picture";
+import { lagOf } from "./learning-lag";
+
+const article = readFileSync("sessions/summer-2021/7-when-to-learn.md", "utf8");
+const atlantic = { slow: "Atlantic" };
+const mumbai = { writers: "Mumbai" };
+
+describe("the stored lags", () => {
+  it.each(storedExperiments.map((experiment, nth) => ({ ...experiment, seed: (nth % SEEDS) + 1 })))(
+    "match a fresh run of $key with seed $seed",
+    ({ key, at, seed }) => {
+      const stored = storedLags[key]!.split(" ").map(Number);
+      expect(stored).toHaveLength(SEEDS);
+      expect(lagOf(at, seed), "run `STORE=1 npm run bench learning`").toBe(stored[seed - 1]);
+    },
+  );
+
+  it("are within 0.01 s of their mean for the seed that the figures show", () => {
+    for (const key of Object.keys(storedLags).filter((each) => /^(?:never|Atlantic|Mumbai) /.test(each))) {
+      const lags = storedLags[key]!.split(" ").map(Number);
+      expect(Math.abs(lags[TYPICAL_SEED - 1]! - mean(lags)), key).toBeLessThan(10);
+    }
+  });
+});
+
+describe("the closing article", () => {
+  it.each([
+    ["Calm", { period: "never" }],
+    ["Atlantic", atlantic],
+    ["Mumbai", mumbai],
+  ] as const)("tabulates the means for %s", (name, change) => {
+    expect(article).toContain(`| ${name} | ${ranked.map((each) => formatLag(meanLag(change, each))).join(" | ")} |`);
+  });
+
+  it("puts the learner within 1% of the fixed rule in a calm world", () => {
+    expect(article).toContain("within 1% of each other");
+    expect(Math.abs(savingOf({ period: "never" }, "learner").mean)).toBeLessThan(1);
+  });
+
+  it("gives the stopwatch four-fifths of the learner's gain over the Atlantic", () => {
+    expect(article).toContain("four-fifths");
+    expect(savingOf(atlantic, "stopwatch").mean / savingOf(atlantic, "learner").mean).toBeCloseTo(0.8, 1);
+  });
+
+  it("keeps the stopwatch within five points of the learner at every rate", () => {
+    expect(article).toContain("never more than five percentage points");
+    const gaps = periods.map((period) => savingOf({ period }, "learner").mean - savingOf({ period }, "stopwatch").mean);
+    expect(Math.max(...gaps)).toBeLessThan(5);
+  });
+
+  it("reports the winners of each surprise", () => {
+    expect(Object.fromEntries(surpriseIds.map((surprise) => [surprise, winnersOf({ surprise })]))).toEqual({
+      cable: ["learner"],
+      rollout: ["fixed", "stopwatch", "patched", "learner"],
+      router: ["stopwatch", "patched", "learner"],
+      sale: ["learner"],
+      firewall: ["stopwatch", "patched"],
+    });
+  });
+
+  it("averages the surprises to 7% for the learner and the patched rule, a third of the foreseen gain", () => {
+    expect(article).toContain("the learner has 7% less lag than the fixed rule, and so does the patched rule");
+    expect([savingOnSurprises("learner"), savingOnSurprises("patched")].map(Math.round)).toEqual([7, 7]);
+    const foreseen = mean([atlantic, mumbai].map((change) => savingOf(change, "learner").mean));
+    expect(savingOnSurprises("learner") / foreseen).toBeCloseTo(1 / 3, 1);
+  });
+});
+
+describe("the network", () => {
+  const regions = ["Paris", "Paris", "Tokyo", "Tokyo"].map(regionIndex);
+  const fault = { between: { regions: [regionIndex("Paris")], replica: 1 }, delay: 500 };
+  const delaysAt = (now: number) => {
+    const network = new Network(regions, [{ from: 10, faults: [fault] }, { from: 20 }]);
+    network.advanceTo(now);
+    return regions.map((_, caller) => regions.map((__, peer) => network.link(caller, peer).delay / 500).join(""));
+  };
+
+  it("applies a fault on one replica to all its links, in both directions", () => {
+    expect(delaysAt(10)).toEqual(["0100", "1011", "0100", "0100"]);
+  });
+
+  it.each([9, 20])("is healthy at %i, outside the fault's time", (now) => {
+    expect(delaysAt(now).join("")).toBe("0".repeat(16));
+  });
+});
+
+describe("a ranking", () => {
+  const regions = ["Paris", "London", "Tokyo"].map(regionIndex);
+  const favouriteAfterSlowCall = (id: keyof typeof contenders) => {
+    const ranking = new Ranking(contenders[id], regions[0]!, regions, () => 0);
+    ranking.learn({ region: regions[0]!, roundTrip: 1000, duration: 2200, delivered: 0 });
+    return ranking.choose();
+  };
+
+  it("ignores a slow call under the fixed rule, and demotes its region under the others", () => {
+    expect(ranked.map(favouriteAfterSlowCall).map((region) => regions.indexOf(region))).toEqual([0, 1, 1, 1]);
+  });
+
+  it("follows a region after its third write in a row, under the patched rule", () => {
+    const ranking = new Ranking(contenders.patched, regions[0]!, regions, () => 0);
+    const choices = [1, 2, 3].map(() => {
+      ranking.receive(regions[2]!);
+      return regions.indexOf(ranking.choose());
+    });
+    expect(choices).toEqual([0, 0, 2]);
+  });
+});
+
+describe("the figures", () => {
+  const sizes = [
+    { width: 328, height: 320 },
+    { width: 450, height: 380 },
+    { width: 760, height: 500 },
+  ];
+
+  it.each(["patched", "rate", "super-spreader", "surprises"])("%s has no overlapping or clipped text", (id) => {
+    const { picture, settings } = openPicture(`learning/${id}`);
+    const data = runToEnd(computePicture(picture, settings));
+    for (const size of sizes)
+      expect(findTextProblems(picture.draw(data, { ...size, progress: 1 }), size), `${size.width} px`).toEqual([]);
+  });
+
+  it("withholds every result while the surprises are sealed", () => {
+    const { texts, rows, picture, data } = openPicture("learning/five-surprises");
+    expect([...texts, ...rows.flat(), picture.describe(data)].join(" ")).not.toMatch(/\d\.\d\d s/);
+  });
+
+  it("undoes a click on a region with a second click", () => {
+    const setsOfVirginia = (slow: string) =>
+      flattenMarks(openPicture("learning/atlantic", { slow }).marks).flatMap((mark) =>
+        mark.kind === "target" && mark.id === "Virginia" ? [mark.sets] : [],
+      );
+    expect(setsOfVirginia("Atlantic")).toEqual([{ slow: "Virginia" }]);
+    expect(setsOfVirginia("Virginia")).toEqual([{ slow: "Atlantic" }]);
+  });
+});

@@ -1,0 +1,27 @@
+// A closing article belongs to its season, but is no meeting.
+import { expect, it } from "vitest";
+import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
+import { renderPage } from "../../../../src/reading/page/page";
+import { outlineSteps } from "../../../../src/reading/path/outline";
+import { readPlan } from "../../../../src/reading/planner/read-plan";
+import { summer } from "./shipped-sessions";
+
+const { season } = summer;
+const closing = season.sessions.at(-1)!;
+
+it("comes last, and needs no number, date or paper", () => {
+  expect(closing).toMatchObject({ id: "closing", closing: true, number: 0, readings: [] });
+  expect(summer.sessions.at(-1)!.problems).toEqual([]);
+});
+
+it("is labelled as a closing article", () => {
+  expect(renderPage(season, closing, [], knownLabs)).toMatch(/class="kicker">.*Closing article<\/p>/);
+});
+
+it("has a guide and a brief, and nothing to read or discuss", () => {
+  expect(outlineSteps(closing).map(({ part }) => part)).toEqual(["guide", "ready"]);
+});
+
+it("is left out of the planner", () => {
+  expect(readPlan(season, ["UTC"], 0).meetings.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6]);
+});

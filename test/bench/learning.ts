@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
 import type { StudySettings } from "../../src/lab-kit/charts/study";
 import learning from "../../src/labs/charts/bandits/learning.lab";
-import { SEEDS, storedExperiments } from "../../src/labs/charts/bandits/stored-results";
-import { lagOf } from "../labs/charts/learning-lag";
+import { SEEDS } from "../../src/labs/charts/bandits/stored-results";
+import { lagOf, storedExperiments } from "../labs/charts/learning-lag";
 
 function store(): void {
   const seeds = Array.from({ length: SEEDS }, (_, index) => index + 1);

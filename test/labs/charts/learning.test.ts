@@ -16,14 +16,13 @@ import {
   savingOf,
   savingOnSurprises,
   SEEDS,
-  storedExperiments,
   surpriseIds,
   winnersOf,
 } from "../../../src/labs/charts/bandits/stored-results";
 import { flattenMarks } from "../../../src/views/draw/marks";
 import { findTextProblems } from "../../unit/views/text-problems";
 import { openPicture } from "./drawn-picture";
-import { lagOf } from "./learning-lag";
+import { lagOf, storedExperiments } from "./learning-lag";
 
 const article = readFileSync("sessions/summer-2021/7-when-to-learn.md", "utf8");
 const atlantic = { slow: "Atlantic" };

@@ -120,7 +120,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   "first-in-list": {
     title: "Why Canada is slow: the host list",
     claim:
-      "Writes from Canada are slow if Canada is first in every replica's host list. If another region is first, they are not.",
+      "Writes from Canada are about a tenth slower if Canada is first in every replica's host list, which is not far above the noise.",
     at: { whose: "Canada" },
     over: { parameter: "first", measure: "there", values: ["Canada", "Virginia", "Sydney", "Ireland"] },
     controls: ["idle", "ties"],
@@ -150,7 +150,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   "random-ties": {
     title: "Ties broken at random",
     claim:
-      "If replicas choose at random among equally good peers, Canada no longer suffers from being first in the list.",
+      "If replicas choose at random among equally good peers, Canada's writes seem a little faster, but the intervals overlap.",
     at: { whose: "Canada" },
     over: { parameter: "ties", measure: "there" },
     controls: ["idle", "first"],

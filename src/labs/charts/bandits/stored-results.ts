@@ -1,6 +1,6 @@
 // The closing article's means over many seeds. They are computed ahead, so that no figure shows a provisional one.
 import { mean, meanWithInterval } from "../chart-kit";
-import { type BenchSettings, type ContenderId, periods, type World } from "./bench";
+import type { ContenderId, World } from "./bench";
 import { storedLags } from "./stored-lags";
 import { type SurpriseId, surprises } from "./surprises";
 
@@ -14,23 +14,6 @@ export const surpriseIds = Object.keys(surprises) as readonly SurpriseId[];
 type Change = Partial<World>;
 
 const keyOf = (change: Change, contender: ContenderId): string => `${Object.values(change).join()} ${contender}`;
-
-const experimentsOn = (changes: readonly Change[], rivals: readonly ContenderId[]) =>
-  changes.flatMap((change) =>
-    rivals.map((contender) => ({ key: keyOf(change, contender), at: { ...change, contender } })),
-  );
-
-export const storedExperiments: readonly { readonly key: string; readonly at: Partial<BenchSettings> }[] = [
-  ...experimentsOn([{ period: "never" }, { slow: "Atlantic" }, { writers: "Mumbai" }], ranked),
-  ...experimentsOn(
-    periods.slice(1).map((period) => ({ period })),
-    racingTheChange,
-  ),
-  ...experimentsOn(
-    surpriseIds.map((surprise) => ({ surprise })),
-    ranked,
-  ),
-];
 
 function lagsOf(change: Change, contender: ContenderId): readonly number[] {
   const stored = storedLags[keyOf(change, contender)];

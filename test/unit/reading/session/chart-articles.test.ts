@@ -17,6 +17,7 @@ it.each([
   ["s5", "bandits/be-tokyo", "When you find a good peer", /earns 6\.\d, and .* best so far, 7\.\d/],
   ["s5", "bandits/one-learner", "the replica in its own datacentre", /43 of its 60 calls to the replica next door/],
   ["s6", "grpc-real/stub", "The shop is written in Python", /^Python calls Go/],
+  ["closing", "learning/stale-table", "Only 4% of its calls", /^4\s% of calls on bad links$/m],
 ])("%s shows %s beside “%s”", (id, target, says, shows) => {
   const { body, scenes } = summer.season.sessions.find((session) => session.id === id)!;
   expect(body).toContain(says);

@@ -31,7 +31,7 @@ it("keeps every cause before its effect, in view and legible, whatever is dragge
 it("lets a concurrent event pass the others without moving them", () => {
   const { data, headline } = opened("counters", moveTo("counters", "Cleo writes a caption", 21));
   expect(data.events.slice(0, 4)).toEqual(sixEvents.events.slice(0, 4));
-  expect(headline).toMatch(/^Cleo’s 1 comes after Ben’s 4/);
+  expect(headline).toMatch(/^In true time, Cleo’s 1 comes after Ben’s 4/);
 });
 
 it.each([

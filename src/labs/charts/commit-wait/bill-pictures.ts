@@ -4,7 +4,7 @@ import { albumHues } from "../album-order";
 import * as kit from "../chart-kit";
 import { sampleTransactions, type Settings } from "./simulation";
 
-const { cell, column, label, lanes, message, photo, pin, row, space } = kit.board;
+const { cell, column, label, lanes, photo, pin, row, space } = kit.board;
 
 /** As many as the study's measures average over. */
 const sampleCount = 2500;
@@ -50,12 +50,11 @@ function drawBills({ epsilon, bills }: Bills, view: kit.Size): kit.Marks {
     const items = [
       ...bar(`${place} replication`, 0, replicated, "replication"),
       ...bar(`${place} wait`, 1, 2 * epsilon, "wait"),
+      ...bar(`${place} reply`, 2, replied, ann.tint),
     ];
-    const heads = ["Replication", "Commit wait"].map((name) => label(`${place} ${name}`, name, { detail: "" }));
-    const text = `Saved after ${ms(replied)}`;
-    const told = message(`${place} told`, { ...ann, text, detail: "on average", sign: "success", height: 50 });
-    const axis = lanes(place, items, { heads, time, bare: true, height: 84 });
-    return column([axis, row([told, space(1.2)])], { title: place, gap: "tight" });
+    const waits = ["Replication", "Commit wait"].map((name) => label(`${place} ${name}`, name, { detail: "" }));
+    const heads = [...waits, label(`${place} Ann`, "Ann waits", { detail: "on average" })];
+    return column([lanes(place, items, { heads, time, bare: true, height: 140 })], { title: place, gap: "tight" });
   });
   const size = { ...view, height: view.height - 34 };
   const hues = { ...albumHues, replication: "slate", wait: "purple" } as const;

@@ -112,19 +112,7 @@ function countingPicture(view: ClocksView): Board<Message> {
     width: 440,
     height: 300,
   });
-  const [lock, post] = [0, 1].map((process) => events.find((one) => one.stamp.process === process && one.previous));
-  const isExposed = lock && post && isBefore(post, lock);
-  const isNarrowEscape = !isExposed && post !== undefined && post.stamp.clock === lock?.stamp.clock;
-  const usual = lock ? "private" : "public";
-  const root = column(
-    [
-      row([diagram, bossView(isExposed ? "exposed" : usual, isNarrowEscape ? "only by a tie-break" : "")], {
-        gap: "tight",
-      }),
-      ...(mayTie ? rivalHistories(sorted, resorted) : agreedHistory(sorted)),
-    ],
-    { gap: "tight" },
-  );
+  const root = column([diagram, ...(mayTie ? rivalHistories(sorted, resorted) : agreedHistory(sorted))], { gap: "tight" });
   return board(root, {
     arrows: events.map((event) => {
       const arrow = arrowInto(event, events, undefined, true);

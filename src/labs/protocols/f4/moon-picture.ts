@@ -254,12 +254,14 @@ const resultArrow = (volume: Volume, from: string, to: string): BoardArrow => ({
 
 /** Shows the block that the rebuilder has computed, in the user's place. */
 function rebuiltBlock(job: DecodeJob | undefined, view: F4View): Items {
-  const photo = job?.outcome === "decoded" ? { of: recoveredPhoto("A", [job], view) } : gap;
-  const caption = job?.outcome === "decoded" ? "Block 1, rebuilt" : "Block 1 is lost";
-  return [
-    pin(82, 62, label("rebuilt place", caption, { tone: "strong" })),
-    box(64, 66, 36, 34, draw.photo("photo", photo)),
-  ];
+  const caption = (text: string): Pin => pin(81, 58, label("rebuilt place", text, { tone: "strong", width: 2 }));
+  if (job?.outcome !== "decoded") return [caption("Block 1 is lost"), box(64, 66, 36, 34, draw.photo("photo", gap))];
+  // The other prints stand for the thousands of photos that share the moon's block.
+  const others = (["tree", "sea", "hills"] as const).map((of, nth) =>
+    box(73 - 3 * nth, 62 + 4 * nth, 27, 26, draw.photo(`neighbour ${nth}`, { of })),
+  );
+  const moon = draw.photo("photo", { of: recoveredPhoto("A", [job], view) });
+  return [caption("All of block 1, rebuilt"), ...others, box(64, 74, 27, 26, moon)];
 }
 
 function oneSite(state: Cell, activity: ReadActivity, view: F4View): Layout {

@@ -5,7 +5,7 @@ import { clientsIn, type GrpcTypes, lastCall, serversIn, type Status } from "./s
 
 const customer = { who: ada.name, face: ada.face } as const;
 
-const newsOf = (status: Status): string => (status === "OK" ? "that she has paid" : "that the payment failed");
+const newsOf = (status: Status): string => (status === "OK" ? "paid" : "payment failed");
 
 function chargesOf(count: number): Observation {
   const times = ["is not charged", "is charged once", "is charged twice"][count] ?? `is charged ${count} times`;
@@ -20,8 +20,8 @@ export const ending: Ending<GrpcTypes> = {
     const [first, second] = call.told;
     const charges = serversIn(Object.values(states))[0]?.paid[call.payment] ?? 0;
     if (first === undefined) return [{ ...customer, text: "is waiting", isWaiting: true }, chargesOf(charges)];
-    const told = { ...customer, text: `is told ${newsOf(first)}` };
-    if (second !== undefined) return [told, { ...customer, text: `is then told ${newsOf(second)}`, isWrong: true }];
+    const told = { ...customer, text: `is told: ${newsOf(first)}` };
+    if (second !== undefined) return [told, { ...customer, text: `is then told: ${newsOf(second)}`, isWrong: true }];
     if (client.hasOutlived) return [told, { ...customer, text: "had to wait beyond the deadline", isWrong: true }];
     if (first === "OK" || charges > 1) return [told, chargesOf(charges)];
     // A call that fails may still be charged, whatever the rules.

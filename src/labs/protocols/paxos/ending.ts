@@ -11,9 +11,9 @@ export const ending: Ending<Synod> = {
     const isDisputed = chosen.some(({ decree }) => decree !== first?.decree);
     const recorded = isDisputed ? [] : priests.filter(({ outcome }) => outcome !== null);
     return [
-      ...chosen.map(({ president, decree, number }) => ({
+      ...chosen.map(({ president, decree }) => ({
         who: president,
-        text: `gets ${decree} chosen, in ballot ${number}`,
+        text: `gets ${decree} chosen`,
         isWrong: decree !== first?.decree,
       })),
       ...recorded.map(({ id, outcome }) => ({

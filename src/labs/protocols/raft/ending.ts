@@ -1,7 +1,7 @@
 // Whether the cluster honours the client's latest receipt.
 import { type Ending, type Move, type Observation, type Operation, type PlayView, requestMove } from "../lab-kit";
 import { breachOf, isStale } from "./receipts";
-import { commandName, leadersIn, type RaftTypes, type Request, serversIn } from "./state";
+import { clientId, commandName, leadersIn, type RaftTypes, type Request, serversIn } from "./state";
 import { contestIn } from "./tally";
 
 type RaftView = PlayView<RaftTypes>;
@@ -20,7 +20,7 @@ function receiptFor(write: Operation): Observation {
 function readObservation(read: Operation, { operations }: RaftView): Observation {
   const { output, returned } = read;
   if (returned === undefined) return { ...client, text: "is given no stale answer", isWaiting: true };
-  const text = output === null ? "then reads, and x has gone" : `then reads ${commandName(String(output))}`;
+  const text = output === null ? "then finds no x" : `then reads ${commandName(String(output))}`;
   return { ...client, text, isWrong: isStale(read, operations) };
 }
 
@@ -53,7 +53,14 @@ export const ending: Ending<RaftTypes> = {
     const commands = serversIn(view).flatMap(({ commits }) => commits.map(({ entry }) => entry.command));
     const committed = writes.filter(({ input }) => commands.includes(String(input)));
     const breached = [...saved, ...committed].find((write) => breachOf(write, view) !== undefined);
-    if (!breached) return [receiptFor(latest), { who: "The cluster", text: "keeps what it has committed" }];
+    if (!breached) return [receiptFor(latest), { who: "No committed entry", text: "is lost" }];
+    // A leader confirms only its own term's commands, so an inherited one is committed without a receipt.
+    const committer = serversIn(view).find(({ commits }) => commits.some(({ entry }) => entry.command === breached.input));
+    if (committer && breached.returned === undefined && breached.process !== clientId)
+      return [
+        { who: committer.id, text: `commits and applies ${nameOf(breached)}` },
+        { who: "Then", text: `${breachOf(breached, view)}`, isWrong: true },
+      ];
     const text = `is committed, but ${breachOf(breached, view)}`;
     return [receiptFor(breached), { who: nameOf(breached), text, isWrong: true }];
   },

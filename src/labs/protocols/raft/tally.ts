@@ -61,17 +61,13 @@ export const describeVotes = (candidate: NodeId, term: number, trace: Steps): st
     ? `${candidate} has the votes of ${joinList(votersOf(candidate, term, trace))}.`
     : "";
 
-/** An election has only one term, so its candidates can borrow the colours of the first few. */
-export const candidateTint = (candidate: NodeId, { candidates }: Contest): string =>
-  termTint(candidates.indexOf(candidate) + 1);
-
 function voteCell(voter: NodeId, candidate: NodeId, contest: Contest, view: RaftView): CellMark {
   const { term, candidates } = contest;
   const id = `vote for ${candidate} by ${voter}`;
   const answer = answerOf(voter, candidate, term, view);
   if (answer === undefined) return cell(id, { state: "empty" });
   if (answer === "refused") return cell(id, { text: "refused", short: "no", state: "context" });
-  const look = { text: answer === "own" ? "own vote" : "vote", short: "vote", tint: candidateTint(candidate, contest) };
+  const look = { text: answer === "own" ? "own vote" : "vote", short: "vote", tint: termTint(contest.term) };
   const backed = candidates.filter((one) => answerOf(voter, one, term, view) === "granted");
   if (backed.indexOf(candidate) > 0) return cell(id, { text: "second vote", short: "again", state: "wrong" });
   return cell(id, { ...look, state: votersOf(candidate, term, view).includes(voter) ? "final" : "pending" });
@@ -93,14 +89,14 @@ function countCell(candidate: NodeId, members: readonly NodeId[], contest: Conte
     text: `${voters.length} of ${members.length}`,
     detail: isEnough ? "majority" : "too few",
     state: isEnough ? "context" : "empty",
-    tint: candidateTint(candidate, contest),
+    tint: termTint(contest.term),
   });
 }
 
 function diskRow(contest: Contest, view: RaftView): GridRow {
   const cells = serversIn(view).map(({ id, votedFor }) => {
     const content = votedFor !== null &&
-      view.rules.disk && { text: `voted ${votedFor}`, tint: candidateTint(votedFor, contest) };
+      view.rules.disk && { text: `voted ${votedFor}`, tint: termTint(contest.term) };
     return cell(`disk ${id}`, {
       shape: "cylinder",
       ...(content ? { ...content, state: "context" } : { text: "blank", state: "empty" }),
@@ -127,7 +123,7 @@ export function tally(contest: Contest, logs: readonly string[] | undefined, vie
     }),
   ];
   const votes = contest.candidates.map((candidate): GridRow => ({
-    head: label(`votes for ${candidate}`, `For ${candidate}`, { tint: candidateTint(candidate, contest), width: 0.7 }),
+    head: label(`votes for ${candidate}`, `For ${candidate}`, { tone: "strong", width: 0.7 }),
     size: "medium",
     cells: [
       ...view.nodes.map((voter) => voteCell(voter, candidate, contest, view)),

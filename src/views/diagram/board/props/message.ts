@@ -8,7 +8,10 @@ import type { Pen } from "./pen";
 
 const LINE_HEIGHT = 1.2;
 
-/** Draws a bubble that fills `box`. The text shrinks to fit, and then loses its detail and its last lines. */
+/**
+ * Draws a bubble that fills `box`. The text shrinks to fit, on one line if it can, and then loses its detail and its
+ * last lines.
+ */
 export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box): void {
   const { text, detail = "", wrong } = notice;
   const style = wrong ? ({ fill: pale("red", 0.14), stroke: "red", weight: 2 } as const) : "soft";
@@ -24,8 +27,8 @@ export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box): voi
   const details = pen.wrap(detail, within, LEGIBLE_SIZE);
   const heightAt = (size: number): number => pen.wrap(text, within, size, true).length * size * LINE_HEIGHT;
   const room = box.height - 2;
-  const size =
-    [pen.size * 1.1, pen.size].find((one) => heightAt(one) + details.length * detailHeight <= room) ?? LEGIBLE_SIZE;
+  const sizes = [pen.size * 1.1, pen.size, LEGIBLE_SIZE].filter((one) => heightAt(one) + details.length * detailHeight <= room);
+  const size = sizes.find((one) => pen.wrap(text, within, one, true).length === 1) ?? sizes[0] ?? LEGIBLE_SIZE;
   const pitch = size * LINE_HEIGHT;
   const all = pen.wrap(text, within, size, true);
   const last = Math.max(Math.floor(room / pitch), 1) - 1;

@@ -112,7 +112,9 @@ function countingPicture(view: ClocksView): Board<Message> {
     width: 440,
     height: 300,
   });
-  const root = column([diagram, ...(mayTie ? rivalHistories(sorted, resorted) : agreedHistory(sorted))], { gap: "tight" });
+  const root = column([diagram, ...(mayTie ? rivalHistories(sorted, resorted) : agreedHistory(sorted))], {
+    gap: "tight",
+  });
   return board(root, {
     arrows: events.map((event) => {
       const arrow = arrowInto(event, events, undefined, true);

@@ -15,7 +15,13 @@ export const ending: Ending<PhysicalTypes> = {
     const personOf = (who: NodeId) => ({ who, face: faces[nodes.indexOf(who)] });
     const isWrong = received < sent;
     return [
-      { ...personOf(from), text: receipt === receipts[0] ? `sent the first message at ${formatClock(sent)}` : `sent a message at ${formatClock(sent)}` },
+      {
+        ...personOf(from),
+        text:
+          receipt === receipts[0]
+            ? `sent the first message at ${formatClock(sent)}`
+            : `sent a message at ${formatClock(sent)}`,
+      },
       { ...personOf(to), text: `got it ${isWrong ? "earlier" : "no earlier"}, at ${formatClock(received)}`, isWrong },
     ];
   },

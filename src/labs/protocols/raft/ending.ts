@@ -55,7 +55,9 @@ export const ending: Ending<RaftTypes> = {
     const breached = [...saved, ...committed].find((write) => breachOf(write, view) !== undefined);
     if (!breached) return [receiptFor(latest), { who: "No committed entry", text: "is lost" }];
     // A leader confirms only its own term's commands, so an inherited one is committed without a receipt.
-    const committer = serversIn(view).find(({ commits }) => commits.some(({ entry }) => entry.command === breached.input));
+    const committer = serversIn(view).find(({ commits }) =>
+      commits.some(({ entry }) => entry.command === breached.input),
+    );
     if (committer && breached.returned === undefined && breached.process !== clientId)
       return [
         { who: committer.id, text: `commits and applies ${nameOf(breached)}` },

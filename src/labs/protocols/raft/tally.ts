@@ -95,8 +95,7 @@ function countCell(candidate: NodeId, members: readonly NodeId[], contest: Conte
 
 function diskRow(contest: Contest, view: RaftView): GridRow {
   const cells = serversIn(view).map(({ id, votedFor }) => {
-    const content = votedFor !== null &&
-      view.rules.disk && { text: `voted ${votedFor}`, tint: termTint(contest.term) };
+    const content = votedFor !== null && view.rules.disk && { text: `voted ${votedFor}`, tint: termTint(contest.term) };
     return cell(`disk ${id}`, {
       shape: "cylinder",
       ...(content ? { ...content, state: "context" } : { text: "blank", state: "empty" }),

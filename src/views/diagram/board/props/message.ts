@@ -27,7 +27,9 @@ export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box): voi
   const details = pen.wrap(detail, within, LEGIBLE_SIZE);
   const heightAt = (size: number): number => pen.wrap(text, within, size, true).length * size * LINE_HEIGHT;
   const room = box.height - 2;
-  const sizes = [pen.size * 1.1, pen.size, LEGIBLE_SIZE].filter((one) => heightAt(one) + details.length * detailHeight <= room);
+  const sizes = [pen.size * 1.1, pen.size, LEGIBLE_SIZE].filter(
+    (one) => heightAt(one) + details.length * detailHeight <= room,
+  );
   const size = sizes.find((one) => pen.wrap(text, within, one, true).length === 1) ?? sizes[0] ?? LEGIBLE_SIZE;
   const pitch = size * LINE_HEIGHT;
   const all = pen.wrap(text, within, size, true);

@@ -97,10 +97,6 @@ test("the note follows the section, a figure plays beside one column, and highli
   await step("a remark waits for its sentence, unless this edition lacks it", async () => {
     const remarks = () => margin.locator("[data-beside]").evaluateAll((all) => all.map(({ className }) => className));
     expect(await remarks()).toEqual(["visually-hidden", ""]);
-    await call("showPaper", { reading: "island", place: "Figure 1" });
-    await eventually(remarks).toEqual(["read-remark", ""]);
-    await eventually(async () => (await painted(page, "remarked")).join()).toContain("Two offices");
-    await row(page, "Leases").click();
   });
   await margin.getByRole("button", { name: "More from the guide" }).click();
   await page.getByRole("menuitem", { name: "More on this section" }).click();

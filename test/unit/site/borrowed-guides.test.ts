@@ -20,7 +20,8 @@ const shippedGuides = shippedSeasons.flatMap(({ season }) => season.sessions);
 const { root, out, write } = siteProject();
 
 beforeAll(async () => {
-  write("club/season.md", groupSeason);
+  // The guides link to the closing article, which has no paper and is published only if the group links to it too.
+  write("club/season.md", `${groupSeason}\n\nSee [the closing article](session:summer-2021/closing).\n`);
   for (const { fileName, source } of files) write(`club/${fileName}`, source);
   await (await prepareSite({ folders: [join(root, "club")], out, installation: projectRoot })).write();
 });

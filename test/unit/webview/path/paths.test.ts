@@ -49,7 +49,8 @@ it.each(shippedSeasons.flatMap(({ season }) => season.sessions))(
   "the path of $id can be walked to its end",
   (session) => {
     const { steps, exercises, recap } = outlineOf(session);
-    expect([...new Set(steps.map(({ part }) => part))]).toEqual(["guide", "read", "check", "ready"]);
+    const parts = session.closing ? ["guide", "ready"] : ["guide", "read", "check", "ready"];
+    expect([...new Set(steps.map(({ part }) => part))]).toEqual(parts);
     for (const step of lessonSteps(session)) expectCompletable(step);
     let progress = pathNotStarted;
     for (const step of steps.slice(0, -1)) {

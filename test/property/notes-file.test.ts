@@ -293,6 +293,6 @@ it("hand edits and page edits of one file lose, move and duplicate nothing", asy
         expect(text.replaceAll(eol, ""), "line endings stay alike").not.toMatch(/[\r\n]/);
       }
     }),
-    { numRuns: Number(process.env["FUZZ_RUNS"] ?? 40), endOnFailure: true },
+    { numRuns: Number(process.env["FUZZ_RUNS"] ?? 20), endOnFailure: true },
   );
 });

@@ -211,7 +211,7 @@ describe("a session made from a paper", () => {
     async (isLocked) => {
       const { services, disk, filesWith, create } = await annotated({ settings: { "idsrg.notes.name": "ada" } });
       disk.beforeRequest = (request) => {
-        if (isLocked && request.startsWith(`move ${home}/pdfs/offer.`)) throw new Error("EBUSY");
+        if (isLocked && request.startsWith(`move ${home}/pdfs/`) && !request.endsWith(".tmp")) throw new Error("EBUSY");
       };
       expect(await services.notes.notesOf((await create())!)).toMatchObject([{ body: "SECRET" }]);
       expect(filesWith("SECRET")).toEqual([]);

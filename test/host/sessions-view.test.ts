@@ -20,7 +20,7 @@ describe("the Sessions view", () => {
   it("lists the built-in sessions, and gives every item an id, an icon, a tooltip and an accessible label", async () => {
     const { sessionsTree } = await theReader();
     const nodes = await everything();
-    assertEqual(nodes.filter(({ kind }) => kind === "session").length, 6, "sessions");
+    assertEqual(nodes.filter(({ kind }) => kind === "session").length, 7, "six sessions and the closing article");
     for (const node of nodes) {
       const item = sessionsTree.getTreeItem(node);
       assertEqual(item.id, nodeId(node), "its id");

@@ -102,7 +102,7 @@ it("does not make a quorum out of a duplicated view-change message, except in a 
 
 describe("the switch on signed proofs", () => {
   it("marks the arrival of the liar's report as its decision", () => {
-    const shown = playCue(pbft, { lab: pbft.id, scenario: "false-witness" }, {});
+    const shown = playCue(pbft, { lab: pbft.id, scenario: "deciding-report" }, {});
     const rule = pbft.rules.find(({ id }) => id === "proof")!;
     const { kept, broken } = pairOf(shown, rule, { decisions: ["Rejects", "Believes"] })!;
     const senders = [kept, broken].map(({ run, decidedAt }) => run.events[decidedAt - 1]?.packet?.from);

@@ -66,6 +66,24 @@ const forgery = [
 const isPreparedAt = (world: PbftWorld, ...ids: readonly NodeId[]): boolean =>
   ids.every((id) => replica(world, id)?.prepared?.operation === "x");
 
+const falseWitness: PbftScenario = {
+  title: "A false report after a payment",
+  question: "Can a liar overturn a request that has been executed?",
+  settings: { liar: "R3", clients: "two" },
+  watch: "R0 will pay Ann, and R3 will then report that “pay Bob” was prepared. Watch what R1 makes of that.",
+  steps: 60,
+  moments: {
+    paid: { title: "R0 pays Ann", when: (after) => haveExecuted(after, "x", "R0") },
+    rejected: {
+      title: "R1 rejects R3's unproven claim",
+      when: (step) => receives("ViewChange", "R1")(step) && step.envelope?.from === "R3",
+    },
+  },
+  claim: "R3 had no signed votes to show, so R1 waited for honest reports and proposed “pay Ann” again.",
+  tryNext: { text: "Accept claims without proof", breakRule: "proof" },
+  shows: (run) => haveExecuted(run, "x", "R0", "R1", "R2"),
+};
+
 export const scenarios: Readonly<Record<string, PbftScenario>> = {
   "silent-replica": {
     title: "The normal case, with one crash (Figure 1)",
@@ -300,11 +318,21 @@ export const scenarios: Readonly<Record<string, PbftScenario>> = {
   },
 
   "false-witness": {
-    title: "A false report after a payment",
-    question: "Can a liar overturn a request that has been executed?",
-    settings: { liar: "R3", clients: "two" },
-    watch: "R0 will pay Ann, and R3 will then report that “pay Bob” was prepared. Watch what R1 makes of that.",
-    steps: 60,
+    ...falseWitness,
+    script: [
+      cue.request("R0", { type: "ask" }),
+      cue.drop("PrePrepare", "R0", "R1"),
+      cue.deliver("PrePrepare", "R0", "R2"),
+      ...["Prepare", "Commit"].map((type) => cue.deliver(type, "R2", "R0")),
+      cue.timer("R2"),
+      cue.request("R3", { type: "report", operation: "y" }),
+      cue.deliver("ViewChange", "R3", "R1"),
+    ],
+  },
+
+  "deciding-report": {
+    ...falseWitness,
+    title: "A false report that would complete the quorum",
     script: [
       cue.request("R0", { type: "ask" }),
       cue.drop("PrePrepare", "R0", "R1"),
@@ -317,16 +345,6 @@ export const scenarios: Readonly<Record<string, PbftScenario>> = {
       cue.request("R3", { type: "report", operation: "y" }),
       cue.deliver("ViewChange", "R3", "R1"),
     ],
-    moments: {
-      paid: { title: "R0 pays Ann", when: (after) => haveExecuted(after, "x", "R0") },
-      rejected: {
-        title: "R1 rejects R3's unproven claim",
-        when: (step) => receives("ViewChange", "R1")(step) && step.envelope?.from === "R3",
-      },
-    },
-    claim: "R3 had no signed votes to show, so R1 waited for honest reports and proposed “pay Ann” again.",
-    tryNext: { text: "Accept claims without proof", breakRule: "proof" },
-    shows: (run) => haveExecuted(run, "x", "R0", "R1", "R2"),
   },
 
   "false-report": {

@@ -55,8 +55,7 @@ export function validNudge(nudge: Nudge | undefined): Nudge | undefined {
 
 export function validObservation(observation: Observation, malformed: string): Observation {
   const { who, text, face } = observation;
-  if (typeof who !== "string" || typeof text !== "string")
-    throw new Error(malformed);
+  if (typeof who !== "string" || typeof text !== "string") throw new Error(malformed);
   if (face !== undefined && !faces.includes(face)) throw new Error(`A face must be one of: ${faces.join(", ")}.`);
   return observation;
 }

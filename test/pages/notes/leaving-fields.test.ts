@@ -67,7 +67,7 @@ test.each(["paper", "guide"] as const)(
 test("notes on a passage and on a section are saved when the reader moves on, and not before", async () => {
   const editor = await startWithWords();
   const window = await openWords(editor, "paper");
-  const fields = { "a passage": ".note-editor > textarea", "a section": "#read-own-text" };
+  const fields = { "a passage": ".note-editor > textarea", "a section": ".read-own textarea" };
   const saved = async (): Promise<string> => {
     await editor.settled();
     return notesInFiles(editor)

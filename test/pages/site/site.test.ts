@@ -279,7 +279,7 @@ test("on a phone, the schedule, a past session, the library, the gallery and the
     let release = (): void => {};
     const released = new Promise<void>((done) => (release = done));
     await page.route("**/*.js", (route) => released.then(() => route.continue()));
-    await page.getByRole("link", { name: /^See all/ }).click();
+    await page.getByRole("link", { name: "Simulations", exact: true }).click();
     await page.waitForURL(/simulations\.html/, { waitUntil: "commit" });
     await page.getByRole("searchbox").fill("raft");
     await eventually(() => page.locator(".site-poster:visible").count(), "before the script").toBeGreaterThan(1);
@@ -352,7 +352,7 @@ test("on a phone, a session leads from its guide to its brief, and a reload retu
     await openStep(page, "Think it over: question 1");
     await page.getByRole("textbox", { name: "My answer" }).fill("Propose <y>.");
     await page.reload();
-    await press("Show the answer");
+    await page.getByRole("button", { name: "Show the answer" }).tap();
     await page.getByText("The guide’s answer").waitFor();
     const [answer, bar] = await Promise.all(
       [".think-answer", ".path-bar"].map((part) => page.locator(part).boundingBox()),

@@ -127,7 +127,7 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
         document.documentElement.style.setProperty("--vscode-editor-selectionBackground", "#add6ff");
         return getComputedStyle(words, "::highlight(note-composing)").backgroundColor;
       });
-    expect(ground, "the words are seen through the mark").toMatch(/ \/ 0\.\d+\)$/);
+    expect(ground, "the words are seen through the mark").toMatch(/^rgba\(.*, 0\.\d+\)$/);
     await page.keyboard.press("Control+Enter");
     const note = page.getByRole("article", { name: "Your question on a passage" });
     await note.getByText("Who counts them?").waitFor();

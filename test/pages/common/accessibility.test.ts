@@ -46,9 +46,14 @@ test("a session is accessible, and its pop-ups stay in place", async () => {
         .first()
         .evaluate((words) => {
           const { color, backgroundColor } = getComputedStyle(words, "::highlight(note-composing)");
-          return [color, backgroundColor].map((colour) =>
-            (colour.match(/[\d.]+/g) ?? []).slice(0, 3).reduce((sum, part) => sum + Number(part), 0),
-          );
+          const partsOf = (colour: string): number[] => (colour.match(/[\d.]+/g) ?? []).map(Number);
+          const brightness = (colour: string): number =>
+            partsOf(colour)
+              .slice(0, 3)
+              .reduce((sum, part) => sum + part);
+          const opacity = partsOf(backgroundColor)[3] ?? 1;
+          const paper = getComputedStyle(document.body).backgroundColor;
+          return [brightness(color), opacity * brightness(backgroundColor) + (1 - opacity) * brightness(paper)];
         });
       expect(
         Math.abs(letters - ground),

@@ -31,6 +31,12 @@ export function formerWordings(lab: string, move: Move, wording: string): readon
   if (move.kind === "restart") return [`Let ${move.node} come back`];
   if (move.kind === "timer" && lab === "epaxos") return [`Let ${move.node}'s timeout for ${move.timer} expire`];
   if ("id" in move && lab === "anti-entropy") return [wording.replace("Taken", "“stored”")];
+  // A photo and a block were measured in the model's own bytes. The bird is the second photo in its block.
+  if ("id" in move && lab === "f4")
+    return [
+      wording.replace("40 KB of", "4 bytes of").replace("1 GB of", "8 bytes of"),
+      wording.replace(/40 KB of (.+?) to /, "4 bytes of $1 at offset 4 to "),
+    ];
   // A vector clock's entry was written “A1”, not “A:1”.
   return "id" in move && lab === "dynamo" ? [wording.replaceAll(/:(?=\d)/g, "")] : [];
 }

@@ -85,7 +85,7 @@ export function wordingsOf(lab: Lab, move: Move, action: NetAction<unknown>, wor
     formatPhrase(command, presenter),
     phraseToText(command),
   ];
-  return [...current, ...formerWordings(lab.id, move, phraseToText(command))];
+  return [...current, ...new Set(current.flatMap((wording) => formerWordings(lab.id, move, wording)))];
 }
 
 /** Returns every name that is accepted for a move. */

@@ -64,7 +64,7 @@ const FOLLOW_UPS_MAX = 3;
 
 /**
  * A violation often comes before anybody notices it. Extends a run until somebody has a wrong answer, by its own later
- * steps or else by the simulation's follow-up moves. A run that harms nobody gets those moves too.
+ * steps or else by the simulation's follow-up moves. A harmless run gets those moves too.
  */
 export function untilObserved(played: EndedRun): EndedRun {
   const { lab, setup } = played;

@@ -25,7 +25,7 @@ function readObservation(read: Operation, { operations }: RaftView): Observation
 }
 
 /**
- * Two leaders of one term harm nobody until each has a client. So after a contested election, this separates the
+ * Two leaders of one term are harmless until each has a client. So after a contested election, this separates the
  * rivals, writes to the winner, and reads from the other rival if that leads too.
  */
 function followUp(view: RaftView): Move<Request> | undefined {

@@ -1,18 +1,17 @@
-// Installs a real VS Code from npm: code-server's lib/vscode (VS Code's own server and workbench) and the matching
-// Node. Runs no install scripts or native builds, and does nothing if these versions are already installed.
+// Installs a real VS Code from npm: code-server's lib/vscode (VS Code's own server and workbench), with a Node to run
+// it. Runs no install scripts or native builds, and does nothing if these versions are already installed.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { installNode, nodeIn } from "./editor-node";
 import { editorHome } from "./paths";
 import { spdlog, watchdog } from "./stand-ins";
 
 /** The code-server and Node versions for the newest and the oldest supported VS Code. */
 const EDITORS: Readonly<Record<string, { readonly codeServer: string; readonly node: string }>> = {
-  "1.139.1": { codeServer: "4.139.1", node: "24.21.0" },
-  "1.100.3": { codeServer: "4.100.3", node: "20.19.1" },
+  "1.139.1": { codeServer: "4.139.1", node: "24.16.0" },
+  "1.100.3": { codeServer: "4.100.3", node: "20.19.3" },
 };
-/** This package contains the binary itself, whereas the `node` package downloads it in an install script. */
-const NODE_PACKAGE = `node-linux-${process.arch}`;
 
 /** Parts that no extension test uses: chat agents, their sandboxes and sign-in. */
 const UNUSED_PACKAGES = /^(?:@github\/|@devcontainers\/|@microsoft\/mxc-sdk|@vscode\/sqlite3)/;
@@ -27,7 +26,7 @@ export interface Editor {
 export function locateEditor(home: string): Editor {
   return {
     vscode: join(home, "node_modules/code-server/lib/vscode"),
-    node: join(home, "node_modules", NODE_PACKAGE, "bin/node"),
+    node: nodeIn(join(home, "node")),
   };
 }
 
@@ -44,8 +43,7 @@ export function installEditor(home = editorHome()): Editor {
   const source = EDITORS[version];
   if (!source) throw new Error(`READER_EDITOR_VERSION is ${version}; it may be ${Object.keys(EDITORS).join(" or ")}.`);
   const codeServer = `code-server@${source.codeServer}`;
-  const node = `${NODE_PACKAGE}@${source.node}`;
-  const wanted = `${codeServer} ${node} layout 1`;
+  const wanted = `${codeServer} node@${source.node} layout 2`;
   const stamp = join(home, ".installed");
   const editor = locateEditor(home);
   const installed = existsSync(stamp) && readFileSync(stamp, "utf8") === wanted;
@@ -57,15 +55,15 @@ export function installEditor(home = editorHome()): Editor {
   remove(home);
   mkdirSync(home, { recursive: true });
   writeFileSync(join(home, "package.json"), JSON.stringify({ name: "editor-under-test", private: true }));
-  npmInstall(home, node);
+  installNode(source.node, join(home, "node"));
   unpack(codeServer, join(home, "node_modules/code-server"));
   leaveOutUnused(join(editor.vscode, "package.json"));
   // The editor pins its packages in a shrinkwrap file, which npm 12 ignores. Every version reads this name.
   renameSync(join(editor.vscode, "npm-shrinkwrap.json"), join(editor.vscode, "package-lock.json"));
-  npmInstall(editor.vscode, "--omit=dev");
+  npm(editor.vscode, "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
   standIn(editor, ["@vscode/spdlog"], spdlog);
   standIn(editor, ["@vscode/native-watchdog", "native-watchdog"], watchdog);
-  prune(home, editor);
+  prune(editor);
   writeFileSync(stamp, wanted); // last, so that an interrupted install starts over
   return editor;
 }
@@ -93,10 +91,6 @@ function leaveOutUnused(manifest: string): void {
   writeFileSync(manifest, JSON.stringify({ ...all, dependencies: Object.fromEntries(used) }));
 }
 
-function npmInstall(folder: string, ...what: string[]): void {
-  npm(folder, "install", ...what, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
-}
-
 function npm(folder: string, ...words: string[]): void {
   // An enclosing `npm run` exports its own npm_* variables, which must not affect this separate install.
   const kept = Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|command)/.test(name));
@@ -104,8 +98,7 @@ function npm(folder: string, ...words: string[]): void {
   execFileSync("npm", words, { cwd: folder, stdio: "inherit", env });
 }
 
-function prune(home: string, { vscode }: Editor): void {
-  for (const part of ["include", "lib", "share"]) remove(join(home, "node_modules", NODE_PACKAGE, part));
+function prune({ vscode }: Editor): void {
   const ripgrep = join(vscode, "node_modules/@vscode/ripgrep-universal/bin");
   for (const platform of existsSync(ripgrep) ? readdirSync(ripgrep) : []) {
     if (platform !== `linux-${process.arch}`) remove(join(ripgrep, platform));

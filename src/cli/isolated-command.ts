@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { smokeTest } from "../lab-kit/public/smoke-test";
 import type { UserLab } from "../lab-kit/public/user-lab";
+import { trialCommand } from "../site/lab-trial";
 import { workersMax } from "./arguments";
 import { runCommandLine } from "./command-line";
 import { loadUserFile, type UserFile } from "./user-lab";
@@ -33,5 +34,6 @@ export async function runIsolatedCommand([path = "", ...args]: readonly string[]
   }
   if (args[0] === toolCommand) return (await import("./mcp/file-tools")).runFileTool(path, JSON.parse(args[1] ?? ""));
   if (args[0] === proofsCommand) return (await import("./proofs/proofread")).printProofs(lab, input as ProofsRequest);
+  if (args[0] === trialCommand) return (await import("./trial")).printTrial(lab);
   return runCommandLine(args);
 }

@@ -1,5 +1,6 @@
 // The entry point of the terminal program, its isolated process and its worker threads.
 import { isMainThread, workerData } from "node:worker_threads";
+import { trialCommand } from "../site/lab-trial";
 import { runIsolatedCommand } from "./isolated-command";
 import { isolatedModeArgument, exitCodeOffset } from "./run-isolated";
 import { runCommandLine } from "./command-line";
@@ -13,12 +14,13 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code !== "EPIPE") throw error;
 });
 
+async function run([mode, ...rest]: readonly string[]): Promise<number> {
+  if (mode === isolatedModeArgument) return exitCodeOffset + (await runIsolatedCommand(rest));
+  return mode === trialCommand ? (await import("./trial")).runTrial(rest[0] ?? "") : runCommandLine(args);
+}
+
 if (isMainThread)
-  void (
-    args[0] === isolatedModeArgument
-      ? runIsolatedCommand(args.slice(1)).then((code) => exitCodeOffset + code)
-      : runCommandLine(args)
-  ).then((code) => {
+  void run(args).then((code) => {
     process.exitCode = code;
   });
 else runWorkerTask(workerData as ThreadTask);

@@ -3,6 +3,7 @@ import type { Lab } from "../lab-kit/lab";
 import type { Study } from "../lab-kit/charts/study";
 import { allFindings } from "../lab-kit/charts/study-parts";
 import { allChallenges } from "../lab-kit/play/challenges";
+import type { StatedRule } from "../lab-kit/rule-sentences";
 import { setupFor } from "../lab-kit/settings";
 import { rulesOffLine } from "../lab-kit/story/setup-changes";
 
@@ -35,6 +36,8 @@ export interface LabDescription extends Named {
   readonly ruleIds?: readonly string[];
   readonly proposalIds?: readonly string[];
   readonly challengeIds?: readonly string[];
+  /** Only for a user's simulation. The built-in ones' are listed apart, because few bundles need them. */
+  readonly statedRules?: readonly StatedRule[];
   /** Set if the file computes further scenarios, which are not listed here (`lab-kit/compiler/describe.ts`). */
   readonly partial?: true;
 }

@@ -3,6 +3,7 @@
 import { describeLab, type LabDescription } from "./describe-lab";
 import { labs, studies } from "./index";
 import type { Lab, ProtocolRule } from "../lab-kit/lab";
+import { type StatedRule, statedRulesOf } from "../lab-kit/rule-sentences";
 import { fullStatement } from "../lab-kit/rule-statement";
 
 export type { LabDescription, ScenarioDescription } from "./describe-lab";
@@ -46,3 +47,5 @@ export const ruleDescriptions: readonly RuleDescription[] = labs.flatMap(({ id, 
     statement: fullStatement(rule),
   })),
 );
+
+export const statedRules: readonly StatedRule[] = labs.flatMap(statedRulesOf);

@@ -13,3 +13,7 @@ export const paperExamples: readonly Example[] = [
   { id: "short-raft", title: "Raft in one file", description: "In the names and order of the paper's Figure 2" },
   { id: "short-paxos", title: "Paxos in one file", description: "In the names and order of “Paxos Made Simple”" },
 ];
+
+/** A complete guide folder, with a drawing and a simulation. */
+export const guideExample = "percolator";
+export const guideExamplePath = `media/examples/guides/${guideExample}`;

@@ -31,7 +31,7 @@ export interface SiteSeason {
   readonly sessions: readonly Public<Session>[];
   /** The folder of the season's pages, as `seasonPath` returns it. */
   readonly path: string;
-  /** False for a shipped season that only supplies guides. */
+  /** False for a season that only supplies guides: a shipped one, or one of the group's guide folders. */
   readonly isListed: boolean;
   readonly isShipped: boolean;
   /** The Markdown of season.md and about.md. */
@@ -46,7 +46,14 @@ export interface SiteSeason {
 export interface SiteLab extends LabDescription, LabSummary {
   /** For one of the group's own simulations, the path of its module within the assets. */
   readonly code?: string;
+  /** For one of the group's own simulations that has been run, the name of its poster's files. */
+  readonly poster?: string | undefined;
+  /** Whether those files include a link preview. */
+  readonly hasPreview?: boolean;
 }
+
+/** Whether a season's pages are guides, as opposed to the group's meetings. */
+export const holdsGuides = ({ isShipped, isListed }: SiteSeason): boolean => isShipped || !isListed;
 
 /** Returns the URL of a reading for a page whose path to the site's root is `root`. */
 export function readingUrl({ pdfs }: SiteSeason, reading: Reading, root: string): string | undefined {
@@ -67,7 +74,7 @@ export const isLibrary = ({ seasons }: SiteContent): boolean => seasons.every(({
 /** Returns the value of the first of the group's seasons that has one. */
 export const groupSetting = <T>(site: SiteContent, read: (source: SiteSeason) => T | undefined): T | undefined =>
   site.seasons
-    .filter(({ isShipped }) => !isShipped)
+    .filter((season) => !holdsGuides(season))
     .reduce<T | undefined>((found, each) => found || read(each), undefined) || undefined;
 
 const groupPattern = /(?:(?!The |Our )[\p{Lu}\d][\p{L}\d-]* )+(?:Group|Club|Seminar)\b/u;

@@ -1,10 +1,10 @@
 // Collects references to locations in a paper: sentences in guides, and the rules and scenarios of simulations. The
 // editor uses this module too, so it must not depend on Node.
 import { findCitedPaper } from "../lab-kit/cited-paper";
-import { type LabDescription, labSummaries, ruleDescriptions } from "../labs/descriptions";
-import { paperVocabularies, ruleLocators } from "../labs/rule-locators";
+import { type LabDescription, labSummaries, ruleDescriptions, statedRules } from "../labs/descriptions";
 import { findLocationMentions } from "../reading/papers/location";
-import { resolvePaper } from "../reading/papers/resolve-paper";
+import { isSamePaper, resolvePaper } from "../reading/papers/resolve-paper";
+import { referencedLabIds } from "../reading/session/referenced-labs";
 import type { Reading, Session } from "../reading/session/session";
 import type { PaperDescription, PaperMention } from "../wire/paper";
 
@@ -70,16 +70,24 @@ const ruleMentions = (lab: LabDescription): readonly PaperMention[] =>
       leadsTo: { kind: "lab", target: { lab: lab.id, tab: "rules" } },
     }));
 
-/** Returns the rules that a reading states, if it is a known paper. */
-export function rulesStatedIn(reading: Reading): Pick<PaperDescription, "stated"> {
-  const { known } = resolvePaper(reading);
-  const rules = ruleDescriptions.flatMap(({ lab, id, title, statement }) => {
-    const locator = known && ruleLocators[known.id]?.[lab]?.[id];
-    return locator ? [{ lab, id, title, statement, ...locator }] : [];
-  });
-  if (!known || rules.length === 0) return {};
-  const vocabulary = paperVocabularies[known.id];
-  return { stated: { title: known.title, rules, ...(vocabulary !== undefined && { vocabulary }) } };
+/** Returns the rules that a reading states: those of its guides' own simulations, or else of the built-in ones. */
+export function rulesStatedIn(
+  reading: Reading,
+  session: Session,
+  labs: readonly LabDescription[],
+): Pick<PaperDescription, "stated"> {
+  const guide = session.borrowed?.find((each) => each.reading === reading.id && !each.isRelated);
+  const paper = guide?.listed ?? reading;
+  const used = [session, guide?.session].flatMap((each) => (each ? referencedLabIds(each) : []));
+  const own = labs.flatMap((lab) => (used.includes(lab.id) && lab.statedRules) || []);
+  const found = [own, statedRules]
+    .map((all) => all.filter(({ paper: title }) => isSamePaper({ title }, paper)))
+    .find(({ length }) => length > 0);
+  if (!found) return {};
+  const vocabulary = found.find((rule) => rule.vocabulary)?.vocabulary;
+  const rules = found.map(({ paper: _paper, vocabulary: _vocabulary, ...rule }) => rule);
+  const { title } = resolvePaper(paper).known ?? paper;
+  return { stated: { title, rules, ...(vocabulary !== undefined && { vocabulary }) } };
 }
 
 /** Returns the reading that a simulation is based on. */

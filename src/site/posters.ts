@@ -1,4 +1,4 @@
-// The posters of the built-in simulations, which the build draws (scripts/build/posters.mjs).
+// The simulations' posters. The build draws the built-in ones (scripts/build/posters.mjs), and `own-labs.ts` a group's.
 
 /** A standalone SVG document for each theme. */
 export interface Poster {

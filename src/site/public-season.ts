@@ -35,6 +35,8 @@ export async function publishableSeason(
   source: RedactedFolder,
   registry: LabRegistry,
   builtIn: readonly Season[],
+  ownGuides: readonly Season[] = [],
+  path = seasonPath(folderName(source.folder)),
 ): Promise<PublishableSeason> {
   const { folder } = source;
   const written = { ...source.season, pages: source.pages, about: source.about };
@@ -42,7 +44,7 @@ export async function publishableSeason(
   const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
   const isShipped = builtIn.includes(source.season);
   const season = publicSeason(
-    isShipped ? own : { ...own, sessions: own.sessions.map((each) => borrowGuides(each, builtIn)) },
+    isShipped ? own : { ...own, sessions: own.sessions.map((each) => borrowGuides(each, [...builtIn, ...ownGuides])) },
   );
   const calls: Disclosure = mayPublish(written, "call-links")
     ? { published: ["Call links and their passcodes"], withheld: [] }
@@ -54,7 +56,6 @@ export async function publishableSeason(
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
   const notes = await readSeasonNotes(folder, season, registry, isWithheld);
-  const path = seasonPath(folderName(folder));
   const files = new SeasonFiles({ folder, path, season, pages });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -88,6 +89,22 @@ export async function publishableSeason(
   };
 }
 
+/** Publishes one of the group's guide folders among the guides, so that it has no schedule and no meetings. */
+export async function publishableGuide(
+  source: RedactedFolder,
+  registry: LabRegistry,
+  builtIn: readonly Season[],
+): Promise<PublishableSeason> {
+  const season = publicSeason(withoutMeetings(source.season));
+  const path = seasonPath(folderName(source.folder), "guides");
+  const guide = await publishableSeason({ ...source, season }, registry, builtIn, [], path);
+  const disclosure = (): Disclosure => {
+    const { published, withheld } = guide.disclosure();
+    return { published: published.with(0, `The guide in ${source.folder}`), withheld };
+  };
+  return { ...guide, content: { ...guide.content, isListed: false }, disclosure };
+}
+
 /** The fields of a shipped session that make it a guide. A new field stays out of guides until it is listed here. */
 const guideFields = new Set<string>([
   "fileName",
@@ -95,6 +112,7 @@ const guideFields = new Set<string>([
   "title",
   "short",
   "standfirst",
+  "drafted",
   "readings",
   "paper",
   "paperMentions",

@@ -2,26 +2,27 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { isExercise } from "../labs/exercises";
 import { formatCount, joinList } from "../base/text";
-import { audienceOf, mayPublish } from "../reading/publishing/audience";
+import { audienceOf } from "../reading/publishing/audience";
 import type { Audience, LabRegistry } from "../reading/session/session";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../reading/session/preparsed";
-import { referencedLabIds } from "../reading/session/referenced-labs";
+import { isGuideFolder } from "../reading/session/guide-folder";
 import { readAssets } from "./assets";
-import type { SiteContent, SiteLab } from "./content";
-import { type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
+import type { SiteContent } from "./content";
+import { type Disclosure, joinDisclosures } from "./disclosure";
 import { contentHash, listFolder, readText } from "./files";
+import { attachedGuideFolders, labFoldersWithGuides } from "./guide-folders";
 import { refuseLeaks } from "./leak-check";
-import { checkOutputFolder, readManifest, type SiteFiles, writeOutputFolder } from "./output-folder";
+import { checkOutputFolder, readManifest, writeOutputFolder } from "./output-folder";
+import { publishUserLabs } from "./own-labs";
 import { renderSite } from "./pages/render-site";
 import { calendarPath } from "./pages/schedule";
 import { type RedactedFolder, redactSeason, unredacted } from "./private-text";
-import { publishableSeason } from "./public-season";
+import { publishableGuide, publishableSeason } from "./public-season";
 import { ideasFileName } from "../reading/ideas/idea";
 import { readIdeaCatalogue } from "./read-ideas";
-import { compileUserLab, findUserLabs, type UserLabSource, createLabRegistry, shippedLabs } from "./read-labs";
-import { folderName, labFoldersOf, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
+import { findUserLabs, type UserLabSource, createLabRegistry, shippedLabs } from "./read-labs";
+import { folderName, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
 import { findExposures } from "./repository";
 import { contactWarnings, fingerprintsOf, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
@@ -35,6 +36,8 @@ export interface PublishRequest {
   readonly installation: string;
   /** Overrides what the seasons say. */
   readonly audience?: Audience | undefined;
+  /** Whether the group's own simulations may be executed, to draw their posters and to check them. */
+  readonly runsSimulations?: boolean | undefined;
   /** Polled between pages. Preparation fails once it returns true. */
   readonly isCancelled?: () => boolean;
 }
@@ -57,17 +60,25 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     .map((name) => resolve(installation, "sessions", name))
     .filter((folder) => existsSync(join(folder, "season.md"))); // Catalogues and stray files lie beside the seasons.
   const listed = folders.length > 0 ? folders : shipped;
-  const labFolders = [...new Set(folders.flatMap(labFoldersOf))];
+  const labFolders = await labFoldersWithGuides(folders);
   const userLabs = await findUserLabs(labFolders);
   const preparsed = preparsedLookup(await readText(join(installation, preparsedPath)));
   const written = await readSeasons(listed, userLabs, labFolders, userLabs.length === 0 ? preparsed : undefined);
   const audience = request.audience ?? audienceOf(written.map(({ season }) => season));
   const isShipped = (folder: string): boolean => shipped.includes(resolve(folder));
   const now = Date.now();
-  const sources = written.map((source) =>
-    isShipped(source.folder) ? unredacted(source) : redactSeason(source, audience, registryWith(userLabs), now),
-  );
-  const own = await publishUserLabs(userLabs, sources);
+  const redact = (source: SeasonFolder): RedactedFolder =>
+    isShipped(source.folder) ? unredacted(source) : redactSeason(source, audience, registryWith(userLabs), now);
+  const named = written.filter(({ season }) => isGuideFolder(season));
+  // A guide folder is published as a season only if there is no other.
+  const sources = written.filter((each) => !named.includes(each) || named.length === written.length).map(redact);
+  const attached = await attachedGuideFolders(folders, written, registryWith(userLabs));
+  const guideSources = [
+    ...(named.length === written.length ? [] : named),
+    ...(await readSeasons(attached, userLabs, labFolders, undefined)),
+  ].map(redact);
+  const runner = request.runsSimulations ? installation : undefined;
+  const own = await publishUserLabs(userLabs, [...sources, ...guideSources], runner);
   const labs = [...own.labs, ...shippedLabs];
   const registry = createLabRegistry(labs);
   const guides = await readSeasons(
@@ -77,7 +88,12 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     preparsed,
   );
   const builtInSeasons = [...sources.filter(({ folder }) => isShipped(folder)), ...guides].map(({ season }) => season);
-  const seasons = await Promise.all(sources.map((source) => publishableSeason(source, registry, builtInSeasons)));
+  const ownGuides = await Promise.all(guideSources.map((source) => publishableGuide(source, registry, builtInSeasons)));
+  const lenders = ownGuides.map(({ content }) => content.season);
+  const seasons = [
+    ...(await Promise.all(sources.map((source) => publishableSeason(source, registry, builtInSeasons, lenders)))),
+    ...ownGuides,
+  ];
   const previous = await readManifest(out);
   const ownSeasons = seasons.map(({ content }) => content);
   const library = chooseLibrary(ownSeasons, guides, labs, previous?.files);
@@ -96,8 +112,12 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const files = await renderFiles(content, [...assets, ...own.modules], isCancelled);
   // Rendering decides which of a season's files are needed.
   for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
+  const shippedPaths = [
+    content.assets,
+    ...library.seasons.flatMap((each) => (each.isListed || !each.isShipped ? [] : each.path)),
+  ];
   refuseLeaks(
-    new Map([...files].filter(([path]) => !path.startsWith(content.assets) && !path.startsWith("guides/"))),
+    new Map([...files].filter(([path]) => !shippedPaths.some((each) => path.startsWith(each)))),
     seasons.flatMap(({ filtered }) => filtered),
     [
       () => [JSON.stringify([builtInSeasons, labs, catalogue.ideas])],
@@ -117,7 +137,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: [] }]),
     warnings: [
       ...(await findExposures(folders.filter((folder) => !isShipped(folder)))).map(({ warning }) => warning),
-      ...sources.flatMap(({ warnings }) => warnings),
+      ...[...sources, ...guideSources, own].flatMap(({ warnings }) => warnings),
       ...catalogue.problems,
       ...seasons.flatMap((season) => season.content.files.warnings),
       ...sources.flatMap(({ season }) => seasonWarnings(season, content.now)),
@@ -181,41 +201,4 @@ async function readSeasons(
   const searched = lacksLab ? [`Your own simulations were looked for in ${joinList(labFolders)}.`] : [];
   if (errors.length > 0) throw new Error([...errors, ...searched].join("\n"));
   return seasons;
-}
-
-interface PublishedLabs extends Disclosure {
-  readonly labs: readonly SiteLab[];
-  readonly modules: SiteFiles;
-}
-
-/** Publishes the simulations that belong to a published session. Any other file in `labs` may be a private draft. */
-async function publishUserLabs(
-  found: readonly UserLabSource[],
-  sources: readonly RedactedFolder[],
-): Promise<PublishedLabs> {
-  const sessions = sources.flatMap(({ season }) => season.sessions);
-  const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
-  const labs = new Array<SiteLab>();
-  const modules = new Map<string, string>();
-  const published = new Array<string>();
-  const withheld = new Array<string>();
-  for (const lab of found) {
-    const { id, session: homeSession } = lab.description;
-    if (isExercise(id) && !withAnswers) continue;
-    if (
-      !isExercise(id) &&
-      !sessions.some((session) => session.id === homeSession || referencedLabIds(session).includes(id))
-    ) {
-      withheld.push(`The simulation “${id}”, because no published session uses it`);
-      continue;
-    }
-    const module = await compileUserLab(lab, withAnswers);
-    const code = `own/${id}-${contentHash([module])}.js`;
-    labs.push({ ...lab.description, code });
-    modules.set(code, module);
-    published.push(`The simulation “${id}”, with its source code`);
-  }
-  if (!withAnswers && found.some(({ description }) => isExercise(description.id)))
-    withheld.push(`Exercise answers. ${publishingHint("answers")}`);
-  return { labs, modules, published, withheld };
 }

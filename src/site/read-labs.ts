@@ -1,4 +1,4 @@
-// Finds and compiles the group's own simulations, `labs/NAME.lab.ts`. Nothing is executed here.
+// Finds and compiles the group's own simulations, each a NAME.lab.ts. Nothing is executed here.
 import { join } from "node:path";
 import { isSourceError, SourceError } from "../lab-kit/public/source-error";
 import { labDescriptions, labSummaries } from "../labs/descriptions";

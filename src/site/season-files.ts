@@ -3,6 +3,7 @@ import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
+import { isDrawingPath } from "../reading/scenes/drawing-steps";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";
 import { publishingHint } from "./disclosure";
@@ -86,6 +87,9 @@ export class SeasonFiles {
     if (/\.(?:md|x?html?|m?js)$/i.test(file)) return "web pages, scripts and Markdown sources are never copied.";
     const stats = statSync(file);
     if (!stats.isFile()) return "it is not a file.";
+    // A page shows a drawing as an image, which runs nothing, but a visitor could also open it by itself.
+    if (isDrawingPath(file) && /<(?:\w+:)?script\b|<[^>]*\son\w+\s*=|["']javascript:/i.test(readFileSync(file, "utf8")))
+      return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
     const papers = season.sessions.flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []));

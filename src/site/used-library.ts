@@ -26,7 +26,7 @@ export function chooseLibrary(
 
 /** Returns a line for the list of what becomes public. */
 export function describeLibrary({ seasons, labs }: SiteContent): string {
-  const guides = seasons.flatMap(({ isListed, sessions }) => (isListed ? [] : sessions));
+  const guides = seasons.flatMap(({ isListed, isShipped, sessions }) => (isListed || !isShipped ? [] : sessions));
   const simulations = withoutParts(labs.filter(({ code }) => code === undefined));
   return `${guides.length === 0 ? "The" : `${formatCount(guides.length, "guide")} and the`} ${simulations.length} simulations that come with IDSRG Reader`;
 }

@@ -32,7 +32,7 @@ const mention = z.object({
 });
 export type PaperMention = z.infer<typeof mention>;
 
-/** A rule of a simulation, and a phrase from the sentence in which the paper states it. See `RuleLocator`. */
+/** A rule of a simulation, and a phrase from the sentence in which the paper states it. See `RuleSentence`. */
 const paperRule = z.object({
   lab: z.string(),
   id: z.string(),
@@ -51,7 +51,7 @@ export const paperDescriptionSchema = z.object({
   /** Appended to text that is copied with its citation. */
   citation: z.string(),
   mentions: z.array(mention),
-  /** The rules that a known paper states, and its title, by which a wrong PDF can be told. */
+  /** The rules that the paper states, and its title, by which a wrong PDF can be told. */
   stated: z.optional(z.object({ title: z.string(), rules: z.array(paperRule), vocabulary: z.optional(z.string()) })),
   guide: z.optional(paperGuide),
   /** Present only for a standalone paper, which belongs to no session. */

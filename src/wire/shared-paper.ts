@@ -9,10 +9,8 @@ import { paperIdentitySchema } from "./paper-file";
 const sharedPaperSchema = z.extend(paperIdentitySchema, {
   /** The PDF's absolute path. */
   pdf: z.string(),
-  /** The folder whose `sessions` and `labs` receive the draft. */
+  /** The folder whose `sessions` receives the draft. */
   project: z.string(),
-  /** The session file that already lists the paper, if any. */
-  session: z.optional(z.string()),
   content: paperContentSchema,
 });
 export type SharedPaperRecord = z.infer<typeof sharedPaperSchema>;

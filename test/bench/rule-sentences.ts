@@ -1,18 +1,13 @@
 // `PAPERS=folder npm run bench rule-sentences`: prints the sentence that is found for each rule in a folder's PDFs.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { ruleLocators } from "../../src/labs/rule-locators";
+import { statedRules } from "../../src/labs/descriptions";
 import { knownPapers } from "../../src/reading/papers/known-papers";
 import { lacksTitle } from "../../src/reading/papers/lacks-title";
 import { PassageFinder } from "../../src/reading/papers/passages";
+import { isSamePaper } from "../../src/reading/papers/resolve-paper";
 import { SentenceFinder } from "../../src/reading/papers/sentence-finder";
 import { textOf } from "../papers/read-pdf";
-
-const locators = Object.entries(ruleLocators).flatMap(([paper, byLab]) =>
-  Object.entries(byLab).flatMap(([lab, rules]) =>
-    Object.entries(rules).map(([id, rule]) => ({ paper, lab, id, ...rule })),
-  ),
-);
 
 async function printSentences(folder: string): Promise<void> {
   let found = 0;
@@ -25,7 +20,9 @@ async function printSentences(folder: string): Promise<void> {
       ({ title }) =>
         !lacksTitle(text, title) && opening.includes(title.toLowerCase().replaceAll(/\P{L}/gu, "").slice(0, 20)),
     );
-    for (const { lab, id, phrase, clause } of locators.filter((each) => each.paper === paper?.id)) {
+    for (const { lab, id, phrase, clause } of statedRules.filter(
+      (each) => paper && isSamePaper({ title: each.paper }, paper),
+    )) {
       const sentence = finder.find(phrase, clause)?.spans.map(({ start, end }) => text.text.slice(start, end));
       console.log(`${name}, ${lab} ${id}: ${sentence?.join("").replaceAll(/\s+/g, " ") ?? "NOT FOUND"}`);
       found += Number(sentence !== undefined);

@@ -4,6 +4,8 @@ import { type Heading, readBlocks, splitIntoLines } from "../../reading/markdown
 export const simulationManual = "write-your-own-simulation";
 export const sessionManual = "write-a-session";
 export const kitReference = "lab-kit";
+export const exampleGuide = "example-guide";
+export const exampleSimulation = "example-simulation";
 
 const manuals = [
   {
@@ -52,4 +54,16 @@ export function readKitReference(declarations: string, partId: string | undefine
   const part = parts[Number(partId) - 1];
   if (part === undefined) throw new Error(`The reference has no part "${partId}"; it has 1 to ${parts.length}.`);
   return part;
+}
+
+/** Returns a numbered part of the example's files, by default the first. */
+export function readExample(files: readonly { name: string; text: string }[], partId = "1"): string {
+  const whole = files.map(({ name, text }) => `==> ${name} <==\n${text}`).join("\n");
+  const parts = whole.match(/[^]{1,7800}(?:\n|$)/g) ?? [];
+  const number = Number(partId);
+  const part = parts[number - 1];
+  if (part === undefined) throw new Error(`The example has no part "${partId}"; it has 1 to ${parts.length}.`);
+  return number < parts.length
+    ? `${part}[Part ${number} of ${parts.length}. Continue with part: "${number + 1}".]`
+    : part;
 }

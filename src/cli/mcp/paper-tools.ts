@@ -82,8 +82,8 @@ export function addPaperTools(server: McpServer, shared: SharedPapers): void {
       description: "Reads a paper that you have shared, drafts a guide to it, and checks the draft against the paper.",
       argsSchema: z.object({ paper: completable(z.string().describe("The id of a shared paper"), complete) }),
     },
-    async (args) => ({
-      messages: [{ role: "user", content: { type: "text", text: await guidePrompt(shared.require(args.paper)) } }],
+    (args) => ({
+      messages: [{ role: "user", content: { type: "text", text: guidePrompt(shared.require(args.paper)) } }],
     }),
   );
 }

@@ -38,7 +38,7 @@ export async function proofreadGuide({ file, only, sheet = 1 }: Request, context
   const sheets = sheetsOf(proofs);
   if (sheet > Math.max(sheets.length, 1))
     throw new UsageError(`The proofs have ${formatCount(sheets.length, "sheet")}.`);
-  const images = await Promise.all(sheets.slice(sheet - 1, sheet - 1 + sheetsMax).map(rasterise));
+  const images = await Promise.all(sheets.slice(sheet - 1, sheet - 1 + sheetsMax).map((svg) => rasterise(svg)));
   const last = sheet + images.length - 1;
   const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
   const summary = [

@@ -1,6 +1,6 @@
 // `mcp`: serves the simulations, checks and guides over standard input and output, using the Model Context Protocol. It
 // writes no files, uses no network and does not read notes, but some tools execute a user's file.
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { McpServer } from "@modelcontextprotocol/server";
 import { serveStdio } from "@modelcontextprotocol/server/stdio";
@@ -8,15 +8,19 @@ import * as z from "zod";
 import { checkSchedule } from "../schedule";
 import { sampleCurves } from "../../lab-kit/charts/study-curves";
 import { studyOfFinding } from "../../lab-kit/charts/study-parts";
+import { guideExamplePath } from "../../labs/examples";
 import { requireStudy } from "../arguments";
 import { checkHistoryText } from "../history";
 import { isLabFilePath } from "../user-lab";
 import { parseCurveRequest, formatCurves } from "../study";
 import { SharedPapers } from "../papers/shared-papers";
 import {
+  exampleGuide,
+  exampleSimulation,
   findManuals,
   isManual,
   kitReference,
+  readExample,
   readKitReference,
   readManual,
   sessionManual,
@@ -70,7 +74,7 @@ function addReadingTools(server: McpServer, folder: string, shared: SharedPapers
   addTool(server, {
     name: "read",
     title: "Read a section",
-    description: `Reads a section of a guide or a discussion point, with its sources. Without part it lists the parts. The session ${sessionManual} is the format of guides, ${simulationManual} the tutorial on simulations, and ${kitReference} their reference, lab-kit.d.ts.`,
+    description: `Reads a section of a guide or a discussion point, with its sources. Without part it lists the parts. The session ${sessionManual} is the format of guides, ${simulationManual} the tutorial on simulations, and ${kitReference} their reference, lab-kit.d.ts. ${exampleGuide} and ${exampleSimulation} are a complete example.`,
     input: {
       session: shortString("As find names it, such as summer-2021/s2"),
       part: shortString("The id of a section or point").optional(),
@@ -78,6 +82,14 @@ function addReadingTools(server: McpServer, folder: string, shared: SharedPapers
     annotations: readOnly,
     run: ({ session, part }) => {
       const shipped = (extension: string): string => readFileSync(join(folder, "../dist", session + extension), "utf8");
+      if (session === exampleGuide || session === exampleSimulation) {
+        const example = join(folder, "..", guideExamplePath);
+        const names = readdirSync(example).filter((name) => isLabFilePath(name) === (session === exampleSimulation));
+        return readExample(
+          names.toSorted().map((name) => ({ name, text: readFileSync(join(example, name), "utf8") })),
+          part,
+        );
+      }
       if (session === kitReference) return readKitReference(shipped(".d.ts"), part);
       return isManual(session) ? readManual(shipped(".md"), part) : library().read(session, part);
     },

@@ -12,7 +12,7 @@ import type { LabRegistry, ParsedSession, Reading } from "../../reading/session/
 import { isSessionFile } from "../../reading/session/session-file";
 import { listFolder, readText } from "../../site/files";
 import { createLabRegistry, findUserLabs, shippedLabs } from "../../site/read-labs";
-import { labFoldersOf } from "../../site/read-season-folder";
+import { labFoldersWithGuides } from "../../site/guide-folders";
 import { isSamePath, type SharedPaper } from "../../wire/shared-paper";
 
 export interface GuideFile extends ParsedSession {
@@ -34,7 +34,7 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
   );
   const season = texts.find(({ fileName }) => fileName === "season.md")?.source;
   const files = texts.filter(({ fileName, source }) => isSessionFile(fileName, source, season !== undefined));
-  const labs = await findUserLabs(labFoldersOf(folder));
+  const labs = await findUserLabs(await labFoldersWithGuides([folder]));
   const registry = createLabRegistry([...shippedLabs, ...labs.map(({ description }) => description)]);
   const file = files.find(({ fileName }) => fileName === basename(path));
   const { sessions } = readSeason(season, basename(folder), files, registry);

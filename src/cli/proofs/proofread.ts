@@ -15,6 +15,7 @@ import { withUserPath } from "../user-lab";
 import { castProblems } from "./cast-faults";
 import { emptyProof, error, type Frames, type Proof } from "./proof";
 import { playGuide, proofOf } from "./proof-of";
+import { stillProof } from "./still-proof";
 import { type Subject, subjectsOf } from "./subjects";
 
 export interface Proofs {
@@ -25,6 +26,8 @@ export interface Proofs {
 }
 
 interface Guide {
+  /** Holds the guide's file and its images. */
+  readonly folder: string;
   readonly session: Session;
   readonly source: string;
   readonly registry: LabRegistry;
@@ -50,7 +53,8 @@ export interface ProofsRequest {
   readonly frames: Frames;
 }
 
-export async function proofread({ session, source, registry, labFiles }: Guide, options: Options): Promise<Proofs> {
+export async function proofread(file: Guide, options: Options): Promise<Proofs> {
+  const { session, source, registry, labFiles, folder } = file;
   const { frames, only = [], signal, onProgress } = options;
   const { subjects: all, problems: unclaimed } = subjectsOf(session, source, registry);
   const subjects = select(all, only);
@@ -66,7 +70,9 @@ export async function proofread({ session, source, registry, labFiles }: Guide, 
   for (const subject of subjects) {
     // Yield to the event loop, so that a cancellation can arrive.
     await Promise.all([setImmediate(undefined, signal && { signal }), onProgress?.()]);
-    rows.push({ ...subject, ...(proofs.get(subject) ?? proofOf(played, subject, frames)) });
+    const scene = subject.kind === "scene" ? guide.scenes[subject.scene] : undefined;
+    const still = scene && (await stillProof(scene, folder, frames));
+    rows.push({ ...subject, ...(still ?? proofs.get(subject) ?? proofOf(played, subject, frames)) });
   }
   const problems = [
     ...rows.flatMap(({ line, faults }) => faults.map((fault) => ({ ...fault, line: fault.line ?? line }))),

@@ -38,9 +38,13 @@ async function start(): Promise<readonly Uint8Array[]> {
 
 let fonts: Promise<readonly Uint8Array[]> | undefined;
 
-export async function rasterise(svg: string): Promise<Uint8Array> {
+/** `width` is in pixels, and defaults to the document's own. */
+export async function rasterise(svg: string, width?: number): Promise<Uint8Array> {
   const fontBuffers = [...(await (fonts ??= start()))];
-  const renderer = new Resvg(svg, { font: { fontBuffers } });
+  const renderer = new Resvg(svg, {
+    font: { fontBuffers },
+    ...(width && { fitTo: { mode: "width", value: Math.round(width) } }),
+  });
   const image = renderer.render();
   const png = image.asPng();
   image.free();

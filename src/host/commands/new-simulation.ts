@@ -153,7 +153,9 @@ async function showSimulation(services: FeatureServices, subject: unknown): Prom
   await services.library.refresh();
   if (name === undefined || services.userLabs.fileOf(name)?.toString() !== uri?.toString())
     throw new Error(
-      vscode.l10n.t("Simulations are files such as “raft.lab.ts” in the folder “labs” of the workspace."),
+      vscode.l10n.t(
+        "Simulations are files such as “raft.lab.ts” in the workspace's folder “labs”, or beside a guide.md.",
+      ),
     );
   await services.labs.open({ lab: name });
 }

@@ -1,5 +1,6 @@
 // Publish Website: says what will become public, writes the site, and offers a preview.
 import * as vscode from "vscode";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import { errorMessage } from "../../base/errors";
 import { exists, userHome } from "../platform/files";
 import { audienceChange, needsAudience } from "../../reading/publishing/audience";
@@ -42,7 +43,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const requestedFolder = seasonNameOf(subject);
   const to = outputUriOf(subject);
   await services.library.refresh();
-  const catalogue = workspaceFirst(await services.library.catalogue());
+  const catalogue = withoutGuideFolders(workspaceFirst(await services.library.catalogue()));
   const isScripted = to !== undefined;
   const remembered = isUpdate ? lastSite(services, catalogue, requestedFolder) : undefined;
   const site = isScripted
@@ -60,6 +61,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
     folders: seasons.map(pathOf),
     out: out.fsPath,
     audience,
+    runsSimulations: vscode.workspace.isTrusted,
   });
   if (!publication) return;
   const needsReview = !isUpdate || mustAsk || publication.unseen.length > 0;
@@ -73,6 +75,12 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const published = { publisher, publication, seasons, out, project };
   void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
+}
+
+/** A guide folder is published with the sessions that borrow from it, so it is offered only if there is no season. */
+function withoutGuideFolders(catalogue: Catalogue): Catalogue {
+  const seasons = catalogue.filter(({ season }) => !isGuideFolder(season));
+  return seasons.some(({ origin }) => origin === "workspace") ? seasons : catalogue;
 }
 
 /** A group's new folder opens in Restricted Mode, and the editor does not ask for trust by itself. */

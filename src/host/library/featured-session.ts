@@ -6,6 +6,7 @@ import { outlineSteps } from "../../reading/path/outline";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { parseDay, parseInstant } from "../../reading/schedule/instant";
 import { hasMet } from "../../reading/schedule/meeting-day";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import { allSessions, type Catalogue, type SeasonEntry, type SessionEntry } from "./catalogue";
 import type { PaperProgress } from "./paper-progress";
 import { firstGuide, topicsOf, topicTitleOf } from "./topics";
@@ -25,7 +26,7 @@ export const upcomingMeetings = (catalogue: Catalogue, now: number): readonly Se
 /** Returns the season of the group's next or latest meeting. Without a group, returns the first built-in season. */
 export function homeSeason(catalogue: Catalogue, now: number): SeasonEntry | undefined {
   const meeting = upcomingMeetings(catalogue, now)[0] ?? groupMeetings(catalogue).at(-1);
-  const own = catalogue.filter(({ origin }) => origin === "workspace");
+  const own = catalogue.filter(({ origin, season }) => origin === "workspace" && !isGuideFolder(season));
   return own.find(({ folder }) => folder === meeting?.folder) ?? own[0] ?? catalogue[0];
 }
 

@@ -7,6 +7,7 @@ import { withDraftsAdopted } from "../platform/atomic-write";
 import { sharedFileAt } from "../platform/editor-file";
 import { listEntries, listFolder, readText } from "../platform/files";
 import { isQuestionFile, questionsFolder } from "../../reading/meeting/question-files";
+import { guideFileName } from "../../reading/session/guide-folder";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../../reading/session/preparsed";
 import type { ParsedSeason } from "../../reading/session/read-season";
 import type { Season } from "../../reading/session/session";
@@ -181,22 +182,23 @@ export class SessionLibrary implements vscode.Disposable {
     );
     let published = this.#published?.seasons;
     if (published && texts.join() === [...published.byInput.keys()].join()) return published;
-    // Reuse unchanged seasons, so that editing a session reparses only its own season. The built-in ones come first.
-    const byInput = new Map<string, SeasonEntry>();
+    // Reuse unchanged seasons, so that editing a session reparses only its own season. Those that lend come first.
+    const entries: SeasonEntry[] = [];
     const guides: Season[] = [];
     const context = { guides, labIndex, typesetting };
     const preparsed = preparsedFor(labIndex, preparsedText);
-    for (const [at, source] of sources.entries()) {
-      const text = texts[at] ?? "";
+    const lenders = texts.filter((_, at) => lendsGuides(sources[at])).join();
+    if (lenders !== published?.lenders) published = undefined;
+    for (const source of [...sources.filter(lendsGuides), ...sources.filter((each) => !lendsGuides(each))]) {
+      const at = sources.indexOf(source);
       const isBuiltIn = source.folder.origin === "built-in";
-      const unchanged = published?.byInput.get(text);
+      const unchanged = (isBuiltIn ? this.#published?.seasons : published)?.byInput.get(texts[at] ?? "");
       const entry = unchanged ?? entryOf(source, parse(source, context, isBuiltIn ? preparsed : undefined), context);
-      byInput.set(text, entry);
-      if (isBuiltIn) guides.push(entry.season);
-      // The seasons that follow may have borrowed from the earlier version.
-      if (isBuiltIn && !unchanged) published = undefined;
+      entries[at] = entry;
+      if (lendsGuides(source)) guides.push(entry.season);
     }
-    return { catalogue: withFormerNames([...byInput.values()]), byInput, context };
+    const byInput = new Map(entries.map((entry, at) => [texts[at] ?? "", entry]));
+    return { catalogue: withFormerNames(entries), byInput, lenders, context };
   }
 
   async #withPapers(seasons: Seasons): Promise<Snapshot> {
@@ -283,6 +285,9 @@ function preparsedFor({ workspace }: LabIndex, text: string | undefined): Prepar
   return (file) => (started.some(({ id }) => file.source.includes(id)) ? undefined : lookup(file));
 }
 
+const lendsGuides = (source: SeasonSource | undefined): boolean =>
+  source?.folder.origin === "built-in" || source?.files.some(({ fileName }) => fileName === guideFileName) === true;
+
 const parse = (
   { folder, season, files }: SeasonSource,
   context: SeasonContext,
@@ -305,6 +310,8 @@ interface Seasons {
   readonly catalogue: Catalogue;
   /** Keyed by each season's complete input, so that a reload can detect what changed. */
   readonly byInput: ReadonlyMap<string, SeasonEntry>;
+  /** The input of the seasons that lend guides. When it changes, every other season has to borrow again. */
+  readonly lenders: string;
   readonly context: SeasonContext;
 }
 

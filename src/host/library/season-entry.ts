@@ -1,6 +1,7 @@
 // Turns a parsed season into its entry in the catalogue.
 import { memoize } from "../../base/maps";
 import { publicSeason, publicSession } from "../../reading/publishing/privacy";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import type { ParsedSeason } from "../../reading/session/read-season";
 import type { Season, Session } from "../../reading/session/session";
 import type * as Typesetting from "../../reading/typesetting";
@@ -17,7 +18,7 @@ interface SeasonLocation extends Pick<SeasonEntry, "folder" | "name" | "origin">
 }
 
 export interface SeasonContext {
-  /** The built-in seasons, from which all others borrow guides. */
+  /** The built-in seasons and the guide folders, from which the others borrow guides. */
   readonly guides: readonly Season[];
   readonly labIndex: LabIndex;
   readonly typesetting: typeof Typesetting;
@@ -26,8 +27,9 @@ export interface SeasonContext {
 export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, context: SeasonContext): SeasonEntry {
   const { folder, name, origin, uriOf } = location;
   const { guides, labIndex, typesetting } = context;
+  const lenders = isGuideFolder(parsed.season) ? guides.filter((each) => !isGuideFolder(each)) : guides;
   const sessions = parsed.sessions.map(({ session, ...rest }) => ({
-    session: origin === "built-in" ? session : typesetting.borrowGuides(session, guides),
+    session: origin === "built-in" ? session : typesetting.borrowGuides(session, lenders),
     ...rest,
   }));
   const season = { ...parsed.season, sessions: sessions.map(({ session }) => session) };

@@ -1,4 +1,6 @@
 // Extracts a simulation's title and scenarios from the literals in its source, without running it.
+import type { RuleSentence } from "../public/contract";
+import { type StatedRule, statedRulesOf } from "../rule-sentences";
 import { tokenizeSource, type Token } from "./tokens";
 import { bracketDepthChange } from "./counters";
 
@@ -15,6 +17,7 @@ export interface SimulationDescription {
   readonly scenarios: readonly (Named & { readonly watch: string; readonly moments: readonly Named[] })[];
   /** The ids of the rules; absent if some are computed. */
   readonly declaredRules?: readonly string[];
+  readonly statedRules: readonly StatedRule[];
   /** Set if some scenarios, or their named steps (moments), are not literals, so the lists may be incomplete. */
   readonly partial?: true;
 }
@@ -50,10 +53,12 @@ export function extractDescription(path: string, text: string, name: string): Si
     };
   });
   const rules = of.fields.has("rules") ? fieldsOf(of.fields.get("rules")) : noFields;
+  const paper = stringField(of.fields, "paper");
   return {
     title: stringField(of.fields, "title", name),
     summary: stringField(of.fields, "summary"),
-    paper: stringField(of.fields, "paper"),
+    paper,
+    statedRules: statedRulesOf({ id: name, paper, rules: [...rules.fields].flatMap(describeRule) }),
     session: stringField(of.fields, "session"),
     scenarios: described.map(({ partial: _, ...scenario }) => scenario),
     ...(call >= 0 && !of.partial && !rules.partial && { declaredRules: [...rules.fields.keys()] }),
@@ -62,6 +67,40 @@ export function extractDescription(path: string, text: string, name: string): Si
 }
 
 const fieldsOf = (plain: PlainValue): Fields => (typeof plain === "object" ? plain : { ...noFields, partial: true });
+
+/** A proposal has no switch. */
+function describeRule([id, rule]: readonly [string, PlainValue]) {
+  const { fields } = fieldsOf(rule);
+  if (fields.has("proposal")) return [];
+  const others = [...fieldsOf(fields.get("inOtherPapers")).fields].flatMap(([paper, value]) => {
+    const sentence = sentenceOf(value);
+    return sentence ? [[paper, sentence] as const] : [];
+  });
+  return {
+    id,
+    title: stringField(fields, "title", id),
+    statement: stringField(fields, "statement"),
+    withoutIt: stringField(fields, "withoutIt") || undefined,
+    inPaper: sentenceOf(fields.get("inPaper")),
+    inOtherPapers: Object.fromEntries(others),
+  };
+}
+
+function sentenceOf(plain: PlainValue): RuleSentence | undefined {
+  const { fields } = fieldsOf(plain);
+  const [phrase, clause, title, vocabulary] = ["phrase", "clause", "title", "vocabulary"].map((name) =>
+    stringField(fields, name),
+  );
+  const fit = (["implied", "differs", "opposite"] as const).find((each) => each === fields.get("fit"));
+  if (!phrase) return undefined;
+  return {
+    phrase,
+    ...(clause && { clause }),
+    ...(fit && { fit }),
+    ...(title && { title }),
+    ...(vocabulary && { vocabulary }),
+  };
+}
 
 /** The default scenario (see `lab-kit/public/definition-scenarios.ts`). */
 const startOf = ({ fields }: Fields, name: string): Fields => ({

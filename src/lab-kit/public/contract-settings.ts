@@ -13,6 +13,23 @@ export interface FormerDefaults<T extends Types> {
   >;
 }
 
+/** Identifies the sentence in which a paper states a rule. */
+export interface RuleSentence {
+  /** About six consecutive words of the sentence, which occur nowhere else in the paper. Punctuation is ignored. */
+  readonly phrase: string;
+  /** The first words of the clause that states the rule, if the rest of the sentence holds without it. */
+  readonly clause?: string;
+  /**
+   * Set unless the sentence states the rule: it only implies the rule, it differs from the rule's `statement`, or it
+   * describes the protocol with the rule switched off.
+   */
+  readonly fit?: "implied" | "differs" | "opposite";
+  /** The rule's name in this paper's terms. */
+  readonly title?: string;
+  /** The id of the vocabulary that the simulation uses beside this paper. */
+  readonly vocabulary?: string;
+}
+
 /** A rule of the protocol that the user can switch off. Handlers test `here.rules.NAME`. */
 export interface Rule<T extends Types> {
   readonly title: string;
@@ -21,6 +38,13 @@ export interface Rule<T extends Types> {
   /** What the protocol does instead, to follow “Off:”, as in "one yes is enough." */
   readonly withoutIt?: string;
   readonly section?: string;
+  /**
+   * Gives the rule's sentence a switch in the PDF of the simulation's `paper`. It is read without running the file, so
+   * write it, `rules` and `paper` as literals within `protocol({ … })`.
+   */
+  readonly inPaper?: RuleSentence;
+  /** The same for other papers that state the rule, by title. */
+  readonly inOtherPapers?: Readonly<Record<string, RuleSentence>>;
   /** The invariant, or the `eventually` goal, that fails without the rule. */
   readonly protects: string;
   /** Values under which it fails, if `smallest` is too small. */

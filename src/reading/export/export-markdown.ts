@@ -22,7 +22,7 @@ import { escapeMarkdown } from "./text-as-markdown";
 import { draftCaveat, draftLabel } from "../page/draft-mark";
 import { isCastFence, plainText } from "../markdown/blocks-plugin";
 import { cueLinkOf } from "../scenes/find-scenes";
-import { parseCue } from "../scenes/scene-syntax";
+import { parseCue, parseSceneOptions } from "../scenes/scene-syntax";
 import { pointHeaderOf, parsePointId } from "../session/point-header";
 import { Problems } from "../session/problem";
 import { sessionIdLookup } from "../session/read-season";
@@ -175,7 +175,8 @@ function renderCue(quote: readonly Token[], options: MarkdownExportOptions): str
   const cue = parseCue(String(cueLinkOf(quote)?.attrGet("href")));
   const drawing = cue?.kind === "figure" ? options.drawingFile(cue.name, figureSvg(cue.name)) : undefined;
   const file = cue?.kind === "run" ? options.pictureFile(cue.target) : drawing;
-  return renderFigure(file, plainText(quote[2]?.children ?? []));
+  const { alt } = parseSceneOptions(String(cueLinkOf(quote)?.attrGet("title") ?? ""), () => {});
+  return renderFigure(file, [plainText(quote[2]?.children ?? []), alt].filter(Boolean).join(" — "));
 }
 
 function renderFigure(file: string | undefined, caption = ""): string {

@@ -8,6 +8,7 @@ import type { LabRegistry, Session } from "../session/session";
 import { checkPassage, type Claim } from "./claims";
 import { type Field, findFields, findPassages, findPlanEntries } from "./guide-prose";
 import { checkPlan } from "./plan-coverage";
+import { rulePhraseProblems } from "./rule-phrases";
 import type { SourcePaper, Span } from "./source-paper";
 import { checkYears } from "./years";
 
@@ -51,6 +52,10 @@ export function checkGuide(
     if (problem) problems[problem.severity === "error" ? "error" : "warn"](rangeOf(span, source), problem.message);
   for (const { field, message } of lessonProblems(session, fields, registry))
     problems.error(field ? rangeOf(field, source) : { line: 0 }, message);
+  for (const { href, message } of rulePhraseProblems(session, papers, registry)) {
+    const start = Math.max(source.indexOf(href), 0);
+    problems.error(rangeOf({ start, end: start }, source), message);
+  }
   return { problems: problems.all(), scope: describeScope(claims, session, papers) };
 }
 

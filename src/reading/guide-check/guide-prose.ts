@@ -5,6 +5,7 @@ import { allBlocks, type Block, linesOfBlock, readBlocks } from "../markdown/blo
 import { isClosing } from "../markdown/text-sections";
 import { findMinutes } from "../meeting/minutes";
 import { findComments, lineOffsets } from "../publishing/comments";
+import { parseCue } from "../scenes/scene-syntax";
 import { parseYaml, splitFrontMatter } from "../session/front-matter";
 import { Problems } from "../session/problem";
 import { readingDepths, type Session } from "../session/session";
@@ -145,13 +146,14 @@ function withoutMarkup(markdown: string, sourced: ReadonlySet<string>): Pick<Pas
   const links: Passage["links"][number][] = [];
   const text = markdown
     // A cue is written as a block quote, but its headline is the guide's own.
-    .replace(/^>(?= *\[.*\]\((?:lab|turn|figure):.*\)\s*$)/s, " ")
+    .replace(/^>(?= *\[.*\]\(([^\s)]*).*\)\s*$)/s, (mark, href: string) => (parseCue(href) ? " " : mark))
     .replaceAll(/\[\^[^\]\s]+\]:?|^\d+\. /g, blank)
     .replaceAll(/\[([^[\]]*)\]\(((?:[^()]|\([^()]*\))*)\)/g, (_, label: string, href: string, at: number) => {
       // What the text takes from a run is checked against the run, and not against the paper.
       if (href.startsWith("run:")) return ` ${blank(label + href)}   `;
       // A rule's sentence and a remark are checked like any other prose.
-      if (!/^(?:rule|beside):/.test(href)) links.push({ start: at + 1, end: at + 1 + label.length, href });
+      if (!/^(?:rule|beside):/.test(href))
+        links.push({ start: at + 1, end: at + 1 + label.length, href: href.replace(/\s+".*/s, "") });
       return ` ${label}${blank(href)}   `;
     })
     // An ellipsis makes a quotation skip the code or the formula.

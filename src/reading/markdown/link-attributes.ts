@@ -18,7 +18,9 @@ export function linkAttributes(target: LinkTarget, urlFor: UrlFor | undefined): 
     case "session":
       return { href: url ?? `#${target.anchor ?? ""}`, "data-session": target.session, "data-anchor": target.anchor };
     case "file":
-      return urlFor ? { href: url, "data-native": "" } : { "data-file": target.path, href: "#" };
+      return urlFor
+        ? { href: url, "data-native": "" }
+        : { "data-file": target.path, "data-guide": target.guide, href: "#" };
   }
 }
 

@@ -12,7 +12,8 @@ export type LinkTarget =
       readonly place?: string | undefined;
     }
   | { readonly kind: "session"; readonly session: string; readonly anchor?: string | undefined }
-  | { readonly kind: "file"; readonly path: string };
+  /** `guide` is set if the file lies in the folder of a borrowed guide. */
+  | { readonly kind: "file"; readonly path: string; readonly guide?: string | undefined };
 
 /** Returns the URL of a target on a website, or undefined if it is not published. */
 export type UrlFor = (target: LinkTarget) => string | undefined;

@@ -55,7 +55,7 @@ export const aliases: Readonly<Record<string, Partial<Omit<KnownPaper, "id" | "g
     links: ["amazon-dynamo-sosp2007", "10.1145/1294261.1294281"],
   },
   "castro-liskov-pbft": { names: ["PBFT"], links: ["castro/osdi99", "osdi-99/practical-byzantine-fault-tolerance"] },
-  "shapiro-study": { links: ["inria-00555588"] },
+  "shapiro-study": { names: ["A comprehensive study of CRDTs"], links: ["inria-00555588"] },
   "shapiro-crdts": { names: ["CRDT", "CRDTs"], links: ["inria-00609399", "10.1007/978-3-642-24550-3_29"] },
   "chandy-lamport": {
     names: ["Distributed Snapshots", "Chandy-Lamport", "Chandy-Lamport snapshots"],
@@ -74,7 +74,10 @@ export const aliases: Readonly<Record<string, Partial<Omit<KnownPaper, "id" | "g
     links: ["atc10/tech/full_papers/hunt.pdf"],
   },
   "flp-impossibility": { names: ["FLP", "FLP impossibility"], links: ["lynch/jacm85.pdf", "10.1145/3149.214121"] },
-  "chord-journal": { names: ["Chord"], links: ["ton:chord/paper-ton.pdf", "10.1109/tnet.2002.808407"] },
+  "chord-journal": {
+    names: ["Chord", "Chord: A Scalable Peer-to-peer Lookup Protocol"],
+    links: ["ton:chord/paper-ton.pdf", "10.1109/tnet.2002.808407"],
+  },
   "chord-conference": { links: ["sigcomm01/chord_sigcomm.pdf", "10.1145/383059.383071"] },
   mapreduce: { names: ["MapReduce"], links: ["mapreduce-osdi04.pdf"] },
   gfs: { names: ["GFS", "Google File System"], links: ["gfs-sosp2003.pdf", "10.1145/945445.945450"] },

@@ -1,10 +1,10 @@
 // Gathers everything that a session's path can show. Each part comes from the session's own file, or else from the
-// built-in guide to the paper.
+// guide that it borrows for the paper.
 import { shortAuthors } from "../page/citation";
 import { questionKey } from "../meeting/question-key";
 import type { BorrowedGuide, GlossaryEntry, Reading, Session } from "../session/session";
 import { scenesOfLesson } from "../scenes/route-scenes";
-import type { GuideScenes } from "../scenes/scene";
+import type { Cue, GuideScenes } from "../scenes/scene";
 import { sceneIdOnPage } from "../scenes/guide-scenes";
 import { renderReadSteps } from "./derived-plans";
 import {
@@ -61,7 +61,7 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
     session: session.id,
     title: session.short ?? session.title,
     summary: session.standfirst ?? (summaries.size === 1 ? [...summaries][0] : undefined),
-    ...(session.drafted && { isDraft: true }),
+    ...([session, ...guides.map(({ source }) => source?.session)].some((each) => each?.drafted) && { isDraft: true }),
     steps: [
       ...lessons,
       ...readings.flatMap(articleStep),
@@ -114,10 +114,21 @@ function scenesInTexts(session: Session, guides: readonly Guides[], readings: re
   const borrowed = sources.flatMap((source) =>
     source.session.scenes
       .filter(({ reading }) => reading === undefined || reading === source.listed?.id)
-      .map((scene) => ({ ...scene, id: sceneIdOnPage(scene.id, guideName(source)), reading: source.reading })),
+      .map((scene) => ({
+        ...scene,
+        id: sceneIdOnPage(scene.id, guideName(source)),
+        cue: borrowedCue(scene.cue, source),
+        reading: source.reading,
+      })),
   );
   const casts = [...sources.map((source) => source.session), session].flatMap((each) => Object.entries(each.casts));
   return { scenes: [...borrowed, ...session.scenes], casts: Object.fromEntries(casts) };
+}
+
+/** An image stays in its guide's folder, whereas a figure comes from the borrowing session's copy of the paper. */
+function borrowedCue(cue: Cue, source: BorrowedGuide): Cue {
+  if (cue.kind === "image") return { ...cue, guide: guideName(source) };
+  return cue.kind === "paper" && cue.reading === source.listed?.id ? { ...cue, reading: source.reading } : cue;
 }
 
 /** A session with a date leaves the next paper to its group's schedule, so it borrows no advice. */

@@ -51,26 +51,34 @@ export function findScenes(
   registry: LabRegistry,
   report: Report = () => {},
 ): readonly FoundScene[] {
-  const sections = articleSections(tokens).map((section) => ({ reading: section.reading, blocks: blocksOf(section) }));
+  const sections = articleSections(tokens).map((section) => ({ ...section, blocks: blocksOf(section) }));
   const hasCues = sections.some(({ blocks }) => blocks.some(cueLinkOf));
   const counts = new Map<string, number>();
   const unique = (id: string): string => {
     counts.set(id, (counts.get(id) ?? 0) + 1);
     return counts.get(id) === 1 ? id : `${id}:${counts.get(id)}`;
   };
-  const inSections = (find: (blocks: readonly Block[]) => readonly Opening[]) =>
-    sections.flatMap(({ reading, blocks }) =>
-      find(blocks)
-        .filter(({ scene }) => cueProblem(scene.cue, registry) === undefined)
-        .map((opening) => ({ ...opening, reading, section: blocks })),
-    );
+  const inSections = (find: (blocks: readonly Block[]) => readonly Opening[]): readonly (readonly Opening[])[] =>
+    sections.map(({ blocks }) => find(blocks).filter(({ scene }) => cueProblem(scene.cue, registry) === undefined));
   const shown = inSections((blocks) => (hasCues ? writtenOpenings(blocks, report) : impliedOpenings(blocks, registry)));
-  const openings = shown.length > 0 ? shown : inSections((blocks) => ruleOpenings(blocks, registry)).slice(0, 1);
+  const ofRules = shown.flat().length > 0 ? [] : inSections((blocks) => ruleOpenings(blocks, registry));
+  const [firstOfRules] = ofRules.flat();
+  const openings = sections.flatMap((section, at) => {
+    const own = firstOfRules && ofRules[at]?.includes(firstOfRules) ? [firstOfRules] : (shown[at] ?? []);
+    const isFirst = section === sections.find(({ title }) => title !== "");
+    // A picture from a later section would make no sense beside the opening.
+    const lacksPicture = hasCues && isFirst && shown.slice(0, at + 1).flat().length === 0;
+    const lead = section.blocks.slice(0, own[0] && section.blocks.indexOf(own[0].start));
+    const title = lacksPicture || lead.some(isExplainedPrediction) ? titleOpening(section) : [];
+    return [...title, ...own].map((opening) => ({ ...opening, reading: section.reading, section: section.blocks }));
+  });
   const all = sections.flatMap(({ blocks }) => blocks);
   return openings.map(({ scene, start, source, reading, section }, at) => {
     const next = openings[at + 1];
     const passage = all.slice(all.indexOf(start), next && all.indexOf(next.start));
-    const list = hasCues ? passage.find((block) => section.includes(block) && isPrediction(block)) : undefined;
+    const asks = hasCues && scene.cue.kind !== "title" ? isPrediction : isExplainedPrediction;
+    const [list, ...surplus] = passage.filter((block) => section.includes(block) && asks(block));
+    for (const block of surplus) report("A scene asks only one prediction. Put a cue above this one.", lineOf(block));
     const id = unique(scene.id);
     const prediction = list && readPrediction(list, { ...scene, id }, report);
     const switches = passage.flatMap((block) => switchesIn(block, registry));
@@ -120,6 +128,15 @@ function impliedOpenings(blocks: readonly Block[], registry: LabRegistry): reado
   const [linked] = figures.length > 0 ? [] : blocks.flatMap((block) => scenesOfLinks(block, registry));
   const openings = linked && blocks[0] ? [{ scene: linked, start: blocks[0], source: undefined }] : figures;
   return openings.map((opening, at) => ({ ...opening, start: (at === 0 && blocks[0]) || opening.start }));
+}
+
+function titleOpening({
+  anchor,
+  title,
+  blocks,
+}: TextSection & { readonly blocks: readonly Block[] }): readonly Opening[] {
+  const scene = { id: `title:${anchor}`, cue: { kind: "title" }, headline: title } as const;
+  return blocks[0] ? [{ scene, start: blocks[0], source: undefined }] : [];
 }
 
 /** A switch needs a stage, so a text that has nothing else to show starts with the switch's simulation. */
@@ -207,6 +224,10 @@ function isPrediction(block: Block): boolean {
   const areTasks = items.length > 1 && items.every(({ content }) => checkbox.test(content));
   return block[0].type === "bullet_list_open" && isFlat && areTasks && items.filter(isTicked).length === 1;
 }
+
+/** Away from a cue, only the feedback tells a prediction from a to-do list with one task done. */
+const isExplainedPrediction = (block: Block): boolean =>
+  isPrediction(block) && answerTokensIn(block).every(([, feedback]) => feedback.length > 0);
 
 /** Splits each item of a prediction into the answer, without its box, and the feedback. */
 export const answerTokensIn = (list: Block): readonly (readonly [readonly Token[], readonly Token[]])[] =>

@@ -2,10 +2,10 @@
 import type { ComponentChildren, JSX } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { type SiteData, siteDataId } from "../../wire/site";
-import { groupSetting, isLibrary, listedSeasons, type SiteContent, siteTitle } from "../content";
+import { holdsGuides, groupSetting, isLibrary, listedSeasons, type SiteContent, siteTitle } from "../content";
 import { iconPath, posterPath } from "../posters";
 import { Icon } from "../../views/icon";
-import { hasPoster, type Place, raw } from "./parts";
+import { posterNameOf, type Place, raw } from "./parts";
 
 export interface SitePage {
   readonly title: string;
@@ -84,9 +84,10 @@ function Head({ site, root, brand, path, page }: DocumentProps): JSX.Element {
   const { data, title, description, poster, scripts = [], preload = [] } = page;
   const name = siteTitle(site);
   const url = groupSetting(site, ({ season }) => season.site);
-  const isIllustrated = hasPoster(site, poster);
+  const preview = posterNameOf(site, poster);
+  const isIllustrated = preview !== undefined && site.labs.find(({ id }) => id === poster)?.hasPreview !== false;
   const logo = /\.(?:png|jpe?g)$/i.test(brand.logo) ? brand.logo : site.assets + iconPath;
-  const picture = isIllustrated ? site.assets + posterPath(poster, "preview") : logo;
+  const picture = isIllustrated ? site.assets + posterPath(preview, "preview") : logo;
   const styleSheets = [data.page === "simulation" ? "lab.css" : "reader.css", "site.css"];
   return (
     <head>
@@ -119,7 +120,7 @@ function Head({ site, root, brand, path, page }: DocumentProps): JSX.Element {
 }
 
 export const hasGuides = ({ seasons }: SiteContent): boolean =>
-  seasons.some(({ isShipped, sessions }) => isShipped && sessions.length > 0);
+  seasons.some((season) => holdsGuides(season) && season.sessions.length > 0);
 
 /** The library's home is the list of guides, and a group's is its schedule. */
 export const sectionPaths = (site: SiteContent): Readonly<Record<"Schedule" | "Guides" | "Simulations", string>> =>

@@ -4,7 +4,7 @@ import { outlineOf } from "../../reading/typesetting";
 import { referencedLabIds } from "../../reading/session/referenced-labs";
 import type { Reading, Session } from "../../reading/session/session";
 import { sessionPath } from "../../wire/site-links";
-import { readingUrl, type SiteContent, type SiteSeason } from "../content";
+import { holdsGuides, readingUrl, type SiteContent, type SiteSeason } from "../content";
 
 /** A session with the season that it is published in. */
 export interface Entry {
@@ -17,15 +17,14 @@ export const entryPath = ({ source, session }: Entry): string => sessionPath(sou
 export const entriesOf = (seasons: readonly SiteSeason[]): readonly Entry[] =>
   seasons.flatMap((source) => source.sessions.map((session) => ({ source, session })));
 
-export const allGuides = ({ seasons }: SiteContent): readonly Entry[] =>
-  entriesOf(seasons.filter(({ isShipped }) => isShipped));
+export const allGuides = ({ seasons }: SiteContent): readonly Entry[] => entriesOf(seasons.filter(holdsGuides));
 
 export const assignedReadings = ({ readings }: Session): readonly Reading[] =>
   readings.filter(({ role }) => role !== "related");
 
 export const pictureOf = (session: Session): string | undefined => session.picture?.lab ?? referencedLabIds(session)[0];
 
-/** Finds a built-in guide by its name, "SEASON/SESSION". */
+/** Finds a guide by its name, "SEASON/SESSION". */
 export const guideNamed = (site: SiteContent, name: string): Entry | undefined =>
   allGuides(site).find(({ source, session }) => `${source.season.id}/${session.id}` === name);
 

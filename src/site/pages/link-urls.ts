@@ -3,7 +3,7 @@
 import type { UrlFor } from "../../reading/markdown/markdown-context";
 import { scenarioStepPath, sessionPath, withAnchor } from "../../wire/site-links";
 import type { SiteContent, SiteSeason } from "../content";
-import { paperUrl } from "./guides";
+import { guideNamed, paperUrl } from "./guides";
 
 interface LinkContext {
   readonly site: SiteContent;
@@ -37,7 +37,8 @@ export const siteUrls =
         return withAnchor(root + sessionPath(owner.path, id), target.anchor);
       }
       case "file": {
-        const file = season.files.publish(target.path);
+        const owner = target.guide === undefined ? season : guideNamed(site, target.guide)?.source;
+        const file = owner?.files.publish(target.path);
         return file && root + file.path;
       }
     }

@@ -38,15 +38,21 @@ export const Avatar = ({ name }: { readonly name: string }): JSX.Element => (
   </span>
 );
 
-/** Only the built-in simulations have posters, because publishing never runs the group's own. */
-export const hasPoster = ({ listedLabs }: SiteContent, lab: string | undefined): lab is string =>
-  listedLabs.some(({ id, code }) => id === lab && code === undefined);
+/** Returns the name of a poster's files. One of the group's own simulations has a poster only if it was run. */
+export function posterNameOf({ listedLabs }: SiteContent, id: string | undefined): string | undefined {
+  const lab = listedLabs.find((each) => each.id === id);
+  return lab?.code === undefined ? lab?.id : lab.poster;
+}
+
+export const hasPoster = (site: SiteContent, lab: string | undefined): lab is string =>
+  posterNameOf(site, lab) !== undefined;
 
 /** A simulation's poster in the reader's theme, or an icon in its place. */
 export function Poster(props: Place & { readonly lab: string | undefined; readonly alt?: string }): JSX.Element {
   const { site, root, lab, alt = "" } = props;
   const icon = lab === undefined ? "paper" : "simulation";
-  if (!hasPoster(site, lab))
+  const name = posterNameOf(site, lab);
+  if (name === undefined)
     return (
       <span class="site-picture">
         <Icon name={icon} />
@@ -54,8 +60,8 @@ export function Poster(props: Place & { readonly lab: string | undefined; readon
     );
   return (
     <picture class="site-picture">
-      <source media="screen and (prefers-color-scheme: dark)" srcset={root + site.assets + posterPath(lab, "dark")} />
-      <img src={root + site.assets + posterPath(lab, "light")} alt={alt} loading="lazy" {...posterSize} />
+      <source media="screen and (prefers-color-scheme: dark)" srcset={root + site.assets + posterPath(name, "dark")} />
+      <img src={root + site.assets + posterPath(name, "light")} alt={alt} loading="lazy" {...posterSize} />
     </picture>
   );
 }

@@ -89,7 +89,10 @@ export const paperDescriptions = ({ labs }: SiteContent, session: Session): Reco
         : [];
       const mentions = [...mentionsOf(reading, [{ uri: session.id, session }], labs), ...borrowed];
       const words = [...(guide?.session.key ?? []), ...session.key];
-      return [reading.id, { citation: formatPlainCitation(reading), mentions, words, ...rulesStatedIn(reading) }];
+      return [
+        reading.id,
+        { citation: formatPlainCitation(reading), mentions, words, ...rulesStatedIn(reading, session, labs) },
+      ];
     }),
   );
 

@@ -2,13 +2,13 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Path } from "../../reading/path/path";
-import { type Scene, sceneOfRun } from "../../reading/scenes/scene";
+import { type Scene, sceneOfRun, standsAlone } from "../../reading/scenes/scene";
 import { SceneView } from "../stage/scene-view";
 import type { PathHost } from "./step-props";
 
 interface PathProps {
   readonly path: Path;
-  readonly host: Pick<PathHost, "openLab">;
+  readonly host: Pick<PathHost, "openLab" | "stills">;
 }
 
 interface SceneProps extends PathProps {
@@ -27,6 +27,7 @@ export function PathScene({ path, host, scene, isAsking = false, isStill = isAsk
       casts={path.casts}
       showing={{ id: 0, scene, plays: !isStill, isAsking }}
       openLab={host.openLab}
+      stills={host.stills}
     />
   );
 }
@@ -39,9 +40,7 @@ export function OpeningScene({
   const { path } = props;
   const scene = useMemo(() => {
     const { picture } = path.readings.find(({ id }) => id === reading) ?? path;
-    const first = path.scenes.find(
-      (each) => each.cue.kind !== "turn" && !each.prediction && (each.reading ?? reading) === reading,
-    );
+    const first = path.scenes.find((each) => standsAlone(each) && (each.reading ?? reading) === reading);
     return first ?? (picture && sceneOfRun({ target: picture }, path.title));
   }, [reading]);
   return scene ? <PathScene {...props} scene={scene} isStill /> : null;

@@ -12,6 +12,7 @@ import type { PaperRequest } from "../../wire/paper";
 import type { ReadableStore } from "../platform/store";
 import type { Group } from "../../wire/meeting";
 import type { ReaderHost } from "../platform/connection";
+import type { Stills } from "../stage/showing";
 
 /** Both fields are absent for a reading that cannot be a PDF. */
 export interface PaperLoad {
@@ -41,6 +42,7 @@ export interface PathHost extends ReaderHost {
   readonly setShownPaper: (reading: string | undefined) => void;
   /** The forward button's action while there is more of the guide to read. */
   readonly guideForward: ReadableStore<Forward | undefined>;
+  readonly stills: Stills;
   /** Shows a place in the guide. */
   readonly reveal: (anchor: string) => void;
   /** Opens a discussion point in "Think it over". An unknown id opens the first. */

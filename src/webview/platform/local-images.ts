@@ -1,22 +1,28 @@
 // Loads the images that a session keeps in its season's folder. On a website they already have an address.
 import { errorMessage } from "../../base/errors";
 
-/** Data URLs by path. An image shows its previous content while it reloads, so that an edit does not move the text. */
+/** Data URLs by file. An image shows its previous content while it reloads, so that an edit does not move the text. */
 const loaded = new Map<string, string>();
 
-export function loadLocalImages(page: Element, read: (path: string) => Promise<{ readonly bytes: Uint8Array }>): void {
+export type ImageReader = (file: {
+  readonly path: string;
+  readonly guide: string | undefined;
+}) => Promise<{ readonly bytes: Uint8Array }>;
+
+export function loadLocalImages(page: Element, read: ImageReader): void {
   for (const image of page.querySelectorAll<HTMLImageElement>("img[data-file]:not([src])")) {
-    const path = image.dataset["file"] ?? "";
-    const previous = loaded.get(path);
+    const { file: path = "", guide } = image.dataset;
+    const key = `${guide} ${path}`;
+    const previous = loaded.get(key);
     if (previous !== undefined) image.src = previous;
-    read(path)
+    read({ path, guide })
       .then(({ bytes }) => dataUrl(bytes, path))
       .then((url) => {
-        loaded.set(path, url);
+        loaded.set(key, url);
         if (url !== previous) image.src = url;
       })
       .catch((error: unknown) => {
-        loaded.delete(path);
+        loaded.delete(key);
         image.removeAttribute("src");
         image.alt = `${image.alt}: ${errorMessage(error)}`;
       });

@@ -42,8 +42,8 @@ export async function drawStage(stage: HTMLElement, props: StageProps, isCurrent
   const { prepareScene, renderStage } = await loadStage();
   // Whatever is on the stage stays until its replacement can be drawn, so that no figure opens as an empty panel.
   if (!crossedOut && stage.hasChildNodes()) {
-    const limit = cover ? [] : [new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))];
-    await Promise.race([prepareScene(scene, props.casts), ...limit]);
+    const limit = cover && lab !== undefined ? [] : [new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))];
+    await Promise.race([prepareScene(scene, props), ...limit]);
   }
   if (!isCurrent()) return;
   cover?.remove();

@@ -1,6 +1,7 @@
 // The predictions in a guide's text. What follows an open one is blurred, but only while its question is visible, and
 // only for the eye: the text can still be found, selected, focused and heard, each of which clears it.
 import type { PathProgress } from "../../reading/path/progress";
+import { isStill } from "../../reading/scenes/scene";
 import { type Passage, topOf, type View } from "./passages";
 
 export interface Question {
@@ -22,7 +23,10 @@ export function questionsIn(page: Element, passages: readonly Passage[]): readon
     const id = asked.scene.prediction?.id;
     const element = id && page.querySelector<HTMLElement>(`[data-prediction="${CSS.escape(id)}"]`);
     if (!id || !element) return [];
-    const outcome = passages[at + 1];
+    const following = passages[at + 1];
+    // Without a run, the next section does not have to continue the question.
+    const isApart = (isStill(asked.scene.cue) || asked.scene.cue.kind === "title") && following?.start.matches("h2");
+    const outcome = isApart ? undefined : following;
     const spoilers: Element[] = [];
     for (let next = element.nextElementSibling; next; next = next.nextElementSibling) {
       if (next !== outcome?.start && next.matches(SECTION_END)) break;

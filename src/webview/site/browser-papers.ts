@@ -59,8 +59,7 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
       return { paper: description && { ...description, link: null, view: viewOf(reading).get(), drafts: [] } };
     },
     paperFile: async ({ reading, session = data.id, cached }) => {
-      if (session !== data.id || !(await hasFile(reading)))
-        return { version: "", file: { kind: "problem", sentence: "Click to open the paper." } };
+      if (session !== data.id || !(await hasFile(reading))) return { version: "", file: { kind: "none" } };
       const version = `${reading} ${revision}`;
       if (version === cached) return { version };
       const file = (await copies.get(paperOf(reading))) ?? (await fetchFromSite(publishedUrl(reading) ?? ""));

@@ -1,21 +1,27 @@
-// Shows one scene that needs nothing from its page: a drawing, a chart or a run.
+// Shows one scene that the reader only watches: a drawing, an image, a chart or a run.
 import type { JSX } from "preact";
-import type { Casts } from "../../reading/scenes/scene";
+import { type Casts, isStill } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { ChartScene } from "./chart-scene";
 import { Frame } from "./frame";
 import { RunScene, type SceneProps as RunProps } from "./run-scene";
 import { DrawingView } from "./scene-still";
+import type { Stills } from "./showing";
+import { StillView } from "./still-scene";
 import type { LabReference } from "../../reading/session/session";
 
-type SceneProps = RunProps & { readonly casts: Casts };
+type SceneProps = RunProps & { readonly casts: Casts; readonly stills?: Stills | undefined };
 
 export function SceneView(props: SceneProps): JSX.Element {
   const { scene, isRequested } = props.showing;
   if (scene.cue.kind === "run") return <Simulation {...props} target={scene.cue.target} />;
+  if (scene.cue.kind === "title") return <Frame kind="waiting" headline={scene.headline} />;
   return (
     <Frame kind="drawing" headline={scene.headline} detail={scene.detail} isLive={isRequested}>
-      <div class="stage-picture">{scene.cue.kind === "figure" && <DrawingView name={scene.cue.name} />}</div>
+      <div class="stage-picture">
+        {scene.cue.kind === "figure" && <DrawingView name={scene.cue.name} />}
+        {isStill(scene.cue) && props.stills && <StillView scene={scene} stills={props.stills} />}
+      </div>
     </Frame>
   );
 }

@@ -9,7 +9,7 @@ import { hasLeftRoute, hintOf, isAtRest, outlookOf } from "../../../src/lab-kit/
 import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { violationsUpTo } from "../../../src/lab-kit/story/violations";
 import { findLab } from "../../../src/labs/index";
-import { ruleLocators } from "../../../src/labs/rule-locators";
+import { statedRules } from "../../../src/labs/descriptions";
 import { applyVocabulary, formatPhrase } from "../../../src/views/presenter";
 import { breakRuleRequest, showRuleCounterexample } from "../../../src/webview/player/search/searches";
 import { openFirstView } from "../../../src/webview/player/state/opening";
@@ -61,9 +61,7 @@ const hintsOf = (states: readonly TurnState[]): readonly string[] =>
   states.flatMap(({ mode: { turn } }) => (hintOf(turn) ? moveLabel(turn, hintOf(turn)!.move) : []));
 
 const located = ["raft", "paxos", "dynamo", "gfs", "spanner"].flatMap((id) =>
-  [...new Set(Object.values(ruleLocators).flatMap((byLab) => Object.keys(byLab[id] ?? {})))].map(
-    (rule) => [id, rule] as const,
-  ),
+  [...new Set(statedRules.flatMap((rule) => (rule.lab === id ? rule.id : [])))].map((rule) => [id, rule] as const),
 );
 
 it.each(testedRows(located))("leads to the failure of %s without %s, by hints and by “Show me”", (id, rule) => {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { findLab } from "../../../src/labs/index";
-import { ruleLocators } from "../../../src/labs/rule-locators";
+import { statedRules } from "../../../src/labs/descriptions";
 import { openRun } from "../../../src/webview/player/state/opening";
 import { rulesInPlay, type RulesInPlay } from "../../../src/webview/player/rules-in-play";
 import { testedRows } from "../selection";
@@ -14,15 +14,16 @@ function rulesAtEachStep(lab: Lab, scenario: string): readonly RulesInPlay[] {
   );
 }
 
-it.each(Object.values(ruleLocators).flatMap((byLab) => testedRows(Object.entries(byLab))))(
+it.each(testedRows([...new Set(statedRules.map(({ lab }) => lab))].map((id) => [id] as const)))(
   "lights each located rule of %s in a featured scenario",
-  (id, locators) => {
+  (id) => {
     const lab = findLab(id)!;
     const steps = (lab.featured ?? lab.scenarios.map((one) => one.id)).flatMap((one) => rulesAtEachStep(lab, one));
     // A sentence that states the opposite of a rule is in force while the rule is off.
-    const unlit = Object.entries(locators).filter(
-      ([rule, { fit }]) => !steps.some(({ off, applied }) => (fit === "opposite" ? off : applied).includes(rule)),
+    const unlit = statedRules.filter(
+      ({ lab: owner, id: rule, fit }) =>
+        owner === id && !steps.some(({ off, applied }) => (fit === "opposite" ? off : applied).includes(rule)),
     );
-    expect(unlit.map(([rule]) => rule)).toEqual([]);
+    expect(unlit.map((rule) => rule.id)).toEqual([]);
   },
 );

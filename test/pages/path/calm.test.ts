@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { labs } from "../../../src/labs/index";
-import { ruleLocators } from "../../../src/labs/rule-locators";
+import { statedRules } from "../../../src/labs/descriptions";
 import { wear } from "../../player/colours";
 import { selectedIds } from "../../stages/selected-labs";
 import { printed, textIsRead, useTool } from "../paper-parts";
@@ -28,7 +28,7 @@ readings:
 
 /** Returns a rule that a paper states, and that has a proposal, as far as the protocol has such a rule. */
 function sampleRule({ id, rules, proposals }: Lab) {
-  const stated = Object.values(ruleLocators).flatMap((byLab) => Object.keys(byLab[id] ?? {}));
+  const stated = statedRules.flatMap((rule) => (rule.lab === id ? rule.id : []));
   const scoreOf = (rule: string): number =>
     2 * Number(proposals.some(({ changes }) => changes === rule)) + Number(stated.includes(rule));
   return rules.toSorted((one, other) => scoreOf(other.id) - scoreOf(one.id))[0];

@@ -67,7 +67,7 @@ For [138 ms](run: "latency at epsilon=50").
 function guideOf(source: string) {
   const { session, problems } = parseSession(source, "1-own.md", knownLabs);
   expect(problems).toEqual([]);
-  return { session, source, registry: knownLabs, labFiles: new Map<string, string>() };
+  return { folder: "", session, source, registry: knownLabs, labFiles: new Map<string, string>() };
 }
 
 const proofsOf = (source: string, only?: readonly string[]) => proofread(guideOf(source), { frames: "none", only });

@@ -44,7 +44,7 @@ describe.each(guides)("guide %s ", (_id, session, path) => {
   it("agrees with its own runs", async () => {
     const source = readFileSync(join(projectRoot, path), "utf8");
     const { problems } = await proofread(
-      { session, source, registry: knownLabs, labFiles: new Map() },
+      { folder: "", session, source, registry: knownLabs, labFiles: new Map() },
       { frames: "none" },
     );
     expect(problems.map(({ line, message }) => `${path}:${line + 1}: ${message}`)).toEqual([]);

@@ -117,7 +117,7 @@ describe("a cast", () => {
 it("the printed article has each scene and both sides of a switch in place, and then the simplifications", async () => {
   const parts = ["┌ Tea is chosen", "┌ Then Rome tries", "With the rule: Tea", "Without it: Coffee"];
   const rest = ["Harm: Both tea and coffee", "Cause: Rome ignored Lima.", "- [x] Coffee.", "┌ A list", "” simplifies"];
-  const guide = { session, source, registry: knownLabs, labFiles: new Map() };
+  const guide = { folder: "", session, source, registry: knownLabs, labFiles: new Map() };
   const text = articleText(session, await proofread(guide, { frames: "last" }));
   const offsets = [...parts, ...rest].map((part) => text.indexOf(part));
   expect(offsets).not.toContain(-1);

@@ -38,11 +38,11 @@ export async function draftGuide(services: FeatureServices, subject: unknown): P
         vscode.l10n.t("Open a folder first, so that your assistant can save the guide there."),
       );
   const { title, authors, year, venue, link } = reading;
-  const findsNotes = session !== undefined || isSamePaper(reading, { title });
+  const findsNotes = isSamePaper(reading, { title });
   if (!project || !(await askConsent(title, findsNotes))) return;
   const content = await readPdfContent(services.resources, pdf);
   if (!content) return;
-  const paths = { pdf: pdf.fsPath, project: project.fsPath, session: session?.fsPath };
+  const paths = { pdf: pdf.fsPath, project: project.fsPath };
   const id = await sharePaper({ title, authors: [...authors], year, venue, link, ...paths, content });
   if (!home.session.drafted) offerDraft(services, reading, pdf);
   void handOver(
@@ -58,7 +58,7 @@ async function askConsent(title: string, findsNotes: boolean): Promise<boolean> 
     "Assistants that use IDSRG Reader's tools will be able to read this paper's text, and may send it to their provider. Your notes, highlights and answers are not shared.\n\nTo withdraw the paper, run “Stop Sharing a Paper…”.",
   );
   const caveat = vscode.l10n.t(
-    "This title is too short to connect the guide to your notes. To keep them together, cancel, and first correct the paper's details or run “Create Session from Paper”.",
+    "This title is too short to connect the guide to your notes. To keep them together, cancel, and first correct the paper's details.",
   );
   const detail = findsNotes ? terms : `${terms}\n\n${caveat}`;
   const question = vscode.l10n.t("Share “{0}” with your assistant?", title);

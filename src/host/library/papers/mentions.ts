@@ -1,11 +1,13 @@
-// Describes a paper to the viewer, with what its session and its built-in guide say about it.
+// Describes a paper to the viewer, with what its session and its guide say about it.
 import type { LabDescription } from "../../../labs/descriptions";
 import { formatPlainCitation } from "../../../reading/page/citation";
 import { guessNote, isSamePaper } from "../../../reading/papers/resolve-paper";
+import { guideName } from "../../../reading/path/guide";
+import { isGuideFolder } from "../../../reading/session/guide-folder";
 import type { Reading } from "../../../reading/session/session";
 import { labsOf, mentionsOf, rulesStatedIn } from "../../../site/paper-mentions";
 import type { PaperDescription } from "../../../wire/paper";
-import { allSessions, type Catalogue, type SessionEntry } from "../catalogue";
+import { allSessions, type Catalogue, findSession, type SessionEntry } from "../catalogue";
 
 export function describePaper(
   entry: SessionEntry,
@@ -22,9 +24,12 @@ export function describePaper(
     ...(entry.origin === "pdf" ? { details: { title, authors: [...authors], year, venue, link, isGuess } } : {}),
     mentions: mentionsOf(reading, seasonOf(entry), labs),
     words: [...entry.session.key],
-    ...rulesStatedIn(reading),
+    ...rulesStatedIn(reading, entry.session, labs),
   };
-  const shipped = entry.origin === "built-in" ? undefined : findShippedPaper(reading, catalogue, labs);
+  const shipped =
+    entry.origin === "built-in"
+      ? undefined
+      : (findInGuideFolder(entry, reading, catalogue) ?? findShippedPaper(reading, catalogue, labs));
   if (!shipped) return fromReading;
   // A season that was copied from a built-in one has the same mentions, so avoid duplicates.
   const borrowed = mentionsOf(shipped.reading, seasonOf(shipped.entry), labs).filter(
@@ -40,6 +45,12 @@ interface ShippedPaper {
   readonly reading: Reading;
   /** The ids of its simulations. */
   readonly labs: readonly string[];
+}
+
+function findInGuideFolder({ session }: SessionEntry, { id }: Reading, catalogue: Catalogue): ShippedPaper | undefined {
+  const guide = session.borrowed?.find(({ reading, season }) => reading === id && isGuideFolder(season));
+  const entry = guide && findSession(catalogue, guideName(guide));
+  return entry && guide.listed && { entry, reading: guide.listed, labs: guide.labs };
 }
 
 /** Finds a paper among the built-in sessions. Further reading counts only if it has a simulation. */

@@ -1,10 +1,11 @@
-// Finds, describes and compiles the workspace's simulations, `labs/NAME.lab.ts`. They run only in webviews, and only if
-// the workspace is trusted.
+// Finds, describes and compiles the workspace's simulations: each NAME.lab.ts in `labs` or in a guide folder. They run
+// only in webviews, and only if the workspace is trusted.
 import * as vscode from "vscode";
 import { baseName, exists, listFolder } from "../../platform/files";
 import type { LabDescription } from "../../../labs/descriptions";
 import { isSourceError } from "../../../lab-kit/public/source-error";
 import { decodeText } from "../../../reading/decode-text";
+import { guideFileName } from "../../../reading/session/guide-folder";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "./known-labs";
 import { lazy } from "../../platform/lazy";
@@ -12,6 +13,7 @@ import { watchInWorkspace } from "../../platform/watch-file";
 import { type UserLabProblem, UserLabDiagnostics } from "./user-lab-diagnostics";
 
 export const labsFolder = "labs";
+const sessionsFolder = "sessions";
 const labFileSuffix = ".lab.ts";
 
 /** Whether a change in the simulations' folder can add, remove or rename a simulation. */
@@ -111,12 +113,14 @@ export class UserLabs implements vscode.Disposable {
   #watch(): void {
     this.#isWatching = true;
     this.#subscriptions.push(
-      watchInWorkspace(labsFolder, (uri) =>
-        this.#enqueue(async () => {
-          // Ignore deletions: Git and many editors delete a file just before they write it again.
-          for (const file of this.#affectedBy(uri))
-            if ((await exists(uri)) && (await exists(file.uri))) await this.#reload(file);
-        }),
+      ...[labsFolder, sessionsFolder].map((folder) =>
+        watchInWorkspace(folder, (uri) =>
+          this.#enqueue(async () => {
+            // Ignore deletions: Git and many editors delete a file just before they write it again.
+            for (const file of this.#affectedBy(uri))
+              if ((await exists(uri)) && (await exists(file.uri))) await this.#reload(file);
+          }),
+        ),
       ),
       // The editor's own events arrive sooner than the watcher's, and the will-save event is the earliest.
       vscode.workspace.onDidSaveTextDocument(({ uri }) =>
@@ -183,7 +187,8 @@ export class UserLabs implements vscode.Disposable {
     }
     const { extractDescription } = await lazy.compiling();
     try {
-      const { title, session, scenarios, declaredRules, partial } = extractDescription(baseName(uri), text, id);
+      const described = extractDescription(baseName(uri), text, id);
+      const { title, session, scenarios, declaredRules, statedRules, partial } = described;
       const description = {
         kind: "lab" as const,
         id,
@@ -191,6 +196,7 @@ export class UserLabs implements vscode.Disposable {
         session,
         scenarios,
         declaredRules,
+        statedRules,
         ...(partial && { partial }),
       };
       return { id, uri, text, description };
@@ -244,17 +250,26 @@ export const untrustedWorkspaceMessage = (): string =>
 const duplicateIdMessage = (id: string): string =>
   vscode.l10n.t("There is another simulation called “{0}”. Give this file a different name.", id);
 
-async function filesIn(folders: readonly vscode.WorkspaceFolder[]): Promise<readonly vscode.Uri[]> {
+async function filesIn(projects: readonly vscode.WorkspaceFolder[]): Promise<readonly vscode.Uri[]> {
+  const folders = await Promise.all(
+    projects.map(async ({ uri }) => [vscode.Uri.joinPath(uri, labsFolder), ...(await guideFoldersIn(uri))]),
+  );
   const found = await Promise.all(
-    folders.map(async ({ uri }) => {
-      const folder = vscode.Uri.joinPath(uri, labsFolder);
-      return (await listFolder(folder))
+    folders.flat().map(async (folder) =>
+      (await listFolder(folder))
         .filter((name) => name.endsWith(labFileSuffix))
         .toSorted()
-        .map((name) => vscode.Uri.joinPath(folder, name));
-    }),
+        .map((name) => vscode.Uri.joinPath(folder, name)),
+    ),
   );
   return found.flat();
+}
+
+async function guideFoldersIn(project: vscode.Uri): Promise<readonly vscode.Uri[]> {
+  const root = vscode.Uri.joinPath(project, sessionsFolder);
+  const folders = (await listFolder(root)).toSorted().map((name) => vscode.Uri.joinPath(root, name));
+  const hasGuide = await Promise.all(folders.map((folder) => exists(vscode.Uri.joinPath(folder, guideFileName))));
+  return folders.filter((_, at) => hasGuide[at]);
 }
 
 /** Resolves to undefined if the file does not exist. */

@@ -359,7 +359,7 @@ export class ReaderPanel {
       makeRoom: () => void (this.panel.active && makeRoomForPath()),
       ...meetingHandlers(this.#dependencies.library, () => this.#entry, this.panel),
       ...askHandlers(this.#dependencies, () => this.#entry),
-      ...localFileHandlers(() => this.#entry),
+      ...localFileHandlers(this.#dependencies.library, () => this.#entry),
       ready: () => this.#ready(),
       // Does not wait, because most commands prompt the user.
       run: ({ command, ...subject }) => void executeCommand(command, { ...subject, session: this.#entry.uri }),

@@ -60,6 +60,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<AntiEntropyTypes>>> 
   later: {
     title: "Accept only later versions",
     section: "entropy.go, § PutEntry",
+    inPaper: { phrase: "larger timestamp will always supersede" },
     protects: "forward",
     settings: { writes: 2 },
     statement: "A replica replaces a value only with a later version.",
@@ -69,6 +70,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<AntiEntropyTypes>>> 
   push: {
     title: "Send what the peer asks for",
     section: "entropy.go, § Push",
+    inPaper: { phrase: "push, pull and push-pull", fit: "implied" },
     protects: "shared",
     statement: "If the peer is behind, it requests the newer values and the initiator pushes them.",
     withoutIt: "values flow only to the initiator.",

@@ -71,6 +71,7 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
   tailReplies: {
     title: "Only the tail replies to updates",
     section: "§3",
+    inPaper: { phrase: "generated and sent by the tail" },
     protects: "oneCopy",
     cause: causes.tailReplies,
     settings: { crashes: 0 },
@@ -80,6 +81,7 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
   tailReads: {
     title: "Only the tail serves queries",
     section: "§3",
+    inPaper: { phrase: "Each query request is directed" },
     protects: "oneCopy",
     cause: causes.tailReads,
     settings: { crashes: 0 },
@@ -89,6 +91,7 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
   missing: {
     title: "Missing updates are sent first",
     section: "§3.1",
+    inPaper: { phrase: "only after those have been sent" },
     protects: "oneCopy",
     cause: causes.missing,
     statement: "A server first sends a new successor the updates that it has missed.",
@@ -97,6 +100,7 @@ export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {
   crashed: {
     title: "Only crashed servers are removed",
     section: "§3",
+    inPaper: { phrase: "assumed to be fail-stop" },
     protects: "oneCopy",
     cause: causes.crashed,
     settings: { crashes: 0 },

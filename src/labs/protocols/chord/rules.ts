@@ -7,6 +7,7 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
   list: {
     title: "Each node knows more than one successor",
     section: "§IV.E.3",
+    inPaper: { phrase: "each Chord node maintains a successor" },
     protects: "successor",
     cause: causes.list,
     statement: "Each node keeps a successor list of the next two nodes.",
@@ -16,6 +17,7 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
   first: {
     title: "The ring starts with at least three nodes",
     section: "§IV.E.1, corrected by Zave",
+    inPaper: { phrase: "create a new Chord ring", fit: "opposite" },
     protects: "one",
     cause: causes.first,
     statement: "The initial ring has more nodes than a successor list has entries.",
@@ -25,6 +27,7 @@ export const rules: Readonly<Record<ChordTypes["rule"], Rule<ChordTypes>>> = {
   order: {
     title: "A new node finds its successor first",
     section: "§IV.E.1",
+    inPaper: { phrase: "does not make the rest" },
     protects: "successor",
     cause: causes.order,
     statement: "No node points to a newcomer until the newcomer has found its successor.",

@@ -9,6 +9,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   IR1: {
     title: "IR1: the clock advances",
     section: `${paperSections.clocks}, IR1`,
+    inPaper: { phrase: "between any two successive events" },
     protects: "clock-condition",
     settings: { ...withoutResource, processes: 2, events: 2 },
     statement: "A process increments its clock between any two of its events.",
@@ -18,6 +19,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   IR2: {
     title: "IR2: a message moves the receiver's clock ahead",
     section: `${paperSections.clocks}, IR2`,
+    inPaper: { phrase: "or equal to its present value" },
     protects: "clock-condition",
     settings: { ...withoutResource, processes: 2, headStart: 4 },
     statement: "A message carries its sender's timestamp, and the receiver advances its own clock past it.",
@@ -27,6 +29,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   "tie-break": {
     title: "Ties are broken by process order",
     section: paperSections.order,
+    inPaper: { phrase: "To break ties, we use any" },
     protects: "total-order",
     settings: { ...withoutResource, processes: 2 },
     statement: "An agreed order of the processes decides between events with equal timestamps.",
@@ -36,6 +39,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   fifo: {
     title: "Messages arrive in order",
     section: paperSections.order,
+    inPaper: { phrase: "received in the same order" },
     protects: "exclusion",
     settings: { processes: 2 },
     statement: "Channels are FIFO: messages between two processes arrive in the order sent.",
@@ -45,6 +49,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   arrival: {
     title: "Every message arrives",
     section: paperSections.order,
+    inPaper: { phrase: "every message is eventually received" },
     protects: "exclusion",
     settings: { processes: 2 },
     statement: "Every message is eventually delivered.",
@@ -54,6 +59,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   acknowledge: {
     title: "Rule 2: requests are acknowledged",
     section: `${paperSections.order}, rule 2`,
+    inPaper: { phrase: "sends a (timestamped) acknowledgment message" },
     protects: "progress",
     settings: { processes: 2 },
     statement: "A process replies to each request with a timestamped acknowledgment.",
@@ -63,6 +69,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   "rule-5ii": {
     title: "Rule 5(ii): wait to hear from all",
     section: `${paperSections.order}, rule 5(ii)`,
+    inPaper: { phrase: "from every other process timestamped later" },
     protects: "exclusion",
     settings: { processes: 2 },
     statement:
@@ -73,6 +80,7 @@ export const rules: Readonly<Record<Rules, Rule<ClocksTypes>>> = {
   "by-hand": {
     title: "The caller passes on the timestamp",
     section: paperSections.anomaly,
+    inPaper: { phrase: "his friend could specify that" },
     protects: "no-anomaly",
     settings: { processes: 2, calls: 1 },
     statement: "The caller tells the friend the request's timestamp, and the friend's request gets a later one.",

@@ -9,6 +9,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
     statement: "A node commits a remote write only after the writes that it depends on.",
     withoutIt: "as soon as it arrives.",
     section: "§4.4",
+    inPaper: { phrase: "commit an update only after its" },
     protects: "causal",
     settings: { workload: "photo" },
     cause: (run) => {
@@ -23,6 +24,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
     statement: "A dependency check (dep_check) blocks until the very version that it names has been written.",
     withoutIt: "any higher version of the key will do.",
     section: "§4.4",
+    inPaper: { phrase: "blocks until the needed version" },
     protects: "causal",
     settings: { workload: "chain" },
     cause: (run) => {
@@ -38,6 +40,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
     statement: "The highest version of a key is the visible one.",
     withoutIt: "the version that was committed last.",
     section: "§4.4",
+    inPaper: { phrase: "implicitly implements the last-writer-wins" },
     protects: "convergent",
     settings: { workload: "conflict" },
     cause: () =>
@@ -48,6 +51,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
     statement: "The client fetches the versions that its first results depend on.",
     withoutIt: "it returns the first results.",
     section: "§4.6",
+    inPaper: { phrase: "library issues a second round" },
     protects: "snapshot",
     settings: { workload: "acl" },
     cause: (run) => {

@@ -8,6 +8,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
   tags: {
     title: "A removal deletes only what it has seen",
     section: "§3.3.5",
+    inPaper: { phrase: "unique tags observed at the source" },
     applies: ({ type }) => isSetType(type),
     protects: "same",
     cause: causes.tags,
@@ -17,6 +18,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
   causal: {
     title: "Operations arrive in causal order",
     section: "§2.2.2",
+    inPaper: { phrase: "We define causal delivery", fit: "differs" },
     applies: ({ type }) => isSetType(type),
     protects: "same",
     cause: causes.causal,
@@ -27,6 +29,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
   tombstones: {
     title: "A 2P-Set remembers what was removed",
     section: "§3.3.2",
+    inPaper: { phrase: "a tombstone is required to ensure" },
     applies: ({ type }) => isSetType(type),
     protects: "same",
     cause: causes.tombstones,
@@ -37,6 +40,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
   own: {
     title: "Each replica has its own count",
     section: "§3.1.2",
+    inPaper: { phrase: "each source replica is assigned" },
     applies: ({ type }) => type === "counter",
     protects: "counted",
     cause: causes.own,
@@ -47,6 +51,7 @@ export const rules: Readonly<Record<CrdtTypes["rule"], Rule<CrdtTypes>>> = {
   merge: {
     title: "Merging takes the maximum",
     section: "§3.1.2",
+    inPaper: { phrase: "Merge takes the maximum" },
     applies: ({ type }) => type === "counter",
     protects: "counted",
     cause: causes.merge,

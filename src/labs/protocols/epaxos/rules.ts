@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
   fastQuorum: {
     title: "Fast quorums overlap",
     section: "§4.3",
+    inPaper: { phrase: "at least one replica pre-accepts both" },
     protects: "order",
     statement: "Any two fast quorums share a replica, which sees both commands.",
     withoutIt: "fast quorums are one replica smaller.",
@@ -15,6 +16,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
   union: {
     title: "Take the union of dependencies",
     section: "§4.3.1",
+    inPaper: { phrase: "taking the union of all deps" },
     protects: "order",
     statement: "A command depends on every conflicting command that any replica in its quorum knows of.",
     withoutIt: "only on those that its own leader knows of.",
@@ -23,6 +25,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
   order: {
     title: "Execute dependencies first",
     section: "§4.3.2",
+    inPaper: { phrase: "In inverse topological order, for each" },
     protects: "order",
     statement: "A command is executed after the commands that it depends on.",
     withoutIt: "as soon as it is committed.",
@@ -31,6 +34,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
   twoBallots: {
     title: "Remember two ballot numbers",
     section: "§4.6, Figure 3, corrected by Sutra (2019)",
+    inPaper: { phrase: "the most recent ballot number", fit: "opposite" },
     protects: "stays",
     settings: { ballotMax: 5 },
     statement: "A replica remembers the last ballot it joined and, separately, the ballot of its last vote.",

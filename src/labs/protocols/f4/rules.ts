@@ -40,6 +40,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
   distinctRacks: {
     title: "Each block on a different rack",
     section: "§5.5",
+    inPaper: { phrase: "attempt to lay out the blocks", fit: "differs" },
     protects: "local",
     settings: { failures: 1 },
     statement: "No two blocks of a stripe share a rack. f4 only attempts this, and corrects violations later.",
@@ -49,6 +50,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
   anyTen: {
     title: "Parity can rebuild any block",
     section: "§5.3",
+    inPaper: { phrase: "recovered by decoding any n" },
     protects: "local",
     settings: { failures: 1 },
     statement: "With a Reed–Solomon (10, 4) code, any ten blocks can reconstruct a lost one.",
@@ -58,6 +60,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
   thirdDatacentre: {
     title: "The XOR is kept in a third datacentre",
     section: "§5.4",
+    inPaper: { phrase: "by storing the XOR of blocks" },
     protects: "remote",
     statement: "The XOR of two volumes is stored in a datacentre that holds neither.",
     withoutIt: "it is stored with volume A.",
@@ -75,6 +78,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
   onlyTheBytes: {
     title: "Decode only the bytes that are needed",
     section: "§5.3",
+    inPaper: { phrase: "from only the equivalent subsets" },
     protects: "lean",
     settings: { failures: 1, crashes: 0 },
     statement: "To recover a photo, only the bytes at its position are read from each block.",

@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<FastPaxos>>> = {
   fastQuorum: {
     title: "A fast quorum is larger than a majority",
     section: "§3.1",
+    inPaper: { phrase: "and any two j-quorums" },
     protects: "agreement",
     statement:
       "Any two fast quorums and any classic quorum have a voter in common, so five voters need four matching votes.",
@@ -16,6 +17,7 @@ export const rules: Readonly<Record<Rules, Rule<FastPaxos>>> = {
   oneVote: {
     title: "One vote per round",
     section: "§3.1",
+    inPaper: { phrase: "only once, for a single value" },
     protects: "agreement",
     statement: "A voter votes at most once in a round, for the first value that reaches it.",
     cause: causes.oneVote,
@@ -23,6 +25,7 @@ export const rules: Readonly<Record<Rules, Rule<FastPaxos>>> = {
   choice: {
     title: "Propose what may have been chosen",
     section: "§3.1",
+    inPaper: { phrase: "v is the only value that" },
     protects: "stays",
     settings: { acceptors: 4 },
     statement: "If there are votes for several values, the next round must propose the one that may have been chosen.",

@@ -72,6 +72,7 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
     statement: "Secondaries follow the primary's order.",
     withoutIt: "they apply mutations as they arrive.",
     section: "§3.1",
+    inPaper: { phrase: "Each secondary replica applies mutations" },
     protects: "consistent",
     settings: { nodes: 5, mutation: "write", attempts: 1, crashes: 0 },
     cause: ({ stateOf }) =>
@@ -82,6 +83,7 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
     statement: "The primary waits for all secondaries.",
     withoutIt: "it replies as soon as it has applied the mutation.",
     section: "§3.1",
+    inPaper: { phrase: "The secondaries all reply" },
     protects: "defined",
     cause: (run) =>
       `The primary reported success without waiting for ${findMissingRecord(run)?.replica ?? "its secondaries"}, which has not applied the mutation.`,
@@ -91,6 +93,7 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
     statement: "The master ignores a replica with an old version number.",
     withoutIt: "it lists every replica that reports, and they all serve reads.",
     section: "§4.5",
+    inPaper: { phrase: "stale replica not to exist" },
     protects: "defined",
     cause: (run) => {
       const { replica } = findMissingRecord(run) ?? {};
@@ -104,6 +107,7 @@ export const rules: Readonly<Record<GfsTypes["rule"], Rule<GfsTypes>>> = {
     statement: "The master grants a lease only after the old one expires.",
     withoutIt: "it does so when a client retries.",
     section: "§3.1",
+    inPaper: { phrase: "after the old lease expires" },
     protects: "onePrimary",
     settings: { crashes: 0 },
     cause: ({ stateOf }) =>

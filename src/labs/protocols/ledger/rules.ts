@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<Ledger>>> = {
   chain: {
     title: "Chain the hashes",
     section: "§3",
+    inPaper: { phrase: "includes the previous timestamp" },
     protects: "evident",
     statement: "Each hash covers its own entry and the hash before it.",
     withoutIt: "it covers only its own entry.",

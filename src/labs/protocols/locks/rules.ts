@@ -12,6 +12,7 @@ export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
     statement: "A client allows for the time that the reply was in flight.",
     withoutIt: "it counts from the reply's arrival.",
     section: "§2.8",
+    inPaper: { phrase: "KeepAlive reply spent in flight" },
     protects: "exclusive",
     settings: { crashes: 0 },
     cause: (run) => {
@@ -24,6 +25,7 @@ export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
     statement: "A new master extends each lease to the most that its predecessor may have granted.",
     withoutIt: "it treats them as over.",
     section: "§2.9",
+    inPaper: { phrase: "leases are extended to the maximum" },
     protects: "exclusive",
     settings: { writes: false },
     cause: (run) => {
@@ -36,6 +38,7 @@ export const rules: Readonly<Record<ChubbyTypes["rule"], Rule<ChubbyTypes>>> = {
     statement: "The file server rejects a sequencer older than the latest that it has seen.",
     withoutIt: "it accepts every write.",
     section: "§2.4",
+    inPaper: { phrase: "against the most recent sequencer" },
     protects: "ordered",
     settings: { crashes: 0 },
     cause: (run) => {

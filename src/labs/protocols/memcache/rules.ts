@@ -82,6 +82,7 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
     statement: "A delete invalidates the lease token, and a set with that token is refused.",
     withoutIt: "every set is stored.",
     section: "§3.2.1",
+    inPaper: { phrase: "has invalidated the lease token" },
     protects: "fresh",
     settings: { crashes: 0, writerReads: false },
     cause: ({ steps }) => {
@@ -96,6 +97,7 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
     statement: "Other clients that miss are told to wait.",
     withoutIt: "all of them get the token.",
     section: "§3.2.1",
+    inPaper: { phrase: "only once every 10 seconds" },
     protects: "noHerd",
     cause: () =>
       "The second miss came before the key had been refilled, and Cache did not tell that client to wait. On a hot key, every reader in that window would query the database.",
@@ -105,6 +107,7 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
     statement: "The database sends deletes and replays lost ones.",
     withoutIt: "only the web server sends one.",
     section: "§4.1",
+    inPaper: { phrase: "Each daemon inspects the SQL statements" },
     protects: "fresh",
     cause: ({ steps }) =>
       steps.some(({ kind, node }) => kind === "crash" && node === "Ann")
@@ -116,6 +119,7 @@ export const rules: Readonly<Record<MemcacheTypes["rule"], Rule<MemcacheTypes>>>
     statement: "While a marker is present, a miss goes to the master region.",
     withoutIt: "it goes to the local replica.",
     section: "§5",
+    inPaper: { phrase: "presence of the marker indicates" },
     protects: "ownWrite",
     settings: { nodes: 7, crashes: 0 },
     cause: () =>

@@ -10,6 +10,10 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
   latestVote: {
     title: "Finish entries that may have passed",
     section: "§3.1",
+    inPaper: { phrase: "will be determined by B3" },
+    inOtherPapers: {
+      "Paxos Made Simple": { phrase: "outcome of these executions determine", fit: "implied", vocabulary: "today" },
+    },
     protects: "agree",
     statement: "For each number, a new leader proposes the entry of the latest reported vote.",
     withoutIt: "it proposes a no-op instead.",
@@ -19,6 +23,8 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
   gaps: {
     title: "Fill the gaps",
     section: "§3.1",
+    inPaper: { phrase: "would fill any gaps" },
+    inOtherPapers: { "Paxos Made Simple": { phrase: "fill the gap immediately", vocabulary: "today" } },
     protects: "gaps",
     settings: { ...plainNames, writes: 2 },
     statement:
@@ -28,6 +34,8 @@ export const rules: Readonly<Record<Rules, Rule<Parliament>>> = {
   order: {
     title: "Execute entries in order",
     section: "§3.3.2",
+    inPaper: { phrase: "before incorporating decree 1302" },
+    inOtherPapers: { "Paxos Made Simple": { phrase: "which it also knows", fit: "implied", vocabulary: "today" } },
     protects: "prefix",
     settings: { ...plainNames, writes: 2 },
     statement: "An entry is executed only after all lower-numbered entries.",

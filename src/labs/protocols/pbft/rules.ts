@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   quorum: {
     title: "Wait for a quorum",
     section: "§4.2",
+    inPaper: { phrase: "prepares from different backups that match" },
     protects: "agreement",
     cause: causes.quorum,
     settings: { liar: "R0", views: 0 },
@@ -17,6 +18,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   once: {
     title: "Accept one request per sequence number",
     section: "§4.2",
+    inPaper: { phrase: "has not accepted a pre-prepare message" },
     protects: "prepared",
     cause: causes.once,
     settings: { liar: "R0", views: 0 },
@@ -26,6 +28,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   commit: {
     title: "Execute after the commit phase",
     section: "§4.2",
+    inPaper: { phrase: "executes the operation requested by" },
     protects: "agreement",
     cause: causes.commit,
     statement: "A replica executes a request only once it knows that a quorum has prepared it.",
@@ -34,6 +37,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   carry: {
     title: "Re-propose prepared requests",
     section: "§4.4",
+    inPaper: { phrase: "with the highest view number" },
     protects: "agreement",
     cause: causes.carry,
     statement: "A new primary must re-propose a prepared request, because some replica may have executed it.",
@@ -42,6 +46,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   proof: {
     title: "View changes carry proof",
     section: "§4.4",
+    inPaper: { phrase: "valid prepare messages signed by different" },
     protects: "agreement",
     cause: causes.proof,
     statement: "A replica that reports a prepared request must include the signed messages that prove it.",
@@ -50,6 +55,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   replies: {
     title: "The client waits for matching replies",
     section: "§4.1",
+    inPaper: { phrase: "replies with valid signatures from different" },
     protects: "result",
     cause: causes.replies,
     settings: { clients: "one", views: 0 },
@@ -59,6 +65,7 @@ export const rules: Readonly<Record<Rules, Rule<PbftTypes>>> = {
   signature: {
     title: "Verify the client's signature",
     section: "§4.2",
+    inPaper: { phrase: "the signatures in the request" },
     protects: "requested",
     cause: causes.signature,
     settings: { liar: "R0", clients: "one", views: 0 },

@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
   "never-back": {
     title: "A clock is never set back",
     section: `${paperSection}, IR1′ and IR2′`,
+    inPaper: { phrase: "always set forward and never back" },
     protects: "order",
     settings: { calls: 0 },
     statement: "Clocks are only ever set forward.",
@@ -16,6 +17,7 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
   forward: {
     title: "A slow clock is set forward",
     section: `${paperSection}, IR2′`,
+    inPaper: { phrase: "equal to maximum" },
     protects: "order",
     settings: { calls: 0 },
     statement: "If a message proves that the receiver's clock is slow, the clock is set forward.",
@@ -25,6 +27,7 @@ export const rules: Readonly<Record<Rules, Rule<PhysicalTypes>>> = {
   strong: {
     title: "Calls take longer than the maximum skew",
     section: `${paperSection}, ε/(1 − κ) ≤ μ`,
+    inPaper: { phrase: "if the following inequality holds" },
     protects: "no-anomaly",
     settings: { messages: 0 },
     statement: "A telephone call takes at least as long as the maximum skew between two clocks.",

@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<SnapshotTypes>>> = {
   order: {
     title: "Channels are FIFO",
     section: "§2",
+    inPaper: { phrase: "deliver messages in the order sent" },
     protects: "total",
     statement: "A channel delivers messages in the order in which they were sent.",
     withoutIt: "a marker can overtake earlier messages.",
@@ -15,6 +16,7 @@ export const rules: Readonly<Record<Rules, Rule<SnapshotTypes>>> = {
   first: {
     title: "The marker goes first",
     section: "§3.2",
+    inPaper: { phrase: "before p sends further messages" },
     protects: "total",
     statement: "After recording its state, a process sends its markers before any other message.",
     withoutIt: "other messages can go first.",
@@ -23,6 +25,7 @@ export const rules: Readonly<Record<Rules, Rule<SnapshotTypes>>> = {
   underWay: {
     title: "In-flight messages are recorded",
     section: "§3.2",
+    inPaper: { phrase: "before q received the marker", clause: "else q records" },
     protects: "total",
     statement:
       "After recording its state, a process records each incoming channel until that channel's marker arrives.",

@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   start: {
     title: "Take the end of the interval",
     section: "§4.1.2",
+    inPaper: { phrase: "no less than the value of" },
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
     statement: "The Start rule: a commit timestamp is at least TT.now().latest at the time of the request.",
@@ -16,6 +17,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   wait: {
     title: "Commit wait",
     section: "§4.1.2",
+    inPaper: { phrase: "clients cannot see any data committed" },
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
     statement: "A transaction becomes visible only after its timestamp has certainly passed.",
@@ -25,6 +27,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   monotonic: {
     title: "Timestamps only increase",
     section: "§4.1.2",
+    inPaper: { phrase: "assigns timestamps to Paxos writes" },
     protects: "order",
     settings: { reads: 0 },
     statement: "Every prepare or commit timestamp that a leader assigns is later than those it has assigned before.",
@@ -34,6 +37,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   locks: {
     title: "Two-phase locking",
     section: "§4.1.2",
+    inPaper: { phrase: "reads and writes use two-phase locking" },
     protects: "lost",
     settings: { writes: 0, reads: 0, updates: 1 },
     statement: "A read-write transaction locks each row that it reads until it commits or aborts.",
@@ -43,6 +47,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   older: {
     title: "Wound-wait",
     section: "§4.2.1",
+    inPaper: { phrase: "transactions use wound-wait", fit: "implied" },
     protects: "stuck",
     settings: { writes: 0, reads: 0, updates: 1 },
     statement:
@@ -53,6 +58,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   leases: {
     title: "Leases do not overlap",
     section: "§4.1.1, Appendix A",
+    inPaper: { phrase: "will not grant another lease vote" },
     protects: "disjoint",
     settings: { machines: 3, groups: 1, writes: 0, reads: 0, bids: 1, lease: 4 },
     statement: "A replica that has granted a lease vote grants no other until that vote has certainly expired.",
@@ -62,6 +68,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   safe: {
     title: "Reads wait for prepared transactions",
     section: "§4.1.3",
+    inPaper: { phrase: "A replica can satisfy a read" },
     protects: "snapshot",
     statement: "A replica serves a read only once its safe time has reached the read's timestamp.",
     withoutIt: "it ignores prepared transactions.",
@@ -70,6 +77,7 @@ export const rules: Readonly<Record<Rules, Rule<SpannerTypes>>> = {
   bound: {
     title: "ε is a reliable bound",
     section: "§3",
+    inPaper: { phrase: "guaranteed to contain the absolute time" },
     protects: "external",
     settings: { reads: 0, epsilon: 4 },
     statement: "No clock is off by more than ε.",

@@ -11,6 +11,7 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
     statement: "The driver resubmits tasks for lost partitions.",
     withoutIt: "it does not know how they were derived.",
     section: "§5.1",
+    inPaper: { phrase: "we resubmit tasks to compute" },
     protects: "survives",
     settings: { program: "logs", actions: 2 },
     cause: ({ steps }) => {
@@ -23,6 +24,7 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
     statement: "A task waits for all partitions of a wide parent.",
     withoutIt: "it starts with those that exist.",
     section: "§4",
+    inPaper: { phrase: "require data from all parent partitions" },
     protects: "sameResult",
     cause: (run) => {
       const task = tasksIn(run).findLast(({ result }) => result);
@@ -36,6 +38,7 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
     statement: "A sample stores a random seed for each partition.",
     withoutIt: "each execution draws a new one.",
     section: "§4",
+    inPaper: { phrase: "random number generator seed for each" },
     protects: "sameResult",
     settings: { crashes: 0 },
     cause: (run) => {
@@ -53,6 +56,7 @@ export const rules: Readonly<Record<SparkTypes["rule"], Rule<SparkTypes>>> = {
     statement: "A transformation creates a new partition.",
     withoutIt: "it overwrites its parent in memory.",
     section: "§2.1",
+    inPaper: { phrase: "a read-only, partitioned collection" },
     protects: "sameResult",
     settings: { program: "logs", actions: 2, crashes: 0 },
     cause: () =>

@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
   all: {
     title: "Wait for every participant",
     section: "§3.1",
+    inPaper: { phrase: "Prepared message from all RMs" },
     applies: ({ protocol }) => protocol === "two-phase",
     protects: "agreement",
     cause: causes.all,
@@ -16,6 +17,7 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
   wait: {
     title: "A prepared participant waits",
     section: "§3.1",
+    inPaper: { phrase: "if it is in the working", fit: "implied" },
     applies: ({ protocol }) => protocol === "two-phase",
     protects: "agreement",
     cause: causes.wait,
@@ -25,6 +27,7 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
   disk: {
     title: "Persist the decision",
     section: "§3.1",
+    inPaper: { phrase: "stable storage before sending any message" },
     protects: "agreement",
     cause: causes.disk,
     statement: "The coordinator writes its decision to stable storage before announcing it.",
@@ -33,6 +36,7 @@ export const rules: Readonly<Record<Rules, Rule<CommitTypes>>> = {
   keep: {
     title: "A new leader keeps reported votes",
     section: "§4.1",
+    inPaper: { phrase: "In the forced case, it tries" },
     applies: ({ protocol }) => protocol === "paxos",
     protects: "agreement",
     cause: causes.keep,

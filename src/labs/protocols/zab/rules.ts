@@ -7,6 +7,7 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
   epoch: {
     title: "Epoch outranks length",
     section: "§IV",
+    inPaper: { phrase: "is such that for every follower" },
     protects: "kept",
     cause: causes.epoch,
     settings: { histories: "figure 1" },
@@ -17,6 +18,7 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
   whole: {
     title: "Adopt one history whole",
     section: "§IV",
+    inPaper: { phrase: "selects the history of one follower" },
     protects: "order",
     cause: causes.whole,
     settings: { histories: "figure 1" },
@@ -26,6 +28,7 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
   promise: {
     title: "Ignore earlier epochs",
     section: "§VI.B",
+    inPaper: { phrase: "promises not to accept proposals" },
     protects: "kept",
     cause: causes.promise,
     settings: { leaders: 2, choices: 2 },
@@ -35,6 +38,7 @@ export const rules: Readonly<Record<Rules, Rule<ZabTypes>>> = {
   sync: {
     title: "Synchronise before broadcasting",
     section: "§IV",
+    inPaper: { phrase: "needs to complete the synchronization phase" },
     protects: "order",
     cause: causes.sync,
     settings: { histories: "figure 1" },

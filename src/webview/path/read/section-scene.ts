@@ -1,7 +1,7 @@
 // Chooses the picture beside a section of the paper, and follows the page within that section.
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { ReadStep } from "../../../reading/path/path";
-import { type Scene, sceneOfRun } from "../../../reading/scenes/scene";
+import { type Scene, sceneOfRun, standsAlone } from "../../../reading/scenes/scene";
 import type { LabReference } from "../../../reading/session/session";
 import type { PaperController } from "../../pdf/paper-controller";
 import type { LocatedRule } from "../../pdf/rules/located-rules";
@@ -43,7 +43,7 @@ function sceneOfPassage(scenes: readonly Scene[], { passages = [] }: ReadStep): 
     block = block.nextElementSibling
   ) {
     const id = block.getAttribute("data-scene");
-    const scene = scenes.find((each) => each.id === id && each.cue.kind !== "turn" && !each.prediction);
+    const scene = scenes.find((each) => each.id === id && standsAlone(each));
     if (scene) return scene;
   }
   return undefined;

@@ -13,9 +13,10 @@ import type { SectionScene } from "./section-scene";
 export function SectionStage({
   path,
   paper,
+  host,
   scene,
   rule,
-}: Pick<PaperProps, "path" | "paper"> & SectionScene): JSX.Element {
+}: Pick<PaperProps, "path" | "paper" | "host"> & SectionScene): JSX.Element {
   const { cue } = scene;
   const id = labOf(cue);
   const { value: lab } = useLoaded(async () => (id === undefined ? undefined : loadLab(id)), id);
@@ -28,7 +29,7 @@ export function SectionStage({
     target && paper.actions.play({ ...target.run, lab: target.lab, scenario: target.scenario });
   return (
     <section class="read-picture" aria-label="Picture">
-      <PathScene path={path} host={{ openLab: takeControls }} scene={shown} isStill />
+      <PathScene path={path} host={{ ...host, openLab: takeControls }} scene={shown} isStill />
     </section>
   );
 }

@@ -1,26 +1,17 @@
 // Finding the sentences in which a paper states its simulations' rules.
 import { expect, it } from "vitest";
-import { ruleDescriptions } from "../../../../src/labs/descriptions";
-import { ruleLocators } from "../../../../src/labs/rule-locators";
-import { knownPapers } from "../../../../src/reading/papers/known-papers";
+import { statedRules } from "../../../../src/labs/descriptions";
 import { buildPaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
+import { resolvePaper } from "../../../../src/reading/papers/resolve-paper";
 import { SentenceFinder } from "../../../../src/reading/papers/sentence-finder";
 import { isRuleOff, locateRules } from "../../../../src/webview/pdf/rules/located-rules";
 import { rows } from "../../../papers/pieces";
 
-it("every locator names a known paper and an existing rule, with a short plain phrase", () => {
-  const seen: string[] = [];
-  for (const [paper, labs] of Object.entries(ruleLocators)) {
-    expect(knownPapers.map(({ id }) => id)).toContain(paper);
-    for (const [lab, rules] of Object.entries(labs))
-      for (const [id, { phrase }] of Object.entries(rules)) {
-        seen.push(`${lab} ${id}`);
-        // Brackets and ellipses would be taken for gaps.
-        expect(phrase).toMatch(/^[^\s[\]…]+(?: [^\s[\]…]+){1,5}$/);
-      }
-  }
-  expect(ruleDescriptions.map(({ lab, id }) => `${lab} ${id}`)).toEqual(expect.arrayContaining(seen));
+it("every built-in rule's sentence is in a known paper, and has a short plain phrase", () => {
+  expect(statedRules.filter(({ paper }) => !resolvePaper({ title: paper }).known)).toEqual([]);
+  // Brackets and ellipses would be taken for gaps.
+  for (const { phrase } of statedRules) expect(phrase).toMatch(/^[^\s[\]…]+(?: [^\s[\]…]+){1,5}$/);
 });
 
 const filler = Array.from({ length: 40 }, (_, at) => `The tide came in and went out again on day ${at} of it.`);

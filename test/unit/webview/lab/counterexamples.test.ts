@@ -9,6 +9,8 @@ import { describeState } from "../../../../src/lab-kit/story/describe-state";
 import { noErrorsPropertyId } from "../../../../src/lab-kit/public/user-lab";
 import type { Reading } from "../../../../src/reading/session/session";
 import { findLab } from "../../../../src/labs/index";
+import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
+import { parseSession } from "../../../../src/reading/session/parse-session";
 import { rulesStatedIn } from "../../../../src/site/paper-mentions";
 import { formatPhrase } from "../../../../src/views/presenter";
 import { presenterWithVocabulary } from "../../../../src/webview/player/state/selectors";
@@ -93,11 +95,8 @@ it("calls a Raft entry committed once a majority has stored it, even if no serve
 });
 
 it("names rules and messages beside Paxos Made Simple as that paper does", () => {
-  const { stated } = rulesStatedIn({
-    id: "mine",
-    title: "Paxos Made Simple",
-    authors: ["Leslie Lamport"],
-  } as unknown as Reading);
+  const reading = { id: "mine", title: "Paxos Made Simple", authors: ["Leslie Lamport"] } as unknown as Reading;
+  const { stated } = rulesStatedIn(reading, parseSession("", "1.md", knownLabs).session, []);
   const presenter = presenterWithVocabulary(findLab("paxos") as Lab, stated?.vocabulary);
   expect(presenter.word("NextBallot")).toBe("Prepare");
   for (const { lab, id, title } of stated?.rules ?? []) if (lab === "paxos") expect(presenter.rule(id)).toBe(title);

@@ -1,0 +1,66 @@
+// Publishes the group's own simulations, with their posters.
+import { join } from "node:path";
+import { isExercise } from "../labs/exercises";
+import { mayPublish } from "../reading/publishing/audience";
+import { referencedLabIds } from "../reading/session/referenced-labs";
+import type { SiteLab } from "./content";
+import { type Disclosure, publishingHint } from "./disclosure";
+import { contentHash } from "./files";
+import { type LabTrial, tryLab } from "./lab-trial";
+import type { SiteFiles } from "./output-folder";
+import { posterPath } from "./posters";
+import type { RedactedFolder } from "./private-text";
+import { compileUserLab, type UserLabSource } from "./read-labs";
+
+interface PublishedLabs extends Disclosure {
+  readonly labs: readonly SiteLab[];
+  /** The modules and the posters, by path within the assets. */
+  readonly modules: SiteFiles;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Publishes the simulations that belong to a published session. Any other may be a private draft. They are run only if
+ * `runner` is given, which is the installation whose terminal program runs them.
+ */
+export async function publishUserLabs(
+  found: readonly UserLabSource[],
+  sources: readonly RedactedFolder[],
+  runner: string | undefined,
+): Promise<PublishedLabs> {
+  const sessions = sources.flatMap(({ season }) => season.sessions);
+  const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
+  const labs = new Array<SiteLab>();
+  const modules = new Map<string, string | Uint8Array>();
+  const published = new Array<string>();
+  const withheld = new Array<string>();
+  const warnings = new Array<string>();
+  for (const lab of found) {
+    const { id, session: homeSession } = lab.description;
+    if (isExercise(id) && !withAnswers) continue;
+    if (
+      !isExercise(id) &&
+      !sessions.some((session) => session.id === homeSession || referencedLabIds(session).includes(id))
+    ) {
+      withheld.push(`The simulation “${id}”, because no published session uses it`);
+      continue;
+    }
+    const module = await compileUserLab(lab, withAnswers);
+    const name = `${id}-${contentHash([module])}`;
+    const path = join(lab.folder, `${id}.lab.ts`);
+    const isTried = runner !== undefined && !isExercise(id);
+    const { poster, preview, fault }: LabTrial = isTried ? await tryLab(runner, path) : {};
+    const code = `own/${name}.js`;
+    labs.push({ ...lab.description, code, poster: poster && name, hasPreview: preview !== undefined });
+    modules.set(code, module);
+    if (poster) modules.set(posterPath(name, "light"), poster.light).set(posterPath(name, "dark"), poster.dark);
+    if (preview !== undefined) modules.set(posterPath(name, "preview"), Buffer.from(preview, "base64"));
+    published.push(`The simulation “${id}”, with its source code`);
+    if (fault !== undefined) warnings.push(`${path}: ${fault} For the details, run “idsrg check” on it.`);
+    if (runner === undefined && !isExercise(id))
+      withheld.push(`The poster of “${id}”. To draw it and check the simulation, add --run-simulations.`);
+  }
+  if (!withAnswers && found.some(({ description }) => isExercise(description.id)))
+    withheld.push(`Exercise answers. ${publishingHint("answers")}`);
+  return { labs, modules, published, withheld, warnings };
+}

@@ -1,0 +1,77 @@
+// Loads the pictures of the scenes that show an image or a figure of the paper. Each becomes the URL of an `img`, in
+// which an SVG file can neither run scripts nor load anything.
+import { errorMessage } from "../../base/errors";
+import { drawingAt, isDrawingPath } from "../../reading/scenes/drawing-steps";
+import type { Cue, Scene } from "../../reading/scenes/scene";
+import type { PaperFigures } from "../pdf/previews/paper-figures";
+import { dataUrl, type ImageReader } from "../platform/local-images";
+import type { Still, Stills } from "../stage/showing";
+
+type ImageCue = Extract<Cue, { readonly kind: "image" }>;
+
+export class SceneStills implements Stills {
+  readonly #page: HTMLElement;
+  readonly #figures: PaperFigures;
+  readonly #readImage: ImageReader | undefined;
+  readonly #loaded = new Map<string, Still>();
+
+  /** Without `readImage`, the page is on a website, and its text has the images' URLs. */
+  constructor(page: HTMLElement, figures: PaperFigures, readImage: ImageReader | undefined) {
+    this.#page = page;
+    this.#figures = figures;
+    this.#readImage = readImage;
+  }
+
+  loaded({ id }: Scene): Still | undefined {
+    return this.#loaded.get(id);
+  }
+
+  async load(scene: Scene): Promise<Still> {
+    const known = this.loaded(scene);
+    if (known && "url" in known) return known;
+    const still = await this.#read(scene).catch((error: unknown) => ({ absence: errorMessage(error) }));
+    this.#loaded.set(scene.id, still);
+    return still;
+  }
+
+  /** Forgets the pictures, because the PDF or the files may have changed. */
+  clear(): void {
+    this.#loaded.clear();
+  }
+
+  /** Gives each image in the text its scene's step, for printing. */
+  async fillText(scenes: readonly Scene[]): Promise<void> {
+    for (const scene of scenes) {
+      const image = this.#imageInText(scene);
+      const still = image && (await this.load(scene));
+      if (image && still && "url" in still) image.src = still.url;
+    }
+  }
+
+  #imageInText({ id }: Scene): HTMLImageElement | null {
+    return this.#page.querySelector(`[data-cue="${CSS.escape(id)}"] > img`);
+  }
+
+  async #read(scene: Scene): Promise<Still> {
+    const { cue } = scene;
+    if (cue.kind === "image") return { url: await this.#imageUrl(scene, cue) };
+    if (cue.kind !== "paper") return { absence: "" };
+    const absence = `${cue.name} appears here once you have added your copy of the PDF, under “The paper”.`;
+    const figure = await this.#figures.draw({ reading: cue.reading, name: cue.name }, absence);
+    return typeof figure === "string" ? { absence: figure } : { url: figure.toDataURL() };
+  }
+
+  async #imageUrl(scene: Scene, { path, step, guide }: ImageCue): Promise<string> {
+    const url = this.#imageInText(scene)?.dataset["url"];
+    if (url !== undefined && !isDrawingPath(path)) return url;
+    const bytes = this.#readImage ? (await this.#readImage({ path, guide })).bytes : await download(url, path);
+    if (!isDrawingPath(path)) return dataUrl(bytes, path);
+    return dataUrl(new TextEncoder().encode(drawingAt(new TextDecoder().decode(bytes), step)), path);
+  }
+}
+
+async function download(url: string | undefined, path: string): Promise<Uint8Array> {
+  const response = url === undefined ? undefined : await fetch(url).catch(() => undefined);
+  if (!response?.ok) throw new Error(`“${path}” could not be loaded.`);
+  return new Uint8Array(await response.arrayBuffer());
+}

@@ -102,7 +102,8 @@ export async function publishableGuide(
     const { published, withheld } = guide.disclosure();
     return { published: published.with(0, `The guide in ${source.folder}`), withheld };
   };
-  return { ...guide, content: { ...guide.content, isListed: false }, disclosure };
+  const texts = (): readonly PublishedText[] => guide.texts().map((text) => ({ ...text, place: source.folder }));
+  return { ...guide, content: { ...guide.content, isListed: false }, disclosure, texts };
 }
 
 /** The fields of a shipped session that make it a guide. A new field stays out of guides until it is listed here. */

@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { sessionBacklinks } from "../notes/backlinks";
 import type { Services } from "../commands/services";
-import { allSessions } from "../library/catalogue";
+import { allSessions, isGroupSeason } from "../library/catalogue";
 import { registerSessionDiagnostics } from "../library/diagnostics";
 import { registerIdeaDiagnostics } from "../library/ideas";
 import type { ReaderPanelDependencies } from "../panels/session/reader-panel";
@@ -35,7 +35,7 @@ export function registerSessions(services: Dependencies): Pick<Services, "sessio
     sessionsTree,
     vscode.window.registerTreeDataProvider("idsrg.papers", sessionsTree.papersOnly()),
     library.onDidRead(async (catalogue) => {
-      const hasSeason = catalogue.some(({ origin }) => origin === "workspace");
+      const hasSeason = catalogue.some(isGroupSeason);
       void vscode.commands.executeCommand("setContext", "idsrg.hasSeason", hasSeason);
       void vscode.commands.executeCommand("setContext", "idsrg.hasPapers", (await library.standalone()).length > 0);
     }),

@@ -9,7 +9,7 @@ import { pickSessionsFolder } from "../panels/planner/group-folder";
 import { builtInLabs } from "../library/simulations/known-labs";
 import { ownFilesIn } from "../library/note-locations";
 import type { FeatureServices } from "./services";
-import type { SessionEntry } from "../library/catalogue";
+import { type SessionEntry, isGroupSeason } from "../library/catalogue";
 import { findShippedPaper } from "../library/papers/mentions";
 import { progressEntries } from "../../reading/path/progress-changes";
 import { textFromNotes } from "../notes/text-from-notes";
@@ -76,7 +76,7 @@ async function askToIncludeNotes(): Promise<boolean | undefined> {
 /** Returns the folder for the new session. Prompts only if the workspace has seasons other than the default one. */
 async function pickSeasonFolder({ library }: FeatureServices): Promise<vscode.Uri | undefined> {
   const seasons = (await library.catalogue())
-    .filter(({ origin, name }) => origin === "workspace" && name !== defaultSeason)
+    .filter((entry) => isGroupSeason(entry) && entry.name !== defaultSeason)
     .map(({ season, folder }) => ({ label: season.title, folder }));
   const fallback = { label: vscode.l10n.t("My papers"), folder: undefined };
   const picked =

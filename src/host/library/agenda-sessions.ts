@@ -3,7 +3,7 @@ import { guideName } from "../../reading/path/guide";
 import { isMeeting } from "../../reading/schedule/calendar";
 import type { Session } from "../../reading/session/session";
 import type { AgendaSession } from "../../wire/meeting";
-import type { Catalogue, SessionEntry } from "./catalogue";
+import { type Catalogue, type SessionEntry, isGroupSeason } from "./catalogue";
 
 const dayMs = 86_400_000;
 const startOf = ({ meeting = "" }: Session): number => Date.parse(meeting);
@@ -12,30 +12,28 @@ const isUpcoming = (session: Session): boolean => startOf(session) + dayMs > Dat
 
 /** Lists the workspace's sessions. */
 export function agendaSessions(catalogue: Catalogue): AgendaSession[] {
-  return catalogue
-    .filter(({ origin }) => origin === "workspace")
-    .flatMap(({ name, season, sessions }) => {
-      const [next] = season.sessions
-        .filter((session) => isMeeting(session) && isUpcoming(session))
-        .toSorted((one, other) => startOf(one) - startOf(other));
-      const meetings = sessions.filter(({ session }) => !session.closing);
-      return meetings.map(({ uri, session, formerSeasonName = name }) => ({
-        uri,
-        names: [name, formerSeasonName].map((each) => `${each}/${session.id}`),
-        guides: (session.borrowed ?? []).map(guideName),
-        season: season.title,
-        number: session.number,
-        title: session.title,
-        isNext: session === next,
-        questions: session.points.map(({ text }) => text),
-      }));
-    });
+  return catalogue.filter(isGroupSeason).flatMap(({ name, season, sessions }) => {
+    const [next] = season.sessions
+      .filter((session) => isMeeting(session) && isUpcoming(session))
+      .toSorted((one, other) => startOf(one) - startOf(other));
+    const meetings = sessions.filter(({ session }) => !session.closing);
+    return meetings.map(({ uri, session, formerSeasonName = name }) => ({
+      uri,
+      names: [name, formerSeasonName].map((each) => `${each}/${session.id}`),
+      guides: (session.borrowed ?? []).map(guideName),
+      season: season.title,
+      number: session.number,
+      title: session.title,
+      isNext: session === next,
+      questions: session.points.map(({ text }) => text),
+    }));
+  });
 }
 
 /** Returns the next meeting of the workspace's seasons or, once they have all ended, the latest. */
 export function meetingToLead(catalogue: Catalogue): SessionEntry | undefined {
   const meetings = catalogue
-    .flatMap(({ origin, sessions }) => (origin === "workspace" ? sessions : []))
+    .flatMap((entry) => (isGroupSeason(entry) ? entry.sessions : []))
     .filter(({ session }) => isMeeting(session) && session.meeting !== undefined)
     .toSorted((one, other) => startOf(one.session) - startOf(other.session));
   return meetings.find(({ session }) => isUpcoming(session)) ?? meetings.at(-1);

@@ -5,6 +5,7 @@ import type { LabDescription } from "../../labs/descriptions";
 import type { HtmlExportOptions } from "../../reading/export/export-html";
 import type { MarkdownExportOptions } from "../../reading/export/export-markdown";
 import type { NoteRenderer } from "../../reading/notes/note-html";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import type { Problem } from "../../reading/session/problem";
 import type { Season, Session } from "../../reading/session/session";
 import type { ListedPaper } from "./papers/paper-list";
@@ -51,6 +52,10 @@ export interface SessionEntry {
 }
 
 export type Catalogue = readonly SeasonEntry[];
+
+/** Whether a season, or that of a session, holds the group's meetings. A guide folder does not. */
+export const isGroupSeason = ({ origin, season }: Pick<SeasonEntry, "origin" | "season">): boolean =>
+  origin === "workspace" && !isGuideFolder(season);
 
 /** Sorts the workspace's seasons first, because the built-in ones alone would fill a list. */
 export function workspaceFirst(catalogue: Catalogue): Catalogue {

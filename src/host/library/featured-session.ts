@@ -6,8 +6,7 @@ import { outlineSteps } from "../../reading/path/outline";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { parseDay, parseInstant } from "../../reading/schedule/instant";
 import { hasMet } from "../../reading/schedule/meeting-day";
-import { isGuideFolder } from "../../reading/session/guide-folder";
-import { allSessions, type Catalogue, type SeasonEntry, type SessionEntry } from "./catalogue";
+import { allSessions, type Catalogue, type SeasonEntry, type SessionEntry, isGroupSeason } from "./catalogue";
 import type { PaperProgress } from "./paper-progress";
 import { firstGuide, topicsOf, topicTitleOf } from "./topics";
 
@@ -17,7 +16,7 @@ const startOf = ({ session: { meeting = "" } }: SessionEntry): number =>
 /** Returns the workspace's meetings by date, starting with those that have none. */
 const groupMeetings = (catalogue: Catalogue): readonly SessionEntry[] =>
   allSessions(catalogue)
-    .filter(({ origin, session }) => origin === "workspace" && isMeeting(session))
+    .filter((entry) => isGroupSeason(entry) && isMeeting(entry.session))
     .toSorted((one, other) => startOf(one) - startOf(other));
 
 export const upcomingMeetings = (catalogue: Catalogue, now: number): readonly SessionEntry[] =>
@@ -26,7 +25,7 @@ export const upcomingMeetings = (catalogue: Catalogue, now: number): readonly Se
 /** Returns the season of the group's next or latest meeting. Without a group, returns the first built-in season. */
 export function homeSeason(catalogue: Catalogue, now: number): SeasonEntry | undefined {
   const meeting = upcomingMeetings(catalogue, now)[0] ?? groupMeetings(catalogue).at(-1);
-  const own = catalogue.filter(({ origin, season }) => origin === "workspace" && !isGuideFolder(season));
+  const own = catalogue.filter(isGroupSeason);
   return own.find(({ folder }) => folder === meeting?.folder) ?? own[0] ?? catalogue[0];
 }
 
@@ -39,7 +38,7 @@ export const startedSessions = (catalogue: Catalogue, progress: PaperProgress): 
     allSessions(catalogue)
       .filter((each) => isStarted(progress.pathIn(each)))
       // A group's session shares its progress with the guide to the same paper, and takes precedence.
-      .toSorted((one, other) => Number(other.origin === "workspace") - Number(one.origin === "workspace")),
+      .toSorted((one, other) => Number(isGroupSeason(other)) - Number(isGroupSeason(one))),
   );
 
 const papersKeyOf = ({ uri, session }: SessionEntry): string =>

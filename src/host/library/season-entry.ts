@@ -5,7 +5,7 @@ import { isGuideFolder } from "../../reading/session/guide-folder";
 import type { ParsedSeason } from "../../reading/session/read-season";
 import type { Season, Session } from "../../reading/session/session";
 import type * as Typesetting from "../../reading/typesetting";
-import type { SeasonEntry, SessionEntry } from "./catalogue";
+import { type SeasonEntry, type SessionEntry, isGroupSeason } from "./catalogue";
 import type { LabIndex } from "./simulations/known-labs";
 import { topicTitleOf } from "./topics";
 
@@ -57,7 +57,8 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
           unfolded,
           ...overview,
           topic: topicTitleOf({ origin, seasonName: name, session }),
-          own: origin === "workspace",
+          own: isGroupSeason({ origin, season }),
+
           noun: origin === "pdf" ? "paper" : "session",
         }),
       renderNote: (note, runs) => rendererOf(session)(note, runs),

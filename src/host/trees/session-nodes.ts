@@ -6,7 +6,13 @@ import { summariseParts } from "../../reading/path/parts";
 import type { PathPart } from "../../reading/path/path";
 import { pathNotStarted } from "../../reading/path/progress";
 import { isMeeting } from "../../reading/schedule/calendar";
-import { type Catalogue, workspaceFirst, type SeasonEntry, type SessionEntry } from "../library/catalogue";
+import {
+  type Catalogue,
+  workspaceFirst,
+  type SeasonEntry,
+  type SessionEntry,
+  isGroupSeason,
+} from "../library/catalogue";
 import { homeSeason } from "../library/featured-session";
 import { isListedByTopic, type LibraryTopic, type TopicPaper, topicsOf } from "../library/topics";
 
@@ -83,11 +89,11 @@ function partsOf({ origin, session }: SessionEntry): readonly PathPart[] {
 export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): readonly SidebarNode[] {
   switch (node.kind) {
     case "season": {
-      const { sessions, origin, folder } = node.season;
+      const { sessions, folder } = node.season;
       const plan = { kind: "action", command: "moveSeason", season: folder } as const;
       return [
         ...sessions.map(sessionNode),
-        ...(origin === "workspace" ? [plan, { kind: "sharing", season: node.season } as const] : []),
+        ...(isGroupSeason(node.season) ? [plan, { kind: "sharing", season: node.season } as const] : []),
       ];
     }
     case "topic":

@@ -38,7 +38,7 @@ function groupGuideTo(reading: Reading, lenders: readonly Season[]): BorrowedGui
 
 /** A schedule may name a paper by its title, by its link, or by the guide's short name. */
 function refersTo(reading: Reading, listed: Reading, guide: Session): boolean {
-  if (reading.sameAs !== undefined) return reading.sameAs === listed.id || isSamePaper(reading, listed);
+  if (reading.sameAs !== undefined) return isSamePaper(reading, listed);
   const isNickname =
     mainReadings(guide).length === 1 &&
     reading.kind === listed.kind &&

@@ -7,6 +7,7 @@ import { guideNames } from "../papers/known-papers";
 import { withoutPrivateParts } from "../publishing/private-fields";
 import { YamlFields } from "./fields";
 import { withFiledQuestions } from "./filed-questions";
+import { isGuideFolder } from "./guide-folder";
 import { normalisedSource, parseYaml, splitFrontMatter } from "./front-matter";
 import { parseDay, parseInstant, isTimeZone } from "../schedule/instant";
 import { parseSession, parseMinutes } from "./parse-session";
@@ -49,6 +50,8 @@ export function readSeason(
   const { problems, ...seasonFields } = parseSeason(source, folderName);
   const season = {
     ...seasonFields,
+    ...(source === undefined &&
+      isGuideFolder({ sessions: parsed.map(({ session }) => session) }) && { title: `Guide: ${folderName}` }),
     ...publicFieldsOf(source, folderName),
     sessions: parsed.map(({ session }) => session),
     ...(deleted.length > 0 && { deleted }),

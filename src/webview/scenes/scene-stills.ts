@@ -1,6 +1,7 @@
 // Loads the pictures of the scenes that show an image or a figure of the paper. Each becomes the URL of an `img`, in
 // which an SVG file can neither run scripts nor load anything.
 import { errorMessage } from "../../base/errors";
+import { getOrInsert } from "../../base/maps";
 import { drawingAt, isDrawingPath } from "../../reading/scenes/drawing-steps";
 import type { Cue, Scene } from "../../reading/scenes/scene";
 import type { PaperFigures } from "../pdf/previews/paper-figures";
@@ -14,6 +15,7 @@ export class SceneStills implements Stills {
   readonly #figures: PaperFigures;
   readonly #readImage: ImageReader | undefined;
   readonly #loaded = new Map<string, Still>();
+  readonly #loading = new Map<string, Promise<Still>>();
 
   /** Without `readImage`, the page is on a website, and its text has the images' URLs. */
   constructor(page: HTMLElement, figures: PaperFigures, readImage: ImageReader | undefined) {
@@ -26,17 +28,19 @@ export class SceneStills implements Stills {
     return this.#loaded.get(id);
   }
 
-  async load(scene: Scene): Promise<Still> {
-    const known = this.loaded(scene);
-    if (known && "url" in known) return known;
-    const still = await this.#read(scene).catch((error: unknown) => ({ absence: errorMessage(error) }));
-    this.#loaded.set(scene.id, still);
-    return still;
+  load(scene: Scene): Promise<Still> {
+    return getOrInsert(this.#loading, scene.id, async () => {
+      const still = await this.#read(scene).catch((error: unknown) => ({ absence: errorMessage(error) }));
+      this.#loaded.set(scene.id, still);
+      if ("absence" in still) this.#loading.delete(scene.id);
+      return still;
+    });
   }
 
   /** Forgets the pictures, because the PDF or the files may have changed. */
   clear(): void {
     this.#loaded.clear();
+    this.#loading.clear();
   }
 
   /** Gives each image in the text its scene's step, for printing. */

@@ -9,12 +9,13 @@ export function StillView({ scene, stills }: { readonly scene: Scene; readonly s
   const [still, setStill] = useState(stills.loaded(scene));
   useEffect(() => void stills.load(scene).then(setStill), []);
   const { cue, alt, headline } = scene;
-  if (!still) return null;
-  if ("absence" in still)
+  // A figure takes a while, because the PDF has to be read first.
+  if (!still && cue.kind !== "paper") return null;
+  if (!still || "absence" in still)
     return (
       <div class="stage-absent">
         {alt && <p>{alt}</p>}
-        <p class="stage-detail">{still.absence}</p>
+        <p class="stage-detail">{still?.absence ?? "Loading the figure…"}</p>
       </div>
     );
   const isDrawing = cue.kind === "image" && isDrawingPath(cue.path);

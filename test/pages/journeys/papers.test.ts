@@ -169,7 +169,7 @@ test("a paper is shared with consent, its draft opens with the reader's notes an
   ]);
 
   // Save the draft, as an assistant would.
-  const file = "sessions/my-papers/1-ferry.md";
+  const file = "sessions/ferry/guide.md";
   write(file, ferryGuide.replace("(Figure 1)", "(Figure 2)"));
   const guide = await window.frameWith(".masthead .draft-mark");
   await guide.locator(".path-track .to-read").click();

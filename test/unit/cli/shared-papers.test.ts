@@ -7,7 +7,7 @@ import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { PDFDocument, PDFString } from "pdf-lib";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { ferryGuide, ferryPdf } from "../../papers/ferry";
+import { ferryGuide, ferryPdf, ferryTitle } from "../../papers/ferry";
 import { makePdf } from "../../papers/make-pdf";
 import { relayPdf } from "../../papers/relay";
 
@@ -94,11 +94,37 @@ it("the prompt's outline is a valid session, and the tool returns the same promp
   const text = await ask("start_guide", { paper: "ferry" });
   const { messages } = await client.getPrompt({ name: "draft_guide", arguments: { paper: "ferry" } });
   expect(messages).toEqual([{ role: "user", content: { type: "text", text } }]);
-  const outline = /```markdown\n([^]*)```/.exec(text)![1]!.replace("<title>", "Introduction");
-  const draft = write("sessions/my-papers/1-ferry.md", outline);
-  expect(text).toContain(`Create ${draft}`);
-  expect(await ask("check_guide", { file: draft })).toMatch(/The plan leaves out §2 [^]*\n0 errors/);
-  expect(await ask("start_guide", { paper: "ferry" })).toContain(`Add the guide to ${draft}`);
+  expect(text).toContain(join(cwd, "sessions", "NAME"));
+  const outline = /```yaml\n([^]*)```/.exec(text)![1]!.replaceAll("NAME", "ferry");
+  const draft = write("sessions/ferry/guide.md", `---\n${outline}---\n`);
+  expect(await ask("check_guide", { file: draft })).toMatch(/The plan leaves out §1 [^]*\n0 errors/);
+  const parts = [.../the parts (.*) of "write-a-session"/.exec(text)![1]!.matchAll(/"([^"]+)"/g)];
+  for (const [, part] of parts) expect(await ask("read", { session: "write-a-session", part })).toMatch(/^###/);
+  expect(await ask("read", { session: "example-guide" })).toMatch(/^==> guide.md[^]*Continue with part: "2"/);
+  expect(await ask("read", { session: "example-simulation" })).toMatch(/^==> percolator.lab.ts/);
+});
+
+it("the example guide agrees with its own runs", () => {
+  expect(idsrg("new", "percolator").status).toBe(0);
+  expect(idsrg("guide", "sessions/percolator/guide.md").stdout).toMatch(/^0 errors, 0 warnings/);
+  expect(idsrg("new", "percolator")).toMatchObject({ status: 2, stderr: expect.stringContaining("already exists") });
+});
+
+it("a rule's phrase must occur once in the paper, and so must a scene's figure", async () => {
+  shareFerry();
+  const lab = (paper: string, phrase: string): string =>
+    `export default protocol({ paper: "Ames, “${paper}”", rules: { seal: { inPaper: { phrase: "${phrase}" } } } });`;
+  const text = `${ferryGuide}\n> [Three words or more](reading:ferry#Figure-1 "alt: A chart")\n\n[Seal it.](rule:seals/seal)\n`;
+  const report = (paper: string, phrase: string, guide = text): Promise<string> => {
+    write("phrases/sessions/ferry/seals.lab.ts", lab(paper, phrase));
+    return ask("check_guide", { file: write("phrases/sessions/ferry/guide.md", guide) });
+  };
+  expect(await report(ferryTitle, "never accepts another entry")).toMatch(/^0 errors, 0 warnings/);
+  expect(await report(ferryTitle, "always accepts")).toContain("“always accepts” is not in the paper");
+  expect(await report(ferryTitle, "harbour master keeps")).toMatch(/occurs \d+ times/);
+  expect(await report("Some Other Paper", "never accepts", text.replace("#Figure-1", "#Figure-4"))).toMatch(
+    /Figure 4 was not found[^]*no reading has the title “Some Other Paper”/,
+  );
 });
 
 it.each(["write-a-session", "write-your-own-simulation"])("every part of %s fits in one answer", async (session) => {

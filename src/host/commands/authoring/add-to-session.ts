@@ -14,7 +14,7 @@ import { writeRunFence } from "../../../wire/run-text";
 import { resolveSession } from "../command-subject";
 import { pickSession, pickLabTarget } from "../picks";
 import type { FeatureServices } from "../services";
-import type { SessionEntry } from "../../library/catalogue";
+import { type SessionEntry, isGroupSeason } from "../../library/catalogue";
 import { sessionAsWritten } from "../../library/session-file";
 
 export async function addQuestion(services: FeatureServices, subject: unknown): Promise<void> {
@@ -63,7 +63,7 @@ async function editableSession(
     (activeUri === undefined ? undefined : await library.session(activeUri)) ??
     (sessions.current && (await library.session(sessions.current.uri)));
   if (entry?.origin === "workspace") return entry;
-  const workspaceSeasons = (await library.catalogue()).filter(({ origin }) => origin === "workspace");
+  const workspaceSeasons = (await library.catalogue()).filter(isGroupSeason);
   if (workspaceSeasons.every((season) => season.sessions.length === 0))
     throw new Error(
       vscode.l10n.t("The supplied sessions cannot be changed. Create a session of your own with “Schedule…”."),

@@ -5,7 +5,7 @@ import { readPastedPapers } from "../../../importer/pasted-papers";
 import { mainReadings } from "../../../reading/path/steps";
 import type { PlannedPaper } from "../../../reading/planner/plan";
 import { paperOf } from "../../../reading/planner/read-plan";
-import type { SeasonEntry, SessionEntry } from "../../library/catalogue";
+import { type SeasonEntry, type SessionEntry, isGroupSeason } from "../../library/catalogue";
 import { identifyPdfs } from "../../panels/identify-pdfs";
 import { resolveSession, seasonNameOf } from "../command-subject";
 import { stagePdf, stagingFolder } from "../../panels/planner/planned-pdfs";
@@ -21,12 +21,12 @@ export async function planSeason(services: FeatureServices, subject: unknown): P
   const { reading, title = subject, isNew } = isObject(subject) ? subject : {};
   const catalogue = await services.library.catalogue();
   const session = await resolveSession(services, subject);
-  if (session?.origin === "workspace")
+  if (session && isGroupSeason(session))
     return openPlanner(services, session.folder).send("editMeeting", { key: session.session.fileName });
   const name = seasonNameOf(subject);
   const named = catalogue.findLast((each) => each.folder === name || each.season.title === name);
-  const own = catalogue.filter(({ origin }) => origin === "workspace");
-  const isOwn = named?.origin === "workspace";
+  const own = catalogue.filter(isGroupSeason);
+  const isOwn = named !== undefined && isGroupSeason(named);
   const target = isOwn ? named : await pickSeason(isNew === true || name !== undefined ? [] : own);
   if (!target) return;
   const borrowed = session ? [session] : isOwn ? [] : (named?.sessions ?? []);

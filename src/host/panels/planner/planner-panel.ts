@@ -18,7 +18,7 @@ import {
   type StoredSeason,
 } from "../../../wire/planner";
 import type { RpcHandlers, RpcParams } from "../../../wire/rpc";
-import type { SeasonEntry } from "../../library/catalogue";
+import { type SeasonEntry, isGroupSeason } from "../../library/catalogue";
 import type { CoreServices } from "../../library/core";
 import { identifyPdfs } from "../identify-pdfs";
 import { executeCommand } from "../../platform/commands";
@@ -209,7 +209,7 @@ class PlannerPanel {
   }
 
   async #ownSeasons(): Promise<readonly SeasonEntry[]> {
-    return (await this.#services.library.catalogue()).filter(({ origin }) => origin === "workspace");
+    return (await this.#services.library.catalogue()).filter(isGroupSeason);
   }
 
   async #entry(): Promise<SeasonEntry> {

@@ -8,7 +8,7 @@ import { deliverQuestion, questionMessage } from "../../../wire/question-url";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { exists } from "../../platform/files";
 import { agendaSessions } from "../../library/agenda-sessions";
-import type { SessionEntry } from "../../library/catalogue";
+import { type SessionEntry, isGroupSeason } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
 import { addQuestionsTo } from "../../library/session-file";
 import { sessionWebLink } from "../../library/web-links";
@@ -26,9 +26,9 @@ export const askHandlers = (
     const entry = await meetingFor(library, page());
     const { origin, season, session } = entry;
     return {
-      name: origin === "workspace" || session.meeting ? season.short || season.group || season.title : undefined,
+      name: isGroupSeason(entry) || session.meeting ? season.short || season.group || season.title : undefined,
       ask: season.ask,
-      canAddToAgenda: origin === "workspace",
+      canAddToAgenda: isGroupSeason(entry),
       isRepository: origin === "workspace" && (await isInRepository(entry)),
       member: stringOrEmpty(memory.get(authorKey)),
     };
@@ -66,7 +66,7 @@ async function isInRepository({ folder }: SessionEntry): Promise<boolean> {
 
 /** A question on a shipped guide goes to the group's session on that paper, preferably the next one. */
 async function meetingFor(library: SessionLibrary, entry: SessionEntry): Promise<SessionEntry> {
-  if (entry.origin !== "built-in") return entry;
+  if (entry.origin === "pdf" || isGroupSeason(entry)) return entry;
   const reading = agendaSessions(await library.catalogue()).filter(({ guides }) =>
     guides.includes(`${entry.season.id}/${entry.session.id}`),
   );

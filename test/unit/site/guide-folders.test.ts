@@ -1,0 +1,52 @@
+// Publishes a season with the guide folders that its sessions borrow from.
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { guideExamplePath } from "../../../src/labs/examples";
+import { prepareSite } from "../../../src/site/publishing";
+import { projectRoot } from "../../editor/paths";
+import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../papers/ferry-folder";
+import { siteProject } from "../../site-project";
+
+const { root, out, write } = siteProject();
+const read = (path: string): string => readFileSync(join(out, path), "utf8");
+const request = { folders: [join(root, "sessions/club")], out, installation: projectRoot };
+afterAll(() => rmSync(root, { recursive: true }));
+
+write("sessions/club/1.md", sessionOnFerry());
+write(
+  "sessions/club/2.md",
+  sessionOnFerry().replace("night\nnumber: 7", "locks\nnumber: 8").replace("title: ferry", "title: Percolator"),
+);
+write("sessions/ferry/guide.md", `${ferryFolderGuide}\n![A trap](trap.svg)\n`);
+write("sessions/ferry/log.svg", ferryDrawing);
+write("sessions/ferry/trap.svg", ferryDrawing.replace("<text", "<script/><text"));
+write("sessions/draft/guide.md", ferryFolderGuide.replaceAll("Ferry", "SECRETDRAFT"));
+cpSync(join(projectRoot, guideExamplePath), join(root, "sessions/percolator"), { recursive: true });
+const lab = "sessions/percolator/percolator.lab.ts";
+write(lab, readFileSync(join(root, lab), "utf8").replace("lock.start <= ts", "lock.start > ts"));
+
+it("publishes the borrowed guides, and runs their simulations only when asked", async () => {
+  const unasked = await prepareSite(request);
+  expect(unasked.withheld.join()).toContain("add --run-simulations");
+  expect(unasked.warnings.join()).not.toContain("violates");
+
+  const site = await prepareSite({ ...request, runsSimulations: true });
+  await site.write();
+  expect(site.warnings.join()).toMatch(/percolator.lab.ts: With every rule on, it violates its property “snapshot”/);
+  expect(site.warnings.join()).toContain("trap.svg is left out: it contains a script");
+
+  const ferry = read("sessions/club/night.html");
+  expect(ferry).toContain('data-url="../../guides/ferry/files/log.svg"');
+  expect(ferry).toContain("<strong>Drafted by an assistant");
+  expect(ferry + read("guides/ferry/ferry.html") + read("index.html")).not.toContain("SECRET");
+  expect(readdirSync(join(out, "guides"))).not.toContain("draft");
+
+  const [poster = ""] = /assets\/\w+\/posters\/percolator-\w+\.svg/.exec(read("index.html")) ?? [];
+  expect(poster !== "" && existsSync(join(out, poster))).toBe(true);
+  expect(JSON.parse(read("sessions/club/locks.papers.json")).r1.stated.rules).toMatchObject([
+    { lab: "percolator", id: "waitForLock", phrase: "must wait until the lock is released" },
+    { id: "askPrimary" },
+    { id: "stillLocked" },
+  ]);
+});

@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 4 * * 1"
   workflow_call:
 
 permissions:
@@ -96,6 +98,9 @@ jobs:
       - name: Install WebKit, whose tests are otherwise skipped
         run: sudo apt-get update && sudo apt-get install --yes webkit2gtk-driver xvfb
       - run: bash .ci/run
+        env:
+          # Weekly, and for a release's tag.
+          EXHAUSTIVE: ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && '1' || '' }}
       - run: npm pack
       - uses: actions/upload-artifact@v6
         with:

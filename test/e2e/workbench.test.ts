@@ -22,6 +22,7 @@ import { island } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
 import { preprint, setPaper } from "../papers/set-paper";
 import { coloursFile } from "../player/colours";
+import { oneIn } from "../sample";
 import { useSession } from "./fixture";
 import * as tour from "./keyboard-tour";
 import { countPointers } from "./keys";
@@ -211,17 +212,15 @@ test("axe finds no violations in any theme, and the page tests use the editor's 
   const history = await webviewFrame(page, ".history h1");
   await history.getByRole("button", { name: "operation 44 (" }).first().click();
   const colours: [Theme, Readonly<Record<string, string>>][] = [];
-  for (const theme of Object.keys(THEMES) as Theme[]) {
+  for (const [turn, theme] of (Object.keys(THEMES) as Theme[]).entries()) {
     await setTheme(page, theme);
     await row(page, title).waitFor();
     // VS Code renders a row's label and description without a space, so axe reads them as one word that the accessible
     // name lacks. The to-do checkboxes are VS Code's too, and have a tabindex of 1.
     const disabledRules = ["label-content-name-mismatch", "tabindex"];
     expect(complaints(await runAxe(page, { within: ".part.sidebar [role=tree]", disabledRules }))).toEqual([]);
-    for (const panel of [reader, history]) {
-      await panel.locator(`body.${THEMES[theme]}`).waitFor({ state: "attached" });
-      expect(complaints(await runAxe(panel))).toEqual([]);
-    }
+    for (const panel of [reader, history]) await panel.locator(`body.${THEMES[theme]}`).waitFor({ state: "attached" });
+    for (const panel of oneIn(2, [reader, history], turn)) expect(complaints(await runAxe(panel))).toEqual([]);
     colours.push([theme, await coloursIn(history)]);
     await shot(`theme-${THEMES[theme]}`);
   }

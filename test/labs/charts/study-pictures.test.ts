@@ -17,6 +17,7 @@ import { placeMarks } from "../../../src/views/chart/placed-marks";
 import { plainText } from "../../../src/views/draw/rich-text";
 import { arrangeControls } from "../../../src/webview/chart/study-controls";
 import { openStudy } from "../../../src/webview/chart/study-state";
+import { oneIn } from "../../sample";
 import { findTextProblems } from "../../unit/views/text-problems";
 import { testedStudies } from "../selection";
 
@@ -35,8 +36,9 @@ function extremesOf(parameter: Parameter): readonly ParameterValue[] {
   return parameter.kind === "switch" ? [false, true] : [parameter.min, parameter.max];
 }
 
-const problemsOf = ({ draw, headline, description }: Drawing): readonly string[] => [
-  ...sizes.flatMap((size) =>
+/** Given a `turn`, checks only a sample of the sizes. */
+const problemsOf = ({ draw, headline, description }: Drawing, turn?: number): readonly string[] => [
+  ...(turn === undefined ? sizes : oneIn(3, sizes, turn)).flatMap((size) =>
     findTextProblems(draw({ ...size, progress: 1 }), size).map((problem) => `${size.width}×${size.height}: ${problem}`),
   ),
   ...[plainText(headline), description].filter((words) => /^$|NaN|undefined|Infinity/.test(words)),
@@ -73,7 +75,7 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
   if (picture.next)
     it("is legible after every move", () => {
       const frames = framesOf(picture, settingsWith({}));
-      expect(frames.flatMap((data) => problemsOf(pictureDrawing(picture, data)))).toEqual([]);
+      expect(frames.flatMap((data, turn) => problemsOf(pictureDrawing(picture, data), turn))).toEqual([]);
     });
 
   // Findings that share a picture, or variants of one, share its settings too.
@@ -81,10 +83,12 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
     other.headline === picture.headline && other.describe === picture.describe;
   if (!picture.ignoresSettings && pictured.find((each) => isVariant(each.picture))?.finding === finding)
     it("is legible with each setting at its extremes", () => {
-      const problems = study.parameters.flatMap((parameter) =>
-        extremesOf(parameter).flatMap((value) => {
+      const problems = study.parameters.flatMap((parameter, turn) =>
+        oneIn(2, extremesOf(parameter), turn + study.findings.indexOf(finding)).flatMap((value) => {
           const data = framesOf(picture, settingsWith({ [parameter.id]: value }), openingSeed(finding)).at(-1);
-          return problemsOf(pictureDrawing(picture, data)).map((problem) => `${parameter.id}=${value}, ${problem}`);
+          return problemsOf(pictureDrawing(picture, data), turn).map(
+            (problem) => `${parameter.id}=${value}, ${problem}`,
+          );
         }),
       );
       expect(problems).toEqual([]);

@@ -11,12 +11,13 @@ import { asCopyOf, likelyOriginal } from "../../../src/lab-kit/copies";
 import { scenarioIds } from "../../../src/labs/descriptions";
 import { findLab } from "../../../src/labs/index";
 import { labFrom } from "../../own-lab";
+import { oneIn } from "../../sample";
 import { builtInSources, editedCopy } from "../edited-copy";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 import { isTested, testedRows } from "../selection";
 
 describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (id, { entry, modules }) => {
-  it("compiles as a user's file, and plays every scenario as the built-in simulation does", () => {
+  it("compiles as a user's file, and plays its scenarios as the built-in simulation does", () => {
     const own = labFrom({ [`my-${id}.lab.ts`]: entry, ...modules });
     const original = findLab(id)!;
     expect(likelyOriginal(own, scenarioIds)).toBe(id);
@@ -24,8 +25,8 @@ describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (i
     const copy = asCopyOf(own, original);
     expect(smokeTest(copy)).toBeUndefined();
     expect(copy.smallest).toEqual(original.smallest);
-    expect(copy.scenarios.map((scenario) => traceHash(scenarioRun(copy, scenario)))).toEqual(
-      original.scenarios.map((scenario) => traceHash(scenarioRun(original, scenario))),
+    expect(oneIn(3, copy.scenarios, 0).map((scenario) => traceHash(scenarioRun(copy, scenario)))).toEqual(
+      oneIn(3, original.scenarios, 0).map((scenario) => traceHash(scenarioRun(original, scenario))),
     );
   });
 });

@@ -6,6 +6,7 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import type { DisplayedRun } from "../../../src/lab-kit/runs/write-run";
 import { type SetupOverrides, setupFor, validateSetup } from "../../../src/lab-kit/settings";
 import { describeExhibit } from "../../../src/views/exhibits/exhibit-table";
+import { oneIn } from "../../sample";
 import { anyRun } from "../any-run";
 import { testedLabs } from "../selection";
 
@@ -48,11 +49,14 @@ function isGarbled(value: unknown): boolean {
 it.each(testedLabs.map((lab) => [lab.id, lab] as const))(
   "%s shows no missing or invalid value under extreme settings",
   (_, lab) => {
-    for (const scenario of lab.scenarios)
-      for (const overrides of uniqueBy(extremeSettings(lab), (each) => canonicalJson(setupFor(lab, scenario, each)))) {
+    const stride = Math.min(4, lab.scenarios.length);
+    for (const [turn, scenario] of lab.scenarios.entries()) {
+      const sample = oneIn(stride, extremeSettings(lab), turn);
+      for (const overrides of uniqueBy(sample, (each) => canonicalJson(setupFor(lab, scenario, each)))) {
         if (validateSetup(lab, setupFor(lab, scenario, overrides)).length > 0) continue;
         const results = [...callbackResults(anyRun(lab, scenario, 1, 16, overrides))];
         expect(results.find(isGarbled), `${scenario.id} with ${JSON.stringify(overrides)}`).toBeUndefined();
       }
+    }
   },
 );

@@ -10,13 +10,14 @@ import { startChallenge } from "../../../src/lab-kit/play/start";
 import { failureOf, latestMove, rewind, type Turn } from "../../../src/lab-kit/play/turn";
 import { openTurn } from "../../../src/webview/player/state/opening";
 import { update } from "../../../src/webview/player/turn/state";
+import { isExhaustive } from "../../sample";
 import { coveringProblems, fillOf, layoutsOf, namingProblems, panes } from "../play/live-problems";
 import { journalLines, solve } from "../play/problems";
 import { randomSession } from "../play/random-session";
 import { testedLabs } from "../selection";
 import { inexactReplays } from "./inexact-replays";
 
-const SEEDS = Number(process.env["PLAY_SESSIONS"] ?? 2);
+const SEEDS = Number(process.env["PLAY_SESSIONS"] ?? (isExhaustive ? 2 : 1));
 const STATES_MAX = 12;
 
 /** Returns up to `STATES_MAX` states of a turn, evenly spaced, and its last. */

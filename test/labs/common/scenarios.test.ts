@@ -12,6 +12,7 @@ import { type PlayerState, withStory } from "../../../src/webview/player/state/p
 import { describePosition, headlineOf } from "../../../src/webview/player/story/headline";
 import { type FilmFrame, filmOf, secondsOf } from "../../player/film";
 import { lacksFailureMark } from "../../player/marks";
+import { isExhaustive, oneIn } from "../../sample";
 import { defectsOf, drawerOf } from "../../unit/views/diagram-defects";
 import { missingMarks } from "../drawn-board";
 import { testedLabs } from "../selection";
@@ -25,7 +26,7 @@ const WIDE = { width: 900, height: 560 } as const;
 const LOW = { width: 452, height: 331 } as const;
 
 /** Other scenarios than the opening are followed for this many frames. */
-const FRAMES_MAX = 40;
+const FRAMES_MAX = isExhaustive ? 40 : 12;
 /** The number of steps whose headlines are read, whether or not the player stops at them. */
 const HEADLINE_STEPS = 50;
 
@@ -69,7 +70,10 @@ function headlineDefects(start: PlayerState): readonly string[] {
   });
 }
 
-/** Reports each defect once, at its first occurrence. The wide pictures that `film` has drawn are not drawn again. */
+/**
+ * Reports each defect once, at its first occurrence. The sizes take turns, and the wide pictures that `film` has drawn
+ * are not drawn again.
+ */
 function pictureDefects({ scenario, title, cursors, ...position }: Case, film: readonly FilmFrame[] = []) {
   const found = new Map<string, string>();
   const note = (place: string, defects: readonly string[]): void => {
@@ -79,10 +83,11 @@ function pictureDefects({ scenario, title, cursors, ...position }: Case, film: r
   const beats = film.filter(({ headline: { kind } }) => kind === "beat" || kind === "key");
   const filmed = new Map<number, Diagram>(beats.map(({ state, keyframe }) => [state.cursor, keyframe]));
   for (const cursor of steps) note(`${cursor}`, missingMarks({ ...position, cursor }));
-  for (const size of position.lab.featured?.includes(title) ? [NARROW, WIDE, LOW] : [NARROW, WIDE]) {
+  const sizes = position.lab.featured?.includes(title) ? [NARROW, WIDE, LOW] : [NARROW, WIDE];
+  for (const [turn, size] of sizes.entries()) {
     const drawAt = drawerOf(position, scenario, size);
     const start = drawAt(0);
-    for (const cursor of steps) {
+    for (const cursor of oneIn(sizes.length, [...steps], turn)) {
       const diagram = cursor === 0 ? start : ((size === WIDE ? filmed.get(cursor) : undefined) ?? drawAt(cursor));
       note(`${cursor}, ${size.width} px`, defectsOf(diagram, start));
     }

@@ -10,6 +10,7 @@ import { type Stall, stallOf } from "../../../src/lab-kit/runs/stall";
 import { openScenario, setupFor } from "../../../src/lab-kit/settings";
 import type { Fault, Recovery, Workload } from "../recovery/recovery";
 import { scenarioOf } from "../scenario-run";
+import { isExhaustive, oneIn } from "../../sample";
 
 type Run = Recording<unknown, unknown, unknown>;
 type State = World<unknown, unknown>;
@@ -102,9 +103,6 @@ const planOf = ({ steps }: Run, staysDown?: string): readonly PlannedAction<unkn
       action.type === "input" || action.type === "heal" || (action.type === "restart" && action.node !== staysDown),
   );
 
-/** Whether to inject each fault into every state, instead of only where it differs from its neighbours. */
-const isExhaustive = process.env["FUZZ_RUNS"] !== undefined;
-
 /**
  * Returns the nodes to crash after `at` steps. Between two of a node's own steps, every crash erases the same state, so
  * only the earliest and the latest are tried.
@@ -171,7 +169,7 @@ export function* openingCrashes(lab: Lab, { finished, steps = 300 }: Recovery): 
   const setup = setupFor(lab, scenario);
   const whole = openScenario(lab, scenario, setup);
   new ScriptRunner(scenario).prepare(whole);
-  for (const at of whole.worlds.keys())
+  for (const at of oneIn(3, [...whole.worlds.keys()], 1))
     for (const node of crashCandidates(whole, at)) {
       const run = openScenario(lab, scenario, setup);
       for (const step of whole.steps.slice(0, at)) run.append(step);

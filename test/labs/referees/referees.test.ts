@@ -1,6 +1,7 @@
 // No simulation may say that an invariant holds in a run to which the invariant's referee objects.
 import { describe, expect, it } from "vitest";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
+import { isExhaustive } from "../../sample";
 import { editedCopy } from "../edited-copy";
 import { compare, report } from "./compare";
 import { edits } from "./edits";
@@ -28,7 +29,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     const firedElsewhere = [...firedByEdits, ...firedByProposals];
     const fired = new Set<string>();
     const silent = () => Object.keys(own).filter((id) => !fired.has(id) && !firedElsewhere.includes(id));
-    const runs = runsOf(lab, effort, () => askedEffort !== undefined || silent().length > 0);
+    const runs = runsOf(lab, effort, () => isExhaustive || askedEffort !== undefined || silent().length > 0);
     const { missed, unconfirmed } = compare(own, runs, fired);
     // Either a weak referee or a false alarm, which only a person can tell apart.
     if (askedEffort)

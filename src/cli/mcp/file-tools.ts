@@ -1,6 +1,6 @@
 // The tools for a user's simulation file, as run in the isolated process that `isolated-tool.ts` starts. They are the
 // same as for built-in simulations.
-import { withUserPath } from "../user-lab";
+import { findUserLab, withUserPath } from "../user-lab";
 import { toolErrorMessage } from "./run-tool";
 import { type CheckArguments, checkSimulation } from "./check-simulation";
 import { describeSimulation } from "./describe";
@@ -14,7 +14,10 @@ export type FileToolCall =
 /** Prints the tool's answer and returns 0, or prints its error and returns 2. */
 export async function runFileTool(path: string, call: FileToolCall): Promise<number> {
   try {
-    console.log(await callTool(path, call));
+    // A search that switches off a rule would pass over an error in the file, and report that nothing breaks.
+    const thrown = findUserLab(path)?.thrown();
+    const warning = thrown ? `warning: ${toolErrorMessage(withUserPath(path, thrown))}\n` : "";
+    console.log(warning + (await callTool(path, call)));
     return 0;
   } catch (error) {
     console.error(toolErrorMessage(withUserPath(path, error)));

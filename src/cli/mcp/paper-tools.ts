@@ -69,6 +69,7 @@ export function addPaperTools(server: McpServer, shared: SharedPapers): void {
     input: {
       file,
       only: z.array(shortString("Part of a link, or lines such as 40-90")).max(20).optional(),
+      everyStep: z.boolean().optional().describe("Draw every step of each run, instead of its end. Use it with only"),
       sheet: z.int().min(1).optional().describe("The first sheet to return"),
     },
     annotations: executesFile,

@@ -17,20 +17,21 @@ import { type ToolContext, toolTimeoutSeconds } from "./tool-context";
 interface Request {
   readonly file: string;
   readonly only?: readonly string[] | undefined;
+  readonly everyStep?: boolean | undefined;
   /** The number of the first sheet to return, from 1. */
   readonly sheet?: number | undefined;
 }
 
 /** More images would crowd out the rest of the conversation. */
-const sheetsMax = 4;
+const sheetsMax = 6;
 
-export async function proofreadGuide({ file, only, sheet = 1 }: Request, context: ToolContext) {
+export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Request, context: ToolContext) {
   const written = await readGuideFile(expandTilde(file));
   const guide = publicGuide(written);
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   const signal = AbortSignal.any([context.signal, timeout]);
   const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");
-  const proofs = await proofread(guide, { only, frames: only ? "all" : "last", signal, onProgress }).catch(
+  const proofs = await proofread(guide, { only, frames: everyStep ? "all" : "last", signal, onProgress }).catch(
     (error: unknown) => {
       throw timeout.aborted ? new Error("No result within a minute. Pass `only`, to proofread a part.") : error;
     },
@@ -41,9 +42,11 @@ export async function proofreadGuide({ file, only, sheet = 1 }: Request, context
   const images = await Promise.all(sheets.slice(sheet - 1, sheet - 1 + sheetsMax).map((svg) => rasterise(svg)));
   const last = sheet + images.length - 1;
   const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
+  const { articleWords, scenes } = guide.session;
   const summary = [
     `${formatCount(problems.length, "problem")}.`,
     hasOtherLineNumbers(written, guide) && otherLineNumbersNotice,
+    `The article has ${formatCount(articleWords.shared, "word")} and ${formatCount(scenes.length, "scene")}.`,
     images.length > 0 &&
       `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
     last < sheets.length && `For more, pass sheet: ${last + 1}.`,

@@ -38,7 +38,7 @@ function rowHtml({ kind, id, line, text, panels, notes, faults }: Proofs["rows"]
 export const proofsPage = ({ title, rows }: Proofs): string =>
   [
     `<!doctype html><html lang="en"><meta charset="utf-8">`,
-    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">`,
     `<title>Proofs: ${escapeHtml(title)}</title><style>${style}</style>`,
     `<main><h1>Proofs: ${escapeHtml(title)}</h1>`,
     ...rows.map(rowHtml),

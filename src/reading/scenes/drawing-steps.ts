@@ -11,6 +11,8 @@ export const lastStepOf = (svg: string): number =>
 
 /** Returns the drawing as it is at a step, by default once every step has been taken. */
 export const drawingAt = (svg: string, step = Infinity): string =>
-  svg.replaceAll(stepAttribute, (attribute, from: string, to: string | undefined) =>
-    Number(from) <= step && step <= Number(to ?? Infinity) ? attribute : ' display="none"',
-  );
+  svg
+    .replaceAll(stepAttribute, (attribute, from: string, to: string | undefined) =>
+      Number(from) <= step && step <= Number(to ?? Infinity) ? attribute : ' data-hidden=""',
+    )
+    .replace(/<\/svg>\s*$/, "<style>[data-hidden] { display: none !important }</style>$&");

@@ -7,6 +7,7 @@ import { guideFileName, isGuideFolder } from "../reading/session/guide-folder";
 import type { LabRegistry } from "../reading/session/session";
 import { borrowGuides } from "../reading/typesetting";
 import { listFolder } from "./files";
+import type { RedactedFolder } from "./private-text";
 import { labFoldersOf, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
 
 const holdsGuide = (folder: string): boolean => existsSync(join(folder, guideFileName));
@@ -46,4 +47,15 @@ export async function attachedGuideFolders(
 export async function labFoldersWithGuides(seasons: readonly string[]): Promise<readonly string[]> {
   const guides = [...seasons.filter(holdsGuide), ...(await guideFoldersBeside(seasons))];
   return [...new Set([...seasons.flatMap(labFoldersOf), ...guides])];
+}
+
+/** A guide may come from another group, so it cannot opt in to publishing anything, and it hides this group's calls. */
+export function redactGuide(
+  guide: SeasonFolder,
+  seasons: readonly RedactedFolder[],
+  redact: (source: SeasonFolder) => RedactedFolder,
+): RedactedFolder {
+  const redacted = redact({ ...guide, season: { ...guide.season, publish: [] } });
+  const callUrls = [redacted, ...seasons].flatMap((each) => each.callUrls);
+  return { ...redacted, season: { ...redacted.season, publish: [] }, callUrls };
 }

@@ -19,14 +19,17 @@ interface PublishedLabs extends Disclosure {
   readonly warnings: readonly string[];
 }
 
-/**
- * Publishes the simulations that belong to a published session. Any other may be a private draft. They are run only if
- * `runner` is given, which is the installation whose terminal program runs them.
- */
+interface Trials {
+  /** The installation whose terminal program runs the simulations. Without it, none is run. */
+  readonly runner: string | undefined;
+  readonly isCancelled: (() => boolean) | undefined;
+}
+
+/** Publishes the simulations that belong to a published session. Any other may be a private draft. */
 export async function publishUserLabs(
   found: readonly UserLabSource[],
   sources: readonly RedactedFolder[],
-  runner: string | undefined,
+  { runner, isCancelled }: Trials,
 ): Promise<PublishedLabs> {
   const sessions = sources.flatMap(({ season }) => season.sessions);
   const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
@@ -48,7 +51,7 @@ export async function publishUserLabs(
     const module = await compileUserLab(lab, withAnswers);
     const name = `${id}-${contentHash([module])}`;
     const path = join(lab.folder, `${id}.lab.ts`);
-    const isTried = runner !== undefined && !isExercise(id);
+    const isTried = runner !== undefined && !isExercise(id) && !isCancelled?.();
     const { poster, preview, fault }: LabTrial = isTried ? await tryLab(runner, path) : {};
     const code = `own/${name}.js`;
     labs.push({ ...lab.description, code, poster: poster && name, hasPreview: preview !== undefined });

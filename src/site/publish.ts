@@ -11,7 +11,7 @@ import { readAssets } from "./assets";
 import type { SiteContent } from "./content";
 import { type Disclosure, joinDisclosures } from "./disclosure";
 import { contentHash, listFolder, readText } from "./files";
-import { attachedGuideFolders, labFoldersWithGuides } from "./guide-folders";
+import { attachedGuideFolders, labFoldersWithGuides, redactGuide } from "./guide-folders";
 import { refuseLeaks } from "./leak-check";
 import { checkOutputFolder, readManifest, writeOutputFolder } from "./output-folder";
 import { publishUserLabs } from "./own-labs";
@@ -73,12 +73,14 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   // A guide folder is published as a season only if there is no other.
   const sources = written.filter((each) => !named.includes(each) || named.length === written.length).map(redact);
   const attached = await attachedGuideFolders(folders, written, registryWith(userLabs));
+  // Of two simulations with one name, a published guide's now comes before a draft's.
+  const attachedLabs = await findUserLabs(await labFoldersWithGuides([...folders, ...attached]));
   const guideSources = [
     ...(named.length === written.length ? [] : named),
-    ...(await readSeasons(attached, userLabs, labFolders, undefined)),
-  ].map(redact);
+    ...(await readSeasons(attached, attachedLabs, labFolders, undefined)),
+  ].map((source) => redactGuide(source, sources, redact));
   const runner = request.runsSimulations ? installation : undefined;
-  const own = await publishUserLabs(userLabs, [...sources, ...guideSources], runner);
+  const own = await publishUserLabs(attachedLabs, [...sources, ...guideSources], { runner, isCancelled });
   const labs = [...own.labs, ...shippedLabs];
   const registry = createLabRegistry(labs);
   const guides = await readSeasons(

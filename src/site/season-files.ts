@@ -28,6 +28,9 @@ interface PublishedFile {
 /** GitHub refuses larger files. */
 const BYTES_MAX = 100_000_000;
 
+const scriptInDrawing =
+  /<(?:\w+:)?(?:script|iframe|embed|object)\b|<[^<>]*\son\w+\s*=|javascript:|href\s*=\s*["'][^"':]*&#/i;
+
 const aboutFile = "about.md";
 
 export const formatSize = (bytes: number): string =>
@@ -88,8 +91,7 @@ export class SeasonFiles {
     const stats = statSync(file);
     if (!stats.isFile()) return "it is not a file.";
     // A page shows a drawing as an image, which runs nothing, but a visitor could also open it by itself.
-    if (isDrawingPath(file) && /<(?:\w+:)?script\b|<[^>]*\son\w+\s*=|["']javascript:/i.test(readFileSync(file, "utf8")))
-      return "it contains a script.";
+    if (isDrawingPath(file) && scriptInDrawing.test(readFileSync(file, "utf8"))) return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
     const papers = season.sessions.flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []));
@@ -102,7 +104,11 @@ export class SeasonFiles {
   }
 
   #copy(parts: readonly string[], file: string): PublishedFile | string {
-    const bytes = withoutMetadata(readFileSync(file));
+    const written = readFileSync(file);
+    // Latin-1 keeps every byte, whatever the drawing's encoding.
+    const bytes = isDrawingPath(file)
+      ? Buffer.from(written.toString("latin1").replaceAll(/<!--[^]*?-->/g, ""), "latin1")
+      : withoutMetadata(written);
     if (bytes === undefined)
       return "it may record where it was taken, which cannot be removed. Save a photo as JPEG or PNG, and link to a video.";
     const path = `${this.#source.path}files/${parts.map(encodeURIComponent).join("/")}`;

@@ -41,7 +41,7 @@ function whyNotShown(words: string, { narration, captions, picture }: Transcript
   );
   if (inNarration === undefined || inCaptions === undefined) return undefined;
   const part = inNarration === words ? "" : ` It lacks “${inNarration}”, or has it too early.`;
-  return `The run does not show “${words}”.${part} It ends: ${narration.slice(-3).join(" ") || "without a step."}`;
+  return `The run does not show “${words}”.${part}`;
 }
 
 const roughly = (value: number): number => Number(value.toPrecision(4));

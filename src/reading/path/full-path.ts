@@ -127,8 +127,8 @@ function scenesInTexts(session: Session, guides: readonly Guides[], readings: re
 
 /** An image stays in its guide's folder, whereas a figure comes from the borrowing session's copy of the paper. */
 function borrowedCue(cue: Cue, source: BorrowedGuide): Cue {
-  if (cue.kind === "image") return { ...cue, guide: guideName(source) };
-  return cue.kind === "paper" && cue.reading === source.listed?.id ? { ...cue, reading: source.reading } : cue;
+  if (cue.kind === "paper" && cue.reading === source.listed?.id) return { ...cue, reading: source.reading };
+  return cue.kind === "image" || cue.kind === "paper" ? { ...cue, guide: guideName(source) } : cue;
 }
 
 /** A session with a date leaves the next paper to its group's schedule, so it borrows no advice. */

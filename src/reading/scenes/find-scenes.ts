@@ -16,7 +16,7 @@ import { cueProblem, parseDestination, ruleProblem } from "../page/destination";
 import { lessonId } from "../path/steps";
 import { Problems } from "../session/problem";
 import type { LabReference, LabRegistry } from "../session/session";
-import type { Prediction, Scene, SceneOptions, Switch } from "./scene";
+import { isStill, type Prediction, type Scene, type SceneOptions, type Switch } from "./scene";
 import { parseCue, parseOptionsIfAny, parsePredictionIds, parseSceneOptions, parseSwitchTitle } from "./scene-syntax";
 
 /** The tokens of one top-level block. */
@@ -91,13 +91,25 @@ export function findScenes(
   });
 }
 
-/** Returns the link of a quotation that holds nothing else, if it leads to something that the stage can show. */
-export function cueLinkOf(block: readonly Token[]): Token | undefined {
+/** Returns the link of a quotation that holds nothing else. */
+function quotedLinkOf(block: readonly Token[]): Token | undefined {
   const [quote, , inline, , end] = block;
   const [link, ...rest] = inline?.children ?? [];
   const isAlone = rest.findIndex(({ type }) => type === "link_close") === rest.length - 1;
   const isQuote = quote?.type === "blockquote_open" && quote.level === 0 && end?.type === "blockquote_close";
-  return isQuote && link?.type === "link_open" && isAlone && parseCue(hrefOf(link)) ? link : undefined;
+  return isQuote && link?.type === "link_open" && isAlone ? link : undefined;
+}
+
+/** Without a description, a link to an image or to a paper's figure is an ordinary link. */
+function lacksDescription(link: Token): boolean {
+  const cue = parseCue(hrefOf(link));
+  return cue !== undefined && isStill(cue) && parseSceneOptions(titleOf(link), () => {}).alt === undefined;
+}
+
+/** Returns the link of a quotation that holds nothing else, if it leads to something that the stage can show. */
+export function cueLinkOf(block: readonly Token[]): Token | undefined {
+  const link = quotedLinkOf(block);
+  return link && parseCue(hrefOf(link)) && !lacksDescription(link) ? link : undefined;
 }
 
 const hrefOf = (link: Token): string => String(link.attrGet("href"));
@@ -109,6 +121,9 @@ function writtenOpenings(blocks: readonly Block[], report: Report): readonly Ope
     const link = cueLinkOf(block);
     const before = blocks[at - 1];
     const cue = link && parseCue(hrefOf(link));
+    const quoted = quotedLinkOf(block);
+    if (quoted && lacksDescription(quoted))
+      report(`To show this picture on the stage, describe it in the link's title: "alt: …".`, lineOf(block));
     if (!cue) return [];
     const { waits, ...options } = parseSceneOptions(titleOf(link), (message) => report(message, lineOf(block)));
     if (waits)

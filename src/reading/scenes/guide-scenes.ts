@@ -15,15 +15,16 @@ export const guideScenesOf = (session: Session): GuideScenes => ({
 /** Returns the id that a scene of a guide's text has on the page. `guide` is set if the text is borrowed. */
 export const sceneIdOnPage = (id: string, guide: string | undefined): string => (guide ? `${guide} ${id}` : id);
 
-/** Returns the scenes for the stage. A session that has none shows its picture, as a scene without a passage. */
-export const stagedScenes = ({
-  scenes,
-  picture,
-  title,
-}: Pick<Path, "scenes" | "picture" | "title">): readonly Scene[] =>
-  scenes.length > 0 || !picture
-    ? scenes
-    : [{ id: "picture", cue: { kind: "run", target: picture }, headline: title, switches: [] }];
+/**
+ * Returns the scenes for the stage. A session that has none shows its picture, as a scene without a passage, and one
+ * that has only titles shows it in their place.
+ */
+export function stagedScenes({ scenes, picture, title }: Pick<Path, "scenes" | "picture" | "title">): readonly Scene[] {
+  if (!picture || scenes.some(({ cue }) => cue.kind !== "title")) return scenes;
+  const cue = { kind: "run", target: picture } as const;
+  if (scenes.length === 0) return [{ id: "picture", cue, headline: title, switches: [] }];
+  return scenes.map((scene) => ({ ...scene, cue, headline: title }));
+}
 
 /**
  * Returns the scene that is nearest to a lesson, given the lesson's anchor: the one that has its id, or else the first

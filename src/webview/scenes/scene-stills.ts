@@ -61,7 +61,7 @@ export class SceneStills implements Stills {
     if (cue.kind === "image") return { url: await this.#imageUrl(scene, cue) };
     if (cue.kind !== "paper") return { absence: "" };
     const absence = `${cue.name} appears here once you have added your copy of the PDF, under “The paper”.`;
-    const figure = await this.#figures.draw({ reading: cue.reading, name: cue.name }, absence);
+    const figure = await this.#figures.draw({ ...cue, session: cue.guide }, absence);
     return typeof figure === "string" ? { absence: figure } : { url: figure.toDataURL() };
   }
 

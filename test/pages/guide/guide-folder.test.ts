@@ -26,7 +26,7 @@ test("a copied guide attaches to the session, with its drawing, its prediction a
   await step("the drawing is at its scene's step", async () => {
     await readScene("log.svg#2", "A sealed segment");
     const url = await stage.getByRole("img", { name: "The segment is sealed." }).getAttribute("src");
-    expect(atob(url!.split(",")[1]!)).toMatch(/data-hidden=""[^>]*>open.*data-step="2"[^>]*>sealed/);
+    expect(atob(url!.split(",")[1]!)).toMatch(/"x-hidden"[^>]*>open.*data-step="2"[^>]*>sealed/);
   });
   await step("a prediction needs no run", async () => {
     await readScene("who-may-write", "Who may write?");

@@ -13,15 +13,20 @@ const read = (path: string): string => readFileSync(join(out, path), "utf8");
 const request = { folders: [join(root, "sessions/club")], out, installation: projectRoot };
 afterAll(() => rmSync(root, { recursive: true }));
 
-write("sessions/club/1.md", sessionOnFerry());
+write(
+  "sessions/club/1.md",
+  sessionOnFerry().replace("readings:", "where: https://calls.example/SECRETROOM\nreadings:"),
+);
+write("sessions/ferry/season.md", "---\nid: ferry\ntitle: Ferry\npublish: [answers]\n---\n");
 write(
   "sessions/club/2.md",
   sessionOnFerry().replace("night\nnumber: 7", "locks\nnumber: 8").replace("title: ferry", "title: Percolator"),
 );
-write("sessions/ferry/guide.md", `${ferryFolderGuide}\n![A trap](trap.svg)\n`);
-write("sessions/ferry/log.svg", ferryDrawing);
+write("sessions/ferry/guide.md", `${ferryFolderGuide}\n![A trap](trap.svg) at https://calls.example/SECRETROOM\n`);
+write("sessions/ferry/log.svg", `<!-- SECRETCOMMENT -->${ferryDrawing}`);
 write("sessions/ferry/trap.svg", ferryDrawing.replace("<text", "<script/><text"));
 write("sessions/draft/guide.md", ferryFolderGuide.replaceAll("Ferry", "SECRETDRAFT"));
+write("sessions/draft/percolator.lab.ts", "export default SECRETCODE;");
 cpSync(join(projectRoot, guideExamplePath), join(root, "sessions/percolator"), { recursive: true });
 const lab = "sessions/percolator/percolator.lab.ts";
 write(lab, readFileSync(join(root, lab), "utf8").replace("lock.start <= ts", "lock.start > ts"));
@@ -39,7 +44,8 @@ it("publishes the borrowed guides, and runs their simulations only when asked", 
   const ferry = read("sessions/club/night.html");
   expect(ferry).toContain('data-url="../../guides/ferry/files/log.svg"');
   expect(ferry).toContain("<strong>Drafted by an assistant");
-  expect(ferry + read("guides/ferry/ferry.html") + read("index.html")).not.toContain("SECRET");
+  expect(ferry + read("guides/ferry/ferry.html") + read("guides/ferry/files/log.svg")).not.toContain("SECRET");
+  expect(site.withheld.join()).toContain("Exercise answers");
   expect(readdirSync(join(out, "guides"))).not.toContain("draft");
 
   const [poster = ""] = /assets\/\w+\/posters\/percolator-\w+\.svg/.exec(read("index.html")) ?? [];

@@ -21,13 +21,21 @@ export class PaperFigures {
   readonly #call: ReaderHost["call"];
   /** Only the paper that was used last stays open, since each needs a worker. */
   #open: OpenPaper | undefined;
+  /** Figures are drawn one at a time, so that no paper is closed while it is in use. */
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(call: ReaderHost["call"]) {
     this.#call = call;
   }
 
   /** Returns the figure, or a message that explains why there is none. That is `withoutPdf` if there is no PDF. */
-  async draw({ reading, session, name }: FigureRequest, withoutPdf: string): Promise<HTMLCanvasElement | string> {
+  draw(request: FigureRequest, withoutPdf: string): Promise<HTMLCanvasElement | string> {
+    const figure = this.#queue.then(() => this.#draw(request, withoutPdf));
+    this.#queue = figure.catch(() => undefined);
+    return figure;
+  }
+
+  async #draw({ reading, session, name }: FigureRequest, withoutPdf: string): Promise<HTMLCanvasElement | string> {
     const { file, version } = await this.#call("paperFile", { reading, session, cached: this.#open?.version });
     if (file?.kind === "none") return withoutPdf;
     if (file?.kind === "problem") return file.sentence;

@@ -8,6 +8,7 @@ import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { borrowGuides } from "../../../../src/reading/path/borrow-guides";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { drawingAt } from "../../../../src/reading/scenes/drawing-steps";
+import { stagedScenes } from "../../../../src/reading/scenes/guide-scenes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { ferryTitle } from "../../../papers/ferry";
@@ -35,10 +36,21 @@ it("asks a prediction in a text without cues, but leaves a to-do list alone", ()
   expect(withText("- [x] Book a room\n- [ ] Order pizza").session.scenes).toEqual([]);
 });
 
+it("a quoted link to a photo leaves a text's implied scenes alone, and a prediction its picture", () => {
+  const { session, problems } = withText("> [Whiteboard](board.jpg)\n\nWatch [a ballot](lab:paxos/one-leader).");
+  expect([problems, session.scenes]).toMatchObject([[], [{ cue: { kind: "run" } }]]);
+  const { scenes } = withText("- [x] Yes.\n  Indeed.\n- [ ] No.\n  Alas.").session;
+  expect(stagedScenes({ scenes, picture: { lab: "paxos" }, title: "" })).toMatchObject([
+    { cue: { kind: "run" }, prediction: {} },
+  ]);
+});
+
 it("warns of a picture without a description, and of a scene's second prediction", () => {
   const question = "Which?\n\n- [x] One\n- [ ] Two\n\n";
-  const { problems } = withText(`> [A log](log.png)\n\n${question}${question}`);
-  expect(problems.map(({ message }) => message).join()).toMatch(/Describe the picture.*only one prediction/);
+  const { problems } = withText(
+    `> [A log](log.png)\n\n> [A log](log.png "alt: Three entries")\n\n${question}${question}`,
+  );
+  expect(problems.map(({ message }) => message).join()).toMatch(/describe it in the link.*only one prediction/);
 });
 
 it.each([
@@ -57,7 +69,7 @@ it.each([
   ["other.svg", ferryDrawing, /no file “other.svg”/],
 ])("proofreads the cue %s", async (link, svg, faults) => {
   writeFileSync(join(folder, "log.svg"), svg);
-  const proof = await stillProof(withText(`> [A log](${link})`).session.scenes[0]!, folder, "none");
+  const proof = await stillProof(withText(`> [A log](${link} "alt: A log")`).session.scenes[0]!, folder, "none");
   expect(proof?.faults.map(({ message }) => message).join()).toMatch(faults);
 });
 

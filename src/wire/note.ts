@@ -59,6 +59,7 @@ export const noteSchema = z.extend(newNote, {
   creator: z.optional(z.string()),
   origin: z.optional(z.string()),
   quoted: z.optional(z.string()),
+  underHeading: z.optional(z.string()),
   coveredBy: z.optional(z.enum(noteCovers)),
   isExposed: z.optional(z.boolean()),
   created: z.string(),

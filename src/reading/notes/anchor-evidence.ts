@@ -117,15 +117,14 @@ export function scoreMatch(
       },
       { found: 0, most: 0 },
     );
-  const before = counted(query.before, ({ text, distance }) =>
-    plain.slice(
-      Math.max(0, start - distance - text.length - maxChunkShift),
-      Math.max(0, start - distance + maxChunkShift),
-    ),
+  // A chunk must lie mostly outside the match, or the same words would count as both the passage and its context.
+  const nearEdge = ({ text, distance }: ContextChunk): number =>
+    Math.max(distance - maxChunkShift, -Math.ceil(text.length / 2));
+  const farEdge = ({ text, distance }: ContextChunk): number => distance + text.length + maxChunkShift;
+  const before = counted(query.before, (chunk) =>
+    plain.slice(Math.max(0, start - farEdge(chunk)), Math.max(0, start - nearEdge(chunk))),
   );
-  const after = counted(query.after, ({ text, distance }) =>
-    plain.slice(Math.max(0, end + distance - maxChunkShift), end + distance + text.length + maxChunkShift),
-  );
+  const after = counted(query.after, (chunk) => plain.slice(Math.max(0, end + nearEdge(chunk)), end + farEdge(chunk)));
   const between = [before, after].every(({ found, most }) => most > 0 && found >= 0.7 * most);
   // "the" must not match inside "therefore".
   const torn =

@@ -23,6 +23,8 @@ export interface NoteAnchor {
   readonly answers?: string | undefined;
   /** The keys of the headings, rules and definitions that were typed into the note's card. Earlier releases lack it. */
   readonly ownBlocks?: readonly string[] | undefined;
+  /** Set if the note was tagged #private when last saved. Git keeps an anchor whole, but may drop a note's last line. */
+  readonly isPrivate?: boolean | undefined;
   readonly created: string;
   readonly modified: string;
 }
@@ -90,6 +92,7 @@ export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined 
   const { ownBlocks } = entry;
   return {
     ...(Array.isArray(ownBlocks) && { ownBlocks: ownBlocks.map(stringOrEmpty) }),
+    ...(entry["private"] === true && { isPrivate: true }),
     ...(answers === "" ? {} : { answers }),
     ...(creator === "" ? {} : { creator }),
     ...(kind === undefined ? {} : { kind }),
@@ -175,6 +178,7 @@ function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
     ...(anchor.creator === undefined ? {} : { creator: { type: "Person", name: anchor.creator } }),
     ...(anchor.answers === undefined ? {} : { answers: anchor.answers }),
     ...(anchor.ownBlocks === undefined ? {} : { ownBlocks: anchor.ownBlocks }),
+    private: anchor.isPrivate || undefined,
     target: { ...oldTarget, source: anchor.target.session, selector: selectors(anchor.target, oldTarget["selector"]) },
     created: anchor.created,
     modified: anchor.modified,

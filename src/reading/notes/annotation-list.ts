@@ -1,5 +1,5 @@
 // Orders and filters the notes on one paper, for the list beside its pages.
-import { matchesWords } from "../../base/text";
+import { lettersAndDigits, matchesWords } from "../../base/text";
 import { type HighlightColour, isSummary, type Note } from "./note";
 
 const pages = new Intl.Collator("en", { numeric: true });
@@ -22,7 +22,7 @@ export const colourOf = ({
   colour ?? (kind === "highlight" || citation?.around || citation?.area ? "yellow" : undefined);
 
 export interface AnnotationFilter {
-  /** Every word must occur in the note's passage, text, kind or author. */
+  /** Every word must occur in the note's passage, text, kind, author or heading. */
   readonly query: string;
   /** If there are any, the note must have one of them. */
   readonly colours: readonly HighlightColour[];
@@ -32,7 +32,10 @@ export interface AnnotationFilter {
 const rankOf = (note: Note): number =>
   isSummary(note) ? 0 : note.citation ? 1 : note.target.quote || note.quoted ? 2 : 3;
 
+/** Notes under one of the reader's headings stay together, after the others. `notes` is in the order of the file. */
 export function listAnnotations<N extends Note>(notes: readonly N[], { query, colours }: AnnotationFilter): N[] {
+  const headings = [...new Set([undefined, ...notes.map(({ underHeading }) => underHeading)])];
+  const groupOf = ({ underHeading }: Note): number => headings.indexOf(underHeading);
   return notes
     .filter((note) => {
       const hasColour = colours.length === 0 || colours.some((colour) => colour === colourOf(note));
@@ -45,8 +48,19 @@ export function listAnnotations<N extends Note>(notes: readonly N[], { query, co
           note.kind,
           note.kind === "todo" ? "to-do" : "",
           note.author,
+          note.underHeading,
         ])
       );
     })
-    .toSorted((one, other) => rankOf(one) - rankOf(other) || byPosition(one, other));
+    .toSorted((one, other) => groupOf(one) - groupOf(other) || rankOf(one) - rankOf(other) || byPosition(one, other));
+}
+
+const emptySection = /<p class="note-heading">(.*?)<\/p>\s*(?=<p class="note-heading">|$)/g;
+
+/** Removes from a summary's HTML the headings that have only notes below them, since the list shows those. */
+export function withoutListHeadings(html: string, notes: readonly Note[]): string {
+  const listed = new Set(notes.flatMap(({ underHeading }) => (underHeading ? lettersAndDigits(underHeading) : [])));
+  return html.replaceAll(emptySection, (heading, text: string) =>
+    listed.has(lettersAndDigits(text.replaceAll(/<[^>]*>|&#?\w+;/g, ""))) ? "" : heading,
+  );
 }

@@ -97,6 +97,8 @@ export interface Note extends NoteContent {
   readonly origin?: string | undefined;
   /** The passage of that session's guide that such a note quotes. Never stored. */
   readonly quoted?: string | undefined;
+  /** The reader's own heading above the note in its file. Found when the file is read, and never stored. */
+  readonly underHeading?: string | undefined;
   /** What makes the note private, apart from a tag of its own. Found when its file is read, and never stored. */
   readonly coveredBy?: (typeof noteCovers)[number] | undefined;
   /** Set on a note that its author has marked as private, but that lies in a folder which others can read. */

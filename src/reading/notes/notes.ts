@@ -45,9 +45,9 @@ import {
 import { joinParagraphs, noteBlocks, type NotesFile, parseNotesFile, serializeNotesFile } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
-import { coversIn, marksForTextBelow } from "./private-notes";
+import { coversIn, marksForTextBelow, notesCutOffFromTag } from "./private-notes";
 import { quotationWords } from "./quotation-text";
-import { readSummary, withSummary } from "./summary";
+import { headingsAboveNotes, readSummary, withSummary } from "./summary";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
 
@@ -110,6 +110,8 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       : [{ line: conflict ?? 0, message: refusal, severity: refusal === gitConflictMessage ? "error" : "warning" }];
   const notes = new Map<string, Note>();
   const covers = coversIn(file, markdown);
+  const cutOff = notesCutOffFromTag(file);
+  const headings = headingsAboveNotes(file);
   for (const block of noteBlocks(file)) {
     if (notes.has(block.id)) {
       const message = `Two notes have the id ^${block.id}. Change one of them, for example by adding a letter.`;
@@ -133,11 +135,13 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     if (citation === undefined && anchor.cited !== undefined && body.startsWith(">"))
       problems.push({ line: block.line, message: missingCitationMessage, severity: "warning" });
     // A tag on the first line or in the attribution joins the body, where it survives a rewrite of those lines. A link
-    // to a section, "(#private-keys)", is no tag.
+    // to a section, "(#private-keys)", is no tag. A tag that has gone from the file is restored, until a card removes it.
     const head = block.heading.replaceAll(/\]\([^)]*\)/g, "") + block.passage + block.cited;
-    const isOnlyHeadPrivate =
-      hasPrivateTag(head) && !hasPrivateTag([typed, body, citation?.quotation, anchor.target.quote?.exact].join());
+    const lacksTag =
+      (hasPrivateTag(head) || anchor.isPrivate === true || cutOff.has(block.id)) &&
+      !hasPrivateTag([typed, body, citation?.quotation, anchor.target.quote?.exact].join());
     const colour = heading.colour ?? anchor.colour;
+    const underHeading = headings.get(block.id);
     const note: Note = {
       id: block.id,
       kind: heading.kind ?? anchor.kind ?? (heading.done === undefined ? "note" : "todo"),
@@ -145,9 +149,10 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
       ...(colour ? { colour } : {}),
       ...(anchor.creator ? { creator: anchor.creator } : {}),
       ...(anchor.answers ? { answers: anchor.answers } : {}),
+      ...(underHeading ? { underHeading } : {}),
       target: retargetIfRemoved(anchor.target, session),
       ...(citation ? { citation } : {}),
-      body: joinParagraphs(typed, body, isOnlyHeadPrivate ? "#private" : ""),
+      body: joinParagraphs(typed, body, lacksTag ? "#private" : ""),
       created: anchor.created,
       modified: anchor.modified,
     };
@@ -257,7 +262,8 @@ export function addNotes(
     const others = notes.filter((note) => note !== summary);
     return "reason" in merged ? undefined : addNotes(merged, session, others);
   }
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  // A new note may come between another and the line that holds its tag.
+  const anchorsFile = parseAnchorsFile(completedAnchors(texts, session));
   if (!anchorsFile || reasonNotToWrite(texts, anchorsFile) !== undefined) return undefined;
   const order = readNotes(texts.markdown, texts.anchors, session).notes.map((note) => ({
     id: note.id,
@@ -281,7 +287,12 @@ export function addNotes(
   });
   const anchors = added.map(({ note, before }) => ({
     id: note.id,
-    anchor: { ...note, cited: citationAnchorOf(note.citation), ownBlocks: blockKeysOf(note.body) },
+    anchor: {
+      ...note,
+      cited: citationAnchorOf(note.citation),
+      ownBlocks: blockKeysOf(note.body),
+      isPrivate: hasPrivateTag(note.body),
+    },
     before,
   }));
   return {
@@ -297,7 +308,7 @@ export interface NoteEdit extends NoteFields {
 }
 
 export function editNote(texts: NoteFileContents, session: Session, requested: NoteEdit): NoteChangeResult {
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  const anchorsFile = parseAnchorsFile(completedAnchors(texts, session));
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
   const before = readNotes(texts.markdown, texts.anchors, session).notes.find(({ id }) => id === requested.id);
@@ -333,6 +344,7 @@ export function editNote(texts: NoteFileContents, session: Session, requested: N
     modified: edit.at,
     cited: citationAnchorOf(after.citation),
     ownBlocks: block?.doubtful === undefined ? blockKeysOf(after.body) : undefined,
+    isPrivate: hasPrivateTag(after.body),
   };
   const anchored = withAnchors(anchorsFile, [{ id: edit.id, anchor }]);
   return changeResult(
@@ -370,8 +382,8 @@ export function deleteNote(
 }
 
 /**
- * Gives an earlier release's anchors their note's extent and selected words, while the Markdown still shows them.
- * Returns the text of the anchors file, unchanged if they lack nothing.
+ * Gives anchors what the Markdown still shows and they lack: an earlier release's extent and selected words, and a tag
+ * that was typed into the file. Returns the text of the anchors file, unchanged if they lack nothing.
  */
 export function completedAnchors(texts: NoteFileContents, session: Session): string {
   const { anchors, ...file } = parseFiles(texts, session);
@@ -379,11 +391,15 @@ export function completedAnchors(texts: NoteFileContents, session: Session): str
   const completed = noteBlocks(file).flatMap(({ id, doubtful }) => {
     const anchor = anchors && anchorOf(anchors, id);
     const note = notes.get(id);
-    if (!anchor || !note || anchor.ownBlocks !== undefined) return [];
+    if (!anchor || !note) return [];
+    const isPrivate = anchor.isPrivate ?? hasPrivateTag(note.body);
+    if (anchor.ownBlocks !== undefined)
+      return isPrivate && !anchor.isPrivate ? { id, anchor: { ...anchor, isPrivate } } : [];
     const exact = note.citation?.quotation ?? "";
     const lacksWords = anchor.cited?.exact === undefined && exact !== "" && !hasPrivateMarks(exact);
     const cited = anchor.cited && lacksWords ? { exact, ...anchor.cited } : anchor.cited;
-    return { id, anchor: { ...anchor, cited, ownBlocks: doubtful === undefined ? blockKeysOf(note.body) : undefined } };
+    const ownBlocks = doubtful === undefined ? blockKeysOf(note.body) : undefined;
+    return { id, anchor: { ...anchor, cited, ownBlocks, isPrivate } };
   });
   return anchors && completed.length > 0 ? serializeAnchorsFile(withAnchors(anchors, completed)) : texts.anchors;
 }

@@ -97,6 +97,23 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   return { notes, summary };
 }
 
+/**
+ * Returns the ids of the notes whose tag Git may have dropped. Git writes the lines that end both sides of a conflict
+ * only once, so the first side's last note loses them, and runs straight into the next label.
+ */
+export function notesCutOffFromTag({ parts }: NotesFile): ReadonlySet<string> {
+  const lastTagged = parts.findLastIndex((part) => part.kind === "note" && hasPrivateTag(part.rest));
+  const cutOff = parts.slice(0, Math.max(0, lastTagged)).flatMap((part, at) => {
+    const isCutOff = part.kind === "note" && runsIntoNextLine(part) && parts[at + 1]?.kind === "note";
+    return isCutOff ? part.id : [];
+  });
+  return new Set(cutOff);
+}
+
+/** Whether a note lacks the blank line that we write after it. The notes in a list or a callout need none. */
+const runsIntoNextLine = (note: NoteBlock): boolean =>
+  !note.nesting && note.rest + note.cited + note.passage !== "" && !/\n[ \t]*\r?\n$/.test(rawTextOf(note));
+
 /** Whether the list item or callout around a label is tagged. */
 const opensPrivately = (opening: string, label: string): boolean => hasPrivateTag(opening + splitLead(label).callout);
 

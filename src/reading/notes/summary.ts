@@ -4,6 +4,7 @@
 import { getOrInsert } from "../../base/maps";
 import { collapseWhitespace, foldedWords } from "../../base/text";
 import { readIntendedBlocks } from "../markdown/block-model";
+import { withoutComments } from "../publishing/comments";
 import { frontMatterIn } from "./front-matter";
 import { trimBlankLines } from "./note-body";
 import { boundariesIn } from "./note-extent";
@@ -52,6 +53,21 @@ export function readSummary(file: NotesFile): { readonly text: string; readonly 
   const blank = /^\s*\n/.exec(stretches[first]?.raw ?? "")?.[0] ?? "";
   const texts = stretches.filter(({ raw }) => raw.trim() !== "").map(({ raw }) => unescapeProse(textOf(raw)));
   return { text: texts.join("\n\n"), line: (above + blank).split("\n").length - 1 };
+}
+
+/** Returns, by note id, the text of the reader's own heading that a note lies under. */
+export function headingsAboveNotes({ parts }: NotesFile): ReadonlyMap<string, string> {
+  const headings = new Map<string, string>();
+  let current = "";
+  for (const part of parts) {
+    if (part.kind === "note") headings.set(part.id, current);
+    else if (part.raw.trimEnd() === annotationsHeading) current = "";
+    else if (/^ {0,3}##/m.test(part.raw)) {
+      const last = readIntendedBlocks(withoutComments(part.raw)).findLast((block) => block.kind === "heading");
+      if (last) current = last.level > 1 && `## ${last.text}` !== annotationsHeading ? last.text : "";
+    }
+  }
+  return headings;
 }
 
 /** Replaces the summary. Stretches whose text is unchanged keep their bytes. `title` is for a file that lacks one. */

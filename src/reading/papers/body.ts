@@ -34,7 +34,7 @@ export const readBody = memoize(({ lines, isCompound }: PaperText): Body => {
   const excluded = new Set([
     ...findStamps(lines),
     ...sections.flatMap(({ heading, start }) =>
-      lines.slice(start, start + (heading.title === heading.line.text ? 1 : 2)),
+      lines.slice(start, start + (heading.line.text.startsWith(heading.title) ? 1 : 2)),
     ),
     ...floats.flatMap(({ captionLines, content }) => [...captionLines, ...content]),
     ...findBibliographies(lines).flatMap(({ entries }) => [...entries.values()].flatMap((entry) => entry.lines)),
@@ -70,7 +70,7 @@ export const readBody = memoize(({ lines, isCompound }: PaperText): Body => {
     indexAt: (paragraph, offset) => indexes.get(lineAt(paragraph, offset)) ?? 0,
     sectionAt: (line) => {
       const section = sections.findLast(({ start }) => start <= line);
-      // Text after the bibliography is an appendix, which the outline lacks.
+      // Text after the bibliography is an appendix, which is no section.
       if (!section || isBibliographyTitle(section.title)) return undefined;
       const { printedNumber: number, title } = section;
       return { label: number ? `§${number}` : title, place: number ? `§${number}` : `§ ${title}` };

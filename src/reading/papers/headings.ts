@@ -7,7 +7,7 @@ import { isScanned } from "./page-layout";
 
 export interface PaperHeading {
   readonly line: PaperLine;
-  /** Includes the second line of a heading that wraps. */
+  /** Includes the second line of a heading that wraps, and omits the paragraph that follows a run-in heading. */
   readonly title: string;
   /** 1 for a section, 2 for a subsection. */
   readonly depth: number;
@@ -80,10 +80,16 @@ export function headingCandidates(lines: readonly PaperLine[]): readonly Candida
         line.font !== body.font &&
         Math.abs(next.height - line.height) < 0.1 &&
         !printedNumber.test(next.text);
-      const title = wraps ? joinLines([line, next]) : line.text;
+      const title = runInTitle(line, body) ?? (wraps ? joinLines([line, next]) : line.text);
       return [{ line, title, score: scoreOf(line, words, page[index - 1], body) }];
     });
   });
+}
+
+/** A run-in heading shares its line with the start of its paragraph, and ends where the body's type begins. */
+function runInTitle({ text, opening }: PaperLine, body: TextStyle): string | undefined {
+  if (opening?.nextFont !== body.font || !/\p{L}{2}/u.test(opening.text)) return undefined;
+  return /^[.:]? \p{Lu}/u.test(text.slice(opening.text.length)) ? opening.text.replace(/[.:]$/, "") : undefined;
 }
 
 const chapterScore = 5;
@@ -199,4 +205,26 @@ export const findHeadings = memoize((lines: readonly PaperLine[]): readonly Pape
   const parts = lines.filter(isUnnumberedPart);
   const listed = new Set(uniqueBy(parts, partOf));
   return lines.flatMap((line) => byLine.get(line) ?? (listed.has(line) ? [plain(line)] : []));
+});
+
+interface Appendix {
+  readonly line: PaperLine;
+  readonly letter: string;
+  readonly title: string;
+}
+
+/** An author's initial in the bibliography scores less. */
+const appendixScoreMin = 1;
+
+/** Returns the appendices that follow the bibliography, for as long as their letters run on from A. */
+export const findAppendices = memoize((lines: readonly PaperLine[]): readonly Appendix[] => {
+  const end = lines.findLastIndex(({ text }) => isBibliographyTitle(text));
+  const following = new Set(end < 0 ? [] : lines.slice(end));
+  const found: Appendix[] = [];
+  for (const { line, title, score } of headingCandidates(lines)) {
+    const [start, letter] = /^(?:Appendix )?([A-Z])[.:]?\s+(?=\p{Lu})/u.exec(title) ?? [];
+    if (!following.has(line) || score < appendixScoreMin || start === undefined || letter === undefined) continue;
+    if (alphabetPosition(letter) === found.length + 1) found.push({ line, letter, title: title.slice(start.length) });
+  }
+  return found;
 });

@@ -13,6 +13,8 @@ export interface PaperLine {
   readonly height: number;
   /** The font of the first piece. */
   readonly font: string;
+  /** Set if the font changes within a numbered line: the text before the change, and the font after it. */
+  readonly opening?: { readonly text: string; readonly nextFont: string };
   /** Indexes of the line's first and last piece on its page. */
   readonly pieces: readonly [first: number, last: number];
   /** Set for a page number, a running header or a footer. */
@@ -30,9 +32,7 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
   const endLine = (end: number): void => {
     const linePieces = pieces.slice(start, end).filter(({ rotated }) => isSideways || rotated !== true);
     const visible = linePieces.filter(({ text }) => text.trim() !== "");
-    const text = attachAccents(normalizeGlyphs(linePieces.map((piece) => piece.text).join("")))
-      .replaceAll(/\s+/g, " ")
-      .trim();
+    const text = textOfPieces(linePieces);
     const [first] = visible;
     if (first && text !== "") {
       // A footnote mark or a symbol from a bitmap font may report any size.
@@ -43,7 +43,14 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
       const height = (worded.length > 0 ? worded : visible).reduce((max, piece) => Math.max(max, piece.height), 0);
       const right = visible.reduce((max, { x, width }) => Math.max(max, x + width), first.x);
       const { font, x: left, y } = first;
-      lines.push({ page, text, height, font, top: y + height, left, right, pieces: [start, end - 1] });
+      // Only a numbered line can be a run-in heading.
+      const next = /^\d/.test(text) ? visible.find((piece) => piece.font !== font) : undefined;
+      const opening = next && {
+        text: textOfPieces(linePieces.slice(0, linePieces.indexOf(next))),
+        nextFont: next.font,
+      };
+      const line = { page, text, height, font, top: y + height, left, right, pieces: [start, end - 1] as const };
+      lines.push(opening ? { ...line, opening } : line);
     }
     start = end;
     previous = undefined;
@@ -56,6 +63,11 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
   endLine(pieces.length);
   return lines;
 }
+
+const textOfPieces = (pieces: readonly TextPiece[]): string =>
+  attachAccents(normalizeGlyphs(pieces.map(({ text }) => text).join("")))
+    .replaceAll(/\s+/g, " ")
+    .trim();
 
 /** pdf.js reports no line break where a drawing ends, so its last label runs into the next line or the caption. */
 function startsLine(previous: TextPiece, { text, x, y, height, rotated }: TextPiece): boolean {

@@ -26,6 +26,8 @@ const noticePatterns = [
   String.raw`Proceedings of the (VLDB Endowment), Vol.{0,60}?\b(${year})\b`,
   String.raw`Proceedings of the \d+ ?(?:st|nd|rd|th) ([A-Z][A-Za-z ]{5,80}?) ?,.{0,50}?\b(${year})\. Copyright`,
 ].map((source) => new RegExp(source));
+/** "ACM Reference Format: A. Author. 2025. Title." */
+const acmReference = new RegExp(String.raw`ACM Reference [Ff]ormat:.{0,400}?\. (${year})\. `);
 const usenixLink = /https:\/\/www\.usenix\.org\/conference\/\S*\/presentation\/[\w-]+/;
 const datePatterns = [
   `(?:©|Copyright) ?(?:c ?©? ?)?(${year})\\b`,
@@ -77,7 +79,11 @@ export function publicationIn(lines: readonly PaperLine[]): Publication {
   const [, journal, journalYear] =
     noticePatterns.map((pattern) => pattern.exec(text)).find(Boolean) ?? first(journalPattern);
   const conferenceYear = shortYear === undefined ? fullYear : `${Number(shortYear) < 50 ? 20 : 19}${shortYear}`;
-  const printedYear = conferenceYear ?? journalYear ?? datePatterns.map((pattern) => first(pattern)[1]).find(Boolean);
+  const printedYear =
+    conferenceYear ??
+    journalYear ??
+    datePatterns.map((pattern) => first(pattern)[1]).find(Boolean) ??
+    acmReference.exec(text)?.[1];
   const venue = conference === undefined ? journal : `${conference} ${conferenceYear ?? ""}`;
   // Templates carry a placeholder DOI: repeated letters, or words in brackets.
   const [, doi] = first(/\bdoi\b.{0,12}?\b(10\.\d{4,9}\/(?![([<]|\S*(?:nnnn|xxxx))\S*[a-z\d])\.?(?: |$)/i);

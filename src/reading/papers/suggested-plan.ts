@@ -52,7 +52,7 @@ export function suggestPlan(lines: readonly PaperLine[]): readonly PlanStep[] {
   const stepFor = (section: Section, depth: ReadingDepth): PlanStep => ({
     depth,
     ...(section.printedNumber !== undefined && { number: section.printedNumber }),
-    title: /\p{Ll}/u.test(section.title) ? section.title : sentenceCase(section.title, lines),
+    title: sentenceCase(section.title, lines),
     minutes: minutesFor(lines, section, depth),
   });
   const divided = sections.flatMap((section) => {
@@ -85,8 +85,9 @@ const spellingsIn = memoize(
     new Set(joinLines(lines.filter(({ text }) => /\p{Ll}/u.test(text))).match(/\p{L}+/gu)),
 );
 
-/** Converts a title set in capitals. A word keeps its capitals if the running text never has it in lower case. */
-function sentenceCase(title: string, lines: readonly PaperLine[]): string {
+/** Converts a title if it is in capitals. A word keeps its capitals if the running text never has it in lower case. */
+export function sentenceCase(title: string, lines: readonly PaperLine[]): string {
+  if (/\p{Ll}/u.test(title)) return title;
   const spellings = spellingsIn(lines);
   const converted = title.replaceAll(/\p{L}+/gu, (word) => {
     const lower = word.toLowerCase();

@@ -7,7 +7,8 @@ import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld
 
 /** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
 export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] {
-  const kept = notes.flatMap((note) => {
+  // A heading is part of the summary, which may be private.
+  const kept = notes.flatMap(({ underHeading: _, ...note }) => {
     if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
     const shown = withoutNoteComments(withoutWithheldContext(note, isWithheld));
     const wasOnlyComment = shown.body === "" && note.body !== "" && !note.citation && !note.target.quote;

@@ -16,6 +16,8 @@ interface Props {
   readonly host: PathHost;
   /** Names the list, so that an editor opens only in the one where it was asked for. */
   readonly list: string;
+  /** Set on the first note under one of the reader's headings. */
+  readonly heading?: string | undefined;
   /** Called when the reader has gone to the note's passage. */
   readonly used?: (() => void) | undefined;
 }
@@ -23,7 +25,7 @@ interface Props {
 /** Returns the passage of the guide that a note quotes. */
 export const guidePassageOf = ({ target, quoted }: Note): string | undefined => target.quote?.exact ?? quoted;
 
-export function ListedNote({ note, paper, host, list, used }: Props): JSX.Element {
+export function ListedNote({ note, paper, host, list, heading, used }: Props): JSX.Element {
   const { service, view } = paper.notes;
   const root = useRef<HTMLLIElement>(null);
   const editor = service.state.editors.find((each) => each.draft.id === note.id && each.list === list);
@@ -33,6 +35,7 @@ export function ListedNote({ note, paper, host, list, used }: Props): JSX.Elemen
     wantsFocus.current = false;
   }, [editor === undefined]);
   useLayoutEffect(() => () => service.leaveList(list, note.id), []);
+  const title = heading && <h3>{heading}</h3>;
   if (editor) {
     const finish = ({ key }: NoteDraft): void => {
       wantsFocus.current = true;
@@ -40,6 +43,7 @@ export function ListedNote({ note, paper, host, list, used }: Props): JSX.Elemen
     };
     return (
       <li ref={root}>
+        {title}
         <NoteEditor {...editor} note={note} papers={[]} actions={{ ...view.editorActions, finish }} />
       </li>
     );
@@ -69,9 +73,11 @@ export function ListedNote({ note, paper, host, list, used }: Props): JSX.Elemen
   const { lost, moved } = view.positionOf(note.id) ?? {};
   return (
     <li ref={root}>
+      {title}
       <NoteCard
         {...{ note, location, lost, moved }}
         place={citation ? `p. ${citation.page}` : exact && "in the guide"}
+        isQuotedInFull
         papers={[]}
         actions={{ ...view.cardActions, edit, remove, showPassage: show, adjust: undefined }}
       >

@@ -54,9 +54,7 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
   }, [state.listed]);
   return (
     <div class="note-list" ref={root}>
-      {isOnPath && (
-        <PaperSummary paper={paper} note={summary} inFile={all.find(({ author }) => author === undefined)?.id} />
-      )}
+      {isOnPath && <PaperSummary paper={paper} note={summary} notes={all} />}
       {isOnPath && <AboutNotes paper={paper} />}
       {state.importable.length > 0 && (
         <p class="path-meta">
@@ -84,8 +82,13 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
           `${isInSummary ? "In your summary, and in " : ""}${matching.length} of ${formatCount(notes.length, "note")}`}
       </p>
       <ol class="listed-notes">
-        {shown.map((note) => (
-          <ListedNote key={note.id} {...{ note, paper, host, used }} list="all" />
+        {shown.map((note, at) => (
+          <ListedNote
+            key={note.id}
+            {...{ note, paper, host, used }}
+            list="all"
+            heading={note.underHeading === shown[at - 1]?.underHeading ? undefined : note.underHeading}
+          />
         ))}
       </ol>
       {shown.length < matching.length && (

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { errorMessage } from "../../../base/errors";
+import { withoutListHeadings } from "../../../reading/notes/annotation-list";
 import { summaryStep } from "../../../reading/notes/note";
 import type { Note } from "../../../wire/note";
 import { NoteBody } from "../../notes/note-body";
@@ -17,11 +18,11 @@ interface Props {
   readonly paper: PaperController;
   /** Undefined until there is a summary. */
   readonly note: Note | undefined;
-  /** The id of a note in the reader's file, if they have one. */
-  readonly inFile: string | undefined;
+  /** All the notes on the paper, the summary included. */
+  readonly notes: readonly Note[];
 }
 
-export function PaperSummary({ paper, note, inFile }: Props): JSX.Element {
+export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
   const { service, drafts, view } = paper.notes;
   useStore(drafts);
   const summary = useMemo(
@@ -69,6 +70,7 @@ export function PaperSummary({ paper, note, inFile }: Props): JSX.Element {
     if (summary.text !== "") event.stopPropagation();
     done();
   };
+  const inFile = notes.find(({ author }) => author === undefined)?.id;
   const { openFile } = view.cardActions;
   return (
     <section ref={root} class="paper-summary" aria-label="Summary" data-note={note?.id} onKeyDown={onKeyDown}>
@@ -105,7 +107,7 @@ export function PaperSummary({ paper, note, inFile }: Props): JSX.Element {
         />
       ) : (
         <div onDblClick={edit}>
-          <NoteBody html={note.html ?? ""} />
+          <NoteBody html={withoutListHeadings(note.html ?? "", notes)} />
         </div>
       )}
       {error !== undefined && (

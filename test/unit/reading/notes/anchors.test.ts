@@ -13,7 +13,6 @@ const find = (where: string, ...rest: [Parameters<typeof findQuote>[1], Paramete
   findQuote(searchableText(where), ...rest);
 const pageLength = 6500;
 const pages = summer.sessions
-  .filter(({ session }) => !session.closing)
   .map(({ session, problems }) => pageWords(renderPage(summer.season, session, problems, known)).text)
   .flatMap((page) => [page.slice(0, pageLength), page.slice(pageLength, 2 * pageLength)]);
 
@@ -99,6 +98,12 @@ describe("findQuote", () => {
     const next = "Ballot 27 must propose β. Δ voted for α in ballot 2, but Γ voted for β in";
     const suffix = ` 14 must propose α, because Δ voted for α in ballot 2.\n${next}`;
     expect(find(prefix + next, { exact: "Ballot", prefix, suffix, start: prefix.length }).kind).toBe("lost");
+  });
+
+  it("does not mistake the words that follow a deleted passage for its remains", () => {
+    const [prefix, suffix] = ["left to guess what is true.\n\nThe ", " by section\n§1 Introduction\n\nThis"];
+    const quote = { exact: "paper, section", prefix, suffix, start: prefix.length };
+    expect(find(`${prefix}nearlytion${suffix}`, quote).kind).toBe("lost");
   });
 
   it("finds a passage that differs only in whitespace, as between versions of a PDF reader", () => {

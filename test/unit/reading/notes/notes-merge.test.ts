@@ -16,6 +16,7 @@ import {
   type NoteFileContents,
   readNotes,
 } from "../../../../src/reading/notes/notes";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parse, sessionText } from "../session/session-text";
 
 const { session } = parse(sessionText());
@@ -195,6 +196,33 @@ describe("notes in a shared repository", () => {
       }
     },
   );
+
+  describe("when both sides of a conflict are kept, and Git has written their closing #private once", () => {
+    const keptBoth = (side: (id: string, start: number) => NoteFileContents): NoteFileContents => {
+      const { markdown, anchors } = merge({ n: base }, { n: side("n-m", 30) }, { n: side("n-t", 31) }).of("n");
+      expect(markdown.match(/#private/g)).toHaveLength(1);
+      return { markdown: markdown.replaceAll(/^(?:<{7}|={7}|>{7}).*\n/gm, ""), anchors };
+    };
+    const published = ({ markdown, anchors }: NoteFileContents): readonly string[] =>
+      publicNotes(readNotes(markdown, anchors, session).notes).map(({ id }) => id);
+
+    it("keeps a note private that was tagged in its card, however the file is tidied, until a card untags it", () => {
+      const merged = keptBoth((id, start) => add(base, id, start, `Of ${id}.\n\n#private`));
+      const tidied = { ...merged, markdown: merged.markdown.replace("Of n-m.\n", "$&\n") };
+      expect(published(tidied)).toEqual(["n-a", "n-b", "n-c"]);
+      expect(published(edit(tidied, "n-m", "Of n-m."))).toContain("n-m");
+    });
+
+    it("keeps a note private that was tagged in the file, even after the other is deleted", () => {
+      const merged = keptBoth((id, start) => {
+        const added = add(base, id, start, `Of ${id}.`);
+        return { ...added, markdown: added.markdown.replace(`Of ${id}.`, "$&\n\n#private") };
+      });
+      for (const each of [merged, texts(deleteNote(merged, session, "n-t")), add(merged, "n-x", 30, "#private")])
+        expect(published(each)).toEqual(["n-a", "n-b", "n-c"]);
+      expect(published(edit(merged, "n-m", "Of n-m."))).toContain("n-m");
+    });
+  });
 
   it("ignores conflict markers inside a code block", () => {
     const shown = edit(base, "n-b", "```\n<<<<<<< HEAD\na\n=======\nb\n>>>>>>> theirs\n```");

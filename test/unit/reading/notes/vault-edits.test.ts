@@ -1,6 +1,7 @@
 // A notes file as a vault's editor and its owner leave it: where a note ends, and what an edit does to its mark.
 import { describe, expect, it } from "vitest";
 import { renderNote } from "../../../../src/reading/markdown/note-markdown";
+import { listAnnotations, withoutListHeadings } from "../../../../src/reading/notes/annotation-list";
 import { parseAnchorsFile } from "../../../../src/reading/notes/anchors-file";
 import { fileIdIn, originalName } from "../../../../src/reading/notes/file-identity";
 import { changesFromCopy, unmergedLines } from "../../../../src/reading/notes/merge-copy";
@@ -140,6 +141,22 @@ describe("the end of a note", () => {
     const after = changeSummary(file, session, { kind: "edit", id: "", fields: { body: `${body} More.` } }, at);
     expect("markdown" in after && after.markdown).toBe(`${file.markdown.trimEnd()} More.\n`);
   });
+});
+
+it("the reader's headings group the list of notes instead of standing empty in the summary, and are not published", () => {
+  const notes = read(
+    byHand(three, (markdown) =>
+      markdown
+        .replace("## Annotations", "## Mine\n\nText.\n\n$&")
+        .replace("**Note**", "## Limits %%of Bo%%\n\n$&")
+        .replace("**Highlight**", "## Annotations\n\n$&"),
+    ),
+  );
+  const listed = listAnnotations(notes, { query: "", colours: [] });
+  expect(listed.map(({ id, underHeading }) => underHeading ?? id)).toEqual([first, third, "Limits"]);
+  expect(JSON.stringify(publicNotes(notes))).not.toContain("Limits");
+  const html = renderNote("## Empty\n\n## Limits", {} as never);
+  expect(withoutListHeadings(html, notes).match(/Empty|Limits/g)).toEqual(["Empty"]);
 });
 
 describe("a nested note", () => {

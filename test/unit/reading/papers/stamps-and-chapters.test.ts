@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
+import { outlineRows } from "../../../../src/reading/papers/outline-rows";
 import { buildPaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
+import { publicationIn } from "../../../../src/reading/papers/publication";
 import { suggestPlan } from "../../../../src/reading/papers/suggested-plan";
 import { piece, prose, rows } from "../../../papers/pieces";
 
@@ -47,4 +49,32 @@ it("a chapter may start with its number on a line of its own", () => {
     "2 History, Trends and Performance",
     "3 Internals",
   ]);
+});
+
+it("the outline ends a run-in heading at its paragraph, lists lettered appendices, and has no titles in capitals", () => {
+  const bold = (text: string, y: number, endsLine = true) => ({ ...piece(text, 54, y, 10, endsLine), font: "bold" });
+  const section = (title: string) => [bold(title, 720), ...prose(700)];
+  const { lines } = buildPaperText([
+    section("1 Introduction"),
+    section("2 THE KEEPER"),
+    [bold("2.1 Lamps", 712, false), piece(" Lamps are lit at dusk, and the", 100, 712), ...prose(700)],
+    section("3 Conclusion"),
+    [bold("References", 720), ...rows(700, ["A. Keeper and B. Wick. Lamps of the north.", "B. Wick. Oil."])],
+    section("A Proofs"),
+    section("B Tide Tables"),
+  ]);
+  expect(outlineRows([], [], lines).map(({ number = "", title }) => `${number} ${title}`.trim())).toEqual([
+    "1 Introduction",
+    "2 The keeper",
+    "2.1 Lamps",
+    "3 Conclusion",
+    "References",
+    "A Proofs",
+    "B Tide Tables",
+  ]);
+});
+
+it("a paper's year may come from its ACM reference alone", () => {
+  const { lines } = buildPaperText([rows(700, ["ACM Reference Format:", "Paper 408. 2025. Lamps of the North."])]);
+  expect(publicationIn(lines).year).toBe(2025);
 });

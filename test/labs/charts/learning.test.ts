@@ -93,7 +93,7 @@ describe("the network", () => {
   const regions = ["Paris", "Paris", "Tokyo", "Tokyo"].map(regionIndex);
   const fault = { between: { regions: [regionIndex("Paris")], replica: 1 }, delay: 500 };
   const delaysAt = (now: number) => {
-    const network = new Network(regions, [{ from: 10, faults: [fault] }, { from: 20 }]);
+    const network = new Network(regions, [{ from: 10, faults: [fault] }, { from: 20 }], 125);
     network.advanceTo(now);
     return regions.map((_, caller) => regions.map((__, peer) => network.link(caller, peer).delay / 500).join(""));
   };

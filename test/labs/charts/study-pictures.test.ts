@@ -9,7 +9,6 @@ import type { StudySettings } from "../../../src/lab-kit/charts/study";
 import { openingSeed, pictureDrawing } from "../../../src/lab-kit/charts/study-drawing";
 import { allFindings, groupFindings, withoutParts } from "../../../src/lab-kit/charts/study-parts";
 import { computePicture, framesOf } from "../../../src/lab-kit/charts/study-picture";
-import { rewardPicture } from "../../../src/labs/charts/bandits/reward-picture";
 import { describeLab } from "../../../src/labs/describe-lab";
 import { studies } from "../../../src/labs/index";
 import type { Drawing } from "../../../src/views/chart/drawing";
@@ -68,8 +67,7 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
     );
     const fields = picture.field ? 1 : 0;
     const { below } = arrangeControls(openStudy(study, { scenario: finding.id }), fields);
-    // The three weights of a reward are the subject of their picture.
-    expect(own.length + fields + below.length).toBeLessThanOrEqual(picture === rewardPicture ? 3 : 2);
+    expect(own.length + fields + below.length).toBeLessThanOrEqual(2);
   });
 
   if (picture.next)

@@ -12,7 +12,7 @@ import type { Conditions, LinkFault } from "./conditions";
 import { type Contender, contenders, frozenWeights, learnerWith, type RewardWeights } from "./contenders";
 import { regionIndex } from "./settings";
 import { type SurpriseId, surprises } from "./surprises";
-import { CHANGE_MS, END_MS, runTrial, type Trial } from "./trial";
+import { CHANGE_MS, END_MS, runTrial, trafficUntil, type Trial } from "./trial";
 
 export const contenderNames = {
   random: "Random peers",
@@ -145,7 +145,12 @@ export function changesIn({ slow, writers, period, surprise }: World, seed: numb
 
 export const worldOf = ({ slow, writers, period, surprise }: World): World => ({ slow, writers, period, surprise });
 
-function ruleOf({ contender, speed, news, money }: BenchSettings): Contender | undefined {
+function ruleOf({
+  contender,
+  speed,
+  news,
+  money,
+}: RewardWeights & Pick<BenchSettings, "contender">): Contender | undefined {
   if (contender === "random") return undefined;
   return contender === "learner" ? learnerWith({ speed, news, money }) : contenders[contender];
 }
@@ -157,3 +162,9 @@ const cachedTrial = memoizeRecent(
 
 export const trialOf = (settings: BenchSettings, seed: number): Trial =>
   cachedTrial(ruleOf(settings), worldOf(settings), seed);
+
+/** Returns a frozen contender's calls up to a surprise's peak. */
+export const trafficToPeak = memoizeRecent((surprise: SurpriseId, contender: ContenderId, seed: number) => {
+  const { phases, peak } = surprises[surprise];
+  return trafficUntil(ruleOf({ ...frozenWeights, contender }), phases, seed, peak);
+}, 25);

@@ -53,6 +53,8 @@ const healthy: LinkState = { factor: 1, delay: 0, hangs: 0, refusals: 0, isMute:
 export class Network {
   private readonly links: LinkState[];
   private readonly normalRoundTrips: Float64Array;
+  /** Each replica's pause between calls, in milliseconds. */
+  readonly pauses: Float64Array;
   private applied = 0;
   private nextChange: number;
 
@@ -60,7 +62,9 @@ export class Network {
   constructor(
     private readonly regions: readonly number[],
     private readonly changes: readonly Conditions[],
+    private readonly normalPause: number,
   ) {
+    this.pauses = new Float64Array(regions.length).fill(normalPause);
     this.normalRoundTrips = Float64Array.from(
       regions.flatMap((from) => regions.map((to) => roundTripsMs[from]?.[to] ?? 0)),
     );
@@ -69,11 +73,15 @@ export class Network {
   }
 
   advanceTo(now: number): void {
-    while (this.nextChange <= now) {
-      for (let link = 0; link < this.links.length; link++) this.links[link] = healthy;
-      for (const fault of this.changes[this.applied++]?.faults ?? []) this.inject(fault);
-      this.nextChange = this.changes[this.applied]?.from ?? Infinity;
-    }
+    while (this.nextChange <= now) this.applyNextChange();
+  }
+
+  private applyNextChange(): void {
+    const { faults = [], pause } = this.changes[this.applied++] ?? {};
+    this.links.fill(healthy);
+    for (const fault of faults) this.inject(fault);
+    this.pauses.set(this.regions.map((region) => (pause?.regions.includes(region) ? pause.ms : this.normalPause)));
+    this.nextChange = this.changes[this.applied]?.from ?? Infinity;
   }
 
   link(caller: number, peer: number): LinkState {
@@ -83,12 +91,6 @@ export class Network {
   roundTrip(caller: number, peer: number): number {
     const { factor, delay } = this.link(caller, peer);
     return (this.normalRoundTrips[caller * this.regions.length + peer] ?? 0) * factor + delay;
-  }
-
-  /** Returns a replica's pause between calls, or undefined if it is the normal one. */
-  pauseOf(replica: number): number | undefined {
-    const pause = this.applied === 0 ? undefined : this.changes[this.applied - 1]?.pause;
-    return pause?.regions.includes(this.regions[replica] ?? 0) ? pause.ms : undefined;
   }
 
   private replicasAt({ regions, replica }: Site): readonly number[] {

@@ -1,5 +1,5 @@
 // Records who calls whom in a run of the experiment, and follows one typical write through it.
-import { memoizeRun, sum } from "../chart-kit";
+import { cloudRegions, memoizeRun, sum } from "../chart-kit";
 import { computeMetrics, type RunMetrics } from "./measures";
 import { type Settings, toExperiment } from "./settings";
 import { BanditSimulation, windowMs } from "./simulation";
@@ -44,7 +44,7 @@ export const hasArrived = ({ seconds }: Arrival, now: number): boolean => second
 
 /** Adds up square tables of calls, whose rows and columns are in the given regions. */
 export function linksOf(tables: readonly Uint32Array[], regions: readonly number[]): readonly Link[] {
-  const calls = new Map<string, Link>();
+  const calls = new Map<number, Link>();
   const total = sum(tables.map((table) => sum([...table])));
   for (const table of tables) {
     table.forEach((count, cell) => {
@@ -53,7 +53,7 @@ export function linksOf(tables: readonly Uint32Array[], regions: readonly number
       const peer = regions[cell % regions.length] ?? 0;
       const from = Math.min(caller, peer);
       const to = Math.max(caller, peer);
-      const key = `${from} ${to}`;
+      const key = from * cloudRegions.length + to;
       calls.set(key, { from, to, share: (calls.get(key)?.share ?? 0) + count / total });
     });
   }

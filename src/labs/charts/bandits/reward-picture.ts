@@ -1,4 +1,4 @@
-// The reader sets the weights of the learner's reward, and sees its calls and three meters against the fixed rule.
+// The reader sets two weights of the learner's reward, and sees its calls and three meters against the fixed rule.
 import * as kit from "../chart-kit";
 import { type BenchSettings, changesIn, contenderHues, trialOf, TYPICAL_SEED, weightRanges } from "./bench";
 import { benchLayout, benchMap, callsBetween, conditionsAt, regionTargets, toolHints } from "./bench-map";
@@ -46,7 +46,13 @@ const readingsOf = ({ lag, bill, worstLag, worstRegion }: Trial): Readings => ({
 const excessOf = ({ id }: Meter, learner: Readings, fixed: Readings): number =>
   Math.round(100 * (learner[id] / fixed[id] - 1));
 
-function weightSlider(box: kit.Box, term: (typeof terms)[number], value: number, size: number): kit.Marks {
+function weightRow(
+  box: kit.Box,
+  term: (typeof terms)[number],
+  value: number,
+  isHeld: boolean,
+  size: number,
+): kit.Marks {
   const { id, title, wordings } = term;
   const { max, step } = weightRanges[id];
   const xOf = kit.linearScale(0, max, box.x + 10, box.x + box.width - 40);
@@ -65,10 +71,12 @@ function weightSlider(box: kit.Box, term: (typeof terms)[number], value: number,
       colour: "muted",
     }),
     kit.text({ x: box.x + box.width - 26, y: track }, String(value), { size, bold: true }),
-    kit.slider(
-      { x: box.x, y: track - 13, width: box.width - 28, height: 28 },
-      { label: `${title}: ${wordings[0]}`, parameter: id, stops, value, track },
-    ),
+    isHeld
+      ? kit.text({ x: box.x + box.width - 34, y: track }, "held at", { size, colour: "muted", align: "end" })
+      : kit.slider(
+          { x: box.x, y: track - 13, width: box.width - 28, height: 28 },
+          { label: `${title}: ${wordings[0]}`, parameter: id, stops, value, track },
+        ),
   ];
 }
 
@@ -106,7 +114,7 @@ function meterMarks(box: kit.Box, meter: Meter, { learner, fixed }: RewardBench,
   ];
 }
 
-function draw(bench: RewardBench, view: kit.ChartView): kit.Marks {
+function draw(bench: RewardBench, view: kit.ChartView, held: keyof RewardWeights): kit.Marks {
   const { weights, writers, conditions, calls } = bench;
   const { map, panel } = benchLayout(view, 156);
   const size = labelSize(view);
@@ -116,7 +124,7 @@ function draw(bench: RewardBench, view: kit.ChartView): kit.Marks {
   return [
     benchMap(map, { contender: "learner", calls, conditions }, view.progress, toolHints.writers),
     regionTargets(map, { parameter: "writers", undo: "everywhere" }, writers, view.pointed),
-    terms.map((term, row) => weightSlider(cell(0, row), term, weights[term.id], size)),
+    terms.map((term, row) => weightRow(cell(0, row), term, weights[term.id], term.id === held, size)),
     meters.map((meter, row) => meterMarks(cell(panel.width - width, row), meter, bench, size)),
   ];
 }
@@ -135,34 +143,38 @@ function describeMeter(meter: Meter, { learner, fixed }: RewardBench): string {
   return `${meter.title(learner)} ${meter.format(learner[meter.id])}${against}.`;
 }
 
-export const rewardPicture = kit.definePicture<BenchSettings, RewardBench>({
-  seed: TYPICAL_SEED,
-  isFluid: true,
-  motion: { opening: 3000 },
-  compute: (settings, seed) => {
-    const { speed, news, money, writers } = settings;
-    const trial = trialOf({ ...settings, contender: "learner" }, seed);
-    return {
-      weights: { speed, news, money },
-      writers,
-      conditions: conditionsAt(changesIn(settings, seed), END_MS),
-      calls: callsBetween(trial.traffic, END_MS - TRAIL_MS, END_MS),
-      learner: readingsOf(trial),
-    };
-  },
-  *refine(first, settings, seed) {
-    yield { data: { ...first, fixed: readingsOf(trialOf({ ...settings, contender: "fixed" }, seed)) }, share: 1 };
-  },
-  draw,
-  headline,
-  describe: (bench) =>
-    `A world map shows whom the learner calls. ${meters.map((meter) => describeMeter(meter, bench)).join(" ")}`,
-  table: ({ learner, fixed }) => ({
-    columns: ["Meter", "Learner", "Fixed rule"],
-    rows: meters.map((meter) => [
-      meter.title(learner),
-      meter.format(learner[meter.id]),
-      fixed ? meter.format(fixed[meter.id]) : "",
-    ]),
-  }),
-});
+const describe = (bench: RewardBench): string =>
+  `A world map shows whom the learner calls. ${meters.map((meter) => describeMeter(meter, bench)).join(" ")}`;
+
+/** Scaling a reward changes no ranking, so one weight is `held` and the other two have sliders. */
+export const rewardPicture = (held: keyof RewardWeights) =>
+  kit.definePicture<BenchSettings, RewardBench>({
+    seed: TYPICAL_SEED,
+    isFluid: true,
+    motion: { opening: 3000 },
+    compute: (settings, seed) => {
+      const { speed, news, money, writers } = settings;
+      const trial = trialOf({ ...settings, contender: "learner" }, seed);
+      return {
+        weights: { speed, news, money },
+        writers,
+        conditions: conditionsAt(changesIn(settings, seed), END_MS),
+        calls: callsBetween(trial.traffic, END_MS - TRAIL_MS, END_MS),
+        learner: readingsOf(trial),
+      };
+    },
+    *refine(first, settings, seed) {
+      yield { data: { ...first, fixed: readingsOf(trialOf({ ...settings, contender: "fixed" }, seed)) }, share: 1 };
+    },
+    draw: (bench, view) => draw(bench, view, held),
+    headline,
+    describe,
+    table: ({ learner, fixed }) => ({
+      columns: ["Meter", "Learner", "Fixed rule"],
+      rows: meters.map((meter) => [
+        meter.title(learner),
+        meter.format(learner[meter.id]),
+        fixed ? meter.format(fixed[meter.id]) : "",
+      ]),
+    }),
+  });

@@ -2,15 +2,13 @@
 import * as kit from "../chart-kit";
 import {
   type BenchSettings,
-  calmWorld,
   type ContenderId,
   contenderHues,
   contenderNames,
-  trialOf,
+  trafficToPeak,
   TYPICAL_SEED,
 } from "./bench";
 import { benchLayout, benchMap, callsBetween, conditionsAt } from "./bench-map";
-import { frozenWeights } from "./contenders";
 import type { Link } from "./race";
 import { labelSize } from "./region-map";
 import { formatLag } from "./scoreboard";
@@ -120,7 +118,7 @@ export const surprisePicture = ({ isSealed }: { readonly isSealed: boolean }) =>
     motion: { opening: 3000, change: 3000 },
     compute: ({ surprise: chosen, contender: shown }, seed) => {
       const surprise = chosen === "none" ? "cable" : chosen;
-      const { traffic } = trialOf({ ...calmWorld, ...frozenWeights, surprise, contender: shown }, seed);
+      const traffic = trafficToPeak(surprise, shown, seed);
       const { peak } = surprises[surprise];
       return { surprise, shown, calls: callsBetween(traffic, peak - TRAIL_MS, peak) };
     },

@@ -14,7 +14,8 @@ export class TournamentTree {
     this.due = new Float64Array(this.places).fill(Infinity);
     this.due.set(due);
     this.winners = Int32Array.from({ length: 2 * this.places }, (_, index) => Math.max(0, index - this.places));
-    for (let match = this.places - 1; match > 0; match--) this.play(match);
+    // Every match is replayed for the last time after all those below it.
+    this.due.forEach((time, one) => this.set(one, time));
   }
 
   get first(): number {
@@ -25,14 +26,17 @@ export class TournamentTree {
     return this.due[one] ?? Infinity;
   }
 
-  set(one: number, due: number): void {
-    this.due[one] = due;
-    for (let match = (one + this.places) >> 1; match > 0; match >>= 1) this.play(match);
-  }
-
-  private play(match: number): void {
-    const left = this.winners[2 * match] ?? 0;
-    const right = this.winners[2 * match + 1] ?? 0;
-    this.winners[match] = (this.due[right] ?? Infinity) < (this.due[left] ?? Infinity) ? right : left;
+  /** A tie goes to the lower index. Results are unpredictable, so the winner is selected by a mask, not a branch. */
+  set(one: number, time: number): void {
+    const { due, winners } = this;
+    due[one] = time;
+    let winner = one;
+    for (let node = one + this.places; node > 1; node >>= 1) {
+      const rival = winners[node ^ 1] as number;
+      const own = due[winner] as number;
+      const other = due[rival] as number;
+      winner ^= (winner ^ rival) & -(+(other < own) | (+(other === own) & node));
+      winners[node >> 1] = winner;
+    }
   }
 }

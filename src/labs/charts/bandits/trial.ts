@@ -32,7 +32,7 @@ export interface Trial {
 
 const order = hostRegions.map(regionIndex);
 
-const experimentOf = (contender: Contender | undefined, changes: readonly Conditions[]): Experiment => ({
+const experimentOf = (contender: Contender | undefined, changes: readonly Conditions[], endMs: number): Experiment => ({
   contender,
   strategy: "uniform",
   order,
@@ -47,7 +47,7 @@ const experimentOf = (contender: Contender | undefined, changes: readonly Condit
   incident: "none",
   where: 0,
   isStaggered: true,
-  phases: { idle: 0, learning: 0, watched: END_MS + GRACE_MS },
+  phases: { idle: 0, learning: 0, watched: endMs },
 });
 
 /** Calls `record` with each write's delay at each replica. A later version of the same key also delivers a write. */
@@ -91,9 +91,20 @@ function billOf({ tally }: BanditSimulation): number {
   return (1000 * sum(crossings)) / (END_MS - CHANGE_MS);
 }
 
+const trafficOf = ({ tally }: BanditSimulation, endMs: number): Trial["traffic"] =>
+  tally.windows.slice(0, endMs / windowMs).map((calls) => linksOf([calls], order));
+
+/** Returns the start of a trial's traffic, without running the rest of it. */
+export const trafficUntil = (
+  contender: Contender | undefined,
+  changes: readonly Conditions[],
+  seed: number,
+  endMs: number,
+): Trial["traffic"] => trafficOf(new BanditSimulation(experimentOf(contender, changes, endMs), seed).run(), endMs);
+
 /** Without a contender, replicas call random peers. */
 export function runTrial(contender: Contender | undefined, changes: readonly Conditions[], seed: number): Trial {
-  const run = new BanditSimulation(experimentOf(contender, changes), seed).run();
+  const run = new BanditSimulation(experimentOf(contender, changes, END_MS + GRACE_MS), seed).run();
   const byRegion = cloudRegions.map(() => new Mean());
   const byTime = Array.from({ length: END_MS / SAMPLE_MS }, () => new Mean());
   forEachDelay(run, (writtenAt, region, seconds) => {
@@ -108,6 +119,6 @@ export function runTrial(contender: Contender | undefined, changes: readonly Con
     worstRegion: lags.indexOf(worstLag),
     bill: billOf(run),
     history: byTime.map(({ value }) => value),
-    traffic: run.tally.windows.slice(0, END_MS / windowMs).map((calls) => linksOf([calls], order)),
+    traffic: trafficOf(run, END_MS),
   };
 }

@@ -4,7 +4,7 @@ import { mergeMissingAnchors, parseAnchorsFile, serializeAnchorsFile } from "../
 import { fileIdIn, formatFileId } from "../../reading/notes/file-identity";
 import { withFileId, withPropertiesOfCopy } from "../../reading/notes/front-matter";
 import { changesFromCopy, unmergedLines } from "../../reading/notes/merge-copy";
-import type { Note } from "../../reading/notes/note";
+import { isSummary, type Note } from "../../reading/notes/note";
 import type { NoteChange } from "../../reading/notes/note-change";
 import { readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
@@ -28,6 +28,8 @@ interface Merged {
   readonly kept: vscode.Uri;
   /** The copy's lines that hold words which could not be merged. */
   readonly unmerged: readonly string[];
+  /** How many notes have gained text from the copy. */
+  readonly combinedCount: number;
 }
 
 /** The hidden folder, in a notes folder, that keeps the copies that have been merged. */
@@ -43,8 +45,8 @@ export class FileRepairs {
     this.#files = files;
   }
 
-  /** Makes a file the one that is missing. It is moved back if it lies where it would not be found. */
-  async adopt({ files, folder }: MissingFile, chosen: vscode.Uri): Promise<void> {
+  /** Makes a file the one that is missing. `file` is where it is to be. */
+  async adopt({ files, folder }: MissingFile, chosen: vscode.Uri, file: vscode.Uri): Promise<void> {
     const content = await this.#disk.read(chosen);
     const id = formatFileId(files.id);
     if (formatFileId(fileIdIn(content) ?? files.id) !== id)
@@ -53,7 +55,6 @@ export class FileRepairs {
       );
     if (folder.kind !== "personal" && isPrivateFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
-    const file = this.#store.isSearched(folder, chosen) ? chosen : files.markdown;
     if (file !== chosen) {
       await passGate(file, { content });
       await vscode.workspace.fs.rename(chosen, file, { overwrite: (await this.#disk.read(file)) === "" });
@@ -83,7 +84,13 @@ export class FileRepairs {
     const copies = [summaryIn(texts, session, "") ?? [], readNotes(markdown, texts.anchors, session).notes].flat();
     const isOriginal = (files: NoteFiles): boolean => String(files.markdown) === String(original.markdown);
     const { added, edits } = changesFromCopy((await this.#store.filesOf(entry)).find(isOriginal)?.notes ?? [], copies);
-    await this.#store.addTo(entry, original, added);
+    // A note without a time of creation would be left without its link, as if it had been typed into this file.
+    const now = new Date().toISOString();
+    await this.#store.addTo(
+      entry,
+      original,
+      added.map((note) => ({ ...note, created: note.created || now })),
+    );
     for (const { original: note, fields } of edits) {
       // An earlier edit may have moved the note to the personal folder.
       const holders = (await this.#store.filesOf(entry)).filter(({ notes }) => notes.some(({ id }) => id === note.id));
@@ -102,7 +109,11 @@ export class FileRepairs {
       await this.#files.update(uri);
     }
     const merged = (await this.#store.filesOf(entry)).map((each) => each.texts.markdown);
-    return { kept: vscode.Uri.joinPath(target, baseName(file)), unmerged: unmergedLines(markdown, merged) };
+    return {
+      kept: vscode.Uri.joinPath(target, baseName(file)),
+      unmerged: unmergedLines(markdown, merged),
+      combinedCount: edits.filter(({ original: note, fields }) => fields.body && !isSummary(note)).length,
+    };
   }
 
   #changeAnchors({ anchors }: NoteFiles, fields: Readonly<Record<string, unknown>>): Promise<void> {

@@ -16,6 +16,8 @@ export class FileTroubles implements vscode.Disposable {
   readonly #repairs: FileRepairs;
   /** The files whose present trouble has been reported in this window, by session URI. */
   readonly #reported = new Map<string, ReadonlySet<string>>();
+  /** Where this window last found each Markdown file, by the URI of its anchors. */
+  readonly #lastSeen = new Map<string, vscode.Uri>();
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 
   constructor(store: RepairedStore, files: FileCache) {
@@ -26,6 +28,8 @@ export class FileTroubles implements vscode.Disposable {
   /** Reports each trouble with a session's files once, if it lasts. */
   async report(entry: SessionEntry): Promise<void> {
     const { missing, copies } = await this.#store.troublesOf(entry);
+    for (const { anchors, markdown, texts } of await this.#store.filesOf(entry))
+      if (texts.markdown !== "") this.#lastSeen.set(String(anchors), markdown);
     if (missing.length + copies.length === 0) return void this.#reported.delete(entry.uri);
     if (this.#timers.has(entry.uri)) return;
     this.#timers.set(
@@ -41,7 +45,7 @@ export class FileTroubles implements vscode.Disposable {
     );
     const { locate, start } = missingChoices();
     const answer = await vscode.window.showWarningMessage(
-      describeMissing(entry, missing),
+      this.#describeMissing(entry, missing),
       { modal: true, detail },
       locate,
       start,
@@ -69,7 +73,7 @@ export class FileTroubles implements vscode.Disposable {
 
   async #offerToLocate(entry: SessionEntry, missing: MissingFile): Promise<void> {
     const { locate, start } = missingChoices();
-    const answer = await vscode.window.showWarningMessage(describeMissing(entry, missing), locate, start);
+    const answer = await vscode.window.showWarningMessage(this.#describeMissing(entry, missing), locate, start);
     await this.#resolveMissing(entry, missing, answer);
   }
 
@@ -90,17 +94,34 @@ export class FileTroubles implements vscode.Disposable {
       filters: { Markdown: ["md"] },
     });
     if (!file) return false;
-    if (!this.#store.isSearched(missing.folder, file)) {
+    const place = this.#store.isSearched(missing.folder, file) ? file : this.#placeFor(missing, file);
+    if (place !== file) {
       const detail = vscode.l10n.t(
         "Notes are found anywhere in {0}, except in hidden folders and a group's. To keep them elsewhere in a vault, set idsrg.notes.home to the vault.",
         parentOf(missing.folder.uri).fsPath,
       );
-      const question = vscode.l10n.t("Move “{0}” back to your notes folder?", baseName(file));
+      const question = vscode.l10n.t("Move “{0}” back to {1}?", baseName(file), place.fsPath);
       if (!(await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Move It Back"))))
         return false;
     }
-    await this.#repairs.adopt(missing, file);
+    await this.#repairs.adopt(missing, file, place);
     return true;
+  }
+
+  /** A personal file keeps its name, because the vault's links use it. A group's website needs the session's name. */
+  #placeFor({ files, folder }: MissingFile, chosen: vscode.Uri): vscode.Uri {
+    if (folder.kind !== "personal") return files.markdown;
+    const last = this.#lastSeen.get(String(files.anchors)) ?? files.markdown;
+    return vscode.Uri.joinPath(parentOf(last), baseName(chosen));
+  }
+
+  #describeMissing({ session }: SessionEntry, { file, files, noteCount }: MissingFile): string {
+    const content = noteCount === 0 ? "summary" : formatCount(noteCount, "note");
+    const last = this.#lastSeen.get(String(files.anchors));
+    const name = last
+      ? vscode.l10n.t("It was last seen as “{0}”.", baseName(last))
+      : vscode.l10n.t("It was first saved as “{0}”.", baseName(file));
+    return vscode.l10n.t("The file with your {0} on “{1}” is missing. {2}", content, session.title, name);
   }
 
   async #offerToMerge(entry: SessionEntry, copy: FileCopy): Promise<void> {
@@ -118,9 +139,11 @@ export class FileTroubles implements vscode.Disposable {
     const current = (await this.#store.troublesOf(entry)).copies.find(({ file }) => String(file) === String(copy.file));
     if (!current)
       throw new Error(vscode.l10n.t("“{0}” is no longer a copy, so nothing was merged.", baseName(copy.file)));
-    const { kept, unmerged } = await this.#repairs.mergeCopy(entry, current);
+    const { kept, unmerged, combinedCount } = await this.#repairs.mergeCopy(entry, current);
     const [first] = unmerged;
-    const place = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
+    const combined = vscode.l10n.t("The text of both files was combined in {0}.", formatCount(combinedCount, "note"));
+    const whereabouts = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
+    const place = combinedCount > 0 ? `${combined} ${whereabouts}` : whereabouts;
     const show = vscode.l10n.t("Show the Copy");
     const message =
       first === undefined
@@ -139,16 +162,6 @@ export class FileTroubles implements vscode.Disposable {
 const excerptLengthMax = 80;
 
 const missingChoices = () => ({ locate: vscode.l10n.t("Locate…"), start: vscode.l10n.t("Start a New File") });
-
-function describeMissing({ session }: SessionEntry, { file, noteCount }: MissingFile): string {
-  const content = noteCount === 0 ? "summary" : formatCount(noteCount, "note");
-  return vscode.l10n.t(
-    "The file with your {0} on “{1}” is missing. It was first saved as “{2}”.",
-    content,
-    session.title,
-    baseName(file),
-  );
-}
 
 const describeCopy = (copy: vscode.Uri, original: vscode.Uri): string =>
   vscode.l10n.t(

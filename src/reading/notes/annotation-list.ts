@@ -9,7 +9,7 @@ export function byPosition(one: Note, other: Note): number {
   const offset = ({ citation, target }: Note): number =>
     citation?.area
       ? (citation.landmark?.start ?? Number.MAX_SAFE_INTEGER)
-      : (citation?.around?.start ?? target.quote?.start ?? 0);
+      : (citation?.around?.start ?? target.quote?.start ?? (citation?.quotation ? Number.MAX_SAFE_INTEGER : 0));
   return pages.compare(one.citation?.page ?? "", other.citation?.page ?? "") || offset(one) - offset(other);
 }
 

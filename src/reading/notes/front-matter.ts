@@ -112,7 +112,7 @@ export function tagsInProperties(markdown: string): readonly string[] {
   return tags.map((tag) => tag.replace(/^#/, ""));
 }
 
-/** Applies the change from one list of tags to another. Any other tags in the file stay. */
+/** Applies the change from one list of tags to another. Any other tags stay, as does the list's style. */
 export function withTagChange(markdown: string, from: readonly string[], to: readonly string[], eol: string): string {
   const lacking = (tags: readonly string[]) => (tag: string) => !tags.some((other) => tagKey(other) === tagKey(tag));
   const removed = from.filter(lacking(to));
@@ -124,7 +124,10 @@ export function withTagChange(markdown: string, from: readonly string[], to: rea
   const fresh = added.filter(lacking(present)).map((tag) => tag.replaceAll(" ", "-"));
   if (kept.length === present.length && fresh.length === 0) return markdown;
   const tags = [...kept, ...fresh];
-  return withLine(markdown, "tags", tags.length === 0 ? undefined : `tags: ${formatList(tags)}`, eol);
+  const bullet = /^tags:[ \t]*\r?\n([ \t]*- )/m.exec(frontMatterIn(markdown))?.[1];
+  const item = (tag: string): string => `\n${bullet}${/^\p{L}[\p{L}\p{N}_/-]*$/u.test(tag) ? tag : formatText(tag)}`;
+  const value = bullet === undefined ? ` ${formatList(tags)}` : tags.map(item).join("");
+  return withLine(markdown, "tags", tags.length === 0 ? undefined : `tags:${value}`, eol);
 }
 
 /** Adds the tags and the other properties that only a copy of the file has. */

@@ -47,7 +47,7 @@ export interface NamedTarget {
 interface NoteHeading {
   /** Undefined if the user has reworded the heading. */
   readonly kind: NoteKind | undefined;
-  /** Undefined if there is no checkbox. As in Obsidian, any character in the box completes a task. */
+  /** Undefined if there is no checkbox. "[x]" and "[-]" (cancelled) close a task, and "[/]" does not. */
   readonly done: boolean | undefined;
   readonly colour: HighlightColour | undefined;
   readonly passage: boolean;
@@ -88,7 +88,7 @@ export function parseNoteHeading(heading: string): NoteHeading {
   const section = match?.[4] ?? match?.[7];
   return {
     kind: kinds[match?.[1]?.toLowerCase() ?? ""],
-    done: box === undefined ? undefined : box !== " ",
+    done: box === undefined ? undefined : /[x-]/i.test(box),
     colour: match ? parseHighlightColour(colourPattern.exec(heading)?.[1]?.toLowerCase()) : undefined,
     // Words that the user has appended do not change what follows the label.
     passage: /^(?:Note|Highlight|Question|To-?do) on a passage\b/i.test(bareHeading(heading)),
@@ -124,7 +124,7 @@ export function updateNoteHeading(
 ): string {
   const before = parseNoteHeading(heading);
   const words = heading.replace(checkboxPattern, "");
-  // A state such as "[/]" stays until the task is reopened.
+  // A state such as "[/]" stays until the task is ticked or reopened.
   const keepsBox = before.done === done && checkboxFor(kind, done) !== "";
   const box = keepsBox ? heading.slice(0, heading.length - words.length) : checkboxFor(kind, done);
   if (before.kind === undefined) return `${box}${words}`;

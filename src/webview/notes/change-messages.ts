@@ -20,6 +20,12 @@ export interface ChangeWording {
 
 const mergedMessage = "This note was changed elsewhere while you were editing it. Both changes have been kept.";
 
+/** Names text that the reader may not expect to go with a note, since it may have been typed into the file. */
+function deletedText(note: Note | undefined): string {
+  if (/%%|<!--/.test(note?.body ?? "")) return " and its hidden comment";
+  return note?.kind === "highlight" && note.body !== "" ? " and its text" : "";
+}
+
 export function describeChange({ change, before, after }: SavedChange): ChangeWording {
   const kind = (after ?? before)?.kind ?? "note";
   const label = noteKindLabels[kind];
@@ -29,7 +35,7 @@ export function describeChange({ change, before, after }: SavedChange): ChangeWo
   });
   const saved = kind === "highlight" ? "Highlighted." : `${label} saved.`;
   if (change.kind === "add") return wording("adding", saved);
-  if (change.kind === "delete") return wording("deleting", `${label} deleted.`);
+  if (change.kind === "delete") return wording("deleting", `${label}${deletedText(before)} deleted.`);
   const { body, done, colour } = change.fields;
   if (body !== undefined) return wording("editing", isSavedAs(body, after?.body ?? body) ? saved : mergedMessage);
   if (done !== undefined) return wording(done ? "ticking" : "unticking", "");

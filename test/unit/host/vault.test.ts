@@ -161,6 +161,34 @@ describe("a notes file", () => {
   });
 });
 
+it("undoing a deletion gives the file back byte for byte, with the reader's markup", async () => {
+  const { disk, read, notes, page, marked } = await start();
+  const edited = read()
+    .replace("> the tide turns", "> the ==tide== turns")
+    .replace(
+      /\*\*Highlight[^]*First\n/,
+      (note) => `> [!tip] Key\n${note.replaceAll(/^(?=[^])/gm, "> ")}\n---\n\nMine.\n`,
+    );
+  disk.put(file, edited);
+  const note = (await notes()).find(({ citation }) => citation)!;
+  await page().call("changeNote", { change: { kind: "delete", id: note.id }, records: [] });
+  expect(read()).not.toContain("First");
+  await page().add(note);
+  expect([read(), await marked()]).toEqual([edited, ["First"]]);
+});
+
+it("a note that a conflict copy brings without its anchor keeps its link, and block tags stay a block", async () => {
+  const { disk, read, notes } = await start();
+  const tagged = (tags: string): string => read().replace("idsrg:", `tags:\n${tags}idsrg:`);
+  const note = /\*\*Highlight[^]*/.exec(read())![0].replaceAll("aaaaaaaaa1", "laptop2345");
+  world.answer = choosing(["Merge"]);
+  disk.put(`${home}/pdfs/Tides (conflicted copy 2027-01-05).md`, `${tagged("  - b\n")}\n${note}`);
+  disk.put(file, tagged("  - a\n"));
+  await notes();
+  expect(read()).toContain(note);
+  expect(read()).toContain("tags:\n  - a\n  - b\n");
+});
+
 describe("a missing file", () => {
   const message =
     "The file with your 1 note on “Tides: A Ledger for Harbours” is missing. It was first saved as “Tides.md”.";
@@ -177,6 +205,17 @@ describe("a missing file", () => {
     expect(read()).toMatch(/^---\ntitle[^]*# Notes on[^]*Second\n$/);
     disk.put(`${home}/pdfs/Restored.md`, before);
     expect(await marked()).toEqual(["Second", "First"]);
+  });
+
+  it("is moved back under its own name, to the folder in which it was last seen", async () => {
+    const { move, marked, markdownFiles } = await start();
+    move(file, `${home}/Papers/Keeper.md`);
+    await marked();
+    world.answer = choosing(["Locate…", "Move It Back"], { path: "/out/Keeper.md" });
+    move(`${home}/Papers/Keeper.md`, "/out/Keeper.md");
+    await marked();
+    expect([await marked(), markdownFiles()]).toEqual([["First"], ["Papers/Keeper.md"]]);
+    expect(world.messages[0]).toContain("last seen as “Keeper.md”");
   });
 
   it.each([

@@ -194,11 +194,11 @@ describe("a nested note", () => {
 });
 
 describe("a label", () => {
-  it.each(["/", "-", "?", "⭐"])("with %s in its box is done, and keeps it until it is reopened", (state) => {
+  it.each(["/", "-", "?", "⭐"])("keeps %s in its box until it is ticked or reopened", (state) => {
     const file = byHand(question, (markdown) => markdown.replace("[ ]", `[${state}]`));
-    expect(read(file)).toEqual([{ ...read(question)[0], done: true }]);
+    expect(read(file)).toEqual([{ ...read(question)[0], done: state === "-" }]);
     expect(edit(file, first, { colour: "pink" }).markdown).toContain(`- [${state}] **Question** on p. 1`);
-    expect(edit(file, first, { done: false }).markdown).toBe(question.markdown);
+    expect(edit(edit(file, first, { done: true }), first, { done: false }).markdown).toBe(question.markdown);
   });
 
   it.each([

@@ -83,9 +83,7 @@ function renderCard({ title, href, picture, line, status = "new" }: ShelfCard): 
 export function renderShelf({ title, question, answer, cards }: Shelf): string {
   if (cards.length === 0) return "";
   const asked = question === undefined ? "" : ` <p>${escapeProse(question)}</p>`;
-  const answered = answer
-    ? ` <a${htmlAttributes({ href: answer.href })}>Our answer: ${escapeProse(answer.title)}</a>`
-    : "";
+  const answered = answer ? ` <a${htmlAttributes({ href: answer.href, title: answer.title })}>Our answer</a>` : "";
   return `<section class="shelf"><header><h2>${escapeProse(title)}</h2>${asked}${answered}</header>
 <ol>${cards.map(renderCard).join("")}</ol></section>`;
 }

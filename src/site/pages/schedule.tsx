@@ -23,7 +23,7 @@ import { Icon } from "../../views/icon";
 import { sectionPaths } from "./document";
 import { assignedReadings, type Entry, entryPath, guideAndLabOf, isInstruction, paperUrl } from "./guides";
 import { hasMet, placeAndLength, slidesOf, startOf, timeAttributes } from "./meeting-facts";
-import { IconLink, Poster } from "./parts";
+import { IconLink, MaybeLink, Poster } from "./parts";
 
 export const calendarPath = ({ path }: SiteSeason): string => `${path}calendar.ics`;
 
@@ -171,6 +171,12 @@ function Row(props: RowProps): JSX.Element {
   const titles = readings
     .map(({ title }) => title)
     .filter((title) => lettersAndDigits(title) !== lettersAndDigits(session.title));
+  const related = session.readings
+    .filter((reading) => !readings.includes(reading))
+    .flatMap((reading, at) => [
+      at > 0 && " · ",
+      <MaybeLink href={paperUrl(site, source, reading, "")}>{withCurlyQuotes(reading.title)}</MaybeLink>,
+    ]);
   const isChoice = readings.every(({ role }) => role === "choose-one");
   const { short = "" } = session;
   const facts = [
@@ -190,6 +196,7 @@ function Row(props: RowProps): JSX.Element {
           <a href={page}>{withCurlyQuotes(session.title)}</a>
         </h3>
         <p class="site-meta">{facts.filter(Boolean).join(" · ")}</p>
+        {related.length > 0 && <p class="site-meta">Related: {related}</p>}
       </div>
       <div class="site-links">
         <IconLink icon="paper" class="to-paper" href={urls.length > 1 ? page : urls[0]}>

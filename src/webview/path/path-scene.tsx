@@ -32,6 +32,9 @@ export function PathScene({ path, host, scene, isAsking = false, isStill = isAsk
   );
 }
 
+export const openingSceneOf = (scenes: readonly Scene[], reading: string | undefined): Scene | undefined =>
+  scenes.find((each) => standsAlone(each) && (each.reading ?? reading) === reading);
+
 /** The picture with which the guide to a reading opens, for words that have none of their own. */
 export function OpeningScene({
   reading,
@@ -40,8 +43,7 @@ export function OpeningScene({
   const { path } = props;
   const scene = useMemo(() => {
     const { picture } = path.readings.find(({ id }) => id === reading) ?? path;
-    const first = path.scenes.find((each) => standsAlone(each) && (each.reading ?? reading) === reading);
-    return first ?? (picture && sceneOfRun({ target: picture }, path.title));
+    return openingSceneOf(path.scenes, reading) ?? (picture && sceneOfRun({ target: picture }, path.title));
   }, [reading]);
   return scene ? <PathScene {...props} scene={scene} isStill /> : null;
 }

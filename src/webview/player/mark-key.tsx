@@ -41,11 +41,13 @@ export const marksIn = (diagram: Diagram, { legend }: Presenter): readonly MarkK
 interface MarkKeyProps {
   readonly diagram: Diagram | undefined;
   readonly presenter: Presenter;
+  /** Names just one kind of mark. */
+  readonly only?: "pending";
 }
 
 /** Screen readers need no key, because the picture's description uses words. */
-export function MarkKey({ diagram, presenter }: MarkKeyProps): JSX.Element {
-  const marks = diagram ? marksIn(diagram, presenter) : [];
+export function MarkKey({ diagram, presenter, only }: MarkKeyProps): JSX.Element {
+  const marks = diagram ? marksIn(diagram, presenter).filter(({ id }) => id === (only ?? id)) : [];
   return (
     <p class="mark-key" aria-hidden="true">
       {marks.toReversed().map(({ id, name }) => (

@@ -8,6 +8,7 @@ import { beatsOf, lineOf, type Clip } from "../../lab-kit/story/clip";
 import { fitDiagram } from "../../views/diagram/scale";
 import { createPlayhead } from "../player/playhead";
 import { Drawing } from "../player/diagram-pane";
+import { MarkKey } from "../player/mark-key";
 import { animationOf, play } from "../player/state/animation";
 import { applyCommand, goTo } from "../player/state/keys";
 import { openClip } from "../player/state/opening";
@@ -64,6 +65,7 @@ export function ClipPicture({ clip, pace = clip, state, setState }: PictureProps
       {diagram && (
         <Drawing {...{ state, setState, speed, playhead, diagram, options }} context={{ presenter, tints }} />
       )}
+      {presenter.legend?.dashed !== undefined && <MarkKey {...{ diagram, presenter }} only="pending" />}
     </div>
   );
 }

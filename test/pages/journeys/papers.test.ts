@@ -9,6 +9,7 @@ import { island } from "../../papers/island";
 import { ledger } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, preprint, setPaper } from "../../papers/set-paper";
+import { openOverview } from "../../e2e/path-bar";
 import { lighthouseText } from "../lighthouse";
 import { highlighted, line } from "../paper-parts";
 import { choosing } from "../../stand-in/prompts";
@@ -71,6 +72,15 @@ test("the guide and the paper link to each other, and a note on the paper surviv
   world.answer = () => `vscode://idsrg.reading-group/note?id=${/(?<=\^)n-\w+/.exec(written)?.[0]}`;
   await window.run("idsrg.openLink");
   expect(await highlighted(window.page, "question")).toHaveLength(1);
+
+  await step("a PDF that was attached earlier opens in its session's one tab", async () => {
+    const titles = () => window.tabs.map(({ panel }) => panel.title);
+    const before = titles();
+    await openOverview(window.page);
+    await window.run("idsrg.readPdf", uriOf(`${folder}/papers/island.pdf`));
+    await window.page.locator(".read-paper .textLayer").first().waitFor();
+    expect([before.length, titles()]).toEqual([1, before]);
+  });
 });
 
 test("a split paper shares its notes between the views, and each view keeps its own draft after a reload", async () => {

@@ -46,7 +46,7 @@ const guided = session(`    plan:
       - read: "§1 Introduction"
         text: Start here.
       - read: "§2.1 Leases"
-        text: "A lease is a lock that expires. [The ferry is slow.](beside:Two-offices-and-the-ferry) [Nowhere.](beside:not-in-this-edition)"
+        text: "A lease is a lock that expires. [The ferry is slow.](beside:in-case-184) [Nowhere.](beside:not-in-this-edition)"
         lab: paxos/one-president
       - skim: "§2.4 Tides"
         text: Only in the journal.
@@ -94,9 +94,14 @@ test("the note follows the section, a figure plays beside one column, and highli
   });
   await margin.getByText("A lease is a lock that expires.").waitFor();
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
-  await step("a remark waits for its sentence, unless this edition lacks it", async () => {
+  await step("a remark appears when its sentence does, which is marked, unless this edition lacks it", async () => {
     const remarks = () => margin.locator("[data-beside]").evaluateAll((all) => all.map(({ className }) => className));
     expect(await remarks()).toEqual(["visually-hidden", ""]);
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 450));
+    await eventually(remarks).toEqual(["read-remark", ""]);
+    await eventually(async () => (await painted(page, "remarked")).join(" ")).toMatch(/case\s+184/);
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, -450));
+    await eventually(remarks).toEqual(["visually-hidden", ""]);
   });
   await margin.getByRole("button", { name: "More from the guide" }).click();
   await page.getByRole("menuitem", { name: "More on this section" }).click();

@@ -78,6 +78,8 @@ describe("the first screen", () => {
       expect(top).toBeGreaterThan(0);
       // A slider that only moves through a picture changes no setting.
       expect(controls).toBeLessThanOrEqual(3);
+      const handles = page.locator(".study-screen :is(select, input, textarea, button)");
+      expect(await handles.count(), "something to try").toBeGreaterThan(0);
       expect(faults).toEqual({ overflow: 0, clipped: [] });
       await explore(page);
       if (finding!.picture || finding!.over) await page.getByText("Show as table").first().click();
@@ -101,7 +103,7 @@ describe("the first screen", () => {
   test("has its question, its controls and its result in view on a laptop", async () => {
     const { page } = shared;
     await page.setViewportSize({ width: 925, height: 630 });
-    for (const lab of ["toxicity", "placement", "elephant"]) {
+    for (const lab of ["toxicity", "placement", "elephant", "existential", "grpc-real"]) {
       await showIn(shared, { lab });
       expect(await page.getByRole("heading", { level: 1 }).textContent()).toMatch(/\?$/);
       const parts = page.locator(".study-text > *, .study-stage > *");

@@ -88,7 +88,7 @@ it("a row links to the paper, guide, simulation, slides, recording and minutes, 
     minutes: "sessions/club/s1.html",
   });
   expect(linksOf(storage)).toEqual({ paper: "https://papers.example/b" });
-  expect(wordsOf(storage)).toBe("Storage Disks &lt;b> Paper");
+  expect(wordsOf(storage)).toBe("Storage Disks &lt;b> Related: Drums Paper");
   expect(wordsOf(time)).toBe("Time “Spanner” or “Days” Papers Guide Simulation");
   expect(open).toMatch(/href="mailto:club@example\.org[^>]*>Offer to lead/);
 

@@ -11,8 +11,21 @@ const counts = [
 ] as const;
 const total = `Of ${trace.reads / 1e6} million reads`;
 
-/** Sketches a read that arrives between a write and the cache's update. */
-function lagWindow({ width, height }: kit.Size): kit.Marks {
+/** The times of the edit, of the cache's update and of Ben's read at first, in per cent of the sketch. */
+const EDIT = 30;
+const UPDATE = 62;
+const READ = 48;
+const readTimes = Array.from({ length: 25 }, (_, nth) => 4 * nth);
+
+function readAt(time: number): { readonly words: string; readonly hue: "blue" | "red" | "orange" } {
+  if (time < EDIT) return { words: "Ben reads before the edit", hue: "blue" };
+  return time < UPDATE
+    ? { words: "Ben still reads the old post", hue: "red" }
+    : { words: "Ben reads the edited post", hue: "orange" };
+}
+
+/** Sketches a write, the cache's later update, and a read that the user can move. */
+function lagWindow({ width, height }: kit.Size, time: number): kit.Marks {
   const size = kit.fontSizes({ width, height }).small;
   const left = 70;
   const xOf = (share: number): number => left + share * (width - left - 2);
@@ -27,17 +40,27 @@ function lagWindow({ width, height }: kit.Size): kit.Marks {
     kit.text({ x: left + 8, y: y + thickness / 2 }, kit.blue("old post"), { size }),
     kit.text({ x: xOf(changesAt) + 8, y: y + thickness / 2 }, kit.orange("edited post"), { size }),
   ];
+  const { words, hue } = readAt(time);
+  const x = xOf(time / 100);
+  const track = height * 0.74;
+  const reach = 7.5 * size;
+  const stops = readTimes.map((value) => ({ value, x: xOf(value / 100), text: readAt(value).words }));
   return [
-    kit.text({ x: xOf(0.3), y: 12 }, "Ann edits her post", { size, align: "middle" }),
+    kit.text({ x: xOf(EDIT / 100), y: 12 }, "Ann edits her post", { size, align: "middle" }),
     kit.text({ x: xOf(1), y: 12 }, "time →", { size, align: "end", colour: "muted" }),
-    lane("Database", height * 0.17, 0.3),
-    lane("Cache", height * 0.45, 0.62),
-    kit.line({ x: xOf(0.3), y: 22 }, { x: xOf(0.3), y: height * 0.37 }, { stroke: "orange", weight: 3 }),
-    kit.line({ x: xOf(0.48), y: height * 0.55 }, { x: xOf(0.48), y: height * 0.76 }, { stroke: "red", weight: 3 }),
-    kit.text({ x: xOf(0.48), y: height * 0.76 + 12 }, kit.red("Ben still reads the old post"), {
+    lane("Database", height * 0.17, EDIT / 100),
+    lane("Cache", height * 0.45, UPDATE / 100),
+    kit.line({ x: xOf(EDIT / 100), y: 22 }, { x: xOf(EDIT / 100), y: height * 0.37 }, { stroke: "orange", weight: 3 }),
+    kit.line({ x, y: height * 0.6 }, { x, y: track }, { stroke: hue, weight: 3 }),
+    kit.slider(
+      { x: left - 12, y: track - 12, width: width - left + 10, height: 24 },
+      { label: "Time of Ben's read", stops, value: time, track },
+    ),
+    kit.text({ x: kit.clamp(x, reach, width - reach), y: track + 22 }, words, {
       size,
       bold: true,
       align: "middle",
+      colour: hue,
     }),
   ];
 }
@@ -46,8 +69,8 @@ export const measuredPicture = kit.definePicture<unknown, typeof counts>({
   compute: () => counts,
   headline: () =>
     kit.rich`A cache that lags can return a ${kit.red("stale read")}. Facebook found about ${kit.strong(`${Math.round((1e6 * trace.anomalies) / trace.reads)} anomalies in a million reads`)}, a lower bound.`,
-  draw: (rows, { width, height, progress }) => [
-    lagWindow({ width, height: height * 0.4 }),
+  draw: (rows, { width, height, progress, cursor }) => [
+    lagWindow({ width, height: height * 0.4 }, typeof cursor === "number" ? cursor : READ),
     kit.text({ x: 0, y: height * 0.44 }, `${total} (the paper's Table 3):`, {
       size: kit.fontSizes({ width, height }).small,
       colour: "muted",

@@ -93,6 +93,7 @@ export default defineStudy<Settings>({
       title: titles.unary,
       question: "What does one call send over the wire?",
       ...onTheWire,
+      controls: ["call"],
       claim:
         "A unary call takes five frames: request headers and message, response headers and message, and trailers with the status.",
       holds: (of) => of("frames") === 5,

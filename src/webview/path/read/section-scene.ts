@@ -5,6 +5,7 @@ import { type Scene, sceneOfRun, standsAlone } from "../../../reading/scenes/sce
 import type { LabReference } from "../../../reading/session/session";
 import type { PaperController } from "../../pdf/paper-controller";
 import type { LocatedRule } from "../../pdf/rules/located-rules";
+import { openingSceneOf } from "../path-scene";
 import type { PaperProps } from "../step-props";
 
 export interface SectionScene {
@@ -75,7 +76,9 @@ export function useSectionScene({ paper, path: { scenes }, step, reading }: Pape
     const ofRule = rule && sceneOfRule(scenes, rule);
     if (ofRule) return { scene: ofRule, rule };
     const target = step.lab ?? (related ? { lab: related } : undefined);
-    const scene = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
+    const own = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
+    const isFirst = step.html !== "" && step.id === reading.steps[0]?.id;
+    const scene = own ?? (isFirst ? openingSceneOf(scenes, reading.id) : undefined);
     return scene && { scene };
   }, [rule, step.id, related]);
 }

@@ -20,6 +20,15 @@ function group(titles: readonly string[], role?: string, fields?: string) {
 const idsOf = ({ steps }: Pick<Path, "steps">, part?: PathPart) =>
   steps.filter((step) => step.part === (part ?? step.part)).map(({ id }) => id);
 
+it("all 72 of the group's points are on one step of their session, whichever paper is chosen", () => {
+  const shown = summer.season.sessions.flatMap((session) => {
+    const { steps, topics } = composePage(renderPath(summer.season, session, knownLabs, "en-GB"), {});
+    const points = topics.flatMap(({ source, questions }) => (source === "guide" ? [] : questions));
+    return steps.some(({ part }) => part === "discuss") ? points.map(({ id }) => id) : [];
+  });
+  expect(new Set(shown).size).toBe(72);
+});
+
 describe("choosing one of two papers", () => {
   const session = summer.season.sessions[3]!;
   const full = renderPath(summer.season, session, knownLabs, "en-GB");

@@ -132,7 +132,11 @@ describe("summer 2021 sessions", () => {
         ["related", "https://www.youtube.com/watch?v=oeycOVX70aE&list=PLeKd45zvjcDFUEv_ohr_HdUFe97RItdiB&index=25"],
       ],
       [["primary", "https://kelehers.me/papers/get.pl?tag=icdcs018"]],
-      [["primary", "https://grpc.io/docs/what-is-grpc/"]],
+      [
+        ["primary", "https://grpc.io/docs/what-is-grpc/"],
+        ["related", "https://zguide.zeromq.org/docs/chapter4/"],
+        ["related", "https://www.se-radio.net/2020/08/episode-421-doug-fawley-on-grpc/"],
+      ],
     ]);
   });
 

@@ -4,7 +4,7 @@ import { errorMessage } from "../../base/errors";
 import { ellipsise, formatCount } from "../../base/text";
 import type { SessionEntry } from "../library/catalogue";
 import type { FileCache } from "../platform/file-cache";
-import { baseName, browse, parentOf } from "../platform/files";
+import { baseName, browse, exists, parentOf } from "../platform/files";
 import { FileRepairs, type RepairedStore } from "./file-repairs";
 import type { FileCopy, MissingFile } from "./note-index";
 
@@ -94,7 +94,7 @@ export class FileTroubles implements vscode.Disposable {
       filters: { Markdown: ["md"] },
     });
     if (!file) return false;
-    const place = this.#store.isSearched(missing.folder, file) ? file : this.#placeFor(missing, file);
+    const place = this.#store.isSearched(missing.folder, file) ? file : await this.#placeFor(missing, file);
     if (place !== file) {
       const detail = vscode.l10n.t(
         "Notes are found anywhere in {0}, except in hidden folders and a group's. To keep them elsewhere in a vault, set idsrg.notes.home to the vault.",
@@ -109,10 +109,11 @@ export class FileTroubles implements vscode.Disposable {
   }
 
   /** A personal file keeps its name, because the vault's links use it. A group's website needs the session's name. */
-  #placeFor({ files, folder }: MissingFile, chosen: vscode.Uri): vscode.Uri {
+  async #placeFor({ files, folder }: MissingFile, chosen: vscode.Uri): Promise<vscode.Uri> {
     if (folder.kind !== "personal") return files.markdown;
     const last = this.#lastSeen.get(String(files.anchors)) ?? files.markdown;
-    return vscode.Uri.joinPath(parentOf(last), baseName(chosen));
+    const place = vscode.Uri.joinPath(parentOf(last), baseName(chosen));
+    return (await exists(place)) ? files.markdown : place;
   }
 
   #describeMissing({ session }: SessionEntry, { file, files, noteCount }: MissingFile): string {
@@ -141,7 +142,7 @@ export class FileTroubles implements vscode.Disposable {
       throw new Error(vscode.l10n.t("“{0}” is no longer a copy, so nothing was merged.", baseName(copy.file)));
     const { kept, unmerged, combinedCount } = await this.#repairs.mergeCopy(entry, current);
     const [first] = unmerged;
-    const combined = vscode.l10n.t("The text of both files was combined in {0}.", formatCount(combinedCount, "note"));
+    const combined = vscode.l10n.t("{0} gained text from the copy.", formatCount(combinedCount, "note"));
     const whereabouts = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
     const place = combinedCount > 0 ? `${combined} ${whereabouts}` : whereabouts;
     const show = vscode.l10n.t("Show the Copy");

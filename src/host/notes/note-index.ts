@@ -246,13 +246,14 @@ export class NoteIndex implements vscode.Disposable {
     const previous = new Map(before?.notes.map((note) => [note.id, note]));
     const summary = summaryIn({ markdown, anchors }, session, summaryIdOf(files));
     const isShared = this.kindOf(entry, files) !== "personal";
-    // Another member's private note stays off the reader's pages, although its file is in their folder.
+    // Another member's private note stays off the reader's pages, although its file is in their folder. So do their
+    // headings, which belong to a summary that may be private.
     const all = [...(summary ? [summary] : []), ...found.notes].filter(
       (note) => author === undefined || !isMarkedPrivate(note),
     );
     const notes = all.map((parsed): Note => {
       const own = isShared && isMarkedPrivate(parsed) ? { ...parsed, isExposed: true } : parsed;
-      const note = author === undefined ? own : { ...parsed, author };
+      const note = author === undefined ? own : { ...parsed, author, underHeading: undefined };
       const old = previous.get(note.id);
       return old && JSON.stringify(old) === JSON.stringify(note) ? old : note;
     });

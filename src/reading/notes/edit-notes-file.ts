@@ -21,7 +21,7 @@ import {
   textOfLine,
 } from "./notes-file";
 import { formatNoteHeading, type NamedTarget, parseNoteHeading, updateNoteHeading, withoutPage } from "./notes-heading";
-import { mayTagNote, notesCutOffFromTag } from "./private-notes";
+import { mayTagNote } from "./private-notes";
 import { calloutLine, escapeQuotation } from "./quotation-text";
 
 const indexOfNote = ({ parts }: NotesFile, id: string): number =>
@@ -42,8 +42,7 @@ export function withBody(file: NotesFile, id: string, body: string): NotesFile {
   const { eol } = file;
   return updateBlock(file, id, (block) => {
     const wanted = trimBody(body);
-    // Removing a tag that was restored on reading changes only the gap below the note.
-    if (wanted === bodyOf(block) && !notesCutOffFromTag(file).has(id)) return block;
+    if (wanted === bodyOf(block)) return block;
     const above = textAbove(block);
     const keepsAbove = above !== "" && `${wanted}\n\n`.startsWith(`${above}\n\n`);
     const text = serializeBody(keepsAbove ? trimBlankLines(wanted.slice(above.length)) : wanted, eol, block.rest);

@@ -42,7 +42,15 @@ import {
   type NoteFields,
   rebaseFields,
 } from "./note-change";
-import { joinParagraphs, noteBlocks, type NotesFile, parseNotesFile, serializeNotesFile } from "./notes-file";
+import {
+  bodyOf,
+  joinParagraphs,
+  noteBlocks,
+  type NotesFile,
+  parseNotesFile,
+  rawTextOf,
+  serializeNotesFile,
+} from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
 import { coversIn, marksForTextBelow, notesCutOffFromTag } from "./private-notes";
@@ -67,6 +75,8 @@ const unreadableAnchorsMessage =
   "Could not read the anchors file (.anchors.json), which holds the only copy of your marks’ positions. Repair it, or rename it to keep it aside, then save the note again.";
 const missingCitationMessage =
   "This note no longer names its paper. Below the words from the paper, add a line such as “> — lamport98, p. 7”.";
+const cutOffMessage =
+  "This note runs into the next, so a Git merge may have dropped its #private tag. It counts as private until you remove the tag in its card.";
 const noteGoneMessage = "This note no longer exists in the notes file.";
 
 /**
@@ -140,6 +150,8 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     const lacksTag =
       (hasPrivateTag(head) || anchor.isPrivate === true || cutOff.has(block.id)) &&
       !hasPrivateTag([typed, body, citation?.quotation, anchor.target.quote?.exact].join());
+    if (lacksTag && cutOff.has(block.id))
+      problems.push({ line: block.line, message: cutOffMessage, severity: "warning" });
     const colour = heading.colour ?? anchor.colour;
     const underHeading = headings.get(block.id);
     const note: Note = {
@@ -205,6 +217,17 @@ export function changeSummary(
   return { markdown: withSummaryKeptPrivate(texts, withPrivacyKept(texts, markdown, session), session), anchors };
 }
 
+/** Writes back the tags that reading has restored, before a change can remove the evidence for them. */
+function withLostTagsRestored(texts: NoteFileContents, session: Session): NoteFileContents {
+  const { notes } = readNotes(texts.markdown, texts.anchors, session);
+  const taggedIds = new Set(notes.flatMap(({ id, body }) => (hasPrivateTag(body) ? id : [])));
+  const file = parseFiles(texts, session);
+  const lost = noteBlocks(file).filter((block) => taggedIds.delete(block.id) && !hasPrivateTag(rawTextOf(block)));
+  if (lost.length === 0) return texts;
+  const restored = lost.reduce<NotesFile>((edited, block) => withBody(edited, block.id, tagged(bodyOf(block))), file);
+  return { ...texts, markdown: serializeNotesFile(restored) };
+}
+
 /** Tags the notes whose place no longer makes them private, after the summary was edited or another note deleted. */
 function withPrivacyKept(before: NoteFileContents, markdown: string, session: Session): string {
   const covered = readNotes(before.markdown, before.anchors, session).notes.filter((note) =>
@@ -252,18 +275,18 @@ export function addNote(
 
 /** Skips notes whose ids already exist, since they may have been edited. Undefined if the files must not be written. */
 export function addNotes(
-  texts: NoteFileContents,
+  found: NoteFileContents,
   session: Session,
   notes: readonly NewNote[],
 ): NoteFileContents | undefined {
+  const texts = withLostTagsRestored(found, session);
   const summary = notes.find(isSummary);
   if (summary) {
     const merged = changeSummary(texts, session, { kind: "add", note: summary }, summary.modified);
     const others = notes.filter((note) => note !== summary);
     return "reason" in merged ? undefined : addNotes(merged, session, others);
   }
-  // A new note may come between another and the line that holds its tag.
-  const anchorsFile = parseAnchorsFile(completedAnchors(texts, session));
+  const anchorsFile = parseAnchorsFile(texts.anchors);
   if (!anchorsFile || reasonNotToWrite(texts, anchorsFile) !== undefined) return undefined;
   const order = readNotes(texts.markdown, texts.anchors, session).notes.map((note) => ({
     id: note.id,
@@ -307,8 +330,9 @@ export interface NoteEdit extends NoteFields {
   readonly base?: NoteBase | undefined;
 }
 
-export function editNote(texts: NoteFileContents, session: Session, requested: NoteEdit): NoteChangeResult {
-  const anchorsFile = parseAnchorsFile(completedAnchors(texts, session));
+export function editNote(found: NoteFileContents, session: Session, requested: NoteEdit): NoteChangeResult {
+  const texts = withLostTagsRestored(found, session);
+  const anchorsFile = parseAnchorsFile(texts.anchors);
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
   const before = readNotes(texts.markdown, texts.anchors, session).notes.find(({ id }) => id === requested.id);
@@ -366,7 +390,7 @@ export function deleteNote(
   isMoved = false,
 ): NoteChangeResult {
   // The note above must not take over the text that follows this one.
-  const texts = { ...found, anchors: completedAnchors(found, session) };
+  const texts = { ...withLostTagsRestored(found, session), anchors: completedAnchors(found, session) };
   const anchorsFile = parseAnchorsFile(texts.anchors);
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };

@@ -62,7 +62,7 @@ export function headingsAboveNotes({ parts }: NotesFile): ReadonlyMap<string, st
   for (const part of parts) {
     if (part.kind === "note") headings.set(part.id, current);
     else if (part.raw.trimEnd() === annotationsHeading) current = "";
-    else if (/^ {0,3}##/m.test(part.raw)) {
+    else if (/^ {0,3}(?:#|[=-]+\s*$)/m.test(part.raw)) {
       const last = readIntendedBlocks(withoutComments(part.raw)).findLast((block) => block.kind === "heading");
       if (last) current = last.level > 1 && `## ${last.text}` !== annotationsHeading ? last.text : "";
     }

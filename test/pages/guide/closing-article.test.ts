@@ -26,8 +26,8 @@ test("the bench is worked by keyboard, and computes nothing while the article is
   await page.evaluate(countWork);
   await step("hiding the article ends its animation, and scrolling starts nothing", async () => {
     await page.emulateMedia({ reducedMotion: "no-preference" });
-    await page.getByText("A minute into the run").evaluate((text) => text.scrollIntoView({ block: "center" }));
-    await caption.getByText("averages 1.32 s").waitFor();
+    await page.getByText("The learner gets burnt").evaluate((text) => text.scrollIntoView());
+    await caption.getByText("less lag than the fixed rule").waitFor();
     await page.locator(".study-picture.moving").waitFor();
     await openStep(page, "My brief");
     await page.locator(".study-picture.moving").waitFor({ state: "detached", timeout: 1500 });
@@ -41,7 +41,9 @@ test("the bench is worked by keyboard, and computes nothing while the article is
   await step("a key moves a weight of the reward", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await openOverview(page);
-    await page.getByText("The writers are back in Mumbai").evaluate((text) => text.scrollIntoView({ block: "center" }));
+    await page.getByRole("link", { name: "here is one answer" }).focus();
+    await page.keyboard.press("Shift+Tab");
+    await page.keyboard.press("Enter");
     await caption.getByText("none of the three meters").waitFor();
     const described = () => page.locator(".stage-frame .chart-marks").getAttribute("aria-label");
     const before = await described();

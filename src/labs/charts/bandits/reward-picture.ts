@@ -72,7 +72,7 @@ function weightRow(
     }),
     kit.text({ x: box.x + box.width - 26, y: track }, String(value), { size, bold: true }),
     isHeld
-      ? kit.text({ x: box.x + box.width - 34, y: track }, "held at", { size, colour: "muted", align: "end" })
+      ? kit.text({ x: box.x + box.width - 34, y: track }, "fixed at", { size, colour: "muted", align: "end" })
       : kit.slider(
           { x: box.x, y: track - 13, width: box.width - 28, height: 28 },
           { label: `${title}: ${wordings[0]}`, parameter: id, stops, value, track },

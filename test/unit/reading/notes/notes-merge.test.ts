@@ -210,6 +210,7 @@ describe("notes in a shared repository", () => {
       const merged = keptBoth((id, start) => add(base, id, start, `Of ${id}.\n\n#private`));
       const tidied = { ...merged, markdown: merged.markdown.replace("Of n-m.\n", "$&\n") };
       expect(published(tidied)).toEqual(["n-a", "n-b", "n-c"]);
+      expect(published({ ...edit(tidied, "n-a", "Saved."), anchors: "" })).toEqual(["n-a", "n-b", "n-c"]);
       expect(published(edit(tidied, "n-m", "Of n-m."))).toContain("n-m");
     });
 
@@ -219,7 +220,7 @@ describe("notes in a shared repository", () => {
         return { ...added, markdown: added.markdown.replace(`Of ${id}.`, "$&\n\n#private") };
       });
       for (const each of [merged, texts(deleteNote(merged, session, "n-t")), add(merged, "n-x", 30, "#private")])
-        expect(published(each)).toEqual(["n-a", "n-b", "n-c"]);
+        expect(published({ ...each, anchors: "" })).toEqual(["n-a", "n-b", "n-c"]);
       expect(published(edit(merged, "n-m", "Of n-m."))).toContain("n-m");
     });
   });

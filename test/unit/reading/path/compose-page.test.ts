@@ -20,13 +20,13 @@ function group(titles: readonly string[], role?: string, fields?: string) {
 const idsOf = ({ steps }: Pick<Path, "steps">, part?: PathPart) =>
   steps.filter((step) => step.part === (part ?? step.part)).map(({ id }) => id);
 
-it("all 72 of the group's points are on one step of their session, whichever paper is chosen", () => {
+it.each(["lamport-clocks", "corbett-spanner"])("the discussions have all 72 points if %s is chosen", (paper) => {
   const shown = summer.season.sessions.flatMap((session) => {
-    const { steps, topics } = composePage(renderPath(summer.season, session, knownLabs, "en-GB"), {});
+    const { steps, topics } = composePage(renderPath(summer.season, session, knownLabs, "en-GB"), { chosen: [paper] });
     const points = topics.flatMap(({ source, questions }) => (source === "guide" ? [] : questions));
     return steps.some(({ part }) => part === "discuss") ? points.map(({ id }) => id) : [];
   });
-  expect(new Set(shown).size).toBe(72);
+  expect([shown.length, new Set(shown).size]).toEqual([72, 72]);
 });
 
 describe("choosing one of two papers", () => {

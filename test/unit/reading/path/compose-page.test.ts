@@ -20,13 +20,15 @@ function group(titles: readonly string[], role?: string, fields?: string) {
 const idsOf = ({ steps }: Pick<Path, "steps">, part?: PathPart) =>
   steps.filter((step) => step.part === (part ?? step.part)).map(({ id }) => id);
 
-it.each(["lamport-clocks", "corbett-spanner"])("the discussions have all 72 points if %s is chosen", (paper) => {
+it.each(["lamport-clocks", "corbett-spanner"])("the discussions have every point if %s is chosen", (paper) => {
   const shown = summer.season.sessions.flatMap((session) => {
     const { steps, topics } = composePage(renderPath(summer.season, session, knownLabs, "en-GB"), { chosen: [paper] });
     const points = topics.flatMap(({ source, questions }) => (source === "guide" ? [] : questions));
     return steps.some(({ part }) => part === "discuss") ? points.map(({ id }) => id) : [];
   });
-  expect([shown.length, new Set(shown).size]).toEqual([72, 72]);
+  const all = summer.season.sessions.flatMap(({ points }) => points.map(({ id }) => id));
+  expect(all.length).toBeGreaterThanOrEqual(72);
+  expect(shown.toSorted()).toEqual(all.toSorted());
 });
 
 describe("choosing one of two papers", () => {

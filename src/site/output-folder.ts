@@ -1,6 +1,6 @@
 // Writes a website to its folder. A manifest records the files that were written, so that a later run removes stale
 // ones and never anything else.
-import { mkdir, rm, rmdir, writeFile } from "node:fs/promises";
+import { lstat, mkdir, readFile, rm, rmdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { isInsideFolder, listFolder, readText } from "./files";
 
@@ -63,8 +63,10 @@ async function createFolder(out: string, folder: string): Promise<void> {
   if (!(await isInsideFolder(out, folder))) throw new Error(`${folder} is a link to a folder outside ${out}.`);
 }
 
-/** Replaces a symbolic link instead of writing through it. */
+/** Replaces a symbolic link instead of writing through it. Skips an unchanged file, which a sync would upload again. */
 async function replace(file: string, content: string | Uint8Array): Promise<void> {
+  const isFile = (await lstat(file).catch(() => undefined))?.isFile();
+  if (isFile && (await readFile(file)).equals(Buffer.from(content))) return;
   await rm(file, { force: true });
   await writeFile(file, content);
 }

@@ -4,6 +4,7 @@ import { unescapeMarkdown } from "../reading/export/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
 import { withoutComments, withoutSyntaxComments } from "../reading/publishing/comments";
 import { findContactDetails } from "../reading/publishing/contact-details";
+import { meetingTimeLabels } from "../reading/schedule/meeting";
 import { guideAuthor } from "../reading/session/point-header";
 import type { Season, Session } from "../reading/session/session";
 import { contentHash } from "./files";
@@ -36,10 +37,12 @@ export const linesOf = (markdown: string): readonly string[] =>
         !/^(?::{3,}\s*point\b|`{3}|## (?:Discussion|Minutes|More questions|Also on the group’s page)$)/.test(line),
     );
 
-function sessionLines(session: Session): readonly string[] {
+function sessionLines(season: Season, session: Session): readonly string[] {
   const { title, short, when, where, presenter, slides, recording, readings, points, recap = [], check = [] } = session;
   const papers = readings.flatMap((reading) => [reading.title, reading.link, reading.why, reading.note]);
+  const [time] = session.movedFrom === undefined ? [] : meetingTimeLabels(season, session, "en-GB");
   return [
+    time === undefined ? "" : `“${short ?? title}” has moved to ${time}`,
     oneLine([title, short, when, where, presenter, ...papers, slides, recording]),
     oneLine([
       session.standfirst,
@@ -56,7 +59,7 @@ export function textsOf(season: Season, about: string): readonly PublishedText[]
   const { title, group, description, where, ask, sessions } = season;
   return [
     { place: title, lines: [oneLine([group, description, where, ask]), ...linesOf(about)].filter(Boolean) },
-    ...sessions.map((session) => ({ place: `${title}, ${placeOf(session)}`, lines: sessionLines(session) })),
+    ...sessions.map((session) => ({ place: `${title}, ${placeOf(session)}`, lines: sessionLines(season, session) })),
   ];
 }
 

@@ -1,4 +1,4 @@
-// The messages of the meeting view, which is part of a session's page, and of the Add Questions dialog.
+// The messages of the meeting view, which is part of a session's page, and of the dialog for questions and recaps.
 import * as z from "zod/mini";
 import type { RpcContract } from "./rpc";
 
@@ -31,13 +31,14 @@ export const meetingEditorContract = {
   addPoints: { params: z.object({ questions: z.array(newQuestionSchema), now: z.optional(z.int().check(z.gte(0))) }) },
   /** Gives the page the whole window, or puts the window back. */
   fillWindow: { params: z.object({ isOn: z.boolean() }) },
-  /** Stores the links that are given. If `publish` is set, then starts publishing the website. */
+  /** Stores the links that are given. If `publish` is set, then publishes the website, and reports the outcome. */
   finishMeeting: {
     params: z.object({
       slides: z.optional(z.string()),
       recording: z.optional(z.string()),
       publish: z.boolean(),
     }),
+    result: z.object({ outcome: z.string() }),
   },
 } as const satisfies RpcContract;
 
@@ -80,17 +81,29 @@ const agendaSessionSchema = z.object({
   /** Whether this is the next meeting in its season (a series of meetings). */
   isNext: z.boolean(),
   questions: z.array(z.string()),
+  hasMinutes: z.boolean(),
+  /** The names that are known in its season. */
+  members: z.readonly(z.array(z.string())),
 });
 export type AgendaSession = z.infer<typeof agendaSessionSchema>;
 
+const recapTopicSchema = z.object({
+  text: z.string(),
+  by: z.optional(z.string()),
+  passage: z.optional(z.string()),
+  lines: z.readonly(z.array(z.string())),
+});
+
+/** What was ticked in the paste box. `session` is a URI. */
+const additionsSchema = z.object({
+  questions: z.array(z.extend(newQuestionSchema, { session: z.string() })),
+  recaps: z.array(z.object({ topics: z.readonly(z.array(recapTopicSchema)), session: z.string() })),
+});
+export type Additions = z.infer<typeof additionsSchema>;
+
 export const questionsHostContract = {
   ready: { params: emptySchema, result: z.object({ sessions: z.array(agendaSessionSchema) }) },
-  /** `session` is a URI. Closes the dialog on success, and updates the website if `publish` is set. */
-  add: {
-    params: z.object({
-      questions: z.array(z.extend(newQuestionSchema, { session: z.string() })),
-      publish: z.boolean(),
-    }),
-  },
+  /** Closes the dialog on success, and updates the website if `publish` is set. */
+  add: { params: z.extend(additionsSchema, { publish: z.boolean() }) },
   cancel: { params: emptySchema },
 } as const satisfies RpcContract;

@@ -46,6 +46,8 @@ export const planSchema = z.object({
   title: text,
   where: text,
   ask: text,
+  /** The drafts of earlier releases have none. */
+  site: z._default(text, ""),
   zone: text.check(z.refine(isTimeZone)),
   rhythm: z.enum(rhythms),
   time,
@@ -123,6 +125,8 @@ export const plannerHostContract = {
   chooseSource: { params: emptySchema },
   lookUp: { params: z.object({ link: text }), result: paper },
   openSession: { params: z.object({ key: text, atMinutes: z.boolean() }) },
+  /** Returns the message that announces the next meeting, which is empty if none is planned. */
+  announcement: { params: emptySchema, result: z.object({ text }) },
   goTo: { params: z.object({ destination }) },
 } as const satisfies RpcContract;
 

@@ -1,13 +1,4 @@
 // Takes a member's message to a GitHub issue, an email or a chat channel. Nothing is sent until the member submits it.
-import { collapseWhitespace } from "../base/text";
-import type { NewQuestion } from "../reading/meeting/question-files";
-import type { Public } from "../reading/publishing/privacy";
-
-/** Formats a question so that the Add Questions command can recover its author and session from an email or a chat. */
-export function questionMessage({ text, by, passage = "" }: Public<NewQuestion>, sessionUrl: string): string {
-  const quotation = passage && `> ${collapseWhitespace(passage)}\n\n`;
-  return `${quotation}${text}\n— ${[collapseWhitespace(by), sessionUrl].filter(Boolean).join(", ")}`;
-}
 
 type Destination = "issue" | "email" | "channel";
 

@@ -39,6 +39,8 @@ const sessionData = z.object({
   labs: urls,
   /** The module URL of each user-written simulation, by id, relative to the assets folder. */
   code: urls,
+  /** The anchor that the page's own address leads to: the minutes, once there are any. */
+  opensAt: z.optional(z.string()),
   /** The notes that the organiser chose to publish. */
   notes: z.array(noteSchema),
   scope: scopeSchema,

@@ -12,7 +12,7 @@ import { renderMarkdownExport } from "../../src/reading/export/export-markdown";
 import { selectNotes } from "../../src/reading/export/note-selections";
 import { noMinutes } from "../../src/reading/meeting/minutes";
 import { recapOf } from "../../src/reading/publishing/public-recap";
-import { recapText } from "../../src/reading/meeting/recap";
+import { recapMessage } from "../../src/reading/chat/message-format";
 import { agendaOf } from "../../src/reading/meeting/render-agenda";
 import { hypothesisFiles } from "../../src/reading/notes/hypothesis-file";
 import { readNotes } from "../../src/reading/notes/notes";
@@ -130,7 +130,7 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
     ],
     "group page": [writeGroupPage(season), [title]],
     meeting: [JSON.stringify(agenda), [title, minutes]],
-    recap: [recapText(agenda, recap), [title, minutes]],
+    recap: [recapMessage(agenda, recap, () => undefined), [title, minutes]],
     "MCP server": [JSON.stringify(publicProblems(problems, source, own)), [title]],
   } as const;
   for (const [name, [output, expected]] of Object.entries(outputs)) {

@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import { isGuideFolder } from "../../reading/session/guide-folder";
 import { errorMessage } from "../../base/errors";
+import { isObject } from "../../base/json";
 import { exists, userHome } from "../platform/files";
 import { audienceChange, needsAudience } from "../../reading/publishing/audience";
 import type { PreparedSite, PublishRequest, PreviewServer } from "../../site/publishing";
@@ -9,7 +10,7 @@ import type { FeatureCommands } from "../platform/commands";
 import { lazy } from "../platform/lazy";
 import { applyChanges } from "../library/session-file";
 import { outputUriOf, seasonNameOf } from "./command-subject";
-import { askForAudience, confirmContents, showContents } from "./publish-review";
+import { askForAudience, confirmContents, hasUnseenText, showContents } from "./publish-review";
 import type { FeatureServices } from "./services";
 import { type Catalogue, workspaceFirst, type SeasonEntry } from "../library/catalogue";
 
@@ -31,7 +32,8 @@ export function siteCommands(services: FeatureServices) {
 
 /**
  * A task or a keybinding can skip the questions by passing `season` (a folder's URI) and `to` (a Uri). An update reuses
- * the last seasons and folder, and asks only about text that is not on the site yet.
+ * the last seasons and folder, and asks only about text that is not on the site yet. A page passes the texts that the
+ * organiser has just `seen`, and a function to which to `report` the outcome if notifications may be hidden.
  */
 async function publishSeason(services: FeatureServices, subject: unknown, isUpdate: boolean): Promise<void> {
   const project = vscode.workspace.workspaceFolders?.[0]?.uri;
@@ -39,7 +41,10 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
     throw new Error(
       vscode.l10n.t("To publish a website, first open a folder on your computer or on a remote machine."),
     );
-  if (!vscode.workspace.isTrusted) return offerToTrust();
+  const { seen, report } = isObject(subject) ? subject : {};
+  const tell = (outcome: string): void =>
+    void (typeof report === "function" && Reflect.apply(report, undefined, [outcome]));
+  if (!vscode.workspace.isTrusted) return offerToTrust(tell);
   const requestedFolder = seasonNameOf(subject);
   const to = outputUriOf(subject);
   await services.library.refresh();
@@ -64,7 +69,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
     runsSimulations: vscode.workspace.isTrusted,
   });
   if (!publication) return;
-  const needsReview = !isUpdate || mustAsk || publication.unseen.length > 0;
+  const needsReview = !isUpdate || mustAsk || hasUnseenText(publication, Array.isArray(seen) ? seen.map(String) : []);
   if (!isScripted && needsReview && !(await confirmContents(publication, remembered !== undefined && !mustAsk))) return;
   if (audience)
     for (const entry of own.filter((each) => each.season.audience === undefined))
@@ -73,6 +78,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   await vscode.window.withProgress(progress, () => publication.write());
   if (!isScripted) await rememberSite(services, site);
   const published = { publisher, publication, seasons, out, project };
+  tell(describeWritten(published));
   void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
 }
@@ -84,10 +90,11 @@ function withoutGuideFolders(catalogue: Catalogue): Catalogue {
 }
 
 /** A group's new folder opens in Restricted Mode, and the editor does not ask for trust by itself. */
-async function offerToTrust(): Promise<void> {
+async function offerToTrust(tell: (outcome: string) => void): Promise<void> {
   const message = vscode.l10n.t(
     "Publishing puts any simulation code in this folder on the website. Trust the folder, then publish again.",
   );
+  tell(message);
   if (await vscode.window.showWarningMessage(message, vscode.l10n.t("Manage Workspace Trust")))
     await vscode.commands.executeCommand("workbench.trust.manage");
 }
@@ -161,7 +168,9 @@ async function askForFolder({ memory }: FeatureServices): Promise<string | undef
   const last = memory.get(folderKey);
   const answer = await vscode.window.showInputBox({
     title: vscode.l10n.t("Publish Website"),
-    prompt: vscode.l10n.t("The folder to write the website to. Nothing is uploaded."),
+    prompt: vscode.l10n.t(
+      "The folder to write the website to. Nothing is uploaded, so a folder that is synced to your web server saves a step.",
+    ),
     value: typeof last === "string" ? last : "site",
     ignoreFocusOut: true,
   });
@@ -218,23 +227,29 @@ interface Published {
   readonly project: vscode.Uri;
 }
 
+const describeWritten = ({ out }: Published): string =>
+  unsavedFiles().length > 0
+    ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", out.fsPath)
+    : vscode.l10n.t("Wrote the website to “{0}”.", out.fsPath);
+
 /**
  * Offers follow-up actions. A notification closes when a button is pressed, so it is shown again with the remaining
  * ones.
  */
 async function offerNextSteps(services: FeatureServices, published: Published): Promise<void> {
   const { publisher, publication, out, project } = published;
+  // A folder outside the project is not in its repository.
+  const isInProject = out.path.startsWith(`${project.path}/`);
   const hasWorkflow = await exists(vscode.Uri.joinPath(project, publisher.workflowPath));
   const steps = new Map([
     [vscode.l10n.t("Preview"), () => preview(services, published)],
     [vscode.l10n.t("List Contents"), () => showContents(publication)],
-    ...(hasWorkflow ? [] : [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(published)] as const]),
+    ...(hasWorkflow || !isInProject
+      ? []
+      : [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(published)] as const]),
   ]);
   const { length: warnings } = publication.warnings;
-  const written =
-    unsavedFiles().length > 0
-      ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", out.fsPath)
-      : vscode.l10n.t("Wrote the website to “{0}”.", out.fsPath);
+  const written = describeWritten(published);
   const message = warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}. See List Contents.", written, warnings);
   // The editor hides an unanswered notification after ten seconds.
   const status = vscode.window.setStatusBarMessage(`$(check) ${written}`);

@@ -1,12 +1,14 @@
 // The sessions to which members' questions can be added.
+import { membersOf } from "../../reading/meeting/agenda";
+import { startOf } from "../../reading/meeting/next-meeting";
 import { guideName } from "../../reading/path/guide";
 import { isMeeting } from "../../reading/schedule/calendar";
 import type { Session } from "../../reading/session/session";
+import { hasMinutes } from "../../site/minutes";
 import type { AgendaSession } from "../../wire/meeting";
 import { type Catalogue, type SessionEntry, isGroupSeason } from "./catalogue";
 
 const dayMs = 86_400_000;
-const startOf = ({ meeting = "" }: Session): number => Date.parse(meeting);
 /** A meeting still counts as upcoming on its own day. */
 const isUpcoming = (session: Session): boolean => startOf(session) + dayMs > Date.now();
 
@@ -14,8 +16,9 @@ const isUpcoming = (session: Session): boolean => startOf(session) + dayMs > Dat
 export function agendaSessions(catalogue: Catalogue): AgendaSession[] {
   return catalogue.filter(isGroupSeason).flatMap(({ name, season, sessions }) => {
     const [next] = season.sessions
-      .filter((session) => isMeeting(session) && isUpcoming(session))
+      .filter((session) => isMeeting(session) && isUpcoming(session) && !(hasMinutes(session) && startOf(session) < Date.now()))
       .toSorted((one, other) => startOf(one) - startOf(other));
+    const members = membersOf(season);
     const meetings = sessions.filter(({ session }) => !session.closing);
     return meetings.map(({ uri, session, formerSeasonName = name }) => ({
       uri,
@@ -26,6 +29,8 @@ export function agendaSessions(catalogue: Catalogue): AgendaSession[] {
       title: session.title,
       isNext: session === next,
       questions: session.points.map(({ text }) => text),
+      hasMinutes: hasMinutes(session),
+      members,
     }));
   });
 }

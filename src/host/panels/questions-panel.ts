@@ -1,13 +1,14 @@
-// The Add Questions command: a dialog that turns pasted messages into points of the sessions that they link to.
+// The dialog that turns pasted messages into the questions and minutes of the sessions that they link to.
 import * as vscode from "vscode";
-import { formatCount } from "../../base/text";
+import { formatCount, joinList } from "../../base/text";
 import { publicQuestion } from "../../reading/publishing/public-question";
-import { questionsHostContract } from "../../wire/meeting";
+import { type Additions, questionsHostContract } from "../../wire/meeting";
 import type { CoreServices } from "../library/core";
 import { executeCommand } from "../platform/commands";
 import { PageConnection } from "../platform/page-connection";
 import { viewTypes } from "../platform/view-types";
 import { agendaSessions } from "../library/agenda-sessions";
+import { fileRecap, requireSession } from "../library/file-recap";
 import { addQuestionsTo } from "../library/session-file";
 
 /** Returns the command that opens the dialog. */
@@ -22,7 +23,7 @@ async function addQuestions(services: CoreServices): Promise<void> {
   const { library, resources } = services;
   if (agendaSessions(await library.catalogue()).length === 0)
     throw new Error(vscode.l10n.t("This workspace has no sessions. Plan or import some with “Schedule…” first."));
-  const title = vscode.l10n.t("Add Questions");
+  const title = vscode.l10n.t("Paste Questions or a Recap");
   // The dialog stays alive while the organiser fetches more messages from another tab.
   const options = { ...resources.options(), retainContextWhenHidden: true };
   showQuestionsDialog(
@@ -38,26 +39,25 @@ function showQuestionsDialog({ library, resources, log }: CoreServices, panel: v
     calls: {},
     handlers: {
       ready: async () => ({ sessions: agendaSessions(await library.catalogue()) }),
-      add: async ({ questions: pasted, publish }) => {
+      add: async ({ publish, ...additions }) => {
+        const { recaps } = additions;
         // A private question is refused before any session has changed.
-        const questions = pasted.map(publicQuestion);
-        const uris = new Set(questions.map(({ session }) => session));
+        const questions = additions.questions.map(publicQuestion);
+        const uris = [...new Set([...questions, ...recaps].map(({ session }) => session))];
         for (const uri of uris) {
-          const entry = await library.session(uri);
-          if (!entry) throw new Error(vscode.l10n.t("This session no longer exists at {0}.", uri));
-          await addQuestionsTo(
-            library,
-            entry,
-            questions.filter(({ session }) => session === uri),
-          );
+          const own = questions.filter(({ session }) => session === uri);
+          await addQuestionsTo(library, await requireSession(library, uri), own);
         }
+        for (const recap of recaps) await fileRecap(library, recap.session, recap);
         panel.dispose();
-        if (publish) {
-          const season = (await library.session([...uris][0] ?? ""))?.folder;
-          return void executeCommand("updateSite", { season });
-        }
-        const counts = [formatCount(questions.length, "question"), formatCount(uris.size, "session")];
-        void vscode.window.showInformationMessage(vscode.l10n.t("Added {0} to {1}.", ...counts));
+        const entries = await Promise.all(uris.map((uri) => requireSession(library, uri)));
+        if (publish) return void executeCommand("updateSite", { season: entries[0]?.folder, seen: textsOf(additions) });
+        const added = [
+          ...(questions.length > 0 ? [formatCount(questions.length, "question")] : []),
+          ...(recaps.length > 0 ? [vscode.l10n.t("the minutes")] : []),
+        ];
+        const titles = joinList(entries.map(({ session }) => `“${session.short ?? session.title}”`));
+        void vscode.window.showInformationMessage(vscode.l10n.t("Added {0} to {1}.", joinList(added), titles));
       },
       cancel: () => panel.dispose(),
     },
@@ -65,3 +65,8 @@ function showQuestionsDialog({ library, resources, log }: CoreServices, panel: v
   });
   resources.fill(panel, "questions");
 }
+
+const textsOf = ({ questions, recaps }: Additions): readonly string[] =>
+  [...questions, ...recaps.flatMap(({ topics }) => topics)]
+    .flatMap((each) => [each.text, each.by, each.passage, ...("lines" in each ? each.lines : [])])
+    .filter((text) => text !== undefined);

@@ -130,7 +130,7 @@ export async function importIntoTable<Location>(
   };
   return {
     ...table,
-    plan: { ...table.plan, ask: before.ask, where: before.where, audience: before.audience },
+    plan: { ...table.plan, ask: before.ask, site: before.site, where: before.where, audience: before.audience },
     filesWith,
   };
 }

@@ -2,12 +2,13 @@
 import { memoize, uniqueBy } from "../../base/maps";
 import { labHref } from "../page/destination";
 import { outlineOf } from "../path/outline";
-import type { QuestionRun } from "../scenes/scene";
+import type { QuestionRun, Scene } from "../scenes/scene";
 import { proposalsTitle } from "../session/parse-check";
 import { guideAuthor } from "../session/point-header";
 import type { Credit, DiscussionPoint, Session } from "../session/session";
 import type { Minutes, MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
+import type { Recap } from "./recap";
 
 /** What follows a question in its discussion point. The HTML has no links. */
 export interface QuestionParts {
@@ -19,6 +20,8 @@ export interface QuestionParts {
   readonly contextHtml?: string | undefined;
   readonly answerHtml?: string | undefined;
   readonly followUpHtml?: string | undefined;
+  /** The first figure or table that a written answer cites. */
+  readonly figure?: string | undefined;
 }
 
 export interface AgendaQuestion extends QuestionParts {
@@ -39,7 +42,37 @@ export interface AgendaQuestion extends QuestionParts {
   readonly hands?: { readonly lab: string; readonly seen: readonly string[] };
 }
 
+export interface NextMeeting {
+  readonly id: string;
+  readonly title: string;
+  /** Its day and time, and those that it was moved from. */
+  readonly when: string;
+  readonly movedFrom?: string | undefined;
+  readonly presenter?: string | undefined;
+  /** The days before it on which the group does not meet. */
+  readonly skipped: readonly string[];
+  readonly paperUrl?: string | undefined;
+}
+
+/** What a paper's guide contributes besides its questions. */
+export interface AgendaGuide {
+  /** The guide's last scene, which shows the whole design, and its takeaways. */
+  readonly design?: { readonly scene: Scene; readonly pointsHtml: readonly string[] } | undefined;
+  /** The figures and tables that the guide cites, the most cited first. */
+  readonly figures: readonly string[];
+}
+
+export interface AgendaPaper {
+  readonly id: string;
+  readonly title: string;
+  /** Its guide's remark on editions. */
+  readonly note?: string | undefined;
+  readonly guide?: AgendaGuide | undefined;
+}
+
 export interface Agenda {
+  /** The session's id. */
+  readonly id: string;
   readonly title: string;
   /** The length of the meeting. */
   readonly lengthMinutes: number;
@@ -50,19 +83,32 @@ export interface Agenda {
   /** The group's name, and the day of the meeting. Either may be empty. */
   readonly group: string;
   readonly day: string;
-  /** The session's papers, with the main one first. `note` is its guide's remark on editions. */
-  readonly papers: readonly { readonly id: string; readonly title: string; readonly note?: string | undefined }[];
+  /** The session's papers, with the main one first. */
+  readonly papers: readonly AgendaPaper[];
   /** The session's own simulations. */
   readonly labs: readonly { readonly id: string; readonly title: string }[];
   /** The ids of the simulations, here and in the questions, that draw a chart instead of playing a run. */
   readonly charts: readonly string[];
-  /** The group's next meeting. */
-  readonly next?: { readonly title: string; readonly day: string; readonly presenter?: string | undefined } | undefined;
+  readonly next?: NextMeeting | undefined;
+  /** The previous meeting's title, with the tasks and open questions in its minutes. Absent if it left none. */
+  readonly leftOver?: (Pick<Recap, "actions" | "open"> & { readonly title: string }) | undefined;
+  /** The season's presenters, and those who have asked a question. */
+  readonly members: readonly string[];
+  /** The URL of the season's website. */
+  readonly site?: string | undefined;
   /** The path of the group's logo in the season's folder. */
   readonly logo?: string | undefined;
   /** Present if the user can change the session's file. */
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }
+
+export const isFromMember = ({ id, by }: Pick<AgendaQuestion, "id" | "by">): boolean =>
+  by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
+
+export const membersOf = ({ sessions }: { readonly sessions: readonly Session[] }): readonly string[] =>
+  [...new Set(sessions.flatMap(({ presenter, points }) => [presenter, ...points.map(({ by }) => by)]))].flatMap(
+    (name) => (name && name !== guideAuthor ? name : []),
+  );
 
 export const bodyLines = memoize(({ body }: Session): readonly string[] => body.split(/\r\n?|\n/));
 

@@ -1,33 +1,60 @@
-// Chooses the few figures and sections of a paper that fit into a meeting. The choice is a guess from the paper's own
-// cross-references, so the overview offers the remaining figures too.
+// Chooses the few figures and claims of a paper that fit into a meeting. Without a guide, the choice is a guess from
+// the paper's own cross-references, so the overview offers the remaining figures too.
+import { readBody } from "../papers/body";
 import { firstLook, type PaperFigure } from "../papers/first-look";
 import { isBibliographyTitle } from "../papers/headings";
 import type { PaperText } from "../papers/paper-text";
 import { findSections, isInRange, type Section } from "../papers/plan-anchors";
+import { sentencesOf } from "../papers/prose";
 import { isEvaluation } from "../papers/suggested-plan";
 
 interface Highlights {
   readonly figures: readonly PaperFigure[];
-  readonly sections: readonly Section[];
+  /** For a section without figures: the sentence in which the authors state a decision or a result. */
+  readonly claims: readonly { readonly section: Section; readonly sentence: string }[];
 }
 
-const countMax = { guided: 3, unguided: 7 };
+const countMax = { design: 3, evidence: 1, unguided: 7 };
 /** A section earns one figure for about every two pages. */
 const linesPerFigure = 220;
 /** The standard questions cover these sections. */
 const framing = /^(abstract|acknowl|contents|introduction|background|motivation|related|conclu|summary|future)/i;
+/** A figure that only characterises a workload or a measurement leaves little to discuss. */
+const histogram = /\b(?:distributions?|histograms?|CDFs?|frequenc(?:y|ies))\b/i;
+const claim =
+  /\b(?:key|main|central|basic) (?:idea|insight|observation)|\bwe (?:cho+se|decided|argue|prove|show that)\b|\btrade-?offs?\b|\b(?:instead of|rather than)\b/i;
+const claimLengthMax = 300;
 
 /** In square PDF units. A figure that fills a page matters even if the text seldom cites it. */
 const areaPerMention = 50_000;
 const weightOf = ({ mentions, drawing: { left, right, top, bottom } }: PaperFigure): number =>
   mentions.length + ((right - left) * (top - bottom)) / areaPerMention;
 
-/** A guide has its own questions about the design, so it leaves room for a few figures only. */
-export function highlightsOf(paper: PaperText, hasGuide: boolean): Highlights {
-  const ranked = firstLook(paper).figures.toSorted(
+const rankedFigures = (paper: PaperText): readonly PaperFigure[] =>
+  firstLook(paper).figures.toSorted(
     (one, other) => Number(one.isEvidence) - Number(other.isEvidence) || weightOf(other) - weightOf(one),
   );
-  if (hasGuide) return { figures: ranked.slice(0, countMax.guided), sections: [] };
+
+/** `names` are the figures that a guide discusses, in order of preference. A guide that names none gets a guess. */
+export function guidedFigures(paper: PaperText, names: readonly string[]): readonly PaperFigure[] {
+  if (names.length === 0) return rankedFigures(paper).slice(0, countMax.design);
+  const named = names.flatMap((name) => firstLook(paper).figures.find((figure) => figure.name === name) ?? []);
+  return [
+    ...named.filter(({ isEvidence }) => !isEvidence).slice(0, countMax.design),
+    ...named.filter(({ isEvidence }) => isEvidence).slice(0, countMax.evidence),
+  ];
+}
+
+function claimIn(paper: PaperText, section: Section): string | undefined {
+  const { paragraphs, indexAt } = readBody(paper);
+  return paragraphs
+    .filter((paragraph) => isInRange(indexAt(paragraph, 0), section))
+    .flatMap(({ text }) => sentencesOf(text))
+    .find((sentence) => claim.test(sentence) && sentence.length <= claimLengthMax);
+}
+
+export function highlightsOf(paper: PaperText): Highlights {
+  const ranked = rankedFigures(paper).filter(({ caption }) => !histogram.test(sentencesOf(caption)[0] ?? ""));
   const all = findSections(paper.lines);
   const end = all.find(({ title }) => isBibliographyTitle(title))?.start ?? Infinity;
   const parts = all
@@ -35,11 +62,17 @@ export function highlightsOf(paper: PaperText, hasGuide: boolean): Highlights {
     .toSorted((one, other) => other.end - other.start - (one.end - one.start));
   const homeOf = ({ mentions, line }: PaperFigure): number =>
     mentions.find((at) => Math.abs((paper.lines[at]?.page ?? 0) - line.page) <= 1) ?? paper.lines.indexOf(line);
+  const figuresIn = (part: Section): readonly PaperFigure[] => ranked.filter((each) => isInRange(homeOf(each), part));
+  const claims = parts
+    .filter((part) => figuresIn(part).length === 0 && !framing.test(part.title) && !isEvaluation(part, all))
+    .flatMap((section) => [claimIn(paper, section) ?? []].flat().map((sentence) => ({ section, sentence })));
   const chosen = parts.flatMap((part): readonly (PaperFigure | Section)[] => {
-    const own = ranked.filter((figure) => isInRange(homeOf(figure), part));
     const share = isEvaluation(part, all) ? 1 : Math.ceil((part.end - part.start) / linesPerFigure);
-    return own.length > 0 ? own.slice(0, share) : framing.test(part.title) || isEvaluation(part, all) ? [] : [part];
+    return claims.some(({ section }) => section === part) ? [part] : figuresIn(part).slice(0, share);
   });
   const kept = new Set([...new Set([...chosen, ...ranked])].slice(0, countMax.unguided));
-  return { figures: ranked.filter((each) => kept.has(each)), sections: parts.filter((each) => kept.has(each)) };
+  return {
+    figures: ranked.filter((each) => kept.has(each)),
+    claims: claims.filter(({ section }) => kept.has(section)),
+  };
 }

@@ -4,15 +4,29 @@ import { collapseWhitespace } from "../../base/text";
 import { unescapeMarkdown } from "../export/text-as-markdown";
 import { readBlocks } from "../markdown/block-model";
 import { renderInlineMarkdown, renderMarkdown } from "../markdown/markdown";
+import { findLocationMentions } from "../papers/location";
+import { canonicalFloatName } from "../papers/reference";
+import { outlineOf } from "../path/outline";
 import { mainReadings } from "../path/steps";
 import { withoutComments } from "../publishing/comments";
 import { type Public, type PublicSeason } from "../publishing/privacy";
+import { recapOf } from "../publishing/public-recap";
 import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import { guideAuthor, pointIdPrefix } from "../session/point-header";
-import type { DiscussionPoint, LabRegistry, Season, Session } from "../session/session";
-import { type Agenda, type AgendaQuestion, agendaQuestions, bodyLines, type QuestionParts, runOfPoint } from "./agenda";
-import { minutedQuestions, readMinutes } from "./minutes";
+import type { DiscussionPoint, LabRegistry, Reading, Session } from "../session/session";
+import {
+  type Agenda,
+  type AgendaGuide,
+  type AgendaQuestion,
+  agendaQuestions,
+  bodyLines,
+  membersOf,
+  type QuestionParts,
+  runOfPoint,
+} from "./agenda";
+import { minutedQuestions, noMinutes, readMinutes } from "./minutes";
+import { meetingAfter, startOf } from "./next-meeting";
 import { questionKey } from "./question-key";
 
 const defaultLengthMinutes = 60;
@@ -29,20 +43,20 @@ export function agendaOf(
   const { body } = session;
   const minuted = minutedQuestions(body);
   const labs = [...new Set([...session.labs, ...borrowed.flatMap((guide) => guide.labs)])];
-  const dayOf = (each: Session): string => (each.meeting && formatMeetingDay(season, each, locale, "long")) ?? "";
-  const next = nextMeeting(season, session);
   const papers = [...session.readings.filter(({ id }) => id === session.paper), ...mainReadings(session)];
   return {
+    id: session.id,
     title: session.title,
     group: session.meeting ? season.group || season.title : "",
-    day: dayOf(session),
+    day: (session.meeting && formatMeetingDay(season, session, locale, "long")) ?? "",
     lengthMinutes: session.minutes ?? season.minutes ?? defaultLengthMinutes,
     questions,
     minutes: readMinutes(body, [...questions, ...minuted]),
     minuted,
-    papers: uniqueBy(papers, ({ id }) => id).flatMap(({ id, title, kind, note: own }) => {
-      const note = borrowed.find(({ reading }) => reading === id)?.listed?.note ?? own;
-      return kind === "paper" ? { id, title, note } : [];
+    papers: uniqueBy(papers, ({ id }) => id).flatMap((reading) => {
+      const { id, title, kind, note: own } = reading;
+      const note = borrowed.find((guide) => guide.reading === id)?.listed?.note ?? own;
+      return kind === "paper" ? { id, title, note, guide: guideOf(session, reading, registry) } : [];
     }),
     labs: labs.flatMap((id) => {
       const title = registry.lab(id)?.title;
@@ -51,18 +65,64 @@ export function agendaOf(
     charts: [...new Set([...labs, ...questions.flatMap(({ run }) => run?.target.lab ?? [])])].filter(
       (id) => registry.lab(id)?.kind === "study",
     ),
-    next: next && { title: next.title, day: dayOf(next), presenter: next.presenter },
+    next: meetingAfter(season, startOf(session), locale),
+    leftOver: leftOverBefore(season, session),
+    members: membersOf(season),
+    site: season.site,
     logo: season.logo,
     ...(isEditable && { file: { slides, recording, pointPrefix: pointIdPrefix(session) } }),
   };
 }
 
-function nextMeeting({ sessions }: Season, session: Session): Session | undefined {
-  const startOf = ({ meeting = "" }: Session): number => Date.parse(meeting);
-  return sessions
-    .filter((each) => isMeeting(each) && startOf(each) > startOf(session))
-    .toSorted((one, other) => startOf(one) - startOf(other))[0];
+/** Without minutes, as on a site that withholds them, nothing says which questions were answered. */
+function leftOverBefore({ sessions }: PublicSeason, session: Session): Agenda["leftOver"] {
+  const previous = sessions
+    .filter((each) => isMeeting(each) && startOf(each) < startOf(session))
+    .toSorted((one, other) => startOf(one) - startOf(other))
+    .at(-1);
+  if (!previous) return undefined;
+  const questions = agendaQuestions(previous);
+  const minuted = minutedQuestions(previous.body);
+  const minutes = readMinutes(previous.body, [...questions, ...minuted]);
+  if (Object.keys(minutes).length === 0) return undefined;
+  const stops = questions.map((question) => ({ ...question, question }));
+  const { actions, open } = recapOf(stops, minuted, (id) => minutes[id] ?? noMinutes);
+  return actions.length + open.length > 0 ? { title: previous.short ?? previous.title, actions, open } : undefined;
 }
+
+const figuresIn = (text: string): readonly string[] =>
+  findLocationMentions(text).flatMap(({ place }) => canonicalFloatName(place) ?? []);
+
+/** Returns undefined unless the session, or a guide that it borrows, has scenes or a plan for the paper. */
+function guideOf(session: Session, reading: Reading, registry: LabRegistry): AgendaGuide | undefined {
+  const lent = session.borrowed?.find((guide) => guide.reading === reading.id && !guide.isRelated);
+  const sources = [{ session, listed: reading }, ...(lent ? [lent] : [])];
+  const { scenes, readings } = outlineOf(session);
+  const scene = scenes.findLast(
+    ({ cue, prediction, reading: id = reading.id }) => id === reading.id && cue.kind !== "turn" && !prediction,
+  );
+  const hasArticle = readings.some(({ id, article }) => id === reading.id && article);
+  if (!hasArticle && !sources.some(({ listed }) => listed?.plan)) return undefined;
+  const cited = sources.flatMap(({ session: source, listed }) => [
+    ...(listed?.plan ?? []).flatMap(({ depth, text = "" }) => (depth === "skip" ? [] : figuresIn(text))),
+    ...source.paperMentions.flatMap((each) => (each.reading === listed?.id ? figuresIn(each.place) : [])),
+  ]);
+  const countOf = (name: string): number => cited.filter((each) => each === name).length;
+  const points = sources.map(({ session: source, listed }) => listed?.recap ?? source.recap).find(Boolean) ?? [];
+  const pointsHtml = points.map((point) => unlinked(renderInlineMarkdown(withoutLinks(point), contextOf(registry))));
+  return {
+    design: scene && hasArticle ? { scene: { ...scene, switches: [] }, pointsHtml } : undefined,
+    figures: [...new Set(cited)].toSorted((one, other) => countOf(other) - countOf(one)),
+  };
+}
+
+const contextOf = (registry: LabRegistry) => ({ groups: [], registry, home: () => undefined });
+
+/** Links into the season cannot be resolved here, and would be marked as broken. */
+const withoutLinks = (markdown: string): string =>
+  markdown.replace(/\[([^\]]+)\]\((?!https?:)[a-z]+:(?:"[^"]*"|[^)"])*\)/g, "$1");
+
+const unlinked = (html: string): string => html.replace(/<\/?a\b[^>]*>| data-block="\d+"/g, "").trim();
 
 /** A question that was adopted from a guide keeps that guide's answer and run. */
 function withParts(question: AgendaQuestion, session: Session, registry: LabRegistry): AgendaQuestion {
@@ -105,10 +165,8 @@ function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry
         .trim(),
     )
     .filter((block) => block !== "" && !omittedBlock.test(block))
-    // Links into the season cannot be resolved here, and would be marked as broken.
-    .map((block) => block.replace(/\[([^\]]+)\]\((?!https?:)[a-z]+:(?:"[^"]*"|[^)"])*\)/g, "$1"));
-  const context = { groups: [], registry, home: () => undefined };
-  const unlinked = (html: string): string => html.replace(/<\/?a\b[^>]*>| data-block="\d+"/g, "").trim();
+    .map(withoutLinks);
+  const context = contextOf(registry);
   const isFromMember = point.by === undefined ? point.group === "members" : point.by !== guideAuthor;
   const quotation = blocks[0]?.startsWith(">") ? blocks.shift() : undefined;
   const followUp = isFromMember ? undefined : blocks.find((block, at) => at > 0 && wholeItalic.test(block));
@@ -117,6 +175,7 @@ function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry
     html: /[$`]/.test(claim) ? unlinked(renderInlineMarkdown(claim, context)) : undefined,
     passage: quotation && collapseWhitespace(unescapeMarkdown(quotation.replace(/^>/gm, ""))),
     ...(isFromMember ? { contextHtml: first } : { answerHtml: first }),
+    figure: isFromMember ? undefined : figuresIn(blocks.join(" "))[0],
     followUpHtml: followUp && unlinked(renderInlineMarkdown(followUp.slice(1, -1), context)),
   };
 }

@@ -6,12 +6,10 @@ import { findSections } from "../papers/plan-anchors";
 import { sentencesOf } from "../papers/prose";
 import { canonicalFloatName } from "../papers/reference";
 import { isEvaluation } from "../papers/suggested-plan";
-import { standardQuestions } from "../path/steps";
-import { guideAuthor } from "../session/point-header";
-import type { QuestionRun } from "../scenes/scene";
+import type { QuestionRun, Scene } from "../scenes/scene";
 import type { LabReference } from "../session/session";
-import type { AgendaQuestion } from "./agenda";
-import { highlightsOf } from "./highlights";
+import { type Agenda, type AgendaGuide, type AgendaQuestion, isFromMember } from "./agenda";
+import { guidedFigures, highlightsOf } from "./highlights";
 import type { MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
 import {
@@ -24,6 +22,7 @@ import {
   type ReadPaper,
   type Spot,
 } from "./spots";
+import { fixedTopics, paperStopId } from "./stop-topics";
 import { placeNamedIn } from "./typed-line";
 
 export interface Stop extends MinutedQuestion {
@@ -34,13 +33,18 @@ export interface Stop extends MinutedQuestion {
   readonly question?: AgendaQuestion;
   readonly spot?: Spot | undefined;
   readonly run?: QuestionRun | undefined;
+  /** Only for the stop that shows the design. */
+  readonly design?: AgendaGuide["design"];
 }
 
-export interface Material {
+export interface Material extends Pick<Agenda, "leftOver"> {
   readonly questions: readonly AgendaQuestion[];
   /** The id of the paper that is shown, and its text once that has been read. */
   readonly reading: string;
   readonly paper: ReadPaper | undefined;
+  readonly guide?: AgendaGuide | undefined;
+  /** The ids of the spare figures that the presenter wants as stops. */
+  readonly added?: readonly string[];
   /** The runs that reproduce the paper's figures. */
   readonly runs: readonly { readonly place: string; readonly target: LabReference }[];
   /** For each question from the floor, by its `questionKey`: the stop at which it was asked. */
@@ -48,8 +52,7 @@ export interface Material {
 }
 
 export const recapStop: Stop = {
-  id: "meeting.general",
-  text: "General discussion",
+  ...fixedTopics.general,
   kind: "recap",
   label: "Recap",
   heading: "What we concluded",
@@ -67,10 +70,9 @@ const headingLengthMax = 150;
 const pageStopsMax = 40;
 
 function paperStop(material: Pick<Material, "reading" | "runs">, label: string, heading: string, spot?: Spot): Stop {
-  const id = `paper.${material.reading}.${label}`.toLowerCase().replace("§", "section-");
   const text = label === heading ? label : `${label}: ${heading}`;
   return {
-    id: id.replaceAll(/[^\w.]+/g, "-"),
+    id: paperStopId(material.reading, label),
     text,
     kind: "paper",
     label,
@@ -85,16 +87,19 @@ function figureStop(material: Pick<Material, "reading" | "runs">, paper: ReadPap
   return paperStop(material, figure.name, sentence.replace(/\.$/, "") || figure.name, figureSpot(paper, figure));
 }
 
-/** Returns the main figures and sections or, failing those, the pages. */
+/** Returns the main figures and claims or, for a scan, the pages. */
 function paperStops(material: Material, paper: ReadPaper, hasGuide: boolean): readonly Stop[] {
   const text = paper.passages.paper;
-  const { figures, sections } = highlightsOf(text, hasGuide);
-  if (hasGuide || figures.length + sections.length > 0)
+  if (hasGuide)
+    return guidedFigures(text, material.guide?.figures ?? []).map((figure) => figureStop(material, paper, figure));
+  const { figures, claims } = highlightsOf(text);
+  if (figures.length + findSections(text.lines).length > 0)
     return [
       ...figures.map((figure) => figureStop(material, paper, figure)),
-      ...sections.map(({ title, printedNumber, start }) =>
-        paperStop(material, printedNumber ? `§${printedNumber}` : title, title, linesSpot(paper, start)),
-      ),
+      ...claims.flatMap(({ section: { title, printedNumber }, sentence }) => {
+        const spot = quotationSpot(paper, sentence);
+        return spot ? paperStop(material, printedNumber ? `§${printedNumber}` : title, title, spot) : [];
+      }),
     ];
   return text.pages.slice(1, pageStopsMax).map((_, at) => {
     const label = `Page ${paper.labels.labelOf(at + 2)}`;
@@ -121,13 +126,14 @@ export function editionWarning(note: string | undefined, figure: string | undefi
 }
 
 function questionStop(material: Material, question: AgendaQuestion): Stop {
-  const { id, text, by, credit, passage, run, hands, reading = material.reading } = question;
+  const { id, text, by, credit, passage, figure, run, hands, reading = material.reading } = question;
   const isOnPaper = reading === material.reading;
   const paper = isOnPaper ? material.paper : undefined;
   const place = isOnPaper ? placeNamedIn(text) : undefined;
-  const isMember = by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
+  const isMember = isFromMember(question);
   const quoted = paper && passage !== undefined ? quotationSpot(paper, passage) : undefined;
   const named = paper && place !== undefined ? placeSpot(paper, place) : undefined;
+  const cited = paper && figure !== undefined ? placeSpot(paper, figure) : undefined;
   const asker = by
     ? `${by} asks`
     : Object.hasOwn(material.askedAt, questionKey(text))
@@ -145,7 +151,7 @@ function questionStop(material: Material, question: AgendaQuestion): Stop {
     heading: text,
     kind: isMember ? "member" : "guide",
     label: hands ? "A show of hands" : isMember ? asker : source,
-    spot: named?.figure || passage === undefined ? named : quoted,
+    spot: named?.figure || passage === undefined ? (named ?? cited) : quoted,
     run: run ?? (place === undefined ? undefined : runOfPlace(material, place)),
   };
 }
@@ -155,22 +161,37 @@ function standardStops(paper: ReadPaper | undefined): readonly [Stop, Stop, ...S
   const evidence =
     sections.find((section) => isEvaluation(section, sections)) ??
     sections.findLast(({ title }) => /conclu/i.test(title));
-  const stop = (id: string, label: string, text: string, spot?: Spot): Stop => ({
-    id: `meeting.${id}`,
-    kind: "standard",
-    heading: text,
-    label,
-    text,
-    spot,
-  });
   return [
-    stop("problem", "To begin", standardQuestions[0], paper && (abstractSpot(paper) ?? pageSpot(paper, 1))),
-    stop("idea", "The idea", standardQuestions[1]),
-    stop("assumptions", "The price", "What does it assume, and what happens when an assumption fails?"),
-    stop("evidence", "The evidence", standardQuestions[2], paper && evidence && linesSpot(paper, evidence.start)),
-    stop("use", "To end", "What would you use in your own work, and what would you do differently?"),
+    standardStop(fixedTopics.problem, "To begin", paper && (abstractSpot(paper) ?? pageSpot(paper, 1))),
+    standardStop(fixedTopics.idea, "The idea"),
+    standardStop(fixedTopics.assumptions, "The price"),
+    standardStop(fixedTopics.evidence, "The evidence", paper && evidence && linesSpot(paper, evidence.start)),
+    standardStop(fixedTopics.use, "To end"),
   ];
 }
+
+const standardStop = (topic: MinutedQuestion, label: string, spot?: Spot): Stop => ({
+  ...topic,
+  kind: "standard",
+  heading: topic.text,
+  label,
+  spot,
+});
+
+const leftOverStop = (title: string): Stop => ({
+  ...standardStop(fixedTopics.leftOver, "From last time"),
+  heading: `Left over from ${title}`,
+});
+
+const runOfScene = ({ cue, fault, until }: Scene): QuestionRun | undefined =>
+  cue.kind === "run" ? { target: cue.target, ...(fault && { fault }), ...(until && { until }) } : undefined;
+
+const designStop = (design: NonNullable<Stop["design"]>): Stop => ({
+  ...standardStop(fixedTopics.design, fixedTopics.design.text),
+  heading: design.scene.headline,
+  run: runOfScene(design.scene),
+  design,
+});
 
 export function runningOrder(material: Material): readonly Stop[] {
   const { paper, askedAt } = material;
@@ -182,13 +203,16 @@ export function runningOrder(material: Material): readonly Stop[] {
   const guide = prepared.filter(({ kind }) => kind === "guide");
   const positionOf = ({ spot }: Stop): number => (spot ? spot.page * 1e6 + spot.line : Number.MAX_SAFE_INTEGER);
   const hasAnswers = guide.some(({ question }) => question?.answerHtml);
+  const chosen = paper ? paperStops(material, paper, hasAnswers) : [];
+  const added = otherFigures(material, chosen).filter(({ id }) => material.added?.includes(id));
   // A question about a figure takes the figure's place.
-  const unasked = (paper ? paperStops(material, paper, hasAnswers) : []).filter(
-    ({ spot }) => !spot?.figure || !members.some((stop) => stop.spot?.figure === spot.figure),
+  const unasked = [...chosen, ...added].filter(
+    ({ spot }) => !spot?.figure || ![...members, ...guide].some((stop) => stop.spot?.figure === spot.figure),
   );
   const [opening, idea, ...closing] = standardStops(paper);
   const order = [
-    opening,
+    ...(material.leftOver ? [leftOverStop(material.leftOver.title)] : []),
+    material.guide?.design ? designStop(material.guide.design) : opening,
     ...(hasAnswers ? [] : [idea]),
     ...[...unasked, ...members].toSorted((one, other) => positionOf(one) - positionOf(other)),
     ...guide,
@@ -212,7 +236,8 @@ export interface View {
 }
 
 /** `charts` lists the simulations that have no set-up to wait at. */
-export function viewsOf({ question, spot, run }: Stop, charts: readonly string[]): readonly View[] {
+export function viewsOf({ question, spot, run, design }: Stop, charts: readonly string[]): readonly View[] {
+  if (design) return [{ shows: run ? "run" : "subject", isRevealed: true }];
   const subject = { shows: "subject", isRevealed: false } as const;
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];
   // The run of a written answer would give it away. Any other run can wait at its set-up.

@@ -39,7 +39,14 @@ function placeOf(match: RegExpExecArray | null): string | undefined {
   return name && match && !isProse ? name + numeral : undefined;
 }
 
-export const placeNamedIn = (question: string): string | undefined => placeOf(placeInText.exec(question));
+/** People write "in 4.4" for a section, but "in 4.4 seconds" is a quantity. */
+const bareSection =
+  /\b(?:in|see|from|about) ([1-9]\d?(?:\.\d){1,2})(?=$|[,;:?)]|\.(?!\d)| (?:and|or|they|we|it|is|where|when|why|how)\b)/i;
+
+export function placeNamedIn(question: string): string | undefined {
+  const section = bareSection.exec(question)?.[1];
+  return placeOf(placeInText.exec(question)) ?? (section && `§${section}`);
+}
 
 /** The labels of a minute that leaves its question open, and of one that is a task. */
 export const openPrefix = /^(?:still )?open:/i;
@@ -47,18 +54,29 @@ export const actionPrefix = /^(?:todo\b:?|(?:to do|action):)\s*(?=\S)/i;
 
 const questionPattern = /[\p{L}\p{N}].*[?？]$/u;
 
-/** "@mei Why?" names the asker. So does "Mei Lin: Why?" if she is a member, but "Problem: Why?" does not. */
-function splitAsker(line: string, members: readonly string[]): { readonly text: string; readonly by: string } {
-  const member = members.find((name) => line.toLowerCase().startsWith(`${name.toLowerCase()}: `));
-  if (member !== undefined) return { text: line.slice(member.length + 1).trim(), by: member };
-  const [, by, text] = /^@(\S{1,80}?)[:,]?\s+(.*)$/u.exec(line) ?? [];
+const markedNames = [
+  /^@(\S{1,40}(?: \p{Lu}\S{0,30}){1,2}):\s+(.*)$/u,
+  /^@(\S{1,80}?)[:,]?\s+(.*)$/u,
+  /^(\p{Lu}\S{0,30}(?: \p{Lu}\S{0,30}){0,2}) asks:\s+(.*)$/u,
+];
+
+/**
+ * "@mei Why?", "@Mei Lin: Why?" and "Mei Lin asks: Why?" name the asker. "Mei Lin: Why?" and "Mei: Why?" do so only if
+ * she is one of `members`, because "Vector Clocks: Why?" has the same shape.
+ */
+export function splitAsker(line: string, members: readonly string[]): { readonly text: string; readonly by: string } {
+  const [, prefix = "", rest = ""] = /^@?([^:]{1,80}): +(.*)$/.exec(line.toLowerCase()) ?? [];
+  const [member, namesake] = [...new Set(members)].filter((name) => `${name.toLowerCase()} `.startsWith(`${prefix} `));
+  const known = members.find((name) => name.toLowerCase() === prefix) ?? (namesake === undefined ? member : undefined);
+  if (known !== undefined && rest !== "") return { text: line.slice(line.indexOf(":") + 1).trim(), by: known };
+  const [, by, text] = markedNames.map((shape) => shape.exec(line)).find((match) => match !== null) ?? [];
   return by === undefined || text === undefined ? { text: line, by: "" } : { text, by };
 }
 
 /** Longer text would not fit in a heading. */
 const questionLengthMax = 600;
 
-/** `isCounting` is set during a show of hands. `members` are the people who are known to have asked a question. */
+/** `isCounting` is set during a show of hands. `members` are the names that need no mark. */
 export function parseLine(typed: string, isCounting = false, members: readonly string[] = []): TypedLine {
   const text = typed.trim();
   const place = placeOf(placeAlone.exec(text));
@@ -82,4 +100,14 @@ export function withMinute(minutes: string, typed: string): string {
   );
   const before = minutes.trimEnd();
   return [...(before === "" ? [] : [before.endsWith("```") ? `${before}\n` : before]), ...items].join("\n");
+}
+
+/** Splits off the last list item, with the lines that belong to it. */
+export function splitLastMinute(minutes: string): { readonly rest: string; readonly last: string } {
+  const lines = minutes.trimEnd().split("\n");
+  const start = Math.max(
+    lines.findLastIndex((line) => /^[-*+] /.test(line)),
+    0,
+  );
+  return { rest: lines.slice(0, start).join("\n"), last: lines.slice(start).join("\n") };
 }

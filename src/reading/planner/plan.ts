@@ -50,7 +50,7 @@ export interface PlannedMeeting extends Slot {
 }
 
 /** The texts of season.md that the planner edits, by field name. */
-export const seasonTexts = ["group", "title", "where", "ask"] as const;
+export const seasonTexts = ["group", "title", "where", "ask", "site"] as const;
 export const meetingTexts = ["title", "short", "presenter", "where"] as const;
 export type MeetingText = (typeof meetingTexts)[number] | "notes";
 
@@ -86,6 +86,7 @@ export const emptyPlan = (today: string, zone: string): Plan => ({
   title: `Season ${addDays(today, 7).slice(0, 4)}`,
   where: "",
   ask: "",
+  site: "",
   zone,
   rhythm: "weekly",
   time: "18:00",

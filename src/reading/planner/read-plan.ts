@@ -26,8 +26,8 @@ export function readPlan(season: Season, zones: readonly string[], now: number):
   while (start < today) start = dayAfter(start, rhythm);
   const upcoming = held.filter(({ status }) => status === "planned");
   const time = commonest((upcoming.length > 0 ? upcoming : held).flatMap((each) => each.time || []));
-  const { group, title, where = "", ask = "", audience, publish } = season;
-  return { group, title, where, ask, zone, rhythm, time, start, meetings, daysOff, audience, publish };
+  const { group, title, where = "", ask = "", site = "", audience, publish } = season;
+  return { group, title, where, ask, site, zone, rhythm, time, start, meetings, daysOff, audience, publish };
 }
 
 function commonest(texts: readonly string[]): string {

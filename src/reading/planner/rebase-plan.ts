@@ -107,6 +107,7 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan): RebasedPlan {
     title: merge("title", "the season"),
     where: merge("where", "the room or call link"),
     ask: merge("ask", "the address"),
+    site: merge("site", "the website’s address"),
     zone: merge("zone", "the time zone"),
     rhythm: merge("rhythm"),
     time: merge("time"),

@@ -1,7 +1,7 @@
 // Says what saving a plan would change, and what prevents it.
 import { joinList, plural, spellNumber, upperFirst } from "../../base/text";
 import { parseDay } from "../schedule/instant";
-import { isAskAddress } from "../session/site-settings";
+import { isAskAddress, isSiteAddress } from "../session/site-settings";
 import {
   deletedMeetings,
   findMeeting,
@@ -52,6 +52,8 @@ export function findProblem(plan: Plan, isNew: boolean): string | undefined {
     const problem = meeting.papers.map(linkProblem).find(Boolean);
     if (problem) return `${paper}: its ${problem}`;
   }
+  const site = plan.site.trim();
+  if (site !== "" && !isSiteAddress(site)) return "The website’s address must start with https://";
   const ask = plan.ask.trim();
   return ask === "" || isAskAddress(ask)
     ? undefined

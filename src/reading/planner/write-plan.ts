@@ -45,6 +45,7 @@ export function newSeasonChanges(plan: Plan, id: string, uid: string): readonly 
     title: "",
     where: "",
     ask: "",
+    site: "",
     zone: "",
     meetings: [],
     daysOff: [],
@@ -66,6 +67,7 @@ export function planChanges(
   const stems = new Set(fileNames.map((name) => name.toLowerCase().replace(/\.md$/, "")));
   const ids = new Set([...season.sessions, ...(season.deleted ?? [])].map(({ id }) => id));
   const readingIds = new Set(season.sessions.flatMap(({ readings }) => readings.map(({ id }) => id)));
+  const moved = plan.meetings.filter((meeting) => hasMoved(base, plan, meeting));
   const sessions = plan.meetings.flatMap((meeting) => {
     const was = findMeeting(base, meeting.key);
     const session = season.sessions.find(({ fileName }) => fileName === meeting.key);
@@ -76,7 +78,10 @@ export function planChanges(
     const edits = [
       ...(number === was?.number ? [] : [setField("number", String(number))]),
       ...textEdits(meetingTexts, was, meeting),
-      ...(!was || hasMoved(base, plan, meeting) ? dateEdits(meeting, plan.zone, session) : []),
+      ...(!was || moved.includes(meeting) ? dateEdits(meeting, plan.zone, session) : []),
+      ...(session && moved.includes(meeting)
+        ? moveEdits(session, meeting, plan.zone, moved.length === 1 && plan.zone === base.zone)
+        : []),
       ...(isCancelled === (was?.status === "cancelled")
         ? []
         : [setField("cancelled", isCancelled ? "true" : undefined)]),
@@ -123,12 +128,26 @@ const textEdits = <Field extends string>(
 
 const undated = "not yet known";
 
+function meetingField({ day, time }: Slot, zone: string): string {
+  if (day === "" || time === "") return day;
+  const instant = instantInZone(day, Number(time.slice(0, 2)) * 60 + Number(time.slice(3)), zone);
+  return isoInstant(instant, zoneOffsetMinutes(instant, zone));
+}
+
+/** Records the move of a meeting that moves alone. A shift of several is a new schedule, and a move back is no move. */
+function moveEdits(session: Session, slot: Slot, zone: string, isAlone: boolean): readonly TextEdit[] {
+  const now = meetingField(slot, zone);
+  const isMove =
+    isAlone && now !== "" && Date.parse(now) !== Date.parse(session.movedFrom ?? "") && slot.day !== session.meeting;
+  const from = isMove ? session.meeting : undefined;
+  return from === session.movedFrom ? [] : [setField("movedFrom", from)];
+}
+
 function dateEdits({ day, time }: Slot, zone: string, session: Session | undefined): readonly TextEdit[] {
   if (day === "")
     return [setField("meeting", undefined), ...(session?.when ? [] : [setField("when", quoted(undated))])];
-  const instant = instantInZone(day, Number(time.slice(0, 2)) * 60 + Number(time.slice(3)), zone);
   return [
-    setField("meeting", time === "" ? day : isoInstant(instant, zoneOffsetMinutes(instant, zone))),
+    setField("meeting", meetingField({ day, time }, zone)),
     // `when` described the old date.
     session?.when === undated ? setField("when", undefined) : commentOutField("when"),
   ];

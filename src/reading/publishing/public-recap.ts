@@ -2,11 +2,14 @@
 import { uniqueBy } from "../../base/maps";
 import { unescapeMarkdown } from "../export/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
+import { isFromMember } from "../meeting/agenda";
 import type { MinutedQuestion, MinutesEntry } from "../meeting/minutes";
-import type { Recap } from "../meeting/recap";
+import { questionKey } from "../meeting/question-key";
+import type { Recap, RecapTopic } from "../meeting/recap";
 import type { Stop } from "../meeting/running-order";
+import { fixedTopics } from "../meeting/stop-topics";
 import { actionPrefix, openPrefix } from "../meeting/typed-line";
-import { hasPrivateTag, type Public } from "./privacy";
+import { hasPrivateMarks, hasPrivateTag, type Public } from "./privacy";
 import { publicText } from "./private-text";
 
 /** Returns minutes as lines of plain text, without pictures and without anything private. */
@@ -25,29 +28,32 @@ export const isLeftOpen = (minutes: string): boolean => minuteLines(minutes).som
 
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(
-  stops: readonly Stop[],
+  stops: readonly Pick<Stop, "id" | "text" | "question">[],
   others: readonly MinutedQuestion[],
   entryOf: (id: string) => MinutesEntry,
 ): Public<Recap> {
   const shared = uniqueBy([...stops, ...others], ({ id }) => id).filter(({ text }) => !hasPrivateTag(text));
   const minuted = shared.map(({ id, text }) => {
-    const by = stops.find((stop) => stop.id === id && stop.kind === "member")?.question?.by;
-    return { id, text: by ? `${text} (${by})` : text, lines: minuteLines(entryOf(id).text) };
+    const question = stops.find((stop) => stop.id === id)?.question;
+    const passage = hasPrivateMarks(question?.passage ?? "") ? undefined : question?.passage;
+    const asked = question && isFromMember(question) && { by: question.by ?? "", passage };
+    return { id, text, ...asked, lines: minuteLines(entryOf(id).text) };
   });
-  const concluded = minuted
+  // Once a website has a meeting's minutes, the presenter's browser still holds their drafts, under other ids.
+  const distinct = uniqueBy(minuted, ({ text, lines }) => JSON.stringify([questionKey(text), lines]));
+  const concluded = distinct
     .map((each) => ({ ...each, lines: each.lines.filter((line) => !actionPrefix.test(line)) }))
     .filter(({ lines }) => lines.length > 0);
-  const actions = minuted.flatMap(({ lines }) => lines.filter((line) => actionPrefix.test(line)));
-  const isOpen = ({ id }: MinutedQuestion): boolean => {
+  const actions = distinct.flatMap(({ lines }) => lines.filter((line) => actionPrefix.test(line)));
+  const isOpen = ({ id, by }: RecapTopic): boolean => {
     const { text, answered } = entryOf(id);
-    const kind = stops.find((stop) => stop.id === id)?.kind;
-    if (isLeftOpen(text)) return kind !== "recap";
-    return kind === "member" && !answered && !concluded.some((each) => each.id === id);
+    if (isLeftOpen(text)) return id !== fixedTopics.general.id;
+    return by !== undefined && !answered && !concluded.some((each) => each.id === id);
   };
   const recap: Recap = {
     concluded,
-    actions: actions.map((line) => line.replace(actionPrefix, "")),
-    open: minuted.filter(isOpen),
+    actions: [...new Set(actions.map((line) => line.replace(actionPrefix, "")))],
+    open: distinct.filter(isOpen).map(({ lines: _lines, ...topic }) => topic),
   };
   return recap as Public<Recap>;
 }

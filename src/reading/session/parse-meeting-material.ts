@@ -1,5 +1,6 @@
 // Reads the fields that describe what a meeting needs or produced. Earlier releases ignored these fields, so an invalid
 // value is only a warning, and does not stop a season from being published.
+import { parseDay, parseInstant } from "../schedule/instant";
 import type { FieldName } from "./field-spec";
 import type { YamlFields } from "./fields";
 import type { Session } from "./session";
@@ -10,7 +11,7 @@ const absolutePath = /^(?:[a-z][\w+.-]*:|[/\\])/i;
 
 export function parseMeetingMaterial(
   fields: YamlFields<SessionFormat>,
-): Pick<Session, "openSlot" | "slides" | "recording"> {
+): Pick<Session, "openSlot" | "movedFrom" | "slides" | "recording"> {
   const valid = <Form extends "text" | "address">(
     name: FieldName<SessionFormat, Form>,
     isValid: (value: string) => boolean,
@@ -32,7 +33,13 @@ export function parseMeetingMaterial(
     (value) => webAddress.test(value),
     "a web address that begins with https://",
   );
+  const movedFrom = valid<"text">(
+    "movedFrom",
+    (value) => (parseInstant(value) ?? parseDay(value)) !== undefined,
+    'a date, written like that of "meeting"',
+  );
   return {
+    ...(movedFrom !== undefined && { movedFrom }),
     ...(fields.flag("openSlot") && { openSlot: true }),
     ...(slides !== undefined && { slides }),
     ...(recording !== undefined && { recording }),

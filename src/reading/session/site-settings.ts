@@ -8,6 +8,8 @@ const emailShape = /^[\w.+'-]+@[\w-]+(?:\.[\w-]+)+$/;
 const logoShape = /^[^:]+\.(?:svg|png|jpe?g|webp)$/i;
 const colourShape = /^#[\da-f]{6}$/i;
 
+export const isSiteAddress = (text: string): boolean => siteShape.test(text);
+
 export const isAskAddress = (text: string): boolean => channelShape.test(text) || emailShape.test(text);
 
 export function parseSiteSettings(

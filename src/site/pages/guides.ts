@@ -3,7 +3,7 @@ import { resolvePaper } from "../../reading/papers/resolve-paper";
 import { outlineOf } from "../../reading/typesetting";
 import { referencedLabIds } from "../../reading/session/referenced-labs";
 import type { Reading, Session } from "../../reading/session/session";
-import { sessionPath } from "../../wire/site-links";
+import { paperFragmentPrefix, sessionPath } from "../../wire/site-links";
 import { holdsGuides, readingUrl, type SiteContent, type SiteSeason } from "../content";
 
 /** A session with the season that it is published in. */
@@ -51,6 +51,12 @@ export function paperUrl(site: SiteContent, source: SiteSeason, reading: Reading
   const listed = guide?.session.readings.find(({ id }) => id === known?.id);
   return readingUrl(source, reading, root) ?? listed?.pdf ?? listed?.link;
 }
+
+/** Leads to the site's own reader if the site has the PDF, and otherwise to wherever the paper is. */
+export const readerUrl = (site: SiteContent, entry: Entry, reading: Reading, root: string): string | undefined =>
+  reading.kind === "paper" && entry.source.pdfs.has(reading)
+    ? `${root}${entryPath(entry)}#${paperFragmentPrefix}${reading.id}`
+    : paperUrl(site, entry.source, reading, root);
 
 /** Whether a reading is really a sentence with a link in it, as an import keeps “This week, attend the workshop.” */
 export const isInstruction = ({ title, authors, year }: Reading): boolean =>

@@ -3,14 +3,14 @@ import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { renderMarkdown, sessionIdLookup } from "../../reading/typesetting";
-import { simulationPath } from "../../wire/site-links";
+import { simulationPath, withAnchor } from "../../wire/site-links";
 import { groupName, isLibrary, listedSeasons, type SiteContent, type SiteSeason } from "../content";
-import { hasMinutes } from "../minutes";
+import { hasMinutes, minutesAnchor } from "../minutes";
 import type { Brand, SitePage } from "./document";
 import { withoutEmptyHeadings } from "./empty-headings";
 import { type Entry, entriesOf, entryPath, guideAndLabOf } from "./guides";
 import { siteUrls } from "./link-urls";
-import { hasMet, MeetingFacts, startOf, timeAttributes, ToRead } from "./meeting-facts";
+import { hasMet, JoinCall, MeetingFacts, startOf, timeAttributes, ToRead } from "./meeting-facts";
 import { hasPoster, IconLink, Poster, raw } from "./parts";
 import { OfferToLead, Schedule } from "./schedule";
 
@@ -124,10 +124,14 @@ function Feature({
           {session.openSlot ? (
             <OfferToLead {...entry} />
           ) : (
-            <a class="primary large" href={page}>
+            <a
+              class="primary large"
+              href={withAnchor(page, !isNext && hasMinutes(session) ? minutesAnchor : undefined)}
+            >
               {action}
             </a>
           )}
+          {isNext && <JoinCall {...entry} />}
           <IconLink
             icon="ask"
             class="secondary large"

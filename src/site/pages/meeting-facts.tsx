@@ -9,8 +9,8 @@ import type { SiteContent } from "../content";
 import { hasBegun, hasMinutes } from "../minutes";
 import { formatSize } from "../season-files";
 import { Icon } from "../../views/icon";
-import { assignedReadings, type Entry, isInstruction, paperUrl } from "./guides";
-import { Avatar, inWords, MaybeLink } from "./parts";
+import { assignedReadings, type Entry, isInstruction, readerUrl } from "./guides";
+import { Avatar, IconLink, inWords, MaybeLink } from "./parts";
 
 export const startOf = ({ meeting = "" }: Session): number | undefined => parseInstant(meeting) ?? parseDay(meeting);
 
@@ -28,8 +28,23 @@ export function timeAttributes({ source, session }: Entry): Readonly<Record<stri
   return start === undefined ? { "data-day": meeting } : { "data-start": start, "data-minutes": minutes };
 }
 
+const callLink = /\[[^\]]*\]\((https?:\/\/[^\s)]+)\)|(https?:\/\/[^\s<>"]*[^\s<>").,;])/i;
+
+/** A call's link is named by its host, because `JoinCall` leads to it. */
 export const placeAndLength = (season: Season, { presenter: _presenter, ...session }: Session): readonly string[] =>
-  meetingDetails(season, session);
+  meetingDetails(season, session).map((detail) =>
+    detail.replace(callLink, (_, labelled?: string, bare?: string) => hostOf(labelled ?? bare ?? "")),
+  );
+
+/** Renders nothing unless the site publishes the call's link. The browser makes it the main button on the day. */
+export function JoinCall({ source, session }: Entry): JSX.Element {
+  const [, labelled, bare] = callLink.exec(session.where ?? source.season.where ?? "") ?? [];
+  return (
+    <IconLink icon="recording" class="secondary large site-join" href={labelled ?? bare}>
+      Join the call
+    </IconLink>
+  );
+}
 
 export function MeetingFacts({
   site,
@@ -43,6 +58,7 @@ export function MeetingFacts({
   const times = meetingTimeLabels(source.season, session, "en-US").map((time) =>
     isSoon ? time.replace(/, \d{4}\b/, "") : time,
   );
+  const [movedFrom] = meetingTimeLabels(source.season, { meeting: session.movedFrom ?? "" }, "en-US");
   const details = isPast || session.cancelled ? [] : placeAndLength(source.season, session);
   return (
     <ul class="site-facts">
@@ -58,6 +74,12 @@ export function MeetingFacts({
           )}
         </li>
       ))}
+      {movedFrom !== undefined && !isPast && !session.cancelled && (
+        <li>
+          <Icon name="flag" />
+          <strong>Moved from {movedFrom.replace(/, \d{4}\b/, "")}</strong>
+        </li>
+      )}
       {!isPast && (
         <li data-your-time hidden>
           <Icon name="clock" />
@@ -84,9 +106,9 @@ export function MeetingFacts({
 export function ToRead(
   props: Entry & { readonly site: SiteContent; readonly root: string; readonly verb: string },
 ): JSX.Element | null {
-  const { site, root, source, session, verb } = props;
+  const { site, root, session, verb } = props;
   const name = (reading: Reading): JSX.Element => (
-    <MaybeLink href={paperUrl(site, source, reading, root)}>
+    <MaybeLink href={readerUrl(site, props, reading, root)}>
       {lettersAndDigits(reading.title) === lettersAndDigits(session.title) ? `the ${reading.kind}` : reading.title}
     </MaybeLink>
   );

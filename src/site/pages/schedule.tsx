@@ -16,12 +16,12 @@ import {
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { closingLabel, type Season, type Session } from "../../reading/session/session";
 import { offerUrl } from "../../wire/question-url";
-import { simulationPath } from "../../wire/site-links";
+import { simulationPath, withAnchor } from "../../wire/site-links";
 import type { SiteContent, SiteSeason } from "../content";
-import { hasMinutes } from "../minutes";
+import { hasMinutes, minutesAnchor } from "../minutes";
 import { Icon } from "../../views/icon";
 import { sectionPaths } from "./document";
-import { assignedReadings, type Entry, entryPath, guideAndLabOf, isInstruction, paperUrl } from "./guides";
+import { assignedReadings, type Entry, entryPath, guideAndLabOf, isInstruction, readerUrl } from "./guides";
 import { hasMet, placeAndLength, slidesOf, startOf, timeAttributes } from "./meeting-facts";
 import { IconLink, MaybeLink, Poster } from "./parts";
 
@@ -167,7 +167,7 @@ function Row(props: RowProps): JSX.Element {
   const { guide, lab } = guideAndLabOf(site, props);
   const page = entryPath(props);
   const readings = assignedReadings(session);
-  const urls = readings.flatMap((reading) => paperUrl(site, source, reading, "") ?? []);
+  const urls = readings.flatMap((reading) => readerUrl(site, props, reading, "") ?? []);
   const titles = readings
     .map(({ title }) => title)
     .filter((title) => lettersAndDigits(title) !== lettersAndDigits(session.title));
@@ -185,6 +185,7 @@ function Row(props: RowProps): JSX.Element {
     titles.length === 0 && !lettersAndDigits(session.title).includes(lettersAndDigits(short)) && short,
     joinList(titles.length > 1 ? titles.map((title) => `“${title}”`) : titles, isChoice ? "or" : "and"),
     session.presenter && `led by ${session.presenter}`,
+    session.movedFrom !== undefined && !hasMet(session, site.now) && "moved",
     ...details,
   ];
   return (
@@ -217,7 +218,7 @@ function Row(props: RowProps): JSX.Element {
         <IconLink
           icon="minutes"
           class="to-minutes"
-          href={hasMinutes(session) && hasMet(session, site.now) ? page : undefined}
+          href={hasMinutes(session) && hasMet(session, site.now) ? withAnchor(page, minutesAnchor) : undefined}
         >
           Minutes
         </IconLink>

@@ -8,6 +8,7 @@ import type { PaperDescription } from "../../wire/paper";
 import type { SessionData } from "../../wire/site";
 import { sessionPath } from "../../wire/site-links";
 import { userLabModules, type SiteContent, type SiteSeason } from "../content";
+import { hasMinutes, minutesAnchor } from "../minutes";
 import { describeBackground } from "../paper-background";
 import { mentionsOf, rulesStatedIn } from "../paper-mentions";
 import { labsUsedBy } from "../used-library";
@@ -53,6 +54,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     seasons: seasonFolders(site),
     labs: Object.fromEntries(labs.map((lab) => [lab.id, lab.title])),
     code: userLabModules(labs),
+    opensAt: hasMinutes(session) ? minutesAnchor : undefined,
     notes: [...(season.notes.get(id) ?? [])],
     scope: progressScope(sessionPath(season.path, id), session),
     samePaper: pagesOnSamePaper(site, season, session),

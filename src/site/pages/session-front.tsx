@@ -1,11 +1,12 @@
 // What a session's page shows around its text: the readings, the guide, and the meeting's slides and recording.
 import type { JSX } from "preact";
+import { withFullStop } from "../../base/text";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { outlineOf } from "../../reading/typesetting";
 import type { Reading } from "../../reading/session/session";
 import { paperFragmentPrefix, pathFragment, simulationPath } from "../../wire/site-links";
 import { Icon, type IconName } from "../../views/icon";
-import { assignedReadings, type Entry, entryPath, guideAndLabOf, guideNamed, paperUrl } from "./guides";
+import { assignedReadings, type Entry, entryPath, guideAndLabOf, guideNamed, paperUrl, readerUrl } from "./guides";
 import { PosterCard } from "./library-pages";
 import { hostOf, slidesOf } from "./meeting-facts";
 import { byline, hasPoster, IconLink, MaybeLink, type Place, Poster } from "./parts";
@@ -69,25 +70,43 @@ export function Readings(props: SessionProps): JSX.Element | null {
 function ReadingCard(props: SessionProps & { readonly reading: Reading; readonly isOption: boolean }): JSX.Element {
   const { site, root, source, reading, isOption } = props;
   const url = paperUrl(site, source, reading, root);
+  const reader = readerUrl(site, props, reading, root);
   const composed = outlineOf(props.session).readings.find(({ id }) => id === reading.id);
   const facts = [byline(composed ?? reading), reading.venue].filter(Boolean).join(", ");
   const unlinked = reading.file !== undefined && url === undefined && "Ask the organiser for the group’s PDF.";
-  const words = [isOption && "One of the choices.", facts && `${facts}.`, composed?.why, reading.note, unlinked];
+  const words = [
+    isOption && "One of the choices.",
+    facts && withFullStop(facts),
+    composed?.why,
+    reading.note,
+    unlinked,
+  ];
   const guide = composed?.guide && guideNamed(site, composed.guide.session);
   const isMainGuide = guide?.session === guideAndLabOf(site, props).guide?.session;
   return (
     <article class="card site-pad site-reading" id={`reading-${reading.id}`}>
       <h3>
-        <MaybeLink href={url}>{reading.title}</MaybeLink>
+        <MaybeLink href={reader}>{reading.title}</MaybeLink>
       </h3>
       <p class="site-meta">{withCurlyQuotes(words.filter(Boolean).join(" "))}</p>
       <div class="flex-row eyebrow">
+        <IconLink
+          icon="notes"
+          class={`${hasLesson(props) ? "secondary" : "primary"} large`}
+          href={reader === url ? undefined : reader}
+        >
+          Read the paper
+        </IconLink>
         <IconLink icon="paper" href={url}>
-          Open the {reading.kind}
+          {reader === url ? `Open the ${reading.kind}` : "PDF"}
         </IconLink>
         <IconLink
           icon="notes"
-          href={reading.kind === "paper" && !hasLesson(props) ? `#${paperFragmentPrefix}${reading.id}` : undefined}
+          href={
+            reading.kind === "paper" && !hasLesson(props) && reader === url
+              ? `#${paperFragmentPrefix}${reading.id}`
+              : undefined
+          }
         >
           Read your copy here
         </IconLink>
@@ -178,7 +197,7 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
 
 /** After the meeting: the guide and the readings, for those who were not there. */
 export function CatchUp(props: SessionProps): JSX.Element | null {
-  const { site, root, source, session } = props;
+  const { site, root, session } = props;
   const { guide, lab } = guideAndLabOf(site, props);
   if (!guide && session.readings.length === 0) return null;
   const href = `#${pathFragment}`;
@@ -194,7 +213,7 @@ export function CatchUp(props: SessionProps): JSX.Element | null {
         <FileCard
           icon="paper"
           id={`reading-${reading.id}`}
-          href={paperUrl(site, source, reading, root)}
+          href={readerUrl(site, props, reading, root)}
           title={reading.title}
           detail={byline(reading)}
         />

@@ -2,20 +2,24 @@
 import { hashText } from "../../reading/hash";
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
 import type { NewQuestion } from "../../reading/meeting/question-files";
+import { questionKey } from "../../reading/meeting/question-key";
 import { parseLabReference } from "../../reading/page/destination";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 
-export const draftIdPrefix = "draft-";
+const draftIdPrefix = "draft-";
 
 export const draftIdOf = ({ text }: NewQuestion): string => draftIdPrefix + hashText(text);
 
 /** Returns the agenda's questions, followed by the drafted ones. */
 export function allQuestions({ questions }: Agenda, drafts: DraftStore): readonly AgendaQuestion[] {
-  const drafted = drafts.all("point").map(({ key, text, by, lab }) => ({
+  const drafted = drafts.all("point").map(({ key, text, by, passage, lab }) => ({
     id: key,
     text,
     by: by || undefined,
+    passage,
     lab: lab === undefined ? undefined : parseLabReference(lab.slice("lab:".length)),
   }));
-  return [...questions, ...drafted.filter(({ id }) => !questions.some((each) => each.id === id))];
+  // A website may have been published again with the same question.
+  const filed = new Set(questions.flatMap(({ id, text }) => [id, questionKey(text)]));
+  return [...questions, ...drafted.filter(({ id, text }) => !filed.has(id) && !filed.has(questionKey(text)))];
 }

@@ -1,7 +1,8 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
 import { citingDetour, detourTo } from "../../reading/meeting/detour";
-import { recapStop } from "../../reading/meeting/running-order";
-import { parseLine, withMinute } from "../../reading/meeting/typed-line";
+import { recapStop, type Stop } from "../../reading/meeting/running-order";
+import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
+import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
 /** Earlier releases kept the question that was being added under this key. */
@@ -11,8 +12,7 @@ export function bottomLineOf(meeting: Meeting) {
   const { drafts, minutes, stop, isOverview } = meeting;
   const draft = drafts.get("question", emptyLine.key) ?? emptyLine;
   const isCounting = stop.question?.hands !== undefined && !isOverview && !meeting.view.isRevealed;
-  const members = meeting.stops.flatMap(({ question }) => question?.by ?? []);
-  const typed = parseLine(draft.text, isCounting, members);
+  const typed = parseLine(draft.text, isCounting, meeting.members);
   const filedUnder = isOverview ? recapStop : stop;
   const setText = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
@@ -41,5 +41,13 @@ export function bottomLineOf(meeting: Meeting) {
       }
     }
   };
-  return { ...enter(), text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
+  const previous = isOverview ? undefined : meeting.stops[meeting.at - 1];
+  const { rest, last } = splitLastMinute(minutes.entry(stop.id).text);
+  const moveLastBack = (to: Stop): void => {
+    meeting.edit(to, { text: [minutes.entry(to.id).text.trimEnd(), last].filter(Boolean).join("\n") });
+    meeting.edit(stop, { text: rest });
+    announce(`Moved the last line to the previous stop: ${to.label}.`);
+  };
+  const moveBack = previous && last !== "" ? () => moveLastBack(previous) : undefined;
+  return { ...enter(), moveBack, text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
 }

@@ -1,11 +1,14 @@
 // The bar at the bottom of the shared screen: the one line in which the leader types, and the keys that move on.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { splitMessages } from "../../reading/chat/copied-chat";
+import { labels } from "../../reading/chat/message-format";
 import { newPrivateLineTest } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
 import { Button, IconButton } from "../ui/button";
 import { bottomLineOf } from "./line-actions";
+import { stopEditFor } from "./stop-edits";
 import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
 
@@ -37,10 +40,19 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     if (typed.kind === "find" || !line.act) field.current?.select();
     else line.setText("");
   };
+  /** Several lines on the overview, or a chat's messages anywhere, are for the paste box. */
+  const onPaste = (event: ClipboardEvent): void => {
+    const pasted = event.clipboardData?.getData("text/plain").trim() ?? "";
+    const isOurs = [labels.question, labels.recap].some((label) => pasted.startsWith(label));
+    if (!pasted.includes("\n") || !(isOverview || isOurs || splitMessages(pasted).some(({ sender }) => sender))) return;
+    event.preventDefault();
+    meeting.setPaste({ pasted, changes: {} });
+  };
   useKeys((event, isLineEmpty) => {
     const { key, shiftKey, ctrlKey, metaKey, target } = event;
     if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.setText("/")) : undefined;
     if (key === "PageDown") return goOn;
+    if (key === "PageUp" && shiftKey) return line.moveBack;
     if (key === "PageUp") return move(meeting.back);
     if (key === "Escape" && typed.kind === "find") return endSearch;
     if (key === "Escape" && !document.querySelector(":popover-open")) return isEditing ? toggleEditor : toggleOverview;
@@ -50,6 +62,8 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     if (/^\S$/u.test(key) && !isTyping(target) && !(target instanceof HTMLSelectElement)) field.current?.focus();
     if (!isLineEmpty) return undefined;
     if (!isOverview) return { ArrowRight: forward.act, ArrowLeft: meeting.back, ArrowUp: toggleEditor }[key];
+    const edit = stopEditFor(meeting, key, shiftKey);
+    if (edit) return edit;
     const grid = getComputedStyle(document.querySelector(".meeting-overview ol") ?? document.body);
     const row = grid.gridTemplateColumns.split(" ").length;
     const offset = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: row, ArrowUp: -row, Home: -at, End: stops.length }[key];
@@ -81,6 +95,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
         aria-describedby="meeting-hint"
         placeholder={placeholderOf(meeting, line.isCounting)}
         value={line.text}
+        onPaste={onPaste}
         onInput={({ currentTarget }) => line.setText(currentTarget.value)}
       />
       <button type="button" id="meeting-hint" hidden={line.hint === ""} onClick={enter}>
@@ -89,6 +104,15 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
       {line.hint === "" && minutes.entry(line.filedUnder.id).text !== "" && (
         <Button variant="link" aria-expanded={isEditing} onClick={toggleEditor}>
           <Icon name="minutes" /> Edit <kbd aria-hidden="true">↑</kbd>
+        </Button>
+      )}
+      {line.hint === "" && line.moveBack && (
+        <Button
+          variant="link"
+          title="Files the last line under the previous stop (Shift+Page Up)"
+          onClick={line.moveBack}
+        >
+          Move back
         </Button>
       )}
       {!isOverview && <IconButton name="Back" keys="Page Up" icon="back" press={move(meeting.back)} />}
@@ -100,12 +124,12 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 }
 
 function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolean): string {
-  if (isOverview) return "Type a question to add it, or choose with the arrow keys";
+  if (isOverview) return "Paste the chat’s questions here, or type one";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
   if (stop.kind === "recap") return "More minutes, or “To do: a task”";
   return source.paper
-    ? "Minutes, “Name: a question?”, “fig 3” or “/search”"
-    : "Minutes, “Name: a question?” or “To do: a task”";
+    ? "Minutes, “@Name: a question?”, “To do: a task”, “fig 3” or “/search”"
+    : "Minutes, “@Name: a question?” or “To do: a task”";
 }
 
 type EditorProps = Readonly<{ meeting: Meeting; stop: Meeting["stop"]; close: () => void }>;

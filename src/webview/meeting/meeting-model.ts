@@ -1,5 +1,6 @@
 // What the meeting view's components get from their page.
 import type { Agenda } from "../../reading/meeting/agenda";
+import type { Arrangement } from "../../reading/meeting/arrangement";
 import type { MinutedQuestion, MinutesEntry } from "../../reading/meeting/minutes";
 import type { NewQuestion } from "../../reading/meeting/question-files";
 import type { Material } from "../../reading/meeting/running-order";
@@ -13,6 +14,9 @@ import type { MinutesStore } from "./minutes-store";
 
 export interface ScreenProps extends Pick<Material, "askedAt"> {
   readonly agenda: Agenda;
+  /** The name of the season's folder, which links to the session contain. */
+  readonly season: string;
+  readonly arrangement: Arrangement;
   /** The id of the current stop. Empty until the meeting has begun. */
   readonly point: string;
   /** The URL of the group's logo. */
@@ -39,9 +43,12 @@ export interface MeetingActions {
   /** The links that were typed in the recap and are not saved yet. They outlive that screen. */
   readonly typedLinks: Store<MeetingLinks, MeetingLinks>;
   readonly isOnWebsite: boolean;
+  /** Opens the organiser's dialog. */
   readonly pasteQuestions: () => void;
+  readonly arrange: (arrangement: Arrangement) => void;
   readonly choosePaper: (reading: string) => void;
-  readonly finish: (links: RpcParams<typeof meetingEditorContract, "finishMeeting">) => Promise<void>;
+  /** Returns the outcome of publishing, as a sentence. */
+  readonly finish: (links: RpcParams<typeof meetingEditorContract, "finishMeeting">) => Promise<string>;
   /** Opens the view at a stop. The default is the current one, or else the overview. */
   readonly turnTo: (point?: string) => void;
   /** Adds a question unless the agenda has it, and returns its id. `at` is the stop at which it was asked. */

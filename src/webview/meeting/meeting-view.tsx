@@ -2,15 +2,20 @@
 // the agenda and the printed pages alone, so the leader's notes cannot appear in it.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
+import type { Agenda } from "../../reading/meeting/agenda";
 import { minuteLines } from "../../reading/publishing/public-recap";
+import { withAsker } from "../../reading/meeting/recap";
 import { editionWarning } from "../../reading/meeting/running-order";
+import { fixedTopics } from "../../reading/meeting/stop-topics";
 import { rendered } from "../path/step-props";
+import { DrawingView } from "../stage/scene-still";
 import { Heading } from "./heading";
 import { Line } from "./line";
 import type { ScreenProps } from "./meeting-model";
 import { Overview } from "./overview";
 import { PaperStage } from "./paper-stage";
-import { RecapView } from "./recap-view";
+import { PasteView } from "./paste/paste-view";
+import { RecapList, RecapView } from "./recap-view";
 import { RunStage } from "./run-stage";
 import { ShowOfHands } from "./show-of-hands";
 import { type Meeting, useMeeting } from "./use-meeting";
@@ -22,6 +27,12 @@ export function MeetingScreen(props: ScreenProps): JSX.Element {
   const { stop, isOverview, progress } = meeting;
   const hands = stop.question?.hands;
   const detour = progress.detour && <Exhibit meeting={meeting} />;
+  if (meeting.paste)
+    return (
+      <section class="meeting" aria-label="Meeting">
+        <PasteView meeting={meeting} paste={meeting.paste} />
+      </section>
+    );
   return (
     <section class="meeting" aria-label="Meeting" onClick={keepLinks}>
       {isOverview ? (
@@ -46,12 +57,13 @@ function keepLinks(event: MouseEvent): void {
 function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { stop, view, progress, minutes, spot, run } = meeting;
   const { html, answerHtml, followUpHtml } = stop.question ?? {};
-  const answer = view.isRevealed && !progress.detour ? answerHtml : undefined;
+  const points = stop.design?.pointsHtml.map((point) => `<p>${point}</p>`).join("");
+  const answer = view.isRevealed && !progress.detour ? points || answerHtml : undefined;
   const lines = minuteLines(minutes.entry(stop.id).text);
   const length = stop.heading.length * (stop.kind === "paper" ? 3 : (run ?? spot?.figure) ? 1.8 : 1);
   return (
     <>
-      <Heading meeting={meeting} isSmall={answer !== undefined} length={length}>
+      <Heading meeting={meeting} isSmall={answer !== undefined && !stop.design} length={length}>
         {html === undefined ? withCurlyQuotes(stop.heading) : <span {...rendered(html)} />}
       </Heading>
       <div class="meeting-stage">
@@ -60,9 +72,9 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
           <div class="meeting-side">
             {answer !== undefined && (
               <div
-                class={`meeting-answer${answer.length > 260 || lines.length > 0 ? " long" : ""}`}
+                class={`meeting-answer${answer.length > 260 || lines.length > 0 || stop.design ? " long" : ""}`}
                 role="status"
-                aria-label="Answer"
+                aria-label={stop.design ? "The main points" : "Answer"}
                 tabIndex={0}
               >
                 <div {...rendered(answer)} />
@@ -95,12 +107,34 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;
+  const cue = stop.design?.scene.cue;
+  if (cue?.kind === "figure")
+    return (
+      <div class="meeting-run meeting-drawing">
+        <DrawingView name={cue.name} />
+      </div>
+    );
+  if (stop.id === fixedTopics.leftOver.id && agenda.leftOver) return <LeftOver {...agenda.leftOver} />;
   const { passage = stop.spot?.text, contextHtml } = stop.question ?? {};
   if (passage === undefined && contextHtml === undefined) return null;
   return (
     <div class="meeting-quotation" tabIndex={0}>
       {passage !== undefined && <blockquote>“{passage}”</blockquote>}
       {contextHtml !== undefined && <div {...rendered(contextHtml)} />}
+    </div>
+  );
+}
+
+function LeftOver({ actions, open }: NonNullable<Agenda["leftOver"]>): JSX.Element {
+  const lists = [
+    { title: "To do", lines: actions },
+    { title: "Still open", lines: open.map(withAsker) },
+  ];
+  return (
+    <div class="meeting-lists" tabIndex={0} role="group" aria-label="Left over">
+      {lists.map((list) => (
+        <RecapList key={list.title} {...list} isLabel />
+      ))}
     </div>
   );
 }

@@ -1,22 +1,32 @@
 // Every stop of the meeting as a card, with the session's simulations and the way to its PDF.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { uniqueBy } from "../../base/maps";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { isLeftOpen } from "../../reading/publishing/public-recap";
-import { otherFigures } from "../../reading/meeting/running-order";
+import { withStopAdded } from "../../reading/meeting/arrangement";
+import { citedLabs } from "../../reading/meeting/cited-labs";
+import { otherFigures, type Stop } from "../../reading/meeting/running-order";
 import { Icon } from "../../views/icon";
 import { FileStatus } from "../pdf/file-status";
 import { FigureCrop } from "../pdf/previews/figure-view";
-import { Button } from "../ui/button";
+import { Button, IconButton } from "../ui/button";
 import { Select } from "../ui/select";
 import { Heading } from "./heading";
+import { dropStop, moveStop } from "./stop-edits";
 import type { Meeting } from "./use-meeting";
 
 export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Element {
-  const { agenda, stops, stop: current, source, minutes, open } = meeting;
+  const { agenda, stops, allStops, stop: current, source, open } = meeting;
   const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => list.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }), [current]);
+  useLayoutEffect(
+    () => list.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }),
+    [current.id],
+  );
   const title = (agenda.papers.length === 1 && agenda.papers[0]?.title) || agenda.title;
+  const spares = [...allStops.filter((stop) => !stops.includes(stop)), ...otherFigures(source, allStops)];
+  const related = source.paper && !source.guide ? citedLabs(source.paper, source.guided) : [];
+  const labs = uniqueBy([...agenda.labs, ...related], ({ id }) => id);
   return (
     <>
       <Heading meeting={meeting} length={2 * title.length}>
@@ -24,53 +34,93 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
       </Heading>
       <nav class="meeting-overview" aria-label="Running order">
         <ol ref={list}>
-          {[...stops, ...otherFigures(source, stops)].map(({ id, kind, label, heading, spot, run }, at) => (
-            <li key={id}>
-              <button
-                type="button"
-                data-kind={at < stops.length ? kind : "other"}
-                aria-current={id === current.id ? "step" : undefined}
-                onClick={() => (at < stops.length ? open(id) : open(current.id, { detour: { label, spot, run } }))}
-              >
-                <b>
-                  {at < stops.length ? label : `If needed: ${label}`}{" "}
-                  {minutes.entry(id).text.trim() !== "" && !isLeftOpen(minutes.entry(id).text) && (
-                    <span role="img" aria-label="has minutes">
-                      <Icon name="tick" />
-                    </span>
-                  )}
-                </b>
-                {kind === "paper" && spot?.figure && source.pdf && (
-                  <FigureCrop pdf={source.pdf} figure={spot.figure} pixelsMax={600} />
-                )}
-                <span>{heading !== label && withCurlyQuotes(heading)}</span>
-              </button>
-            </li>
+          {[...stops, ...spares].map((stop, at) => (
+            <Card key={stop.id} {...{ meeting, stop }} isSpare={at >= stops.length} />
           ))}
         </ol>
         <div class="flex-row">
+          <Button onClick={() => meeting.setPaste({ pasted: "", changes: {} })}>
+            <Icon name="ask" /> Paste questions…
+          </Button>
           <PaperChoice meeting={meeting} />
-          {agenda.labs.map(({ id, title }) => (
+          {labs.map(({ id, title }) => (
             <Button
               key={id}
               onClick={() => open(current.id, { detour: { label: title, run: { target: { lab: id } } } })}
             >
-              <Icon name="simulation" /> {title}
+              <Icon name="simulation" /> {agenda.labs.some((lab) => lab.id === id) ? title : `If needed: ${title}`}
             </Button>
           ))}
-          {agenda.file && (
-            <Button variant="link" onClick={meeting.pasteQuestions}>
-              Paste questions…
-            </Button>
-          )}
-          {meeting.isOnWebsite && (
-            <Button variant="link" onClick={() => meeting.fillWindow(true)}>
-              Full screen
-            </Button>
-          )}
+          <Button variant="link" onClick={meeting.toggleFullScreen}>
+            {meeting.isOnWebsite || !meeting.isFullScreen ? "Full screen" : "Leave full screen"}
+          </Button>
         </div>
       </nav>
     </>
+  );
+}
+
+type CardProps = Readonly<{ meeting: Meeting; stop: Stop; isSpare: boolean }>;
+
+function Card({ meeting, stop, isSpare }: CardProps): JSX.Element {
+  const { stops, stop: current, source, minutes, open, arrange, arrangement } = meeting;
+  const { id, kind, label, heading, spot, run } = stop;
+  const { text } = minutes.entry(id);
+  const at = stops.indexOf(stop);
+  const add = (): void => arrange(withStopAdded(arrangement, id));
+  // A figure can be glanced at without leaving the current stop.
+  const show = (): void => {
+    if (isSpare && kind === "paper") return open(current.id, { detour: { label, spot, run } });
+    if (isSpare) add();
+    open(id);
+  };
+  return (
+    <li>
+      <button
+        type="button"
+        data-kind={isSpare ? "other" : kind}
+        aria-current={id === current.id ? "step" : undefined}
+        onClick={show}
+      >
+        <b>
+          {isSpare ? `If needed: ${label}` : label}{" "}
+          {text.trim() !== "" && !isLeftOpen(text) && (
+            <span role="img" aria-label="has minutes">
+              <Icon name="tick" />
+            </span>
+          )}
+        </b>
+        {kind === "paper" && spot?.figure && source.pdf && (
+          <FigureCrop pdf={source.pdf} figure={spot.figure} pixelsMax={600} />
+        )}
+        <span>{heading !== label && withCurlyQuotes(heading)}</span>
+      </button>
+      {kind !== "recap" && (
+        <p role="group" aria-label={`Arrange “${heading}”`}>
+          {isSpare ? (
+            <IconButton name="Add to the running order" icon="plus" press={add} />
+          ) : (
+            <>
+              <IconButton
+                name="Move earlier"
+                keys="Shift+←"
+                icon="back"
+                off={at === 0}
+                press={() => moveStop(meeting, stop, -1)}
+              />
+              <IconButton
+                name="Move later"
+                keys="Shift+→"
+                icon="next"
+                off={at === stops.length - 2}
+                press={() => moveStop(meeting, stop, 1)}
+              />
+              <IconButton name="Drop this stop" keys="Delete" icon="close" press={() => dropStop(meeting, stop)} />
+            </>
+          )}
+        </p>
+      )}
+    </li>
   );
 }
 

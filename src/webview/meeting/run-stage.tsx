@@ -1,8 +1,8 @@
 // A run on the shared screen. It has no title, and stands still at its set-up until the leader reveals the rest.
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
-import { playCue } from "../../lab-kit/story/cue-run";
+import { type CueRun, playCue } from "../../lab-kit/story/cue-run";
 import { setUpOf, clipOf } from "../../lab-kit/story/clip";
 import { type Casts, type QuestionRun, sceneOfRun } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
@@ -25,35 +25,53 @@ const frameSize = { width: 560, height: 370 };
 
 type StageProps = RunProps & { readonly casts: Casts; readonly warning: string | undefined };
 
-export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element {
-  const { run, isRevealed } = props;
-  const { target } = run;
-  const { lab, error } = useGuideLab(target.lab, casts);
+function Frame({ children }: { readonly children: ComponentChildren }): JSX.Element {
   const [frame, { width, height }] = useSize<HTMLDivElement>(frameSize);
-  const showing = { id: 0, scene: sceneOfRun(run), plays: true, isAsking: !isRevealed };
+  const magnified = Math.max(1, Math.min(width / frameSize.width, height / frameSize.height));
   return (
-    <div
-      class="meeting-run"
-      ref={frame}
-      style={{ "--magnified": Math.max(1, Math.min(width / frameSize.width, height / frameSize.height)) }}
-    >
-      <Alert kind="problem" text={error} />
-      {lab?.kind === "study" ? (
-        <ChartScene key={isRevealed} study={lab} target={target} scenes={[]} showing={showing} />
-      ) : (
-        lab && <Run lab={lab} {...props} />
-      )}
-      {warning && <p role="note">{warning}</p>}
+    <div class="meeting-run" ref={frame} style={{ "--magnified": magnified }}>
+      {children}
     </div>
   );
 }
 
-function Run({ lab, run: { target, ...options }, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
+export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element {
+  const { run, isRevealed } = props;
+  const { target } = run;
+  const { lab, error } = useGuideLab(target.lab, casts);
+  const showing = { id: 0, scene: sceneOfRun(run), plays: true, isAsking: !isRevealed };
+  return (
+    <Frame>
+      <Alert kind="problem" text={error} />
+      {lab?.kind === "study" ? (
+        <ChartScene key={isRevealed} study={lab} target={target} scenes={[]} showing={showing} />
+      ) : (
+        lab && <CuedRun lab={lab} {...props} />
+      )}
+      {warning && <p role="note">{warning}</p>}
+    </Frame>
+  );
+}
+
+/** Plays a run that has no cue, such as the one behind a verdict. */
+export const PlayedStage = ({ played }: { readonly played: CueRun }): JSX.Element => (
+  <Frame>
+    <Run played={played} isRevealed />
+  </Frame>
+);
+
+function CuedRun({ lab, run: { target, ...options }, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
+  return <Run {...{ played, isRevealed }} hidden={options.hide} />;
+}
+
+type PlayedProps = Readonly<{ played: CueRun; isRevealed: boolean; hidden?: readonly string[] | undefined }>;
+
+function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
   const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
   const clip = useMemo(
-    () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden: options.hide ?? [] })),
+    () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden })),
     [played, isRevealed],
   );
   const [state, setState] = useState<PlayerState>(() => startClip(clip, isRevealed));

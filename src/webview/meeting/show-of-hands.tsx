@@ -1,17 +1,22 @@
 // "Would this work?" on the shared screen: the group votes on a proposal, may try it, and then sees the answer.
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import type { ProposalResult } from "../../lab-kit/check-results";
 import type { Lab, LabProposal } from "../../lab-kit/lab";
 import { verdictHeadings } from "../../lab-kit/proposal-result";
+import type { CueRun } from "../../lab-kit/story/cue-run";
 import { useGuideLab } from "../player/guide-lab";
 import { GuidedPlayer } from "../player/guided-player";
 import { guesses } from "../player/proposals/guesses";
 import { verdictRun, trialRun } from "../player/proposals/proposal-runs";
 import { ProposalAnswer, ProposalTerms, quoted } from "../player/proposals/proposal-text";
 import { useVerdict } from "../player/proposals/use-verdict";
+import { recordingOf } from "../player/state/player-state";
+import { endingOf } from "../player/story/ending";
 import { Button } from "../ui/button";
 import { describeHands, isInMinutes, withShowOfHands } from "./hands-minutes";
 import { Heading } from "./heading";
+import { PlayedStage } from "./run-stage";
 import type { Meeting } from "./use-meeting";
 
 interface Props {
@@ -43,6 +48,13 @@ export function ShowOfHands({ lab: id, seen, ...props }: HandsProps): JSX.Elemen
   );
 }
 
+function playVerdict(lab: Lab, proposal: LabProposal, result: ProposalResult): CueRun | undefined {
+  const state = verdictRun(lab, proposal, result);
+  if (!state) return undefined;
+  const { scenario, setup } = state;
+  return { lab, scenario, setup, run: recordingOf(state), from: 0, to: endingOf(state).until, problems: [] };
+}
+
 interface VoteProps extends Props {
   readonly lab: Lab;
   readonly proposal: LabProposal;
@@ -56,7 +68,8 @@ function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Eleme
   const [isTrying, setTrying] = useState(false);
   const verdict = useVerdict(lab, isRevealed ? proposal : undefined);
   const { result } = verdict;
-  const run = useMemo(() => (result && verdictRun(lab, proposal, result)) ?? trialRun(lab, proposal), [result?.run]);
+  const trial = useMemo(() => trialRun(lab, proposal), []);
+  const played = useMemo(() => result && playVerdict(lab, proposal, result), [result?.run]);
   useEffect(() => {
     // Without a count, somebody is only looking through the meeting.
     if (!result || !hands.some((count) => count > 0)) return;
@@ -75,9 +88,11 @@ function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Eleme
       <div class="meeting-stage">
         {detour ?? (
           <>
-            {isTrying || isRevealed ? (
+            {played ? (
+              <PlayedStage played={played} />
+            ) : isTrying || isRevealed ? (
               <div class="meeting-run">
-                <GuidedPlayer run={run} isSealed />
+                <GuidedPlayer run={trial} isSealed />
               </div>
             ) : (
               <div class="meeting-hands">

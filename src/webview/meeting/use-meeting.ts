@@ -1,16 +1,21 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { recapMessage } from "../../reading/chat/message-format";
+import { arranged } from "../../reading/meeting/arrangement";
 import { type Position, stageAt, stepBack, stepForward } from "../../reading/meeting/moves";
-import { type Recap, recapText } from "../../reading/meeting/recap";
+import type { Recap } from "../../reading/meeting/recap";
 import type { Public } from "../../reading/publishing/privacy";
 import { recapOf } from "../../reading/publishing/public-recap";
 import { type Material, recapStop, runningOrder } from "../../reading/meeting/running-order";
+import { guideAuthor } from "../../reading/session/point-header";
+import { seasonPath, sessionPath } from "../../wire/site-links";
 import type { PaperState } from "../pdf/paper-state";
 import { createStore, type ReadableStore, useStore } from "../platform/store";
 import { copyText } from "../ui/status";
 import { allQuestions } from "./draft-questions";
 import type { Hands } from "./hands-minutes";
 import type { ScreenProps } from "./meeting-model";
+import type { Paste } from "./paste/review";
 
 export type Meeting = ReturnType<typeof useMeeting>;
 
@@ -33,6 +38,7 @@ function usePaper({ agenda, papers }: ScreenProps) {
     content,
     names,
     mentions,
+    assumed,
     file = { kind: load || reading === "" ? "missing" : "loading", sentence: load?.error ?? "" } as const,
     link,
   } = useStore(store) ?? {};
@@ -50,6 +56,8 @@ function usePaper({ agenda, papers }: ScreenProps) {
   return {
     ...material,
     reading,
+    guide: agenda.papers.find(({ id }) => id === reading)?.guide,
+    guided: assumed?.guided ?? [],
     choose,
     file,
     pdf: content?.pdf,
@@ -58,14 +66,23 @@ function usePaper({ agenda, papers }: ScreenProps) {
 }
 
 export function useMeeting(props: ScreenProps) {
-  const { agenda, point, askedAt, actions } = props;
+  const { agenda, season, point, askedAt, arrangement, actions } = props;
   useStore(actions.revision);
   const source = usePaper(props);
   const questions = allQuestions(agenda, actions.drafts);
-  const stops = useMemo(
-    () => runningOrder({ ...source, questions, askedAt }),
-    [agenda, questions.length, askedAt, source.paper, source.runs, source.reading],
+  const { added } = arrangement;
+  const allStops = useMemo(
+    () => runningOrder({ ...source, questions, askedAt, added, leftOver: agenda.leftOver }),
+    [agenda, questions.length, askedAt, added, source.paper, source.runs, source.reading],
   );
+  const stops = useMemo(() => arranged(allStops, arrangement), [allStops, arrangement]);
+  const [paste, setPaste] = useState<Paste>();
+  const [isFullScreen, setFullScreen] = useState(true);
+  const toggleFullScreen = (): void => {
+    const isOn = actions.isOnWebsite ? !document.fullscreenElement : !isFullScreen;
+    setFullScreen(isOn);
+    actions.fillWindow(isOn);
+  };
   const found = stops.findIndex(({ id }) => id === point);
   const at = Math.max(found, 0);
   const stop = stops[Math.max(found, 0)] ?? recapStop;
@@ -85,13 +102,19 @@ export function useMeeting(props: ScreenProps) {
   };
   const drafted = actions.drafts.all("minutes").map(({ question }) => question);
   const minuted = [...agenda.minuted, ...drafted];
-  const recap = (): Public<Recap> => recapOf(stops, minuted, (id) => actions.minutes.entry(id));
+  const recap = (): Public<Recap> => recapOf([...stops, ...allStops], minuted, (id) => actions.minutes.entry(id));
+  const urlOf = (id: string): string | undefined => {
+    if (agenda.site !== undefined) return agenda.site + sessionPath(seasonPath(season), id);
+    return actions.isOnWebsite ? new URL(sessionPath("./", id), location.href).href : undefined;
+  };
+  const copyRecap = (): void =>
+    copyText(recapMessage(agenda, recap(), urlOf), "Copied, but not sent yet. Paste it into the group’s chat.");
   const forward = (): { readonly label: string; readonly act: () => void } => {
     const move = stepForward(stop, agenda.charts, progress);
     const next = stops[at + 1];
     if (isOverview) return { label: at === 0 ? "Begin" : `Go to: ${stop.label}`, act: () => open(stop.id) };
     if (move) return { label: move.label, act: () => open(stop.id, move.to) };
-    if (!next) return { label: "Copy for the chat", act: () => copyText(recapText(agenda, recap())) };
+    if (!next) return { label: "Copy for the chat", act: copyRecap };
     const isNamed = next.kind === "paper" || next.kind === "recap";
     return { label: isNamed ? `Next: ${next.label}` : "Next question", act: () => open(next.id) };
   };
@@ -103,5 +126,24 @@ export function useMeeting(props: ScreenProps) {
     else select(previous);
   };
   const position = { ...stageAt(stop, agenda.charts, progress), stops, stop, at, progress, isOverview, minuted, recap };
-  return { ...props, ...actions, ...position, source, set, open, select, back, forward: forward() };
+  const members = [
+    ...agenda.members,
+    ...questions.flatMap(({ by }) => (by === undefined || by === guideAuthor ? [] : by)),
+  ];
+  const controls = { paste, setPaste, isFullScreen, toggleFullScreen };
+  return {
+    ...props,
+    ...actions,
+    ...position,
+    ...controls,
+    allStops,
+    questions,
+    members,
+    source,
+    set,
+    open,
+    select,
+    back,
+    forward: forward(),
+  };
 }

@@ -1,8 +1,9 @@
 // The form with which a member sends a question to the organiser. A site has no server, so the question leaves as an
 // email, a GitHub issue or text for a chat.
 import { collapseWhitespace } from "../../base/text";
+import { questionMessage } from "../../reading/chat/message-format";
 import { ifUnmarked } from "../../reading/publishing/privacy";
-import { deliverQuestion, questionMessage } from "../../wire/question-url";
+import { deliverQuestion } from "../../wire/question-url";
 import { htmlElement, quietButton } from "../platform/html-element";
 import { loadPrivacyFilter } from "../platform/load-privacy-filter";
 import { announceFailure } from "../ui/status";

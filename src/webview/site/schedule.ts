@@ -49,9 +49,19 @@ function showLocalTime(meeting: HTMLElement): void {
   const eyebrow = meeting.querySelector<HTMLElement>("[data-countdown]");
   const separator = eyebrow?.dataset["countdown"] ?? "";
   if (days <= 60) eyebrow?.append(separator, separator.includes(",") ? words : upperFirst(words));
+  if (days <= 0) promoteCall(meeting);
   const slot = meeting.querySelector<HTMLElement>("[data-your-time]");
   const localTime = start === undefined ? "" : withoutYear(formatLongDateTime(Number(start), undefined, "en-US"));
   if (!slot || withoutYear(meeting.textContent).includes(localTime)) return;
   slot.append(`${localTime} your time`);
   slot.hidden = false;
+}
+
+/** On the day, joining the call is the main thing to do. */
+function promoteCall(meeting: HTMLElement): void {
+  const join = meeting.querySelector(".site-join");
+  if (!join) return;
+  meeting.querySelector(".primary")?.classList.replace("primary", "secondary");
+  join.classList.replace("secondary", "primary");
+  join.parentElement?.prepend(join);
 }

@@ -52,6 +52,10 @@ export function startSessionHost(data: SessionData): void {
     openPath(path, anchor);
   const pane: SimulationPane = new SimulationPane(data, { openSession });
   const followUrl = (): void => announceFailure(followFragment(page, pane, location.hash.slice(1)));
+  // A reload, or Back, returns to whatever the member was reading.
+  const [visit] = performance.getEntriesByType("navigation");
+  const isFreshVisit =
+    location.hash === "" && visit instanceof PerformanceNavigationTiming && visit.type === "navigate";
   const handlers: ReaderHandlers = {
     changeNote: ({ change }) => ({ note: notes.change(change) }),
     addNotes: (imported) => ({ added: addNotes(notes, imported.notes) }),
@@ -59,7 +63,10 @@ export function startSessionHost(data: SessionData): void {
     ...readingHandlers(progress),
     ready: () => {
       // The page must receive this answer before it can scroll anywhere.
-      setTimeout(followUrl);
+      setTimeout(() => {
+        followUrl();
+        if (isFreshVisit && data.opensAt) announceFailure(page.call("reveal", { anchor: data.opensAt }));
+      });
       addEventListener("popstate", followUrl);
       return { session: data.path, id: data.id, place: null, ...shownNotes(), drafts: [], path: progress.path() };
     },

@@ -38,17 +38,17 @@ function statusLine(): HTMLElement {
   return created;
 }
 
-export function copyText(text: string): void {
+export function copyText(text: string, receipt = "Copied."): void {
   // Over plain HTTP, `navigator.clipboard` is undefined.
   const write = async (): Promise<void> => navigator.clipboard.writeText(text);
   write().then(
-    () => announce("Copied."),
-    () => copySelected(text),
+    () => announce(receipt),
+    () => copySelected(text, receipt),
   );
 }
 
 /** A browser that denies the clipboard to scripts may still copy a selection. If not, the user can. */
-function copySelected(text: string): void {
+function copySelected(text: string, receipt: string): void {
   const focused = document.activeElement;
   const field = htmlElement("textarea", { value: text, readOnly: true, rows: 4, cols: 36, ariaLabel: "Text to copy" });
   statusLine().replaceChildren("Could not copy. The text is selected, so copy it with the keyboard. ", field);
@@ -58,5 +58,5 @@ function copySelected(text: string): void {
   // oxlint-disable-next-line typescript/no-deprecated -- Nothing else copies without the clipboard permission.
   if (!document.execCommand("copy")) return;
   if (focused instanceof HTMLElement) focused.focus();
-  announce("Copied.");
+  announce(receipt);
 }

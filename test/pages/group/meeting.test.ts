@@ -174,7 +174,7 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     });
     await press("PageDown", "PageDown");
     await eventually(() => page.title()).toMatch(
-      /\(Figure 2\) And with a hot key\? \(Ife\) • Not measured • Half a li Still open • What if the seal is lost\? \(Mei\)$/,
+      /\(Figure 2\) Ife asks: And with a hot key\? • Not measured • Half a li Still open • Mei asks: What if the seal is lost\? End of the recap\.$/,
     );
     const lists = meeting().getByRole("group", { name: "Recap" }).getByRole("list");
     expect(await lists.last().getByRole("listitem").allTextContents()).toEqual(["What if the seal is lost? (Mei)"]);

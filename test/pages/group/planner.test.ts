@@ -48,6 +48,7 @@ async function open(folder?: Folder) {
         library,
         today,
       }),
+      announcement: () => ({ text: "" }),
       keepDraft: ({ draft }) => (host.isStalled ? new Promise<void>(() => {}) : void (host.draft = draft)),
       save: ({ base, plan }) => {
         host.folder = applied(host.folder!, changesFor(host.folder!, base, plan));

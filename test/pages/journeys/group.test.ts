@@ -146,13 +146,12 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await window.run("idsrg.addQuestions");
   let dialog = await window.frameWith(".questions");
   await dialog
-    .getByLabel("Paste from email")
+    .getByLabel("Paste from the chat")
     .fill(
-      `Why are timeouts random?\n— Mei, ${link}\n\nCan a follower serve reads?\n— Jonas, ${link}\n\n[21:04] Ife: Why five?`,
+      `Why are timeouts random?\n— Mei, ${link}\n\nCan a follower serve reads?\n— Jonas, ${link}\n\n[21:04] Ife: Why five?\n[21:05] Ife: Call me at home?`,
     );
-  await dialog.getByRole("textbox", { name: "Question" }).last().fill("Why five servers? Call me at home?");
-  await dialog.getByRole("button", { name: "Split" }).last().click();
-  await dialog.getByRole("button", { name: "Remove" }).last().click();
+  await dialog.getByRole("textbox", { name: "Question" }).nth(2).fill("Why five servers?");
+  await dialog.getByRole("checkbox", { name: "at home" }).uncheck();
   await editor.settled();
   await window.reload();
   dialog = await window.frameWith(".questions");
@@ -188,7 +187,7 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await reader.getByLabel("Recording").fill("https://video.example/1");
   expect(source()).not.toContain(privateRemark);
   await reader.getByRole("button", { name: "Publish the website…" }).click();
-  await eventually(timesWritten).toBe(2);
+  await reader.getByText(/^Wrote the website/).waitFor();
   await reader.getByRole("button", { name: "Stop leading" }).click();
   expect(await reader.getByAltText("Whiteboard").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
 

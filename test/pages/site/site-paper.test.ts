@@ -11,7 +11,7 @@ import { emptyPlan } from "../../../src/reading/planner/plan";
 import { newSeasonChanges } from "../../../src/reading/planner/write-plan";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
-import { parsePastedQuestions } from "../../../src/wire/pasted-questions";
+import { parsePastedMessages } from "../../../src/reading/chat/pasted-messages";
 import { meetingFragment } from "../../../src/wire/site-links";
 import { eventually } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
@@ -239,7 +239,7 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await tap("Next: my brief");
   await page.locator(".brief").getByText("Who backs up the keys?").waitFor();
   expect(await opened.jsonValue()).toEqual(["https://chat.example/archives/C0PAPERS"]);
-  expect(parsePastedQuestions((await copied.jsonValue()).join())).toMatchObject([
+  expect(parsePastedMessages((await copied.jsonValue()).join())).toMatchObject([
     {
       text: expect.stringMatching(/^On §1.*Who backs up the keys\?$/),
       by: "Tess",

@@ -153,7 +153,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
 
   await step("the meeting view has the same agenda as the page", async () => {
     const listed = await page.locator(".site-agenda li > a").allTextContents();
-    await page.getByRole("link", { name: "Open the meeting view" }).click();
+    await page.getByRole("link", { name: "Lead the meeting" }).click();
     const meeting = page.getByRole("region", { name: "Meeting" });
     await meeting.getByRole("button", { name: "Show your copy of the paper…" }).waitFor();
     const stops = await meeting.locator(".meeting-overview li span:last-child").allTextContents();

@@ -93,7 +93,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
     });
 
     await step("the meeting view runs a question's simulation, fits its labels and takes minutes", async () => {
-      await page.click("//a[contains(., 'Open the meeting view')]");
+      await page.click("//a[contains(., 'Lead the meeting')]");
       await page.click("(//button[@data-kind='guide'])[2]");
       await page.waitFor("//*[@class='meeting-run']//*[name()='svg'][contains(@class, 'scene')]");
       await page.type("//*[@id='meeting-line']", "Agreed");

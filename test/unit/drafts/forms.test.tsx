@@ -149,7 +149,7 @@ describe("in a meeting's recap", () => {
   function openRecap(save?: () => Promise<never>) {
     const drafts = openTab(new MemoryStorage());
     const minutes = new MinutesStore({}, { drafts, save, onChange: () => {} });
-    const finish = vi.fn(async () => {});
+    const finish = vi.fn(async () => "");
     const agenda = { file: { slides: "old.pdf", recording: "" } };
     const typedLinks = createStore({}, (_, links: object) => links);
     const meeting = { finish, agenda, minutes, typedLinks } as unknown as Meeting;

@@ -148,6 +148,10 @@ const dialogPages: Readonly<Record<string, (tab: Tab, screen: Screen) => Promise
     const peer = new RpcPeer({ ...noMethods, calls: questionsHostContract, ...wireTo(tab) });
     tab.toPage.event((message) => peer.receive(message));
     const { sessions } = await peer.call("ready", {});
-    void peer.call("add", { questions: [{ session: sessions[0]!.uri, text: "Why boats?", by: "" }], publish: false });
+    void peer.call("add", {
+      questions: [{ session: sessions[0]!.uri, text: "Why boats?", by: "" }],
+      recaps: [],
+      publish: false,
+    });
   },
 };

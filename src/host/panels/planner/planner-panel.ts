@@ -3,10 +3,13 @@ import * as vscode from "vscode";
 import { errorMessage } from "../../../base/errors";
 import { hereAndNow, type ImportSource } from "../../../importer/season/source";
 import type { TableContext } from "../../../importer/season/table";
+import { nextMeetingLines } from "../../../reading/chat/message-format";
+import { meetingAfter } from "../../../reading/meeting/next-meeting";
 import { emptyPlan } from "../../../reading/planner/plan";
 import { libraryPapers } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
 import { findProblem } from "../../../reading/planner/review-plan";
+import { publicSeason } from "../../../reading/publishing/privacy";
 import { minutesAnchor } from "../../../site/minutes";
 import {
   type PdfTarget,
@@ -18,6 +21,7 @@ import {
   type StoredSeason,
 } from "../../../wire/planner";
 import type { RpcHandlers, RpcParams } from "../../../wire/rpc";
+import { seasonPath, sessionPath } from "../../../wire/site-links";
 import { type SeasonEntry, isGroupSeason } from "../../library/catalogue";
 import type { CoreServices } from "../../library/core";
 import { identifyPdfs } from "../identify-pdfs";
@@ -76,6 +80,12 @@ async function showWrittenSeason(services: Dependencies, season: vscode.Uri): Pr
   const isOpen = (await services.library.catalogue()).some(({ folder }) => folder === season.toString());
   if (isOpen) openPlanner(services, season.toString());
   else await openGroupFolder(services.context, season);
+}
+
+function announcementOf({ season, name }: SeasonEntry): string {
+  const next = meetingAfter(publicSeason(season), Date.now(), "en-GB");
+  const urlOf = (id: string): string | undefined => season.site && season.site + sessionPath(seasonPath(name), id);
+  return next ? nextMeetingLines(next, urlOf).join("\n") : "";
 }
 
 class PlannerPanel {
@@ -144,6 +154,7 @@ class PlannerPanel {
         const entry = (await this.#entry()).sessions.find(({ session }) => session.fileName === key);
         if (entry) await sessions.follow(entry.uri, entry, atMinutes ? minutesAnchor : undefined);
       },
+      announcement: async () => ({ text: announcementOf(await this.#entry()) }),
       goTo: ({ destination }) =>
         void this.#goTo(destination).then(undefined, (why) => library.log.warn(errorMessage(why))),
     };
@@ -230,10 +241,13 @@ class PlannerPanel {
     const { today, place } = hereAndNow();
     const blank = emptyPlan(today, place);
     const previous = (await this.#ownSeasons()).findLast(({ season }) => season.group !== "");
-    const { group, where, ask, zone, time, rhythm, audience } = previous
+    const { group, where, ask, site, zone, time, rhythm, audience } = previous
       ? (await readStoredSeason(previous)).plan
       : blank;
-    return { plan: { ...blank, group, where, ask, zone, time, rhythm, audience: audience ?? "public" }, sessions: [] };
+    return {
+      plan: { ...blank, group, where, ask, site, zone, time, rhythm, audience: audience ?? "public" },
+      sessions: [],
+    };
   }
 
   /** A new season's folder is not settled until it is saved, so its import is previewed in one that does not exist. */

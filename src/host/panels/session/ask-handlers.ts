@@ -1,10 +1,11 @@
 // Takes a member's question from a session's page to the agenda, to the organiser or to the clipboard.
 import * as vscode from "vscode";
 import { stringOrEmpty } from "../../../base/json";
+import { questionMessage } from "../../../reading/chat/message-format";
 import { publicQuestion } from "../../../reading/publishing/public-question";
 import { writePlaceLink } from "../../../wire/link-text";
 import type { askHostContract } from "../../../wire/meeting";
-import { deliverQuestion, questionMessage } from "../../../wire/question-url";
+import { deliverQuestion } from "../../../wire/question-url";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { exists } from "../../platform/files";
 import { agendaSessions } from "../../library/agenda-sessions";

@@ -11,7 +11,7 @@ import { lazy } from "../../platform/lazy";
 import type { SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
 import { addQuestionsTo, changeSession } from "../../library/session-file";
-import { allowNotifications, fillWindow, restoreWindow } from "./zen-mode";
+import { fillWindow, restoreWindow } from "./zen-mode";
 
 export function meetingHandlers(
   library: SessionLibrary,
@@ -50,10 +50,13 @@ export function meetingHandlers(
         }, source),
       );
       await library.refresh();
-      if (!publish) return;
-      await allowNotifications();
-      // Does not wait, because publishing prompts the user.
-      void executeCommand("updateSite", { season: entry().folder });
+      if (!publish) return { outcome: "" };
+      // Zen Mode hides notifications, so the page shows the outcome.
+      const outcome = await new Promise<string>((report) => {
+        const reportFailure = (): void => report(vscode.l10n.t("The website was not written."));
+        executeCommand("updateSite", { season: entry().folder, report }).then(reportFailure, reportFailure);
+      });
+      return { outcome };
     },
   };
 }

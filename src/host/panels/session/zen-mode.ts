@@ -5,7 +5,6 @@ interface Filled {
   readonly panel: vscode.WebviewPanel;
   /** Whether other editor groups, which may show notes, were hidden. */
   readonly isMaximised: boolean;
-  isSilent: boolean;
 }
 
 let filled: Filled | undefined;
@@ -23,7 +22,7 @@ const hasSeveralGroups = (): boolean => vscode.window.tabGroups.all.length > 1;
 
 export async function fillWindow(panel: vscode.WebviewPanel): Promise<void> {
   if (filled?.panel === panel || !panel.visible) return;
-  filled = { panel, isMaximised: hasSeveralGroups(), isSilent: isSet("silentNotifications") };
+  filled = { panel, isMaximised: hasSeveralGroups() };
   panel.reveal();
   await run(
     // An extension cannot ask whether Zen Mode is on, as it is after a reload.
@@ -42,11 +41,4 @@ export async function restoreWindow(panel: vscode.WebviewPanel): Promise<void> {
     isMaximised && hasSeveralGroups() && "workbench.action.toggleMaximizeEditorGroup",
     "workbench.action.exitZenMode",
   );
-}
-
-/** Zen Mode hides notifications, but publishing reports its result in one. */
-export async function allowNotifications(): Promise<void> {
-  if (!filled?.isSilent) return;
-  filled.isSilent = false;
-  await run("notifications.toggleDoNotDisturbMode");
 }

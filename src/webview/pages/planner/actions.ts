@@ -6,7 +6,7 @@ import { findMeeting } from "../../../reading/planner/plan";
 import type { PlanDraft, PlannerDestination, plannerHostContract } from "../../../wire/planner";
 import type { HostConnection } from "../../platform/connection";
 import type { Store } from "../../platform/store";
-import { announce } from "../../ui/status";
+import { announce, copyText } from "../../ui/status";
 import { createDraftKeeper } from "./draft-keeper";
 import { createImportActions, type ImportActions } from "./import-actions";
 import { createPaperActions, type PaperActions } from "./paper-actions";
@@ -25,6 +25,7 @@ export interface Actions extends PaperActions, ImportActions {
   /** Fetches the details of a meeting's first paper from its DOI or arXiv link. */
   readonly lookUp: (key: string, link: string) => void;
   readonly openSession: (key: string, atMinutes: boolean) => void;
+  readonly copyAnnouncement: () => void;
   readonly goTo: (destination: PlannerDestination) => void;
 }
 
@@ -88,6 +89,11 @@ export function createActions(
         });
     });
   };
+  const copyAnnouncement = async (): Promise<void> => {
+    const { text } = await call("announcement", {});
+    if (text === "") announce("No meeting has a date to announce.");
+    else copyText(text, `Copied for the chat: ${text}`);
+  };
   return {
     start: () => void load().catch(fail),
     edit,
@@ -108,6 +114,7 @@ export function createActions(
       void call("chooseFolder", {}).then(({ folder }) => dispatch({ kind: "folderChosen", folder }), fail),
     lookUp: (key, link) => void lookUp(key, link).catch(fail),
     openSession: (key, atMinutes) => void call("openSession", { key, atMinutes }).catch(fail),
+    copyAnnouncement: () => void copyAnnouncement().catch(fail),
     goTo: (destination) => void call("goTo", { destination }).catch(fail),
   };
 }

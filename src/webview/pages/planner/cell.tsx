@@ -8,6 +8,10 @@ interface CellProps extends Pick<ComponentProps<"input">, "placeholder" | "onPas
   readonly value: string;
 }
 
+/** Selects a meeting's date, so that typing replaces it. */
+export const focusDate = (key: string): void =>
+  document.querySelector<HTMLElement>(`[data-date-of="${CSS.escape(key)}"] input`)?.focus();
+
 function moveAlongColumn(event: TargetedKeyboardEvent<HTMLInputElement>): void {
   const { currentTarget: cell, key, shiftKey, ctrlKey, metaKey, isComposing } = event;
   const step = { Enter: shiftKey ? -1 : 1, ArrowDown: 1, ArrowUp: -1 }[key];

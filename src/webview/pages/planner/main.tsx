@@ -5,6 +5,7 @@ import { connectToHost } from "../../platform/connection";
 import { pageElement } from "../../platform/html-element";
 import { createStore } from "../../platform/store";
 import { type Actions, createActions } from "./actions";
+import { focusDate } from "./cell";
 import { PlannerPage } from "./planner-page";
 import { initialState, update } from "./state";
 
@@ -18,7 +19,7 @@ const connection = connectToHost(
     },
     importSource: (source) => actions.importSource(source),
     addPapers: ({ papers, target }) => actions.addPapers(papers, target),
-    editMeeting: ({ key }) => actions.unfold(key),
+    editMeeting: ({ key }) => void requestAnimationFrame(() => focusDate(key)),
   },
   plannerHostContract,
 );

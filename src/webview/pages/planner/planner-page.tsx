@@ -133,6 +133,14 @@ function Settings(props: PlannerProps): JSX.Element {
         />
       </div>
       <WebsiteFields {...props} />
+      <div class="fields contact">
+        <TextField
+          label="The website’s address"
+          placeholder="https://"
+          hint="Messages for the chat link to it."
+          {...bind(props, "site")}
+        />
+      </div>
       {state.season !== undefined && (
         <p>
           <Button variant="link" onClick={() => actions.goTo("another")}>
@@ -190,6 +198,7 @@ function Footer(props: PlannerProps): JSX.Element {
           Discard changes
         </Button>
       )}
+      {isSaved && <Button onClick={actions.copyAnnouncement}>Copy the announcement</Button>}
       <Button
         aria-disabled={isSaving || history.length === 0}
         aria-keyshortcuts="Control+Z Meta+Z"

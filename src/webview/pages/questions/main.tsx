@@ -1,4 +1,4 @@
-// The entry point of the Add Questions dialog.
+// The entry point of the dialog for questions and recaps.
 import { render } from "preact";
 import { questionsHostContract } from "../../../wire/meeting";
 import { connectToHost } from "../../platform/connection";

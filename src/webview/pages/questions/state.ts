@@ -1,47 +1,35 @@
-// The state of the Add Questions dialog.
+// The state of the organiser's dialog for questions and recaps.
 import * as z from "zod/mini";
 import type { AgendaSession } from "../../../wire/meeting";
-import type { EditedQuestion, Edits } from "./review";
+import type { Paste } from "../../meeting/paste/review";
 
-export interface State {
+export interface State extends Paste {
   readonly sessions: readonly AgendaSession[];
-  readonly pasted: string;
-  readonly edits: Edits;
-  /** The URI of the session that was chosen for the questions without a link. */
-  readonly session?: string | undefined;
   readonly failure?: string;
 }
 
 export type PageEvent =
   | { readonly kind: "loaded"; readonly sessions: readonly AgendaSession[] }
-  | { readonly kind: "pasted"; readonly text: string }
-  | { readonly kind: "edited"; readonly key: string; readonly parts: readonly EditedQuestion[] }
-  | { readonly kind: "sessionChosen"; readonly session: string }
+  | { readonly kind: "changed"; readonly paste: Partial<Paste> }
   | { readonly kind: "failed"; readonly reason: string };
 
+const maybeText = z.optional(z.string());
 const savedSchema = z.object({
   pasted: z.string(),
-  edits: z._default(
-    z.record(
-      z.string(),
-      z.readonly(z.array(z.object({ text: z.string(), by: z.string(), isConfirmed: z.optional(z.boolean()) }))),
-    ),
+  changes: z._default(
+    z.record(z.string(), z.object({ text: maybeText, by: maybeText, isTicked: z.optional(z.boolean()) })),
     {},
   ),
-  session: z.optional(z.string()),
+  session: maybeText,
 });
 
 /** Returns the part of the state that survives a reload. */
-export const stateToSave = ({ pasted, edits, session }: State): z.infer<typeof savedSchema> => ({
-  pasted,
-  edits,
-  session,
-});
+export const stateToSave = ({ pasted, changes, session }: State): Paste => ({ pasted, changes, session });
 
 export const initialState = (saved: unknown): State => ({
   sessions: [],
   pasted: "",
-  edits: {},
+  changes: {},
   ...savedSchema.safeParse(saved).data,
 });
 
@@ -49,12 +37,8 @@ export function update(state: State, event: PageEvent): State {
   switch (event.kind) {
     case "loaded":
       return { ...state, sessions: event.sessions };
-    case "pasted":
-      return { ...state, pasted: event.text };
-    case "edited":
-      return { ...state, edits: { ...state.edits, [event.key]: event.parts } };
-    case "sessionChosen":
-      return { ...state, session: event.session };
+    case "changed":
+      return { ...state, ...event.paste };
     case "failed":
       return { ...state, failure: event.reason };
   }

@@ -44,17 +44,20 @@ interface FormProps {
   readonly group: Group;
   readonly draft: DraftOf<"question">;
   readonly passage?: string;
+  /** The section that the question is about, such as "§5.3". It is added to a question that does not name it. */
+  readonly section?: string | undefined;
   readonly takesFocus: boolean;
   readonly onSent: (sent: DraftOf<"question">) => Promise<unknown>;
 }
 
-export function AskForm({ host, group, draft, passage, takesFocus, onSent }: FormProps): JSX.Element {
+export function AskForm({ host, group, draft, passage, section, takesFocus, onSent }: FormProps): JSX.Element {
   const [quotes, setQuotes] = useState(true);
   // The member may have signed another question since the screen opened.
   const { member } = useLoaded(host.group).value ?? group;
   const { by = member } = draft;
   const isAvailable = { message: group.ask !== undefined, agenda: group.canAddToAgenda, copy: true };
-  const send = async (route: QuestionRoute, text: string): Promise<void> => {
+  const send = async (route: QuestionRoute, typed: string): Promise<void> => {
+    const text = section && !typed.includes(section) ? `${typed.trimEnd()} (${section})` : typed;
     if (text.length > questionLengthMax) throw new Error(`Shorten your question to ${questionLengthMax} characters.`);
     const { outcome } = await host.call("sendQuestion", { route, text, by, passage: quotes ? passage : undefined });
     announce(outcome);

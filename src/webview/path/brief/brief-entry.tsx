@@ -54,7 +54,7 @@ export function BriefEntry(props: Props): JSX.Element {
   );
 }
 
-function Actions({ item: { note, prompt, passage, text }, group, host, update }: Props): JSX.Element {
+function Actions({ item: { note, prompt, passage, text }, place, group, host, update }: Props): JSX.Element {
   const { drafts } = host;
   // An answer that the reader has flagged must not stand without its correction.
   const [showsGuide, setShowsGuide] = useState(prompt?.part === "check" && note !== undefined && isUnresolved(note));
@@ -68,7 +68,13 @@ function Actions({ item: { note, prompt, passage, text }, group, host, update }:
   if (asking && !asking.sent) {
     const quoted = prompt && text && prompt.part !== "read" ? questionOf(prompt) : passage;
     return (
-      <AskForm {...{ host, group, takesFocus }} draft={asking} passage={quoted} onSent={(sent) => drafts.put(sent)} />
+      <AskForm
+        {...{ host, group, takesFocus }}
+        draft={asking}
+        passage={quoted}
+        section={/^§[\w.]+/.exec(place)?.[0]}
+        onSent={(sent) => drafts.put(sent)}
+      />
     );
   }
   if (note && answering) {

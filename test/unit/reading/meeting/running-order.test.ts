@@ -6,7 +6,15 @@ import { citingDetour, detourTo } from "../../../../src/reading/meeting/detour";
 import { noMinutes } from "../../../../src/reading/meeting/minutes";
 import { type Position, stageAt, stepBack, stepForward } from "../../../../src/reading/meeting/moves";
 import { recapOf } from "../../../../src/reading/publishing/public-recap";
-import { recapText } from "../../../../src/reading/meeting/recap";
+import { withAsker } from "../../../../src/reading/meeting/recap";
+import { recapMessage } from "../../../../src/reading/chat/message-format";
+import {
+  arranged,
+  unarranged,
+  withStopAdded,
+  withStopDropped,
+  withStopMoved,
+} from "../../../../src/reading/meeting/arrangement";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import {
   editionWarning,
@@ -16,13 +24,14 @@ import {
   viewsOf,
 } from "../../../../src/reading/meeting/running-order";
 import { placeSpot, type ReadPaper } from "../../../../src/reading/meeting/spots";
-import { parseLine, placeNamedIn, withMinute } from "../../../../src/reading/meeting/typed-line";
+import { parseLine, placeNamedIn, splitLastMinute, withMinute } from "../../../../src/reading/meeting/typed-line";
 import { firstLook } from "../../../../src/reading/papers/first-look";
 import { inferPageLabels } from "../../../../src/reading/papers/page-labels";
 import { buildPaperText, type PaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
 import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
+import { shippedCatalogue } from "../../host/shipped-catalogue";
 import { textOf } from "../../../papers/read-pdf";
 import { slipway, slipwayAbstract } from "../../../papers/slipway";
 
@@ -49,7 +58,10 @@ const fromGuide: AgendaQuestion = {
 const pageOf = (heading: string, figures: readonly number[]) =>
   [
     heading,
-    ...Array<string>(8).fill("The replicas agree on each entry before any of them applies it."),
+    ...Array<string>(7).fill("The replicas agree on each entry before any of them applies it."),
+    heading.endsWith("Consistency")
+      ? "We chose to serve stale reads from any replica that is up."
+      : "That is all that there is to say about any of these entries.",
     ...figures.map((number) => `Figure ${number}: A drawing.`),
   ].map((text, at) => {
     const height = at === 0 ? 14 : 10;
@@ -125,8 +137,8 @@ describe("the running order", () => {
     expect(labelsOf([])).toEqual(around("Figure 1", "Figure 2", "Figure 3"));
   });
 
-  it("keeps a long paper to an hour, has a stop for a section without figures, and offers the other figures", () => {
-    const titles = ["Introduction", "Design", "Consistency", "Evaluation", "Related Work"];
+  it("keeps a long paper to an hour, has a stop for a section without figures only if it makes a claim, and offers the other figures", () => {
+    const titles = ["Introduction", "Design", "Consistency", "Evaluation", "Deployment", "Related Work"];
     const long = read(
       buildPaperText(
         titles.map((title, at) => pageOf(`${at + 1} ${title}`, { 1: [1, 2], 3: [3, 4, 5, 6, 7, 8, 9] }[at] ?? [])),
@@ -140,6 +152,7 @@ describe("the running order", () => {
       const stops = orderOf(questions, { paper: long });
       const labels = stops.flatMap(({ kind, label }) => (kind === "paper" ? label : []));
       expect([labels.length, labels.includes("§3")]).toEqual([count, isSectionShown]);
+      expect(labels).not.toContain("§5");
       expect(labels.slice(0, 2)).toEqual(["Figure 1", "Figure 2"]);
       const others = otherFigures({ paper: long, reading: "p", runs: [] }, stops);
       expect([...stops, ...others].filter(({ spot }) => spot?.figure)).toHaveLength(9);
@@ -165,6 +178,33 @@ describe("the running order", () => {
     const { detour } = detourTo({ paper, runs: [] }, { kind: "jump", place: "Figure 1" });
     expect(stageAt(stop, [], { step: 1, detour }).spot?.figure?.name).toBe("Figure 1");
     expect(stageAt(stop, [], stepBack({ step: 1, detour })!).run).toEqual(run);
+  });
+
+  it("keeps the presenter's changes when a question arrives", () => {
+    const guide = { figures: ["Figure 2"] };
+    const stops = orderOf([fromGuide], { guide });
+    const moved = withStopMoved(unarranged, stops, fromGuide.id, -1);
+    const changes = withStopAdded(withStopDropped(moved, "meeting.problem"), "paper.p.figure-3");
+    const later = orderOf([fromGuide, asked("A", "Why?")], { guide, added: changes.added });
+    const labels = (arrangement: typeof changes) => arranged(later, arrangement).map(({ label }) => label);
+    expect(labels(changes)).toEqual(["From the guide", "Figure 2", "Figure 3", "A asks", "Recap"]);
+    expect(labels(withStopAdded(changes, "meeting.problem"))[0]).toBe("To begin");
+  });
+
+  it("opens each built-in guide's meeting with its design, and takes Dynamo's figures from its guide", () => {
+    const agendas = shippedCatalogue().flatMap(({ season, sessions }) =>
+      sessions.flatMap(({ session }) =>
+        session.closing ? [] : agendaOf(publicSeason(season), publicSession(session), knownLabs, false),
+      ),
+    );
+    const opensWith = ({ questions, papers: [first] }: (typeof agendas)[number]) =>
+      orderOf(questions, { paper: undefined, guide: first?.guide })[0]?.design?.pointsHtml.length;
+    expect(
+      agendas.filter((agenda) => agenda.papers.length > 0 && !opensWith(agenda)).map(({ title }) => title),
+    ).toEqual([]);
+    const dynamo = agendas.find(({ id }) => id === "dynamo")!;
+    expect(dynamo.papers[0]?.guide?.figures).toEqual(expect.arrayContaining(["Table 1", "Figure 2", "Figure 3"]));
+    expect(dynamo.questions.find(({ text }) => text.includes("percentile"))?.figure).toBe("Figure 4");
   });
 
   it("warns of another edition only for the figure that differs", () => {
@@ -196,6 +236,10 @@ describe("the bottom line", () => {
     ["/lease", { kind: "find", query: "lease" }],
     ["@Mei Why not?", { kind: "question", text: "Why not?", by: "Mei" }],
     ["mei lin: why not?", { kind: "question", text: "why not?", by: "Mei Lin" }],
+    ["Mei: why not?", { kind: "question", text: "why not?", by: "Mei Lin" }],
+    ["@Dana Lee: why not?", { kind: "question", text: "why not?", by: "Dana Lee" }],
+    ["Dana Lee asks: why not?", { kind: "question", text: "why not?", by: "Dana Lee" }],
+    ["Vector Clocks: why not?", { kind: "question", by: "" }],
     ["Problem: why not?", { kind: "question", text: "Problem: why not?", by: "" }],
     ["Open: is a majority enough?", { kind: "minutes" }],
     ["Still open: why?", { kind: "minutes" }],
@@ -210,6 +254,7 @@ describe("the bottom line", () => {
 
   it.each([
     ["Why, in section 5.2?", "§5.2"],
+    ["Is it over in 4.4 seconds?", undefined],
     ["What if p2 crashes?", undefined],
     ["Is the table I saw stable 3 times?", undefined],
     ["Is it like Figure 3 of [12]?", undefined],
@@ -220,6 +265,12 @@ describe("the bottom line", () => {
     ["fig 7 is unfair", "Figure 7", "fig 7 is unfair"],
     ["Unfair", "“Figure 7”, 1 of 2", "Unfair"],
   ])("files %j during a detour to %s as %j", (text, label, filed) => expect(citingDetour(text, { label })).toBe(filed));
+
+  it("splits off the last minute with its private parts", () =>
+    expect(splitLastMinute("- one\n- two #private\n  - three\n")).toEqual({
+      rest: "- one",
+      last: "- two #private\n  - three",
+    }));
 
   it("adds to earlier minutes without changing them", () =>
     expect(withMinute("Earlier\n", "one\n\n- two")).toBe("Earlier\n- one\n- two"));
@@ -294,18 +345,19 @@ Why?
     const stops = orderOf([asked("Mei", "Why?"), fromGuide]).filter(
       ({ question, kind }) => question ?? kind === "recap",
     );
-    expect(recapOf(stops, [], () => ({ text, answered: false })).open.map((each) => each.text)).toEqual(open);
+    expect(recapOf(stops, [], () => ({ text, answered: false })).open.map(withAsker)).toEqual(open);
   });
 
   it("ends in a recap without private lines, even if the PDF is not open", () => {
     const stops = orderOf(agenda.questions, { paper: undefined });
     const recap = recapOf(stops, agenda.minuted, (id) => agenda.minutes[id] ?? noMinutes);
-    expect(recapText({ ...agenda, group: "Club" }, recap).split("\n\n")).toEqual([
-      "Paper 1 (Club, 1 January)",
+    expect(recapMessage({ ...agenda, group: "Club" }, recap, (id) => `/${id}`).split("\n\n")).toEqual([
+      "Recap: Paper 1 (Club, 1 January)",
       "Figure 1: A 2*f\n• Unfair",
       "To do\n• Noor: measure it",
-      "Still open\n• Why? (Mei)",
-      "Next, on 2 January: Paper 2, led by Noor",
+      "Still open\n• Mei asks: Why?\nAbout: “At most 2*f fail.”",
+      "End of the recap. The minutes will be at /s1",
+      expect.stringMatching(/^Next, on Thursday,? 2 January: Paper 2, led by Noor\nRead it and ask a question: \/s2$/),
     ]);
   });
 });

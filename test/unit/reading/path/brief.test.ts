@@ -10,8 +10,6 @@ import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
 import { publicQuestion } from "../../../../src/reading/publishing/public-question";
-import { parsePastedQuestions } from "../../../../src/wire/pasted-questions";
-import { questionMessage } from "../../../../src/wire/question-url";
 import { groupFile, groupSessions } from "../../host/group-sessions";
 
 const { season, session } = groupSessions([groupFile(1, ["Raft", "Spanner"])])[0]!;
@@ -81,14 +79,6 @@ it("an export includes private notes, or those from elsewhere, only by a choice 
     { notes: [own, gathered, secret], detail: "Includes 1 note from Autumn and 1 private note." },
   ]);
   expect(noteSelections([own])).toMatchObject([{ notes: [own], detail: "" }]);
-});
-
-it("the organiser can paste a question together with its passage", () => {
-  const message = questionMessage(
-    publicQuestion({ text: "Why?", by: "Noor", passage: "Two\nlines." }),
-    "https://club.example/sessions/spring/s1.html",
-  );
-  expect(parsePastedQuestions(message)).toMatchObject([{ text: "Why?", by: "Noor", passage: "Two lines." }]);
 });
 
 it.each([

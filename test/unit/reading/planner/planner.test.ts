@@ -263,3 +263,12 @@ describe("replacing a paper", () => {
     ]);
   });
 });
+
+it("records the move of a single meeting, until it moves back or the whole schedule shifts", () => {
+  const move = (day: string): PlanEdit => ({ kind: "date", key: "Raft.md", slot: { day, time: "18:00" } });
+  const moves = (folder: Folder) => parseFolder(folder).season.sessions.flatMap(({ movedFrom }) => movedFrom ?? []);
+  const moved = edited(winter, [move("2027-01-22")]);
+  expect([moves(moved), problemsIn(parseFolder(moved))]).toEqual([["2027-01-19T18:00+01:00"], []]);
+  expect(moves(edited(moved, [move("2027-01-19")]))).toEqual([]);
+  expect(moves(edited(moved, [from("2027-03-02")]))).toEqual([]);
+});

@@ -1,16 +1,18 @@
 // Pasted messages become questions with the right authors and sessions.
 import { describe, expect, it } from "vitest";
+import { questionMessage } from "../../../../src/reading/chat/message-format";
+import { parsePastedMessages } from "../../../../src/reading/chat/pasted-messages";
+import { placeNamedIn } from "../../../../src/reading/meeting/typed-line";
 import { publicQuestion } from "../../../../src/reading/publishing/public-question";
-import { isAdded, reviewQuestions } from "../../../../src/webview/pages/questions/review";
+import { additionsOf, type Paste, reviewMessages } from "../../../../src/webview/meeting/paste/review";
 import type { AgendaSession } from "../../../../src/wire/meeting";
-import { parsePastedQuestions } from "../../../../src/wire/pasted-questions";
-import { questionMessage } from "../../../../src/wire/question-url";
 
 const url = "https://example.org/idsrg/sessions/summer-2021/s4.html";
 const page = "summer-2021/s4";
-const summary = (text: string) => parsePastedQuestions(text).map((each) => [each.text, each.by, each.page]);
+const questionsIn = (text: string) => parsePastedMessages(text, ["Ife"]).filter((each) => each.kind === "question");
+const summary = (text: string) => questionsIn(text).map((each) => [each.text, each.by, each.page]);
 
-describe("parsePastedQuestions", () => {
+describe("parsePastedMessages", () => {
   it.each([
     [
       "the form's message",
@@ -67,11 +69,12 @@ describe("parsePastedQuestions", () => {
       ],
     ],
     [
-      "a list",
-      "- Ife: How?\n- Why?",
+      "a list, in which only a known or marked name is one",
+      "- Ife: How?\n- Raft: why?\n- @Dana Lee: When?",
       [
         ["How?", "Ife", undefined],
-        ["Why?", "", undefined],
+        ["Raft: why?", "", undefined],
+        ["When?", "Dana Lee", undefined],
       ],
     ],
   ])("reads %s", (_, text, expected) => expect(summary(text)).toEqual(expected));
@@ -81,13 +84,13 @@ describe("parsePastedQuestions", () => {
   });
 
   it("keeps the passage that a question quotes", () => {
-    expect(parsePastedQuestions(`> commit\n> wait\n\nWhy?\n— Mei, ${url}`)).toMatchObject([
+    expect(questionsIn(`Mei\n  9:40 AM\n> commit\n> wait\n\nWhy?\n— Mei, ${url}`)).toMatchObject([
       { text: "Why?", passage: "commit wait" },
     ]);
   });
 });
 
-describe("reviewQuestions", () => {
+describe("reviewMessages", () => {
   const session = (name: string, more: Partial<AgendaSession> = {}): AgendaSession => ({
     uri: name,
     names: [name],
@@ -97,14 +100,18 @@ describe("reviewQuestions", () => {
     title: "",
     isNext: false,
     questions: [],
+    hasMinutes: false,
+    members: [],
     ...more,
   });
   const sessions = [
     session("autumn/s4", { isNext: true, guides: ["classics/raft"] }),
     session(page, { questions: ["Old?"] }),
   ];
-  const review = (text: string, chosen?: string) =>
-    reviewQuestions(parsePastedQuestions(text), sessions, {}, chosen).map((row) => [row.session?.uri, isAdded(row)]);
+  const rowsOf = (text: string, paste: Partial<Paste> = {}) =>
+    reviewMessages(parsePastedMessages(text), sessions, { changes: {}, ...paste });
+  const review = (text: string, session?: string) =>
+    rowsOf(text, { session }).map((row) => [row.session?.uri, row.isTicked]);
 
   it("files a question by its season and session, or by the guide that a session reads", () => {
     expect(review(`A?\n— Mei, ${url}\nB?\n— Ife, https://example.org/guides/classics/raft.html#x`)).toEqual([
@@ -128,12 +135,8 @@ describe("reviewQuestions", () => {
   });
 
   it.each(["+44 20 7946 0958", "(212) 555-0142", "0171/3920045"])("holds back a message with %s", (number) => {
-    const pasted = parsePastedQuestions(
-      questionMessage(publicQuestion({ text: `I am ill. Call ${number}.\n\nWhy?`, by: "Mei" }), url),
-    );
-    expect(reviewQuestions(pasted, sessions, {}).map((row) => [row.doubt, isAdded(row)])).toEqual([
-      [expect.stringContaining(number), false],
-    ]);
+    const rows = rowsOf(questionMessage(publicQuestion({ text: `I am ill. Call ${number}.\n\nWhy?`, by: "Mei" }), url));
+    expect(rows.map((row) => [row.doubt, row.isTicked])).toEqual([[expect.stringContaining(number), false]]);
   });
 
   it.each(["2027-01-19", "1998-2001", "10 000 000", "99.99999", "arXiv:1608.06696", "10.1145/279227.279229"])(
@@ -159,8 +162,7 @@ describe("reviewQuestions", () => {
       "Member C\n  11:15 AM\njoined #paper-club.",
       "Member D\n  11:40 AM\n1. What about reads?\n2. Who uses it?",
     ];
-    const rows = reviewQuestions(parsePastedQuestions(chat.join("\n")), sessions, {}).filter(isAdded);
-    expect(rows.map(({ by, text }) => `${by}: ${text}`)).toEqual([
+    expect(additionsOf(rowsOf(chat.join("\n"))).questions.map(({ by, text }) => `${by}: ${text}`)).toEqual([
       "Member A: Why wait?",
       "Member B: Do we run pre-vote?",
       "Member D: What about reads?",
@@ -168,17 +170,39 @@ describe("reviewQuestions", () => {
     ]);
   });
 
-  it("checks a question as it was edited, split or confirmed", () => {
-    const parts = [
-      { text: "Old?", by: "" },
-      { text: "Leases", by: "" },
-      { text: "Clocks", by: "", isConfirmed: true },
+  it("gives each message of a week's chat one line, and ticks those about the paper", () => {
+    const chat = [
+      "Member F\n  10:15 AM\nis anyone ordering lunch?\n10:16\nI didn't get the refill thing in 4.4, would love to go over it\n",
+      "Member G\n:palm_tree:  10:31 AM\nCan't make it today, sorry\n",
+      `Member H\n  11:02 AM\nWhy clocks?\n— Member H, ${url.replace("s4", "s9")}\n11:04\nAnd Redis?\nOr Postgres? (edited) `,
     ];
-    const rows = reviewQuestions(parsePastedQuestions("Why?\nHow?"), sessions, { "1 why": parts, "1 how": [] }, page);
-    expect(rows.map((row) => [row.text, isAdded(row)])).toEqual([
-      ["Old?", false],
-      ["Leases", false],
-      ["Clocks", true],
+    const rows = rowsOf(chat.join("\n"));
+    expect(
+      rows.map(({ message, isTicked }) => message.kind === "question" && [message.by, message.text, isTicked]),
+    ).toEqual([
+      ["Member F", "is anyone ordering lunch?", false],
+      ["Member F", "I didn't get the refill thing in 4.4, would love to go over it", true],
+      ["Member G", "Can't make it today, sorry", false],
+      ["Member H", "Why clocks?", false],
+      ["Member H", "And Redis? Or Postgres?", true],
     ]);
+    expect(placeNamedIn(additionsOf(rows).questions[0]!.text)).toBe("§4.4");
   });
+
+  it("checks a question as it was edited or ticked", () => {
+    const changes = {
+      "1 why": { text: "Old?", isTicked: true },
+      "1 how": { isTicked: false },
+      "1 leases": { isTicked: true },
+    };
+    const rows = rowsOf("Why?\nHow?\nWho? #private\n— Ada\nLeases", { changes, session: page });
+    expect(additionsOf(rows).questions.map(({ text }) => text)).toEqual(["Leases"]);
+  });
+
+  it.each([
+    ["whole", `End of the recap. The minutes will be at ${url}`, [[page, true]]],
+    ["cut short", "", [["autumn/s4", false]]],
+  ])("ticks a recap only if it is whole: %s", (_, end, expected) =>
+    expect(review(`Recap: Time\n\nMei asks: Why?\n• Because\n\n${end}`)).toEqual(expected),
+  );
 });

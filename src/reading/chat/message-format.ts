@@ -1,0 +1,70 @@
+// The messages that we write for a group's chat. They are plain text, because chat programs disagree about markup, and
+// each line has a label or a bullet, because a chat may add lines around a message or drop its blank ones.
+import { collapseWhitespace } from "../../base/text";
+import type { Agenda, NextMeeting } from "../meeting/agenda";
+import type { NewQuestion } from "../meeting/question-files";
+import type { Recap, RecapTopic } from "../meeting/recap";
+import type { Public } from "../publishing/privacy";
+
+/** `pasted-messages.ts` reads what this module writes. */
+export const labels = {
+  question: "Question: ",
+  passage: "About: ",
+  asks: " asks: ",
+  anonymous: "A member",
+  recap: "Recap: ",
+  actions: "To do",
+  open: "Still open",
+  recapEnd: "End of the recap.",
+  next: "Next, on ",
+  moved: "Moved: ",
+  skipped: "No meeting on ",
+  prepare: "Read it and ask a question: ",
+  paper: "The paper: ",
+} as const;
+
+const quoted = (passage: string | undefined): readonly string[] =>
+  passage?.trim() ? [`${labels.passage}“${collapseWhitespace(passage)}”`] : [];
+
+export function questionMessage({ text, by, passage }: Public<NewQuestion>, sessionUrl: string): string {
+  const signature = `— ${[collapseWhitespace(by), sessionUrl].filter(Boolean).join(", ")}`;
+  return [labels.question + collapseWhitespace(text), ...quoted(passage), signature].join("\n");
+}
+
+/** Marks a member's question with its asker. */
+export const topicHeading = ({ text, by }: Pick<RecapTopic, "text" | "by">): string =>
+  collapseWhitespace(by === undefined ? text : (by || labels.anonymous) + labels.asks + text);
+
+/** Returns the URL of a session's page on the group's website, if that is known. */
+export type PageUrl = (session: string) => string | undefined;
+
+export function recapMessage(agenda: Agenda, { concluded, actions, open }: Public<Recap>, urlOf: PageUrl): string {
+  const { id, title, group, day, next } = agenda;
+  const bullet = (line: string): string => `• ${line}`;
+  const meeting = [group, day].filter(Boolean).join(", ");
+  const openLines = open.flatMap((topic) => [
+    bullet(topicHeading(topic)),
+    ...(concluded.some((each) => each.id === topic.id) ? [] : quoted(topic.passage)),
+  ]);
+  const url = urlOf(id);
+  const blocks = [
+    [labels.recap + (meeting === "" ? title : `${title} (${meeting})`)],
+    ...concluded.map((topic) => [topicHeading(topic), ...quoted(topic.passage), ...topic.lines.map(bullet)]),
+    actions.length > 0 ? [labels.actions, ...actions.map(bullet)] : [],
+    open.length > 0 ? [labels.open, ...openLines] : [],
+    [url === undefined ? labels.recapEnd : `${labels.recapEnd} The minutes will be at ${url}`],
+    next ? nextMeetingLines(next, urlOf) : [],
+  ];
+  return blocks.flatMap((lines) => (lines.length > 0 ? lines.join("\n") : [])).join("\n\n");
+}
+
+export function nextMeetingLines(next: NextMeeting, urlOf: PageUrl): readonly string[] {
+  const { id, title, when, presenter, movedFrom, skipped, paperUrl } = next;
+  const url = urlOf(id);
+  return [
+    ...skipped.map((day) => `${labels.skipped}${day}.`),
+    movedFrom && `${labels.moved}this meeting was to be on ${movedFrom}.`,
+    `${labels.next}${when}: ${title}${presenter ? `, led by ${presenter}` : ""}`,
+    url === undefined ? paperUrl && labels.paper + paperUrl : labels.prepare + url,
+  ].flatMap((line) => line || []);
+}

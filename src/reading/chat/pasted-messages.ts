@@ -1,0 +1,163 @@
+// Finds the questions and recaps in pasted text, each with the session that it links to.
+import { collapseWhitespace, escapeRegExp } from "../../base/text";
+import { splitAsker } from "../meeting/typed-line";
+import { safeDecodeUri } from "../page/anchor";
+import { type CopiedMessage, splitMessages } from "./copied-chat";
+import { labels } from "./message-format";
+import { type PastedRecap, readRecap } from "./pasted-recap";
+
+export interface PageLink {
+  /** The linked page, as "SEASON/SESSION". */
+  readonly page?: string;
+  readonly isGuide?: boolean;
+}
+
+export interface PastedQuestion extends PageLink {
+  readonly kind: "question";
+  readonly text: string;
+  /** Empty if unknown. */
+  readonly by: string;
+  /** The quotation that the question is about. */
+  readonly passage?: string | undefined;
+}
+
+export type PastedMessage = PastedQuestion | (PageLink & { readonly kind: "recap"; readonly recap: PastedRecap });
+
+export const pastedLengthMax = 100_000;
+
+const pleasantry =
+  /^(?:(?:hi|hello|hey|dear)\b[^?.]{0,30}|(?:many )?(?:thanks|thank you|cheers|best|(?:best |kind )?regards)\b[^?]{0,30})$/i;
+const emailAddress = /[<([]?(?:mailto:)?(?<![\w.+-])[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+[>)\]]?/g;
+const pageLink =
+  /[<[]?\b(?:(?:https?|file):\/\/\S*?\/(sessions|guides)\/([^/\s]+)\/([\w%-]+)|[\w-]+:\/\/idsrg\.reading-group\/session\?id=([\w%-]+)&season=([^&\s]+))\S*$/;
+/** The name before a link: on a line of its own, or after the question if a chat has joined the lines. */
+const signature = /(?:^(?:[—–]|--?)|\s—(?=[^—?]*,$)|\s—(?=$))\s*([^—?]{0,80}?),?$/;
+const ownQuestion = new RegExp(`^${labels.question}(.*?)(?: ${labels.passage}[“"](.*)[”"])?$`);
+const announcement = new RegExp(
+  `^(?:${[labels.next, labels.moved, labels.skipped, labels.prepare, labels.paper].map(escapeRegExp).join("|")})`,
+);
+
+function linkIn(line: string): (PageLink & { readonly start: number }) | undefined {
+  const match = pageLink.exec(line);
+  if (!match) return undefined;
+  const [, kind, season, id, editorId, editorSeason] = match;
+  const page = safeDecodeUri(`${season ?? editorSeason}/${id ?? editorId}`);
+  return { page, isGuide: kind === "guides", start: match.index };
+}
+
+/** `members` are the names that count as such even where nothing marks them, as in "Ife: Why?". */
+export function parsePastedMessages(pasted: string, members: readonly string[] = []): readonly PastedMessage[] {
+  const messages = withRecapsJoined(splitMessages(pasted));
+  const known = [...members, ...messages.flatMap(({ sender }) => senderName(sender) || [])];
+  return messages.flatMap((message) => readMessage(message, known));
+}
+
+const isRecapStart = (line: string): boolean => line.startsWith(labels.recap);
+const isRecapEnd = (line: string): boolean => line.startsWith(labels.recapEnd);
+
+/** A chat limits the length of a message, so a long recap arrives as several, perhaps with others' in between. */
+function withRecapsJoined(messages: readonly CopiedMessage[]): readonly CopiedMessage[] {
+  const absorbed = new Set<CopiedMessage>();
+  return messages.flatMap((message, at) => {
+    const { sender, lines } = message;
+    if (absorbed.has(message)) return [];
+    if (lines.findLastIndex(isRecapStart) <= lines.findLastIndex(isRecapEnd)) return message;
+    const later = messages.slice(at + 1).filter((each) => each.sender === sender);
+    const last = later.findIndex((each) => each.lines.some((line) => isRecapStart(line) || isRecapEnd(line)));
+    const parts = later[last]?.lines.some(isRecapStart) === false ? later.slice(0, last + 1) : [];
+    for (const part of parts) absorbed.add(part);
+    return { ...message, lines: [message, ...parts].flatMap((each) => each.lines) };
+  });
+}
+
+function readMessage(message: CopiedMessage, members: readonly string[]): readonly PastedMessage[] {
+  const { lines } = message;
+  const start = lines.findIndex(isRecapStart);
+  const found = lines.findIndex((line, at) => at > start && isRecapEnd(line));
+  const end = found < 0 ? lines.length : found;
+  const recap = start < 0 ? undefined : readRecap(lines.slice(start, end), found >= 0);
+  if (!recap) return signedParts(message).flatMap((part) => questionsIn(part, members));
+  const { page } = linkIn(lines[end] ?? "") ?? {};
+  return [
+    ...readMessage({ ...message, lines: lines.slice(0, start) }, members),
+    { kind: "recap", recap, ...(page !== undefined && { page }) },
+    ...readMessage({ ...message, lines: lines.slice(end + 1) }, members),
+  ];
+}
+
+interface Part extends CopiedMessage {
+  readonly signedBy: string;
+  readonly link: PageLink;
+}
+
+/** Cuts a message after each signature or link, and before each of our own questions. */
+function signedParts(message: CopiedMessage): readonly Part[] {
+  const parts: Part[] = [];
+  let lines: string[] = [];
+  const close = (signedBy = "", link: PageLink = {}): void => {
+    parts.push({ ...message, lines, signedBy, link });
+    lines = [];
+  };
+  const unwrapped = message.lines
+    .join("\n")
+    // Mail programs wrap a long signature before its link.
+    .replace(/^([> ]*[—–][^\n]{0,80}?) *\n[> ]*(?=<?https?:)/gm, "$1 ")
+    // A quotation that includes a signature is a forwarded message, not a passage of the paper.
+    .replace(/(?:^>.*\n?)+/gm, (quoted) => (/^> ?[—–]/m.test(quoted) ? quoted.replace(/^> ?/gm, "") : quoted));
+  for (const line of unwrapped.split("\n").filter((each) => !announcement.test(each))) {
+    if (line.startsWith(labels.question)) close();
+    const { start, ...link } = linkIn(line) ?? {};
+    const rest = line.slice(0, start).trim();
+    const signed = start !== undefined || /^[—–]\s*\S/.test(rest) ? signature.exec(rest) : null;
+    lines.push(rest.slice(0, signed?.index));
+    if (start !== undefined || signed) close(signed?.[1], link);
+  }
+  close();
+  return parts;
+}
+
+export const asks = (text: string): boolean => /[?？]/.test(text);
+
+type Asked = Pick<PastedQuestion, "text" | "passage">;
+
+const cleaned = (text: string): string => collapseWhitespace(text.replace(emailAddress, ""));
+
+/** A chat's message is one question, unless it is a list. Other text is split after each question, too. */
+function askedIn({ lines, isChat }: Part): readonly Asked[] {
+  const [, own, passage] = ownQuestion.exec(cleaned(lines.join(" "))) ?? [];
+  if (own !== undefined) return [{ text: own, passage }];
+  const found: { text: string; passage?: string }[] = [];
+  for (const item of lines.join("\n").split(/^(?:[-*•]|\d{1,2}[.)])\s+/m)) {
+    const paragraphs = item
+      .replace(/^>.*\n(?=[^>\n])/gm, "$&\n")
+      .split(/\n{2,}|(?<=^[^>\n].*[?？])\n/m)
+      .map((paragraph) => cleaned(paragraph.trim().replace(/\n> ?/g, " ")))
+      .filter((paragraph) => paragraph !== "" && !pleasantry.test(paragraph));
+    for (const [at, paragraph] of paragraphs.entries()) {
+      const last = found.at(-1);
+      const isFurther = (at === 0 || !isChat) && asks(paragraph) && asks(last?.text ?? "");
+      if (paragraph.startsWith(">")) found.push({ text: "", passage: paragraph.slice(1).trim() });
+      else if (last && !isFurther) last.text = `${last.text} ${paragraph}`.trim();
+      else found.push({ text: paragraph });
+    }
+  }
+  return found;
+}
+
+function questionsIn(part: Part, members: readonly string[]): readonly PastedQuestion[] {
+  const { sender, signedBy, link } = part;
+  return askedIn(part)
+    .filter(({ text }) => /[\p{L}\p{N}]/u.test(text))
+    .map((question, at, { length }) => {
+      // If the sender is unknown, attribute only the last question to the signature.
+      const isSigned = sender !== "" || at === length - 1;
+      const by = cleanName(isSigned ? signedBy : "") || senderName(sender);
+      const asked = by === "" ? splitAsker(question.text, members) : { by };
+      return { kind: "question", ...question, ...asked, ...(isSigned && link) };
+    });
+}
+
+const cleanName = (text: string): string => cleaned(text).replace(/,$/, "");
+
+/** Mail programs put quotation marks around a sender's name. */
+const senderName = (sender: string): string => cleanName(sender).replace(/^"(.*)"$/, "$1");

@@ -1,0 +1,112 @@
+// Reads a recap that has been through the chat, and turns it into a session's questions and minutes.
+import { lettersAndDigits } from "../../base/text";
+import { escapeMarkdown } from "../export/text-as-markdown";
+import { hashText } from "../hash";
+import type { MinutedQuestion, MinutesChange, MinutesEntry } from "../meeting/minutes";
+import type { NewQuestion } from "../meeting/question-files";
+import { questionKey } from "../meeting/question-key";
+import type { RecapTopic } from "../meeting/recap";
+import { fixedTopics, paperStopId } from "../meeting/stop-topics";
+import { withMinute } from "../meeting/typed-line";
+import { hasPrivateMarks } from "../publishing/privacy";
+import { minuteLines } from "../publishing/public-recap";
+import { labels, topicHeading } from "./message-format";
+
+/** A question that is still open may have no lines. */
+export type PastedTopic = Omit<RecapTopic, "id"> & { readonly lines: readonly string[] };
+
+export interface PastedRecap {
+  /** The session's title, followed by the group and the day. */
+  readonly title: string;
+  readonly topics: readonly PastedTopic[];
+  /** Whether its last line was pasted too. */
+  readonly isComplete: boolean;
+}
+
+const bullet = /^(?:[•◦·]\s*|[-*]\s+)/;
+const passageLine = new RegExp(`^${labels.passage}[“"](.*)[”"]$`);
+const askedLine = new RegExp(`^(.{1,80}?)${labels.asks}(.+)$`);
+
+function topicOf(heading: string): Pick<PastedTopic, "text" | "by"> {
+  const [, by, text] = askedLine.exec(heading) ?? [];
+  return by === undefined || text === undefined ? { text: heading } : { text, by: by === labels.anonymous ? "" : by };
+}
+
+/** `lines` run from the recap's first line up to its last. Returns undefined if they only resemble a recap. */
+export function readRecap([first = "", ...lines]: readonly string[], isComplete: boolean): PastedRecap | undefined {
+  if (!isComplete && !lines.some((line) => bullet.test(line))) return undefined;
+  const topics: { text: string; by?: string | undefined; passage?: string; lines: string[] }[] = [];
+  const general = new Array<string>();
+  let section: string | undefined;
+  for (const line of lines.filter(Boolean)) {
+    const item = bullet.test(line) ? line.replace(bullet, "") : undefined;
+    const passage = passageLine.exec(line)?.[1];
+    const last = topics.at(-1);
+    if (passage !== undefined && last) last.passage = passage;
+    else if (item === undefined) {
+      section = [labels.actions, labels.open].find((label) => label === line);
+      if (section === undefined) topics.push({ ...topicOf(line), lines: [] });
+    } else if (section === labels.actions) general.push(`${labels.actions}: ${item}`);
+    else if (section !== labels.open) (last?.lines ?? general).push(item);
+    else if (!topics.some((topic) => topicHeading(topic) === item)) topics.push({ ...topicOf(item), lines: [] });
+  }
+  // A line that somebody added in the chat looks like a heading without minutes.
+  const remarks = topics.filter((topic) => topic.by === undefined && topic.lines.length === 0);
+  general.unshift(...remarks.map(({ text }) => text));
+  return {
+    title: first.slice(labels.recap.length),
+    topics: [
+      ...topics.filter((topic) => !remarks.includes(topic)),
+      ...(general.length > 0 ? [{ text: fixedTopics.general.text, lines: general }] : []),
+    ],
+    isComplete,
+  };
+}
+
+/** A recap has nothing private, unless somebody has edited it in the chat. */
+const isShared = (topic: PastedTopic): boolean => !hasPrivateMarks(topicHeading(topic));
+
+const findByText = (topics: readonly MinutedQuestion[], text: string): MinutedQuestion | undefined =>
+  topics.find((topic) => questionKey(topic.text) === questionKey(text));
+
+/** Returns the members' questions in a recap. `known` are the session's, one of which may itself contain "asks:". */
+export const questionsOfRecap = (
+  { topics }: Pick<PastedRecap, "topics">,
+  known: readonly MinutedQuestion[],
+): readonly NewQuestion[] =>
+  topics
+    .filter(isShared)
+    .flatMap(({ text, by, passage }) =>
+      by === undefined || findByText(known, topicHeading({ text, by })) ? [] : { text, by, passage },
+    );
+
+interface MinutedSession {
+  /** Its questions, with those of the recap, and the other headings that have minutes. */
+  readonly topics: readonly MinutedQuestion[];
+  /** The id of its main paper. */
+  readonly reading: string;
+  readonly entryOf: (id: string) => MinutesEntry;
+}
+
+/** Returns the changes that add a recap's lines to the minutes. Lines that are there already are skipped. */
+export function minutesOfRecap(recap: Pick<PastedRecap, "topics">, session: MinutedSession): readonly MinutesChange[] {
+  const { reading, entryOf } = session;
+  const known = [...session.topics, ...Object.values(fixedTopics)];
+  const linesIn = (id: string): readonly string[] => minuteLines(entryOf(id).text).map(lettersAndDigits);
+  // A recap gathers the tasks from all the stops.
+  const anywhere = new Set(known.flatMap(({ id }) => linesIn(id)));
+  const changes = new Map<string, MinutesChange>();
+  for (const topic of recap.topics.filter(isShared)) {
+    const { text } = topic;
+    const label = /^(?:§[\w.]+|(?:Figure|Table|Algorithm|Listing|Page) [\w.]+)(?=: |$)/.exec(text)?.[0];
+    const id = label === undefined ? `meeting.${hashText(text)}` : paperStopId(reading, label);
+    const question = findByText(known, topicHeading(topic)) ?? findByText(known, text) ?? { id, text };
+    const base = entryOf(question.id);
+    const filed = question.id === fixedTopics.general.id ? anywhere : new Set(linesIn(question.id));
+    const added = topic.lines.filter((line) => !filed.has(lettersAndDigits(line))).map(escapeMarkdown);
+    if (added.length === 0) continue;
+    const minutes = added.reduce(withMinute, (changes.get(question.id) ?? base).text);
+    changes.set(question.id, { ...base, text: minutes, question: { id: question.id, text: question.text }, base });
+  }
+  return [...changes.values()];
+}

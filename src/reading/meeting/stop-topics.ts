@@ -1,0 +1,23 @@
+// The headings under which minutes are filed at the stops that are not a session's own questions.
+import { standardQuestions } from "../path/steps";
+import type { MinutedQuestion } from "./minutes";
+
+const topic = (id: string, text: string): MinutedQuestion => ({ id: `meeting.${id}`, text });
+
+export const fixedTopics = {
+  leftOver: topic("left-over", "Left over from last time"),
+  design: topic("design", "The design in two minutes"),
+  problem: topic("problem", standardQuestions[0]),
+  idea: topic("idea", standardQuestions[1]),
+  assumptions: topic("assumptions", "What does it assume, and what happens when an assumption fails?"),
+  evidence: topic("evidence", standardQuestions[2]),
+  use: topic("use", "What would you use in your own work, and what would you do differently?"),
+  general: topic("general", "General discussion"),
+} as const;
+
+/** `label` names a place in the paper, such as "Figure 3" or "§4". */
+export const paperStopId = (reading: string, label: string): string =>
+  `paper.${reading}.${label}`
+    .toLowerCase()
+    .replace("§", "section-")
+    .replaceAll(/[^\w.]+/g, "-");

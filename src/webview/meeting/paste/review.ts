@@ -1,0 +1,148 @@
+// Decides where each pasted message goes and whether it is ticked, and applies the user's changes to both.
+import { formatCount, lettersAndDigits } from "../../../base/text";
+import { asks, type PastedMessage, type PastedQuestion } from "../../../reading/chat/pasted-messages";
+import type { PastedRecap } from "../../../reading/chat/pasted-recap";
+import { questionKey } from "../../../reading/meeting/question-key";
+import { placeNamedIn } from "../../../reading/meeting/typed-line";
+import { hasPrivateMarks } from "../../../reading/publishing/privacy";
+import { type Additions, type AgendaSession, authorLengthMax, questionLengthMax } from "../../../wire/meeting";
+
+export interface RowChange {
+  readonly text?: string | undefined;
+  readonly by?: string | undefined;
+  readonly isTicked?: boolean | undefined;
+}
+
+/** Everything that the user has entered in the paste box. */
+export interface Paste {
+  readonly pasted: string;
+  /** By the row's key. */
+  readonly changes: Readonly<Record<string, RowChange>>;
+  /** The URI of the session that was chosen for the messages without a link. */
+  readonly session?: string | undefined;
+}
+
+export interface Row {
+  /** Stays the same while other parts of the pasted text change. */
+  readonly key: string;
+  /** With the user's changes. */
+  readonly message: PastedMessage;
+  readonly session: AgendaSession | undefined;
+  /** Why it cannot be added. */
+  readonly obstacle: string | undefined;
+  /** Why it is added only if the user ticks it. */
+  readonly doubt: string | undefined;
+  readonly isTicked: boolean;
+}
+
+/** A link to a guide leads to the session on that paper. A recap without a link has its session's title. */
+export function namedSession(message: PastedMessage, sessions: readonly AgendaSession[]): AgendaSession | undefined {
+  const { page = "", isGuide } = message;
+  const recapTitle = message.kind === "recap" && page === "" ? message.recap.title : undefined;
+  const [found, another] =
+    [
+      sessions.filter(({ names }) => !isGuide && names.includes(page)),
+      sessions.filter(({ guides }) => guides.includes(page)),
+      sessions.filter(({ title }) => recapTitle === title || recapTitle?.startsWith(`${title} (`)),
+    ].find(({ length }) => length > 0) ?? [];
+  return another ? undefined : found;
+}
+
+/** Returns the session for the messages without a link: the one chosen, one that others link to, or the next. */
+export const defaultSession = (
+  messages: readonly PastedMessage[],
+  sessions: readonly AgendaSession[],
+  chosen: string | undefined,
+): AgendaSession | undefined =>
+  sessions.find(({ uri }) => uri === chosen) ??
+  messages
+    .map((message) => (message.kind === "question" ? namedSession(message, sessions) : undefined))
+    .find(Boolean) ??
+  sessions.find(({ isNext }) => isNext) ??
+  sessions.at(-1);
+
+export function reviewMessages(
+  messages: readonly PastedMessage[],
+  sessions: readonly AgendaSession[],
+  { changes, session: chosen }: Omit<Paste, "pasted">,
+): readonly Row[] {
+  const fallback = defaultSession(messages, sessions, chosen);
+  const entryOf = (session: AgendaSession | undefined, text: string): string => `${session?.uri} ${questionKey(text)}`;
+  const taken = new Set(sessions.flatMap((session) => session.questions.map((text) => entryOf(session, text))));
+  const repeats = new Map<string, number>();
+  return messages.map((pasted) => {
+    const textKey = pasted.kind === "recap" ? lettersAndDigits(pasted.recap.title) : questionKey(pasted.text);
+    repeats.set(textKey, (repeats.get(textKey) ?? 0) + 1);
+    const key = `${repeats.get(textKey)} ${textKey}`;
+    const change = changes[key] ?? {};
+    const message =
+      pasted.kind === "recap" ? pasted : { ...pasted, text: change.text ?? pasted.text, by: change.by ?? pasted.by };
+    const named = namedSession(message, sessions);
+    const session = named ?? fallback;
+    const entry = message.kind === "question" ? entryOf(session, message.text) : undefined;
+    const obstacle = message.kind === "question" ? obstacleTo(message, taken.has(entry ?? "")) : undefined;
+    const isForAnother = !named && (message.kind === "recap" || message.page !== undefined);
+    const ownDoubt = message.kind === "recap" ? recapDoubt(message.recap, session) : questionDoubt(message);
+    const doubt = isForAnother ? "It seems to be for another meeting." : ownDoubt;
+    const isTicked = session !== undefined && obstacle === undefined && (change.isTicked ?? doubt === undefined);
+    if (isTicked && entry !== undefined) taken.add(entry);
+    return { key, message, session, obstacle, doubt, isTicked };
+  });
+}
+
+/** Returns what the ticked rows add. */
+export function additionsOf(rows: readonly Row[]): Additions {
+  const ticked = rows.flatMap(({ message, session, isTicked }) =>
+    isTicked && session ? { message, session: session.uri } : [],
+  );
+  return {
+    questions: ticked.flatMap(({ message, session }) => {
+      if (message.kind === "recap") return [];
+      const { text, by, passage } = message;
+      return { text: text.trim(), by: by.trim().slice(0, authorLengthMax), passage, session };
+    }),
+    recaps: ticked.flatMap(({ message, session }) =>
+      message.kind === "recap" ? { topics: message.recap.topics, session } : [],
+    ),
+  };
+}
+
+export function describeRecap({ topics }: PastedRecap): string {
+  const lines = formatCount(topics.flatMap((topic) => topic.lines).length, "line");
+  const asked = topics.filter(({ by }) => by !== undefined).length;
+  return `${lines} of minutes${asked > 0 ? `, and ${formatCount(asked, "question")} from members` : ""}`;
+}
+
+function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean): string | undefined {
+  if (text.trim() === "") return "It is empty.";
+  if (text.length > questionLengthMax) return `It is longer than ${questionLengthMax.toLocaleString("en")} characters.`;
+  if (hasPrivateMarks(text + passage)) return "It has private text or a comment.";
+  return isDuplicate ? "It is on the agenda already." : undefined;
+}
+
+function recapDoubt({ isComplete }: PastedRecap, session: AgendaSession | undefined): string | undefined {
+  if (!isComplete) return "Its end is missing. Copy the whole message.";
+  return session?.hasMinutes ? "The meeting already has minutes. Tick it to add the lines that they lack." : undefined;
+}
+
+const request = /\b(?:(?:did|do)(?:n['’]?t| not) (?:get|understand|follow)|go over|confus|wonder|explain|discuss)/i;
+const arrangements =
+  /\b(?:lunch|pizza|coffee|snacks|(?:which|what) room|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
+
+/** A telephone number suggests that a personal remark was pasted with the question. */
+function questionDoubt({ text, passage, by, page }: PastedQuestion): string | undefined {
+  const phoneNumber = findPhoneNumber([text, passage, by].join("\n"));
+  if (phoneNumber !== undefined) return `${phoneNumber} looks like a telephone number, and would be public.`;
+  if ((page ?? passage ?? placeNamedIn(text)) !== undefined) return undefined;
+  if (arrangements.test(text)) return "It seems not to be about the paper.";
+  return asks(text) || request.test(text) ? undefined : "It seems not to be a question.";
+}
+
+/** Dates, ranges of years, round quantities, decimals and arXiv ids. */
+const ordinaryNumber =
+  /^\(?(?:\d{4}-\d\d-\d\d|\d\d?[./]\d\d?[./]\d{4}|(?:(?:19|20)\d\d\W*){2}|[1-9]\d{0,2}(?:[ .]?000)+|\d+\.\d+)$/;
+
+function findPhoneNumber(text: string): string | undefined {
+  const withoutLinks = text.replace(/(?:https?:\/|\b10\.\d{4,})\/\S+/g, "");
+  return withoutLinks.match(/[+(]?\d(?:[ ()./-]{0,3}\d){6,}/g)?.find((number) => !ordinaryNumber.test(number));
+}

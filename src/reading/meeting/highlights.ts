@@ -10,7 +10,7 @@ import { isEvaluation } from "../papers/suggested-plan";
 
 interface Highlights {
   readonly figures: readonly PaperFigure[];
-  /** For a section without figures: the sentence in which the authors state a decision or a result. */
+  /** For a section without figures: the sentence in which the authors state a decision, a guarantee or a result. */
   readonly claims: readonly { readonly section: Section; readonly sentence: string }[];
 }
 
@@ -19,10 +19,11 @@ const countMax = { design: 3, evidence: 1, unguided: 7 };
 const linesPerFigure = 220;
 /** The standard questions cover these sections. */
 const framing = /^(abstract|acknowl|contents|introduction|background|motivation|related|conclu|summary|future)/i;
-/** A figure that only characterises a workload or a measurement leaves little to discuss. */
+/** A histogram, or a section that characterises a workload, leaves little to discuss. */
 const histogram = /\b(?:distributions?|histograms?|CDFs?|frequenc(?:y|ies))\b/i;
+const workload = /\bworkloads?\b/i;
 const claim =
-  /\b(?:key|main|central|basic) (?:idea|insight|observation)|\bwe (?:cho+se|decided|argue|prove|show that)\b|\btrade-?offs?\b|\b(?:instead of|rather than)\b/i;
+  /\b(?:key|main|central|basic) (?:idea|insight|observation)|\bwe (?:cho+se|decided|argue|prove|show that)\b|\b(?:trade-?offs?|guarantees)\b|\b(?:instead of|rather than)\b/i;
 const claimLengthMax = 300;
 
 /** In square PDF units. A figure that fills a page matters even if the text seldom cites it. */
@@ -58,7 +59,7 @@ export function highlightsOf(paper: PaperText): Highlights {
   const all = findSections(paper.lines);
   const end = all.find(({ title }) => isBibliographyTitle(title))?.start ?? Infinity;
   const parts = all
-    .filter(({ heading, start }) => heading.depth === 1 && start < end)
+    .filter(({ heading, start, title }) => heading.depth === 1 && start < end && !workload.test(title))
     .toSorted((one, other) => other.end - other.start - (one.end - one.start));
   const homeOf = ({ mentions, line }: PaperFigure): number =>
     mentions.find((at) => Math.abs((paper.lines[at]?.page ?? 0) - line.page) <= 1) ?? paper.lines.indexOf(line);
@@ -70,7 +71,13 @@ export function highlightsOf(paper: PaperText): Highlights {
     const share = isEvaluation(part, all) ? 1 : Math.ceil((part.end - part.start) / linesPerFigure);
     return claims.some(({ section }) => section === part) ? [part] : figuresIn(part).slice(0, share);
   });
-  const kept = new Set([...new Set([...chosen, ...ranked])].slice(0, countMax.unguided));
+  // A short paper has room for all of its figures, but a long one's spare room is not filled with measurements.
+  const isShort = firstLook(paper).figures.length <= countMax.design;
+  const further = ranked.filter(
+    (each) =>
+      isShort || parts.length === 0 || (!each.isEvidence && parts.some((part) => isInRange(homeOf(each), part))),
+  );
+  const kept = new Set([...new Set([...chosen, ...further])].slice(0, countMax.unguided));
   return {
     figures: ranked.filter((each) => kept.has(each)),
     claims: claims.filter(({ section }) => kept.has(section)),

@@ -90,6 +90,9 @@ function leftOverBefore({ sessions }: PublicSeason, session: Session): Agenda["l
   return actions.length + open.length > 0 ? { title: previous.short ?? previous.title, actions, open } : undefined;
 }
 
+/** A figure counts double in a section that the guide says to read closely. */
+const planWeights = { skip: 0, skim: 1, read: 2 };
+
 const figuresIn = (text: string): readonly string[] =>
   findLocationMentions(text).flatMap(({ place }) => canonicalFloatName(place) ?? []);
 
@@ -104,7 +107,7 @@ function guideOf(session: Session, reading: Reading, registry: LabRegistry): Age
   const hasArticle = readings.some(({ id, article }) => id === reading.id && article);
   if (!hasArticle && !sources.some(({ listed }) => listed?.plan)) return undefined;
   const cited = sources.flatMap(({ session: source, listed }) => [
-    ...(listed?.plan ?? []).flatMap(({ depth, text = "" }) => (depth === "skip" ? [] : figuresIn(text))),
+    ...(listed?.plan ?? []).flatMap(({ depth, text = "" }) => figuresIn(`${text} `.repeat(planWeights[depth]))),
     ...source.paperMentions.flatMap((each) => (each.reading === listed?.id ? figuresIn(each.place) : [])),
   ]);
   const countOf = (name: string): number => cited.filter((each) => each === name).length;

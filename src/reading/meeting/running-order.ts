@@ -90,8 +90,11 @@ function figureStop(material: Pick<Material, "reading" | "runs">, paper: ReadPap
 /** Returns the main figures and claims or, for a scan, the pages. */
 function paperStops(material: Material, paper: ReadPaper, hasGuide: boolean): readonly Stop[] {
   const text = paper.passages.paper;
-  if (hasGuide)
-    return guidedFigures(text, material.guide?.figures ?? []).map((figure) => figureStop(material, paper, figure));
+  if (hasGuide) {
+    // A figure that an answer cites is shown with its question.
+    const names = material.guide?.figures.filter((name) => !material.questions.some(({ figure }) => figure === name));
+    return guidedFigures(text, names ?? []).map((figure) => figureStop(material, paper, figure));
+  }
   const { figures, claims } = highlightsOf(text);
   if (figures.length + findSections(text.lines).length > 0)
     return [

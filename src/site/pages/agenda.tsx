@@ -96,7 +96,7 @@ export function QuestionForm({ site, root, about }: Place & { readonly about: En
         </button>
       </div>
       <p class="site-meta" role="status">
-        Your question appears here once the organiser has added it to the agenda.
+        Once you have sent it, the presenter or the organiser adds it to the meeting.
       </p>
     </form>
   );

@@ -25,7 +25,7 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
   );
   const title = (agenda.papers.length === 1 && agenda.papers[0]?.title) || agenda.title;
   const spares = [...allStops.filter((stop) => !stops.includes(stop)), ...otherFigures(source, allStops)];
-  const related = source.paper && !source.guide ? citedLabs(source.paper, source.guided) : [];
+  const related = source.paper && !source.guide ? citedLabs(source.paper) : [];
   const labs = uniqueBy([...agenda.labs, ...related], ({ id }) => id);
   return (
     <>

@@ -38,7 +38,6 @@ function usePaper({ agenda, papers }: ScreenProps) {
     content,
     names,
     mentions,
-    assumed,
     file = { kind: load || reading === "" ? "missing" : "loading", sentence: load?.error ?? "" } as const,
     link,
   } = useStore(store) ?? {};
@@ -57,7 +56,6 @@ function usePaper({ agenda, papers }: ScreenProps) {
     ...material,
     reading,
     guide: agenda.papers.find(({ id }) => id === reading)?.guide,
-    guided: assumed?.guided ?? [],
     choose,
     file,
     pdf: content?.pdf,

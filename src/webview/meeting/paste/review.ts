@@ -117,7 +117,7 @@ function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean
   if (text.trim() === "") return "It is empty.";
   if (text.length > questionLengthMax) return `It is longer than ${questionLengthMax.toLocaleString("en")} characters.`;
   if (hasPrivateMarks(text + passage)) return "It has private text or a comment.";
-  return isDuplicate ? "It is on the agenda already." : undefined;
+  return isDuplicate ? "It is already on the agenda." : undefined;
 }
 
 function recapDoubt({ isComplete }: PastedRecap, session: AgendaSession | undefined): string | undefined {

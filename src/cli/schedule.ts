@@ -7,7 +7,7 @@ import { parseSchedule, pageToSchedule } from "../importer/formats/schedule-json
 import type { ScheduleReading } from "../importer/formats/schedule-schema";
 import { resolvePaper } from "../reading/papers/resolve-paper";
 import { bytesMax, fileTooLarge } from "../importer/limits";
-import { describeAssumptions, type GroupPage } from "../importer/page";
+import { describeAssumptions, describeMissingPapers, type GroupPage } from "../importer/page";
 import { extraColumnLabel, extraColumns } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { hereAndNow, importSource, withDataFile } from "../importer/season/source";
@@ -67,11 +67,15 @@ function formatText(page: GroupPage): string {
       ].join("\n"),
   );
   const findings = findingsOf(page).map(({ line, remark }) => `  line ${line}: ${remark}`);
+  const missing = describeMissingPapers(
+    page.sessions.filter((each) => each.readings.length === 0 && !each.isOpenSlot).length,
+  );
   const prose = [...new Set(proseLines(page))];
   const withheld = extraColumns(page).filter((name) => !page.corrections.publicColumns?.includes(name));
   return [
     `${page.season.title}: ${formatCount(page.sessions.length, "session")}`,
     ...(page.cause === undefined ? [] : [page.cause]),
+    ...(missing === "" ? [] : [missing]),
     ...rows,
     ...describeAssumptions(page),
     ...(withheld.length === 0

@@ -1,6 +1,6 @@
 // Infers a missing year from the weekdays, the terms that the page and its own links name, and today's date.
 import { parseDay } from "../reading/schedule/instant";
-import { parseDateTime, type PartialDate } from "../reading/dates/parse-date-time";
+import { monthPattern, parseDateTime, type PartialDate } from "../reading/dates/parse-date-time";
 import { findDates } from "../reading/dates/dated-text";
 import { splitByZone, isoDate, weekdayOf } from "../reading/dates/meeting-text";
 import { findLinks, isCourseMaterialLink, looksLikePaper } from "./text/links";
@@ -66,10 +66,14 @@ export function guessYear({ name, cited, texts, lines, dayFirst }: YearClues, to
   return years[0]?.year;
 }
 
-/** Whether a line such as "Spring 2027" or "##Schedule 2027" names a term without being a proper heading. */
+const monthLine = new RegExp(String.raw`^\**${monthPattern}\.?,? (?:19|20)\d\d:?\**$`, "iu");
+
+/** Whether a line such as "Spring 2027", "May 2027" or "##Schedule 2027" names a term without being a proper heading. */
 export const isAcademicTermLine = (line: string): boolean =>
   /^[^[-][^[]{3,28}$/.test(line.trim()) &&
-  (termYears(line).length > 0 || /^\**(?:19|20)\d\d:?\**$|^#{2,6}\p{L}.*(?:19|20)\d\d/u.test(line.trim()));
+  (termYears(line).length > 0 ||
+    monthLine.test(line.trim()) ||
+    /^\**(?:19|20)\d\d:?\**$|^#{2,6}\p{L}.*(?:19|20)\d\d/u.test(line.trim()));
 
 export function findYear(text: string): number | undefined {
   const year = /(?<!\d)(?:19|20)\d{2}(?!\d)/.exec(withoutUrls(text))?.[0];

@@ -1,4 +1,5 @@
 // The result of reading a schedule: its season, its sessions, and what became of each line.
+import { formatCount } from "../base/text";
 import type { Reading, Season } from "../reading/session/session";
 import type { Corrections, FieldEdit, EditableField } from "./corrections";
 import type { ColumnKind } from "./text/column-names";
@@ -140,3 +141,7 @@ export function describeAssumptions({
       : []),
   ];
 }
+
+/** The first thing to say about an import that found dates but missed their papers. Empty if it missed none. */
+export const describeMissingPapers = (count: number): string =>
+  count === 0 ? "" : `${formatCount(count, "meeting")} ${count === 1 ? "has" : "have"} no paper.`;

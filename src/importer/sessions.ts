@@ -1,8 +1,10 @@
 // Finishes the drafted sessions: applies the user's edits, then numbers the sessions.
 import { splitTrailingDate, isOnlyDate, isOnlyTime } from "../reading/dates/dated-text";
 import { type ParsedMeeting, formatMeeting, splitListedDate } from "../reading/dates/meeting-text";
+import { resolvePaper } from "../reading/papers/resolve-paper";
 import { openSlotTitle, readingRoles } from "../reading/session/session";
 import { allWordsOccurIn } from "../reading/words";
+import { isAuthorList } from "./citations/author-names";
 import type { Corrections, EditableField } from "./corrections";
 import type { PageDraft, SessionDraft } from "./draft";
 import { covers, findFieldEdits } from "./earlier-corrections";
@@ -13,7 +15,7 @@ import { extractMaterial } from "./material";
 import { type ResolvedMeetings, parseEditedMeeting } from "./meetings";
 import type { PageReading, PageSession, SessionSource } from "./page";
 import { type ReadingCandidates, withLinkRule } from "./similar";
-import { findLinks, formatMarkdownLink, isTemplateTarget } from "./text/links";
+import { findLinks, formatMarkdownLink, isTemplateTarget, looksLikePaper } from "./text/links";
 import { cleanTitle } from "./text/plain";
 
 export interface FinishedSession {
@@ -56,8 +58,7 @@ export function finishSessions(
     const meeting = (isRetyped ? retyped : bySession.get(draft)) ?? { meeting: undefined, zones: [] };
     bySession.set(draft, meeting);
     near = meeting.meeting ?? near;
-    const markup = draft.readings.some(({ title }) => /\]\(|\{\{/.test(title)) ? "A title contains markup." : undefined;
-    const remark = problem ?? meeting.remark ?? (isRetyped ? undefined : draft.remark) ?? markup;
+    const remark = problem ?? meeting.remark ?? (isRetyped ? undefined : draft.remark) ?? doubtAbout(draft);
     const edit = page.corrections.readings?.findLast(
       (each) => keys.includes(each.line) && covers(each, fingerprint, links),
     );
@@ -88,6 +89,27 @@ export function finishSessions(
     const source = { line: keys[0] ?? "", read, typed, remark, otherLinks, cells, lines: draft.lines };
     return { draft, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
   });
+}
+
+function doubtAbout({ readings, presenter, isVerbatim }: SessionDraft): string | undefined {
+  if (readings.some(({ title }) => /\]\(|\{\{/.test(title))) return "A title contains markup.";
+  const main = readings.filter(({ role }) => role !== "related");
+  const isName = (title: string): boolean =>
+    presenter === "" &&
+    main.length > 1 &&
+    title === main[0]?.title &&
+    /^\S+ \S+$/.test(title) &&
+    isAuthorList(title, false);
+  const odd = main.find(
+    ({ title, link, authors }) =>
+      link !== undefined &&
+      authors.length === 0 &&
+      !looksLikePaper({ label: title, target: link }) &&
+      (/^\p{Ll}+$/u.test(title) || isName(title)),
+  );
+  return odd && !isVerbatim && !resolvePaper(odd).known
+    ? `“${odd.title}” was taken for a paper. Check that it is one.`
+    : undefined;
 }
 
 /** Returns each session's keys. The first is unique, and is the one under which new corrections are stored. */

@@ -67,6 +67,9 @@ export function inferColumns(
     if (columns[at] === "number" && mostly(at, isSubject))
       columns[at] =
         /^lectures?$/i.test(name) && !has("paper") && !has("topic") ? "paper" : has("topic") ? "other" : "topic";
+    // A column called "Required" may hold readings, or only say yes or no.
+    if (/^(?:required|mandatory)$/i.test(name) && mostly(at, (text) => /\S\s+\S|\]\(/.test(text)))
+      columns[at] = "paper";
     const isList = (other: string, index: number): boolean =>
       index !== at && /readings?|papers/i.test(other) && columns[index] === "paper";
     if (/^(?:lecture )?title$/i.test(normaliseColumnName(name)) && names.some(isList)) columns[at] = "topic";

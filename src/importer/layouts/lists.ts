@@ -182,7 +182,9 @@ function nameAfterLink(text: string): Omit<TalkLine, "where"> | undefined {
   return isName ? { presenter, rest, more: "" } : undefined;
 }
 
-function readTalk(session: SessionDraft, text: string, namesPaper: boolean): void {
+function readTalk(session: SessionDraft, written: string, namesPaper: boolean): void {
+  // Otherwise a name in italics after a link would be read as the title of a talk.
+  const text = written.replace(/(?<=\]\(\S+\)\s*)([*_]{1,2})(\([^()]+\))\1$/, "$2");
   // A call or the group's own material does not make the text a citation.
   const asides = findLinks(text).filter((link) =>
     isWebUrl(link.target) ? callTarget.test(link.target) : isCourseMaterialLink(link),

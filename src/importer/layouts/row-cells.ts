@@ -6,11 +6,20 @@ import { type ClassifiedText, classifyText } from "../citations/entries";
 import type { SessionDraft } from "../draft";
 import type { PageReading } from "../page";
 import { type ColumnKind, normaliseColumnName } from "../text/column-names";
-import { isOptionalReadingLabel } from "../text/labels";
-import { callTarget, isCourseMaterialLink, isWebUrl, findLinks, looksLikePaper } from "../text/links";
+import { fieldForLabel, isOptionalReadingLabel, parseKnownLabel } from "../text/labels";
+import {
+  callTarget,
+  formatMarkdownLink,
+  isCourseMaterial,
+  isCourseMaterialLink,
+  isWebUrl,
+  findLinks,
+  looksLikePaper,
+} from "../text/links";
 import { cleanTitle, isPlaceholder, splitCellLines, stripMarkup, withoutBullet } from "../text/plain";
 import { numberCellPattern } from "./columns";
 import { splitTrailingPresenter } from "./presenters";
+import { isSpeakerList } from "./talk-line";
 
 export interface ScheduleCell {
   readonly column: ColumnKind;
@@ -33,7 +42,7 @@ const meetingKind = /^[\s*]*(?:discussion|lecture|talk|paper|reading)\**\s*:\**\
 const leadingNumber = /^(\d{1,2})\s*(?:<br\s*\/?>|\n)(?=.*\d)/;
 
 export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): void {
-  const cells = withPresenter(row).filter(
+  const cells = withPresenter(withLabelledPapers(row)).filter(
     (cell) => hasCellContent(cell) && (cell.column === "other" || !isPlaceholder(cell.text)),
   );
   const texts = (of: ColumnKind): readonly string[] =>
@@ -57,8 +66,7 @@ export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): 
     const number = cell.column === "number" ? numberCellPattern.exec(plain)?.[1] : undefined;
     if (number !== undefined) session.number ??= Number(number);
     if (cell.column === "topic") readTopic(session, cell, hasPaperColumn);
-    else if (cell.column === "presenter")
-      for (const name of splitCellLines(cell.text)) session.set("presenter", stripMarkup(withoutBullet(name)));
+    else if (cell.column === "presenter") readPresenters(session, cell);
     else if (cell.column === "where") session.set("where", cell.text.replace(/<br>/g, " "));
     else if (cell.column === "other" || (cell.column === "number" && number !== plain)) keepCell(session, cell);
   }
@@ -70,11 +78,50 @@ function keepCell(session: SessionDraft, { name, text }: ScheduleCell): void {
   session.keep(`${name}: ${splitCellLines(text).join("; ").trim()}`);
 }
 
-/** Without a presenter column, the presenter may appear in brackets after the title. */
+/** A link to slides beside a name is not part of it. */
+function readPresenters(session: SessionDraft, { text }: ScheduleCell): void {
+  const material = findLinks(text).filter(({ label }) => isCourseMaterial(label));
+  const names = material.reduce((rest, link) => rest.replace(link.text, ""), text);
+  for (const name of splitCellLines(material.length > 0 ? names.replace(/\(\s*\)|\[\s*\]/g, "") : names))
+    session.set("presenter", stripMarkup(withoutBullet(name)));
+  for (const { label, target } of material)
+    session.keep(formatMarkdownLink({ label: label.replace(/[[\]]/g, ""), target }));
+}
+
+/** In a table without a column of papers, a cell's own label counts, as in "paper: [Old Logs](…)". */
+function withLabelledPapers(cells: readonly ScheduleCell[]): readonly ScheduleCell[] {
+  if (cells.some(({ column }) => column === "paper")) return cells;
+  const isPaper = (line: string): boolean =>
+    fieldForLabel(parseKnownLabel(line)?.name ?? "").field === "reading" && findLinks(line).length > 0;
+  return cells.flatMap((cell): readonly ScheduleCell[] => {
+    const lines = splitCellLines(cell.text);
+    if (cell.column !== "other" || !lines.some(isPaper)) return [cell];
+    return lines.map((text) => {
+      const label = parseKnownLabel(text);
+      if (isPaper(text)) return { ...cell, column: "paper", text };
+      return label && isCourseMaterial(label.name)
+        ? { ...cell, name: label.name, text: label.rest }
+        : { ...cell, text };
+    });
+  });
+}
+
+/** Whether a line is a speaker's linked name, with an affiliation in brackets. */
+const isLinkedSpeaker = (line: string): boolean =>
+  /^\[[^[\]]+ [^[\]]+\]\(\S+\)\s*\(\D+\)$/.test(line) && isSpeakerList(line) && !findLinks(line).some(looksLikePaper);
+
+/** Without a presenter column, the presenter may appear above the title, or in brackets after it. */
 function withPresenter(cells: readonly ScheduleCell[]): readonly ScheduleCell[] {
   if (cells.some(({ column }) => column === "presenter")) return cells;
   return cells.flatMap((cell): readonly ScheduleCell[] => {
-    if ((cell.column !== "topic" && cell.column !== "paper") || !cell.text.endsWith(")")) return [cell];
+    if (cell.column !== "topic" && cell.column !== "paper") return [cell];
+    const [first = "", ...below] = splitCellLines(cell.text);
+    if (below.length > 0 && isLinkedSpeaker(first))
+      return [
+        { ...cell, text: below.join("\n") },
+        { ...cell, column: "presenter", text: findLinks(first)[0]?.label ?? "" },
+      ];
+    if (!cell.text.endsWith(")")) return [cell];
     const { rest, presenter, more } = splitTrailingPresenter(cell.text);
     if (more !== "" || !isAuthorList(presenter, false)) return [cell];
     return [

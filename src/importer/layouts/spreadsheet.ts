@@ -1,7 +1,9 @@
 // Reads schedules saved or copied from a spreadsheet, with commas, semicolons or tabs between the cells.
 import Papa from "papaparse";
+import { isOnlyDate } from "../../reading/dates/dated-text";
 import type { PageDraft } from "../draft";
 import { cellLengthMax, cellTooLong, LimitError } from "../limits";
+import { columnKindOf } from "../text/column-names";
 import { valueToMarkdown } from "../text/markdown";
 import { bulletPattern, stripMarkup } from "../text/plain";
 import { inferColumns, isScheduleTable, type TableRow, type SourceTable } from "./columns";
@@ -83,7 +85,14 @@ function tableFrom(first: TableRow, below: readonly TableRow[], delimiter: strin
   const isProse = ({ cells: [start = ""] }: TableRow): boolean =>
     /^[|<*]|\]\(/.test(start) ||
     (/\s/.test(start) && bulletPattern.test(start) && !/^\d+\. (?:\d|\p{L}+\.?$)/u.test(start));
-  const matching = rows.filter((row) => row.cells.length === first.cells.length && !isProse(row));
+  // Some programs omit a row's empty last cells.
+  const kinds = first.cells.map(columnKindOf);
+  const isShortened = ({ cells }: TableRow): boolean =>
+    kinds.filter((kind) => kind !== "other").length > 1 &&
+    cells.length > 1 &&
+    cells.length < kinds.length &&
+    isOnlyDate(cells[kinds.indexOf("date")] ?? "");
+  const matching = rows.filter((row) => (row.cells.length === first.cells.length || isShortened(row)) && !isProse(row));
   if (isComment(first) || isProse(first) || first.cells.filter(Boolean).length < 2) return [];
   const isPlain = !rows.some(({ cells }) => /<\/\w+>|<(?:li|p)>|&#?\w+;/i.test(cells.join()));
   const converted = isPlain ? rows : rows.map((row) => ({ ...row, cells: row.cells.map(valueToMarkdown) }));

@@ -21,7 +21,11 @@ const notHtml = new RegExp(`${code}|${notTag}|&(?!#?\\w+;)|&(?:lt|gt|vert|#124|#
 const mask = (text: string): string => text.replaceAll("<", "\ufdd0").replaceAll("&", "\ufdd1");
 const unmask = (text: string): string => text.replaceAll("\ufdd0", "<").replaceAll("\ufdd1", "&");
 
-export function htmlToMarkdown(source: string): readonly SourceLine[] {
+/** Spans may split a word, so they are joined, but a time in a span of its own does not continue the date. */
+const beforeTime = /(?<=\w<\/span>)(?=<span[^<>]*>\d{1,2}:\d\d)/gi;
+
+export function htmlToMarkdown(html: string): readonly SourceLine[] {
+  const source = html.replace(beforeTime, " ");
   const isDocument =
     /^\s*<(?:!doctype|html|body)\b/im.test(source) ||
     (/^\s*<[a-z!][^\s:]*[\s>]/i.test(source) && !/^(?:#+ |[-*] |\|)|\]\(/m.test(source));

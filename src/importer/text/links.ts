@@ -51,7 +51,7 @@ export const isGenericLabel = (label: string): boolean => generic.test(label.tri
 const material = [
   "slides?|slide deck|pptx?|videos?|recordings?|youtube|code|github|notes?|reviews?|handouts?|intro|posters?|demos?|faq",
   "homeworks?|hw|labs?|assignments?|assigned|projects?|exercises?|quiz(?:zes)?|exams?|midterms?|problem sets?|psets?|ps(?= ?\\d)",
-  "solutions?|deadlines?|due|presentation|report|materials?|summary|questions?|zoom|piazza|canvas",
+  "solutions?|deadlines?|due|presentation|report|materials?|docs?|minutes|summary|questions?|zoom|piazza|canvas",
   "folien|vortrag|ausarbeitung|diapositiv[ae]s|transparents|rapport|apresentação|presentación|présentation",
 ].join("|");
 const materialName = new RegExp(

@@ -41,7 +41,7 @@ export function markLines(page: GroupPage, rows: readonly ScheduleRow[]): readon
   const seasonFields = fieldsOf(...[title, group, description].filter((text) => !containsOneDate(text)));
   const owners = ownersOf(page, rows);
   const tables = new Map(page.tables.map((table) => [table.line, table]));
-  return page.importReport.flatMap((line, at) => {
+  const lines = page.importReport.flatMap((line, at): readonly MarkedLine[] => {
     const own = owners[at] ?? [];
     const table = tables.get(at);
     const isHeader = table !== undefined && line.cells.every(({ name }) => name === "");
@@ -54,6 +54,34 @@ export function markLines(page: GroupPage, rows: readonly ScheduleRow[]): readon
     if (shown.length === 0 || (!table && !/[\p{L}\p{N}]/u.test(line.text))) return [];
     const keys = own.map(({ key }) => key);
     return [{ index: at, number: line.source + 1, text: line.text, rows: keys, cells: shown, table, isHeader }];
+  });
+  return withProseUnmarked(lines);
+}
+
+/**
+ * Unmarks words that cannot belong to a meeting: the sections above and below the schedule, and a heading over several
+ * meetings. A section with a date, and a line with a link, keep their marks, because they may be missed meetings.
+ */
+function withProseUnmarked(lines: readonly MarkedLine[]): readonly MarkedLine[] {
+  const isRow = ({ rows }: MarkedLine): boolean => rows.length > 0;
+  const headings = lines.flatMap((line, at) => (!isRow(line) && /^ {0,3}#{1,6}\s/.test(line.text) ? at : []));
+  const first = lines.findIndex(isRow);
+  const last = lines.findLastIndex(isRow);
+  if (first < 0) return lines;
+  const prose = new Set(
+    [...new Set([0, ...headings])].flatMap((start, nth, starts) => {
+      const end = starts[nth + 1] ?? lines.length;
+      const section = lines.slice(start, end);
+      const hasDate = section.flatMap(unusedIn).some(({ kind }) => kind === "date");
+      if ((end <= first || start > last) && !hasDate) return section;
+      return headings.includes(start) && new Set(section.flatMap(({ rows }) => rows)).size > 1
+        ? section.slice(0, 1)
+        : [];
+    }),
+  );
+  return lines.map((line) => {
+    if (!prose.has(line) || line.table || unusedIn(line).some(({ kind }) => kind !== "words")) return line;
+    return { ...line, cells: line.cells.map((cell) => ({ ...cell, spans: cell.spans.map(({ text }) => ({ text })) })) };
   });
 }
 

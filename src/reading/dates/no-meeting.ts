@@ -20,7 +20,7 @@ const dayOff =
 
 /** Phrases that may be followed by a reason, as in "Week off (conference)". */
 const dayOffWithReason =
-  /^(?:(?:week|day) off|half[ -]term(?: break)?|skip(?:ping)? this week|skipping)(?:$|:|\s*\(|\s[–—-]\s)/i;
+  /^off (?:for|this week)\b|^(?:(?:week|day) off|half[ -]term(?: break)?|skip(?:ping)? this week|skipping)(?:$|:|\s*\(|\s[–—-]\s)/i;
 
 /** Accepts "Cancelled (winter break)", but not "Holidays in a distributed calendar". */
 export function isDayOff(text: string): boolean {

@@ -2,6 +2,7 @@
 import { monthPattern, parseDateTime, type PartialDate, inferDayFirst } from "../dates/parse-date-time";
 import { findDates, splitLeadingDate } from "../dates/dated-text";
 import { mentionsNoMeeting } from "../dates/no-meeting";
+import { withoutComments } from "../publishing/comments";
 import type { Season, Session } from "../session/session";
 import { parseDay } from "./instant";
 
@@ -48,8 +49,7 @@ const halfYearMs = 182 * 86_400_000;
 
 /** Removes Markdown, and the HTML that earlier releases imported verbatim. A table row becomes one line. */
 const plainText = (body: string): string =>
-  body
-    .replace(/<!--[^]*?-->/g, "")
+  withoutComments(body)
     .replace(/<tr\b[^]*?(?=<tr\b|<\/tr>|$)/gi, (row) => `\n${row.replace(/\s+/g, " ")}\n`)
     .replace(/<t[dh]\b[^>]*>/gi, "|")
     .replace(/<\/?[a-z][^>]*>|&nbsp;/gi, " ")

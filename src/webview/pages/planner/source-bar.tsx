@@ -3,15 +3,19 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import type { Corrections } from "../../../importer/corrections";
-import type { GroupPage } from "../../../importer/page";
+import { describeMissingPapers, type GroupPage } from "../../../importer/page";
 import { cityOf } from "../../../reading/dates/zones";
-import type { Plan } from "../../../reading/planner/plan";
+import type { Plan, PlannedMeeting } from "../../../reading/planner/plan";
+import { openSlotTitle } from "../../../reading/session/session";
 import { Alert } from "../../ui/alert";
 import { Select } from "../../ui/select";
 import type { PlannerProps } from "./actions";
 import { zoneOptions } from "./when-fields";
 
 export const heldCount = ({ meetings }: Plan): number => meetings.filter(({ status }) => status !== "cancelled").length;
+
+const lacksPaper = ({ status, title, papers }: PlannedMeeting): boolean =>
+  status !== "cancelled" && papers.length === 0 && title !== openSlotTitle;
 
 function describePlan(plan: Plan): string {
   const { length } = plan.daysOff;
@@ -33,7 +37,8 @@ export function SourceBar({ page, hasMarks, children, state, actions }: BarProps
       <div class="bar">
         <p role="status">
           {file && <b>{file}: </b>}
-          {describePlan(state.plan)}
+          {describePlan(state.plan)}{" "}
+          {page && <b>{describeMissingPapers(state.plan.meetings.filter(lacksPaper).length)}</b>}
           {hasMarks && (
             <>
               {" "}

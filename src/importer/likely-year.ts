@@ -68,7 +68,7 @@ export function guessYear({ name, cited, texts, lines, dayFirst }: YearClues, to
 
 const monthLine = new RegExp(String.raw`^\**${monthPattern}\.?,? (?:19|20)\d\d:?\**$`, "iu");
 
-/** Whether a line such as "Spring 2027", "May 2027" or "##Schedule 2027" names a term without being a proper heading. */
+/** Whether a line such as "Spring 2027", "May 2027" or "##Schedule 2027" names a term without being a heading. */
 export const isAcademicTermLine = (line: string): boolean =>
   /^[^[-][^[]{3,28}$/.test(line.trim()) &&
   (termYears(line).length > 0 ||

@@ -200,6 +200,15 @@ test("an organiser collects three questions, takes minutes and publishes them, a
     /\.(?:html|json|ics|md)$/.test(name),
   );
   expect(texts.filter((name) => readFileSync(join(site, name), "utf8").includes(privateRemark))).toEqual([]);
+
+  await window.run("idsrg.addQuestions");
+  dialog = await window.frameWith(".questions");
+  const recap = `Noor\n  3:02 PM\nRecap: Consensus\n\nDana Lee asks: And a hot key?\n• Not measured\n\nEnd of the recap. ${link}`;
+  await dialog.getByLabel("Paste from the chat").fill(recap);
+  await dialog.getByRole("checkbox", { name: "Recap" }).check();
+  await dialog.getByRole("button", { name: "Add and update the site" }).click();
+  await eventually(timesWritten).toBe(3);
+  expect(readReal("site/sessions/spring/s1.html")).toMatch(/^(?=[^]*Dana Lee)[^]*Not measured<\/li>/);
 });
 
 test("a member's exported notes reach their own season while another is open", async () => {

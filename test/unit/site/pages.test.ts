@@ -85,7 +85,7 @@ it("a row links to the paper, guide, simulation, slides, recording and minutes, 
     simulation: "simulations/paxos.html",
     slides: "https://slides.example/1",
     recording: "https://video.example/1",
-    minutes: "sessions/club/s1.html",
+    minutes: "sessions/club/s1.html#section-minutes",
   });
   expect(linksOf(storage)).toEqual({ paper: "https://papers.example/b" });
   expect(wordsOf(storage)).toBe("Storage Disks &lt;b> Related: Drums Paper");
@@ -222,4 +222,17 @@ it("omits an empty discussion, and the empty sections of the season's text", asy
   expect(["s1", "s2", "s3"].map(hasDiscussion)).toEqual([false, false, true]);
   expect(read("index.html")).not.toContain("Papers");
   expect(read("index.html")).toMatch(/Contact[^]*## first\n## second/);
+});
+
+it.each([
+  ["publish: [call-links]\n", ["Join the call"]],
+  ["", []],
+])("with %j, a session's page has the buttons %j, and names a move", async (fields, buttons) => {
+  const read = await publish({
+    seasonFields: `where: Room 4 and https://meet.example/abc\n${fields}`,
+    sessions: [[`${topic}\nmeeting: 2099-03-06\nmovedFrom: 2099-03-05`]],
+  });
+  const page = read("sessions/club/s1.html");
+  expect(texts(page, /<a[^>]* href="https:\/\/meet.example\/abc">([^]*?)<\/a>/g)).toEqual(buttons);
+  expect(read("index.html")).toContain("Moved from Thursday, March 5");
 });

@@ -146,7 +146,7 @@ describe("the running order", () => {
     );
     expect(firstLook(long.passages.paper).figures).toHaveLength(9);
     for (const [questions, count, isSectionShown] of [
-      [[], 7, true],
+      [[], 4, true],
       [[fromGuide], 3, false],
     ] as const) {
       const stops = orderOf(questions, { paper: long });

@@ -159,6 +159,16 @@ test("a member prepares for the next meeting, and attends it", async () => {
     const stops = await meeting.locator(".meeting-overview li span:last-child").allTextContents();
     expect(stops.slice(1, -1)).toEqual(listed);
     expect(await meeting.locator("header img").evaluate((logo: HTMLImageElement) => logo.naturalWidth)).not.toBe(0);
+
+    await meeting.getByRole("button", { name: "Paste questions…" }).click();
+    await page.keyboard.insertText("Mei Lin\n  9:12 AM\nWhy five?\n:eyes:\n2\n9:13\nRunning late");
+    expect(await accessibilityOf(page)).toEqual([]);
+    await meeting.getByRole("button", { name: "Add 1 question" }).click();
+    await meeting.getByRole("group", { name: "Why five?" }).getByRole("button", { name: "Move earlier" }).click();
+    await meeting.getByRole("button", { name: "Drop this stop" }).nth(1).click();
+    const labels = await meeting.locator(".meeting-overview li b").allTextContents();
+    expect([labels[0], labels.at(-1)]).toEqual(["Mei Lin asks ", "If needed: The design in two minutes "]);
+
     const fromGuide = meeting.getByRole("button", { name: /^From the guide/ });
     await fromGuide.nth(1).click();
     await meeting.locator("svg.scene").waitFor();
@@ -186,7 +196,7 @@ test("a second tab erases no answers, progress, questions or minutes", async () 
     await press(second, "Copy for chat");
     await second.getByText("Copied, but not sent yet.").waitFor();
     expect((await second.evaluate(() => navigator.clipboard.readText())).split(/\r?\n/)).toEqual([
-      `On “${words}”: Why?`,
+      `Question: On “${words}”: Why?`,
       "— Ada, https://club.example/papers/sessions/spring/consensus.html",
     ]);
   });

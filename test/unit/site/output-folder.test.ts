@@ -1,9 +1,9 @@
 // What the publisher makes of the folders around it.
 import { execFile } from "node:child_process";
-import { mkdirSync, rmSync } from "node:fs";
+import { mkdirSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { checkOutputFolder } from "../../../src/site/output-folder";
+import { checkOutputFolder, writeOutputFolder } from "../../../src/site/output-folder";
 import { findExposures } from "../../../src/site/repository";
 import { siteProject } from "../../site-project";
 
@@ -23,6 +23,15 @@ it("takes a folder for empty if it holds only the system's hidden files", async 
   await checkOutputFolder(out);
   write("site/.htaccess", "");
   await expect(checkOutputFolder(out)).rejects.toThrow("is not empty");
+});
+
+it("rewrites only the files that have changed", async () => {
+  const { out } = project();
+  const write = (text: string) => writeOutputFolder(out, new Map(Object.entries({ same: "a", changed: text })), []);
+  await write("a");
+  for (const name of ["same", "changed"]) utimesSync(join(out, name), 0, 0);
+  await write("b");
+  expect(["same", "changed"].map((name) => statSync(join(out, name)).mtimeMs > 0)).toEqual([false, true]);
 });
 
 it("runs Git only in a repository", async () => {

@@ -7,6 +7,7 @@ export { readIdeas } from "./ideas/read-ideas";
 export { findLabFences } from "./lab-fences";
 export { parseMarkdown, renderMarkdown } from "./markdown/markdown";
 export { agendaQuestions } from "./meeting/agenda";
+export { leftOverFrom } from "./meeting/left-over";
 export { createNoteRenderer } from "./notes/note-html";
 export { noteBlocks, parseNotesFile } from "./notes/notes-file";
 export { renderPage, renderPageParts } from "./page/page";

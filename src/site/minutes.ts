@@ -1,6 +1,9 @@
 // Finds a session's minutes in its text.
+import { escapeMarkdown } from "../reading/export/text-as-markdown";
 import { isMinutesTitle } from "../reading/meeting/minutes-title";
+import { pointComment } from "../reading/publishing/private-blocks";
 import { parseDay, parseInstant } from "../reading/schedule/instant";
+import { guideAuthor } from "../reading/session/point-header";
 import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
 
@@ -32,6 +35,15 @@ const DAY_LEAD_MS = 14 * 3_600_000;
 export const hasBegun = ({ meeting = "" }: Session, now: number): boolean =>
   (parseInstant(meeting) ?? (parseDay(meeting) ?? now) - DAY_LEAD_MS) <= now;
 
+/** The headings of minutes omit the askers, so that a site can withhold names by removing them from the questions. */
+function withAskers(lines: readonly string[], { points }: Session): readonly string[] {
+  return lines.flatMap((line, at) => {
+    const id = line.startsWith("### ") ? pointComment.exec(lines[at - 1] ?? "")?.[1] : undefined;
+    const by = points.find((point) => point.id === id)?.by;
+    return by === undefined || by === guideAuthor ? line : [line, "", `*Asked by ${escapeMarkdown(by)}*`, ""];
+  });
+}
+
 /** Moves the minutes to the start of the text. The result is only fit for rendering, since its lines have moved. */
 export function withMinutesFirst(session: Session): Session {
   const range = minutesLines(session);
@@ -39,6 +51,8 @@ export function withMinutesFirst(session: Session): Session {
   const lines = session.body.split(/\r\n?|\n/);
   return {
     ...session,
-    body: [...lines.slice(...range), "", ...lines.toSpliced(range[0], range[1] - range[0])].join("\n"),
+    body: [...withAskers(lines.slice(...range), session), "", ...lines.toSpliced(range[0], range[1] - range[0])].join(
+      "\n",
+    ),
   };
 }

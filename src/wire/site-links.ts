@@ -36,6 +36,9 @@ export const matchFragmentPrefix = "/match?";
 /** The prefix of the URL fragment that opens a paper. It is followed by a reading's id. */
 export const paperFragmentPrefix = "/read/";
 
+/** The id of the heading and facts at the top of a group's session. */
+export const introAnchor = "session-intro";
+
 /** The URL fragments that open a session's guided reading path and its meeting view. */
 export const pathFragment = "/path";
 export const meetingFragment = "/meeting";

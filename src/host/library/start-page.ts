@@ -41,7 +41,8 @@ export const startPageCommands = [
   "readPdf",
   "newSession",
   "moveSeason",
-  "publishSeason",
+  "addQuestions",
+  "updateSite",
 ] as const satisfies readonly CommandName[];
 
 interface StartContext {
@@ -243,12 +244,8 @@ function shortcuts({ catalogue, now }: StartContext): readonly Shortcut[] {
     ...(home?.origin === "workspace"
       ? [
           shortcut("calendar", "Schedule", "Add a paper or skip a week.", commandLink("moveSeason", subject)),
-          shortcut(
-            "globe",
-            "Publish the website",
-            "Members need only a browser.",
-            commandLink("publishSeason", subject),
-          ),
+          shortcut("group", "Paste questions or a recap", "From the group’s chat.", commandLink("addQuestions")),
+          shortcut("globe", "Publish the website", "Members need only a browser.", commandLink("updateSite", subject)),
         ]
       : [
           shortcut("group", "Start a group", "Choose papers and a day.", commandLink("newSession")),

@@ -51,11 +51,11 @@ export const isGenericLabel = (label: string): boolean => generic.test(label.tri
 const material = [
   "slides?|slide deck|pptx?|videos?|recordings?|youtube|code|github|notes?|reviews?|handouts?|intro|posters?|demos?|faq",
   "homeworks?|hw|labs?|assignments?|assigned|projects?|exercises?|quiz(?:zes)?|exams?|midterms?|problem sets?|psets?|ps(?= ?\\d)",
-  "solutions?|deadlines?|due|presentation|report|materials?|docs?|minutes|summary|questions?|zoom|piazza|canvas",
+  "solutions?|deadlines?|due|presentation|report|materials?|summary|questions?|zoom|piazza|canvas",
   "folien|vortrag|ausarbeitung|diapositiv[ae]s|transparents|rapport|apresentação|presentación|présentation",
 ].join("|");
 const materialName = new RegExp(
-  String.raw`^\W*(?:(?:lecture|class|course|same|talk|final|annotated|scribe|our|discussion|view|download)\s+)?(?:${material})(?:\s*#?\d+(?!\d|\p{L}{2}).*|\s*[:(].*|\s+(?:${material}|out|link|pdf)\b.*|\W*)$|\s(?:due|released)(?:\W*$|\s+(?:on|by|at|today|tomorrow|next|(?:mon|tues|wednes|thurs|fri|satur|sun)day|\d))`,
+  String.raw`^(?:docs?|minutes)$|^\W*(?:(?:lecture|class|course|same|talk|final|annotated|scribe|our|discussion|view|download)\s+)?(?:${material})(?:\s*#?\d+(?!\d|\p{L}{2}).*|\s*[:(].*|\s+(?:${material}|out|link|pdf)\b.*|\W*)$|\s(?:due|released)(?:\W*$|\s+(?:on|by|at|today|tomorrow|next|(?:mon|tues|wednes|thurs|fri|satur|sun)day|\d))`,
   "iu",
 );
 /** Whether text names course material or a deadline: "Slides" or "Lab 2: Raft", but not "Notes on Paxos". */

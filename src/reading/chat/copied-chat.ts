@@ -52,6 +52,7 @@ export function splitMessages(copied: string): readonly CopiedMessage[] {
     .replace(/\r\n?/g, "\n")
     .replace(/[\u00a0\u202f]/g, " ")
     .replace(/[\u200b\u200e\u200f\u2060\ufeff]/g, "")
+    .replace(/[^\S\n]{3,}/g, "  ")
     .split("\n");
   let current = { sender: "", isChat: false, lines: new Array<string>() };
   const messages = [current];
@@ -67,7 +68,7 @@ export function splitMessages(copied: string): readonly CopiedMessage[] {
     }
     const text = header ? header.text : line;
     if (!(current.isChat ? chatFurniture : mailFurniture).test(text))
-      current.lines.push(current.isChat ? text.replace(/\s*\(edited\)$/, "") : text);
+      current.lines.push(current.isChat ? text.replace(/\(edited\)$/, "").trimEnd() : text);
   }
   return messages.filter((message) => message.lines.some(Boolean));
 }
@@ -103,5 +104,8 @@ function senderAt(lines: readonly string[], at: number): string | undefined {
   const isBareTime = /^\[?\d{1,2}:\d\d\]?\s*$/.test(below);
   const sender = nameLine.exec(lines[at]?.trim() ?? "")?.[1];
   const isProse = sender === undefined || sender.split(" ").length > 5 || /\p{Ll}{2}\.$/u.test(sender);
-  return isProse || (isBareTime && lines[at - 1]?.trim()) ? undefined : sender;
+  if (isProse) return undefined;
+  if (!isBareTime) return sender;
+  // A further message's time looks the same, so the name must start a paragraph, and not read like a phrase.
+  return lines[at - 1]?.trim() || /^\p{Ll}\S* /u.test(sender) ? undefined : sender;
 }

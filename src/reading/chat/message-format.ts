@@ -59,11 +59,11 @@ export function recapMessage(agenda: Agenda, { concluded, actions, open }: Publi
 }
 
 export function nextMeetingLines(next: NextMeeting, urlOf: PageUrl): readonly string[] {
-  const { id, title, when, presenter, movedFrom, skipped, paperUrl } = next;
+  const { id, title, when, presenter, moves, skipped, paperUrl } = next;
   const url = urlOf(id);
   return [
     ...skipped.map((day) => `${labels.skipped}${day}.`),
-    movedFrom && `${labels.moved}this meeting was to be on ${movedFrom}.`,
+    ...moves.map((move) => `${labels.moved}“${move.title}”, from ${move.from} to ${move.to}.`),
     `${labels.next}${when}: ${title}${presenter ? `, led by ${presenter}` : ""}`,
     url === undefined ? paperUrl && labels.paper + paperUrl : labels.prepare + url,
   ].flatMap((line) => line || []);

@@ -1,10 +1,10 @@
 // Finds the questions and recaps in pasted text, each with the session that it links to.
-import { collapseWhitespace, escapeRegExp } from "../../base/text";
+import { collapseWhitespace } from "../../base/text";
 import { splitAsker } from "../meeting/typed-line";
 import { safeDecodeUri } from "../page/anchor";
 import { type CopiedMessage, splitMessages } from "./copied-chat";
 import { labels } from "./message-format";
-import { type PastedRecap, readRecap } from "./pasted-recap";
+import { isRecapItem, type PastedRecap, readRecap } from "./pasted-recap";
 
 export interface PageLink {
   /** The linked page, as "SEASON/SESSION". */
@@ -17,6 +17,8 @@ export interface PastedQuestion extends PageLink {
   readonly text: string;
   /** Empty if unknown. */
   readonly by: string;
+  /** Whether it came from our form, or at least ends with a signature. */
+  readonly isSigned: boolean;
   /** The quotation that the question is about. */
   readonly passage?: string | undefined;
 }
@@ -34,15 +36,22 @@ const pageLink =
 const signature = /(?:^(?:[—–]|--?)|\s—(?=[^—?]*,$)|\s—(?=$))\s*([^—?]{0,80}?),?$/;
 const ownQuestion = new RegExp(`^${labels.question}(.*?)(?: ${labels.passage}[“"](.*)[”"])?$`);
 const announcement = new RegExp(
-  `^(?:${[labels.next, labels.moved, labels.skipped, labels.prepare, labels.paper].map(escapeRegExp).join("|")})`,
+  `^(?:${[
+    String.raw`${labels.next}[^?]{0,60}\d[^?]{0,40}: `,
+    `${labels.moved}“`,
+    String.raw`${labels.skipped}[^?]{0,30}\.$`,
+    `(?:${labels.prepare}|${labels.paper})<?http`,
+  ].join("|")})`,
 );
+const linkLengthMax = 500;
 
 function linkIn(line: string): (PageLink & { readonly start: number }) | undefined {
-  const match = pageLink.exec(line);
+  const offset = line.lastIndexOf(" ") + 1;
+  const match = line.length - offset > linkLengthMax ? null : pageLink.exec(line.slice(offset));
   if (!match) return undefined;
   const [, kind, season, id, editorId, editorSeason] = match;
   const page = safeDecodeUri(`${season ?? editorSeason}/${id ?? editorId}`);
-  return { page, isGuide: kind === "guides", start: match.index };
+  return { page, isGuide: kind === "guides", start: offset + match.index };
 }
 
 /** `members` are the names that count as such even where nothing marks them, as in "Ife: Why?". */
@@ -62,7 +71,8 @@ function withRecapsJoined(messages: readonly CopiedMessage[]): readonly CopiedMe
     const { sender, lines } = message;
     if (absorbed.has(message)) return [];
     if (lines.findLastIndex(isRecapStart) <= lines.findLastIndex(isRecapEnd)) return message;
-    const later = messages.slice(at + 1).filter((each) => each.sender === sender);
+    const isPart = (line: string): boolean => isRecapItem(line) || isRecapStart(line) || isRecapEnd(line);
+    const later = messages.slice(at + 1).filter((each) => each.sender === sender && each.lines.some(isPart));
     const last = later.findIndex((each) => each.lines.some((line) => isRecapStart(line) || isRecapEnd(line)));
     const parts = later[last]?.lines.some(isRecapStart) === false ? later.slice(0, last + 1) : [];
     for (const part of parts) absorbed.add(part);
@@ -86,7 +96,8 @@ function readMessage(message: CopiedMessage, members: readonly string[]): readon
 }
 
 interface Part extends CopiedMessage {
-  readonly signedBy: string;
+  /** Undefined without a signature. */
+  readonly signedBy: string | undefined;
   readonly link: PageLink;
 }
 
@@ -94,7 +105,7 @@ interface Part extends CopiedMessage {
 function signedParts(message: CopiedMessage): readonly Part[] {
   const parts: Part[] = [];
   let lines: string[] = [];
-  const close = (signedBy = "", link: PageLink = {}): void => {
+  const close = (signedBy?: string, link: PageLink = {}): void => {
     parts.push({ ...message, lines, signedBy, link });
     lines = [];
   };
@@ -130,7 +141,7 @@ function askedIn({ lines, isChat }: Part): readonly Asked[] {
   for (const item of lines.join("\n").split(/^(?:[-*•]|\d{1,2}[.)])\s+/m)) {
     const paragraphs = item
       .replace(/^>.*\n(?=[^>\n])/gm, "$&\n")
-      .split(/\n{2,}|(?<=^[^>\n].*[?？])\n/m)
+      .split(/\n{2,}|\n(?<=^[^>\n].*[?？]\n)/m)
       .map((paragraph) => cleaned(paragraph.trim().replace(/\n> ?/g, " ")))
       .filter((paragraph) => paragraph !== "" && !pleasantry.test(paragraph));
     for (const [at, paragraph] of paragraphs.entries()) {
@@ -150,10 +161,12 @@ function questionsIn(part: Part, members: readonly string[]): readonly PastedQue
     .filter(({ text }) => /[\p{L}\p{N}]/u.test(text))
     .map((question, at, { length }) => {
       // If the sender is unknown, attribute only the last question to the signature.
-      const isSigned = sender !== "" || at === length - 1;
-      const by = cleanName(isSigned ? signedBy : "") || senderName(sender);
+      const isOwn = sender !== "" || at === length - 1;
+      const signed = cleanName((isOwn && signedBy) || "");
+      // "Priya" adds nothing to "Priya Nair".
+      const by = signed === "" || senderName(sender).startsWith(`${signed} `) ? senderName(sender) : signed;
       const asked = by === "" ? splitAsker(question.text, members) : { by };
-      return { kind: "question", ...question, ...asked, ...(isSigned && link) };
+      return { kind: "question", ...question, ...asked, isSigned: isOwn && signedBy !== undefined, ...(isOwn && link) };
     });
 }
 

@@ -24,6 +24,8 @@ export interface PastedRecap {
 }
 
 const bullet = /^(?:[•◦·]\s*|[-*]\s+)/;
+export const isRecapItem = (line: string): boolean => bullet.test(line);
+
 const passageLine = new RegExp(`^${labels.passage}[“"](.*)[”"]$`);
 const askedLine = new RegExp(`^(.{1,80}?)${labels.asks}(.+)$`);
 
@@ -34,7 +36,7 @@ function topicOf(heading: string): Pick<PastedTopic, "text" | "by"> {
 
 /** `lines` run from the recap's first line up to its last. Returns undefined if they only resemble a recap. */
 export function readRecap([first = "", ...lines]: readonly string[], isComplete: boolean): PastedRecap | undefined {
-  if (!isComplete && !lines.some((line) => bullet.test(line))) return undefined;
+  if (!isComplete && !lines.some(isRecapItem)) return undefined;
   const topics: { text: string; by?: string | undefined; passage?: string; lines: string[] }[] = [];
   const general = new Array<string>();
   let section: string | undefined;
@@ -99,7 +101,10 @@ export function minutesOfRecap(recap: Pick<PastedRecap, "topics">, session: Minu
   for (const topic of recap.topics.filter(isShared)) {
     const { text } = topic;
     const label = /^(?:§[\w.]+|(?:Figure|Table|Algorithm|Listing|Page) [\w.]+)(?=: |$)/.exec(text)?.[0];
-    const id = label === undefined ? `meeting.${hashText(text)}` : paperStopId(reading, label);
+    const placeId = label && paperStopId(reading, label);
+    // A session's second paper has a Figure 1 too.
+    const isTaken = changes.has(placeId ?? "") || known.some((each) => each.id === placeId);
+    const id = placeId && !isTaken ? placeId : `meeting.${hashText(text)}`;
     const question = findByText(known, topicHeading(topic)) ?? findByText(known, text) ?? { id, text };
     const base = entryOf(question.id);
     const filed = question.id === fixedTopics.general.id ? anywhere : new Set(linesIn(question.id));

@@ -8,7 +8,7 @@ import { guideAuthor } from "../session/point-header";
 import type { Credit, DiscussionPoint, Session } from "../session/session";
 import type { Minutes, MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";
-import type { Recap } from "./recap";
+import type { LeftOver } from "./recap";
 
 /** What follows a question in its discussion point. The HTML has no links. */
 export interface QuestionParts {
@@ -45,9 +45,10 @@ export interface AgendaQuestion extends QuestionParts {
 export interface NextMeeting {
   readonly id: string;
   readonly title: string;
-  /** Its day and time, and those that it was moved from. */
+  /** Its day and time. */
   readonly when: string;
-  readonly movedFrom?: string | undefined;
+  /** The meetings that have been moved, among this one and those after it. */
+  readonly moves: readonly Readonly<Record<"id" | "title" | "from" | "to", string>>[];
   readonly presenter?: string | undefined;
   /** The days before it on which the group does not meet. */
   readonly skipped: readonly string[];
@@ -91,7 +92,7 @@ export interface Agenda {
   readonly charts: readonly string[];
   readonly next?: NextMeeting | undefined;
   /** The previous meeting's title, with the tasks and open questions in its minutes. Absent if it left none. */
-  readonly leftOver?: (Pick<Recap, "actions" | "open"> & { readonly title: string }) | undefined;
+  readonly leftOver?: (LeftOver & { readonly title: string }) | undefined;
   /** The season's presenters, and those who have asked a question. */
   readonly members: readonly string[];
   /** The URL of the season's website. */

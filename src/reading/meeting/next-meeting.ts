@@ -1,11 +1,13 @@
 // Describes a group's next meeting, for a recap and for the organiser's announcement.
 import { mainReadings } from "../path/steps";
 import type { PublicSeason } from "../publishing/privacy";
-import { isMeeting } from "../schedule/calendar";
+import { defaultMeetingMinutes, isMeeting } from "../schedule/calendar";
+import { parseInstant } from "../schedule/instant";
 import { meetingTimeLabels } from "../schedule/meeting";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import type { Session } from "../session/session";
 import type { NextMeeting } from "./agenda";
+import { minutedQuestions } from "./minutes";
 
 export const startOf = ({ meeting = "" }: Pick<Session, "meeting">): number => Date.parse(meeting);
 
@@ -26,8 +28,25 @@ export function meetingAfter(season: PublicSeason, time: number, locale: string)
     title: next.title,
     when: whenOf(next.meeting) ?? "",
     presenter: next.presenter,
-    movedFrom: whenOf(next.movedFrom),
+    moves: later.filter(isMeeting).flatMap(({ id, title, short, meeting, movedFrom }) => {
+      const from = whenOf(movedFrom);
+      return from === undefined ? [] : { id, title: short ?? title, from, to: whenOf(meeting) ?? "" };
+    }),
     skipped: [...new Set(daysOff.flatMap((each) => formatMeetingDay(season, each, locale, "long") ?? []))],
     paperUrl: mainReadings(next)[0]?.link,
   };
+}
+
+/** A day without a time has ended everywhere this long after its midnight in UTC. */
+const dayLengthMax = 36 * 60;
+
+/** Returns the meeting to announce: one that is in progress and has no minutes yet, or else the next. */
+export function meetingToAnnounce(season: PublicSeason, now: number, locale: string): NextMeeting | undefined {
+  const isInProgress = (session: Session): boolean => {
+    const hasTime = parseInstant(session.meeting ?? "") !== undefined;
+    const minutes = hasTime ? (session.minutes ?? season.minutes ?? defaultMeetingMinutes) : dayLengthMax;
+    return startOf(session) + minutes * 60_000 > now && minutedQuestions(session.body).length === 0;
+  };
+  const starts = season.sessions.filter((each) => isMeeting(each) && isInProgress(each)).map(startOf);
+  return meetingAfter(season, Math.min(now, ...starts) - 1, locale);
 }

@@ -17,3 +17,11 @@ export interface Recap {
 }
 
 export const withAsker = ({ text, by }: RecapTopic): string => (by ? `${text} (${by})` : text);
+
+export type LeftOver = Pick<Recap, "actions" | "open">;
+
+export const leftOverLists = ({ actions, open }: LeftOver) =>
+  [
+    { title: "To do", lines: actions },
+    { title: "Still open", lines: open.map(withAsker) },
+  ].filter(({ lines }) => lines.length > 0);

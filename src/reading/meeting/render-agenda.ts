@@ -10,7 +10,6 @@ import { outlineOf } from "../path/outline";
 import { mainReadings } from "../path/steps";
 import { withoutComments } from "../publishing/comments";
 import { type Public, type PublicSeason } from "../publishing/privacy";
-import { recapOf } from "../publishing/public-recap";
 import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import { guideAuthor, pointIdPrefix } from "../session/point-header";
@@ -21,11 +20,13 @@ import {
   type AgendaQuestion,
   agendaQuestions,
   bodyLines,
+  isFromMember,
   membersOf,
   type QuestionParts,
   runOfPoint,
 } from "./agenda";
-import { minutedQuestions, noMinutes, readMinutes } from "./minutes";
+import { leftOverFrom } from "./left-over";
+import { minutedQuestions, readMinutes } from "./minutes";
 import { meetingAfter, startOf } from "./next-meeting";
 import { questionKey } from "./question-key";
 
@@ -74,20 +75,13 @@ export function agendaOf(
   };
 }
 
-/** Without minutes, as on a site that withholds them, nothing says which questions were answered. */
 function leftOverBefore({ sessions }: PublicSeason, session: Session): Agenda["leftOver"] {
   const previous = sessions
     .filter((each) => isMeeting(each) && startOf(each) < startOf(session))
     .toSorted((one, other) => startOf(one) - startOf(other))
     .at(-1);
-  if (!previous) return undefined;
-  const questions = agendaQuestions(previous);
-  const minuted = minutedQuestions(previous.body);
-  const minutes = readMinutes(previous.body, [...questions, ...minuted]);
-  if (Object.keys(minutes).length === 0) return undefined;
-  const stops = questions.map((question) => ({ ...question, question }));
-  const { actions, open } = recapOf(stops, minuted, (id) => minutes[id] ?? noMinutes);
-  return actions.length + open.length > 0 ? { title: previous.short ?? previous.title, actions, open } : undefined;
+  const leftOver = previous && leftOverFrom(previous);
+  return leftOver && { ...leftOver, title: previous.short ?? previous.title };
 }
 
 /** A figure counts double in a section that the guide says to read closely. */
@@ -170,15 +164,15 @@ function partsOf(point: DiscussionPoint, session: Session, registry: LabRegistry
     .filter((block) => block !== "" && !omittedBlock.test(block))
     .map(withoutLinks);
   const context = contextOf(registry);
-  const isFromMember = point.by === undefined ? point.group === "members" : point.by !== guideAuthor;
+  const isAsked = isFromMember(point);
   const quotation = blocks[0]?.startsWith(">") ? blocks.shift() : undefined;
-  const followUp = isFromMember ? undefined : blocks.find((block, at) => at > 0 && wholeItalic.test(block));
+  const followUp = isAsked ? undefined : blocks.find((block, at) => at > 0 && wholeItalic.test(block));
   const first = blocks[0] && unlinked(renderMarkdown(blocks[0], context));
   return {
     html: /[$`]/.test(claim) ? unlinked(renderInlineMarkdown(claim, context)) : undefined,
     passage: quotation && collapseWhitespace(unescapeMarkdown(quotation.replace(/^>/gm, ""))),
-    ...(isFromMember ? { contextHtml: first } : { answerHtml: first }),
-    figure: isFromMember ? undefined : figuresIn(blocks.join(" "))[0],
+    ...(isAsked ? { contextHtml: first } : { answerHtml: first }),
+    figure: isAsked ? undefined : figuresIn(blocks.join(" "))[0],
     followUpHtml: followUp && unlinked(renderInlineMarkdown(followUp.slice(1, -1), context)),
   };
 }

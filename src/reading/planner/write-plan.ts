@@ -137,9 +137,10 @@ function meetingField({ day, time }: Slot, zone: string): string {
 /** Records the move of a meeting that moves alone. A shift of several is a new schedule, and a move back is no move. */
 function moveEdits(session: Session, slot: Slot, zone: string, isAlone: boolean): readonly TextEdit[] {
   const now = meetingField(slot, zone);
-  const isMove =
-    isAlone && now !== "" && Date.parse(now) !== Date.parse(session.movedFrom ?? "") && slot.day !== session.meeting;
-  const from = isMove ? session.meeting : undefined;
+  const first = session.movedFrom ?? session.meeting;
+  // A meeting that has only gained its time has not moved.
+  const isMove = isAlone && now !== "" && Date.parse(now) !== Date.parse(first ?? "") && slot.day !== first;
+  const from = isMove ? first : undefined;
   return from === session.movedFrom ? [] : [setField("movedFrom", from)];
 }
 

@@ -1,6 +1,7 @@
 // A meeting's time, place and presenter, and the material that it produced.
 import type { ComponentChildren, JSX } from "preact";
 import { lettersAndDigits } from "../../base/text";
+import { callTarget } from "../../importer/text/links";
 import { defaultMeetingMinutes, isMeeting } from "../../reading/schedule/calendar";
 import { parseDay, parseInstant } from "../../reading/schedule/instant";
 import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meeting";
@@ -28,23 +29,31 @@ export function timeAttributes({ source, session }: Entry): Readonly<Record<stri
   return start === undefined ? { "data-day": meeting } : { "data-start": start, "data-minutes": minutes };
 }
 
-const callLink = /\[[^\]]*\]\((https?:\/\/[^\s)]+)\)|(https?:\/\/[^\s<>"]*[^\s<>").,;])/i;
+const webLink = /\[[^\]]*\]\((https?:\/\/[^\s)]+)\)|(https?:\/\/[^\s<>"]*[^\s<>").,;])/gi;
 
-/** A call's link is named by its host, because `JoinCall` leads to it. */
+/** Prefers a well-known call service, because the place may link to a map too. */
+function callUrlIn(where: string): string | undefined {
+  const urls = [...where.matchAll(webLink)].map(([, labelled, bare = ""]) => labelled ?? bare);
+  return urls.find((url) => callTarget.test(url)) ?? urls.find((url) => !/\bmaps?\b/i.test(url));
+}
+
+/** The call's link is shortened to its host, because `JoinCall` leads to it. */
 export const placeAndLength = (season: Season, { presenter: _presenter, ...session }: Session): readonly string[] =>
-  meetingDetails(season, session).map((detail) =>
-    detail.replace(callLink, (_, labelled?: string, bare?: string) => hostOf(labelled ?? bare ?? "")),
-  );
+  meetingDetails(season, session).map((detail) => {
+    const call = callUrlIn(detail);
+    return detail.replace(webLink, (link) => (call !== undefined && link.includes(call) ? hostOf(call) : link));
+  });
 
 /** Renders nothing unless the site publishes the call's link. The browser makes it the main button on the day. */
-export function JoinCall({ source, session }: Entry): JSX.Element {
-  const [, labelled, bare] = callLink.exec(session.where ?? source.season.where ?? "") ?? [];
-  return (
-    <IconLink icon="recording" class="secondary large site-join" href={labelled ?? bare}>
-      Join the call
-    </IconLink>
-  );
-}
+export const JoinCall = ({ source, session }: Entry): JSX.Element => (
+  <IconLink
+    icon="recording"
+    class="secondary large site-join"
+    href={callUrlIn(session.where ?? source.season.where ?? "")}
+  >
+    Join the call
+  </IconLink>
+);
 
 export function MeetingFacts({
   site,

@@ -2,7 +2,9 @@
 import type { JSX } from "preact";
 import { withFullStop } from "../../base/text";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import { outlineOf } from "../../reading/typesetting";
+import { leftOverLists } from "../../reading/meeting/recap";
+import { publicSession } from "../../reading/publishing/privacy";
+import { leftOverFrom, outlineOf } from "../../reading/typesetting";
 import type { Reading } from "../../reading/session/session";
 import { paperFragmentPrefix, pathFragment, simulationPath } from "../../wire/site-links";
 import { Icon, type IconName } from "../../views/icon";
@@ -192,6 +194,25 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
         )}
       </div>
     </section>
+  );
+}
+
+/** After the meeting: its tasks and open questions. */
+export function LeftToDo({ session }: SessionProps): JSX.Element {
+  const leftOver = leftOverFrom(publicSession(session));
+  return (
+    <>
+      {(leftOver ? leftOverLists(leftOver) : []).map(({ title, lines }) => (
+        <section class="site-stack">
+          <h2>{title}</h2>
+          <ul class="card site-agenda">
+            {lines.map((line) => (
+              <li>{withCurlyQuotes(line)}</li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </>
   );
 }
 

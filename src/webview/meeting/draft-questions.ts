@@ -19,7 +19,13 @@ export function allQuestions({ questions }: Agenda, drafts: DraftStore): readonl
     passage,
     lab: lab === undefined ? undefined : parseLabReference(lab.slice("lab:".length)),
   }));
-  // A website may have been published again with the same question.
-  const filed = new Set(questions.flatMap(({ id, text }) => [id, questionKey(text)]));
-  return [...questions, ...drafted.filter(({ id, text }) => !filed.has(id) && !filed.has(questionKey(text)))];
+  // A website may have been published again with a drafted question, whose minutes are kept under the draft's id.
+  const twinOf = (question: AgendaQuestion) =>
+    drafted.find(({ id, text }) => id === question.id || questionKey(text) === questionKey(question.text));
+  const filed = questions.map((question) => {
+    const id = twinOf(question)?.id;
+    return id !== undefined && drafts.get("minutes", id) ? { ...question, id } : question;
+  });
+  const twins = new Set(questions.map(twinOf));
+  return [...filed, ...drafted.filter((draft) => !twins.has(draft))];
 }

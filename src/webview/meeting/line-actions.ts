@@ -2,6 +2,7 @@
 import { citingDetour, detourTo } from "../../reading/meeting/detour";
 import { recapStop, type Stop } from "../../reading/meeting/running-order";
 import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
+import { hasPrivateMarks } from "../../reading/publishing/privacy";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
@@ -48,6 +49,8 @@ export function bottomLineOf(meeting: Meeting) {
     meeting.edit(stop, { text: rest });
     announce(`Moved the last line to the previous stop: ${to.label}.`);
   };
-  const moveBack = previous && last !== "" ? () => moveLastBack(previous) : undefined;
+  // A private mark may cover lines other than its own.
+  const canMove = last !== "" && !hasPrivateMarks(rest + last);
+  const moveBack = previous && canMove ? () => moveLastBack(previous) : undefined;
   return { ...enter(), moveBack, text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
 }

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { splitMessages } from "../../reading/chat/copied-chat";
 import { labels } from "../../reading/chat/message-format";
+import { pastedLengthMax } from "../../reading/chat/pasted-messages";
 import { newPrivateLineTest } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
@@ -44,7 +45,11 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData?.getData("text/plain").trim() ?? "";
     const isOurs = [labels.question, labels.recap].some((label) => pasted.startsWith(label));
-    if (!pasted.includes("\n") || !(isOverview || isOurs || splitMessages(pasted).some(({ sender }) => sender))) return;
+    if (
+      !pasted.includes("\n") ||
+      !(isOverview || isOurs || splitMessages(pasted.slice(0, pastedLengthMax)).some(({ sender }) => sender))
+    )
+      return;
     event.preventDefault();
     meeting.setPaste({ pasted, changes: {} });
   };
@@ -52,7 +57,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     const { key, shiftKey, ctrlKey, metaKey, target } = event;
     if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.setText("/")) : undefined;
     if (key === "PageDown") return goOn;
-    if (key === "PageUp" && shiftKey) return line.moveBack;
+    if (key === "PageUp" && shiftKey) return isEditing ? undefined : line.moveBack;
     if (key === "PageUp") return move(meeting.back);
     if (key === "Escape" && typed.kind === "find") return endSearch;
     if (key === "Escape" && !document.querySelector(":popover-open")) return isEditing ? toggleEditor : toggleOverview;
@@ -112,7 +117,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
           title="Files the last line under the previous stop (Shift+Page Up)"
           onClick={line.moveBack}
         >
-          Move back
+          Move to previous stop
         </Button>
       )}
       {!isOverview && <IconButton name="Back" keys="Page Up" icon="back" press={move(meeting.back)} />}

@@ -2,9 +2,8 @@
 // the agenda and the printed pages alone, so the leader's notes cannot appear in it.
 import type { JSX } from "preact";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
-import type { Agenda } from "../../reading/meeting/agenda";
 import { minuteLines } from "../../reading/publishing/public-recap";
-import { withAsker } from "../../reading/meeting/recap";
+import { type LeftOver, leftOverLists } from "../../reading/meeting/recap";
 import { editionWarning } from "../../reading/meeting/running-order";
 import { fixedTopics } from "../../reading/meeting/stop-topics";
 import { rendered } from "../path/step-props";
@@ -114,7 +113,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
         <DrawingView name={cue.name} />
       </div>
     );
-  if (stop.id === fixedTopics.leftOver.id && agenda.leftOver) return <LeftOver {...agenda.leftOver} />;
+  if (stop.id === fixedTopics.leftOver.id && agenda.leftOver) return <LeftOverLists {...agenda.leftOver} />;
   const { passage = stop.spot?.text, contextHtml } = stop.question ?? {};
   if (passage === undefined && contextHtml === undefined) return null;
   return (
@@ -125,16 +124,10 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   );
 }
 
-function LeftOver({ actions, open }: NonNullable<Agenda["leftOver"]>): JSX.Element {
-  const lists = [
-    { title: "To do", lines: actions },
-    { title: "Still open", lines: open.map(withAsker) },
-  ];
-  return (
-    <div class="meeting-lists" tabIndex={0} role="group" aria-label="Left over">
-      {lists.map((list) => (
-        <RecapList key={list.title} {...list} isLabel />
-      ))}
-    </div>
-  );
-}
+const LeftOverLists = (leftOver: LeftOver): JSX.Element => (
+  <div class="meeting-lists" tabIndex={0} role="group" aria-label="Left over">
+    {leftOverLists(leftOver).map((list) => (
+      <RecapList key={list.title} {...list} isLabel />
+    ))}
+  </div>
+);

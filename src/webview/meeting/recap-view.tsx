@@ -56,7 +56,7 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
         <aside>
           {next && (
             <p class="card">
-              {next.movedFrom ? "Next, moved to" : "Next, on"} {next.when} <b>{next.title}</b>{" "}
+              {next.moves[0]?.id === next.id ? "Next, moved to" : "Next, on"} {next.when} <b>{next.title}</b>{" "}
               {next.presenter && `${next.presenter} leads`}
             </p>
           )}
@@ -64,9 +64,7 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
           {agenda.file ? (
             <Publish meeting={meeting} />
           ) : (
-            <p>
-              These minutes are only on this device. Post them in the chat, and the organiser can file that message.
-            </p>
+            <p>These minutes are only on this device. Post them in the chat so that the organiser can file them.</p>
           )}
         </aside>
       </div>

@@ -1,15 +1,19 @@
 // How the presenter moves and drops stops in the overview.
 import { withStopDropped, withStopMoved } from "../../reading/meeting/arrangement";
 import type { Stop } from "../../reading/meeting/running-order";
+import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
-export function moveStop({ arrange, arrangement, stops }: Meeting, { id }: Stop, by: -1 | 1): void {
-  arrange(withStopMoved(arrangement, stops, id, by));
+export function moveStop({ arrange, arrangement, stops }: Meeting, { id, label }: Stop, by: -1 | 1): void {
+  const moved = withStopMoved(arrangement, stops, id, by);
+  arrange(moved);
+  if (moved !== arrangement) announce(`“${label}” is now stop ${moved.order.indexOf(id) + 1}.`);
 }
 
 /** The stop that takes the place of the current one is selected. */
 export function dropStop({ arrange, arrangement, stops, stop: current, at, select }: Meeting, stop: Stop): void {
   arrange(withStopDropped(arrangement, stop.id));
+  announce(`“${stop.label}” is now a spare, after the recap.`);
   if (stop === current) select(stops[at + 1]);
 }
 

@@ -6,7 +6,7 @@ import { type Position, stageAt, stepBack, stepForward } from "../../reading/mee
 import type { Recap } from "../../reading/meeting/recap";
 import type { Public } from "../../reading/publishing/privacy";
 import { recapOf } from "../../reading/publishing/public-recap";
-import { type Material, recapStop, runningOrder } from "../../reading/meeting/running-order";
+import { type Material, recapStop, runningOrder, type Stop } from "../../reading/meeting/running-order";
 import { guideAuthor } from "../../reading/session/point-header";
 import { seasonPath, sessionPath } from "../../wire/site-links";
 import type { PaperState } from "../pdf/paper-state";
@@ -100,7 +100,10 @@ export function useMeeting(props: ScreenProps) {
   };
   const drafted = actions.drafts.all("minutes").map(({ question }) => question);
   const minuted = [...agenda.minuted, ...drafted];
-  const recap = (): Public<Recap> => recapOf([...stops, ...allStops], minuted, (id) => actions.minutes.entry(id));
+  // A question that was dropped stays out of the recap, unless it was discussed first.
+  const hasMinutes = ({ id }: Stop): boolean => actions.minutes.entry(id).text !== "";
+  const recap = (): Public<Recap> =>
+    recapOf([...stops, ...allStops.filter(hasMinutes)], minuted, (id) => actions.minutes.entry(id));
   const urlOf = (id: string): string | undefined => {
     if (agenda.site !== undefined) return agenda.site + sessionPath(seasonPath(season), id);
     return actions.isOnWebsite ? new URL(sessionPath("./", id), location.href).href : undefined;

@@ -8,6 +8,7 @@ import { readerCoreContract, readerPageContract } from "../../wire/reader";
 import type { RpcHandlers, RpcPeer } from "../../wire/rpc";
 import type { frameParentContract, SessionData } from "../../wire/site";
 import {
+  introAnchor,
   matchFragmentPrefix,
   meetingFragment,
   paperFragmentPrefix,
@@ -52,10 +53,15 @@ export function startSessionHost(data: SessionData): void {
     openPath(path, anchor);
   const pane: SimulationPane = new SimulationPane(data, { openSession });
   const followUrl = (): void => announceFailure(followFragment(page, pane, location.hash.slice(1)));
-  // A reload, or Back, returns to whatever the member was reading.
+  // A link from the chat opens the session's own page. A reload, or Back, returns to whatever the member was reading.
   const [visit] = performance.getEntriesByType("navigation");
   const isFreshVisit =
     location.hash === "" && visit instanceof PerformanceNavigationTiming && visit.type === "navigate";
+  const openAtFront = (): void => {
+    const isCovered = progress.path().isOpen && document.getElementById(introAnchor) !== null;
+    const anchor = data.opensAt ?? (isCovered ? introAnchor : undefined);
+    if (anchor !== undefined) announceFailure(page.call("reveal", { anchor }));
+  };
   const handlers: ReaderHandlers = {
     changeNote: ({ change }) => ({ note: notes.change(change) }),
     addNotes: (imported) => ({ added: addNotes(notes, imported.notes) }),
@@ -65,7 +71,7 @@ export function startSessionHost(data: SessionData): void {
       // The page must receive this answer before it can scroll anywhere.
       setTimeout(() => {
         followUrl();
-        if (isFreshVisit && data.opensAt) announceFailure(page.call("reveal", { anchor: data.opensAt }));
+        if (isFreshVisit) openAtFront();
       });
       addEventListener("popstate", followUrl);
       return { session: data.path, id: data.id, place: null, ...shownNotes(), drafts: [], path: progress.path() };

@@ -1,5 +1,6 @@
 // Reads a workspace season for the planner, and writes its edits.
 import * as vscode from "vscode";
+import { isFromMember } from "../../../reading/meeting/agenda";
 import { readCorrections } from "../../../importer/corrections";
 import { hereAndNow } from "../../../importer/season/source";
 import { correctionsFileName, pageFileName } from "../../../importer/session-files";
@@ -27,7 +28,7 @@ export async function readStoredSeason({ folder, season }: SeasonEntry): Promise
     plan: readPlan(season, zones, Date.now()),
     sessions: season.sessions.map(({ fileName, points, sections, route, readings }) => ({
       key: fileName,
-      questions: points.filter(({ by }) => by !== undefined && by !== "guide").length,
+      questions: points.filter(isFromMember).length,
       hasMinutes: sections.some(({ anchor }) => anchor === minutesAnchor),
       hasOwnGuide: route !== undefined || readings.some(({ plan }) => plan?.some(({ text }) => text !== undefined)),
     })),

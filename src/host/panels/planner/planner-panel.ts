@@ -4,7 +4,7 @@ import { errorMessage } from "../../../base/errors";
 import { hereAndNow, type ImportSource } from "../../../importer/season/source";
 import type { TableContext } from "../../../importer/season/table";
 import { nextMeetingLines } from "../../../reading/chat/message-format";
-import { meetingAfter } from "../../../reading/meeting/next-meeting";
+import { meetingToAnnounce } from "../../../reading/meeting/next-meeting";
 import { emptyPlan } from "../../../reading/planner/plan";
 import { libraryPapers } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
@@ -83,7 +83,7 @@ async function showWrittenSeason(services: Dependencies, season: vscode.Uri): Pr
 }
 
 function announcementOf({ season, name }: SeasonEntry): string {
-  const next = meetingAfter(publicSeason(season), Date.now(), "en-GB");
+  const next = meetingToAnnounce(publicSeason(season), Date.now(), "en-GB");
   const urlOf = (id: string): string | undefined => season.site && season.site + sessionPath(seasonPath(name), id);
   return next ? nextMeetingLines(next, urlOf).join("\n") : "";
 }

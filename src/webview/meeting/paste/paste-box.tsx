@@ -1,7 +1,7 @@
 // The box for text from the chat, with a line to tick for each message in it. The meeting's overview and the
 // organiser's dialog both show it.
 import type { ComponentChildren, JSX } from "preact";
-import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useId, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { formatCount, joinList } from "../../../base/text";
 import { parsePastedMessages, pastedLengthMax } from "../../../reading/chat/pasted-messages";
 import { type Additions, type AgendaSession, authorLengthMax } from "../../../wire/meeting";
@@ -12,6 +12,7 @@ import {
   describeRecap,
   namedSession,
   type Paste,
+  recapLines,
   reviewMessages,
   type Row,
   type RowChange,
@@ -65,7 +66,7 @@ export function PasteBox({ paste, change, sessions, failure, buttons }: BoxProps
         </label>
       )}
       {rows.length > 0 && (
-        <ul class="card" aria-label="Messages found">
+        <ul class="card" tabIndex={0} aria-label="Messages found">
           {rows.map((row) => (
             <MessageRow
               key={row.key}
@@ -94,6 +95,7 @@ interface RowProps {
 
 function MessageRow({ row, namesSession, change }: RowProps): JSX.Element {
   const { message, session, obstacle, doubt, isTicked } = row;
+  const noteId = useId();
   const subject = message.kind === "recap" ? `Recap: ${message.recap.title}` : message.text;
   const detail = message.kind === "recap" ? describeRecap(message.recap) : message.passage && `“${message.passage}”`;
   const notes = [obstacle ?? doubt, isTicked && namesSession && session && `For ${nameOf(session)}`, detail];
@@ -102,6 +104,7 @@ function MessageRow({ row, namesSession, change }: RowProps): JSX.Element {
       <input
         type="checkbox"
         aria-label={`Add “${subject}”`}
+        aria-describedby={noteId}
         checked={isTicked}
         disabled={obstacle !== undefined}
         onChange={() => change({ isTicked: !isTicked })}
@@ -112,21 +115,22 @@ function MessageRow({ row, namesSession, change }: RowProps): JSX.Element {
         <>
           <input
             type="text"
-            aria-label="Asked by"
+            aria-label={`Who asked “${subject}”`}
             placeholder="No name"
             maxLength={authorLengthMax}
             value={message.by}
             onInput={({ currentTarget }) => change({ by: currentTarget.value })}
           />
           <textarea
-            aria-label="Question"
+            aria-label={`Question from ${message.by || "an unknown member"}`}
             rows={1}
             value={message.text}
             onInput={({ currentTarget }) => change({ text: currentTarget.value })}
           />
         </>
       )}
-      <small>{notes.filter(Boolean).join(" · ")}</small>
+      <small id={noteId}>{notes.filter(Boolean).join(" · ")}</small>
+      {message.kind === "recap" && isTicked && <p>{recapLines(message.recap).join("\n")}</p>}
     </li>
   );
 }

@@ -1,5 +1,6 @@
 // Decides where each pasted message goes and whether it is ticked, and applies the user's changes to both.
 import { formatCount, lettersAndDigits } from "../../../base/text";
+import { topicHeading } from "../../../reading/chat/message-format";
 import { asks, type PastedMessage, type PastedQuestion } from "../../../reading/chat/pasted-messages";
 import type { PastedRecap } from "../../../reading/chat/pasted-recap";
 import { questionKey } from "../../../reading/meeting/question-key";
@@ -70,7 +71,8 @@ export function reviewMessages(
   const entryOf = (session: AgendaSession | undefined, text: string): string => `${session?.uri} ${questionKey(text)}`;
   const taken = new Set(sessions.flatMap((session) => session.questions.map((text) => entryOf(session, text))));
   const repeats = new Map<string, number>();
-  return messages.map((pasted) => {
+  const lastRecap = messages.findLastIndex(({ kind }) => kind === "recap");
+  return messages.map((pasted, at) => {
     const textKey = pasted.kind === "recap" ? lettersAndDigits(pasted.recap.title) : questionKey(pasted.text);
     repeats.set(textKey, (repeats.get(textKey) ?? 0) + 1);
     const key = `${repeats.get(textKey)} ${textKey}`;
@@ -81,7 +83,8 @@ export function reviewMessages(
     const session = named ?? fallback;
     const entry = message.kind === "question" ? entryOf(session, message.text) : undefined;
     const obstacle = message.kind === "question" ? obstacleTo(message, taken.has(entry ?? "")) : undefined;
-    const isForAnother = !named && (message.kind === "recap" || message.page !== undefined);
+    // A question without a link was for the meeting whose recap follows it.
+    const isForAnother = !named && (at <= lastRecap || message.page !== undefined);
     const ownDoubt = message.kind === "recap" ? recapDoubt(message.recap, session) : questionDoubt(message);
     const doubt = isForAnother ? "It seems to be for another meeting." : ownDoubt;
     const isTicked = session !== undefined && obstacle === undefined && (change.isTicked ?? doubt === undefined);
@@ -113,6 +116,20 @@ export function describeRecap({ topics }: PastedRecap): string {
   return `${lines} of minutes${asked > 0 ? `, and ${formatCount(asked, "question")} from members` : ""}`;
 }
 
+/** Returns everything that a recap would add, for the user to read first. */
+export const recapLines = ({ topics }: PastedRecap): readonly string[] =>
+  topics.flatMap((topic) => [
+    topicHeading(topic),
+    ...(topic.passage ? [`“${topic.passage}”`] : []),
+    ...topic.lines.map((line) => `• ${line}`),
+  ]);
+
+/** A telephone number suggests that a personal remark was pasted too. */
+function phoneDoubt(texts: readonly string[]): string | undefined {
+  const number = findPhoneNumber(texts.join("\n"));
+  return number && `${number} looks like a telephone number, and would be public.`;
+}
+
 function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean): string | undefined {
   if (text.trim() === "") return "It is empty.";
   if (text.length > questionLengthMax) return `It is longer than ${questionLengthMax.toLocaleString("en")} characters.`;
@@ -120,22 +137,23 @@ function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean
   return isDuplicate ? "It is already on the agenda." : undefined;
 }
 
-function recapDoubt({ isComplete }: PastedRecap, session: AgendaSession | undefined): string | undefined {
-  if (!isComplete) return "Its end is missing. Copy the whole message.";
-  return session?.hasMinutes ? "The meeting already has minutes. Tick it to add the lines that they lack." : undefined;
+function recapDoubt(recap: PastedRecap, session: AgendaSession | undefined): string | undefined {
+  const phone = phoneDoubt(recapLines(recap));
+  if (phone !== undefined) return phone;
+  if (!recap.isComplete) return "Its end is missing. Copy the whole message.";
+  return session?.hasMinutes ? "The meeting already has minutes. Tick this recap to add any missing lines." : undefined;
 }
 
 const request = /\b(?:(?:did|do)(?:n['’]?t| not) (?:get|understand|follow)|go over|confus|wonder|explain|discuss)/i;
 const arrangements =
-  /\b(?:lunch|pizza|coffee|snacks|(?:which|what) room|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
+  /\b(?:lunch|pizza|coffee|snacks|(?:which|what) room|room \w+ (?:free|booked)|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
 
-/** A telephone number suggests that a personal remark was pasted with the question. */
-function questionDoubt({ text, passage, by, page }: PastedQuestion): string | undefined {
-  const phoneNumber = findPhoneNumber([text, passage, by].join("\n"));
-  if (phoneNumber !== undefined) return `${phoneNumber} looks like a telephone number, and would be public.`;
-  if ((page ?? passage ?? placeNamedIn(text)) !== undefined) return undefined;
-  if (arrangements.test(text)) return "It seems not to be about the paper.";
-  return asks(text) || request.test(text) ? undefined : "It seems not to be a question.";
+function questionDoubt({ text, passage, by, isSigned }: PastedQuestion): string | undefined {
+  const phone = phoneDoubt([text, passage ?? "", by]);
+  if (phone !== undefined) return phone;
+  if (isSigned || (passage ?? placeNamedIn(text)) !== undefined) return undefined;
+  if (arrangements.test(text)) return "It does not seem to be about the paper.";
+  return asks(text) || request.test(text) ? undefined : "It does not look like a question.";
 }
 
 /** Dates, ranges of years, round quantities, decimals and arXiv ids. */

@@ -91,8 +91,11 @@ export function createActions(
   };
   const copyAnnouncement = async (): Promise<void> => {
     const { text } = await call("announcement", {});
-    if (text === "") announce("No meeting has a date to announce.");
-    else copyText(text, `Copied for the chat: ${text}`);
+    if (text === "") return announce("No meeting has a date to announce.");
+    const lacksAddress = store.state.screen === "plan" && store.state.plan.site === "";
+    if (lacksAddress) dispatch({ kind: "panelChosen", panel: "settings" });
+    const hint = "To include a link to the website, enter its address above, save, and copy again.";
+    copyText(text, lacksAddress ? `Copied. ${hint}` : `Copied for the chat: ${text}`);
   };
   return {
     start: () => void load().catch(fail),

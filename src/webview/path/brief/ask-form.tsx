@@ -44,7 +44,7 @@ interface FormProps {
   readonly group: Group;
   readonly draft: DraftOf<"question">;
   readonly passage?: string;
-  /** The section that the question is about, such as "§5.3". It is added to a question that does not name it. */
+  /** The section or page that the question is about, such as "§5.3". It is added unless the question names it. */
   readonly section?: string | undefined;
   readonly takesFocus: boolean;
   readonly onSent: (sent: DraftOf<"question">) => Promise<unknown>;

@@ -72,7 +72,7 @@ function Actions({ item: { note, prompt, passage, text }, place, group, host, up
         {...{ host, group, takesFocus }}
         draft={asking}
         passage={quoted}
-        section={/^§[\w.]+/.exec(place)?.[0]}
+        section={/§[\w.]+|\bp\. \w+/.exec(place)?.[0]}
         onSent={(sent) => drafts.put(sent)}
       />
     );

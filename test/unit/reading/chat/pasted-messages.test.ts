@@ -189,6 +189,16 @@ describe("reviewMessages", () => {
     expect(placeNamedIn(additionsOf(rows).questions[0]!.text)).toBe("§4.4");
   });
 
+  it("ticks neither last week's questions nor a reminder, and keeps a presenter's aside out of the recap", () => {
+    const chat = [
+      "Ana\n  9:01 AM\nWhy five?\n9:02\nRecap: Time\nAna asks: Why five?\n• Cheap\n9:03\nBob is ill",
+      `9:04\nEnd of the recap. ${url}\n9:05\nToday at two: ${url}\n9:06\nNext, on page 5, why a lease?`,
+    ];
+    const { questions, recaps } = additionsOf(rowsOf(chat.join("\n")));
+    expect(questions.map(({ text }) => text)).toEqual(["Next, on page 5, why a lease?"]);
+    expect(recaps).toEqual([{ session: page, topics: [{ text: "Why five?", by: "Ana", lines: ["Cheap"] }] }]);
+  });
+
   it("checks a question as it was edited or ticked", () => {
     const changes = {
       "1 why": { text: "Old?", isTicked: true },

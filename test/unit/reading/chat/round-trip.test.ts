@@ -7,6 +7,7 @@ import { parsePastedMessages } from "../../../../src/reading/chat/pasted-message
 import { minutesOfRecap, questionsOfRecap } from "../../../../src/reading/chat/pasted-recap";
 import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
 import { type Minutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
+import { meetingToAnnounce } from "../../../../src/reading/meeting/next-meeting";
 import { newQuestionFiles } from "../../../../src/reading/meeting/question-files";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import { runningOrder } from "../../../../src/reading/meeting/running-order";
@@ -153,6 +154,13 @@ it("the next meeting opens with the tasks and open questions, and announces its 
   ).toBe("From last time");
   expect(agendaIn(seasonOf(sessionFile(1), ...points), 1).leftOver).toBeUndefined();
   expect(nextMeetingLines(agendaIn(seasonOf(minuted)).next!, urlOf).join("\n")).toMatch(
-    /^Moved: .* 3 January\.\nNext, on .* 2 January: Why 2\?, led by Noor\n.*\/s2\.html$/,
+    /^Moved: “Why 2\?”, from .* 3 January to .* 2 January\.\nNext, on .* 2 January: Why 2\?, led by Noor\n.*\/s2\.html$/,
   );
 });
+
+it.each([
+  ["2031-01-01T20:00Z", "s1"],
+  ["2031-01-02T13:00Z", "s2"],
+])("at %s, the meeting to announce is %s", (now, id) =>
+  expect(meetingToAnnounce(publicSeason(seasonOf(sessionFile(1))), Date.parse(now), "en-GB")?.id).toBe(id),
+);

@@ -269,6 +269,7 @@ it("records the move of a single meeting, until it moves back or the whole sched
   const moves = (folder: Folder) => parseFolder(folder).season.sessions.flatMap(({ movedFrom }) => movedFrom ?? []);
   const moved = edited(winter, [move("2027-01-22")]);
   expect([moves(moved), problemsIn(parseFolder(moved))]).toEqual([["2027-01-19T18:00+01:00"], []]);
+  expect(moves(edited(moved, [move("2027-01-21")]))).toEqual(moves(moved));
   expect(moves(edited(moved, [move("2027-01-19")]))).toEqual([]);
   expect(moves(edited(moved, [from("2027-03-02")]))).toEqual([]);
 });

@@ -1,0 +1,18 @@
+// What a meeting's minutes leave to do, for its page and for the start of the next meeting.
+import type { Public } from "../publishing/privacy";
+import { recapOf } from "../publishing/public-recap";
+import type { Session } from "../session/session";
+import { agendaQuestions } from "./agenda";
+import { minutedQuestions, noMinutes, readMinutes } from "./minutes";
+import type { LeftOver } from "./recap";
+
+/** Without minutes, as on a site that withholds them, nothing says which questions were answered. */
+export function leftOverFrom(session: Public<Session>): LeftOver | undefined {
+  const questions = agendaQuestions(session);
+  const minuted = minutedQuestions(session.body);
+  const minutes = readMinutes(session.body, [...questions, ...minuted]);
+  if (Object.keys(minutes).length === 0) return undefined;
+  const stops = questions.map((question) => ({ ...question, question }));
+  const { actions, open } = recapOf(stops, minuted, (id) => minutes[id] ?? noMinutes);
+  return actions.length + open.length > 0 ? { actions, open } : undefined;
+}

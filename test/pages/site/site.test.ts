@@ -126,7 +126,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     await takePicture(page, "site-ask-from-path");
     expect(await accessibilityOf(page)).toEqual([]);
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
-      /^Why five servers\?[^]*spring\/consensus\.html$/,
+      /^Question: Why five servers\?[^]*spring\/consensus\.html$/,
     );
     expect(await downloaded("Export my brief")).toMatch(/2099.*Why five servers\?.*Timeouts are random/s);
   });

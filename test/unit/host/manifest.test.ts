@@ -101,13 +101,13 @@ describe("the manifest", () => {
 
   it("always offers to open a PDF, and offers a group's commands whenever the folder has a season", () => {
     expect(conditionOf("commandPalette", "readPdf")).toBeUndefined();
-    for (const name of ["discuss", "publishSeason", "addQuestions"])
+    for (const name of ["discuss", "publishSeason"])
       expect(conditionOf("commandPalette", name)).toMatch(/^idsrg\.hasSeason/);
   });
 
   it("lists one command each for a group's schedule, meeting and website, even among all commands", () => {
     expect(conditionOf("commandPalette", "newSession")).toBeUndefined();
-    for (const name of ["moveSeason", "importPage", "updateSite"])
+    for (const name of ["moveSeason", "importPage", "addQuestions", "updateSite"])
       expect(conditionOf("commandPalette", name)).toBe("false");
   });
 

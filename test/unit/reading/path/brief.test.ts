@@ -9,7 +9,6 @@ import { composeBrief, exportedItems, placeOf } from "../../../../src/reading/pa
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
-import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { groupFile, groupSessions } from "../../host/group-sessions";
 
 const { season, session } = groupSessions([groupFile(1, ["Raft", "Spanner"])])[0]!;

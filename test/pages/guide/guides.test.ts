@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { openSession, shipped, shippedSessions } from "../session-page";
+import { oneIn } from "../../sample";
 
 /** Returns what is wider than its place, or is a dead link. A table in a fold may scroll sideways. */
 const faults = (page: Page): Promise<readonly string[]> =>
@@ -21,7 +22,7 @@ const faults = (page: Page): Promise<readonly string[]> =>
     );
   });
 
-test("every built-in guide fits at 900 and 420 px, and has a passage for each scene", async () => {
+test("every built-in guide fits its page, and has a passage for each scene", async () => {
   const errors: string[] = [];
   const { page, call } = await openSession(shipped(2), {
     // The stage has tests of its own.
@@ -30,10 +31,10 @@ test("every built-in guide fits at 900 and 420 px, and has a passage for each sc
       await each.route("**/stage.js*", () => {});
     },
   });
-  for (const entry of shippedSessions) {
+  for (const [turn, entry] of shippedSessions.entries()) {
     const { id, body } = entry.session;
     await call("show", { html: entry.page() });
-    for (const width of page.viewportSize()?.width === 420 ? [420, 900] : [900, 420]) {
+    for (const width of oneIn(2, [420, 900], turn)) {
       await page.setViewportSize({ width, height: 600 });
       expect.soft(await faults(page), `${id} at ${width} px`).toEqual([]);
     }

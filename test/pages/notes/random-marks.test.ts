@@ -18,6 +18,7 @@ import {
   words,
   type WordSpan,
 } from "./marked-words";
+import { isExhaustive } from "../../sample";
 
 interface Mark extends WordSpan {
   /** Undefined for a note, as opposed to a highlight. */
@@ -203,7 +204,7 @@ test.each(["paper", "guide"] as const)("the pages, the file and the model agree 
   const model: Model = new Map();
   const readers = [new Reader(await openWords(editor, text), model), new Reader(await openWords(editor, text), model)];
   const pages = (): readonly Page[] => readers.map(({ window }) => window.page);
-  for (const [index, step] of fc.sample(fc.noBias(steps), { seed, numRuns: 30 }).entries()) {
+  for (const [index, step] of fc.sample(fc.noBias(steps), { seed, numRuns: isExhaustive ? 30 : 14 }).entries()) {
     const reader = readers[step.window]!;
     const where = `step ${index}: ${JSON.stringify(step)}`;
     const status = await reader.take(step, `Remark${index}`);

@@ -1,4 +1,4 @@
-// Tours the controls that every simulation shares, on three unlike protocols. The pictures and texts of all the others
+// Tours the controls that every simulation shares, on a few unlike protocols. The pictures and texts of all the others
 // are checked in Node, under test/labs/common.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
@@ -8,6 +8,7 @@ import { findLab } from "../../../src/labs/index";
 import { cursor, eventually, stage, everyTool, showDiagram, situation, sideNames, sidePanel } from "../../e2e/panels";
 import { findings } from "../findings";
 import { go, openLab, shot, sizes } from "../lab-page";
+import { oneIn } from "../../sample";
 
 interface Layout {
   readonly sentence: string;
@@ -147,9 +148,12 @@ async function checkTurn(lab: Frame, { id, presenter }: Lab): Promise<void> {
   expect.soft(wide.height, `${id}: the picture in a wide panel`).toBeGreaterThanOrEqual(300);
 }
 
-test.each(["paxos", "f4", "cleaner"])("%s: the panel is uncluttered, fits its width and is accessible", async (id) => {
-  const described = findLab(id)!;
-  const lab = await openLab(`lab=${id}`, sizes.laptop);
-  await checkScenario(lab, described, openingScenario(described)!);
-  await checkTurn(lab, described);
-});
+test.each(oneIn(2, ["paxos", "f4", "cleaner"], 0))(
+  "%s: the panel is uncluttered, fits its width and is accessible",
+  async (id) => {
+    const described = findLab(id)!;
+    const lab = await openLab(`lab=${id}`, sizes.laptop);
+    await checkScenario(lab, described, openingScenario(described)!);
+    await checkTurn(lab, described);
+  },
+);

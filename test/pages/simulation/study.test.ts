@@ -12,6 +12,7 @@ import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { type BareLab, openBareLab } from "../bare-lab";
 import { sizes } from "../lab-page";
+import { oneIn } from "../../sample";
 
 type Options = Parameters<typeof openBareLab>[1];
 
@@ -68,7 +69,7 @@ describe("the first screen", () => {
   });
   afterAll(() => shared.close());
 
-  test.each(withoutParts(studies).map((study) => [study.id, study] as const))(
+  test.each(oneIn(3, withoutParts(studies), 0).map((study) => [study.id, study] as const))(
     "of %s has a headline, fits 360 pixels, offers its data as a table and is accessible",
     async (_, { id, findings: [finding] }) => {
       const { page } = shared;

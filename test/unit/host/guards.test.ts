@@ -125,7 +125,9 @@ describe("a page", () => {
     await call("finishMeeting", { publish: false });
     expect([disk.textsUnder("")[sessionFile.slice(1)], run.mock.calls]).toEqual([clubFiles[sessionFile], []]);
     await call("finishMeeting", { publish: true });
-    expect(run.mock.calls).toEqual([["idsrg.updateSite", { season: "file:///club/sessions/spring", report: expect.any(Function) }]]);
+    expect(run.mock.calls).toEqual([
+      ["idsrg.updateSite", { season: "file:///club/sessions/spring", report: expect.any(Function) }],
+    ]);
   });
 
   it("changes only the links that were edited, and removes one that was emptied", async () => {

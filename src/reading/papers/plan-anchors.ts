@@ -212,7 +212,9 @@ function startOfPrinted(
     // A heading that runs into its text without punctuation can be recognised only by its number.
     const isRunIn =
       keyOf(words.split(/[.:—](?:\s|$)/, 1)[0] ?? "") === key || (isNumbered && keyOf(words).startsWith(key));
-    if (!/^\p{Lu}/u.test(words) || !(isWhole || isRunIn)) return [];
+    // A table of contents repeats the title, followed only by its page number.
+    const isInContents = !isWhole && keyOf(words.replace(/[\s.]+\d{1,3}$/, "")) === key && /\d$/.test(words);
+    if (!/^\p{Lu}/u.test(words) || !(isWhole || isRunIn) || isInContents) return [];
     const previous = lines[index - 1];
     // A line in the middle of a paragraph may start with the same words by chance.
     const startsParagraph = !isNextLine(previous, line) || /[.:!?□∎]$/u.test(previous?.text ?? "");

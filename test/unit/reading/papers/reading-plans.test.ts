@@ -68,6 +68,15 @@ describe("a step is anchored", () => {
     ["nowhere if its title is ambiguous", "5.1", "Overview", undefined],
   ])("%s", (_, number, title, expected) => expect(anchored({ number, title })).toEqual([expected]));
 
+  it.each(["A The LAMP+ Specifications 25", "A The LAMP+ Specifications . . . . 25"])(
+    "at an appendix, and not at “%s” in the table of contents",
+    (entry) => {
+      const report = [...paper("#Contents", `#${entry}`), ...lines, ...paper("#A The LAMP+ Specifications", "…")];
+      const [range] = anchorPlan([{ number: "A", title: "The LAMP+ Specifications" }], report);
+      expect(range?.start).toBe(2 + lines.length);
+    },
+  );
+
   it("not by a bare number once the edition turns out to be renumbered", () =>
     expect(anchored({ number: "3", title: "Design" }, { number: "4" })).toEqual(["2 Design", undefined]));
 

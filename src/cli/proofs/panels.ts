@@ -49,7 +49,8 @@ export function clipPanels(clip: Clip, label: string, frames: Frames): readonly 
   const { presenter } = clip.lab;
   const steps = beatsOf(clip).map((beat, at) => {
     const violation = clip.staging.hidden ? undefined : violationAt(clip, beat.to, presenter)?.violation;
-    const mark = beat.to === clip.staging.decision?.at ? " (the decision)" : "";
+    const { decision } = clip.staging;
+    const mark = beat.to === decision?.at && decision.idle === undefined ? " (the decision)" : "";
     const lines = [
       `${at + 1}. ${lineOf(clip, beat) || "(hidden)"}${mark}`,
       ...(violation ? [`   Violated: ${formatPhrase(violation, presenter)}`] : []),

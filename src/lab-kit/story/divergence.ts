@@ -18,6 +18,8 @@ const behaviour: Aspect = ({ run }, index) => {
   return [action?.type, node, packet?.from, sent.map(({ to, message }) => [to, message]), recorded];
 };
 
+const expiringNode: Aspect = ({ run }, index) => run.events[index]?.action.type === "fire" && run.events[index].node;
+
 const memory: Aspect = ({ run }, index) => run.worlds[index + 1]?.nodes;
 
 const caption: Aspect = (played, index) => {
@@ -66,10 +68,10 @@ interface Question {
 }
 
 /**
- * Returns the state after the decision: the last step that cites the rule and goes differently, up to the first that
- * another node could notice. Earlier differences are private, like a promise that a node forgets in a crash. If the
- * runs part at a timer that expires only without the rule (`other`), the rule acted when it was last cited. Returns 0
- * if the rule shapes the system before its first step.
+ * Returns the state after the decision. That is the first step that another node could notice, if it cites the rule,
+ * or else the first earlier one that cites the rule and is narrated differently. If the runs part at a timer that
+ * expires in only one of them, the rule acted when it was last cited. Returns 0 if the rule shapes the system before
+ * its first step. `other` is the run without the rule.
  */
 export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, isNamed }: Question): number {
   if (startsDifferently(one, other)) return 0;
@@ -79,13 +81,23 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
   const noticed = steps.find(acts);
   const isCited = (index: number): boolean => [one, other].some(({ run }) => cites(run.events[index], rule));
   const before = steps.slice(0, (noticed ?? limit) + 1);
-  const isDecisive = (index: number): boolean => isCited(index) && (index === noticed || reads(index));
-  const expires = ({ run }: ScenarioRun): boolean => run.events[noticed ?? -1]?.action.type === "fire";
-  const isStrayTimer = expires(other) && !expires(one);
-  const cited = before.findLast(isDecisive) ?? (isStrayTimer ? before.findLast(isCited) : undefined);
+  const decisive =
+    noticed !== undefined && isCited(noticed) ? noticed : before.find((index) => isCited(index) && reads(index));
+  const isStrayTimer = noticed !== undefined && differs(one, other, expiringNode)(noticed);
+  const cited = decisive ?? (isStrayTimer ? before.findLast(isCited) : undefined);
   const decided = cited ?? before.find(reads) ?? noticed;
   const told = decided === undefined || isNamed ? decided : (steps.slice(decided).find(reads) ?? decided);
   return told === undefined ? Math.min(divergenceOf(one, other), limit) : told + 1;
+}
+
+/**
+ * Returns whether the step that leads to `state` in the run without the rule (`other`) is a request or a timeout that
+ * the rule prevents. The run with the rule has an unrelated step in its place.
+ */
+export function isPrevented(one: ScenarioRun, other: ScenarioRun, rule: string, state: number): boolean {
+  const [own, extra] = [one, other].map(({ run }) => run.events[state - 1]);
+  if (!own || (extra?.action.type !== "input" && extra?.action.type !== "fire")) return false;
+  return (own.action.type !== extra.action.type || own.node !== extra.node) && !cites(own, rule);
 }
 
 /** Returns the cells and labels that a state's picture shows, by id. */

@@ -9,12 +9,15 @@ import { firstDeviation } from "./conclusion";
 import { leftToItself, withReplies } from "./continuations";
 import { type EndedRun, endingOf, type JudgedObservation, untilObserved } from "./ending";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
-import { decidingMark, decisionOf, firstNoticed, divergenceOf } from "./divergence";
+import { decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
 import { beatsBefore, beatsOf, lineOf, type Clip, clipOf } from "./clip";
 
 export interface Side extends Clip {
-  /** The state just after the decision; 0 if the rule shapes the system from the start. */
+  /**
+   * The state just after the decision; 0 if the rule shapes the system from the start. If the rule prevents the step
+   * altogether, the side with the rule has the state in which that step would have been taken.
+   */
   readonly decidedAt: number;
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
   readonly decision: string;
@@ -51,15 +54,18 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const { kept, broken, harm, keptEnd } = outcome;
   const decidedAt = decisionOf(kept, broken, { rule: rule.id, limit: harm.at, isNamed: decisions !== undefined });
   const from = startOf(outcome, decidedAt);
-  const mark = decidingMark(kept, broken, decidedAt);
+  const isOneSided = decidedAt > 1 && isPrevented(kept, broken, rule.id, decidedAt);
+  const mark = isOneSided ? undefined : decidingMark(kept, broken, decidedAt);
+  const preventedAt = isOneSided ? broken.run.events[decidedAt - 1]?.node : undefined;
   const side = (played: EndedRun, words?: string, failure?: Staging["harm"]): Omit<Side, "ending"> => {
     const end = played.to;
-    const at = Math.min(decidedAt, played.run.length);
+    const idle = failure ? undefined : preventedAt;
+    const at = Math.min(idle === undefined ? decidedAt : decidedAt - 1, played.run.length);
     // A picture leaves room for its whole run, so steps that were only tried out are removed.
     const length = Math.max(end, at, shown.run.length);
     const run = length < played.run.length ? played.run.fork(length) : played.run;
     const clip = clipOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
-      decision: { at, mark },
+      decision: { at, mark, idle },
       harm: failure,
     });
     const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;

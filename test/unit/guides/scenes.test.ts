@@ -6,8 +6,10 @@ import { describe, expect, it } from "vitest";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { proofread } from "../../../src/cli/proofs/proofread";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
+import type { Lab } from "../../../src/lab-kit/lab";
 import { pairOfSwitch, runOfScene, stepsInCommon } from "../../../src/lab-kit/story/guide-runs";
-import { labOf, originOfSwitch, type Scene } from "../../../src/reading/scenes/scene";
+import type { Side } from "../../../src/lab-kit/story/pair";
+import { labOf, originOfSwitch, type Scene, type Switch } from "../../../src/reading/scenes/scene";
 import { projectRoot } from "../../editor/paths";
 import { shippedSeasons } from "../reading/session/shipped-sessions";
 
@@ -28,6 +30,21 @@ const restatements: Readonly<Record<string, readonly string[]>> = {
 const guides = shippedSeasons.flatMap(({ season }) =>
   season.sessions.map((session) => [session.id, session, `sessions/${season.id}/${session.fileName}`] as const),
 );
+
+it.each([
+  ["the first of several like steps", "pbft", "commit", "R2", "R2"],
+  ["the step that restarts a timer", "grpc", "oneDeadline", "Client", "Client"],
+  ["no step, where the rule prevents a timeout", "dynamo", "usual", "before A", "A"],
+])("a switch's decision is %s", (_, lab, id, ...actors) => {
+  const isWanted = (rule: Switch): boolean => rule.lab === lab && rule.id === id;
+  const [, session] = guides.find(([, { scenes }]) => scenes.some(({ switches }) => switches.some(isWanted)))!;
+  const scene = session.scenes.find(({ switches }) => switches.some(isWanted))!;
+  const placed = { scene, rule: scene.switches.find(isWanted)! };
+  const { kept, broken } = pairOfSwitch(playGuide(session).lab(lab) as Lab, session.scenes, placed)!;
+  const actorOf = ({ run, decidedAt, staging }: Side): string | undefined =>
+    staging.decision?.idle ? `before ${staging.decision.idle}` : run.events[decidedAt - 1]?.node;
+  expect([actorOf(kept), actorOf(broken)]).toEqual(actors);
+});
 
 describe.each(guides)("guide %s ", (_id, session, path) => {
   const { scenes } = session;

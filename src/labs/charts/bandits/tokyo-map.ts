@@ -8,8 +8,16 @@ import { instantOf, linkWeight, milliseconds, score, type Tokyo, type View } fro
 
 const pacific: kit.MapBounds = { west: -20, east: 306, south: -46, north: 66 };
 
-/** The replica next door is in Tokyo's own datacentre. It is drawn out at sea, so that its link can be seen. */
-const offshore = { latitude: 17, longitude: 158 };
+const HUB_RADIUS = 9;
+
+/** The replica next door is in Tokyo's own datacentre, so its link is a ring round Tokyo, as on the other maps. */
+const ringRadius = (weight: number): number => HUB_RADIUS + 2 + weight / 2;
+
+/** Returns the point that lies a share of the way round a ring, starting from its south-east. */
+function alongRing({ x, y }: kit.Point, radius: number, share: number): kit.Point {
+  const angle = 2 * Math.PI * (share + 1 / 8);
+  return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
+}
 
 /**
  * Where each peer's card lies: `across` in card widths from its peer, and its top as a share of the map's height. The
@@ -19,7 +27,7 @@ const cardPlaces: Readonly<Record<string, { readonly across: number; readonly to
   Canada: { across: -0.8, top: 0.25 },
   Paris: { across: -0.2, top: 0.25 },
   Seoul: { across: -0.9, top: 0.5 },
-  "Next door": { across: 0.1, top: 0.5 },
+  "Next door": { across: 0.27, top: 0.5 },
   Sydney: { across: 0.1, top: 0.8 },
 };
 
@@ -57,7 +65,8 @@ function rewardPointer(bar: kit.Box, reward: number): kit.Mark {
 
 export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks {
   const { marks, locate } = kit.worldMap(box, pacific);
-  const placeOf = (region: string): kit.Point => locate(kit.cloudRegions[regionIndex(region)] ?? offshore);
+  const placeOf = (region: string): kit.Point =>
+    locate(kit.cloudRegions[regionIndex(region)] ?? { latitude: 0, longitude: 0 });
   const hub = placeOf("Tokyo");
   const { small, large } = kit.fontSizes(view);
   const { done, call, at } = instantOf(tokyo, view);
@@ -65,13 +74,18 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
   const settled = call && at >= 1 ? call : done.at(-1);
   const favourite = settled && favouriteOf(settled);
   const parts = peers.map(({ name, region, hue }, arm) => {
-    const end = arm === nextDoor ? locate(offshore) : placeOf(region);
+    const isLocal = arm === nextDoor;
+    const weight = linkWeight(seen, arm);
+    const end = isLocal ? alongRing(hub, ringRadius(weight), 0) : placeOf(region);
+    const message = isLocal
+      ? alongRing(hub, ringRadius(weight), at / 0.4)
+      : alongArc(hub, end, 1 - Math.abs(1 - at / 0.2));
     const current = call?.arm === arm ? call : undefined;
     const latest = seen.findLast((each) => each.arm === arm);
-    const isSlow = tokyo.isSlow === true && arm === nextDoor;
+    const isSlow = tokyo.isSlow === true && isLocal;
     const before = done.at(-1)?.estimates[arm] ?? 0;
     const value = kit.lerp(before, current?.estimates[arm] ?? before, kit.phase(at, 0.7, 1));
-    const card = cardBox(name, end, box, view);
+    const card = cardBox(name, placeOf(region), box, view);
     const bar = { x: card.x + 6, y: card.y + card.height / 2, width: card.width - 12, height: card.height / 2 - 5 };
     const isLowest = card.y + card.height + 20 > box.y + box.height;
     const favouriteAt = { x: card.x + card.width / 2, y: isLowest ? card.y - 9 : card.y + card.height + 10 };
@@ -80,12 +94,13 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
     const time = isSlow ? slowRoundTrip : latest?.roundTrip;
     const timeStyle = { size: labelSize(view), align: "end", bold: isSlow, colour: isSlow ? "red" : "muted" } as const;
     const usual = latest || current ? hue : kit.pale("ink", 0.3);
+    const linkStyle = { stroke: isSlow ? "red" : usual, weight } as const;
     return {
-      link: kit.path(arc(hub, end), { stroke: isSlow ? "red" : usual, weight: linkWeight(seen, arm) }),
+      link: isLocal ? kit.circle(hub, ringRadius(weight), linkStyle) : kit.path(arc(hub, end), linkStyle),
       peer: [
         kit.line(end, nearestIn(card, end), { stroke: "muted", dash: [2, 2] }),
-        kit.circle(end, 6, { fill: hue, stroke: "paper", weight: 1.5 }),
-        current && at < 0.4 && kit.circle(alongArc(hub, end, 1 - Math.abs(1 - at / 0.2)), 8, { fill: hue }),
+        !isLocal && kit.circle(end, 6, { fill: hue, stroke: "paper", weight: 1.5 }),
+        current && at < 0.4 && kit.circle(message, 8, { fill: hue }),
         kit.rect(card, {
           fill: current ? kit.pale(hue, 0.14) : "paper",
           stroke: hue,
@@ -118,9 +133,9 @@ export function drawTokyoMap(tokyo: Tokyo, box: kit.Box, view: View): kit.Marks 
       { clip: box },
     ),
     parts.map(({ peer }) => peer),
-    kit.circle(hub, 9, { fill: "bright", stroke: "paper", weight: 1.5 }),
-    kit.text({ x: hub.x + 2, y: hub.y - 24 }, "Tokyo", { size: large, bold: true, halo: true }),
-    kit.text(keyAt, call ? "Bar: average. ▲ This call." : "Bar: average reward", {
+    kit.circle(hub, HUB_RADIUS, { fill: "bright", stroke: "paper", weight: 1.5 }),
+    kit.text({ x: hub.x + 2, y: hub.y - 30 }, "Tokyo", { size: large, bold: true, halo: true }),
+    kit.text(keyAt, call ? "Bar: average. ▲ This call." : "Bar: average reward. Ring: next door.", {
       size: labelSize(view),
       colour: "muted",
       halo: true,

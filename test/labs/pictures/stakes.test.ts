@@ -2,7 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { clipPicture } from "../../../src/cli/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
+import { labelsIn } from "../../../src/cli/proofs/transcript";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
 import type { Clip } from "../../../src/lab-kit/story/clip";
@@ -150,4 +152,11 @@ describe("while a question is open", () => {
     expect(shownBy(root)).toContain("after 330 ms");
     expect(JSON.stringify(allMarks(root).filter(isProp))).not.toMatch(/"wrong":true|:"wrong"|shocked|disagrees/);
   });
+});
+
+it("spanner/wait: A1's interval keeps up with the true time for as long as that is drawn", () => {
+  const { kept } = pairIn(time, "spanner/wait");
+  const labelsAt = (state: number) => labelsIn(clipPicture(kept, state));
+  expect(labelsAt(3)).toEqual(expect.arrayContaining(["true time 109", "109 to 117"]));
+  expect(labelsAt(kept.to)).toContain("108 to 116");
 });

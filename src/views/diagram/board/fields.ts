@@ -11,7 +11,7 @@ import type { LanesMark, PlotMark, Stroke, Tick } from "./contract";
 import { smoothRoute } from "./curves";
 import type { Projection } from "./field-layout";
 import type { Placed } from "./layout";
-import { bottom, fromEdges, left, right, top } from "./rects";
+import { bottom, fromEdges, left, overlap, right, top } from "./rects";
 import type { FieldMark } from "./tree";
 
 const STROKES: Readonly<Record<NonNullable<Stroke["style"]> | "plain", LineStyle>> = {
@@ -45,7 +45,10 @@ function labelAxis(key: string, axis: Axis, scale: (value: number) => number, ca
   const size = canvas.m.small;
   const ticks = axis.ticks.map((tick) => ({ text: tick.text, at: scale(tick.at) }));
   const padded = ({ x, y, width, height }: Box): Rect => fromEdges(x - 2, y, x + width + 2, y + height);
-  const isFree = (box: Box): boolean => isClear(padded(box), canvas);
+  // A pinned cell hides more than its own text.
+  const cells = canvas.bodies.flatMap((shape) => (shape.kind === "box" && shape.height < 3 * size ? shape : []));
+  const isFree = (box: Box): boolean =>
+    isClear(padded(box), canvas) && cells.every((cell) => overlap(cell, padded(box)) === 0);
   for (const label of tickLabels({ ...axis, ticks, size, within: [4, canvas.stage.width - 4] }, isFree)) {
     const rect = padded(textBox(label));
     canvas.bodies.push(text(`${key} ${label.text}`, rect, label.text, { ink: "muted", size }));

@@ -18,6 +18,14 @@ type ChainView = PlayView<ChainTypes>;
 type Case = Outlook<Request> | undefined;
 
 const query = (node: NodeId): Move<Request> => requestMove(node, { type: "read" });
+const rejoin = (node: NodeId): Move<Request> => requestMove(node, { type: "rejoin" });
+
+/** Returns a server that has restarted, and has yet to ask to rejoin. */
+const outsiderIn = ({ nodes, stateOf, down }: ChainView): NodeId | undefined =>
+  nodes.find((id) => {
+    const { member, joining } = stateOf(id);
+    return !stateOf(master).chain.includes(id) && !down.includes(id) && !member && !joining;
+  });
 
 function sendUpdate(view: ChainView): Move<Request> | undefined {
   const { stateOf } = view;
@@ -93,7 +101,7 @@ function damage(view: ChainView, chain: readonly NodeId[]): Case {
 }
 
 function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
-  const { nodes, stateOf, down } = view;
+  const { nodes, stateOf } = view;
   const offer = sendUpdate(view);
   const head = chain[0] ?? "";
   const tail = chain.at(-1) ?? "";
@@ -114,7 +122,7 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
       tone: "warning",
       offer: stateOf(removed).history.length < stateOf(tail).history.length ? query(removed) : offer,
     };
-  const back = nodes.find((id) => !chain.includes(id) && !down.includes(id) && !stateOf(id).joining);
+  const back = outsiderIn(view);
   const detail = back
     ? `${back} has restarted empty, and can rejoin at the tail.`
     : `The tail has ${updatesText(stateOf(tail).history)}.`;
@@ -126,7 +134,7 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
     headline,
     detail,
     tone: "good",
-    offer: back ? requestMove(back, { type: "rejoin" }) : offer,
+    offer: back ? rejoin(back) : offer,
   };
 }
 
@@ -168,6 +176,11 @@ function nudgeToStaleRead(view: ChainView): Nudge<Request> | undefined {
   const [head, ...rest] = stateOf(master).chain;
   const tail = rest.at(-1);
   if (head === undefined) return undefined;
+  if ([head, ...rest].some((id) => !stateOf(id).member))
+    return { text: "The chain is not whole. Once it is, which server will answer the reader?" };
+  const back = outsiderIn(view);
+  if (back !== undefined)
+    return { text: `${back} is outside the chain. Could it rejoin without missing an update?`, move: rejoin(back) };
   if (tail === undefined)
     return { text: `${head} is alone, so it cannot be out of step. Start over with a longer chain.`, restart: true };
   if (!hasUsersUpdate(view) && view.inFlight.length > 0 && view.down.length === 0)

@@ -235,11 +235,11 @@ const offences: Readonly<
   },
 };
 
-/** Points at the latest visible event that violates a property. */
+/** Points at the first visible event that violates a property, which is usually the one that the headline names. */
 function eventMarks(property: EventProperty, view: ClocksViolation): Marks | undefined {
   const recent = plotEvents(view);
   const events = recent.filter(({ column }) => column > (recent.at(-1)?.column ?? 0) - COLUMNS_MIN);
-  for (const event of events.toReversed()) {
+  for (const event of events) {
     const [other, title = "", text] = offences[property](event, events, view) ?? [];
     if (other)
       return { on: [event, other].filter((one) => events.includes(one)).map(markOf), callout: { title, text } };

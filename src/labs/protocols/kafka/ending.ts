@@ -30,7 +30,7 @@ export const ending: Ending<KafkaTypes> = {
     if (lost < 0) return [promise, logObservation(log)];
     return [
       { ...producer, text: `gets ${nameAt(committed, lost)} committed` },
-      { ...consumer, text: `will never get ${nameAt(committed, lost)}`, isWrong: true },
+      { ...consumer, text: `can no longer read ${nameAt(committed, lost)}`, isWrong: true },
     ];
   },
 };

@@ -39,6 +39,7 @@ export const narration: Narration<KafkaTypes> = {
   request: (_, self) => ({ command: "Produce a message", event: `The producer sends a message to ${self}.` }),
   requested: (_, step) => {
     const { self, before, after } = step;
+    if (before.role !== "leader") return `${self} is not the leader, so it refuses a producer's message.`;
     if (after.log.length === before.log.length) return `${self} refuses a producer's message with NotEnoughReplicas.`;
     const reply = after.acknowledged ? " and acknowledges it" : "";
     return `${self} appends the producer's “${messageName(before.log.length, after.log.at(-1))}” at offset ${before.log.length}${reply}.${describeCommits(step)}`;

@@ -77,7 +77,7 @@ function roleOf(broker: string, { stateOf, view, elected, isr, leader }: Facts):
 }
 
 function producerRole({ stateOf, view, leader, log, hw }: Facts): string {
-  if (!leader) return "cannot send";
+  if (!leader) return "finds no leader";
   if (isBelowMinIsr(stateOf(leader), view.settings)) return "refused";
   if (hw === log.length) return "ready";
   return view.settings.acks === "all" ? "waiting" : "has its ack";
@@ -149,7 +149,7 @@ export function picture(_: unknown, view: View<KafkaTypes>): Board<KafkaTypes["m
   const facts = factsOf(view);
   const { stateOf, brokers, isr, leader, log, hw, offsets, slot } = facts;
   const isControllerIdle = !view.live && stateOf(controller).partition.version === 0;
-  // The button stays in place while there is no leader.
+  // Without a leader, the producer tries the first broker that is running.
   const click = {
     label: "Produce a message",
     prompt: "Send",

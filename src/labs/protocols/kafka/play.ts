@@ -62,7 +62,19 @@ function describeLog(leader: string, view: Situation): Outlook<Request> {
   };
 }
 
+const hasLeader = ({ nodes, down, paused, stateOf }: Pick<Situation, "nodes" | "down" | "paused" | "stateOf">) =>
+  nodes.some((id) => stateOf(id).role === "leader" && ![...down, ...paused].includes(id));
+
 export function situation(view: Situation): Outlook<Request> {
+  const outlook = leadership(view);
+  const [move] = view.recent;
+  const isRefused = move?.request !== undefined && move.stateOf(move.node ?? "").role !== "leader";
+  return isRefused && !hasLeader(view)
+    ? { ...outlook, headline: `${move.node} refused the message, because it does not lead.`, detail: outlook.headline }
+    : outlook;
+}
+
+function leadership(view: Situation): Outlook<Request> {
   const { stateOf, connected, nodes, down, rules } = view;
   const { leader, isr, epoch } = stateOf(controller).partition;
   const warn = (headline: string, reason: string): Outlook<Request> => ({
@@ -175,7 +187,9 @@ function describeSoleCopy({ played }: Situation): WinReport | undefined {
 }
 
 export const play: FreePlay<KafkaTypes> = {
-  requests: (node, { stateOf }) => (stateOf(node).role === "leader" ? [{ type: "produce" }] : []),
+  // Without a leader, the producer may try any broker, and is refused.
+  requests: (node, run) =>
+    run.stateOf(node).role === "leader" || (node !== controller && !hasLeader(run)) ? [{ type: "produce" }] : [],
   values: { heartbeats: 99_999 },
   settings: ["acks", "minIsr", "pageCache"],
   losesMessages: true,

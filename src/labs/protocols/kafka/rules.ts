@@ -18,7 +18,7 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
     protects: "durable",
     cause: lossCause(
       (committer, leader) =>
-        `${committer} committed the message without waiting for ${leader}. The controller elected ${leader} because it was in the ISR, which no longer guaranteed anything.`,
+        `${committer} committed the message without waiting for ${leader}. The controller elected ${leader} because it was an in-sync replica, which no longer guaranteed anything.`,
     ),
   },
   recorded: {
@@ -29,7 +29,7 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
     protects: "durable",
     cause: lossCause(
       (committer, leader) =>
-        `${committer} dropped ${leader} from the ISR on its own authority and committed alone. In the controller's record ${leader} was still in sync, so it was eligible to lead.`,
+        `${committer} dropped ${leader} from the in-sync replicas on its own authority and committed alone. In the controller's record ${leader} was still in sync, so it was eligible to lead.`,
     ),
   },
   clean: {
@@ -40,7 +40,7 @@ export const rules: Readonly<Record<KafkaTypes["rule"], Rule<KafkaTypes>>> = {
     protects: "durable",
     cause: lossCause(
       (committer, leader) =>
-        `${leader} had left the ISR, so ${committer} committed the message without it. An unclean election then made ${leader} the leader anyway.`,
+        `${leader} was no longer in sync, so ${committer} committed the message without it. An unclean election then made ${leader} the leader anyway.`,
     ),
   },
   epochs: {

@@ -117,10 +117,12 @@ function describeDelivery(step: Delivery): Phrase {
   }
 }
 
-const describeRequest = (request: Request, { self }: NodeStep<ZabTypes>): Phrase =>
-  request.type === "pay"
+function describeRequest(request: Request, { self, before, after }: NodeStep<ZabTypes>): Phrase {
+  if (request.type === "follow") return phrase`${self} chooses ${request.leader} as its prospective leader.`;
+  return after.history.length > before.history.length
     ? phrase`A client sends ${self} a payment of ${eurosRef(request.amount)}.`
-    : phrase`${self} chooses ${request.leader} as its prospective leader.`;
+    : phrase`${self} is not an established leader, so it refuses a payment of ${eurosRef(request.amount)}.`;
+}
 
 function describeSend(message: Message, from: NodeId, receivers: readonly NodeId[]): Phrase {
   const to = nodeList(receivers);

@@ -219,10 +219,20 @@ function slotSources(view: Facts): readonly BoardArrow[] {
   });
 }
 
-/** The client pays at the leader of the latest epoch. Its button stays in place while there is none. */
+/** The client pays at the leader of the latest epoch. If there is none, it tries another server. */
 function paymentClick({ nodes, stateOf }: Facts): BoardClick {
   const node = nodes.toSorted((a, b) => stateOf(b).accepted - stateOf(a).accepted);
   return { label: "Client", prompt: "Pay in", node, requests: node.map((id) => nextPayment(stateOf(id))) };
+}
+
+/**
+ * Says which epoch a server is in. The crown marks the leader, and a column is too narrow for both a role and an epoch.
+ * In phase 1, a prospective leader has yet to accept the epoch that it will lead.
+ */
+function epochNote(accepted: number, phase: number, servers: number): string {
+  if (accepted === 0) return "no epoch";
+  if (servers > 3) return `epoch ${accepted}`;
+  return `${phase > 1 ? "leads" : "in"} epoch ${accepted}`;
 }
 
 export function picture(states: States, view: Facts): Board<Message> {
@@ -249,10 +259,7 @@ export function picture(states: States, view: Facts): Board<Message> {
           ? "new leader"
           : "leader";
     const { accepted } = view.stateOf(node);
-    // The crown marks the leader, and a column is too narrow for both a role and an epoch.
-    // In phase 1, a prospective leader has yet to accept the epoch that it will lead.
-    const note =
-      view.live && accepted > 0 && role !== "crashed" ? `${phase > 1 ? "leads" : "in"} epoch ${accepted}` : role;
+    const note = view.live && role !== "crashed" ? epochNote(accepted, phase, view.nodes.length) : role;
     return server(node, { role: note, leads: phase > 0, icon: phase > 0 ? "crown" : undefined });
   });
   const table = grid(view.live ? logRows(view) : recoveryRows(view), { heads });

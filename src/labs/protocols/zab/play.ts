@@ -18,7 +18,7 @@ import {
   type WinReport,
 } from "../lab-kit";
 import { findBrokenLink, lostAt } from "./properties";
-import { canPropose } from "./protocol";
+import { takesPayments } from "./protocol";
 import {
   euros,
   hasSameZxid,
@@ -34,11 +34,14 @@ import {
 
 type ZabView = PlayView<ZabTypes>;
 
-export const nextPayment = ({ leads, history }: Server): Request => ({
+/** A server that leads no epoch is offered the payment with which the next one would start. */
+export const nextPayment = ({ leads, promised, history }: Server): Request => ({
   type: "pay",
-  amount: paymentAmount(nextZxid(leads?.epoch ?? 0, history)),
+  amount: paymentAmount(nextZxid(leads?.phase ? leads.epoch : promised + 1, history)),
 });
 const payAt = (node: NodeId, view: ZabView): Move<Request> => requestMove(node, nextPayment(view.stateOf(node)));
+const hasTaker = (view: Pick<ZabView, "nodes" | "down" | "paused" | "rules" | "stateOf">): boolean =>
+  view.nodes.some((id) => ![...view.down, ...view.paused].includes(id) && takesPayments(view.stateOf(id), view));
 const hasQuorum = (id: NodeId, view: ZabView): boolean =>
   reachableFrom(view, id, view.nodes).length >= majority(view.nodes);
 const lacks = (history: History, transaction: Transaction): boolean =>
@@ -119,7 +122,12 @@ function underLeader(id: NodeId, view: ZabView): Outlook<Request> {
 }
 
 export function situation(view: ZabView): Outlook<Request> {
-  return { ...leadership(view), ...deliveryWait(view) };
+  const outlook = { ...leadership(view), ...deliveryWait(view) };
+  const [move] = view.recent;
+  const isRefused = move?.request?.type === "pay" && !takesPayments(move.stateOf(move.node ?? ""), view);
+  return isRefused && !hasTaker(view)
+    ? { ...outlook, headline: `${move.node} refused the payment.`, detail: outlook.headline }
+    : outlook;
 }
 
 /** A server delivers nothing unless it can reach a leader that has a quorum (§V). */
@@ -233,17 +241,21 @@ function describeTruncation({ played }: ZabView): WinReport | undefined {
 }
 
 export const play: FreePlay<ZabTypes> = {
-  requests: (node, { nodes, rules, settings, stateOf }) => [
-    ...(canPropose(stateOf(node), { nodes, rules, settings: { ...settings, payments: Infinity } })
-      ? [nextPayment(stateOf(node))]
-      : []),
-    ...nodes.filter((id) => id !== node && !settings.elections).map((leader): Request => ({ type: "follow", leader })),
-  ],
+  requests: (node, run) => {
+    const { nodes, settings, stateOf } = run;
+    // During an election, the client may try any server, and is refused.
+    const mayPay = takesPayments(stateOf(node), run) || (settings.elections && !hasTaker(run));
+    const leaders = settings.elections ? [] : nodes.filter((id) => id !== node);
+    return [
+      ...(mayPay ? [nextPayment(stateOf(node))] : []),
+      ...leaders.map((leader): Request => ({ type: "follow", leader })),
+    ];
+  },
   losesMessages: ({ settings }) => settings.elections,
   settings: ["servers", "elections"],
   countdown: (timer, node, view) => {
     if (timer === "election") return leadersIn(view).some((id) => view.connected(id, node)) ? undefined : "election";
-    return timer === "answers" && !hasQuorum(node, view) ? "gives up" : undefined;
+    return timer === "answers" && !hasQuorum(node, view) ? "stops waiting" : undefined;
   },
   challenges: {
     behind: {

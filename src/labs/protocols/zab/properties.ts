@@ -19,7 +19,7 @@ export const historyVariables: HistoryVariables<ZabTypes> = {
       : past,
   proposals: (past, { request, before, after }) => {
     const transaction = after.history.at(-1);
-    if (request?.type !== "pay" || !transaction) return past;
+    if (request?.type !== "pay" || !transaction || after.history.length === before.history.length) return past;
     const basis = before.history.findLast(({ epoch }) => epoch === transaction.epoch) ?? before.delivered.at(-1);
     return [...past, { transaction, basis: basis ?? null }];
   },

@@ -9,14 +9,16 @@ import type { Rect } from "../../../views/draw/geometry";
 import { measureText } from "../../../views/draw/text-metrics";
 import { applyVocabulary } from "../../../views/presenter";
 import { pointOnRoute } from "../../../views/diagram/board/router";
-import { left, top } from "../../../views/diagram/board/rects";
+import { bottom, left, right, top } from "../../../views/diagram/board/rects";
 import type { Diagram } from "../../../views/diagram/diagram";
-import { collides, isFree, nearestFree, type Space } from "../../../views/diagram/live/free-space";
+import { isFree, nearestFree, shapesIn, type Space } from "../../../views/diagram/live/free-space";
 import { box, disc, type Shape, strikeThrough, text, textBounds } from "../../../views/diagram/shapes";
 import type { LiveButton } from "./live-buttons";
 import { diagramAt, type LiveOptions, rectOfMove } from "./live-diagram";
 
-const BADGE = { width: 20, height: 20 };
+/** A number's disc, with the rim that sets it off from the picture. */
+const BADGE = { width: 23, height: 23 };
+const RIM = 1.5;
 const GHOST_HEIGHT = 26;
 const GHOST_TEXT = 16;
 /** A target up to this size has neighbours so close that its number has to overlap it. */
@@ -38,31 +40,36 @@ function siteOf(before: Turn, move: Move, { diagram, buttons, labels }: Placed):
   return labels.get(move.id) ?? (route && { ...pointOnRoute(route, 0.6), width: 0, height: 0 });
 }
 
-function badgeRect(site: Rect, space: Space, badges: readonly Rect[]): Rect | undefined {
-  // The numbers of several moves read from left to right, along the top edge.
-  const corners = [0, 1, 2, 3].map((nth) => ({
-    ...BADGE,
-    x: left(site) + nth * (BADGE.width + 2),
-    y: Math.max(top(site) - 4, top(space.bounds) + BADGE.height / 2),
-  }));
+/** `legible` has the bounds of the picture's words and of the earlier numbers, which no number may cover. */
+function badgeRect(site: Rect, space: Space, legible: readonly Rect[]): Rect | undefined {
+  // The numbers of several moves read from left to right, along the top edge or else the bottom one.
+  const edges = [Math.max(top(site) - 4, top(space.bounds) + BADGE.height / 2), bottom(site) + 4];
+  const corners = edges.flatMap((y) =>
+    [0, 1, 2, 3].map((nth) => ({ ...BADGE, x: left(site) + nth * (BADGE.width + 1), y })),
+  );
   const isSmall = site.width > 0 && Math.max(site.width, site.height) <= SMALL_TARGET;
+  // On a small target, a number that went past the edge would seem to belong to a neighbour.
   const isUsable = (rect: Rect): boolean =>
-    isSmall ? !badges.some((one) => collides(one, rect)) : isFree(rect, space, false);
+    isSmall
+      ? rect.x <= right(site) + RIM && isFree(rect, { ...space, taken: [...legible] }, false)
+      : isFree(rect, space, false);
   return corners.find(isUsable) ?? nearestFree(BADGE, { x: left(site), y: top(site) }, space);
 }
 
-function numberShapes({ at, moves }: Win, placed: Placed, space: Space): readonly Shape[] {
-  const badges: Rect[] = [];
+function numberShapes({ at, moves }: Win, placed: Placed, ghosts: readonly Shape[], space: Space): readonly Shape[] {
+  const legible = [...shapesIn(placed.diagram), ...ghosts].flatMap((shape) =>
+    shape.kind === "text" && shape.text !== "" && shape.opacity !== 0 ? textBounds(shape) : [],
+  );
   return moves.flatMap(({ move, before }, index) => {
     const site = siteOf(rewind(at, before), move, placed);
-    const rect = site && badgeRect(site, space, badges);
+    const rect = site && badgeRect(site, space, legible);
     if (!rect) return [];
-    badges.push(rect);
+    legible.push(rect);
     space.taken.push(rect);
     const key = `move ${index + 1}`;
     return [
-      disc(`${key} rim`, rect, BADGE.width / 2 + 1.5, { paint: "paper" }),
-      disc(key, rect, BADGE.width / 2, { paint: "bright" }),
+      disc(`${key} rim`, rect, BADGE.width / 2, { paint: "paper" }),
+      disc(key, rect, BADGE.width / 2 - RIM, { paint: "bright" }),
       text(`${key} number`, rect, `${index + 1}`, { ink: "inverse", size: 12, bold: true }),
     ];
   });
@@ -94,5 +101,5 @@ export function winShapes(win: Win, placed: Placed, space: Space, options: LiveO
     const cell = cellRect(lost.cell, placed.diagram) ?? cellRect(lost.cell, diagramAt(win.at, lost.cursor, options));
     return cell ? ghostShapes(lost, cell, applyVocabulary(lost.text, options.presenter), space) : [];
   });
-  return [...ghosts, ...numberShapes(win, placed, space)];
+  return [...ghosts, ...numberShapes(win, placed, ghosts, space)];
 }

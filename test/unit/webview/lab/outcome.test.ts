@@ -190,6 +190,16 @@ it("credits Dynamo's stand-ins only if they took part", () => {
   expect([cut, small].map(labels)).toEqual([["Next goal", expect.stringContaining("Strict quorum")], ["Next goal"]]);
 });
 
+it("says that a hint starts afresh once the user has moved, and offers to", () => {
+  const hinted = press(play(start("zab", "behind"), "Crash S3"), "Hint");
+  expect([outcome(hinted).text, labels(hinted)[0]]).toEqual([expect.stringMatching(/^From the start: /), "Try again"]);
+});
+
+it("offers another try once the damage is beyond repair", () => {
+  const ruined = play(start("chain-replication", "missed"), "Crash A", "Crash B", "Crash C");
+  expect([outcome(ruined).text, labels(ruined)[0]]).toEqual(["This damage cannot be undone.", "Try again"]);
+});
+
 it("keeps the recipe behind Hint, says why an attempt is lost, and starts it again", () => {
   const waiting = start("paxos", "overtaken");
   const { hint } = waiting.mode.turn.eligible.find(({ id }) => id === "overtaken")!;

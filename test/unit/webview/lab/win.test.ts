@@ -1,5 +1,6 @@
 // The ending of a win, and the controls that lead to one.
 import { expect, it } from "vitest";
+import { causeBelow } from "../../../../src/lab-kit/play/commentary";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
@@ -9,6 +10,8 @@ import { steppersOf } from "../../../../src/lab-kit/play/steppers";
 import { act, advance, failureOf, isAtRest, outlookOf, rewind, type Turn } from "../../../../src/lab-kit/play/turn";
 import { verdictOf, winOf } from "../../../../src/lab-kit/play/win";
 import { findLab } from "../../../../src/labs/index";
+import { collides, shapesIn } from "../../../../src/views/diagram/live/free-space";
+import { textBounds } from "../../../../src/views/diagram/shapes";
 import { movesFor } from "../../../../src/webview/player/clicks";
 import { openTurn } from "../../../../src/webview/player/state/opening";
 import { commandForKey } from "../../../../src/webview/player/state/keys";
@@ -16,6 +19,7 @@ import { outcomeOf } from "../../../../src/webview/player/turn/outcome";
 import { withNewWins } from "../../../../src/webview/player/turn/records";
 import { layoutsOf, panes } from "../../../labs/play/live-problems";
 import { solve } from "../../../labs/play/problems";
+import { labFrom } from "../../../own-lab";
 
 const start = (id: string, goal: string, off?: readonly string[]): Turn =>
   startChallenge(findLab(id)!, goal, [], off && { off });
@@ -46,6 +50,61 @@ it("numbers the moves on the last frame, and leaves a ghost of the entry that wa
   const won = solve(findLab("raft")!, "erased");
   expect(endingTexts(won)).toEqual(["x=3", "1", "2", "3", "4"]);
   expect(endingTexts(rewind(won, won.cursor - 1))).toEqual([]);
+});
+
+it.each([
+  ["paxos", "duel"],
+  ["zab", "behind"],
+  ["f4", "everywhere"],
+])("puts no number of %s's “%s” on another, or on a label", (id, goal) => {
+  const { ending, diagram } = layoutsOf([solve(findLab(id)!, goal)], panes["an editor of 1280×720"])[0]!;
+  const discs = ending.flatMap((shape) => (shape.kind === "box" && shape.key.endsWith(" rim") ? shape : []));
+  const labels = shapesIn(diagram).flatMap((shape) => (shape.kind === "text" && shape.text ? textBounds(shape) : []));
+  expect(discs.length).toBeGreaterThan(3);
+  expect(discs.filter((one, at) => [...discs.slice(0, at), ...labels].some((other) => collides(one, other)))).toEqual(
+    [],
+  );
+});
+
+it("gives a user's own simulation the whole ending, although its goal says nothing about winning", () => {
+  const lab = labFrom({
+    "note.lab.ts": `import { draw, protocol } from "./lab-kit";
+export default protocol({
+  title: "A note",
+  nodes: ["A", "B"],
+  faults: { crashes: 1 },
+  init: () => ({ note: "", isSaved: false }),
+  volatile: ["note"],
+  requests: ({ isSaved }, self) => (self === "A" && !isSaved ? [{ type: "save" }] : []),
+  onRequest: () => ({ note: "milk", isSaved: true }),
+  onMessage: {},
+  invariants: {
+    kept: {
+      title: "A saved note is kept",
+      holds: (nodes) => nodes.every(({ note, isSaved }) => !isSaved || note !== ""),
+      violated: () => "The saved note has gone.",
+    },
+  },
+  picture: (_, { stateOf }) => {
+    const cellOf = (id) => draw.cell(id + " note", { text: stateOf(id).note, tint: stateOf(id).note || undefined });
+    return draw.board(draw.row(["A", "B"].map((id) => draw.server(id, { holds: cellOf(id) }))), { description: "" });
+  },
+  scenarios: { calm: { title: "Calm", watch: "" } },
+  play: {
+    challenges: {
+      lose: {
+        title: "Lose the note",
+        hint: "Save it, and crash A.",
+        reached: ({ violated }) => violated.includes("kept"),
+        showMe: [{ kind: "request", node: "A", request: { type: "save" } }, { kind: "crash", node: "A" }],
+      },
+    },
+  },
+});`,
+  });
+  const won = solve(lab, "lose");
+  expect(verdict(won)).toBe("The saved note has gone.");
+  expect(endingTexts(won)).toEqual(["milk", "1", "2"]);
 });
 
 it("shows the lost write when a higher version wins, rather than a tie", () => {
@@ -105,6 +164,38 @@ it("lets Raft's client try to write while there is no leader", () => {
   const leaderless = make(start("raft", "lost"), "Crash S1");
   const write = layoutOf(leaderless).buttons.find(({ text }) => text === "Write")!.move!;
   expect(outlookOf(act(leaderless, write)).headline).toMatch(/redirect/);
+});
+
+it.each([
+  ["zab", "behind", "Crash S1", "Pay in", /^S\d refused the payment/],
+  ["kafka", "one-copy", "Crash A", "Send", /^B refused the message/],
+])("lets %s's client try, and fail, while there is no leader", (id, goal, crash, button, headline) => {
+  const leaderless = make(start(id, goal), crash);
+  const tried = act(leaderless, layoutOf(leaderless).buttons.find(({ text }) => text === button)!.move!);
+  expect(outlookOf(tried).headline).toMatch(headline);
+  expect(worldAt(tried).nodes).toEqual(worldAt(leaderless).nodes);
+});
+
+it("says that Dynamo's cart is empty, and promises nothing while every node is down", () => {
+  const opened = start("dynamo", "missed");
+  const hinted = play(rewind(opened, opened.from), "Crash B", "Crash C", "Add book at A");
+  const dark = play(hinted, "Crash A", "Crash D", "Crash E");
+  expect(outlookOf(dark).detail).not.toMatch(/carry on/);
+  const won = play(dark, "Restart B", "Restart C", "Read at B");
+  expect(winOf(won)!.told.at(-1)?.text).toBe("sees an empty cart");
+});
+
+it("offers a server that has left the chain a button to rejoin", () => {
+  const back = play(start("chain-replication", "missed"), "Crash C", "Restart C");
+  expect(layoutOf(back).buttons.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^Rejoin/));
+});
+
+it("explains a failure only with words about the one that the headline names", () => {
+  const twice = start("clocks", "laterSmaller", ["IR1"]);
+  expect([outlookOf(twice).headline, causeBelow(twice)]).toEqual(Array(2).fill(expect.stringMatching(/^P1 /)));
+  const { lab } = twice;
+  const callout: typeof lab.presenter.callout = (_id, _run, _at, cursor) => ({ on: [], text: `Step ${cursor} fails.` });
+  expect(causeBelow({ ...twice, lab: { ...lab, presenter: { ...lab.presenter, callout } } })).toBeUndefined();
 });
 
 it("counts down gRPC's deadline and Zab's election", () => {

@@ -235,11 +235,16 @@ const offences: Readonly<
   },
 };
 
-/** Points at the first visible event that violates a property, which is usually the one that the headline names. */
+/**
+ * Points at a visible event that violates a property. The headline names the first, so that is preferred if it is
+ * recent enough to be drawn in free play too, where each event has a column of its own.
+ */
 function eventMarks(property: EventProperty, view: ClocksViolation): Marks | undefined {
   const recent = plotEvents(view);
   const events = recent.filter(({ column }) => column > (recent.at(-1)?.column ?? 0) - COLUMNS_MIN);
-  for (const event of events) {
+  const newest = recent.slice(-COLUMNS_MIN);
+  const first = newest.find((event) => newest.some((other) => other === offences[property](event, events, view)?.[0]));
+  for (const event of first ? [first] : events.toReversed()) {
     const [other, title = "", text] = offences[property](event, events, view) ?? [];
     if (other)
       return { on: [event, other].filter((one) => events.includes(one)).map(markOf), callout: { title, text } };

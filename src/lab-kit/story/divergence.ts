@@ -92,12 +92,15 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
 
 /**
  * Returns whether the step that leads to `state` in the run without the rule (`other`) is a request or a timeout that
- * the rule prevents. The run with the rule has an unrelated step in its place.
+ * the rule prevents. The run with the rule has an unrelated step in its place, or none.
  */
 export function isPrevented(one: ScenarioRun, other: ScenarioRun, rule: string, state: number): boolean {
   const [own, extra] = [one, other].map(({ run }) => run.events[state - 1]);
-  if (!own || (extra?.action.type !== "input" && extra?.action.type !== "fire")) return false;
-  return (own.action.type !== extra.action.type || own.node !== extra.node) && !cites(own, rule);
+  if (extra?.action.type !== "input" && extra?.action.type !== "fire") return false;
+  const isAlike = own?.action.type === extra.action.type && own.node === extra.node;
+  const isPostponed =
+    extra.action.type === "input" && one.run.events.slice(state).some(({ action }) => deepEqual(action, extra.action));
+  return !isAlike && !isPostponed && !cites(own, rule);
 }
 
 /** Returns the cells and labels that a state's picture shows, by id. */

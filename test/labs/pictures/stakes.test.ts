@@ -158,5 +158,5 @@ it("spanner/wait: A1's interval keeps up with the true time for as long as that 
   const { kept } = pairIn(time, "spanner/wait");
   const labelsAt = (state: number) => labelsIn(clipPicture(kept, state));
   expect(labelsAt(3)).toEqual(expect.arrayContaining(["true time 109", "109 to 117"]));
-  expect(labelsAt(kept.to)).toContain("108 to 116");
+  expect(labelsAt(kept.to)).toContain("109 to 117");
 });

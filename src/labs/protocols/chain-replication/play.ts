@@ -175,7 +175,7 @@ function nudgeToStaleRead(view: ChainView): Nudge<Request> | undefined {
   const { stateOf, recent } = view;
   const [head, ...rest] = stateOf(master).chain;
   const tail = rest.at(-1);
-  if (head === undefined) return undefined;
+  if (head === undefined || [head, ...rest].every((id) => !stateOf(id).member)) return undefined;
   if ([head, ...rest].some((id) => !stateOf(id).member))
     return { text: "The chain is not whole. Once it is, which server will answer the reader?" };
   const back = outsiderIn(view);

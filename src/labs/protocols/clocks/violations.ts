@@ -243,7 +243,10 @@ function eventMarks(property: EventProperty, view: ClocksViolation): Marks | und
   const recent = plotEvents(view);
   const events = recent.filter(({ column }) => column > (recent.at(-1)?.column ?? 0) - COLUMNS_MIN);
   const newest = recent.slice(-COLUMNS_MIN);
-  const first = newest.find((event) => newest.some((other) => other === offences[property](event, events, view)?.[0]));
+  const first = newest.find((event) => {
+    const [other] = offences[property](event, events, view) ?? [];
+    return other !== undefined && newest.includes(other);
+  });
   for (const event of first ? [first] : events.toReversed()) {
     const [other, title = "", text] = offences[property](event, events, view) ?? [];
     if (other)

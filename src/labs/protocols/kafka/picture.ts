@@ -149,11 +149,11 @@ export function picture(_: unknown, view: View<KafkaTypes>): Board<KafkaTypes["m
   const facts = factsOf(view);
   const { stateOf, brokers, isr, leader, log, hw, offsets, slot } = facts;
   const isControllerIdle = !view.live && stateOf(controller).partition.version === 0;
-  // Without a leader, the producer tries the first broker that is running.
+  // Without a running leader, the producer tries the first broker that is running.
   const click = {
     label: "Produce a message",
     prompt: "Send",
-    node: leader ?? brokers,
+    node: leader ? [leader, ...brokers] : brokers,
     requests: [{ type: "produce" }],
   };
   const { minIsr } = view.settings;

@@ -70,7 +70,11 @@ export function situation(view: Situation): Outlook<Request> {
   const [move] = view.recent;
   const isRefused = move?.request !== undefined && move.stateOf(move.node ?? "").role !== "leader";
   return isRefused && !hasLeader(view)
-    ? { ...outlook, headline: `${move.node} refused the message, because it does not lead.`, detail: outlook.headline }
+    ? {
+        ...outlook,
+        headline: `${move.node} refused the message, because it does not lead.`,
+        detail: `${outlook.headline} ${outlook.detail ?? ""}`.trim(),
+      }
     : outlook;
 }
 
@@ -220,7 +224,7 @@ export const play: FreePlay<KafkaTypes> = {
     },
     "lost-ack": {
       title: "Lose a message acknowledged with acks=1",
-      hint: "The leader now acknowledges at once. Hold the new message on its way to B, and crash A.",
+      hint: "Hold the new message on its way to B, and crash A, which has already acknowledged it.",
       from: "replicate#0",
       settings: { acks: "leader" },
       opening: sendTwo,

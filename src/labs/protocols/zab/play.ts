@@ -34,7 +34,7 @@ import {
 
 type ZabView = PlayView<ZabTypes>;
 
-/** A server that leads no epoch is offered the payment with which the next one would start. */
+/** A server that leads no epoch is offered the next epoch's first payment. */
 export const nextPayment = ({ leads, promised, history }: Server): Request => ({
   type: "pay",
   amount: paymentAmount(nextZxid(leads?.phase ? leads.epoch : promised + 1, history)),
@@ -126,7 +126,11 @@ export function situation(view: ZabView): Outlook<Request> {
   const [move] = view.recent;
   const isRefused = move?.request?.type === "pay" && !takesPayments(move.stateOf(move.node ?? ""), view);
   return isRefused && !hasTaker(view)
-    ? { ...outlook, headline: `${move.node} refused the payment.`, detail: outlook.headline }
+    ? {
+        ...outlook,
+        headline: `${move.node} refused the payment.`,
+        detail: `${outlook.headline} ${outlook.detail ?? ""}`.trim(),
+      }
     : outlook;
 }
 

@@ -40,7 +40,7 @@ function siteOf(before: Turn, move: Move, { diagram, buttons, labels }: Placed):
   return labels.get(move.id) ?? (route && { ...pointOnRoute(route, 0.6), width: 0, height: 0 });
 }
 
-/** `legible` has the bounds of the picture's words and of the earlier numbers, which no number may cover. */
+/** `legible` holds the bounds of what no number may cover: the picture's words and the earlier numbers. */
 function badgeRect(site: Rect, space: Space, legible: readonly Rect[]): Rect | undefined {
   // The numbers of several moves read from left to right, along the top edge or else the bottom one.
   const edges = [Math.max(top(site) - 4, top(space.bounds) + BADGE.height / 2), bottom(site) + 4];

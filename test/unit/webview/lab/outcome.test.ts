@@ -197,7 +197,7 @@ it("says that a hint starts afresh once the user has moved, and offers to", () =
 
 it("offers another try once the damage is beyond repair", () => {
   const ruined = play(start("chain-replication", "missed"), "Crash A", "Crash B", "Crash C");
-  expect([outcome(ruined).text, labels(ruined)[0]]).toEqual(["This damage cannot be undone.", "Try again"]);
+  expect([outcome(ruined).text, labels(ruined)[0]]).toEqual(["It may be quickest to start over.", "Try again"]);
 });
 
 it("keeps the recipe behind Hint, says why an attempt is lost, and starts it again", () => {

@@ -180,7 +180,7 @@ it("says that Dynamo's cart is empty, and promises nothing while every node is d
   const opened = start("dynamo", "missed");
   const hinted = play(rewind(opened, opened.from), "Crash B", "Crash C", "Add book at A");
   const dark = play(hinted, "Crash A", "Crash D", "Crash E");
-  expect(outlookOf(dark).detail).not.toMatch(/carry on/);
+  expect(outlookOf(dark).detail).toBe("This is hinted handoff.");
   const won = play(dark, "Restart B", "Restart C", "Read at B");
   expect(winOf(won)!.told.at(-1)?.text).toBe("sees an empty cart");
 });
@@ -194,7 +194,11 @@ it("explains a failure only with words about the one that the headline names", (
   const twice = start("clocks", "laterSmaller", ["IR1"]);
   expect([outlookOf(twice).headline, causeBelow(twice)]).toEqual(Array(2).fill(expect.stringMatching(/^P1 /)));
   const { lab } = twice;
-  const callout: typeof lab.presenter.callout = (_id, _run, _at, cursor) => ({ on: [], text: `Step ${cursor} fails.` });
+  const callout = (_id: string, _run: unknown, _at: number, cursor: number) => ({
+    on: [],
+    title: "",
+    text: `Step ${cursor}`,
+  });
   expect(causeBelow({ ...twice, lab: { ...lab, presenter: { ...lab.presenter, callout } } })).toBeUndefined();
 });
 

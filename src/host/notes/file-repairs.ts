@@ -18,6 +18,7 @@ import { SharedTextFiles } from "../platform/shared-text-file";
 import type { FileCopy, MissingFile, NoteIndex } from "./note-index";
 
 export interface RepairedStore extends Pick<NoteIndex, "filesOf" | "isSearched" | "search" | "troublesOf"> {
+  readonly isSaving: boolean;
   addTo(entry: SessionEntry, files: NoteFiles, notes: readonly Note[]): Promise<void>;
   change(entry: SessionEntry, files: NoteFiles, change: NoteChange): Promise<unknown>;
   updateDetails(entry: SessionEntry): Promise<void>;

@@ -60,6 +60,7 @@ export class FileTroubles implements vscode.Disposable {
   async #reportNow(entry: SessionEntry): Promise<void> {
     const { missing, copies } = await this.#store.troublesOf(entry);
     this.#timers.delete(entry.uri);
+    if (this.#store.isSaving) return this.report(entry);
     const before = this.#reported.get(entry.uri);
     this.#reported.set(entry.uri, new Set([...missing, ...copies].map(({ file }) => String(file))));
     const isNew = ({ file }: { readonly file: vscode.Uri }): boolean => !before?.has(String(file));

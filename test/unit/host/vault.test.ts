@@ -106,6 +106,20 @@ describe("a notes file", () => {
     expect([await marked(), markdownFiles()]).toEqual([["First", "Second"], ["Tides.md"]]);
   });
 
+  it.each(["Tides.anchors.json", "Tides.md"])(
+    "is followed if it is renamed while %s is being written",
+    async (name) => {
+      const { disk, move, add, marked, markdownFiles } = await start();
+      disk.beforeRequest = (request) => {
+        if (!request.startsWith("write ") || !request.includes(`/.${name}.`)) return;
+        disk.beforeRequest = () => {};
+        move(file, `${home}/pdfs/Keeper.md`);
+      };
+      await add("n-aaaaaaaaa2", "Second");
+      expect([await marked(), markdownFiles(), world.messages]).toEqual([["First", "Second"], ["pdfs/Keeper.md"], []]);
+    },
+  );
+
   it("keeps its earlier versions when it is renamed, and gets them back under its new name", async () => {
     const { move, add, marked, services, markdownFiles } = await start();
     move(file, `${home}/Keeper.md`);

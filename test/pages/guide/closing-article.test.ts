@@ -27,7 +27,7 @@ test("the bench is worked by keyboard, and computes nothing while the article is
   await step("hiding the article ends its animation, and scrolling starts nothing", async () => {
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await page.getByText("The learner gets burnt").evaluate((text) => text.scrollIntoView());
-    await caption.getByText("less lag than the fixed rule").waitFor();
+    await page.locator(".stage-headline").getByText("takes its business elsewhere").waitFor();
     await page.locator(".study-picture.moving").waitFor();
     await openStep(page, "My brief");
     await page.locator(".study-picture.moving").waitFor({ state: "detached", timeout: 1500 });

@@ -57,9 +57,9 @@ export type Catalogue = readonly SeasonEntry[];
 export const isGroupSeason = ({ origin, season }: Pick<SeasonEntry, "origin" | "season">): boolean =>
   origin === "workspace" && !isGuideFolder(season);
 
-/** Sorts the workspace's seasons first, because the built-in ones alone would fill a list. */
+/** Sorts the workspace's seasons first, and then its guides, because the built-in ones alone would fill a list. */
 export function workspaceFirst(catalogue: Catalogue): Catalogue {
-  const rank = ({ origin }: SeasonEntry): number => (origin === "workspace" ? 0 : 1);
+  const rank = (entry: SeasonEntry): number => Number(entry.origin !== "workspace") + Number(!isGroupSeason(entry));
   return catalogue.toSorted((one, other) => rank(one) - rank(other));
 }
 

@@ -24,6 +24,7 @@ group("extractDescription", () => {
         session,
         scenarios: told,
         declaredRules: rules.map(({ id }) => id),
+        statedRules: [],
       });
     },
   );

@@ -78,7 +78,7 @@ export class Network {
 
   private applyNextChange(): void {
     const { faults = [], pause } = this.changes[this.applied++] ?? {};
-    this.links.fill(healthy);
+    for (let link = 0; link < this.links.length; link++) this.links[link] = healthy;
     for (const fault of faults) this.inject(fault);
     this.pauses.set(this.regions.map((region) => (pause?.regions.includes(region) ? pause.ms : this.normalPause)));
     this.nextChange = this.changes[this.applied]?.from ?? Infinity;

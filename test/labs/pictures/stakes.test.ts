@@ -36,7 +36,6 @@ const f4 = "summer-2021/3-fantastic-failures.md";
 const time = "summer-2021/4-time.md";
 const grpc = "summer-2021/6-grpc.md";
 const raft = "classics/1-raft.md";
-const readsNothing = /x=1 saved.*then “Read: no x”, which is wrong/;
 const bossSeesIt = /boss's view, in red, shows a photo of the party/;
 
 describe("only the side without the rule harms somebody", () => {
@@ -55,9 +54,6 @@ describe("only the side without the rule harms somebody", () => {
     [raft, "raft/upToDate", /x=1 saved.{0,3}which is wrong/],
     [raft, "raft/match", /x=2 saved.{0,3}which is wrong/],
     [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1”, which is wrong/],
-    [raft, "raft/oneVote", readsNothing],
-    [raft, "raft/disk", readsNothing],
-    [raft, "raft/joint", readsNothing],
     [paxos, "paxos/B3", /ordered coffee and tea/],
     [paxos, "paxos/quorumVoted", /Oslo is served tea/],
     [f4, "f4/everyCopy", /Key store 2 holds the moon's key.*Deleted, yet here/],
@@ -69,6 +65,13 @@ describe("only the side without the rule harms somebody", () => {
     // Whatever the rules, a call that has failed may have been charged.
     expect(isRed(boardAtEnd(kept).root)).toBe(link === "grpc/status");
   });
+});
+
+// An election's picture has no room for the client's phone, so the ending says what the client was told.
+it.each(["raft/oneVote", "raft/disk", "raft/joint"])("%s: only the side without the rule loses the write", (link) => {
+  const { kept, broken } = pairIn(raft, link);
+  expect(kept.ending.map(({ text }) => text)).toEqual(["is told: x=1 is saved", "then reads x=1"]);
+  expect(broken.ending).toMatchObject([{ text: "is told: x=1 is saved" }, { text: "then finds no x", isWrong: true }]);
 });
 
 it("grpc/status: the side with the rule does not hide its charge", () => {

@@ -17,6 +17,7 @@ const callServices = [
   String.raw`webex\.com/(?:meet/|join/|\S*j\.php)`,
   String.raw`(?:meet\.jit\.si|whereby\.com|discord\.gg|discord\.com/invite|join\.skype\.com|gotomeet\.me)/`,
 ];
+export const callService = new RegExp(callServices.join("|"), "i");
 /** Stops at whitespace and at a closing bracket, and leaves a sentence's punctuation alone. */
 const urlTail = String.raw`(?:[^\s<>"|)\]]*[^\s<>"|)\].,;:!?])?`;
 const credentialPattern = String.raw`\b(?:pass(?:code|word)|pwd|pin|kenncode|(?:meeting|webinar)[ -]?id|access code)\b`;

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { formatCount, joinList } from "../base/text";
 import { audienceOf } from "../reading/publishing/audience";
-import type { Audience, LabRegistry } from "../reading/session/session";
+import type { Audience, LabRegistry, Session } from "../reading/session/session";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../reading/session/preparsed";
 import { isGuideFolder } from "../reading/session/guide-folder";
 import { readAssets } from "./assets";
@@ -51,6 +51,13 @@ export interface PreparedSite extends Disclosure {
   /** Returns a sentence about what was written. */
   write(): Promise<string>;
 }
+
+/** Returns the phrases that pages compose from a session's public fields, and that a private note may also have. */
+const composedPhrases = ({ presenter = "", readings }: Session): readonly string[] => [
+  `Presented by ${presenter}`,
+  `Led by ${presenter}`,
+  ...readings.map(({ authors }) => joinList(authors)),
+];
 
 /** Writes nothing. Rejects with one "FILE:LINE: message" line for each error in the sources. */
 export async function prepareSite(request: PublishRequest): Promise<PreparedSite> {
@@ -123,6 +130,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     seasons.flatMap(({ filtered }) => filtered),
     [
       () => [JSON.stringify([builtInSeasons, labs, catalogue.ideas])],
+      () => ownSeasons.flatMap(({ sessions }) => sessions).flatMap(composedPhrases),
       () => [...assets, ...own.modules].flatMap(([path, code]) => (path.endsWith(".js") ? String(code) : [])),
     ],
   );

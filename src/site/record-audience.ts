@@ -2,13 +2,18 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { audienceChange, audienceOf, needsAudience } from "../reading/publishing/audience";
+import { isGuideFolder } from "../reading/session/guide-folder";
 import type { Audience } from "../reading/session/session";
 import { readText, replaceFile } from "./files";
 import { createLabRegistry } from "./read-labs";
 import { readSeasonFolder, type SeasonFolder } from "./read-season-folder";
 
-const readAll = (folders: readonly string[]): Promise<readonly SeasonFolder[]> =>
-  Promise.all(folders.map((folder) => readSeasonFolder(folder, createLabRegistry([]))));
+/** A guide folder has an audience only if it is published alone. */
+async function readAll(folders: readonly string[]): Promise<readonly SeasonFolder[]> {
+  const all = await Promise.all(folders.map((folder) => readSeasonFolder(folder, createLabRegistry([]))));
+  const seasons = all.filter(({ season }) => !isGuideFolder(season));
+  return seasons.length > 0 ? seasons : all;
+}
 
 /** Undefined if the organiser has yet to be asked. */
 export async function readAudience(folders: readonly string[]): Promise<Audience | undefined> {

@@ -31,6 +31,9 @@ const BYTES_MAX = 100_000_000;
 const scriptInDrawing =
   /<(?:\w+:)?(?:script|iframe|embed|object)\b|<[^<>]*\son\w+\s*=|javascript:|href\s*=\s*["'][^"':]*&#/i;
 
+/** Returns a drawing without its comments. Latin-1 keeps every other byte as it is. */
+const publishedDrawing = (file: string): string => readFileSync(file, "latin1").replaceAll(/<!--[^]*?-->/g, "");
+
 const aboutFile = "about.md";
 
 export const formatSize = (bytes: number): string =>
@@ -91,7 +94,9 @@ export class SeasonFiles {
     const stats = statSync(file);
     if (!stats.isFile()) return "it is not a file.";
     // A page shows a drawing as an image, which runs nothing, but a visitor could also open it by itself.
-    if (isDrawingPath(file) && scriptInDrawing.test(readFileSync(file, "utf8"))) return "it contains a script.";
+    const drawing = isDrawingPath(file) ? publishedDrawing(file) : "";
+    if (drawing.includes("\0")) return "it is saved as UTF-16. Save it as UTF-8.";
+    if (scriptInDrawing.test(drawing)) return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
     const papers = season.sessions.flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []));
@@ -104,11 +109,9 @@ export class SeasonFiles {
   }
 
   #copy(parts: readonly string[], file: string): PublishedFile | string {
-    const written = readFileSync(file);
-    // Latin-1 keeps every byte, whatever the drawing's encoding.
     const bytes = isDrawingPath(file)
-      ? Buffer.from(written.toString("latin1").replaceAll(/<!--[^]*?-->/g, ""), "latin1")
-      : withoutMetadata(written);
+      ? Buffer.from(publishedDrawing(file), "latin1")
+      : withoutMetadata(readFileSync(file));
     if (bytes === undefined)
       return "it may record where it was taken, which cannot be removed. Save a photo as JPEG or PNG, and link to a video.";
     const path = `${this.#source.path}files/${parts.map(encodeURIComponent).join("/")}`;

@@ -1,5 +1,6 @@
 // The manuals for authors, which `find` points to and `read` returns one section at a time.
 import { type Heading, readBlocks, splitIntoLines } from "../../reading/markdown/block-model";
+import { partPattern } from "./paper-text";
 
 export const simulationManual = "write-your-own-simulation";
 export const sessionManual = "write-a-session";
@@ -59,7 +60,7 @@ export function readKitReference(declarations: string, partId: string | undefine
 /** Returns a numbered part of the example's files, by default the first. */
 export function readExample(files: readonly { name: string; text: string }[], partId = "1"): string {
   const whole = files.map(({ name, text }) => `==> ${name} <==\n${text}`).join("\n");
-  const parts = whole.match(/[^]{1,7800}(?:\n|$)/g) ?? [];
+  const parts = whole.match(partPattern) ?? [];
   const number = Number(partId);
   const part = parts[number - 1];
   if (part === undefined) throw new Error(`The example has no part "${partId}"; it has 1 to ${parts.length}.`);

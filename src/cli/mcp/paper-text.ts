@@ -14,7 +14,7 @@ interface PaperRequest {
 }
 
 /** Ends a part at a line break, and leaves room in an answer for the line that points to the next. */
-const partPattern = /[^]{1,7700}(?:\n|$)|[^]{7700}/g;
+export const partPattern = /[^]{1,7700}(?:\n|$)|[^]{7700}/g;
 const hitsMax = 6;
 const excerptLength = 240;
 

@@ -1,4 +1,5 @@
 // The tool that proofreads a guide against its own runs, and returns a few of its sheets at a time.
+import { errorMessage } from "../../base/errors";
 import { formatCount } from "../../base/text";
 import { UsageError } from "../arguments";
 import {
@@ -25,6 +26,15 @@ interface Request {
 /** More images would crowd out the rest of the conversation. */
 const sheetsMax = 6;
 
+/** A machine without the font draws no sheets, but the guide's problems are still worth reporting. */
+async function drawSheets(sheets: readonly string[]) {
+  try {
+    return { images: await Promise.all(sheets.map((svg) => rasterise(svg))), failure: undefined };
+  } catch (error) {
+    return { images: [], failure: errorMessage(error) };
+  }
+}
+
 export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Request, context: ToolContext) {
   const written = await readGuideFile(expandTilde(file));
   const guide = publicGuide(written);
@@ -39,7 +49,7 @@ export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Reque
   const sheets = sheetsOf(proofs);
   if (sheet > Math.max(sheets.length, 1))
     throw new UsageError(`The proofs have ${formatCount(sheets.length, "sheet")}.`);
-  const images = await Promise.all(sheets.slice(sheet - 1, sheet - 1 + sheetsMax).map((svg) => rasterise(svg)));
+  const { images, failure } = await drawSheets(sheets.slice(sheet - 1, sheet - 1 + sheetsMax));
   const last = sheet + images.length - 1;
   const problems = [...guide.problems, ...proofs.problems].toSorted((one, other) => one.line - other.line);
   const { articleWords, scenes } = guide.session;
@@ -49,7 +59,7 @@ export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Reque
     `The article has ${formatCount(articleWords.shared, "word")} and ${formatCount(scenes.length, "scene")}.`,
     images.length > 0 &&
       `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
-    last < sheets.length && `For more, pass sheet: ${last + 1}.`,
+    failure ?? (last < sheets.length && `For more, pass sheet: ${last + 1}.`),
   ];
   const lines = problems.map((problem) => formatProblem(guide.session.fileName, problem));
   return { text: [...lines, summary.filter(Boolean).join(" ")].join("\n"), images };

@@ -50,6 +50,8 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
 /** Returns the guide without its private text, for an assistant or an export. Its lines may have other numbers. */
 export function publicGuide(guide: GuideFile): GuideFile {
   const { session, source, problems } = guide;
+  if (session.isPrivate)
+    throw new Error(`${session.fileName} is tagged as private, so none of it can be shown. Remove the tag first.`);
   return {
     ...guide,
     session: publicSession(session),

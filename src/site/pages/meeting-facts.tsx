@@ -1,11 +1,11 @@
 // A meeting's time, place and presenter, and the material that it produced.
 import type { ComponentChildren, JSX } from "preact";
 import { lettersAndDigits } from "../../base/text";
-import { callTarget } from "../../importer/text/links";
 import { defaultMeetingMinutes, isMeeting } from "../../reading/schedule/calendar";
 import { parseDay, parseInstant } from "../../reading/schedule/instant";
 import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meeting";
 import type { Reading, Season, Session } from "../../reading/session/session";
+import { callService } from "../call-links";
 import type { SiteContent } from "../content";
 import { hasBegun, hasMinutes } from "../minutes";
 import { formatSize } from "../season-files";
@@ -34,7 +34,7 @@ const webLink = /\[[^\]]*\]\((https?:\/\/[^\s)]+)\)|(https?:\/\/[^\s<>"]*[^\s<>"
 /** Prefers a well-known call service, because the place may link to a map too. */
 function callUrlIn(where: string): string | undefined {
   const urls = [...where.matchAll(webLink)].map(([, labelled, bare = ""]) => labelled ?? bare);
-  return urls.find((url) => callTarget.test(url)) ?? urls.find((url) => !/\bmaps?\b/i.test(url));
+  return urls.find((url) => callService.test(url)) ?? urls.find((url) => !/\bmaps?\b/i.test(url));
 }
 
 /** The call's link is shortened to its host, because `JoinCall` leads to it. */

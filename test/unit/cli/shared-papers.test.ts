@@ -234,3 +234,12 @@ it("keeps a guide's private text out of its printed article and its proofs", asy
   const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
   expect(content).toEqual([{ type: "text", text: expect.stringMatching(/^0 problems\. Private text/) }]);
 });
+
+it("refuses to proofread a guide that is wholly private, instead of passing it unread", async () => {
+  const draft = write(
+    "secret/sessions/mine/2-draft.md",
+    "---\nid: draft\nnumber: 2\ntitle: Draft\ntags: [private]\nwhen: soon\nreadings: []\n---\n\nOurs.\n",
+  );
+  const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
+  expect(content).toEqual([{ type: "text", text: expect.stringContaining("is tagged as private") }]);
+});

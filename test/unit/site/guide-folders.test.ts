@@ -3,6 +3,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { guideExamplePath } from "../../../src/labs/examples";
+import { readAudience, recordAudience } from "../../../src/site/record-audience";
 import { prepareSite } from "../../../src/site/publishing";
 import { projectRoot } from "../../editor/paths";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../papers/ferry-folder";
@@ -15,7 +16,10 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 write(
   "sessions/club/1.md",
-  sessionOnFerry().replace("readings:", "where: https://calls.example/SECRETROOM\nreadings:"),
+  sessionOnFerry().replace(
+    "readings:",
+    "where: https://calls.example/SECRETROOM\npresenter: Member Number One\nmeeting: 2099-03-04T17:00:00Z\nreadings:",
+  ) + "\n## Mine #private\n\nPresented by Member Number One.\n",
 );
 write("sessions/ferry/season.md", "---\nid: ferry\ntitle: Ferry\npublish: [answers]\n---\n");
 write(
@@ -24,7 +28,7 @@ write(
 );
 write("sessions/ferry/guide.md", `${ferryFolderGuide}\n![A trap](trap.svg) at https://calls.example/SECRETROOM\n`);
 write("sessions/ferry/log.svg", `<!-- SECRETCOMMENT -->${ferryDrawing}`);
-write("sessions/ferry/trap.svg", ferryDrawing.replace("<text", "<script/><text"));
+write("sessions/ferry/trap.svg", ferryDrawing.replace("<text", "<scr<!-- -->ipt/><text"));
 write("sessions/draft/guide.md", ferryFolderGuide.replaceAll("Ferry", "SECRETDRAFT"));
 write("sessions/draft/percolator.lab.ts", "export default SECRETCODE;");
 cpSync(join(projectRoot, guideExamplePath), join(root, "sessions/percolator"), { recursive: true });
@@ -55,4 +59,10 @@ it("publishes the borrowed guides, and runs their simulations only when asked", 
     { id: "askPrimary" },
     { id: "stillLocked" },
   ]);
+});
+
+it("keeps a season's audience when a guide folder is named beside it", async () => {
+  const season = join(root, "sessions/club");
+  await recordAudience([season], "internal");
+  expect(await readAudience([season, join(root, "sessions/percolator")])).toBe("internal");
 });

@@ -175,7 +175,7 @@ function Row(props: RowProps): JSX.Element {
     .filter((reading) => !readings.includes(reading))
     .flatMap((reading, at) => [
       at > 0 && " · ",
-      <MaybeLink href={paperUrl(site, source, reading, "")}>{withCurlyQuotes(reading.title)}</MaybeLink>,
+      <MaybeLink href={readerUrl(site, props, reading, "")}>{withCurlyQuotes(reading.title)}</MaybeLink>,
     ]);
   const isChoice = readings.every(({ role }) => role === "choose-one");
   const { short = "" } = session;

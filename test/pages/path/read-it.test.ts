@@ -340,7 +340,7 @@ test("a paper that the reader lacks has its plan, and once attached has their no
     await textIsRead(page);
     expect(await notice.count()).toBe(0);
   });
-  const field = page.getByRole("complementary", { name: "Margin" }).getByRole("textbox", { name: "My notes on" });
+  const field = page.getByRole("textbox", { name: "My notes on" });
   expect(await field.count()).toBe(1);
   expect(await field.inputValue()).toBe("Who rows?");
   await field.clear();

@@ -14,7 +14,7 @@ export function currentReadingPosition(): ReadingPosition {
 }
 
 /** The share of the window's height at which the text is being read. */
-const READING_LINE = 0.4;
+export const READING_LINE = 0.38;
 
 export function currentLandmarks(): Pick<ReadingPosition, "heading" | "scene"> {
   const lastPassed = (selector: string): HTMLElement | undefined =>

@@ -49,8 +49,9 @@ export function bottomLineOf(meeting: Meeting) {
     meeting.edit(stop, { text: rest });
     announce(`Moved the last line to the previous stop: ${to.label}.`);
   };
+  const isOneItem = last !== "" && !/\n\S/.test(last);
   // A private mark may cover lines other than its own.
-  const canMove = last !== "" && !hasPrivateMarks(rest + last);
+  const canMove = isOneItem && !hasPrivateMarks(rest + last);
   const moveBack = previous && canMove ? () => moveLastBack(previous) : undefined;
   return { ...enter(), moveBack, text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
 }

@@ -77,7 +77,7 @@ export function useMeeting(props: ScreenProps) {
   const [paste, setPaste] = useState<Paste>();
   const [isFullScreen, setFullScreen] = useState(true);
   const toggleFullScreen = (): void => {
-    const isOn = actions.isOnWebsite ? !document.fullscreenElement : !isFullScreen;
+    const isOn = actions.isOnWebsite || !isFullScreen;
     setFullScreen(isOn);
     actions.fillWindow(isOn);
   };

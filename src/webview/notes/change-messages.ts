@@ -47,7 +47,5 @@ export const describeAttaching = ({ kind }: Note): ChangeWording => ({
   status: "Attached.",
 });
 
-export const movingOut: ChangeWording = {
-  name: "moving private notes",
-  status: "Moved this file's private notes to your own folder. Earlier commits or backups may still have them.",
-};
+export const movedOut =
+  "Moved this file's private notes to your own folder. Earlier commits or backups may still have them.";

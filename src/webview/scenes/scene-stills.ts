@@ -60,7 +60,10 @@ export class SceneStills implements Stills {
     const { cue } = scene;
     if (cue.kind === "image") return { url: await this.#imageUrl(scene, cue) };
     if (cue.kind !== "paper") return { absence: "" };
-    const absence = `${cue.name} appears here once you have added your copy of the PDF, under “The paper”.`;
+    const absence =
+      cue.guide === undefined
+        ? `${cue.name} appears here once you have added your copy of the PDF, under “The paper”.`
+        : `${cue.name} is in another of this guide’s papers.`;
     const figure = await this.#figures.draw({ ...cue, session: cue.guide }, absence);
     return typeof figure === "string" ? { absence: figure } : { url: figure.toDataURL() };
   }

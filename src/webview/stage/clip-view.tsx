@@ -34,15 +34,15 @@ export function captionAt(clip: Clip, cursor: number): string {
   return beat ? lineOf(clip, beat) : "";
 }
 
-/** The player allows time for a reason under each caption, which the stage omits. A long take is faster still. */
+/** The player allows time for a reason under each caption, which the stage omits. A long clip is faster still. */
 const SPEED_MIN = 1.3;
 const SPEED_MAX = 2.2;
-const TAKE_MS = 14_000;
+const CLIP_MS = 14_000;
 
 function speedOf(clip: Clip): number {
   const { presenter } = clip.lab;
   const readingMs = sum(beatsOf(clip).map((beat) => readingMsOf(captionOf(clip, beat, presenter), presenter)));
-  return clamp(readingMs / TAKE_MS, SPEED_MIN, SPEED_MAX);
+  return clamp(readingMs / CLIP_MS, SPEED_MIN, SPEED_MAX);
 }
 
 interface PictureProps extends StateProps {

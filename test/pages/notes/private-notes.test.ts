@@ -39,4 +39,5 @@ test("a note under a private heading has a lock, and one click takes it out of t
   expect(Object.values(editor.disk.textsUnder(home)).join()).toContain("The proof is weak.\n\n#private");
   expect(await page.getByRole("button", { name: "Move to my folder" }).count()).toBe(0);
   expect(await card.locator(".note-lock").count()).toBe(1);
+  expect(await page.getByRole("button", { name: "Undo" }).count()).toBe(0);
 });

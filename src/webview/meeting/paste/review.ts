@@ -86,7 +86,7 @@ export function reviewMessages(
     // A question without a link was for the meeting whose recap follows it.
     const isForAnother = !named && (at <= lastRecap || message.page !== undefined);
     const ownDoubt = message.kind === "recap" ? recapDoubt(message.recap, session) : questionDoubt(message);
-    const doubt = isForAnother ? "It seems to be for another meeting." : ownDoubt;
+    const doubt = isForAnother ? `It seems to be for another meeting. ${ownDoubt ?? ""}`.trim() : ownDoubt;
     const isTicked = session !== undefined && obstacle === undefined && (change.isTicked ?? doubt === undefined);
     if (isTicked && entry !== undefined) taken.add(entry);
     return { key, message, session, obstacle, doubt, isTicked };

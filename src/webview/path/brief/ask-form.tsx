@@ -14,6 +14,7 @@ import { useLoaded } from "../../ui/use-loaded";
 import { askKey, type PathHost, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { DraftForm } from "./draft-form";
+import { withSection } from "./with-section";
 
 function wordingOf(
   route: QuestionRoute,
@@ -57,7 +58,7 @@ export function AskForm({ host, group, draft, passage, section, takesFocus, onSe
   const { by = member } = draft;
   const isAvailable = { message: group.ask !== undefined, agenda: group.canAddToAgenda, copy: true };
   const send = async (route: QuestionRoute, typed: string): Promise<void> => {
-    const text = section && !typed.includes(section) ? `${typed.trimEnd()} (${section})` : typed;
+    const text = withSection(typed, section);
     if (text.length > questionLengthMax) throw new Error(`Shorten your question to ${questionLengthMax} characters.`);
     const { outcome } = await host.call("sendQuestion", { route, text, by, passage: quotes ? passage : undefined });
     announce(outcome);

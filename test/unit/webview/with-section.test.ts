@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { withoutPrivateParts } from "../../../src/reading/publishing/private-text";
+import { withoutPrivateParts } from "../../../src/reading/publishing/private-fields";
 import { withSection } from "../../../src/webview/path/brief/with-section";
 
 it("names a question's section once", () => {

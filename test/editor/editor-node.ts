@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 
 export const nodeIn = (folder: string): string => join(folder, "bin/node");
 
-/** Installs conda-forge's build of `version` in `folder`. Without micromamba, links to this Node if it is new enough. */
+/** Installs conda-forge's build of `version` in `folder`. Without micromamba, links to this Node if new enough. */
 export function installNode(version: string, folder: string): void {
   const hasMicromamba = spawnSync("micromamba", ["--version"]).status === 0;
   if (hasMicromamba) {

@@ -146,7 +146,7 @@ function askedIn({ lines, isChat }: Part): readonly Asked[] {
       .filter((paragraph) => paragraph !== "" && !pleasantry.test(paragraph));
     for (const [at, paragraph] of paragraphs.entries()) {
       const last = found.at(-1);
-      const isFurther = (at === 0 || !isChat) && asks(paragraph) && asks(last?.text ?? "");
+      const isFurther = (at === 0 && last?.text !== "") || (!isChat && asks(paragraph) && asks(last?.text ?? ""));
       if (paragraph.startsWith(">")) found.push({ text: "", passage: paragraph.slice(1).trim() });
       else if (last && !isFurther) last.text = `${last.text} ${paragraph}`.trim();
       else found.push({ text: paragraph });

@@ -24,7 +24,8 @@ export function minuteLines(minutes: string): readonly string[] {
     .filter(Boolean);
 }
 
-export const isLeftOpen = (minutes: string): boolean => minuteLines(minutes).some((line) => openPrefix.test(line));
+export const isLeftOpen = (minutes: string): boolean =>
+  minuteLines(minutes).some((line) => openPrefix.test(line) || /\bstill open\W*$/i.test(line));
 
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(

@@ -137,6 +137,7 @@ async function followFragment(page: ReaderPeer, pane: SimulationPane, fragment: 
     });
   } else if (/^[^/]/.test(safeDecodeUri(fragment))) await page.call("reveal", { anchor: safeDecodeUri(fragment) });
   else return;
+  if (fragment === "ask") document.querySelector<HTMLElement>("#ask textarea")?.focus();
   // The anchor is used up. Otherwise closing the pane or reloading would scroll back to it.
   history.replaceState(null, "", location.pathname + location.search);
 }

@@ -148,7 +148,7 @@ test("the brief sends a question with its passage, and exports all but private n
   await page.getByText("Email drafted").waitFor();
   expect(sent[1]).toEqual({
     route: "message",
-    text: "Who backs it up?",
+    text: "Who backs it up? (p. 1)",
     by: "Noor",
     passage: "The keys live in a separate database.",
   });

@@ -131,7 +131,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
         });
         await page.click("//button[.='Highlight']");
         await expect.poll(marked, { timeout: WAIT_MS }).toContain("Introduction");
-        await page.goto(address);
+        await page.goto(`${address}?again#/read/raft`);
         await expect.poll(marked, { timeout: WAIT_MS }).toContain("Introduction");
       },
     );

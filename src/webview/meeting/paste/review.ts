@@ -49,7 +49,7 @@ export function namedSession(message: PastedMessage, sessions: readonly AgendaSe
   return another ? undefined : found;
 }
 
-/** Returns the session for the messages without a link: the one chosen, one that others link to, or the next. */
+/** Messages without a link go to the session chosen, to one without minutes that others link to, or to the next. */
 export const defaultSession = (
   messages: readonly PastedMessage[],
   sessions: readonly AgendaSession[],
@@ -58,7 +58,7 @@ export const defaultSession = (
   sessions.find(({ uri }) => uri === chosen) ??
   messages
     .map((message) => (message.kind === "question" ? namedSession(message, sessions) : undefined))
-    .find(Boolean) ??
+    .find((session) => session?.hasMinutes === false) ??
   sessions.find(({ isNext }) => isNext) ??
   sessions.at(-1);
 
@@ -86,7 +86,7 @@ export function reviewMessages(
     // A question without a link was for the meeting whose recap follows it.
     const isForAnother = !named && (at <= lastRecap || message.page !== undefined);
     const ownDoubt = message.kind === "recap" ? recapDoubt(message.recap, session) : questionDoubt(message);
-    const doubt = isForAnother ? `It seems to be for another meeting. ${ownDoubt ?? ""}`.trim() : ownDoubt;
+    const doubt = isForAnother ? `${elsewhereDoubt(message)} ${ownDoubt ?? ""}`.trim() : ownDoubt;
     const isTicked = session !== undefined && obstacle === undefined && (change.isTicked ?? doubt === undefined);
     if (isTicked && entry !== undefined) taken.add(entry);
     return { key, message, session, obstacle, doubt, isTicked };
@@ -137,6 +137,9 @@ function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean
   return isDuplicate ? "It is already on the agenda." : undefined;
 }
 
+const elsewhereDoubt = ({ kind, page }: PastedMessage): string =>
+  kind === "question" && page === undefined ? "It was posted before a recap." : "It seems to be for another meeting.";
+
 function recapDoubt(recap: PastedRecap, session: AgendaSession | undefined): string | undefined {
   const phone = phoneDoubt(recapLines(recap));
   if (phone !== undefined) return phone;
@@ -146,7 +149,7 @@ function recapDoubt(recap: PastedRecap, session: AgendaSession | undefined): str
 
 const request = /\b(?:(?:did|do)(?:n['’]?t| not) (?:get|understand|follow)|go over|confus|wonder|explain|discuss)/i;
 const arrangements =
-  /\b(?:lunch|pizza|coffee|snacks|(?:which|what) room|room \w+ (?:free|booked)|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
+  /\b(?:lunch|pizza|coffee|snacks|anyone (?:want|up for)|record (?:it|this)|(?:which|what) room|room \w+ (?:free|booked)|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
 
 function questionDoubt({ text, passage, by, isSigned }: PastedQuestion): string | undefined {
   const phone = phoneDoubt([text, passage ?? "", by]);

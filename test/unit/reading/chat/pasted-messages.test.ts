@@ -160,7 +160,7 @@ describe("reviewMessages", () => {
       "Member A\n  10:02 AM\nWhy wait?\n:+1:\n3\n",
       "Member B\n  10:05 AM\nI'll be late\n  10:06 AM\nDo we run pre-vote?\n\n2 replies\nView thread\n",
       "Member C\n  11:15 AM\njoined #paper-club.",
-      "Member D\n  11:40 AM\n1. What about reads?\n2. Who uses it?",
+      "Member D\n  11:40 AM\nTwo things:\n1. What about reads?\n2. Who uses it?",
     ];
     expect(additionsOf(rowsOf(chat.join("\n"))).questions.map(({ by, text }) => `${by}: ${text}`)).toEqual([
       "Member A: Why wait?",

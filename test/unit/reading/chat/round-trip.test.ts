@@ -1,5 +1,5 @@
 // Our questions and recaps go through each chat's layout, among other people's messages, and come back whole.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { nextMeetingLines, questionMessage, recapMessage } from "../../../../src/reading/chat/message-format";

@@ -339,6 +339,7 @@ Why?
 
   it.each([
     ["- Open: nobody knew", ["Why? (Mei)", "What can go wrong?"]],
+    ["- Nobody knew; still open", ["Why? (Mei)", "What can go wrong?"]],
     ["- Opened a ticket", []],
     ["- Agreed\n- Open: I doubt it #private", []],
   ])("after the minutes %j, leaves %j open", (text, open) => {

@@ -79,7 +79,10 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   if (!isScripted) await rememberSite(services, site);
   const published = { publisher, publication, seasons, out, project };
   tell(describeWritten(published));
-  void offerNextSteps(services, published);
+  // A folder elsewhere is typically synced, so nothing is left to do, and a notification would cover a page's buttons.
+  const isFinished = remembered !== undefined && !isInProject(published) && publication.warnings.length === 0;
+  if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${describeWritten(published)}`, statusMs);
+  else void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
 }
 
@@ -227,6 +230,10 @@ interface Published {
   readonly project: vscode.Uri;
 }
 
+const statusMs = 30_000;
+
+const isInProject = ({ out, project }: Published): boolean => out.path.startsWith(`${project.path}/`);
+
 const describeWritten = ({ out }: Published): string =>
   unsavedFiles().length > 0
     ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", out.fsPath)
@@ -237,14 +244,12 @@ const describeWritten = ({ out }: Published): string =>
  * ones.
  */
 async function offerNextSteps(services: FeatureServices, published: Published): Promise<void> {
-  const { publisher, publication, out, project } = published;
-  // A folder outside the project is not in its repository.
-  const isInProject = out.path.startsWith(`${project.path}/`);
+  const { publisher, publication, project } = published;
   const hasWorkflow = await exists(vscode.Uri.joinPath(project, publisher.workflowPath));
   const steps = new Map([
     [vscode.l10n.t("Preview"), () => preview(services, published)],
     [vscode.l10n.t("List Contents"), () => showContents(publication)],
-    ...(hasWorkflow || !isInProject
+    ...(hasWorkflow || !isInProject(published)
       ? []
       : [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(published)] as const]),
   ]);

@@ -16,7 +16,10 @@ const isUpcoming = (session: Session): boolean => startOf(session) + dayMs > Dat
 export function agendaSessions(catalogue: Catalogue): AgendaSession[] {
   return catalogue.filter(isGroupSeason).flatMap(({ name, season, sessions }) => {
     const [next] = season.sessions
-      .filter((session) => isMeeting(session) && isUpcoming(session) && !(hasMinutes(session) && startOf(session) < Date.now()))
+      .filter(
+        (session) =>
+          isMeeting(session) && isUpcoming(session) && !(hasMinutes(session) && startOf(session) < Date.now()),
+      )
       .toSorted((one, other) => startOf(one) - startOf(other));
     const members = membersOf(season);
     const meetings = sessions.filter(({ session }) => !session.closing);

@@ -18,7 +18,7 @@ write(
   "sessions/club/1.md",
   sessionOnFerry().replace(
     "readings:",
-    "where: https://calls.example/SECRETROOM\npresenter: Member Number One\nmeeting: 2099-03-04T17:00:00Z\nreadings:",
+    "where: https://calls.example/SECRETROOM\npresenter: Member Number One\nreadings:",
   ) + "\n## Mine #private\n\nPresented by Member Number One.\n",
 );
 write("sessions/ferry/season.md", "---\nid: ferry\ntitle: Ferry\npublish: [answers]\n---\n");

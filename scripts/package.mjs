@@ -11,4 +11,5 @@ runNode(
   "--allow-missing-repository",
   "--no-rewrite-relative-links",
   "--readme-path=dist/details.md",
+  "--changelog-path=dist/changelog.md",
 );

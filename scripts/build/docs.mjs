@@ -1,4 +1,4 @@
-// Writes the documents that ship: the details page, made from the README, and the manuals for authors.
+// Writes the documents that ship: the details page, made from the README, the change log, and the manuals for authors.
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { root } from "../project.mjs";
@@ -13,24 +13,33 @@ const relativeLink = /(!?)\[([^\]]*)\]\((?!\w+:)([^)]+)\)/g;
 /** Returns the web address in a manifest's `repository` or `bugs`, which is a string or an object. */
 const urlIn = (field) => /https:.*?(?=(?:\.git)?\/?$)/.exec(field?.url ?? field ?? "")?.[0];
 
+const repositoryOf = (manifest, { GITHUB_SERVER_URL, GITHUB_REPOSITORY }) =>
+  GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : urlIn(manifest.repository);
+
+/** Points the relative links of the document `name` at the repository or, if that is unknown, turns them into text. */
+export function withoutRelativeLinks(markdown, name, manifest, env) {
+  const repository = repositoryOf(manifest, env);
+  if (!repository) return markdown.replaceAll(screenshot, "").replaceAll(relativeLink, "$2");
+  return markdown.replaceAll(relativeLink, (_, picture, text, path) => {
+    const file = path.startsWith("#") ? name + path : path;
+    return `${picture}[${text}](${repository}/${picture ? "raw" : "blob"}/${env.GITHUB_SHA ?? "HEAD"}/${file})`;
+  });
+}
+
 /**
  * Makes the details page from the README. The editor loads that page's pictures over HTTPS only (neither the
  * extension's files nor data URLs). So if neither the manifest nor GitHub Actions names the repository, pictures are
  * omitted and relative links become text.
  */
-export function detailsPageFrom(readme, manifest, { GITHUB_SERVER_URL, GITHUB_REPOSITORY, GITHUB_SHA = "HEAD" }) {
-  const repository = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : urlIn(manifest.repository);
+export function detailsPageFrom(readme, manifest, env) {
+  const repository = repositoryOf(manifest, env);
   const [beginning, ...rest] = readme.split(/^(?=## )/m);
   const chosen = sections.map((title) => rest.find((section) => section.startsWith(`## ${title}\n`)));
   const missing = sections.filter((_, at) => chosen[at] === undefined);
   if (missing.length > 0) throw new Error(`README.md has no section “${missing.join("”, “")}”.`);
-  if (!repository) return [beginning, ...chosen].join("").replaceAll(screenshot, "").replaceAll(relativeLink, "$2");
   const reports = urlIn(manifest.bugs) ?? `${repository}/issues`;
   const help = `This is a preview. Read [the manual](README.md#documentation), or [report a problem](${reports}).\n\n`;
-  return [beginning, help, ...chosen].join("").replaceAll(relativeLink, (_, picture, text, path) => {
-    const file = path.startsWith("#") ? `README.md${path}` : path;
-    return `${picture}[${text}](${repository}/${picture ? "raw" : "blob"}/${GITHUB_SHA}/${file})`;
-  });
+  return withoutRelativeLinks([beginning, repository ? help : "", ...chosen].join(""), "README.md", manifest, env);
 }
 
 /** Removes screenshots and replaces links to other documents with their text, because neither ships. */
@@ -45,6 +54,7 @@ export function writeDetailsPage() {
     );
   const manifest = JSON.parse(readFileSync(resolve(root, "package.json"), "utf8"));
   write("details.md", "README.md", (readme) => detailsPageFrom(readme, manifest, process.env));
+  write("changelog.md", "CHANGELOG.md", (log) => withoutRelativeLinks(log, "CHANGELOG.md", manifest, process.env));
   write("write-a-session.md", "docs/write-a-session.md", withoutOthers);
   write("write-your-own-simulation.md", "docs/write-your-own-simulation.md", withoutOthers);
 }

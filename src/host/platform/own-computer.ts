@@ -1,5 +1,6 @@
 // Reaches the reader's own computer from a remote window, such as WSL or SSH, where the extension runs elsewhere.
 import * as vscode from "vscode";
+import { baseName, exists } from "./files";
 
 /** The scheme under which a remote extension host sees the files of the computer that shows the window. */
 const ownComputerScheme = "vscode-local";
@@ -12,7 +13,20 @@ export const isOnOwnComputer = ({ scheme }: vscode.Uri): boolean => scheme === o
  */
 export async function browseFiles(options: vscode.OpenDialogOptions): Promise<readonly vscode.Uri[]> {
   const place = vscode.env.remoteName === undefined ? { options } : await pickMachine(options);
-  return (place && (await vscode.window.showOpenDialog(place.options))) ?? [];
+  const files = (place && (await vscode.window.showOpenDialog(place.options))) ?? [];
+  await Promise.all(files.filter(isOnOwnComputer).map(requireReachable));
+  return files;
+}
+
+/** The editor drops the server's name from a Windows UNC path, so a file on a share appears not to exist. */
+async function requireReachable(file: vscode.Uri): Promise<void> {
+  if (await exists(file)) return;
+  throw new Error(
+    vscode.l10n.t(
+      "This window cannot read {0}. If it is on a network share, copy it to your computer first.",
+      baseName(file),
+    ),
+  );
 }
 
 function pickMachine(options: vscode.OpenDialogOptions) {
@@ -27,7 +41,7 @@ function pickMachine(options: vscode.OpenDialogOptions) {
   const places = [
     {
       label: vscode.l10n.t("On my computer"),
-      detail: vscode.l10n.t("For example, in your Downloads folder"),
+      detail: vscode.l10n.t("The machine that shows this window"),
       options: { ...options, defaultUri },
     },
     { ...remote, options },

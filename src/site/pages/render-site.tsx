@@ -33,6 +33,8 @@ type SiteFile = readonly [path: string, text: string];
 export function* renderSite(site: SiteContent): Generator<SiteFile> {
   // Without this file, GitHub Pages runs Jekyll on a site that is deployed from a branch.
   yield [".nojekyll", ""];
+  // RFC 5545 requires CRLF, which Git for Windows would convert. The root may hold the user's own attributes.
+  yield ["sessions/.gitattributes", "*.ics -text\n"];
   const brand = yield* renderBrand(site);
   const file = (path: string, page: SitePage): SiteFile => [path, renderDocument(site, brand, path, page)];
   const paths = sectionPaths(site);

@@ -1,21 +1,21 @@
 // The menu of a node, link or message. A node's menu can show its state, and a message's shows its fields.
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { formatCount } from "../../base/text";
 import type { NodeId } from "../../kernel/protocol";
 import type { Packet } from "../../kernel/world";
 import { worldAt } from "../../lab-kit/play/lab-play";
 import { messageFields, obstacleOf, remarkOn } from "../../lab-kit/play/messages";
 import { asPictured, moveLabel } from "../../lab-kit/play/moves";
-import { healingMoves, linksAt, oneWayMoves, partitionMoves } from "../../lab-kit/play/offers";
+import { healingMoves, oneWayMoves } from "../../lab-kit/play/offers";
 import type { Move } from "../../lab-kit/public/contract";
 import { packetTitle } from "../../views/narration";
 import type { RenderContext } from "../../views/phrase-view";
 import { StateView } from "../../views/state-view";
 import { Menu } from "../ui/menu";
 import { type MoveSource, movesFor } from "./clicks";
+import { nodeMenuMoves } from "./node-menu-moves";
 import { type ContextMenuState, selectionTitle } from "./state/gestures";
-import { drawsWires } from "./turn/live-diagram";
 
 interface MoveMenuProps extends ContextMenuState {
   readonly source: MoveSource;
@@ -51,30 +51,28 @@ export function MoveMenu(props: MoveMenuProps): JSX.Element {
 /** More requests than this are folded into one item. */
 const REQUESTS_MAX = 4;
 
-function NodeMenu({ node, ...props }: MoveMenuProps & { readonly node: NodeId }): JSX.Element {
+function NodeMenu({ node, ...props }: MoveMenuProps & { readonly node: NodeId }): JSX.Element | null {
   const { subject, source, handle, close } = props;
   const { presenter, tints } = props.context;
   const [page, setPage] = useState<"moves" | "requests" | "partitions" | "links" | "state">("moves");
+  const offers = nodeMenuMoves(source, node);
+  // A turn's clock stands still until the menu is closed, even if nothing is shown.
+  useLayoutEffect(() => {
+    if (!offers) close();
+  });
+  if (!offers) return null;
+  const { partitions } = offers;
   const world = worldAt(source);
   const menu = { label: selectionTitle(subject, world, presenter), handle, close };
-  const own = itemsOf(props, movesFor(source, subject));
+  const own = itemsOf(props, offers.own);
   const itemsIn = (group: string) => own.filter((item) => item.group === group);
   const requests = itemsIn("request");
-  const partitions = source.accepts ? [] : partitionMoves(source, node);
   if (page === "requests") return <Menu key={page} {...menu} items={requests} />;
   if (page === "partitions") return <Menu key={page} {...menu} items={itemsOf(props, partitions)} />;
-  // A large network's links are not drawn, so they cannot be clicked.
-  const links = drawsWires(source) ? [] : linksAt(source).filter((link) => link.includes(node));
-  const cuts = itemsOf(
-    props,
-    links.flatMap((link) => movesFor(source, { kind: "link", link })),
-  );
+  const cuts = itemsOf(props, offers.cuts);
   if (page === "links") return <Menu key={page} {...menu} items={cuts} />;
   const folded = { title: `${requests.length} requests…`, group: "request", choose: () => setPage("requests") };
   const split = { title: "Partition the network…", group: "fault", choose: () => setPage("partitions") };
-  const healing = source.accepts ? [] : itemsOf(props, healingMoves(source));
-  // If only this node is cut off, “Reconnect” restores every link already.
-  const isAlone = world.cuts.every(({ link }) => link.includes(node));
   // The protocol's own moves come before the faults.
   const asks = requests.length > REQUESTS_MAX ? [folded] : requests;
   const timers = itemsIn("timer");
@@ -84,9 +82,9 @@ function NodeMenu({ node, ...props }: MoveMenuProps & { readonly node: NodeId })
     ...itemsIn("fault"),
     ...(cuts.length > 0 ? [{ title: "Its links…", group: "fault", choose: () => setPage("links") }] : []),
     ...(partitions.length > 0 ? [split] : []),
-    ...(isAlone ? [] : healing),
+    ...itemsOf(props, offers.healing),
   ];
-  if (page === "moves" && moves.length > 0)
+  if (page === "moves")
     return <Menu {...menu} items={[...moves, { title: "Show its state", choose: () => setPage("state") }]} />;
   const before = source.run.worlds[source.cursor - 1];
   const details = <StateView nodes={[node]} {...{ world, before }} context={{ presenter, tints }} />;

@@ -1,6 +1,7 @@
 // What a reader of Dynamo is told after an attempt that falls short.
 import { expect, it } from "vitest";
-import { startChallenge } from "../../../src/lab-kit/play/start";
+import { nodeMoves } from "../../../src/lab-kit/play/offers";
+import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
 import { act, challengeOf, settle } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { findLab } from "../../../src/labs";
@@ -15,4 +16,13 @@ it("says that a read began before the write that it missed was saved", () => {
   const turn = settle(moves.reduce((at, move) => act(at, move), startChallenge(findLab("dynamo")!, "missed")));
   expect(turn.won).toEqual([]);
   expect(challengeOf(turn)?.nudge?.(turn)?.text).toContain("began before a write was saved");
+});
+
+it.each([
+  [3, ["A", "B", "C"]],
+  [4, ["A", "B", "C", "D"]],
+])("offers requests at each of %i replicas", (replicas, expected) => {
+  const turn = settle(startTurn(findLab("dynamo")!, { parameters: { replicas, first: "A" } }));
+  const hasRequests = (node: string): boolean => nodeMoves(turn, node).some(({ kind }) => kind === "request");
+  expect(turn.run.model.nodes.filter(hasRequests)).toEqual(expected);
 });

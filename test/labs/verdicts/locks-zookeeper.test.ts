@@ -30,3 +30,11 @@ it("does not let a duplicated create reopen an earlier session", () => {
   expect(verdictOn(run, "exclusive")).toBe("holds");
   expect(run.last.nodes["ZK"]?.state).toMatchObject({ sessions: { A: 3 } });
 });
+
+it("lets a waiting client give up, after which its successor watches the holder", () => {
+  const run = play("locks-zookeeper/queue", {}, ["17:Let B give up"], 25);
+  const stateOf = (node: string): unknown => run.worlds.at(-1)?.nodes[node]?.state;
+  expect(stateOf("ZK")).toMatchObject({ znodes: [{ owner: "A", watchers: ["C"] }, { owner: "C" }] });
+  expect(["A", "B", "C"].map(stateOf)).toMatchObject([{ phase: "holding" }, { phase: "done" }, { phase: "watch" }]);
+  expect(verdictOn(run, "exclusive")).toBe("holds");
+});

@@ -21,7 +21,7 @@ const packed = execFileSync(
 
 const allowed = [
   /^package(\.nls)?\.json$/,
-  /^(dist\/(details|write-a-session|write-your-own-simulation)|CHANGELOG)\.md$/i,
+  /^dist\/(changelog|details|write-a-session|write-your-own-simulation)\.md$/,
   /^(LICENSE|NOTICE)(\.txt|\.md)?$/,
   /^l10n\/bundle\.l10n\.json$/,
   /^media\/(icon\.png|activity\.svg|session\.schema\.json)$/,
@@ -119,6 +119,13 @@ describe("the .vsix package", () => {
     expect(detailsPageFrom(readme, manifest, {})).toContain(
       "[the manual](https://git.example/c/d/blob/HEAD/README.md#documentation), or [report a problem](https://bugs.example)",
     );
+  });
+
+  it("has a change log without relative links, which the Marketplace cannot follow", () => {
+    expect(packed).toContain("dist/changelog.md");
+    const log = readFileSync(join(projectRoot, "dist/changelog.md"), "utf8");
+    expect(log).toMatch(/^# Changelog\n/);
+    expect(log).not.toMatch(/\]\((?!https:)/);
   });
 
   it("includes the licence text of bundled packages, those of workers and indirect dependencies too", () => {

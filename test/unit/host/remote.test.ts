@@ -38,6 +38,12 @@ describe("choosing a PDF", () => {
     expect(filesWith("offer.pdf")).toEqual([]);
   });
 
+  it("from a network share, whose server the editor omits, says to copy it first", async () => {
+    const { choose, disk } = await openRemote("On my computer");
+    disk.remove(ownPdf);
+    await expect(choose()).rejects.toThrow("cannot read offer.pdf. If it is on a network share, copy it");
+  });
+
   it("from the host leaves it where it is", async () => {
     const { choose, shownText, filesWith } = await openRemote("On the server");
     await choose();

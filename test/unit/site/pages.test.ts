@@ -147,6 +147,7 @@ it("the schedule stays true after a cancellation, weeks off, trial minutes and t
       .match(/(?<=DTSTART:|STATUS:)\w+/g)
       ?.join(" "),
   ).toBe("20990303T180000Z CANCELLED 20990310T180000Z CONFIRMED 20990407T170000Z CONFIRMED");
+  expect(read("sessions/.gitattributes")).toBe("*.ics -text\n");
 });
 
 it("the schedule states the usual place and duration once, and exceptions in their rows", async () => {

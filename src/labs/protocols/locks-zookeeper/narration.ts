@@ -17,14 +17,17 @@ function describeDeletion(client: string, { before, sent }: Step): string {
   return `deletes ${znodeName(znode.n)}${sent.length > 0 ? `, which triggers ${sent.map(({ to }) => `${to}'s`).join(" and ")} watch` : ""}`;
 }
 
-const describeRequest = ({ type }: LockRecipeTypes["request"], self: string) =>
-  type === "lock"
-    ? `${self} joins the queue by asking ZK to create a numbered entry, or znode.`
-    : `${self} unlocks by asking ZK to delete the znode.`;
+export const requestWords = {
+  lock: { command: "Lock", event: "joins the queue by asking ZK to create a numbered entry, or znode" },
+  unlock: { command: "Unlock", event: "unlocks by asking ZK to delete the znode" },
+  withdraw: { command: "Give up", event: "gives up waiting, and asks ZK to delete its znode" },
+} as const;
+
+const describeRequest = ({ type }: LockRecipeTypes["request"], self: string) => `${self} ${requestWords[type].event}.`;
 
 export const narration: Narration<LockRecipeTypes> = {
   request: (request, self) => ({
-    command: request.type === "lock" ? "Lock" : "Unlock",
+    command: requestWords[request.type].command,
     event: describeRequest(request, self),
   }),
   requested: (request, { self }) => describeRequest(request, self),

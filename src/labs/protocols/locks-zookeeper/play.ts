@@ -12,6 +12,7 @@ import {
   subjectIs,
   type WinReport,
 } from "../lab-kit";
+import { requestWords } from "./narration";
 import { awaitedOrphan, type LockRecipeTypes, type State, znodeName } from "./state";
 
 type Facts = PlayView<LockRecipeTypes>;
@@ -147,12 +148,16 @@ function describeEarlyWake({ played, stateOf }: Facts): WinReport {
 }
 
 export const play: FreePlay<LockRecipeTypes> = {
-  requests: (node, { stateOf }) => (mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined),
+  requests: (node, { stateOf }) => {
+    if (stateOf(node).phase === "watch") return [{ type: "withdraw" }];
+    return mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined;
+  },
   from: "queue#queued",
   values: { heartbeats: 99_999, timeouts: 999 },
   settings: [],
   losesMessages: true,
-  label: (move) => (move.kind === "request" ? `Let ${move.node} ${move.request.type}` : undefined),
+  label: (move) =>
+    move.kind === "request" ? `Let ${move.node} ${requestWords[move.request.type].command.toLowerCase()}` : undefined,
   countdown: (timer, node, view) =>
     node === "ZK" && view.nodes.includes(timer) && !view.connected(timer, node) ? `${timer}'s session` : undefined,
   challenges: {
@@ -168,7 +173,7 @@ export const play: FreePlay<LockRecipeTypes> = {
     },
     "woken-early": {
       title: "Wake a client before its turn",
-      hint: "Crash B, in the middle of the queue, and wait for its session to expire.",
+      hint: "Let B, in the middle of the queue, give up. Or crash it, and wait for its session to expire.",
       from: "queue#first",
       opening: joinQueue,
       nudge: (view) => ({

@@ -69,6 +69,7 @@ export const handlers: Handlers<LockRecipeTypes> = {
       const session = s.phase === "idle" ? undefined : (s.session ?? 1) + 1;
       return sendCurrentCall({ ...s, ...sessionTag(session), phase: "create" }, here);
     }
+    // Deleting the znode releases the lock or, if the client is still waiting, withdraws its request.
     here.send("ZK", { type: "Delete" });
     return finishClient(s, "done", here);
   },

@@ -45,7 +45,7 @@ export interface LockRecipeTypes {
     | { readonly type: "Children"; readonly children: readonly number[] }
     /** Gone is either the watch event or the answer false to exists(). */
     | { readonly type: "Exists" | "Gone"; readonly p: number };
-  request: { readonly type: "lock" | "unlock" };
+  request: { readonly type: "lock" | "unlock" | "withdraw" };
   rule: "recheck" | "guid" | Proposals;
   settings: { readonly heartbeats: number; readonly timeouts: number };
 }

@@ -1,9 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Lab } from "../../../../src/lab-kit/lab";
-import { paxos } from "../../../../src/labs/index";
+import { startTurn } from "../../../../src/lab-kit/play/start";
+import { nodeIds } from "../../../../src/labs/protocols/f4/state";
+import { findLab, paxos } from "../../../../src/labs/index";
 import type { PictureTarget } from "../../../../src/views/selection";
 import { answersByNode } from "../../../../src/webview/player/asking/asking";
 import { clickActionsOf } from "../../../../src/webview/player/clicks";
+import { nodeMenuMoves } from "../../../../src/webview/player/node-menu-moves";
 import { playUpTo } from "../../../../src/webview/player/story/playback";
 import { openTarget } from "../../../../src/webview/player/state/opening";
 
@@ -37,6 +40,14 @@ it("offers no move in a lesson that conceals its outcome, and every move once it
   const isOffered = (conceals: boolean) =>
     clickActionsOf(playUpTo(run, 0, conceals), run.lab.presenter).hasActions({ kind: "node", node: "A" });
   expect([true, false].map(isOffered)).toEqual([false, true]);
+});
+
+it("opens no menu for a node without moves, such as f4's decoder when it cannot crash", () => {
+  const hasMenu = (fallback: boolean): boolean => {
+    const turn = startTurn(findLab("f4")!, { parameters: { fallback } });
+    return nodeMenuMoves(turn, nodeIds.backoffA) !== undefined;
+  };
+  expect([false, true].map(hasMenu)).toEqual([false, true]);
 });
 
 describe("answering with a node", () => {

@@ -1,4 +1,5 @@
 // “In code” shows the author's own lines around a rule's test.
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { findRuleCode } from "../../../src/lab-kit/compiler/rule-code";
 import { tokenizeSource } from "../../../src/lab-kit/compiler/tokens";
@@ -38,6 +39,13 @@ describe("a rule's excerpt", () => {
       "grant(server);",
     ]);
     expect(markedIn(excerpt)).toEqual(["here.rules.once"]);
+  });
+
+  it("shows MapReduce's private file and its rename in code, and not only in a comment", () => {
+    const source = readFileSync(new URL("../../../src/labs/protocols/mapreduce/protocol.ts", import.meta.url), "utf8");
+    expect(textsOf(codeOf({ "protocol.ts": source })["atomicRename"]?.excerpt)).toContainEqual(
+      expect.stringMatching(/^if .*rename\w*\(.*privateFile/),
+    );
   });
 
   it("leaves a parameter alone that shares its name with a constant", () => {

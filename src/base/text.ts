@@ -67,3 +67,6 @@ export function ellipsise(text: string, lengthMax: number): string {
 export const firstSentence = (text: string): string => text.replace(/(?<=\p{Ll}{3}[.?!])\s+\p{Lu}.*/su, "");
 
 export const withFullStop = (text: string): string => (/[.?!…][”’")]?$/.test(text) ? text : `${text}.`);
+
+/** Returns the width of the white space that begins a line. A tab counts as four spaces. */
+export const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);

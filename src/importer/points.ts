@@ -1,8 +1,9 @@
 // Collects a session's discussion points from nested lists, grouped under the lines that precede them.
+import { indentOf } from "../base/text";
 import { undecidedRegex } from "../reading/dates/meeting-text";
 import { splitWords } from "../reading/words";
 import type { PagePointGroup, PagePoint } from "./page";
-import { bulletPattern, indentOf } from "./text/plain";
+import { bulletPattern } from "./text/plain";
 
 /** A group title must not look like a heading or a label when it is exported. */
 const isTitle = (text: string): boolean => splitWords(text).length > 0 && !/^(?:#|\*\*|__)/.test(text);

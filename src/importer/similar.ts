@@ -1,9 +1,10 @@
 // Defines which lines and links count as similar, so that one correction can apply to all of them.
+import { indentOf } from "../base/text";
 import { splitLeadingDate } from "../reading/dates/dated-text";
 import { buildCitation } from "./citations/citation";
 import type { PageReading, PageSession, SessionSource } from "./page";
 import { findLinks, isGenericLabel, isCourseMaterial, isReadingTarget } from "./text/links";
-import { bulletPattern, indentOf, splitCellLines, stripMarkup, withoutBullet } from "./text/plain";
+import { bulletPattern, splitCellLines, stripMarkup, withoutBullet } from "./text/plain";
 
 /** Returns a line's heading level, or else its nesting and how it starts. Blank lines and table rows have no shape. */
 export function lineShape(line: string): string | undefined {

@@ -1,4 +1,5 @@
-// Finds a session's minutes in its text.
+// Whether a website has a session's minutes, and where it puts them.
+import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/meeting/minutes-section";
 import { escapeMarkdown } from "../reading/export/text-as-markdown";
 import { isMinutesTitle } from "../reading/meeting/minutes-title";
 import { pointComment } from "../reading/publishing/private-blocks";
@@ -7,25 +8,11 @@ import { guideAuthor } from "../reading/session/point-header";
 import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
 
-export const minutesAnchor = "section-minutes";
-
-/** Returns the lines of a session's body that hold its minutes, unless nothing is written under their heading. */
-export function minutesLines({ sections, body, bodyLine }: Session): readonly [start: number, end: number] | undefined {
-  const headings = sections.filter(({ level, replacedBy }) => level <= 2 && replacedBy === undefined);
-  const index = headings.findIndex(({ anchor }) => anchor === minutesAnchor);
-  if (index < 0) return undefined;
-  const lines = body.split(/\r\n?|\n/);
-  const [start = 0, end = lines.length] = headings.slice(index, index + 2).map(({ line }) => line - bodyLine);
-  return lines.slice(start + 1, end).some((line) => line.trim() !== "") ? [start, end] : undefined;
-}
-
-export const hasMinutes = (session: Session): boolean => minutesLines(session) !== undefined;
-
-/** Whether the rendered page has minutes under any heading, such as "Minutes (8 October)". */
+/** Whether the rendered page has minutes under any heading, such as "8 October minutes". */
 export const holdsMinutes = (session: Session): boolean =>
   hasMinutes(session) ||
   currentSections(session).some(
-    ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== minutesAnchor || level > 2),
+    ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== plainMinutesAnchor || level > 2),
   );
 
 /** A day begins this much earlier in the easternmost time zone than in UTC. */

@@ -1,6 +1,7 @@
 // Decides which of a season's material is published.
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { minutesLines } from "../reading/meeting/minutes-section";
 import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/text";
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
@@ -14,7 +15,6 @@ import { withoutCallLinks } from "./call-links";
 import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
-import { minutesLines } from "./minutes";
 import { contentHash, isInsideFolder } from "./files";
 import type { RedactedFolder } from "./private-text";
 import { notesOn, readNotesFolder } from "./published-note-files";

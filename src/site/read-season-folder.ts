@@ -1,5 +1,6 @@
 // Reads a season from its folder.
 import { basename, join, resolve } from "node:path";
+import { minutesLines } from "../reading/meeting/minutes-section";
 import { getOrInsert } from "../base/maps";
 import { correctionsFileName, pageFileName } from "../importer/session-files";
 import { questionsFolder } from "../reading/meeting/question-files";
@@ -10,7 +11,6 @@ import { isSessionFile, type SessionFile } from "../reading/session/session-file
 import { parseSession, readSeason } from "../reading/typesetting";
 import { callLinksFile, parseMovedCalls } from "./call-links";
 import { listFolder, readText } from "./files";
-import { minutesLines } from "./minutes";
 
 export interface SeasonFolder {
   readonly folder: string;

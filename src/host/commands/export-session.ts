@@ -101,22 +101,22 @@ async function markdownFiles(
   const folder = `${baseName(target).replace(/\.md$/i, "")}-figures`;
   const css = await stylesheet(services.library.extensionUri, "picture");
   const figures = new Map<string, string>();
-  const addFigure = (name: string, svg: string): string => {
-    figures.set(`${name}.svg`, svg);
+  const addFigure = (name: string, svg: string): string | undefined => {
+    const text = standaloneSvg(svg, css);
+    if (text === undefined) return undefined;
+    figures.set(`${name}.svg`, text);
     return `${encodeURIComponent(folder)}/${name}.svg`;
   };
-  const pictures = content.pictures.flatMap(({ reference, svg }, index) => {
-    const text = standaloneSvg(svg, css);
-    return text === undefined ? [] : [{ reference, path: addFigure(`figure-${index + 1}`, text) }];
-  });
   const markdown = entry.asMarkdown({
     content,
     locale: vscode.env.language,
-    pictureFile: (reference) => pictures.find((each) => sameReference(each.reference, reference))?.path,
-    drawingFile(name, svg) {
-      const text = standaloneSvg(svg, css);
-      return text === undefined ? undefined : addFigure(name, text);
+    // The page draws the figures of private sections too, so only those that the text asks for are written.
+    pictureFile(reference) {
+      const at = content.pictures.findIndex((each) => sameReference(each.reference, reference));
+      const picture = content.pictures[at];
+      return picture && addFigure(`figure-${at + 1}`, picture.svg);
     },
+    drawingFile: addFigure,
   });
   return [
     { uri: target, content: markdown },

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { isGuideFolder } from "../../reading/session/guide-folder";
 import { errorMessage } from "../../base/errors";
 import { isObject } from "../../base/json";
-import { exists, userHome } from "../platform/files";
+import { contains, exists, userHome } from "../platform/files";
 import { audienceChange, needsAudience } from "../../reading/publishing/audience";
 import type { PreparedSite, PublishRequest, PreviewServer } from "../../site/publishing";
 import type { FeatureCommands } from "../platform/commands";
@@ -78,10 +78,12 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   await vscode.window.withProgress(progress, () => publication.write());
   if (!isScripted) await rememberSite(services, site);
   const published = { publisher, publication, seasons, out, project };
-  tell(describeWritten(published));
+  const written = describeWritten(published);
+  const { length: warnings } = publication.warnings;
+  tell(warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}.", written, warnings));
   // A folder elsewhere is typically synced, so nothing is left to do, and a notification would cover a page's buttons.
-  const isFinished = remembered !== undefined && !isInProject(published) && publication.warnings.length === 0;
-  if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${describeWritten(published)}`, statusMs);
+  const isFinished = remembered !== undefined && !isInProject(published) && warnings === 0;
+  if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${written}`, statusMs);
   else void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
 }
@@ -232,7 +234,7 @@ interface Published {
 
 const statusMs = 30_000;
 
-const isInProject = ({ out, project }: Published): boolean => out.path.startsWith(`${project.path}/`);
+const isInProject = ({ out, project }: Published): boolean => contains(project, out);
 
 const describeWritten = ({ out }: Published): string =>
   unsavedFiles().length > 0

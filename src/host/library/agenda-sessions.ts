@@ -1,10 +1,10 @@
 // The sessions to which members' questions can be added.
+import { hasMinutes } from "../../reading/meeting/minutes-section";
 import { membersOf } from "../../reading/meeting/agenda";
 import { startOf } from "../../reading/meeting/next-meeting";
 import { guideName } from "../../reading/path/guide";
 import { isMeeting } from "../../reading/schedule/calendar";
 import type { Session } from "../../reading/session/session";
-import { hasMinutes } from "../../site/minutes";
 import type { AgendaSession } from "../../wire/meeting";
 import { type Catalogue, type SessionEntry, isGroupSeason } from "./catalogue";
 

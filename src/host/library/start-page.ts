@@ -13,7 +13,7 @@ import { isStarted, resumeStep } from "../../reading/path/progress";
 import { labOf, sceneOfRun } from "../../reading/scenes/scene";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { formatDaysUntil, formatMeetingDay } from "../../reading/schedule/meeting-day";
-import { guideAuthor } from "../../reading/session/point-header";
+import { isFromMember } from "../../reading/session/point-header";
 import type { CommandName } from "../platform/commands";
 import { allSessions, type Catalogue, type SessionEntry } from "./catalogue";
 import {
@@ -87,7 +87,7 @@ function featuredOf(entry: SessionEntry, isNewcomer: boolean, context: StartCont
   const { session, uri } = entry;
   const { noteCount } = context;
   const path = trackIn(entry, context);
-  const asked = session.points.filter(({ by }) => by !== undefined && by !== guideAuthor).length;
+  const asked = session.points.filter(isFromMember).length;
   const remarks = [
     describeMeeting(entry, context),
     asked > 0 && `${formatCount(asked, "question")} from members`,

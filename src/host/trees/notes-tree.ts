@@ -208,7 +208,7 @@ function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: Ses
   item.contextValue = "notes";
   item.accessibilityInformation = {
     label:
-      isPaper || session.closing
+      isPaper || session.closing || session.number < 1
         ? vscode.l10n.t("{0}, notes: {1}", session.title, count)
         : vscode.l10n.t("Session {0}: {1}, notes: {2}", session.number, session.title, count),
   };

@@ -130,7 +130,7 @@ function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper |
   const problem = problems.length === 0 ? undefined : vscode.l10n.t("Problems in this file: {0}", problems.length);
   const byline = origin === "pdf" ? authorAndYear(session) : "";
   const name =
-    origin === "pdf" || session.closing
+    origin === "pdf" || session.closing || session.number < 1
       ? session.title
       : vscode.l10n.t("Session {0}: {1}", session.number, session.title);
   const readings = paper ? [paper.reading] : session.readings.filter(({ role }) => role !== "related");

@@ -1,5 +1,6 @@
 // Reads schedules written as lists or paragraphs. An item's date comes first ("April 7th: Old Logs"), last ("Old Logs –
 // April 7th") or on a nested line ("When: April 7th").
+import { indentOf } from "../../base/text";
 import { type DatedText, splitLeadingDateList, splitLeadingLooseDate } from "../../reading/dates/dated-text";
 import { splitLeadingDate, splitTrailingDate, containsOneDate } from "../../reading/dates/dated-text";
 import { isDayOff, noMeetingPattern } from "../../reading/dates/no-meeting";
@@ -10,7 +11,7 @@ import type { PageDraft, SessionDraft } from "../draft";
 import { columnKindOf } from "../text/column-names";
 import { fieldForLabel, parseKnownLabel } from "../text/labels";
 import { callTarget, findLinks, isCourseMaterialLink, isWebUrl, looksLikePaper } from "../text/links";
-import { cleanTitle, bulletPattern, indentOf, isPlaceholder, stripMarkup, withoutBullet } from "../text/plain";
+import { cleanTitle, bulletPattern, isPlaceholder, stripMarkup, withoutBullet } from "../text/plain";
 import { withoutReplacedText } from "./amendments";
 import { parseNumberedHeading } from "./headings";
 import { presenterSplitter } from "./plain-list";

@@ -1,4 +1,5 @@
 // Reads the lines below a session's heading or list item. A label selects the field that the following lines fill.
+import { indentOf } from "../../base/text";
 import { splitLeadingLooseDate, containsOneDate, isOnlyDate } from "../../reading/dates/dated-text";
 import { undecidedRegex } from "../../reading/dates/meeting-text";
 import { isDayOff } from "../../reading/dates/no-meeting";
@@ -11,7 +12,7 @@ import type { PageDraft, SessionDraft } from "../draft";
 import { fieldForLabel, labelEscapePattern, parseLabel, parseKnownLabel } from "../text/labels";
 import type { LabelledField, LabelledLine } from "../text/labels";
 import { isCourseMaterial, findLinks, looksLikePaper } from "../text/links";
-import { cleanTitle, bulletPattern, indentOf, isPlaceholder, stripMarkup, withoutBullet } from "../text/plain";
+import { cleanTitle, bulletPattern, isPlaceholder, stripMarkup, withoutBullet } from "../text/plain";
 import { splitTrailingPresenter, parsePresenterLine } from "./presenters";
 
 /** Parses "90 minutes" or "about 1.5 hours". */

@@ -1,9 +1,9 @@
 // Reads the YAML or JSON data files of static site generators. Each list of entries is read as a table.
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
+import { indentOf } from "../../base/text";
 import type { PageDraft } from "../draft";
 import { escapeLinkTarget } from "../text/links";
 import { valueToMarkdown } from "../text/markdown";
-import { indentOf } from "../text/plain";
 import { inferColumns, isScheduleTable, type SourceTable } from "./columns";
 import { readTable } from "./rows";
 

@@ -5,8 +5,6 @@ export const bulletPattern = /^(\s*)(?:[-*+•]|\d{1,3}[.)])(?:\s+(.*))?$/;
 
 export const withoutBullet = (line: string): string => line.replace(bulletPattern, "$2").trim();
 
-export const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
-
 export function stripMarkup(text: string): string {
   return text
     .replace(/<br\s*\/?>/gi, " ")

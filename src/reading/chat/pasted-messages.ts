@@ -29,7 +29,7 @@ export const pastedLengthMax = 100_000;
 
 const pleasantry =
   /^(?:(?:hi|hello|hey|dear)\b[^?.]{0,30}|(?:many )?(?:thanks|thank you|cheers|best|(?:best |kind )?regards)\b[^?]{0,30})$/i;
-const emailAddress = /[<([]?(?:mailto:)?(?<![\w.+-])[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+[>)\]]?/g;
+const emailAddress = /[<([]?(?:mailto:)?(?<![\w.+-])[\w.+-]{1,64}@(?:[\w-]+\.)+[A-Za-z][\w-]+[>)\]]?/g;
 const pageLink =
   /[<[]?\b(?:(?:https?|file):\/\/\S*?\/(sessions|guides)\/([^/\s]+)\/([\w%-]+)|[\w-]+:\/\/idsrg\.reading-group\/session\?id=([\w%-]+)&season=([^&\s]+))\S*$/;
 /** The name before a link: on a line of its own, or after the question if a chat has joined the lines. */

@@ -103,9 +103,6 @@ export interface Agenda {
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }
 
-export const isFromMember = ({ id, by }: Pick<AgendaQuestion, "id" | "by">): boolean =>
-  by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
-
 export const membersOf = ({ sessions }: { readonly sessions: readonly Session[] }): readonly string[] =>
   [...new Set(sessions.flatMap(({ presenter, points }) => [presenter, ...points.map(({ by }) => by)]))].flatMap(
     (name) => (name && name !== guideAuthor ? name : []),

@@ -13,10 +13,9 @@ import {
 import { findFrontMatter } from "../markdown/front-matter";
 import { mergeNoteBodies } from "../notes/merge-bodies";
 import { findComments } from "../publishing/comments";
-import { hasPrivateTag } from "../publishing/privacy";
 import { pointComment } from "../publishing/private-blocks";
 import { withoutNewPrivateText } from "../publishing/private-text";
-import { isMinutesTitle } from "./minutes-title";
+import { isMinutesTitle, opensMinutes } from "./minutes-title";
 
 export interface MinutesEntry {
   readonly text: string;
@@ -63,7 +62,7 @@ export function findMinutes(source: readonly string[]): MinutesSection | undefin
   const blocks = readIntendedBlocks(body.join("\n")).flatMap((block) =>
     block.kind === "container" && !isPoint(block) ? block.children : block,
   );
-  const titles = blocks.filter(isSectionHeading).filter(({ text }) => isMinutesTitle(text) && !hasPrivateTag(text));
+  const titles = blocks.filter(isSectionHeading).filter(({ text }) => opensMinutes(text));
   const title = titles.find(({ text }) => text.toLowerCase() === "minutes") ?? titles[0];
   if (!title) return undefined;
   const below = blocks.slice(blocks.indexOf(title) + 1);

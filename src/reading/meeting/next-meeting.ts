@@ -7,9 +7,13 @@ import { meetingTimeLabels } from "../schedule/meeting";
 import { formatMeetingDay } from "../schedule/meeting-day";
 import type { Session } from "../session/session";
 import type { NextMeeting } from "./agenda";
-import { minutedQuestions } from "./minutes";
+import { hasMinutes } from "./minutes-section";
 
 export const startOf = ({ meeting = "" }: Pick<Session, "meeting">): number => Date.parse(meeting);
+
+/** A meeting that has only a day could start as late as that day's last minute. */
+const latestStartOf = ({ meeting = "" }: Pick<Session, "meeting">): number =>
+  parseInstant(meeting) ?? Date.parse(meeting) + (24 * 60 - 1) * 60_000;
 
 /** Returns the first meeting after `time`, which is in milliseconds since 1970. */
 export function meetingAfter(season: PublicSeason, time: number, locale: string): NextMeeting | undefined {
@@ -20,8 +24,9 @@ export function meetingAfter(season: PublicSeason, time: number, locale: string)
   if (!next) return undefined;
   const whenOf = (meeting: string | undefined): string | undefined =>
     meeting && meetingTimeLabels(season, { meeting }, locale)[0]?.replace(/,? \d{4}\b/, "");
-  const daysOff = [...(season.daysOff ?? []).map((meeting) => ({ meeting })), ...later.filter((each) => each.cancelled)]
-    .filter((each) => startOf(each) > time && startOf(each) < startOf(next))
+  const cancelled = season.sessions.filter((each) => each.cancelled);
+  const daysOff = [...(season.daysOff ?? []).map((meeting) => ({ meeting })), ...cancelled]
+    .filter((each) => latestStartOf(each) > time && startOf(each) < startOf(next))
     .toSorted((one, other) => startOf(one) - startOf(other));
   return {
     id: next.id,
@@ -45,7 +50,7 @@ export function meetingToAnnounce(season: PublicSeason, now: number, locale: str
   const isInProgress = (session: Session): boolean => {
     const hasTime = parseInstant(session.meeting ?? "") !== undefined;
     const minutes = hasTime ? (session.minutes ?? season.minutes ?? defaultMeetingMinutes) : dayLengthMax;
-    return startOf(session) + minutes * 60_000 > now && minutedQuestions(session.body).length === 0;
+    return startOf(session) + minutes * 60_000 > now && !hasMinutes(session);
   };
   const starts = season.sessions.filter((each) => isMeeting(each) && isInProgress(each)).map(startOf);
   return meetingAfter(season, Math.min(now, ...starts) - 1, locale);

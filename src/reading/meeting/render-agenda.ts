@@ -12,7 +12,7 @@ import { withoutComments } from "../publishing/comments";
 import { type Public, type PublicSeason } from "../publishing/privacy";
 import { isMeeting } from "../schedule/calendar";
 import { formatMeetingDay } from "../schedule/meeting-day";
-import { guideAuthor, pointIdPrefix } from "../session/point-header";
+import { guideAuthor, isFromMember, pointIdPrefix } from "../session/point-header";
 import type { DiscussionPoint, LabRegistry, Reading, Session } from "../session/session";
 import {
   type Agenda,
@@ -20,7 +20,6 @@ import {
   type AgendaQuestion,
   agendaQuestions,
   bodyLines,
-  isFromMember,
   membersOf,
   type QuestionParts,
   runOfPoint,

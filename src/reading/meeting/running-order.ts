@@ -1,5 +1,6 @@
 // Turns an agenda and a PDF into the *stops* of a meeting. Each stop has a heading, under which its minutes are filed,
 // and may have a spot in the paper and a run to show.
+import { isFromMember } from "../session/point-header";
 import { ellipsise } from "../../base/text";
 import { firstLook, type PaperFigure } from "../papers/first-look";
 import { findSections } from "../papers/plan-anchors";
@@ -8,7 +9,7 @@ import { canonicalFloatName } from "../papers/reference";
 import { isEvaluation } from "../papers/suggested-plan";
 import type { QuestionRun, Scene } from "../scenes/scene";
 import type { LabReference } from "../session/session";
-import { type Agenda, type AgendaGuide, type AgendaQuestion, isFromMember } from "./agenda";
+import { type Agenda, type AgendaGuide, type AgendaQuestion } from "./agenda";
 import { guidedFigures, highlightsOf } from "./highlights";
 import type { MinutedQuestion } from "./minutes";
 import { questionKey } from "./question-key";

@@ -1,6 +1,6 @@
 // Where a note ends: at a heading, a rule or a definition, or with the list item or callout that holds it. All
 // functions take lines without their endings.
-import { lettersAndDigits } from "../../base/text";
+import { indentOf, lettersAndDigits } from "../../base/text";
 import { hashText } from "../hash";
 import { type Block, readBlocks, readIntendedBlocks } from "../markdown/block-model";
 import { outsideComments } from "../publishing/comments";
@@ -64,8 +64,6 @@ interface NestedLines {
   /** The text that must precede each line to keep it there. */
   readonly margin: string;
 }
-
-const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
 
 /** Removes up to `width` columns of indentation. */
 function dedent(line: string, width: number): string {

@@ -1,14 +1,11 @@
 // Arranges the questions that a group will discuss: its members' first, then the session's, then those of its guides.
 import { questionKey } from "../meeting/question-key";
-import { guideAuthor } from "../session/point-header";
+import { guideAuthor, isFromMember } from "../session/point-header";
 import type { BorrowedGuide, DiscussionPoint, Session } from "../session/session";
 import { lentGuide } from "./guide";
 import type { GroupQuestion, Topic } from "./path";
 
 type Excerpt = (anchor: string, source: BorrowedGuide) => string | undefined;
-
-const isFromMember = ({ by, group }: DiscussionPoint): boolean =>
-  by === undefined ? group === "members" : by !== guideAuthor;
 
 export function topicsOf({ groups, points, borrowed = [] }: Session, excerpt: Excerpt): readonly Topic[] {
   const lent = borrowed.flatMap((source) => lentTopics(source).map((topic) => ({ topic, source })));

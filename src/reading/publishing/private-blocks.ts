@@ -1,5 +1,6 @@
 // How far a private mark reaches in a Markdown text: over the block that holds it, and whatever belongs to that block.
 // Where that is unclear, it reaches further.
+import { indentOf } from "../../base/text";
 import { allBlocks, type Block, type Container, type Fence, linesOfBlock } from "../markdown/block-model";
 import { withoutSyntaxComments } from "./comments";
 import { hasPrivateTag } from "./privacy";
@@ -149,8 +150,6 @@ function rangesOfFence(fence: Fence, parentEnd: number, { lines, marked }: Marke
     return { start, end };
   });
 }
-
-const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
 
 /** Extends a block over the blocks that it introduces: those that touch it or are indented below it. */
 function withDependants(block: Block, { blocks, at }: Position, { lines }: MarkedText): LineRange {

@@ -144,14 +144,17 @@ const headLines = 40;
 
 const onlyPictures = /^(?:\s*!\[(?:\[[^\]]*\]\]|[^\]]*\]\([^)]*\)))*\s*$/;
 
+/** Any level of a nested tag counts. A paper's keyword, such as "private-information-retrieval", does not. */
+const privateAmongTags = /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-][\p{L}\p{N}])/iu;
+
 /** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
   if (!/private|publish/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const fieldText = (name: string): string =>
     new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
-  if (/(?<![\p{L}\p{N}_-])private(?![a-z\d])/iu.test(fieldText("tags?")) || hasPrivateTag(fieldText("title")))
-    return true;
+  const tags = fieldText("tags?");
+  if (privateAmongTags.test(tags) || [tags, fieldText("title")].some(hasPrivateTag)) return true;
   if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
   // Obsidian Publish's own switch.
   if (/:\s*["']?false\b/i.test(fieldText("publish"))) return true;

@@ -10,6 +10,9 @@ import { shownTextOf } from "./withheld-passages";
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
 
+const readingNames = (session: Session | undefined): string | undefined =>
+  session?.readings.map(({ title }) => title).join("\n");
+
 /** A website's sessions have nothing private, so it passes none. */
 export function publicBrief(brief: ExportedBrief, session?: Session): Public<ExportedBrief> {
   const [written = "", shown = ""] = session?.publicVersion
@@ -28,6 +31,9 @@ export function publicBrief(brief: ExportedBrief, session?: Session): Public<Exp
       .map((item) => ({ ...item, context: withoutComments(item.context), text: withoutComments(item.text).trimEnd() }))
       .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
   }));
-  const filtered: ExportedBrief = { ...brief, lists };
+  // The title may name a private reading by its short name, which has no tag.
+  const isTitlePrivate =
+    hasPrivateTag(brief.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
+  const filtered: ExportedBrief = { ...brief, title: isTitlePrivate ? "My brief" : brief.title, lists };
   return filtered as Public<ExportedBrief>;
 }

@@ -1,8 +1,8 @@
 // The way out for minutes as they are typed: the meeting's screen and its recap take them from here.
+import { isFromMember } from "../session/point-header";
 import { uniqueBy } from "../../base/maps";
 import { unescapeMarkdown } from "../export/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
-import { isFromMember } from "../meeting/agenda";
 import type { MinutedQuestion, MinutesEntry } from "../meeting/minutes";
 import { questionKey } from "../meeting/question-key";
 import type { Recap, RecapTopic } from "../meeting/recap";

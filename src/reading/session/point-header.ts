@@ -16,6 +16,10 @@ export interface PointHeader {
 /** The author of a question that was adopted from the paper's guide. */
 export const guideAuthor = "guide";
 
+/** A question without a name is a member's if it is in their group, or is a meeting's draft. */
+export const isFromMember = ({ id, by }: { readonly id: string; readonly by?: string | undefined }): boolean =>
+  by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;
+
 export const authorLabel = (by: string): string => (by === guideAuthor ? "Guide" : by);
 
 /** Escapes a name for the quotation marks of `by="…"`. */

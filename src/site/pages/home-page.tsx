@@ -1,11 +1,11 @@
 // A group's home: its name, its next meeting, its schedules and its own words about itself.
 import type { JSX } from "preact";
+import { hasMinutes, minutesAnchorOf } from "../../reading/meeting/minutes-section";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { renderMarkdown, sessionIdLookup } from "../../reading/typesetting";
 import { simulationPath, withAnchor } from "../../wire/site-links";
 import { groupName, isLibrary, listedSeasons, type SiteContent, type SiteSeason } from "../content";
-import { hasMinutes, minutesAnchor } from "../minutes";
 import type { Brand, SitePage } from "./document";
 import { withoutEmptyHeadings } from "./empty-headings";
 import { type Entry, entriesOf, entryPath, guideAndLabOf } from "./guides";
@@ -126,7 +126,7 @@ function Feature({
           ) : (
             <a
               class="primary large"
-              href={withAnchor(page, !isNext && hasMinutes(session) ? minutesAnchor : undefined)}
+              href={withAnchor(page, !isNext && hasMinutes(session) ? minutesAnchorOf(session) : undefined)}
             >
               {action}
             </a>

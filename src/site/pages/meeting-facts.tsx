@@ -1,5 +1,6 @@
 // A meeting's time, place and presenter, and the material that it produced.
 import type { ComponentChildren, JSX } from "preact";
+import { hasMinutes } from "../../reading/meeting/minutes-section";
 import { lettersAndDigits } from "../../base/text";
 import { defaultMeetingMinutes, isMeeting } from "../../reading/schedule/calendar";
 import { parseDay, parseInstant } from "../../reading/schedule/instant";
@@ -7,7 +8,7 @@ import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meetin
 import type { Reading, Season, Session } from "../../reading/session/session";
 import { callService } from "../call-links";
 import type { SiteContent } from "../content";
-import { hasBegun, hasMinutes } from "../minutes";
+import { hasBegun } from "../minutes";
 import { formatSize } from "../season-files";
 import { Icon } from "../../views/icon";
 import { assignedReadings, type Entry, isInstruction, readerUrl } from "./guides";

@@ -1,5 +1,6 @@
 // A season's schedule: a row for each meeting, open slot and day off.
 import type { JSX } from "preact";
+import { hasMinutes, minutesAnchorOf } from "../../reading/meeting/minutes-section";
 import { joinList, lettersAndDigits } from "../../base/text";
 import { splitLeadingDate } from "../../reading/dates/dated-text";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
@@ -18,7 +19,6 @@ import { closingLabel, type Season, type Session } from "../../reading/session/s
 import { offerUrl } from "../../wire/question-url";
 import { simulationPath, withAnchor } from "../../wire/site-links";
 import type { SiteContent, SiteSeason } from "../content";
-import { hasMinutes, minutesAnchor } from "../minutes";
 import { Icon } from "../../views/icon";
 import { sectionPaths } from "./document";
 import { assignedReadings, type Entry, entryPath, guideAndLabOf, isInstruction, readerUrl } from "./guides";
@@ -218,7 +218,9 @@ function Row(props: RowProps): JSX.Element {
         <IconLink
           icon="minutes"
           class="to-minutes"
-          href={hasMinutes(session) && hasMet(session, site.now) ? withAnchor(page, minutesAnchor) : undefined}
+          href={
+            hasMinutes(session) && hasMet(session, site.now) ? withAnchor(page, minutesAnchorOf(session)) : undefined
+          }
         >
           Minutes
         </IconLink>

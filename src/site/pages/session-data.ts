@@ -1,4 +1,5 @@
 // The data that the browser's host needs for a session's page.
+import { hasMinutes, minutesAnchorOf } from "../../reading/meeting/minutes-section";
 import { formatPlainCitation } from "../../reading/page/citation";
 import { routeFactsOf } from "../../migrations/route-facts";
 import { guideName } from "../../reading/path/guide";
@@ -8,7 +9,6 @@ import type { PaperDescription } from "../../wire/paper";
 import type { SessionData } from "../../wire/site";
 import { sessionPath } from "../../wire/site-links";
 import { userLabModules, type SiteContent, type SiteSeason } from "../content";
-import { hasMinutes, minutesAnchor } from "../minutes";
 import { describeBackground } from "../paper-background";
 import { mentionsOf, rulesStatedIn } from "../paper-mentions";
 import { labsUsedBy } from "../used-library";
@@ -54,7 +54,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     seasons: seasonFolders(site),
     labs: Object.fromEntries(labs.map((lab) => [lab.id, lab.title])),
     code: userLabModules(labs),
-    opensAt: hasMinutes(session) ? minutesAnchor : undefined,
+    opensAt: hasMinutes(session) ? minutesAnchorOf(session) : undefined,
     notes: [...(season.notes.get(id) ?? [])],
     scope: progressScope(sessionPath(season.path, id), session),
     samePaper: pagesOnSamePaper(site, season, session),

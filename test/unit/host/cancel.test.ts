@@ -294,3 +294,28 @@ it.each([...registered])("cancelling %s changes nothing", async (id) => {
       ).toContain(true);
   }
 });
+
+it("asks again after Read All of It without a notification, which a meeting hides", async () => {
+  const { services, filesWith, screen } = await openClub({
+    user: ({ kind, choices }) =>
+      kind === "notification"
+        ? undefined
+        : kind === "input"
+          ? "site"
+          : (choices.find((each) => each === "Read All of It") ?? choices[0]),
+  });
+  await services.run("idsrg.publishSeason", undefined);
+  expect(filesWith("Words.", "/club/site")).toEqual(["index.html"]);
+  expect(screen.commands.join()).not.toMatch(/zen|toggle/i);
+});
+
+it("offers the Pages workflow although the site's folder is typed in another case, as on Windows", async () => {
+  const offered: string[] = [];
+  const { services, settle } = await openClub({
+    user: ({ kind, choices }) =>
+      kind === "notification" ? void offered.push(...choices) : kind === "input" ? "/Club/site" : choices[0],
+  });
+  await services.run("idsrg.publishSeason", undefined);
+  await settle();
+  expect(offered).toContain("Add Pages Workflow");
+});

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it, vi } from "vitest";
+import type { TreeDataProvider } from "vscode";
 import { applyChanges } from "../../../src/host/library/session-file";
 import { passGate, writeFile } from "../../../src/host/platform/group-gate";
 import { SharedTextFiles } from "../../../src/host/platform/shared-text-file";
@@ -216,6 +217,35 @@ describe("an export of the reader's own", () => {
     expect(["PLAIN", "SECRET"].map((words) => filesWith(words, "/reader/out"))).toEqual(expected);
   });
 
+  it("of a session as Markdown has no file for the figure of a private section", async () => {
+    const text = `${clubFiles[sessionFile]}\n> [Ours](lab:f4/one-read)\n\n## Draft #private\n\n> [Next](lab:f4/one-cell)\n`;
+    const user: User = ({ kind }) => (kind === "save" ? "/club/out/a.md" : kind === "pick" ? "Markdown" : undefined);
+    const { services, filesWith } = await openClub({ files: { [sessionFile]: text }, user });
+    await openBoats(services);
+    vi.spyOn(services.sessions, "pictures").mockResolvedValue(
+      ["one-read", "one-cell"].map((scenario) => ({
+        reference: { lab: "f4", scenario },
+        svg: `<svg><text>${scenario}</text></svg>`,
+      })),
+    );
+    await services.run("idsrg.exportSession", undefined);
+    expect(["one-read", "one-cell"].map((words) => filesWith(words, "/club/out/a-figures"))).toEqual([
+      ["figure-1.svg"],
+      [],
+    ]);
+  });
+
+  it.each([
+    ["a reading", `title: ${boats}`, 'title: "SECRET #private"', ["a.html"]],
+    ["a session", "title: Boats", "title: SECRET\ntags: [private]", []],
+  ])("of a brief does not name %s that is private", async (_, plain, tagged, written) => {
+    const files = { [sessionFile]: clubFiles[sessionFile].replace(plain, tagged) };
+    const { services, filesWith, settle } = await openClub({ files, user: savingTo(() => "/reader/out/a.html") });
+    await (await openBoats(services)).call("exportBrief", { title: "My brief on SECRET", subtitle: "", lists: [] });
+    await settle();
+    expect(["My brief", "SECRET"].map((words) => filesWith(words, "/reader/out"))).toEqual([written, []]);
+  });
+
   it("includes a personal PDF's session, even without notes", async () => {
     const { services, screen, filesWith } = await openClub({ user: savingTo(() => "/club/a.html") });
     await openPdf(services, offer, offerDetails);
@@ -387,4 +417,21 @@ describe("the screen", () => {
     await (await openBoats(services)).change({ kind: "add", note: noteSaying("Plain") });
     expect(world.messages.at(-1)).toContain("/club/old is inside its folder");
   });
+});
+
+it("a session without a number is not announced as session 0", async () => {
+  const { services } = await openClub({
+    files: { [sessionFile]: clubFiles[sessionFile].replace("number: 1", "number: 0") },
+  });
+  await (await openBoats(services)).change({ kind: "add", note: noteSaying("Plain") });
+  const spoken = async <Node>(tree: TreeDataProvider<Node>, parent?: Node): Promise<string> => {
+    let text = "";
+    for (const node of (await tree.getChildren(parent)) ?? []) {
+      const { accessibilityInformation, collapsibleState } = await tree.getTreeItem(node);
+      text += `${accessibilityInformation?.label}\n${collapsibleState === 2 ? await spoken(tree, node) : ""}`;
+    }
+    return text;
+  };
+  expect(await spoken(services.sessionsTree)).toMatch(/^Boats/m);
+  expect(await spoken(services.notesTree)).toMatch(/^Boats/m);
 });

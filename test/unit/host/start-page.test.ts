@@ -148,3 +148,6 @@ it("dates a meeting by the group's calendar", () => {
     expect(formatMeetingDay({ zones }, { meeting }, "en-GB", "short")).toBe("12 Jan");
   expect(formatMeetingDay({ zones: [] }, { meeting: "2099-01-12T20:00:00-05:00" }, "en-GB", "short")).toBe("12 Jan");
 });
+
+it("counts a member's question that has no name", () =>
+  expect(textOf(pageFor([groupSeasonEntry([groupFile(1, ["Boats"])])]))).toContain("1 question from members"));

@@ -1,13 +1,13 @@
 // Reads a workspace season for the planner, and writes its edits.
 import * as vscode from "vscode";
-import { isFromMember } from "../../../reading/meeting/agenda";
+import { isFromMember } from "../../../reading/session/point-header";
+import { hasMinutes } from "../../../reading/meeting/minutes-section";
 import { readCorrections } from "../../../importer/corrections";
 import { hereAndNow } from "../../../importer/season/source";
 import { correctionsFileName, pageFileName } from "../../../importer/session-files";
 import { readPlan } from "../../../reading/planner/read-plan";
 import { newSeasonChanges, planChanges } from "../../../reading/planner/write-plan";
 import { claimUniqueName, slugify } from "../../../reading/slug";
-import { minutesAnchor } from "../../../site/minutes";
 import { type PlanDraft, type plannerHostContract, planSchema, type StoredSeason } from "../../../wire/planner";
 import type { RpcResult } from "../../../wire/rpc";
 import { builtInSeasons, standaloneSeasonName } from "../../library/built-in-sessions";
@@ -26,11 +26,13 @@ export async function readStoredSeason({ folder, season }: SeasonEntry): Promise
   return {
     imported: { text: await read(pageFileName), corrections },
     plan: readPlan(season, zones, Date.now()),
-    sessions: season.sessions.map(({ fileName, points, sections, route, readings }) => ({
-      key: fileName,
-      questions: points.filter(isFromMember).length,
-      hasMinutes: sections.some(({ anchor }) => anchor === minutesAnchor),
-      hasOwnGuide: route !== undefined || readings.some(({ plan }) => plan?.some(({ text }) => text !== undefined)),
+    sessions: season.sessions.map((session) => ({
+      key: session.fileName,
+      questions: session.points.filter(isFromMember).length,
+      hasMinutes: hasMinutes(session),
+      hasOwnGuide:
+        session.route !== undefined ||
+        session.readings.some(({ plan }) => plan?.some(({ text }) => text !== undefined)),
     })),
   };
 }

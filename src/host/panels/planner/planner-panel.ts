@@ -1,5 +1,6 @@
 // The planner's tabs: one for each season that is being edited, and one for a new season.
 import * as vscode from "vscode";
+import { minutesAnchorOf } from "../../../reading/meeting/minutes-section";
 import { errorMessage } from "../../../base/errors";
 import { hereAndNow, type ImportSource } from "../../../importer/season/source";
 import type { TableContext } from "../../../importer/season/table";
@@ -10,7 +11,6 @@ import { libraryPapers } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
 import { findProblem } from "../../../reading/planner/review-plan";
 import { publicSeason } from "../../../reading/publishing/privacy";
-import { minutesAnchor } from "../../../site/minutes";
 import {
   type PdfTarget,
   type PlanDraft,
@@ -152,7 +152,7 @@ class PlannerPanel {
       lookUp: async ({ link }) => ({ ...(await lookUpDetails(link)), link }),
       openSession: async ({ key, atMinutes }) => {
         const entry = (await this.#entry()).sessions.find(({ session }) => session.fileName === key);
-        if (entry) await sessions.follow(entry.uri, entry, atMinutes ? minutesAnchor : undefined);
+        if (entry) await sessions.follow(entry.uri, entry, atMinutes ? minutesAnchorOf(entry.session) : undefined);
       },
       announcement: async () => ({ text: announcementOf(await this.#entry()) }),
       goTo: ({ destination }) =>

@@ -1,5 +1,6 @@
 // Handles the requests of a page that shows a session's guided path.
 import * as vscode from "vscode";
+import { publicSession } from "../../../reading/publishing/privacy";
 import { errorMessage } from "../../../base/errors";
 import { briefAsMarkdown } from "../../../reading/export/brief-markdown";
 import { briefAsHtml, type ExportedBrief } from "../../../reading/export/export-brief";
@@ -11,7 +12,7 @@ import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
-import { saveExport } from "../../library/save-export";
+import { refuseIfPrivate, saveExport } from "../../library/save-export";
 import { stemOf } from "../../library/note-locations";
 import type { CoreServices } from "../../library/core";
 
@@ -44,8 +45,9 @@ async function exportBrief(
   entry: SessionEntry,
   brief: ExportedBrief,
 ): Promise<void> {
+  refuseIfPrivate(entry);
   const { readings } = composePage(outlineOf(entry.session), paperProgress.pathIn(entry));
-  const chosen = entry.session.readings.filter(({ id }) => readings.some((reading) => reading.id === id));
+  const chosen = publicSession(entry.session).readings.filter(({ id }) => readings.some((each) => each.id === id));
   const content = { ...brief, citations: chosen.map(formatPlainCitation) };
   const isMarkdown = ({ path }: vscode.Uri): boolean => /\.md$/i.test(path);
   const shown = publicBrief(content, entry.session);

@@ -19,6 +19,7 @@ import { asPixels, asThumbnail } from "./photos";
 import {
   blockId,
   blockNumber,
+  blockRequests,
   blockTint,
   currentReadActivity,
   type DecodeJob,
@@ -80,10 +81,7 @@ function racks(node: NodeId, state: Cell, columns: number, view: F4View): Items 
     const click = {
       label: `Rack ${rack} of ${nameOf(node)}${failure ? `, ${failure} failed` : ""}`,
       node,
-      requests: [
-        ...(["disk", "host", "rack"] as const).map((what) => ({ type: "fail", what, block })),
-        { type: "return" },
-      ],
+      requests: blockRequests(block),
     };
     const cabinet = cell(rackId(node, rack), {
       shape: "rack",

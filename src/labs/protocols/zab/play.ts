@@ -240,7 +240,6 @@ function describeTruncation({ played }: ZabView): WinReport | undefined {
   return {
     title: `${step.node} drops ${dropped}`,
     text: `${step.node} had ${formatCount(before.length, "payment")}, but adopted a history of ${after.length} on joining epoch ${step.stateOf(step.node).accepted}. That drops ${dropped}.`,
-    told: [{ who: step.node, text: `no longer has the payment of ${dropped}`, isWrong: true }],
   };
 }
 

@@ -38,6 +38,7 @@ describe("parsePastedMessages", () => {
       `From: "Mei Li" <mei@example.org>\nSubject: Question\n\nHi all,\n\nWhy? Mail mei@example.org\n\n${url}\n\nThanks,\nMei`,
       [["Why? Mail", "Mei Li", page]],
     ],
+    ["a metric that is no address", "Why report only mAP@0.5?", [["Why report only mAP@0.5?", "", undefined]]],
     ["an email from a bare address", "From: mei@example.org\n\nWhy?", [["Why?", "", undefined]]],
     [
       "a question with context",

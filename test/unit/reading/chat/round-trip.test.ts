@@ -164,3 +164,12 @@ it.each([
 ])("at %s, the meeting to announce is %s", (now, id) =>
   expect(meetingToAnnounce(publicSeason(seasonOf(sessionFile(1))), Date.parse(now), "en-GB")?.id).toBe(id),
 );
+
+it.each([
+  ["2031-01-01T09:00Z", ["1 January"]],
+  ["2031-01-02T09:00Z", []],
+])("at %s, the announcement says that there is no meeting on %j", (now, skipped) => {
+  const seasons = [{ ...seasonOf(), daysOff: ["2031-01-01"] }, seasonOf(sessionFile(1, "cancelled: true\n"))];
+  for (const season of seasons)
+    expect(meetingToAnnounce(publicSeason(season), Date.parse(now), "en-GB")?.skipped).toEqual(skipped);
+});

@@ -1,6 +1,7 @@
 // Minutes and questions are written into a session's file without disturbing the rest of it.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { hasMinutes, minutesAnchorOf } from "../../../../src/reading/meeting/minutes-section";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
 import { escapeMinutes, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
 import { withMinute } from "../../../../src/reading/meeting/typed-line";
@@ -188,4 +189,15 @@ it.each(["#private x\ny", "x\n# y #private"])("all of the pasted lines %j stay o
     base: noMinutes,
   };
   expect(writeMinutes("", change)).toMatch(/\n- a\n$/);
+});
+
+it.each([
+  ["Minutes (8 October)", "section-minutes-8-october"],
+  ["Minutes of the meeting", "section-minutes-of-the-meeting"],
+  ["Failover: minutes, not hours", "section-minutes"],
+  ["Why the minutes of downtime matter", "section-minutes"],
+  ["Minutes of downtime", "section-minutes"],
+])("after a section called “%s”, minutes are written to %s and found there", (title, anchor) => {
+  const session = parse(write(file("", `## ${title}\n\nWords.\n`), one, "- Drift"));
+  expect([minutesAnchorOf(session), hasMinutes(session)]).toEqual([anchor, true]);
 });

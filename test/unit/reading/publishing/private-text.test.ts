@@ -108,6 +108,10 @@ it.each([
 it.each([
   ["---|tags: [a, private]|---", true],
   ['---|Tags:|  - a|  - "#Private/work"|---', true],
+  ["---|tags: [private/x]|---", true],
+  ["---|tags: [x/private]|---", true],
+  ['---|tags: ["#private-notes"]|---', true],
+  ['---|tags: ["private-information-retrieval", private_key]|---', false],
   ["---|title: x #private|---", true],
   ["---|private: true|---", true],
   ["---|publish: false|---", true],

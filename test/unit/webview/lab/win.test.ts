@@ -1,5 +1,7 @@
 // The ending of a win, and the controls that lead to one.
 import { expect, it } from "vitest";
+import { ada } from "../../../../src/labs/protocols/grpc/payment";
+import { withCast } from "../../../../src/lab-kit/story/cast";
 import { causeBelow } from "../../../../src/lab-kit/play/commentary";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
@@ -7,7 +9,16 @@ import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
 import { openChallenge } from "../../../../src/lab-kit/play/open-challenge";
 import { startChallenge, startOver } from "../../../../src/lab-kit/play/start";
 import { steppersOf } from "../../../../src/lab-kit/play/steppers";
-import { act, advance, failureOf, isAtRest, outlookOf, rewind, type Turn } from "../../../../src/lab-kit/play/turn";
+import {
+  act,
+  advance,
+  failureOf,
+  isAtRest,
+  outlookOf,
+  rewind,
+  settle,
+  type Turn,
+} from "../../../../src/lab-kit/play/turn";
 import { verdictOf, winOf } from "../../../../src/lab-kit/play/win";
 import { findLab } from "../../../../src/labs/index";
 import { collides, shapesIn } from "../../../../src/views/diagram/live/free-space";
@@ -20,6 +31,7 @@ import { withNewWins } from "../../../../src/webview/player/turn/records";
 import { layoutsOf, panes } from "../../../labs/play/live-problems";
 import { solve } from "../../../labs/play/problems";
 import { labFrom } from "../../../own-lab";
+import { shippedSeasons } from "../../reading/session/shipped-sessions";
 
 const start = (id: string, goal: string, off?: readonly string[]): Turn =>
   startChallenge(findLab(id)!, goal, [], off && { off });
@@ -236,4 +248,41 @@ it("offers Play only once beside a text", () => {
   const labels = (isInline: boolean) =>
     outcomeOf(state, state.lab.presenter, isInline).offers.map(({ label }) => label);
   expect([labels(false), labels(true)]).toEqual([["Play", "Hint"], ["Hint"]]);
+});
+
+const failInCellA = (turn: Turn, what: string, blocks: readonly number[]): Turn =>
+  blocks.reduce(
+    (at, block) => act(at, { kind: "request", node: "Cell A", request: { type: "fail", what, block } }),
+    turn,
+  );
+
+it("repairs f4's disk with a click in the guide's picture too", () => {
+  const guide = shippedSeasons
+    .flatMap(({ season }) => season.sessions)
+    .find(({ fileName }) => fileName.startsWith("3-fantastic"))!;
+  const turn = failInCellA(startChallenge(withCast(findLab("f4")!, guide.casts), "alone"), "disk", [3]);
+  const moves = layoutOf(turn).diagram.targets.flatMap((target) =>
+    target.key.includes("Cell A ") ? movesFor(turn, { kind: "target", target }) : [],
+  );
+  expect(moves).toContainEqual(expect.objectContaining({ request: { type: "repair", block: 3 } }));
+});
+
+it.each([
+  ["disk", "The photo is lost"],
+  ["host", "The photo is out of reach"],
+])("says what five of f4's %s failures have done: %s", (what, title) =>
+  expect(winOf(failInCellA(start("f4", "alone"), what, [0, 1, 2, 3, 4]))?.report?.title).toBe(title),
+);
+
+it("wrongs no one when Zab drops a payment that was never confirmed", () =>
+  expect(winOf(solve(findLab("zab")!, "longest"))?.told).toEqual([]));
+
+it.each(["twice", "falseFailure"])("keeps the face of gRPC's customer in the win “%s”", (goal) =>
+  expect(winOf(solve(findLab("grpc")!, goal))?.told.flatMap(({ face }) => face ?? [])).toEqual([ada.face]),
+);
+
+it("describes a win in free play as the step that reached it, however far the run has gone on", () => {
+  const won = solve(findLab("raft")!, "twoLeaders");
+  const state = openTurn(settle({ ...won, challenge: undefined, wonAt: undefined, won: ["twoLeaders"] }));
+  expect(outcomeOf(state, state.lab.presenter).text).toBe(winOf(won)!.report!.text);
 });

@@ -23,7 +23,7 @@ export interface NoteAnchor {
   readonly answers?: string | undefined;
   /** The keys of the headings, rules and definitions that were typed into the note's card. Earlier releases lack it. */
   readonly ownBlocks?: readonly string[] | undefined;
-  /** Set if the note was tagged #private when last saved. Git keeps an anchor whole, but may drop a note's last line. */
+  /** Set if the note was #private when last saved. Git keeps an anchor whole, but may drop a note's last line. */
   readonly isPrivate?: boolean | undefined;
   readonly created: string;
   readonly modified: string;

@@ -145,7 +145,7 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     if (citation === undefined && anchor.cited !== undefined && body.startsWith(">"))
       problems.push({ line: block.line, message: missingCitationMessage, severity: "warning" });
     // A tag on the first line or in the attribution joins the body, where it survives a rewrite of those lines. A link
-    // to a section, "(#private-keys)", is no tag. A tag that has gone from the file is restored, until a card removes it.
+    // to a section, "(#private-keys)", is no tag. A tag that left the file is restored, until a card removes it.
     const head = block.heading.replaceAll(/\]\([^)]*\)/g, "") + block.passage + block.cited;
     const lacksTag =
       (hasPrivateTag(head) || anchor.isPrivate === true || cutOff.has(block.id)) &&

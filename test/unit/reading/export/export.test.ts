@@ -174,7 +174,8 @@ describe("renderMarkdownExport", () => {
           .map(({ title }) => title)
           .slice(1),
       ).toEqual(["Readings", ...mainSections(session(number)).map(({ title }) => title)]);
-      const pictures = /^This image cannot be shown/;
+      // An export has pictures in place of its cues.
+      const pictures = /^This image cannot be shown|Put a cue above this one/;
       expect(
         again.problems
           .slice(1)

@@ -138,7 +138,10 @@ function askedIn({ lines, isChat }: Part): readonly Asked[] {
   const [, own, passage] = ownQuestion.exec(cleaned(lines.join(" "))) ?? [];
   if (own !== undefined) return [{ text: own, passage }];
   const found: { text: string; passage?: string }[] = [];
-  for (const item of lines.join("\n").split(/^(?:[-*•]|\d{1,2}[.)])\s+/m)) {
+  const items = lines.join("\n").split(/^(?:[-*•]|\d{1,2}[.)])\s+/m);
+  // A list below a question may hold its options.
+  const hasStem = /[?？]\s*$/.test(items[0] ?? "");
+  for (const item of items) {
     const paragraphs = item
       .replace(/^>.*\n(?=[^>\n])/gm, "$&\n")
       .split(/\n{2,}|\n(?<=^[^>\n].*[?？]\n)/m)
@@ -146,7 +149,8 @@ function askedIn({ lines, isChat }: Part): readonly Asked[] {
       .filter((paragraph) => paragraph !== "" && !pleasantry.test(paragraph));
     for (const [at, paragraph] of paragraphs.entries()) {
       const last = found.at(-1);
-      const isFurther = (at === 0 && last?.text !== "") || (!isChat && asks(paragraph) && asks(last?.text ?? ""));
+      const isNewItem = at === 0 && last?.text !== "" && (!hasStem || asks(paragraph));
+      const isFurther = isNewItem || (!isChat && asks(paragraph) && asks(last?.text ?? ""));
       if (paragraph.startsWith(">")) found.push({ text: "", passage: paragraph.slice(1).trim() });
       else if (last && !isFurther) last.text = `${last.text} ${paragraph}`.trim();
       else found.push({ text: paragraph });

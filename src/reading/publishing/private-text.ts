@@ -144,8 +144,9 @@ const headLines = 40;
 
 const onlyPictures = /^(?:\s*!\[(?:\[[^\]]*\]\]|[^\]]*\]\([^)]*\)))*\s*$/;
 
-/** Any level of a nested tag counts. A paper's keyword, such as "private-information-retrieval", does not. */
-const privateAmongTags = /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-][\p{L}\p{N}])/iu;
+/** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
+const privateAmongTags =
+  /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
 
 /** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {

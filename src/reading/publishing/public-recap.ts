@@ -25,7 +25,7 @@ export function minuteLines(minutes: string): readonly string[] {
 }
 
 export const isLeftOpen = (minutes: string): boolean =>
-  minuteLines(minutes).some((line) => openPrefix.test(line) || /\bstill open\W*$/i.test(line));
+  minuteLines(minutes).some((line) => openPrefix.test(line) || /(?:^|[;,.:(—–-]\s*)still open\W*$/i.test(line));
 
 /** `others` are further headings that may have minutes, such as the figures of a PDF that is not open. */
 export function recapOf(

@@ -149,7 +149,7 @@ function recapDoubt(recap: PastedRecap, session: AgendaSession | undefined): str
 
 const request = /\b(?:(?:did|do)(?:n['’]?t| not) (?:get|understand|follow)|go over|confus|wonder|explain|discuss)/i;
 const arrangements =
-  /\b(?:lunch|pizza|coffee|snacks|anyone (?:want|up for)|record (?:it|this)|(?:which|what) room|room \w+ (?:free|booked)|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
+  /\b(?:lunch|pizza|coffee|snacks|(?<!why (?:would|does) )anyone (?:want|up for)|(?:we|you|someone|anyone) record (?:it|this)|(?:which|what) room|room \w+ (?:free|booked)|(?:zoom|call|meeting) link|are we (?:still )?meeting|who['’]?s (?:presenting|leading))\b/i;
 
 function questionDoubt({ text, passage, by, isSigned }: PastedQuestion): string | undefined {
   const phone = phoneDoubt([text, passage ?? "", by]);

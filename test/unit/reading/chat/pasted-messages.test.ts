@@ -162,12 +162,14 @@ describe("reviewMessages", () => {
       "Member B\n  10:05 AM\nI'll be late\n  10:06 AM\nDo we run pre-vote?\n\n2 replies\nView thread\n",
       "Member C\n  11:15 AM\njoined #paper-club.",
       "Member D\n  11:40 AM\nTwo things:\n1. What about reads?\n2. Who uses it?",
+      "Member E\n  11:50 AM\nWhich is safe?\n1. Two votes\n2. Three votes",
     ];
     expect(additionsOf(rowsOf(chat.join("\n"))).questions.map(({ by, text }) => `${by}: ${text}`)).toEqual([
       "Member A: Why wait?",
       "Member B: Do we run pre-vote?",
       "Member D: What about reads?",
       "Member D: Who uses it?",
+      "Member E: Which is safe? Two votes Three votes",
     ]);
   });
 

@@ -340,6 +340,7 @@ Why?
   it.each([
     ["- Open: nobody knew", ["Why? (Mei)", "What can go wrong?"]],
     ["- Nobody knew; still open", ["Why? (Mei)", "What can go wrong?"]],
+    ["- The lock is kept while the session is still open.", []],
     ["- Opened a ticket", []],
     ["- Agreed\n- Open: I doubt it #private", []],
   ])("after the minutes %j, leaves %j open", (text, open) => {

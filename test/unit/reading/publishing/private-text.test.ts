@@ -109,6 +109,7 @@ it.each([
   ["---|tags: [a, private]|---", true],
   ['---|Tags:|  - a|  - "#Private/work"|---', true],
   ["---|tags: [private/x]|---", true],
+  ["---|tags: [private-notes]|---", true],
   ["---|tags: [x/private]|---", true],
   ['---|tags: ["#private-notes"]|---', true],
   ['---|tags: ["private-information-retrieval", private_key]|---', false],

@@ -208,7 +208,7 @@ test("six papers, weekly dates, a week off and a preview of the website take at 
       .click();
   });
   await act(publish());
-  await page.getByText("Nothing is uploaded.").first().waitFor();
+  await page.getByText("Nothing is uploaded").first().waitFor();
   await act(page.keyboard.press("Enter"));
   await act(page.getByRole("button", { name: "Write the Website" }).click());
   const preview = page.getByRole("button", { name: "Preview", exact: true });

@@ -145,7 +145,7 @@ async function* group({ page, folder }: Setup): Stops {
   yield ["planner", page];
   await press(planner, "Save 5 meetings");
   await press(await webviewFrame(page, `h1:text-is("Schedule: Winter ${YEAR}")`), "Publish the website");
-  await page.getByText("Nothing is uploaded.").first().waitFor();
+  await page.getByText("Nothing is uploaded").first().waitFor();
   await page.keyboard.press("Enter");
   await press(page, "Write the Website");
   await page.getByText("Wrote the website").first().waitFor();

@@ -20,15 +20,19 @@ function findRoot(from: string): string {
 
 /** Returns the editor's installation folder. Set READER_EDITOR_HOME to share one installation between checkouts. */
 export function editorHome(): string {
-  return resolve(process.env["READER_EDITOR_HOME"] ?? join(projectRoot, ".vscode-real"));
+  return resolve(process.env["READER_EDITOR_HOME"] ?? cachePath("editor"));
 }
 
-/** Returns a path inside out/, creating its parent folder. */
-export function outPath(...parts: string[]): string {
-  const path = join(projectRoot, "out", ...parts);
+function withParent(path: string): string {
   mkdirSync(dirname(path), { recursive: true });
   return path;
 }
+
+/** Returns a path inside out/, creating its parent folder. */
+export const outPath = (...parts: string[]): string => withParent(join(projectRoot, "out", ...parts));
+
+/** Like `outPath`, for large trees. Packaging spends a millisecond on every file that is outside node_modules. */
+export const cachePath = (...parts: string[]): string => withParent(join(projectRoot, "node_modules/.cache", ...parts));
 
 /**
  * Creates a temporary folder. Its name is short because the editor puts sockets in it, whose paths are limited to 103

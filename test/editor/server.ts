@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { Editor } from "./installation";
 import { KEYBINDINGS } from "./keybindings";
-import { outPath } from "./paths";
+import { cachePath } from "./paths";
 import { START_MS } from "./timeouts";
 import { LANGUAGE_SERVERS, QUIET, WANTED_BUILTINS, type Settings } from "./settings";
 
@@ -159,7 +159,7 @@ function environment(dataFolder: string): NodeJS.ProcessEnv {
     HOME: userHomeOf(dataFolder),
     XDG_RUNTIME_DIR: dataFolder,
     EXTENSIONS_GALLERY: '{"serviceUrl":""}',
-    NODE_COMPILE_CACHE: outPath("compile-cache"),
+    NODE_COMPILE_CACHE: cachePath("compile-cache"),
   };
 }
 

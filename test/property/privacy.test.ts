@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Services } from "../../src/host/commands/services";
 import type { NoteChange } from "../../src/reading/notes/note-change";
 import type { Draft } from "../../src/wire/drafts/draft";
+import { isExhaustive } from "../sample";
 import { highlight, Machine, openPdf, openSession, type Page, pause, pdfSaying, uriOf } from "../stand-in/window";
 
 vi.mock("vscode", () => import("../stand-in/vscode"));
@@ -130,5 +131,5 @@ it("leaves no secret word in the group's folder, and loses none", async () => {
       [],
     );
   });
-  await fc.assert(property, { numRuns: Number(process.env["FUZZ_RUNS"] ?? 10), endOnFailure: true });
+  await fc.assert(property, { numRuns: Number(process.env["FUZZ_RUNS"] ?? (isExhaustive ? 10 : 5)), endOnFailure: true });
 });

@@ -7,11 +7,12 @@ import { editPlan, type PlanEdit } from "../../src/reading/planner/edit-plan";
 import { findMeeting } from "../../src/reading/planner/plan";
 import { slotInZone } from "../../src/reading/planner/read-plan";
 import { addDays, instantInZone } from "../../src/reading/schedule/instant";
+import { isExhaustive } from "../sample";
 import { edit, parseSaved, paste, rowsOf, savedPlan } from "../unit/importer/table-folder";
 import { type Folder, problemsIn, today } from "../unit/reading/planner/season-folder";
 
 const runs = (numRuns: number) =>
-  process.env["FUZZ_RUNS"] ? { numRuns: Number(process.env["FUZZ_RUNS"]) } : { numRuns, seed: 1 };
+  process.env["FUZZ_RUNS"] ? { numRuns: Number(process.env["FUZZ_RUNS"]) } : { numRuns: isExhaustive ? numRuns : Math.ceil(numRuns / 2), seed: 1 };
 
 const titles = [
   "Raft",

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } fr
 import { basename, dirname, join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "vitest/config";
-import { outPath, projectRoot } from "../editor/paths.ts";
+import { cachePath, projectRoot } from "../editor/paths.ts";
 
 const source = join(projectRoot, "src");
 
@@ -58,11 +58,11 @@ function versionOfSource(): string {
 
 /** Returns the folder of the bundles, which the stages share for as long as the source is unchanged. */
 async function snapshot(entryPoints: string[]): Promise<string> {
-  const built = outPath("source", versionOfSource());
+  const built = cachePath("source", versionOfSource());
   if (existsSync(built)) return built;
   for (const name of readdirSync(dirname(built)))
     if (name !== basename(built)) rmSync(join(dirname(built), name), { recursive: true, force: true });
-  const draft = mkdtempSync(outPath("source-drafts", "draft-"));
+  const draft = mkdtempSync(cachePath("source-drafts", "draft-"));
   await bundle(entryPoints, draft);
   // Two stages start at the same time, so the other may have finished first.
   try {
@@ -85,7 +85,7 @@ export async function builtSource(): Promise<Plugin> {
   return {
     name: "built source",
     enforce: "pre",
-    config: () => ({ test: { server: { deps: { external: [/\/out\/source\//] } } } }),
+    config: () => ({ test: { server: { deps: { external: [/\/\.cache\/source\//] } } } }),
     resolveId(id, importer) {
       if (!id.startsWith(".") || importer === undefined) return undefined;
       const path = join(importer, "..", id).replace(/\.tsx?$/, "");

@@ -74,9 +74,11 @@ export function quickTier({ npm }: Machine): Plan {
         { name: "lint", command: script("lint") },
         { name: "type check", command: script("typecheck") },
       ],
-      [{ name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") }],
+      [
+        { name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") },
+        nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", ...excluded),
+      ],
     ],
-    [[nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", ...excluded)]],
   ];
 }
 

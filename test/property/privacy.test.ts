@@ -131,5 +131,8 @@ it("leaves no secret word in the group's folder, and loses none", async () => {
       [],
     );
   });
-  await fc.assert(property, { numRuns: Number(process.env["FUZZ_RUNS"] ?? (isExhaustive ? 10 : 5)), endOnFailure: true });
+  await fc.assert(property, {
+    numRuns: Number(process.env["FUZZ_RUNS"] ?? (isExhaustive ? 10 : 5)),
+    endOnFailure: true,
+  });
 });

@@ -12,7 +12,9 @@ import { edit, parseSaved, paste, rowsOf, savedPlan } from "../unit/importer/tab
 import { type Folder, problemsIn, today } from "../unit/reading/planner/season-folder";
 
 const runs = (numRuns: number) =>
-  process.env["FUZZ_RUNS"] ? { numRuns: Number(process.env["FUZZ_RUNS"]) } : { numRuns: isExhaustive ? numRuns : Math.ceil(numRuns / 2), seed: 1 };
+  process.env["FUZZ_RUNS"]
+    ? { numRuns: Number(process.env["FUZZ_RUNS"]) }
+    : { numRuns: isExhaustive ? numRuns : Math.ceil(numRuns / 2), seed: 1 };
 
 const titles = [
   "Raft",

@@ -62,7 +62,7 @@ it("says that a restarted president has forgotten its ballot", () => {
 it("completes a Dynamo write on stand-ins while two of its replicas are down", () => {
   const { run, stall } = play("dynamo/ring", ["1:crash C", "2:crash D"]);
   expect(run.events.some(({ recorded = [] }) => recorded.some(({ type }) => type === "answer"))).toBe(true);
-  expect(stall?.explanation).toContain("Reads and writes carry on");
+  expect(stall?.explanation).toContain("hinted handoff");
 });
 
 it("waits out the lease when the user starts a Spanner election too early", () => {

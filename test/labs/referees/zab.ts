@@ -13,6 +13,14 @@ const deliveries = ({ everHeld }: RunOf<ZabTypes, Fields>) =>
     sequence.map((one) => JSON.stringify(one)),
   );
 
+/** Returns each payment that a server took, with the transaction that it proposed. Others were refused. */
+const payments = ({ steps }: RunOf<ZabTypes, Fields>) =>
+  steps.flatMap(({ request, before, after }) =>
+    request?.type === "pay" && after.history.length > before.history.length
+      ? [{ amount: request.amount, transaction: after.history.at(-1)! }]
+      : [],
+  );
+
 export const zab: Referees<ZabTypes, Fields> = {
   kept: ({ everHeld }) => {
     const leaders = everHeld.filter(({ state }) => (state.leads?.phase ?? 0) >= 2).map(({ state }) => state);
@@ -23,13 +31,13 @@ export const zab: Referees<ZabTypes, Fields> = {
       ),
     );
   },
-  order: ({ initial, steps, everHeld }) => {
+  order: (run) => {
+    const { initial, everHeld } = run;
     const computedFrom = new Map<string, number>();
     for (const { history } of Object.values(initial))
       history.forEach((one, at) => computedFrom.set(JSON.stringify(one), history[at - 1]?.balance ?? openingBalance));
-    for (const { request, after } of steps)
-      if (request?.type === "pay")
-        computedFrom.set(JSON.stringify(after.history.at(-1)), after.history.at(-1)!.balance - request.amount);
+    for (const { amount, transaction } of payments(run))
+      computedFrom.set(JSON.stringify(transaction), transaction.balance - amount);
     return everHeld.some(({ state: { delivered } }) =>
       delivered.some(
         (one, at) => computedFrom.get(JSON.stringify(one)) !== (delivered[at - 1]?.balance ?? openingBalance),
@@ -44,7 +52,7 @@ export const zab: Referees<ZabTypes, Fields> = {
   integrity: (run) => {
     const proposed = [
       ...Object.values(run.initial).flatMap(({ history }) => history),
-      ...run.steps.flatMap(({ request, after }) => (request?.type === "pay" ? after.history.slice(-1) : [])),
+      ...payments(run).map(({ transaction }) => transaction),
     ].map((one) => JSON.stringify(one));
     return deliveries(run).some((sequence) => sequence.some((one) => !proposed.includes(one)));
   },

@@ -122,8 +122,8 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
       await page.keyboard.press("Enter");
       await editor.settled();
       expect(await page.locator(".notes-column .note-lost").count()).toBe(0);
-      expect(
-        editor.disk.paths.filter((path) => /pictures\/n-.*\.png$/.test(path)),
+      await eventually(
+        () => editor.disk.paths.filter((path) => /pictures\/n-.*\.png$/.test(path)),
         "the old picture stays, for Undo",
       ).toHaveLength(3);
     },

@@ -8,7 +8,6 @@ import { outsideHost } from "./host-timers";
 import { address, connect, deliver, documents, type Message, savedState, serialise, unfinishedWork } from "./webview";
 
 export interface TabOptions {
-  readonly viewport?: { readonly width: number; readonly height: number } | undefined;
   /** Runs before each tab's page is loaded. */
   readonly prepare?: ((page: Page) => Promise<unknown>) | undefined;
   /**
@@ -48,7 +47,7 @@ export class Tab {
   /** The editor discards a hidden page, unless the panel retains it, and loads it afresh when it is shown. */
   #isDiscarded = false;
 
-  constructor(context: BrowserContext, { prepare, viewport, intercept = {} }: TabOptions, placement: Placement) {
+  constructor(context: BrowserContext, { prepare, intercept = {} }: TabOptions, placement: Placement) {
     this.forge = (message) => placement.inHost(() => this.#received.fire(message));
     const disposed = new EventEmitter<void>();
     const load = this.#load.bind(this);
@@ -76,7 +75,6 @@ export class Tab {
     } as unknown as vscode.WebviewPanel;
     this.#enqueue(async () => {
       const page = (this.#page = await context.newPage());
-      if (viewport) await page.setViewportSize(viewport);
       page.on("request", (request) => request.url().startsWith(address) && this.#requests.add(request));
       page.on("requestfinished", (request) => this.#requests.delete(request));
       page.on("requestfailed", (request) => this.#requests.delete(request));

@@ -63,7 +63,7 @@ export function BesidePair({ pair, playing, play, items, guesses, update, report
   const proposal = nextProposal(lab, rule.id, guesses);
   return (
     <>
-      <div class="lab-header">
+      <div class="lab-header over-pair">
         <TitleMenu title={title} items={items} />
         {close && <IconButton name="Close the simulation" icon="close" press={close} />}
       </div>

@@ -45,7 +45,7 @@ async function browserWith(stored: Readonly<Record<string, string>>): Promise<(p
 
 test("storage from version 0.3 opens with every note, answer, draft and tick", async () => {
   const stored = JSON.parse(releasedText("local-storage.json")) as Record<string, string>;
-  const page = await (await browserWith(stored))("sessions/ferries/f1.html");
+  const page = await (await browserWith(stored))("sessions/ferries/f1.html#/path");
   const notes = JSON.parse(stored["idsrg /club/sessions/ferries/f1.html notes"]!) as readonly { id: string }[];
   await expectReleasedWork(
     page.mainFrame(),

@@ -6,7 +6,7 @@ import type { ParameterValue } from "../kernel/model";
 import type { PosterOptions } from "../lab-kit/story/poster-svg";
 import { chartSeedCount, type Study, type StudySettings } from "../lab-kit/charts/study";
 import { studyCsv } from "../lab-kit/charts/study-csv";
-import { narrowRange, validateParameter } from "../lab-kit/settings";
+import { asDeclared, narrowRange, validateParameter } from "../lab-kit/settings";
 import { resolveStudySettings, requireStudyParameter } from "../lab-kit/charts/evaluate-study";
 import { formatParameterValue } from "../lab-kit/charts/measure-chart";
 import { readChart } from "../lab-kit/charts/finding-chart";
@@ -98,9 +98,10 @@ function resolveFinding(
 }
 
 function requireValidSettings(study: Study, { settings = {} }: StudyRequest): void {
-  const problems = Object.entries(settings).flatMap(([name, value]) =>
-    validateParameter(requireStudyParameter(study, name), value),
-  );
+  const problems = Object.entries(settings).flatMap(([name, value]) => {
+    const parameter = requireStudyParameter(study, name);
+    return validateParameter(parameter, asDeclared(parameter, value));
+  });
   if (problems.length > 0) throw new UsageError(problems.join(" "));
 }
 
@@ -156,10 +157,11 @@ export function parseCurveRequest(study: Study, request: StudyRequest): CurveReq
   const [over = finding.over?.parameter ?? study.parameters[0]?.id ?? "", valuesText] = request.over?.split("=") ?? [];
   const by = request.by ?? (request.over === undefined ? finding.over?.by : undefined);
   const seriesValues = by === finding.over?.by ? finding.over?.among : undefined;
+  const axis = requireStudyParameter(study, over);
   const points: readonly ParameterValue[] =
     valuesText === undefined
-      ? axisValues(narrowRange(requireStudyParameter(study, over), settings), settings[over])
-      : parseAxisValues(valuesText);
+      ? axisValues(narrowRange(axis, settings), settings[over])
+      : parseAxisValues(valuesText, axis);
   return {
     study: study.id,
     measure: request.measure ?? finding.over?.measure ?? study.measures[0]?.id ?? "",

@@ -77,6 +77,7 @@ function buildPlan(
   const [, parameter, valuesText] = /^([^=]+)=(.+)$/.exec(axis) ?? [];
   if (parameter === undefined || valuesText === undefined)
     throw new UsageError(`--axis takes SETTING=VALUES, not "${axis}".\n${commandUsage("sweep")}`);
+  const declared = lab.parameters.find(({ id }) => id === parameter);
   const setup = setupFor(lab, scenario, { parameters, ...(off && { off }) });
   return {
     lab: lab.id,
@@ -84,7 +85,7 @@ function buildPlan(
     parameters: withParameters(lab, setup, parameters).parameters,
     off: setup.off,
     measure,
-    axis: { parameter, values: parseAxisValues(valuesText) },
+    axis: { parameter, values: parseAxisValues(valuesText, declared) },
     seeds: { first: seed ?? 1, count: seeds ?? 100 },
     steps: steps ?? 1000,
     ...(until !== undefined && { until: Number(until) }),

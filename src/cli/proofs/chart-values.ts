@@ -2,7 +2,7 @@
 import { getOrInsert } from "../../base/maps";
 import { sum } from "../../base/numbers";
 import { requireStudyMeasure, requireStudyParameter, sampleStudy } from "../../lab-kit/charts/evaluate-study";
-import { validateParameter } from "../../lab-kit/settings";
+import { asDeclared, validateParameter } from "../../lab-kit/settings";
 import { parseSetting } from "../arguments";
 import type { OpenFinding } from "./panels";
 
@@ -16,7 +16,7 @@ function valueOfTerm({ study, settings }: OpenFinding, term: string, seeds: numb
     if (!change.includes("=")) throw new Error(`Write “${change.trim()}” as SETTING=VALUE.`);
     const [id, parsed] = parseSetting(change.trim());
     const parameter = requireStudyParameter(study, id);
-    const value = parameter.kind === "choice" ? String(parsed) : parsed;
+    const value = asDeclared(parameter, parsed);
     const [problem] = validateParameter(parameter, value);
     if (problem !== undefined) throw new Error(problem);
     return [id, value] as const;

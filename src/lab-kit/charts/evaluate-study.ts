@@ -1,12 +1,15 @@
 // Evaluates the measures of a study, which is a simulation that computes numbers from settings (`study.ts`).
 import { seededChoose } from "../../kernel/choice-source";
 import type { Parameter } from "../lab";
-import { clampParameters } from "../settings";
+import { asDeclared, clampParameters } from "../settings";
 import type { Study, StudySettings } from "./study";
 
 /** Returns the study's default settings with `over` applied. */
 export const resolveStudySettings = ({ parameters }: Study, over: Partial<StudySettings>): StudySettings =>
-  clampParameters(parameters, Object.fromEntries(parameters.map(({ id, initial }) => [id, over[id] ?? initial])));
+  clampParameters(
+    parameters,
+    Object.fromEntries(parameters.map((one) => [one.id, asDeclared(one, over[one.id] ?? one.initial)])),
+  );
 
 function requireById<T extends { readonly id: string }>(study: Study, noun: string, all: readonly T[], id: string): T {
   const found = all.find((one) => one.id === id);

@@ -1,6 +1,7 @@
 // The values of a swept parameter, either derived from its declaration or parsed from the user's input.
 import type { ParameterValue } from "../../kernel/model";
 import type { Parameter } from "../lab";
+import { asDeclared } from "../settings";
 
 /** The most points on an axis. More would not change the look of the curve. */
 const pointsMax = 200;
@@ -31,7 +32,10 @@ function roundedUp(count: number): number {
 }
 
 /** Parses "3..9", "0..1 by 0.25", "2, 4, 8" or "even, steady". Throws for anything else. */
-export function parseAxisValues(text: string): readonly ParameterValue[] {
+export const parseAxisValues = (text: string, parameter?: Parameter): readonly ParameterValue[] =>
+  parseRangeOrList(text).map((value) => asDeclared(parameter, value));
+
+function parseRangeOrList(text: string): readonly ParameterValue[] {
   const [, from, to, by] = /^\s*(-?[\d.]+)\s*\.\.\s*(-?[\d.]+?)(?:\s*(?:by|:)\s*([\d.]+))?\s*$/.exec(text) ?? [];
   if (from === undefined || to === undefined) return parseList(text);
   const low = Number(from);

@@ -146,6 +146,12 @@ describe("check", () => {
     expect(err).not.toMatch(/ {4}at |Error:|ENOENT/);
   });
 
+  it("sweeps a choice whose name is a number", async () => {
+    expect(await call("sweep", "flp", "--measure", "messages", "--axis", "start=011", "--seeds", "1")).toMatchObject({
+      code: 0,
+    });
+  });
+
   it("merges sweep shards from files, and names a missing shard with exit code 2", async () => {
     const folder = mkdtempSync(join(tmpdir(), "parts-"));
     const file = (name: string) => join(folder, name);

@@ -90,3 +90,9 @@ it.each([
   expect(error.mock.calls.join("\n")).toContain(message);
   expect(existsSync(file)).toBe(false);
 });
+
+it("accepts a choice whose name is a number", async () => {
+  expect(await printed("study", "learning", "rate", "--set", "period=30")).toContain("With a change every 30 s");
+  const curves = await printed("study", "learning", "rate", "--over", "period=30", "--seeds", "1", "--json");
+  expect(JSON.parse(curves).question.over.values).toEqual(["30"]);
+});

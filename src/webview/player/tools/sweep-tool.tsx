@@ -332,13 +332,14 @@ function planOf(
   { axis, values, measure, seeds, steps, until }: Form,
 ): SweepPlan {
   const chosen = scenarioForMeasure(lab, measure, scenario) ?? scenario;
+  const declared = lab.parameters.find(({ id }) => id === axis);
   return {
     lab: lab.id,
     scenario: chosen.id,
     parameters: (chosen === scenario ? setup : setupFor(lab, chosen)).parameters,
     off: setup.off,
     measure,
-    axis: { parameter: axis, values: parseAxisValues(values) },
+    axis: { parameter: axis, values: parseAxisValues(values, declared) },
     seeds: { first: 1, count: seeds },
     steps,
     ...(until !== "" && { until: Number(until) }),

@@ -78,3 +78,7 @@ export function regionalLatency(regionOfNode: Readonly<Record<NodeId, string>>):
     ),
   };
 }
+
+/** Returns whether two regions, given as indices into `cloudRegions`, are on different continents. */
+export const crossesContinents = (from: number, to: number): boolean =>
+  cloudRegions[from]?.continent !== cloudRegions[to]?.continent;

@@ -29,3 +29,9 @@ it("puts Ben after Ann only once she has waited more than 2ε, and is legible at
   });
   expect(verdicts).toEqual([...Array(8).fill("photo"), "guess", ...Array(4).fill("album is private")]);
 });
+
+it("blames ε for a hot row's rate only if it lowers that rate", () => {
+  const headlineAt = (epsilon: number) => openPicture("commit-wait/hot-row", { where: "world", epsilon }).headline;
+  expect(headlineAt(7)).toMatch(/a row takes 7\swrites per second, as it does at 4\sms/);
+  expect(headlineAt(150)).toContain("limits a row to 3");
+});

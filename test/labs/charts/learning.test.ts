@@ -157,3 +157,23 @@ describe("the figures", () => {
     expect(setsOfVirginia("Virginia")).toEqual([{ slow: "Atlantic" }]);
   });
 });
+
+describe("the map", () => {
+  it.each([
+    ["atlantic", "Tokyo", "Slow the Atlantic down instead of Tokyo"],
+    ["bench", "Virginia", "Repair Virginia"],
+  ])("of %s says what a second click on %s does", (finding, slow, label) => {
+    expect(openPicture(`learning/${finding}`, { slow }).marks).toContainEqual(expect.objectContaining({ label }));
+  });
+
+  it.each([
+    ["30", true],
+    ["0.3", false],
+  ])(
+    "with a change every %s s counts calls on bad links only if the links were bad throughout",
+    (period, isCounted) => {
+      const key = openPicture("learning/rate", { period }).texts.find((text) => text.endsWith("bad links"));
+      expect(key?.includes("%")).toBe(isCounted);
+    },
+  );
+});

@@ -8,6 +8,7 @@ import { parameters, regionIndex, type Settings, toExperiment } from "../../../s
 import { BanditSimulation } from "../../../src/labs/charts/bandits/simulation";
 import { cloudRegions } from "../../../src/lab-kit/regions";
 import { coastlines, LATITUDE_STRETCH } from "../../../src/views/chart/coastlines";
+import { openPicture } from "../charts/drawn-picture";
 
 const numbersIn = (data: string) => (data.match(/-?[\d.]+/g) ?? []).map(Number);
 
@@ -59,4 +60,8 @@ describe("the links on the map", () => {
     const links = recordSpread(settings, 1).practice[0]!.links.filter(({ from, to }) => [from, to].includes(canada));
     expect(links.reduce((total, { share }) => total + share, 0)).toBeGreaterThan(0.5);
   });
+});
+
+it("says that local calls grow only if they do", () => {
+  expect(openPicture("bandits/practice", { strategy: "uniform" }).headline).toMatch(/fall from 5\s% of all calls to 4/);
 });

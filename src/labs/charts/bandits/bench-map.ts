@@ -54,6 +54,8 @@ export const conditionsAt = (changes: readonly Conditions[], now: number): Condi
 export interface MapScene {
   readonly contender: ContenderId;
   readonly calls: readonly Link[];
+  /** The time from which `calls` were counted, in milliseconds. */
+  readonly since: number;
   readonly conditions: Conditions;
   /** Keeps a faulty link visible even if it carries hardly any calls. */
   readonly tracesFaults?: true;
@@ -130,6 +132,8 @@ function faultKey(scene: MapScene, isCramped: boolean): kit.RichText | undefined
   const { faults = [] } = scene.conditions;
   if (faults.length === 0) return undefined;
   if (faults.some(({ between }) => between.replica !== undefined)) return kit.red("● faulty replica");
+  // Calls made before the latest change met other faults, so their share would be misleading.
+  if (scene.since < scene.conditions.from) return kit.red("— bad links");
   return kit.red(`${kit.wholePercent(faultyShare(scene))} ${isCramped ? "on" : "of calls on"} bad links`);
 }
 
@@ -177,8 +181,9 @@ export function regionTargets(map: RegionMap, tool: RegionTool, current: string,
   return kit.cloudRegions.map(({ name }, region) => {
     const centre = map.centreOf(region);
     const box = { x: centre.x - reach, y: centre.y - reach, width: 2 * reach, height: 2 * reach };
+    const undoSlow = tool.undo === "nothing" ? `Repair ${name}` : `Slow the ${tool.undo} down instead of ${name}`;
     const actions = {
-      slow: name === current ? `Repair ${name}` : `Slow ${name} down`,
+      slow: name === current ? undoSlow : `Slow ${name} down`,
       writers: name === current ? `Move the writers out of ${name}` : `Move the writers to ${name}`,
     };
     return [

@@ -3,7 +3,7 @@
 //
 // These rules and their constants were fixed before the surprises in `surprises.ts` were invented. Changing them would
 // invalidate that experiment.
-import { cloudRegions, exp, ln, roundTripsMs } from "../chart-kit";
+import { cloudRegions, crossesContinents, exp, ln, roundTripsMs } from "../chart-kit";
 
 /** The weights of the learner's reward for a call. */
 export interface RewardWeights {
@@ -110,7 +110,7 @@ export class Ranking {
     if (rule.ranksBy === "table") return;
     if (rule.ranksBy === "stopwatch") return this.update(region, -roundTrip, rule.step);
     const { speed, news, money } = rule.weights;
-    const crosses = cloudRegions[region]?.continent !== cloudRegions[this.home]?.continent;
+    const crosses = crossesContinents(region, this.home);
     const reward = news * delivered - (speed * duration) / 100 - (crosses ? money : 0);
     const nth = (tries[region] ?? 0) + 1;
     tries[region] = nth;

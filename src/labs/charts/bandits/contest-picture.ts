@@ -128,8 +128,9 @@ function draw(contest: Contest, view: kit.PictureView<Contest>, tool: RegionTool
   const { map, panel } = benchLayout(view, 150);
   const { plot, board } = splitPanel(panel);
   const now = timeOf(contest, view);
-  const calls = callsBetween(traffic, now - TRAIL_MS, now);
-  const scene = { contender: shown, calls, conditions: conditionsAt(changes, now) };
+  const since = now - TRAIL_MS;
+  const calls = callsBetween(traffic, since, now);
+  const scene = { contender: shown, calls, since, conditions: conditionsAt(changes, now) };
   const rows = runs.map(({ contender, run }) => ({ contender, score: run ? formatLag(run.lag) : "…" }));
   return [
     benchMap(map, scene, view.progress, tool ? toolHints[tool.parameter] : "Thicker means more calls"),

@@ -1,7 +1,6 @@
 // What the pictures with a map have below it: a time slider, and a bar that says how far the calls go.
 import * as kit from "../chart-kit";
 import type { Link } from "./race";
-import { crossesContinents } from "./region-map";
 
 export const formatSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
 
@@ -30,7 +29,7 @@ export function timeSlider(
 export function reachOf(links: readonly Link[]): { local: number; near: number; crossing: number } {
   const percent = (some: readonly Link[]): number => 100 * kit.sum(some.map(({ share }) => share));
   const local = percent(links.filter(({ from, to }) => from === to));
-  const crossing = percent(links.filter(({ from, to }) => crossesContinents(from, to)));
+  const crossing = percent(links.filter(({ from, to }) => kit.crossesContinents(from, to)));
   return { local, near: 100 - local - crossing, crossing };
 }
 

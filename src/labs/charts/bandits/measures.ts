@@ -1,5 +1,5 @@
 // Computes the metrics of one run of the experiment.
-import { cloudRegions, sum } from "../chart-kit";
+import { crossesContinents, sum } from "../chart-kit";
 import { type Experiment, incidentTime, writeIntervalMs } from "./experiment";
 import { type BanditSimulation, type MeasuredWrite, windowMs } from "./simulation";
 
@@ -86,7 +86,7 @@ function sessionMetrics({ regions, tally: { chosen, earned } }: BanditSimulation
     all += times;
     popular[to] = (popular[to] ?? 0) + times;
     if (regions[from] === regions[to]) local += times;
-    if (cloudRegions[regions[from] ?? 0]?.continent !== cloudRegions[regions[to] ?? 0]?.continent) crossing += times;
+    if (crossesContinents(regions[from] ?? 0, regions[to] ?? 0)) crossing += times;
   });
   return {
     local: (100 * local) / all,

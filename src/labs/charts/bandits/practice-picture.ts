@@ -36,10 +36,15 @@ function draw({ arrivals, practice }: Practice, view: kit.PictureView<Practice>)
   ];
 }
 
-const localShare = (traffic: Traffic = noTraffic): string => kit.wholePercent(reachOf(traffic.links).local);
+const localShare = (traffic: Traffic = noTraffic): number => Math.round(reachOf(traffic.links).local);
 
-const headline = ({ practice }: Practice): kit.Headline =>
-  kit.rich`Calls within a region grow from ${localShare(practice[0])} of all calls to ${kit.blue(localShare(practice.at(-1)))}.`;
+function headline({ practice }: Practice): kit.Headline {
+  const first = localShare(practice[0]);
+  const last = localShare(practice.at(-1));
+  const result = kit.blue(kit.wholePercent(last));
+  if (first === last) return kit.rich`Calls within a region stay at ${result} of all calls.`;
+  return kit.rich`Calls within a region ${last > first ? "grow" : "fall"} from ${kit.wholePercent(first)} of all calls to ${result}.`;
+}
 
 export const practicePicture = kit.definePicture<Settings, Practice>({
   motion: { opening: 7000, change: 4000 },

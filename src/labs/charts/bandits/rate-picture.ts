@@ -121,9 +121,10 @@ function draw(churn: Churn, view: kit.ChartView, revealed: readonly Period[]): k
   const { map, panel } = benchLayout(view, 164);
   const { plot, board } = splitPanel(panel);
   const conditions = conditionsAt(changes, END_MS - CLIP_MS * (1 - view.progress));
+  const scene = { contender: shown, calls, since: END_MS - TRAIL_MS, conditions, tracesFaults: true } as const;
   const rows = racingTheChange.map((contender) => ({ contender, score: signed(savingAt(period, contender)) }));
   return [
-    benchMap(map, { contender: shown, calls, conditions, tracesFaults: true }, view.progress, "One run, in real time"),
+    benchMap(map, scene, view.progress, "One run, in real time"),
     savingPlot(plot, period, revealed, labelSize(view)),
     scoreboard(board, { title: `Saved, mean of ${SEEDS} runs`, rows, shown }, view),
   ];

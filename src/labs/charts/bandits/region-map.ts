@@ -49,9 +49,6 @@ export function regionMap(box: kit.Box, bounds = wholeWorld): RegionMap {
   return { ...map, box, centreOf, radius: kit.clamp(4.6 * map.perDegree, 2, 13) };
 }
 
-export const crossesContinents = (from: number, to: number): boolean =>
-  kit.cloudRegions[from]?.continent !== kit.cloudRegions[to]?.continent;
-
 /** Returns the control point of a curve that bows to the north, as a great circle does. */
 function bendOf(from: kit.Point, to: kit.Point): kit.Point {
   const bend = from.x < to.x ? 0.18 : -0.18;
@@ -87,7 +84,7 @@ export function linkMarks(map: RegionMap, links: readonly Link[]): kit.Marks {
     .map(({ from, to, share }) => {
       const weight = Math.max(105 * map.perDegree * share, 0.4);
       if (from === to) return kit.circle(map.centreOf(from), map.radius + weight, { fill: "blue", opacity: 0.75 });
-      if (!crossesContinents(from, to)) return route(map, from, to, { stroke: "blue", weight, opacity: 0.85 });
+      if (!kit.crossesContinents(from, to)) return route(map, from, to, { stroke: "blue", weight, opacity: 0.85 });
       return route(map, from, to, { stroke: "orange", weight, opacity: kit.clamp(36 * share, 0.22, 0.6) });
     });
   return kit.group(marks, { clip: map.box });

@@ -122,7 +122,12 @@ function draw(bench: RewardBench, view: kit.ChartView, held: keyof RewardWeights
   const height = panel.height / terms.length;
   const cell = (x: number, row: number): kit.Box => ({ x, y: panel.y + row * height, width, height });
   return [
-    benchMap(map, { contender: "learner", calls, conditions }, view.progress, toolHints.writers),
+    benchMap(
+      map,
+      { contender: "learner", calls, since: END_MS - TRAIL_MS, conditions },
+      view.progress,
+      toolHints.writers,
+    ),
     regionTargets(map, { parameter: "writers", undo: "everywhere" }, writers, view.pointed),
     terms.map((term, row) => weightRow(cell(0, row), term, weights[term.id], term.id === held, size)),
     meters.map((meter, row) => meterMarks(cell(panel.width - width, row), meter, bench, size)),

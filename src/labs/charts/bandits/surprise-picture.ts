@@ -96,7 +96,7 @@ function draw(incident: Incident, view: kit.ChartView, isSealed: boolean): kit.M
   const { surprise, shown, calls } = incident;
   const { map, panel } = benchLayout(view, 160);
   const { phases, peak } = surprises[surprise];
-  const scene = { contender: shown, calls, conditions: conditionsAt(phases, peak - 1) };
+  const scene = { contender: shown, calls, since: peak - TRAIL_MS, conditions: conditionsAt(phases, peak - 1) };
   return [
     benchMap(map, scene, view.progress, isSealed ? "Click a surprise to see it" : "★ best, or tied for best"),
     resultsTable(panel, incident, view, isSealed),

@@ -1,5 +1,5 @@
 // One run of the closing article's experiment: a minute of calm, then two scored minutes in a changed world.
-import { cloudRegions, mean, sum } from "../chart-kit";
+import { cloudRegions, crossesContinents, mean, sum } from "../chart-kit";
 import { hostRegions } from "../../protocols/anti-entropy/state";
 import type { Conditions } from "./conditions";
 import type { Contender } from "./contenders";
@@ -83,9 +83,8 @@ class Mean {
 }
 
 function billOf({ tally }: BanditSimulation): number {
-  const continentOf = (host: number) => cloudRegions[order[host] ?? 0]?.continent;
   const crosses = (pair: number): boolean =>
-    continentOf(Math.floor(pair / order.length)) !== continentOf(pair % order.length);
+    crossesContinents(order[Math.floor(pair / order.length)] ?? 0, order[pair % order.length] ?? 0);
   const scored = tally.windows.slice(CHANGE_MS / windowMs, END_MS / windowMs);
   const crossings = scored.map((calls) => calls.reduce((total, count, pair) => total + (crosses(pair) ? count : 0), 0));
   return (1000 * sum(crossings)) / (END_MS - CHANGE_MS);

@@ -133,10 +133,19 @@ function drawTurns(turns: Turns, view: kit.Size): kit.Marks {
   return [marks, blocks, epsilonSlider(turns.at(-1)?.epsilon ?? usualEpsilon, values, xOf, view.height - 18)];
 }
 
-const describeTurns = ([usual, chosen]: Turns): string =>
-  usual && chosen
-    ? `A clock uncertainty of ${chosen.epsilon} ms limits a row to ${rateOf(chosen.locked)} writes per second, against ${rateOf(usual.locked)} at ${usual.epsilon} ms.`
-    : "";
+/** Returns whether a row's write rate is so far below its rate at the usual ε that ε is to blame. */
+export const isLimitedByClock = (rate: number, usualRate: number): boolean => rate < 0.8 * usualRate;
+
+function describeTurns([usual, chosen]: Turns): string {
+  if (!usual || !chosen) return "";
+  const rate = rateOf(chosen.locked);
+  const usualRate = rateOf(usual.locked);
+  const baseline = rate === usualRate ? "as it does" : `against ${usualRate}`;
+  const comparison = chosen.epsilon === usual.epsilon ? "" : `, ${baseline} at ${usual.epsilon} ms`;
+  return isLimitedByClock(rate, usualRate)
+    ? `A clock uncertainty of ${chosen.epsilon} ms limits a row to ${rate} writes per second${comparison}.`
+    : `With a clock uncertainty of ${chosen.epsilon} ms, a row takes ${rate} writes per second${comparison}.`;
+}
 
 export const hotRowPicture = kit.definePicture<Settings, Turns>({
   compute: (settings, seed) =>

@@ -11,7 +11,7 @@ import {
   seededChoose,
 } from "../chart-kit";
 import { commitWaitCsvHeaders } from "../csv-headers";
-import { billPicture, hotRowPicture } from "./bill-pictures";
+import { billPicture, hotRowPicture, isLimitedByClock } from "./bill-pictures";
 import { intervalOf, intervalPicture } from "./interval-picture";
 import { twoWaitsPicture } from "./picture";
 import {
@@ -217,7 +217,7 @@ export default defineStudy<Settings>({
       picture: hotRowPicture,
       controls: ["where"],
       headline: ({ value, print, setting }) =>
-        value() < 0.8 * value({ epsilon: 4 }) &&
+        isLimitedByClock(value(), value({ epsilon: 4 })) &&
         rich`A clock uncertainty of ${setting("epsilon")} limits a row to ${print()} writes per second, down from ${print({ epsilon: 4 })} at ${setting("epsilon", 4)}.`,
       holds: (of) => Math.abs(of("row") - 5) < 0.1 && Math.abs(of("row", { epsilon: 4 }) - 100) < 10,
     },

@@ -35,7 +35,7 @@ export interface Rule<T extends Types> {
   readonly title: string;
   /** What the rule requires. */
   readonly statement: string;
-  /** What the protocol does instead, to follow “Off:”, as in "one yes is enough." */
+  /** What the protocol does instead: a clause to follow “Off:” or “Without that rule,”, as in "one yes is enough." */
   readonly withoutIt?: string;
   readonly section?: string;
   /**

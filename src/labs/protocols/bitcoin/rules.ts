@@ -22,7 +22,7 @@ export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Ru
     title: "Wait for z confirmations",
     statement:
       "The shop hands over the goods once the payment is z blocks deep, counting its own block. The paper's text waits for one more.",
-    withoutIt: "as soon as it is in a block.",
+    withoutIt: "it hands them over as soon as the payment is in a block.",
     section: "§11",
     inPaper: { phrase: "z blocks have been linked after", fit: "differs" },
     protects: "paid",

@@ -7,7 +7,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   depCheck: {
     title: "Commit dependencies first",
     statement: "A node commits a remote write only after the writes that it depends on.",
-    withoutIt: "as soon as it arrives.",
+    withoutIt: "it commits the write on arrival.",
     section: "§4.4",
     inPaper: { phrase: "commit an update only after its" },
     protects: "causal",
@@ -38,7 +38,7 @@ export const rules: Readonly<Record<CopsTypes["rule"], Rule<CopsTypes>>> = {
   lastWriter: {
     title: "The last writer wins",
     statement: "The highest version of a key is the visible one.",
-    withoutIt: "the version that was committed last.",
+    withoutIt: "the version that was committed last is visible.",
     section: "§4.4",
     inPaper: { phrase: "implicitly implements the last-writer-wins" },
     protects: "convergent",

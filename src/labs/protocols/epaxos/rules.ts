@@ -19,7 +19,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
     inPaper: { phrase: "taking the union of all deps" },
     protects: "order",
     statement: "A command depends on every conflicting command that any replica in its quorum knows of.",
-    withoutIt: "only on those that its own leader knows of.",
+    withoutIt: "it depends only on those that its own leader knows of.",
     cause: causes.union,
   },
   order: {
@@ -28,7 +28,7 @@ export const rules: Readonly<Record<Rules, Rule<EPaxos>>> = {
     inPaper: { phrase: "In inverse topological order, for each" },
     protects: "order",
     statement: "A command is executed after the commands that it depends on.",
-    withoutIt: "as soon as it is committed.",
+    withoutIt: "it is executed as soon as it is committed.",
     cause: causes.order,
   },
   twoBallots: {

@@ -40,7 +40,7 @@ export const rules: Readonly<Record<BackupTypes["rule"], Rule<BackupTypes>>> = {
   exact: {
     title: "Replay interrupts at the same instruction",
     statement: "The backup delivers each interrupt at the same instruction as the primary did.",
-    withoutIt: "as soon as it hears of it.",
+    withoutIt: "it delivers each interrupt on arrival.",
     applies: hasInterrupts,
     protects: "durable",
     settings: { design: "vmware", interrupts: true },

@@ -6,7 +6,7 @@ export const rules: Readonly<Record<TransactionTypes["rule"], Rule<TransactionTy
   validate: {
     title: "Validate reads at commit",
     statement: "An optimistic transaction aborts if a row that it read has changed.",
-    withoutIt: "snapshot isolation.",
+    withoutIt: "it gets only snapshot isolation.",
     applies: ({ control }) => control === "optimistic",
     protects: "serializable",
     settings: { control: "optimistic" },

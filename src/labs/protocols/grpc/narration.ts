@@ -10,6 +10,7 @@ import {
   type Sentence,
   valueRef,
 } from "../lab-kit";
+import { price } from "./payment";
 import {
   type Client,
   type GrpcNode,
@@ -20,8 +21,6 @@ import {
   type Request,
   type Server,
 } from "./state";
-
-export const price = "€42";
 
 export const timesInWords = (times: number): string => ["once", "twice"][times - 1] ?? `${times} times`;
 

@@ -1,5 +1,6 @@
 // The scenarios of the gRPC simulation.
 import { receives, request, type Scenario, sends, type Step, type World } from "../lab-kit";
+import { price } from "./payment";
 import { callsIn, chargesIn, client, clientsIn, type GrpcTypes, type Request, server, statusesIn } from "./state";
 
 type GrpcWorld = World<GrpcTypes>;
@@ -119,7 +120,10 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
     watch:
       "A shop's payment will time out, and the shop, unsure whether it went through, will retry it with the same ID. Watch the server recognise the duplicate.",
     moments: {
-      paid: { ...paidMoment, meanwhile: "The client asks the server to charge €42, and gives the payment the ID 1." },
+      paid: {
+        ...paidMoment,
+        meanwhile: `The client asks the server to charge ${price}, and gives the payment the ID 1.`,
+      },
       ends: endMoment,
       again: {
         title: "The client retries the payment",

@@ -17,14 +17,14 @@ import {
 } from "../lab-kit";
 import { brokersOf, controller, designCitation, hasPrefix, isBelowMinIsr, type KafkaTypes, messageName } from "./state";
 
-type Situation = PlayView<KafkaTypes>;
+type KafkaView = PlayView<KafkaTypes>;
 type Request = KafkaTypes["request"];
 
 const section = designCitation;
 
 const produce = (node: string): Move<Request> => requestMove(node, { type: "produce" });
 
-function describeLog(leader: string, view: Situation): Outlook<Request> {
+function describeLog(leader: string, view: KafkaView): Outlook<Request> {
   const state = view.stateOf(leader);
   const { log, hw, fetched, proposed, partition } = state;
   const obstacles = describeObstacles(view, leader, view.nodes);
@@ -62,10 +62,10 @@ function describeLog(leader: string, view: Situation): Outlook<Request> {
   };
 }
 
-const hasLeader = ({ nodes, down, paused, stateOf }: Pick<Situation, "nodes" | "down" | "paused" | "stateOf">) =>
+const hasLeader = ({ nodes, down, paused, stateOf }: Pick<KafkaView, "nodes" | "down" | "paused" | "stateOf">) =>
   nodes.some((id) => stateOf(id).role === "leader" && ![...down, ...paused].includes(id));
 
-export function situation(view: Situation): Outlook<Request> {
+export function situation(view: KafkaView): Outlook<Request> {
   const outlook = leadership(view);
   const [move] = view.recent;
   const isRefused = move?.request !== undefined && move.stateOf(move.node ?? "").role !== "leader";
@@ -78,7 +78,7 @@ export function situation(view: Situation): Outlook<Request> {
     : outlook;
 }
 
-function leadership(view: Situation): Outlook<Request> {
+function leadership(view: KafkaView): Outlook<Request> {
   const { stateOf, connected, nodes, down, rules } = view;
   const { leader, isr, epoch } = stateOf(controller).partition;
   const warn = (headline: string, reason: string): Outlook<Request> => ({
@@ -115,7 +115,7 @@ function leadership(view: Situation): Outlook<Request> {
 }
 
 /** Counts the copies at the moment of the commit, since brokers can lose theirs later. */
-const hasCommittedAlone = ({ nodes, played }: Situation): boolean =>
+const hasCommittedAlone = ({ nodes, played }: KafkaView): boolean =>
   played.some(({ node, previous, stateOf }) => {
     if (node === undefined) return false;
     const { role, log, hw } = stateOf(node);
@@ -140,7 +140,7 @@ const failOverEarly: Moves<KafkaTypes> = [
   () => ({ kind: "crash", node: "A" }),
 ];
 
-function nudgeToLoss({ steps, stateOf, down, nodes, connected }: Situation): Nudge<Request> | undefined {
+function nudgeToLoss({ steps, stateOf, down, nodes, connected }: KafkaView): Nudge<Request> | undefined {
   const { leader, epoch } = stateOf(controller).partition;
   if (leader === null || down.includes(leader))
     return connected(controller, controller)
@@ -171,7 +171,7 @@ function nudgeToLoss({ steps, stateOf, down, nodes, connected }: Situation): Nud
   };
 }
 
-function nudgeToOneCopy({ stateOf, steps }: Situation): Nudge<Request> {
+function nudgeToOneCopy({ stateOf, steps }: KafkaView): Nudge<Request> {
   const waits = stateOf("A").hw === 1 && steps.at(-1)?.previous.stateOf("A").hw === 0;
   const { isr } = stateOf(controller).partition;
   return isr.length > 1
@@ -179,7 +179,7 @@ function nudgeToOneCopy({ stateOf, steps }: Situation): Nudge<Request> {
     : { text: `Only ${subjectIs(isr)} in sync. How many copies will the next commit need?` };
 }
 
-function describeSoleCopy({ played }: Situation): WinReport | undefined {
+function describeSoleCopy({ played }: KafkaView): WinReport | undefined {
   const step = played.at(-1);
   if (step?.node === undefined) return undefined;
   const { log, hw, partition } = step.stateOf(step.node);

@@ -44,7 +44,7 @@ import {
   usualRate,
 } from "./state";
 
-type Situation = View<ShardTypes>;
+type ShardView = View<ShardTypes>;
 type Items = MarkList<Pin | Stroke>;
 
 const frame = { x: [0, 500], y: [0, 310], width: 520, height: 310 } as const;
@@ -59,18 +59,18 @@ const heading = (id: string, [x, y]: readonly [number, number], text: string, de
 const { cell, label, pin, ring, server, stroke } = draw;
 
 /** Returns the server at which a key is drawn. A key that is being moved is still drawn at its sender. */
-const holderOf = (key: string, { stateOf, inFlight }: Situation): NodeId | undefined =>
+const holderOf = (key: string, { stateOf, inFlight }: ShardView): NodeId | undefined =>
   servers.find((node) => stateOf(node).keys.includes(key)) ??
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(key))?.from;
-const keysAt = (node: NodeId, view: Situation): Keys => allKeys.filter((key) => holderOf(key, view) === node);
+const keysAt = (node: NodeId, view: ShardView): Keys => allKeys.filter((key) => holderOf(key, view) === node);
 
 /** Returns the key that the router's latest request looked up, if any. */
-function soughtKey({ steps }: Situation): string | undefined {
+function soughtKey({ steps }: ShardView): string | undefined {
   const request = steps.findLast((step) => step.request)?.request;
   return request?.type === "find" ? request.key : undefined;
 }
 
-function lookupArrows(view: Situation): readonly BoardArrow[] {
+function lookupArrows(view: ShardView): readonly BoardArrow[] {
   const key = soughtKey(view);
   if (key === undefined || view.live || view.settings.mode === "ring") return [];
   const owner = ownerOf(key, view.stateOf("Router").count, view.settings.mode);
@@ -78,7 +78,7 @@ function lookupArrows(view: Situation): readonly BoardArrow[] {
 }
 
 /** Colours each key by its shard or, to show how many keys move, by the server that it started on. */
-function shelfOf(node: NodeId, x: number, width: number, view: Situation): Items {
+function shelfOf(node: NodeId, x: number, width: number, view: ShardView): Items {
   const { mode } = view.settings;
   const isSplit = mode === "split";
   const sought = soughtKey(view);
@@ -112,7 +112,7 @@ function shelfOf(node: NodeId, x: number, width: number, view: Situation): Items
   return [draw.box(x, top, width, 271 - top, shelf), draw.box(x, 276, width, 32, name), ...chips];
 }
 
-function shelfPicture(view: Situation): Items {
+function shelfPicture(view: ShardView): Items {
   const { mode } = view.settings;
   const { count } = view.stateOf("Router");
   const shown = servers.slice(0, grownCount(mode));
@@ -151,7 +151,7 @@ function walkFrom(key: string, count: number): Items {
 }
 
 /** Draws the ring, and beside it the number of keys that each server holds. */
-function ringPicture(view: Situation): Items {
+function ringPicture(view: ShardView): Items {
   const { count } = view.stateOf("Router");
   const members = servers.slice(0, count).map((tint) => ({ tint, keys: keysAt(tint, view) }));
   const isPlaced = members.some(({ keys }) => keys.length > 0);
@@ -201,7 +201,7 @@ const heightOf = (rate: number): number => rate * 1.25;
 const levelOf = (rate: number): number => 256 - heightOf(rate);
 
 /** Draws each server's load as a stack with one block for each key. */
-function loadPicture({ stateOf, inFlight }: Situation): Items {
+function loadPicture({ stateOf, inFlight }: ShardView): Items {
   const stacks = servers.flatMap((node, at): Items => {
     const [arriving] = inFlight.flatMap(({ to, message }) =>
       to === node && message.type === "Traffic" ? message : [],
@@ -260,7 +260,7 @@ function callsOf(fanOut: number, middle: number): Items {
 }
 
 /** Draws a panel for each fan-out that has been tried: one request above a square for each request of the sample. */
-function tailPicture({ stateOf, steps }: Situation): Items {
+function tailPicture({ stateOf, steps }: ShardView): Items {
   const tried = steps.flatMap(({ request }) => (request?.type === "fan out" ? request.fanOut : []));
   return fanOuts.flatMap((fanOut, at): Items => {
     const left = 8 + at * 172;
@@ -292,7 +292,7 @@ function tailPicture({ stateOf, steps }: Situation): Items {
 
 const drawings = { split: shelfPicture, modulo: shelfPicture, ring: ringPicture, hot: loadPicture, tail: tailPicture };
 
-function describe({ stateOf, settings: { mode } }: Situation): string {
+function describe({ stateOf, settings: { mode } }: ShardView): string {
   const { count, samples } = stateOf("Router");
   const slow = samples.map(({ fanOut, latencies }) => `${slowCount(latencies)}% at a fan-out of ${fanOut}`);
   if (mode === "tail") return slow.length > 0 ? `Slow requests: ${joinList(slow)}.` : "No request has been sampled.";
@@ -303,10 +303,10 @@ function describe({ stateOf, settings: { mode } }: Situation): string {
   return `${mode === "hot" ? "Queued requests" : "Keys"}: ${joinList(facts)}.`;
 }
 
-const hasShelves = ({ settings: { mode } }: Situation): boolean => drawings[mode] === shelfPicture;
+const hasShelves = ({ settings: { mode } }: ShardView): boolean => drawings[mode] === shelfPicture;
 
 /** Only free play draws messages, and only the two that race: a lookup, and the move of the example's key. */
-function lookOf(message: Message, to: NodeId, view: Situation): BoardMessage {
+function lookOf(message: Message, to: NodeId, view: ShardView): BoardMessage {
   if (!view.live || !hasShelves(view)) return { hidden: true };
   if (message.type === "Get") return { to: `${to} shelf` };
   return message.type === "Move" && message.keys.includes(hotKey)
@@ -314,14 +314,14 @@ function lookOf(message: Message, to: NodeId, view: Situation): BoardMessage {
     : { hidden: true };
 }
 
-function missedLookup(view: Situation): BoardFocus | undefined {
+function missedLookup(view: ShardView): BoardFocus | undefined {
   const { message, node = "" } = view.step ?? {};
   return view.live && hasShelves(view) && message?.type === "Get" && !view.stateOf(node).lookup?.isFound
     ? { on: [`${node} shelf`], title: `${message.key} is not here` }
     : undefined;
 }
 
-export function picture(_: unknown, view: Situation): Board<Message> {
+export function picture(_: unknown, view: ShardView): Board<Message> {
   const { mode } = view.settings;
   const drawn = mode === "ring" ? view.stateOf("Router").count : grownCount(mode);
   return draw.board(draw.plot(mode, drawings[mode](view), frame), {

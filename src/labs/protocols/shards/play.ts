@@ -17,7 +17,7 @@ import { fanOuts, sampleSize, slowCount } from "./hashing";
 import { misplacedKeys } from "./properties";
 import { allKeys, capacity, grownCount, hotKey, type Request, serverName, servers, type ShardTypes } from "./state";
 
-type Situation = PlayView<ShardTypes>;
+type ShardView = PlayView<ShardTypes>;
 
 const ask = (request: Request): Move<Request> => requestMove("Router", request);
 const grow = ask({ type: "grow" });
@@ -25,7 +25,7 @@ const findHotKey = ask({ type: "find", key: hotKey });
 const evenTraffic = ask({ type: "traffic", isSkewed: false });
 const skewedTraffic = ask({ type: "traffic", isSkewed: true });
 
-function ofFanOut({ stateOf }: Situation): Outlook<Request> {
+function ofFanOut({ stateOf }: ShardView): Outlook<Request> {
   const { samples } = stateOf("Router");
   const latest = samples.at(-1);
   const next = fanOuts.find((one) => samples.every(({ fanOut }) => fanOut !== one));
@@ -36,7 +36,7 @@ function ofFanOut({ stateOf }: Situation): Outlook<Request> {
   return { headline, detail: "A request is as slow as the slowest server that it asks.", offer, isOver: !offer };
 }
 
-function ofTraffic({ stateOf }: Situation, canGrow: boolean): Outlook<Request> {
+function ofTraffic({ stateOf }: ShardView, canGrow: boolean): Outlook<Request> {
   const behind = servers.filter((node) => stateOf(node).queued > 0);
   if (behind.length === 0) return { headline: "No request is waiting.", tone: "good", offer: skewedTraffic };
   const waits = behind.map((node) => `${stateOf(node).queued / capacity} s at ${serverName(node)}`);
@@ -48,7 +48,7 @@ function ofTraffic({ stateOf }: Situation, canGrow: boolean): Outlook<Request> {
   };
 }
 
-export function situation(view: Situation): Outlook<Request> {
+export function situation(view: ShardView): Outlook<Request> {
   const { stateOf, settings, inFlight, recent } = view;
   const { count, isLoaded } = stateOf("Router");
   const members = ["Router", ...servers.slice(0, settings.mode === "tail" ? 0 : count)];
@@ -89,11 +89,11 @@ export function situation(view: Situation): Outlook<Request> {
   };
 }
 
-const hasGrown = ({ stateOf, settings }: Situation): boolean => stateOf("Router").count === grownCount(settings.mode);
-const moveOfHotKey = ({ inFlight }: Situation) =>
+const hasGrown = ({ stateOf, settings }: ShardView): boolean => stateOf("Router").count === grownCount(settings.mode);
+const moveOfHotKey = ({ inFlight }: ShardView) =>
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(hotKey));
 
-function nudgeToMiss(view: Situation): Nudge<Request> {
+function nudgeToMiss(view: ShardView): Nudge<Request> {
   if (!hasGrown(view))
     return { text: "The router computes where a key is from the number of servers. What if that changes?", move: grow };
   const moving = moveOfHotKey(view);
@@ -108,17 +108,17 @@ function nudgeToMiss(view: Situation): Nudge<Request> {
   };
 }
 
-function holdHotKey(view: Situation): Move<Request> | undefined {
+function holdHotKey(view: ShardView): Move<Request> | undefined {
   const moving = moveOfHotKey(view);
   return moving && { kind: "hold", id: moving.id };
 }
 
-const nudgeToOverload = (view: Situation): Nudge<Request> =>
+const nudgeToOverload = (view: ShardView): Nudge<Request> =>
   hasGrown(view)
     ? { text: `There are five servers now. Which of them gets ${hotKey}'s key, and what would test it?` }
     : { text: `${hotKey}'s post has gone viral. Will one more server take the strain?`, move: grow };
 
-function describeMiss({ played }: Situation): WinReport | undefined {
+function describeMiss({ played }: ShardView): WinReport | undefined {
   const step = played.at(-1);
   if (step?.node === undefined) return undefined;
   const key = step.stateOf(step.node).lookup?.key;

@@ -40,7 +40,7 @@ import {
 
 type Items = MarkList<Pin | Stroke>;
 type Look = Partial<CellMark>;
-interface Facts {
+interface Layout {
   readonly items: Items;
   readonly arrows?: MarkList<BoardArrow>;
 }
@@ -126,7 +126,7 @@ function replies({ state, written }: Activity): Items {
   });
 }
 
-function logFacts(activity: Activity, view: Here): Facts {
+function logLayout(activity: Activity, view: Here): Layout {
   const { state, did } = activity;
   const records = workloadOf(view).writes.map((_, at) => {
     const entry = state.log[at];
@@ -160,7 +160,7 @@ function logFacts(activity: Activity, view: Here): Facts {
 }
 
 /** Draws the checkpoint at its position in the log. */
-function checkpointFacts(activity: Activity, view: Here): Facts {
+function checkpointLayout(activity: Activity, view: Here): Layout {
   const { state, did } = activity;
   const logged = everLogged(activity, view);
   const [checkpoint] = state.files;
@@ -237,7 +237,7 @@ function layer({ id, entries, y, isReplaced }: Layer, state: State): Items {
   ];
 }
 
-function lsmFacts(activity: Activity): Facts {
+function lsmLayout(activity: Activity): Layout {
   const { state, did, key, batch, opened, isDown } = activity;
   const layers = layersOf(activity);
   const isRead = did === "read";
@@ -292,7 +292,7 @@ function filterAnswer({ key, found, opened }: Activity): Items {
   ];
 }
 
-function bloomFacts(activity: Activity): Facts {
+function bloomLayout(activity: Activity): Layout {
   const { state, did, key, found } = activity;
   const { entries = [], hashed = 0, bits = [] } = state.files[0] ?? {};
   const added = entries.slice(0, hashed);
@@ -334,7 +334,7 @@ function bloomFacts(activity: Activity): Facts {
 }
 
 /** Draws a bar of Ann's records, and below it a bar for each kind of disk write. */
-function amplificationFacts({ written, isDown }: Activity, { steps }: View<StorageTypes>): Facts {
+function amplificationLayout({ written, isDown }: Activity, { steps }: View<StorageTypes>): Layout {
   const filesFrom = (task: Task): readonly Entries[] =>
     steps.flatMap(({ request, stateOf }) => (request?.type === task ? [stateOf(engine).files[0]?.entries ?? []] : []));
   const logged = steps.flatMap(({ previous, stateOf }) =>
@@ -390,7 +390,7 @@ function leaf({ low, entries }: Page, next: string | undefined, centre: number, 
   ];
 }
 
-function treeFacts({ before, state, did, key, page: target, isDown }: Activity): Facts {
+function treeLayout({ before, state, did, key, page: target, isDown }: Activity): Layout {
   const leaves = leavesOf(state);
   const left = 324 - leaves.length * 34;
   const isNew = (page: Page | undefined): boolean => page !== undefined && pageNumber(before, page) === 0;
@@ -450,7 +450,7 @@ function frames({ state, page, isMiss, isDown }: Activity): Items {
   }).flat();
 }
 
-function poolFacts(activity: Activity, view: View<StorageTypes>): Facts {
+function poolLayout(activity: Activity, view: View<StorageTypes>): Layout {
   const { state, did, key, page, isMiss, victim, isWrittenBack } = activity;
   const recent = pageAccessesIn(view.steps, view).slice(-6);
   const tally = recent.map((use, at) =>
@@ -485,19 +485,19 @@ function poolFacts(activity: Activity, view: View<StorageTypes>): Facts {
   };
 }
 
-const factss: Readonly<Record<Design, (activity: Activity, view: View<StorageTypes>) => Facts>> = {
-  log: logFacts,
-  checkpoint: checkpointFacts,
-  lsm: lsmFacts,
-  bloom: bloomFacts,
-  amplification: amplificationFacts,
-  "b-tree": treeFacts,
-  pool: poolFacts,
+const layouts: Readonly<Record<Design, (activity: Activity, view: View<StorageTypes>) => Layout>> = {
+  log: logLayout,
+  checkpoint: checkpointLayout,
+  lsm: lsmLayout,
+  bloom: bloomLayout,
+  amplification: amplificationLayout,
+  "b-tree": treeLayout,
+  pool: poolLayout,
 };
 
 export function picture(_: unknown, view: View<StorageTypes>): Board<never> {
   const activity = activityOf(view.step, view, view);
-  const { items, arrows = [] } = factss[view.settings.design](activity, view);
+  const { items, arrows = [] } = layouts[view.settings.design](activity, view);
   const root = draw.plot("stage", items, { x: [0, 600], y: [0, 376], width: 450, height: 300 });
   const description = caption(activity, view) ?? "The engine is waiting for Ann's next request.";
   return draw.board<never>(root, { description, arrows, omits: [engine] });

@@ -20,7 +20,7 @@ export function turnProof(lab: Lab, id: string, headline: string): Proof {
   const words = [`Goal: ${title}`, `Hint: ${hint}`];
   const notes = words.map((note) => applyVocabulary(note, lab.presenter));
   const start = startChallenge(lab, id);
-  const opening = clipPanels(clipOf(start, start.cursor, start.cursor), headline, "last");
+  const opening = clipPanels(clipOf(start, start.cursor, start.cursor, { live: true }), headline, "last");
   if (challenge.reached(start))
     return { panels: opening, notes, faults: [error("This challenge is won before the reader has made a move.")] };
   // A scenario's goal may be impossible on purpose, which the reader proves with the checker.
@@ -28,7 +28,7 @@ export function turnProof(lab: Lab, id: string, headline: string): Proof {
   const end = demonstrate(startDemonstration(lab, id));
   const win = winOf(end);
   return {
-    panels: [...opening, ...clipPanels(clipOf(end, end.from, end.cursor), "Show me", "last")],
+    panels: [...opening, ...clipPanels(clipOf(end, end.from, end.cursor, { live: true }), "Show me", "last")],
     notes: win ? [...notes, applyVocabulary(`Once won: ${verdictOf(win, lab.presenter)}`, lab.presenter)] : notes,
     faults: end.showing === undefined ? [] : [error("The challenge's own “showMe” does not win it.")],
   };

@@ -5,11 +5,18 @@ import { describe, expect, it } from "vitest";
 import { clipPicture } from "../../../src/cli/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { labelsIn } from "../../../src/cli/proofs/transcript";
+import { turnProof } from "../../../src/cli/proofs/turn-proof";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
+import { demonstrate, startDemonstration } from "../../../src/lab-kit/play/show-me";
+import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
+import { act, settle } from "../../../src/lab-kit/play/turn";
+import { winOf } from "../../../src/lab-kit/play/win";
 import type { Clip } from "../../../src/lab-kit/story/clip";
 import { pairOfSwitch } from "../../../src/lab-kit/story/guide-runs";
+import { findLab } from "../../../src/labs/index";
 import { albumProps } from "../../../src/labs/protocols/spanner/album";
+import { ending as albumEnding } from "../../../src/labs/protocols/spanner/ending";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import type { Mark } from "../../../src/views/diagram/board/contract";
 import { masked } from "../../../src/views/diagram/board/masking";
@@ -18,9 +25,13 @@ import { allMarks, isProp } from "../../../src/views/diagram/board/tree";
 import { projectRoot } from "../../editor/paths";
 import { drawnBoard } from "../drawn-board";
 
-function pairIn(file: string, link: string) {
+function guideIn(file: string) {
   const { session } = parseSession(readFileSync(join(projectRoot, "sessions", file), "utf8"), file, knownLabs);
-  const guide = playGuide(session);
+  return playGuide(session);
+}
+
+function pairIn(file: string, link: string) {
+  const guide = guideIn(file);
   const switches = guide.scenes.flatMap((scene) => scene.switches.map((rule) => ({ scene, rule })));
   const placed = switches.find(({ rule }) => `${rule.lab}/${rule.id}` === link)!;
   return pairOfSwitch(guide.lab(placed.rule.lab) as Lab, guide.scenes, placed)!;
@@ -162,4 +173,53 @@ it("spanner/wait: A1's interval keeps up with the true time for as long as that 
   const labelsAt = (state: number) => labelsIn(clipPicture(kept, state));
   expect(labelsAt(3)).toEqual(expect.arrayContaining(["true time 109", "109 to 117"]));
   expect(labelsAt(kept.to)).toContain("109 to 117");
+});
+
+it("spanner: the ending, like the picture, finds no victim if the two writes overlap", () => {
+  const operations = [
+    { process: "A1.1", kind: "write", invoked: 0, returned: 2, output: 108 },
+    { process: "B1.1", kind: "write", invoked: 1, returned: 3, output: 100 },
+  ];
+  const boss = albumEnding.observe({ operations, telling: "album" } as never).at(-1);
+  expect(boss).toMatchObject({ text: "can see Ben's photo", isWrong: false });
+});
+
+it.each([
+  [[], "is lost", false],
+  [["disk"], "is committed, but no server has it", true],
+])("raft: every server crashes after a receipt, with %j off", (off, text, isBreached) => {
+  const lab = guideIn(raft).lab("raft") as Lab;
+  const told = startTurn(lab, { off }, "succession#told");
+  const end = ["S1", "S2", "S3"].reduce((turn, node) => act(turn, { kind: "crash", node }), told);
+  expect(lab.ending?.observe(end).at(-1)?.text).toBe(text);
+  expect(isRed(drawnBoard(end).board.root)).toBe(isBreached);
+});
+
+describe("a turn in f4", () => {
+  const lab = () => guideIn(f4).lab("f4") as Lab;
+
+  it("remembers that the user has seen the photo", () => {
+    const end = demonstrate(startDemonstration(lab(), "everywhere"));
+    expect(shownBy(drawnBoard(end, true).board.root)).toContain("Saw it earlier");
+  });
+
+  it("is proofread as the reader sees it, with all three datacentres", () => {
+    const { panels } = turnProof(lab(), "everywhere", "Your turn");
+    expect(panels.map(({ marks }) => labelsIn(marks).includes("its buddy"))).toEqual([true, true]);
+  });
+
+  it.each([
+    ["disk", "The photo is lost"],
+    ["rack", "The photo is out of reach"],
+  ])("with an unrelated rack away, reports the failure of the only copy's %s as “%s”", (what, title) => {
+    const failures = [
+      { what: "rack", block: 3 },
+      { what, block: 0 },
+    ];
+    const end = failures.reduce(
+      (turn, failure) => settle(act(turn, { kind: "request", node: "Cell A", request: { type: "fail", ...failure } })),
+      startChallenge(findLab("f4")!, "alone", [], { off: ["anyTen"] }),
+    );
+    expect(winOf(end)?.report?.title).toBe(title);
+  });
 });

@@ -36,18 +36,9 @@ import {
   survivorsOf,
 } from "./picture";
 import { blocksOnRack, rackOf } from "./protocol";
-import {
-  canSupplyPhoto,
-  type Cell,
-  type Message,
-  nameOf,
-  nodeIds,
-  readableBlocks,
-  routerIn,
-  type Volume,
-  volumesOf,
-} from "./state";
+import { type Cell, type Message, nameOf, nodeIds, routerIn, type Volume, volumesOf } from "./state";
 import { recoveredPhoto, type Source, storedBytes, viewedBytes } from "./stored-photos";
+import { blocksInReach, cannotSupply, isPhotoLost } from "./supply";
 
 const { board, box, cell, label, pin, plot, server, stroke } = draw;
 
@@ -156,17 +147,6 @@ function sourceOf(volume: Volume, { decodes, sources }: ReadActivity): Source | 
   return sender === undefined ? undefined : { volume, blocks: decodes.get(sender)?.blocks ?? [0] };
 }
 
-function canRead(volume: Volume, view: F4View): boolean {
-  return sites.some(([id]) => {
-    const state = view.stateOf(id);
-    return state.role === "cell" && !view.down.includes(id) && canSupplyPhoto(readableBlocks(state, volume), view);
-  });
-}
-
-/** Returns whether no read could bring back the photo's bytes, unless something is repaired. */
-const isLost = (view: F4View): boolean =>
-  !canRead("A", view) && !(view.settings.fallback && canRead("B", view) && canRead("A⊕B", view));
-
 interface Outcome {
   readonly notice: Omit<MessageMark, "kind" | "id">;
   readonly photo?: Photo;
@@ -177,7 +157,7 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
   const router = routerIn(view);
   const last = router?.disk.last;
   const lost = { notice: { text: "No photo", sign: "failure", wrong: true, mood: "sad" }, photo: gap } as const;
-  const isBeyondRecovery = !view.live && (isLost(view) || noiseIn(view) === "every photo");
+  const isBeyondRecovery = !view.live && (isPhotoLost(view, blocksInReach) || noiseIn(view) === "every photo");
   const stuck = { notice: { text: "No reply", sign: "waiting", wrong: true, mood: "sad" }, photo: gap } as const;
   if (router?.memory) return isBeyondRecovery ? stuck : { notice: { text: "Loading…", sign: "waiting" } };
   if (router?.disk.deleting) return { notice: { text: "Deleting…", sign: "waiting" } };
@@ -191,7 +171,8 @@ function outcomeOf(activity: ReadActivity, view: F4View): Outcome {
       : { notice: { text: "Here it is", sign: "success", mood: "glad" }, photo: { of } };
   }
   if (isDeleted) return { notice: { text: "Deleted", sign: "success", mood: "glad" } };
-  return last?.text === null ? lost : { notice: { text: "Has not asked yet" } };
+  if (!last) return { notice: { text: "Has not asked yet" } };
+  return last.text === null ? lost : { notice: { text: "Saw it earlier" } };
 }
 
 /** Draws the photo that the user has received, or the empty screen where it would appear. */
@@ -207,7 +188,7 @@ function user({ notice }: Outcome, view: F4View): Mark {
 function closeUp(state: Cell, view: F4View): Items {
   const isGone = failureOf(state, 0) !== undefined;
   const photo = isGone ? gap : { of: asPixels(viewedBytes("A", 0, view), "the moon") };
-  const loss = isLost(view) ? "It cannot be rebuilt" : "Its disk is dead";
+  const loss = isPhotoLost(view, blocksInReach) ? "It cannot be rebuilt" : "Its disk is dead";
   const caption = label("photo place", isGone ? loss : "On disk, in rack 1", { tone: isGone ? "bad" : "strong" });
   return [pin(17, 62, caption), box(0, 66, 34, 34, draw.photo(closeUpId, photo))];
 }
@@ -328,7 +309,7 @@ function operand(volume: Volume, activity: ReadActivity, view: F4View): Mark {
   const id = `operand ${volume}`;
   const source = sourceOf(volume, activity);
   if (source) return draw.photo(id, { of: recoveredPhoto(volume, [source], view) });
-  return draw.photo(id, canRead(volume, view) ? blank : gap);
+  return draw.photo(id, cannotSupply(view, volume, blocksInReach) ? gap : blank);
 }
 
 function threeSites(activity: ReadActivity, view: F4View): Layout {

@@ -73,7 +73,7 @@ export const why = {
           return phrase`With these settings, the rebuilder requests the other ${valueRef(others)} blocks in full. Any ${valueRef(data)} of them are enough.`;
         return range === requestedRange
           ? phrase`The code works byte by byte, so the decoder needs only the same ${valueRef(sizeOf(range.length))} from any ${valueRef(data)} of the other ${valueRef(others)} blocks.`
-          : phrase`${ruleRef("onlyTheBytes")} is off, so the decoder reads whole ${valueRef(range.length)}-byte blocks for a ${valueRef(requestedRange.length)}-byte photo.`;
+          : phrase`${ruleRef("onlyTheBytes")} is off, so the decoder reads whole ${valueRef(sizeOf(range.length))} blocks for a ${valueRef(sizeOf(requestedRange.length))} photo.`;
       },
       { rule: "onlyTheBytes" },
     ),

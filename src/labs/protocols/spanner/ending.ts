@@ -1,6 +1,6 @@
 // How the album's story ends: what the boss can see, or where Ben finds the photo that Ann has moved.
 import type { Ending, Operation } from "../lab-kit";
-import { ann, ben } from "./album";
+import { type AlbumWrite, ann, ben, isExposed } from "./album";
 import { clientOf, type SpannerTypes } from "./state";
 
 /** Ann's move removes the photo from shard A's folder, and adds it to shard B's. */
@@ -8,6 +8,13 @@ function foldersWithPhoto(move: Operation, read: Operation): number {
   const versions = read.output as Readonly<Record<string, number>>;
   return Number(versions["A"] !== move.output) + Number(versions["B"] === move.output);
 }
+
+const writeOf = ({ process, output, invoked, returned }: Operation): AlbumWrite => ({
+  id: process,
+  at: Number(output),
+  began: invoked,
+  told: returned,
+});
 
 export const ending: Ending<SpannerTypes> = {
   observe({ operations, telling }) {
@@ -24,11 +31,12 @@ export const ending: Ending<SpannerTypes> = {
     }
     const isStory = clientOf(first.process) === ann.name && clientOf(second.process) === ben.name;
     if (!isStory || first.output === second.output) return [];
-    const isExposed = Number(second.output) < Number(first.output);
-    const text = `${isExposed ? "can" : "cannot"} see Ben's photo`;
+    const lock = writeOf(first);
+    const post = writeOf(second);
+    const text = `${post.at < lock.at ? "can" : "cannot"} see Ben's photo`;
     return [
       { ...owner, text: "has made the album private" },
-      { who: "The boss", face: "glasses", text, isWrong: isExposed },
+      { who: "The boss", face: "glasses", text, isWrong: isExposed({ lock, post }) },
     ];
   },
 };

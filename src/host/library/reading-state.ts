@@ -20,6 +20,8 @@ function withoutFurtherReading(session: Session, path: PathProgress): PathProgre
 
 /** With a `reading` that is one of several options, describes the path through that paper alone. */
 export function readingStatus(session: Session, path: PathProgress, reading?: string): ReadingStatus {
+  // Outlining a guide is slow, and the sidebar asks about all of them.
+  if (!isStarted(path)) return "new";
   const stepsWith = (chosen: readonly string[]) => outlineSteps(session, { ...path, chosen });
   let steps = outlineSteps(session, path);
   let hasBegun = isStarted(withoutFurtherReading(session, path));

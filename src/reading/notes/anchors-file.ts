@@ -91,15 +91,15 @@ export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined 
   const answers = stringOrEmpty(entry["answers"]);
   const { ownBlocks } = entry;
   return {
+    target: { session, ...location, ...(quote ? { quote } : {}) },
+    created: stringOrEmpty(entry["created"]),
+    modified: stringOrEmpty(entry["modified"]),
     ...(Array.isArray(ownBlocks) && { ownBlocks: ownBlocks.map(stringOrEmpty) }),
     ...(entry["private"] === true && { isPrivate: true }),
     ...(answers === "" ? {} : { answers }),
     ...(creator === "" ? {} : { creator }),
     ...(kind === undefined ? {} : { kind }),
     ...(colour === undefined ? {} : { colour }),
-    target: { session, ...location, ...(quote ? { quote } : {}) },
-    created: stringOrEmpty(entry["created"]),
-    modified: stringOrEmpty(entry["modified"]),
     ...(isObject(entry["cited"]) ? { cited: parseCitationAnchor(entry["cited"]) } : {}),
   };
 }

@@ -185,7 +185,7 @@ function readLines(source: NoteSource, title: string, raw: readonly string[]): N
   const ownCount = boundaries.filter(({ line }) => line < foreign).length;
   const lostBlocks = anchor && (anchor.ownBlocks?.length ?? 0) - ownCount;
   const doubtful = length > foreign ? raw.slice(foreign, length).join("") : undefined;
-  return { fields: { ...head, rest, doubtful, lostBlocks, nesting: undefined }, length, certainLength };
+  return { fields: { rest, doubtful, lostBlocks, nesting: undefined, ...head }, length, certainLength };
 }
 
 type NoteHead = Omit<NoteLines, "rest"> & Pick<NoteBlock, "quote" | "citation"> & { readonly length: number };

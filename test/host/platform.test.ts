@@ -84,7 +84,7 @@ describe("on this platform", () => {
     const last = inWorkspace("renamed again.pdf");
     renameSync(after.fsPath, last.fsPath);
     await vscode.commands.executeCommand("idsrg.readPdf", last);
-    const shown = await eventually("its tab", () => sessions.entryShowing(last));
+    const shown = await eventually("its tab", () => sessions.panelsOn(last)[0]?.entry);
     assertEqual(shown.uri, paper.uri, "the paper that the file opens as");
     const bodies = (await new GatheredNotes(notes, library).all(shown)).map(({ body }) => body);
     assertEqual(bodies.join(), "Before the move", "its notes");

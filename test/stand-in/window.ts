@@ -106,6 +106,7 @@ export interface Page {
   readonly panel: vscode.WebviewPanel;
   /** The requests to show a paper that the page has received. */
   readonly shown: readonly PaperRequest[];
+  readonly isOpen: () => boolean;
 }
 
 function createPage(): Page {
@@ -117,6 +118,8 @@ function createPage(): Page {
   };
   const received = new EventEmitter<unknown>();
   const disposed = new EventEmitter<void>();
+  let isOpen = true;
+  disposed.event(() => (isOpen = false));
   const peer = new RpcPeer({
     serves: readerPageContract,
     handlers: new Proxy(handlers, {
@@ -142,7 +145,12 @@ function createPage(): Page {
     reveal: () => {},
     dispose: () => disposed.fire(),
   };
-  return { call: (method, params) => peer.call(method, params), panel: panel as unknown as vscode.WebviewPanel, shown };
+  return {
+    call: (method, params) => peer.call(method, params),
+    panel: panel as unknown as vscode.WebviewPanel,
+    shown,
+    isOpen: () => isOpen,
+  };
 }
 
 export async function openSession({ sessions }: Services, entry: SessionEntry): Promise<Page> {

@@ -13,7 +13,7 @@ import { loadAuthoring } from "../commands/authoring/authoring-commands";
 
 type Dependencies = Pick<
   Services,
-  "context" | "library" | "log" | "notes" | "paperIndexes" | "progress" | "resources" | "standalonePapers"
+  "context" | "drafts" | "library" | "log" | "notes" | "paperIndexes" | "progress" | "resources" | "standalonePapers"
 >;
 
 export function registerPapers(

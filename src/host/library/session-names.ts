@@ -1,5 +1,6 @@
 // Short names for sessions and papers. A paper is named by its first author and the title of its simulation.
 import { surnameOf } from "../../reading/page/citation";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import { withNumber, type Reading, type Session } from "../../reading/session/session";
 import { builtInLabs } from "./simulations/known-labs";
 import { sourceReadingOf } from "../../site/paper-mentions";
@@ -31,9 +32,18 @@ export function readingsSummary(session: Session): string {
 /** Returns a session's name in the sidebar and on its tab, both of which cut long titles off. */
 export const sessionLabel = (session: Session): string => withNumber(session, session.short ?? session.title);
 
-/** Returns the title for a session's tab. */
-export function tabTitle({ origin, seasonName, session }: SessionEntry): string {
-  if (origin === "pdf") return session.title;
+/** Returns the title for a session's tab. A PDF that opens with a built-in guide has that guide's title. */
+export function tabTitle({
+  origin,
+  seasonName,
+  session,
+}: Pick<SessionEntry, "origin" | "seasonName" | "session">): string {
+  if (origin === "pdf") {
+    const guide = session.borrowed?.find(({ isRelated, season }) => !isRelated && !isGuideFolder(season));
+    return guide
+      ? tabTitle({ origin: "built-in", seasonName: guide.season.id, session: guide.session })
+      : session.title;
+  }
   return isListedByTopic(origin, seasonName) ? (session.short ?? session.title) : sessionLabel(session);
 }
 

@@ -298,7 +298,7 @@ describe("a PDF that has a guide", () => {
       )!,
       services,
     );
-    expect([tabs.length, services.sessions.entryShowing(uriOf(chain))?.session.id]).toEqual([1, "osdi04"]);
+    expect([tabs.length, services.sessions.panelsOn(uriOf(chain))[0]?.entry.session.id]).toEqual([1, "osdi04"]);
   });
 
   it("is opened at a linked note, which the guide shows only if the file is gone", async () => {

@@ -13,6 +13,7 @@ import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
 import { fingerprintsOf } from "../../library/papers/fingerprint";
 import { readPaperFile } from "../../library/papers/read-files";
 import { homeOf, type SessionReading } from "../../library/papers/same-paper";
+import type { Drafts } from "../../notes/drafts";
 import type { NoteStore } from "../../notes/note-store";
 import { baseName, exists } from "../../platform/files";
 import { showMessageInPanel } from "../../platform/message-panel";
@@ -24,6 +25,7 @@ import { isOtherFile } from "./served-paper";
 import type { CoreServices } from "../../library/core";
 
 interface Dependencies extends Pick<CoreServices, "library" | "progress" | "resources"> {
+  readonly drafts: Pick<Drafts, "of">;
   readonly notes: Pick<NoteStore, "prepare">;
   readonly paperFiles: PaperFiles;
 }
@@ -106,11 +108,42 @@ export class PaperPanels {
     const found = await lookup;
     if (isClosed) return;
     if (typeof found === "string") return this.#showProblem(file, panel, found);
-    const { entry, reading } = found;
-    const page = Number(/(?:^|&)page=(\d{1,6})/.exec(link.fragment)?.[1]);
-    if (page > 0) this.#services.progress.reachedInPaper(entry.uri, reading, topOfPage(page));
+    // A requested file must first join My papers, for which its page has to read it.
+    const isRequested = this.#requested.has(file.toString());
+    const session = isRequested ? undefined : await this.#openSessionShowing(file, found, panel.viewColumn);
+    if (isClosed) return;
+    const { entry, reading } = session ?? found;
+    const page = Number(/(?:^|&)page=(\d{1,6})/.exec(link.fragment)?.[1]) || undefined;
+    if (page) this.#services.progress.reachedInPaper(entry.uri, reading, topOfPage(page));
+    const navigation = { method: "showPaper", params: { reading, page } } as const;
+    if (session) {
+      // The editor goes on using the panel until this method has returned.
+      setTimeout(() => {
+        panel.dispose();
+        this.#sessions().open(entry, { navigation });
+      });
+      return;
+    }
     const reader = this.#sessions().adopt(panel, entry, { reading, file });
-    if (page > 0) reader.navigate({ method: "showPaper", params: { reading, page } }, false);
+    if (page) reader.navigate(navigation, false);
+  }
+
+  /** Returns the reading of a session that is open in this editor group, and can take the place of a file's tab. */
+  async #openSessionShowing(
+    file: vscode.Uri,
+    paper: SessionReading,
+    column: vscode.ViewColumn | undefined,
+  ): Promise<SessionReading | undefined> {
+    const { drafts, paperFiles } = this.#services;
+    const session = this.#sessions().inSessionTab(paper, column);
+    if (!session || String(await paperFiles.find(session.entry, session.reading)) !== String(file)) return undefined;
+    if (session.entry.uri === paper.entry.uri) return session;
+    // A changed file may hold another paper, and the session would not show the file's unfinished notes.
+    const [hasChanged, unfinished] = await Promise.all([
+      paperFiles.hasChanged(paper),
+      drafts.of(paper.entry.uri, paper.reading),
+    ]);
+    return hasChanged || unfinished.length > 0 ? undefined : session;
   }
 
   /**
@@ -129,7 +162,7 @@ export class PaperPanels {
 
   /** Returns the entry of a file whose page will not report its title: a session's paper, or one that is open. */
   async #identifiedEntry(file: vscode.Uri): Promise<SessionEntry | undefined> {
-    const shown = this.#sessions().entryShowing(file);
+    const shown = this.#sessions().panelsOn(file)[0]?.entry;
     if (shown?.pdf?.details?.authors) return shown;
     const { library, paperFiles } = this.#services;
     // The tab reports a file that cannot be read.
@@ -146,20 +179,25 @@ export class PaperPanels {
       .catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
   }
 
-  /** Call this once a requested file's title is known. Returns whether a session's tab has replaced the file's. */
+  /** Call this once a file's title is known. Returns whether a session's tab has replaced the file's. */
   async keepOneTab(entry: SessionEntry, file: vscode.Uri | undefined): Promise<boolean> {
-    if (!file || !this.#requested.delete(file.toString())) return false;
-    const home = await this.#sessionReading(file, entry);
+    if (!file) return false;
+    const isRequested = this.#requested.delete(file.toString());
+    const [tab, secondView] = this.#sessions().panelsOn(file);
+    if (!isRequested && (!tab || secondView)) return false;
+    const paper = entry.origin === "pdf" ? { entry, reading: entry.session.id } : await this.#readingOf(file);
+    const home = await (isRequested
+      ? this.#sessionReading(file, paper)
+      : this.#openSessionShowing(file, paper, tab?.panel.viewColumn));
     if (home) this.#sessions().moveToSession(file, home);
-    else this.#sessions().keepOnly(file, entry);
+    else if (isRequested) this.#sessions().keepOnly(file, entry);
     return home !== undefined;
   }
 
   /** Returns the session's reading that would show this very file, if there is one. */
-  async #sessionReading(file: vscode.Uri, entry: SessionEntry): Promise<SessionReading | undefined> {
+  async #sessionReading(file: vscode.Uri, paper: SessionReading): Promise<SessionReading | undefined> {
     const { library, paperFiles } = this.#services;
-    const own = entry.origin === "pdf" ? { entry, reading: entry.session.id } : await this.#readingOf(file);
-    const home = homeOf(own, await library.openable());
+    const home = homeOf(paper, await library.openable());
     const shown = home.entry.origin === "pdf" ? undefined : await paperFiles.find(home.entry, home.reading);
     return shown?.toString() === file.toString() ? home : undefined;
   }

@@ -1,11 +1,11 @@
-// Opens, reuses and restores the sessions' panels. A session has one, unless it was split or its PDF was clicked.
+// Opens, reuses and restores the sessions' panels. A session has one, unless it is split or shows two editions.
 import { isInGuide } from "../../../reading/path/steps";
 import * as vscode from "vscode";
 import type { RenderedPicture } from "../../../reading/export/printable";
 import type { PathProgress } from "../../../reading/path/progress";
 import { readerStateSchema } from "../../../wire/reader";
 import type { SessionEntry } from "../../library/catalogue";
-import { isGuideTo, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
+import { findReading, isGuideTo, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
 import { configuredTextSize } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
 import { viewTypes } from "../../platform/view-types";
@@ -94,9 +94,18 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     return this.#last;
   }
 
-  /** Returns the session of a tab that was opened on this file. */
-  entryShowing(file: vscode.Uri): SessionEntry | undefined {
-    return [...this.#open].find(({ tab }) => tab.file?.toString() === file.toString())?.entry;
+  /** Returns the panels that were opened on this file. */
+  panelsOn(file: vscode.Uri): readonly ReaderPanel[] {
+    return [...this.#open].filter(({ tab }) => tab.file?.toString() === file.toString());
+  }
+
+  /** Returns a paper as a session reads it, if that session's own tab is in this editor group. */
+  inSessionTab(paper: SessionReading, column: vscode.ViewColumn | undefined): SessionReading | undefined {
+    const entries = [...this.#open]
+      .filter(({ tab, panel }) => !tab.file && panel.viewColumn === column)
+      .map(({ entry }) => entry);
+    if (entries.some(({ uri }) => uri === paper.entry.uri)) return paper;
+    return otherReadingsOf(paper, entries).find((other) => findReading(other)?.role !== "related");
   }
 
   panelOf(uri: string): vscode.WebviewPanel | undefined {
@@ -152,8 +161,7 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
 
   /** Closes a file's tab, and shows the paper in its session's own. */
   moveToSession(file: vscode.Uri, { entry, reading }: SessionReading): void {
-    const tabs = [...this.#open].filter(({ tab }) => tab.file?.toString() === file.toString());
-    for (const { panel } of tabs) panel.dispose();
+    for (const { panel } of this.panelsOn(file)) panel.dispose();
     this.open(entry, { navigation: { method: "showPaper", params: { reading } } });
   }
 

@@ -1,0 +1,68 @@
+// A session has one tab and one name, even if its PDF is clicked in the Explorer or chosen in Quick Open.
+import { expect, it, vi } from "vitest";
+import { clickFile, openPdf, openSession, type Page, pdfSaying } from "../../stand-in/window";
+import { boats, openBoats, openClub } from "./club";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+
+const download = "/reader/Downloads/paper.pdf";
+const files = { [download]: pdfSaying("a download") };
+const raft = { title: "In Search of an Understandable Consensus Algorithm", authors: ["Diego Ongaro"] };
+
+const papersShownIn = ({ shown }: Page) => shown.map(({ reading }) => reading);
+
+it("shows a clicked PDF in its open guide, when it is first recognised and afterwards", async () => {
+  const { services, settle } = await openClub({ files });
+  const guide = await openSession(services, (await services.library.session("raft"))!);
+  const first = await clickFile(services, download);
+  const { reading = "" } = await first.call("ready", {});
+  // The tab closes before it gets an answer.
+  void first.call("identified", { reading, details: raft });
+  await settle();
+  const second = await clickFile(services, download);
+  await settle();
+  expect([guide, first, second].map((page) => page.isOpen())).toEqual([true, false, false]);
+  expect(papersShownIn(guide)).toEqual(["ongaro-raft", "ongaro-raft"]);
+});
+
+it("shows a group's own PDF in its open session", async () => {
+  const { services, settle } = await openClub();
+  const session = await openBoats(services);
+  const clicked = await clickFile(services, "/club/boats.pdf");
+  await settle();
+  expect([clicked.isOpen(), papersShownIn(session)]).toEqual([false, ["boats"]]);
+});
+
+it("keeps a PDF that was opened beside its session", async () => {
+  const { services, settle } = await openClub();
+  const session = await openBoats(services);
+  Object.assign(session.panel, { viewColumn: 2 });
+  const clicked = await clickFile(services, "/club/boats.pdf");
+  await settle();
+  expect([clicked.isOpen(), papersShownIn(session)]).toEqual([true, []]);
+});
+
+it("keeps another edition, which the session would not show", async () => {
+  const { services, settle } = await openClub({ files });
+  const session = await openBoats(services);
+  const clicked = await openPdf(services, download, { title: boats, authors: [] });
+  await settle();
+  expect([clicked.isOpen(), papersShownIn(session)]).toEqual([true, []]);
+});
+
+it("keeps a PDF on which a note was left unfinished", async () => {
+  const { services, settle } = await openClub({ files });
+  const earlier = await openPdf(services, download, raft);
+  const draft = { type: "question", key: "asking", text: "Why terms?" } as const;
+  await services.drafts.keep(services.sessions.current!.uri, earlier.reading, { id: "d", at: 1, replaces: [], draft });
+  earlier.panel.dispose();
+  await openSession(services, (await services.library.session("raft"))!);
+  const clicked = await clickFile(services, download);
+  await settle();
+  expect(clicked.isOpen()).toBe(true);
+});
+
+it("names a clicked PDF after its guide", async () => {
+  const { services } = await openClub({ files });
+  expect((await openPdf(services, download, raft)).panel.title).toBe("Raft");
+});

@@ -64,8 +64,13 @@ export class PassageHandles {
   #show(id: string | undefined): void {
     const passage = id === undefined ? undefined : this.#passageOf(id);
     this.#current = passage && { passage, span: passage.span };
-    if (!passage) this.#layer.remove();
-    else if (!this.#layer.isConnected) document.body.append(this.#layer);
+    if (!passage) {
+      this.#layer.remove();
+      // A handle that is removed during a drag gets no event for the end of it.
+      document.body.classList.remove("adjusting-passage");
+    } else if (!this.#layer.isConnected) {
+      document.body.append(this.#layer);
+    }
     this.#position();
   }
 
@@ -132,6 +137,7 @@ export class PassageHandles {
       grabOffset = event.clientY - top - height / 2;
       handle.setPointerCapture(event.pointerId);
       handle.classList.add("dragging");
+      document.body.classList.add("adjusting-passage");
     });
     handle.addEventListener("pointermove", ({ clientX, clientY }) => {
       if (this.#current && handle.matches(".dragging"))
@@ -139,6 +145,7 @@ export class PassageHandles {
     });
     handle.addEventListener("lostpointercapture", () => {
       handle.classList.remove("dragging");
+      document.body.classList.remove("adjusting-passage");
       this.#finish(true);
     });
     handle.addEventListener("keydown", (event) => {

@@ -112,6 +112,7 @@ export class SimulationPane {
     const top = passage?.getBoundingClientRect().top ?? 0;
     const wasOpen = !this.#pane.hidden;
     this.#pane.hidden = !isOpen;
+    document.body.classList.toggle("with-pane", isOpen);
     for (const part of document.querySelectorAll<HTMLElement>("#page, #screen, [data-site]"))
       part.inert = isOpen && coversText.matches;
     if (passage) scrollBy({ top: passage.getBoundingClientRect().top - top, behavior: "instant" });

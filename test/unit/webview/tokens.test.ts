@@ -71,3 +71,13 @@ it("uses only the listed breakpoints, in style sheets and in scripts", () => {
 it("gives `text-decoration` one keyword, because WebKit ignores the shorthand with more", () => {
   expect(strayDeclarations("text-decoration", /^[a-z-]+$/)).toEqual([]);
 });
+
+it("styles nothing inside a whole screen by what the screen `:has()`, which Chromium repeats after every DOM change", () => {
+  const screenWithHas = /(?<=^|[\s,(])(html|:root|body|\.on-path|\.path|\.article)(\.[\w-]+)*:has\(\S*\) +[^\s{].*/gm;
+  // Spaces inside brackets would look like combinators.
+  const compact = sheets.map(({ name, text }) => ({
+    name,
+    text: text.replaceAll(/:has\([^)]*/g, (argument) => argument.replaceAll(" ", "")),
+  }));
+  expect(matchesIn(compact, screenWithHas)).toEqual([]);
+});

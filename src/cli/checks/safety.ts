@@ -2,15 +2,17 @@
 import type { SearchBounds } from "../../checker/search/bounds";
 import { anyProperty } from "../../checker/search/exploration";
 import { formatPathLength } from "../../checker/search/replay-path";
+import type { RunSetup } from "../../kernel/model";
 import { phraseToText } from "../../kernel/phrase";
 import type { Recording } from "../../kernel/recording";
 import { runFromPath, type SafetyResult } from "../../lab-kit/checks/ablation";
 import type { CheckPlan } from "../../lab-kit/checks/check-plan";
 import { explainViolation } from "../../lab-kit/checks/explain-violation";
-import type { Lab, ProtocolRule } from "../../lab-kit/lab";
+import type { Lab, ProtocolRule, Scenario } from "../../lab-kit/lab";
 import { gradeExercise, describeGrade } from "../../lab-kit/public/grade";
 import { isUserLab } from "../../lab-kit/public/user-lab";
 import { safetyScope } from "../../lab-kit/checks/search-scope";
+import { describeEnding, endingOf, untilObserved } from "../../lab-kit/story/ending";
 import { wrapWithHangingIndent } from "../hanging-indent";
 import { formatSteps, displayNameLookup } from "../run";
 import { formatSearchSummary } from "../timed-search";
@@ -72,6 +74,7 @@ export async function reportSafety(
       ...formatSteps(lab, run),
       ...formatFinalStates(lab, run),
       ...caption.map((sentence) => wrapWithHangingIndent(`  ${sentence}`, 2)),
+      ...(property === blamed?.protects ? formatHarm(lab, setup, run) : []),
     ]),
   ];
   const hasUnchecked = lab
@@ -107,6 +110,18 @@ export async function reportSafety(
     },
     ...(counterexamples[0] && { example: counterexamples[0] }),
   };
+}
+
+/** Continues a counterexample that no client has noticed. Returns nothing unless a client then gets a wrong answer. */
+function formatHarm(lab: Lab, setup: RunSetup, run: Recording): readonly string[] {
+  const continued = untilObserved({ lab, scenario: lab.scenarios[0] as Scenario, setup, run, to: run.length });
+  const ending = endingOf(continued);
+  if (continued.to === run.length || !ending.some(({ isWrong }) => isWrong)) return [];
+  return [
+    "  The run can continue until somebody gets a wrong answer:",
+    ...formatSteps(lab, continued.run).slice(run.length),
+    wrapWithHangingIndent(`  ${describeEnding(ending)}`, 2),
+  ];
 }
 
 function describeCause(lab: Lab, run: Recording, rule: ProtocolRule): string {

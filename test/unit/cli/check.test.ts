@@ -46,6 +46,14 @@ describe("check", () => {
     expect(await answer("paxos", "--set", "crashes=0", "--workers", "3")).toEqual(alone);
   });
 
+  it.each([
+    ["multi-paxos", "lease", /in 9 steps.*“rice” is added\. Client reads “milk” as the latest entry \(wrong\)\.$/],
+    ["raft", "oneVote", /in 6 steps.* 7 \d+ ms The link.*Client then finds no x \(wrong\)\.$/],
+    ["raft", "disk", /^(?!.*The link between)/],
+  ])("continues %s without %s only if a client then gets a wrong answer", async (id, rule, report) => {
+    expect((await check(id, "--off", rule)).out.replaceAll(/\s+/g, " ")).toMatch(report);
+  });
+
   it("reports a violation's rule, property and length with exit code 1", async () => {
     const violated = {
       code: 1,

@@ -8,7 +8,7 @@ import type { PaperText } from "../papers/paper-text";
 import { listMarker } from "../papers/prose";
 import type { Idea } from "./idea";
 import { PhraseFinder, type PhraseMatch } from "./phrases";
-import { isClaimed, isPassing, isProse, type Sentence, readSentences, type Zone } from "./sentences";
+import { isClaimed, isPassing, isProse, isUnderTest, type Sentence, readSentences, type Zone } from "./sentences";
 
 export interface IdeaMention {
   /** The index of the line on which the name starts. */
@@ -68,6 +68,7 @@ interface Hit extends PhraseMatch {
 interface WeighedMention extends IdeaMention {
   readonly weight: number;
   readonly isClaim: boolean;
+  readonly isTested: boolean;
 }
 
 /** Returns the ideas that the paper assumes, most important first. An idea that it introduces is omitted. */
@@ -166,6 +167,7 @@ function weigh(paper: PaperText, sentences: readonly Sentence[], hit: Hit): read
       isUse: zone === "body" && !isAside,
       weight: zoneWeights[zone] * (isAside ? passingWeight : 1),
       isClaim: page <= 2 && isClaimed(text, hit),
+      isTested: isUnderTest(text, hit),
     },
   ];
 }
@@ -174,8 +176,11 @@ function weigh(paper: PaperText, sentences: readonly Sentence[], hit: Hit): read
 const central = { uses: { share: 0.5, most: 7 }, pages: { share: 0.3, most: 4 } };
 /** A central idea is first used within this share of the pages, or on the first two, unless it is used very often. */
 const openingShare = 0.3;
+/** A paper studies a system, rather than building on it, if the system is under test in this share of its mentions. */
+const testedShare = 0.25;
 
 function isReliedOn(mentions: readonly WeighedMention[], pageCount: number): boolean {
+  if (mentions.filter(({ isTested }) => isTested).length >= testedShare * mentions.length) return false;
   const uses = mentions.filter(({ weight }) => weight >= 1);
   const needed = ({ share, most }: typeof central.uses): number => Math.min(Math.ceil(share * pageCount), most);
   return (

@@ -67,6 +67,19 @@ export function isPassing(sentence: string, { start, end }: PhraseMatch): boolea
   );
 }
 
+const testing = /\b(?:bugs?|test(?:s|ed|ing)?|inject\w*|fuzz\w*|reproduc\w+|case stud(?:y|ies))\b/i;
+/** Three or more proper names, as in "Redis, ZooKeeper and Kafka". */
+const nameList = /(?:\b\p{Lu}\w+(?: ?\[\d+\])?(?:,? and |, )){2,}\p{Lu}\w+/gu;
+
+/** Whether a proper name appears as a system under test: in a sentence about testing, or in a list of systems. */
+export function isUnderTest(sentence: string, { start, end }: PhraseMatch): boolean {
+  const name = sentence.slice(start, end);
+  const isProperName = /^\p{Lu}\w+$/u.test(name) || name === "etcd";
+  return (
+    isProperName && (testing.test(sentence) || (sentence.match(nameList) ?? []).some((list) => list.includes(name)))
+  );
+}
+
 const claim =
   /\b(?:we|this paper) (?:\w+ )?(?:introduces?|proposes?|presents?|defines?|coins?|calls?(?: this| it)?|terms?) (?:the (?:notion|concept) of |a new \w+(?: \w+)?,? (?:called )?)?["“]?$/i;
 

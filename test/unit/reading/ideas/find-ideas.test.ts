@@ -171,6 +171,22 @@ describe("primerOf", () => {
   it("gives a short paper what it keeps relying on, but not what one paragraph uses", () =>
     expect(idsOf(primerOf(relay))).toEqual(["raft", "lease", "two-phase-commit"]));
 
+  it.each([
+    ["We injected one fault at a time, and found two new bugs in ZooKeeper.", []],
+    ["A corrupted block is returned to the client by Redis, ZooKeeper, and Cassandra alike.", []],
+    ["Each server registers itself in ZooKeeper, which tells the others when it fails.", ["coordination-service"]],
+  ])("tells a system under test from one that is built on: %s", async (sentence, expected) => {
+    const neutral = text("After a restart, ZooKeeper reads its log from the disk of that node.");
+    const blocks = ["1 Introduction", "2 Design", "3 Recovery"].flatMap((title) => [
+      heading(title),
+      text(sentence),
+      neutral,
+      ...fillers(3),
+    ]);
+    const found = findIdeas(await textOf(paperOf("A Store", blocks)), ideas);
+    expect([idsOf(found), idsOf(primerOf(found))]).toEqual([["coordination-service"], expected]);
+  });
+
   const lease = text("The owner holds a lease on the range, and serves reads locally until it expires.");
   it.each([
     ["throughout", [2, 2, 2, 2], ["lease"]],

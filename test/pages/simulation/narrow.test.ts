@@ -1,7 +1,7 @@
 // In a narrow panel, content stays visible and the page never scrolls horizontally.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, everyTool, unfoldDiscussion } from "../../e2e/panels";
+import { eventually, everyTool, showDiagram, sidePanel, tool, unfoldDiscussion } from "../../e2e/panels";
 import { openLab, shot } from "../lab-page";
 import { openSession, shipped } from "../session-page";
 
@@ -30,6 +30,16 @@ test.each([
     await shot(lab, `low-${low.height}`);
   },
 );
+
+test("the open rules leave room for the space-time diagram and for a tool", async () => {
+  const lab = await openLab("lab=raft&scenario=one-command", { width: 626, height: 592 });
+  await sidePanel(lab, "Goals and rules");
+  await showDiagram(lab);
+  const diagram = (await lab.locator(".space-time-pane").boundingBox())!;
+  expect.soft(diagram.y + diagram.height).toBeLessThanOrEqual((await lab.locator(".words").boundingBox())!.y);
+  await tool(lab, "Measure this run");
+  expect((await lab.locator(".tool-sheet").boundingBox())!.height).toBeGreaterThanOrEqual(320);
+});
 
 test("a table shows all its columns at 271 pixels", async () => {
   const lab = await openLab("lab=rollout&scenario=old-order&moment=reserved&tab=exhibits", { width: 271, height: 900 });

@@ -76,6 +76,12 @@ describe("the stitched text", () => {
     }
   });
 
+  it("keeps a long sentence legible in the lowest panel", () => {
+    const size = { width: 479, height: 320 };
+    const { picture, data } = openPicture("parrots/stitched", {}, { input: { text: "1+++++" } });
+    expect(findTextProblems(picture.draw(data, { ...size, progress: 1 }), size)).toEqual([]);
+  });
+
   it("stays legible for any seed, memory and selection", () => {
     for (let seed = 1; seed <= 42; seed++) {
       const size = seed % 2 ? { width: 328, height: 480 } : { width: 480, height: 540 };

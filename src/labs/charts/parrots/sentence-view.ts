@@ -125,9 +125,9 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   const belowHeight = isStacked ? 76 : 100;
   const stripsEnd = bottomOf(strips.at(-1));
   const cardsEnd = view.height - belowHeight;
-  // A low picture quotes only the two pages that meet at the seam.
-  const cardCount = isStacked && cardsEnd - stripsEnd < maxCards * minCardPitch ? 2 : maxCards;
-  const first = clamp(seam - 1, 0, Math.max(scraps.length - cardCount, 0));
+  // A low picture quotes only the two pages that meet at the seam, and the lowest only the second of them.
+  const cardCount = isStacked ? clamp(Math.floor((cardsEnd - stripsEnd) / minCardPitch), 1, maxCards) : maxCards;
+  const first = clamp(cardCount === 1 ? seam : seam - 1, 0, Math.max(scraps.length - cardCount, 0));
   const quoted = scraps.slice(first, first + cardCount);
   const cards = quoted.map((_, at): Box => {
     if (isStacked) {

@@ -184,8 +184,8 @@ function describeGap(
   const origin = earlier === undefined ? `the initial value ${stale}` : `${stale} (${mention(earlier)})`;
   const change =
     earlier === undefined && concurrent !== undefined
-      ? `the value was ${newer} (${source}) by ${time}`
-      : `${origin} had been replaced by ${newer} (${source}) by ${time}`;
+      ? `the value was ${newer} (${source}) by time ${time}`
+      : `${origin} had been replaced by ${newer} (${source}) by time ${time}`;
   const parts = [
     `Stale read: ${change}, but ${mention(blocked)}, which began at ${formatTime(operationAt(blocked).invoked)}, found ${stale}.`,
     ...[...earlierWrites].map(
@@ -234,7 +234,7 @@ function findMissingAppend(
     );
     if (isErased) continue;
     const says =
-      `Stale read: operation ${append + 1} had appended ${JSON.stringify(operationAt(append).input)} by ${formatTime(responseTime(operationAt(append)))}, ` +
+      `Stale read: operation ${append + 1} had appended ${JSON.stringify(operationAt(append).input)} by time ${formatTime(responseTime(operationAt(append)))}, ` +
       `but operation ${blocked + 1}, which began at ${formatTime(operationAt(blocked).invoked)}, did not find it. ` +
       `From the call of operation ${append + 1} to the response of operation ${blocked + 1} nothing could have replaced the whole value.`;
     return {

@@ -81,7 +81,7 @@ describe("history", () => {
   it("describes the anomaly and the longest linearizable prefix", () => {
     const { out } = said([shipped("late-reader.edn")]);
     expect(out).toContain(
-      "Stale read: 1 (operation 1) had been replaced by 2 (as operation 3 found) by 5, but operation 4, which began at 6, found 1.",
+      "Stale read: 1 (operation 1) had been replaced by 2 (as operation 3 found) by time 5, but operation 4, which began at 6, found 1.",
     );
     expect(out.match(/^ {2}\d+/gm)).toEqual(["  1", "  3", "  4"]);
     expect(out).toContain("linearizable up to the response of operation 4.");
@@ -235,7 +235,7 @@ describe("history verdicts", () => {
 
   it("name the write that replaced a stale value", () => {
     const { out } = verdict(recorded(["write", 6, null, 0, 1], ["write", 12, null, 2, 3], ["read", null, 6, 4, 5]));
-    expect(out).toContain("Stale read: 6 (operation 1) had been replaced by 12 (operation 2) by 3");
+    expect(out).toContain("Stale read: 6 (operation 1) had been replaced by 12 (operation 2) by time 3");
   });
 
   it("do not take 0 for the initial value once null has been read", () => {

@@ -13,8 +13,8 @@ async function client(process) {
   const db = await pool.connect();
   for (let count = 0; count < 25; count++) {
     const input = [randomStep(), randomStep(), randomStep()];
-const output = [];
-const invoked = performance.now();
+    const output = [];
+    const invoked = performance.now();
     let status = "ok";
     try {
       await db.query("begin isolation level repeatable read");

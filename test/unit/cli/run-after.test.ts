@@ -1,4 +1,5 @@
 // `run --after` plays on to the outcome, and says what the panel would.
+import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
 import { parseCommandArguments } from "../../../src/cli/arguments";
 import { runScenarioCommand } from "../../../src/cli/run";
@@ -26,6 +27,11 @@ it.each([
   expect(run(id, after)).toMatch(outcome);
   const { stall, atStepLimit } = JSON.parse(run(id, after, { json: true }));
   expect([stall, atStepLimit]).toEqual([undefined, false]);
+});
+
+it("accepts the manual's example of a timeout", () => {
+  const manual = readFileSync(new URL("../../../docs/cli.md", import.meta.url), "utf8");
+  expect(() => run("raft", [`34:${/`(timeout .+)`/.exec(manual)![1]}`], { steps: "35" })).not.toThrow();
 });
 
 it("does not mistake a step limit for a stall", () => {

@@ -7,9 +7,12 @@ interface Paper {
   readonly link?: string | undefined;
 }
 
+/** Matches a remark in brackets. An edition, such as "(Extended Version)", belongs to the title instead. */
+const remarkPattern = /\((?![^()]*\bversion\))/i;
+
 /** A known paper has one name, whether a page calls it "Raft" or gives its title. A remark tells its parts apart. */
 export const paperName = ({ title }: Paper): string =>
-  (title.includes("(") ? undefined : resolvePaper({ title }).known?.id) ?? normaliseWords(title);
+  (remarkPattern.test(title) ? undefined : resolvePaper({ title }).known?.id) ?? normaliseWords(title);
 
 export const isSamePaper = (one: Paper, other: Paper): boolean =>
   paperName(one) === paperName(other) || (!!one.link && one.link === other.link);

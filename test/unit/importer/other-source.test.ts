@@ -67,3 +67,18 @@ describe("an update from another file", () => {
     expect(sessions.flatMap(({ problems }) => problems)).toEqual([]);
   });
 });
+
+it.each([
+  ["Raft", true],
+  ["Raft (part 2)", false],
+])("“%s” is the reading that was planned under Raft's full title: %s", (name, isSame) => {
+  const pageOn = (title: string) => readGroupPage(`Date,Paper\n2027-01-07,${title}\n`, "schedule");
+  const { season } = parse(
+    seasonFiles(pageOn("Raft")).map((file) => ({
+      ...file,
+      text: file.text.replaceAll('"Raft"', '"In Search of an Understandable Consensus Algorithm (Extended Version)"'),
+    })),
+  );
+  const [after] = parse(seasonFiles(pageOn(name), season)).season.sessions;
+  expect(after!.readings[0]!.id === season.sessions[0]!.readings[0]!.id).toBe(isSame);
+});

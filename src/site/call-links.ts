@@ -74,6 +74,12 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
   });
 }
 
+/** Replaces each verbatim copy of a `where` field with its public part. One field may be the start of another. */
+export const redactLocations = (text: string, season: Season): string =>
+  [...new Set(locationsOf(season))]
+    .toSorted((one, other) => other.length - one.length)
+    .reduce((result, location) => result.split(location).join(publicPart(location)), text);
+
 /** Returns the season without call links. A season that has none is returned as it is. */
 export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
   const marker = callMarkerPattern(season, moved);

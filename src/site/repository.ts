@@ -10,10 +10,11 @@ import { joinList } from "../base/text";
 import { readCorrections } from "../importer/corrections";
 import { publicLineTest } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
+import { correctionsFileName, pageFileName } from "../importer/session-files";
 import { mayPublish } from "../reading/publishing/audience";
 import { editField, quoted } from "../reading/session/edit-front-matter";
 import { extractKeptLines } from "../reading/session/kept-lines";
-import type { Session } from "../reading/session/session";
+import type { Season, Session } from "../reading/session/session";
 import {
   callLinkPattern,
   callLinksFile,
@@ -21,6 +22,7 @@ import {
   movedCallLabel,
   publicPart,
   redactCallParagraphs,
+  redactLocations,
   withoutCallLinks,
 } from "./call-links";
 import { numberedSessions } from "./disclosure";
@@ -137,6 +139,25 @@ function redactFields(text: string, values: Pick<Session, "where" | "slides" | "
   }
 }
 
+/** Changes the keys and the string values in JSON. Invalid JSON is returned as it is. */
+function mapJsonStrings(json: string, change: (text: string) => string): string {
+  try {
+    return json.replace(/"(?:[^"\\]|\\.)*"/g, (literal) => JSON.stringify(change(JSON.parse(literal) as string)));
+  } catch {
+    return json;
+  }
+}
+
+/** An import's corrections quote the rows of its stored sheet, so both are redacted alike. */
+function redactFile(name: string, text: string, season: Season, calls: RegExp): string {
+  const redactRows = (rows: string): string => redactCallParagraphs(redactLocations(rows, season), calls);
+  if (name === pageFileName) return redactRows(text);
+  if (name === correctionsFileName) return mapJsonStrings(text, redactRows);
+  const [fields = ""] = /^\s*---\s*\n[^]*?\n---/.exec(text) ?? [];
+  const values = (name === "season.md" ? season : season.sessions.find((each) => each.fileName === name)) ?? {};
+  return redactFields(fields, values, calls) + redactCallParagraphs(text.slice(fields.length), calls);
+}
+
 /** `urls` are the links that only the season's `where` fields show to be calls. */
 async function findCalls(
   folder: string,
@@ -149,11 +170,10 @@ async function findCalls(
   const found: FileWithCall[] = [];
   for (const name of await listFolder(folder)) {
     const path = join(folder, name);
-    if (!/\.md$/i.test(name) || !(await isInsideFolder(folder, path))) continue;
+    const mayHoldCalls = /\.md$/i.test(name) || name === correctionsFileName;
+    if (!mayHoldCalls || !(await isInsideFolder(folder, path))) continue;
     const text = (await readText(path)) ?? "";
-    const [fields = ""] = /^\s*---\s*\n[^]*?\n---/.exec(text) ?? [];
-    const values = (name === "season.md" ? season : season.sessions.find((each) => each.fileName === name)) ?? {};
-    const redacted = redactFields(fields, values, calls) + redactCallParagraphs(text.slice(fields.length), calls);
+    const redacted = redactFile(name, text, season, calls);
     if (redacted !== text || text.search(calls) >= 0) found.push({ path, text, redacted });
   }
   return { files: found, urls: callUrlsOf(season).filter((url) => !moved.includes(url)) };

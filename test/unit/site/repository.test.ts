@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { linkSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { writeSeason } from "../../../src/cli/write-season";
+import { importSource } from "../../../src/importer/season/source";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import { redactSeason } from "../../../src/site/private-text";
@@ -96,6 +98,22 @@ it.each([call, "Passcode: SECRETCODE"])("still withholds “%s” if it is typed
   expect(site.match(/SECRET(?:ROOM|CODE)/g)).toBeNull();
   expect(site).toContain("https://papers.example/holder");
   expect(await warnings()).toContain("3-leases.md");
+});
+
+it.each([
+  ["Room", "Attic https://zoom.us/j/1?pwd=SECRET"],
+  ["Room", "Attic passcode SECRET"],
+  ["Zoom", "https://zoom.us/j/1?pwd=SECRET"],
+])("moves a call out of an import's records, which still fit together (%s: %s)", async (column, cell) => {
+  const { root, read } = repository({});
+  const folder = join(root, "sessions/club");
+  const sheet = `Date,${column},Paper\n2099-01-08,${cell},"Old Logs"\n2099-01-15,,Lamps\n`;
+  await writeSeason(importSource(root, "club.csv", sheet), folder, []);
+  for (const { fix } of await findExposures([folder])) await fix?.apply();
+  const page = String(read("sessions/club/group-page.md"));
+  const corrections = String(read("sessions/club/group-page.json"));
+  expect(page + corrections).not.toContain("SECRET");
+  expect(Object.keys(JSON.parse(corrections).files)).toEqual(page.trim().split("\n").slice(1));
 });
 
 it("moves a password beside a call, and leaves one in ordinary prose", async () => {

@@ -4,9 +4,10 @@ import { unescapeMarkdown } from "../reading/export/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
 import { withoutComments, withoutSyntaxComments } from "../reading/publishing/comments";
 import { findContactDetails } from "../reading/publishing/contact-details";
+import type { RouteLesson } from "../reading/route/route";
 import { meetingTimeLabels } from "../reading/schedule/meeting";
 import { guideAuthor } from "../reading/session/point-header";
-import type { Season, Session } from "../reading/session/session";
+import type { Evidence, Reading, Season, Session } from "../reading/session/session";
 import { contentHash } from "./files";
 
 export interface PublishedText {
@@ -37,6 +38,19 @@ export const linesOf = (markdown: string): readonly string[] =>
         !/^(?::{3,}\s*point\b|`{3}|## (?:Discussion|Minutes|More questions|Also on the group’s page)$)/.test(line),
     );
 
+const readingLines = ({ plan = [], since = [] }: Reading): readonly string[] => [
+  ...plan.map(({ title, text, link }) => oneLine([title, text, link])),
+  ...since.map(({ text }) => text),
+];
+
+function evidenceLine(evidence: Evidence): string {
+  const rows = evidence.kind === "table" ? [evidence.header, ...evidence.rows] : [];
+  return oneLine([...rows.map((cells) => cells.join(" | ")), evidence.caption]);
+}
+
+const lessonLine = ({ title, text, options = [], result }: RouteLesson): string =>
+  oneLine([title, text, ...options.flatMap((option) => [option.text, option.why]), result]);
+
 function sessionLines(season: Season, session: Session): readonly string[] {
   const { title, short, when, where, presenter, slides, recording, readings, points, recap = [], check = [] } = session;
   const papers = readings.flatMap((reading) => [reading.title, reading.link, reading.why, reading.note]);
@@ -50,6 +64,9 @@ function sessionLines(season: Season, session: Session): readonly string[] {
       ...(session.next ?? []),
       ...check.flatMap(({ ask, answer }) => [ask, answer]),
     ]),
+    ...readings.flatMap(readingLines),
+    ...check.flatMap(({ evidence }) => (evidence ? evidenceLine(evidence) : [])),
+    ...(session.route ?? []).map(lessonLine),
     ...linesOf(session.body),
     ...new Set(points.flatMap(({ by }) => (by === undefined || by === guideAuthor ? [] : by))),
   ].filter(Boolean);

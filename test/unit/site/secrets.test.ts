@@ -4,11 +4,14 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
 import { writeSeason } from "../../../src/cli/write-season";
+import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import { importSource } from "../../../src/importer/season/source";
 import { audienceChange } from "../../../src/reading/publishing/audience";
 import { findContactDetails } from "../../../src/reading/publishing/contact-details";
+import { readSeason } from "../../../src/reading/session/read-season";
 import type { Audience } from "../../../src/reading/session/session";
 import { prepareSite } from "../../../src/site/publishing";
+import { textsOf } from "../../../src/site/review";
 import { projectRoot } from "../../editor/paths";
 import { siteProject } from "../../site-project";
 
@@ -194,6 +197,30 @@ it("shows only the text that is new since the last publication ", async () => {
   const { unseen, warnings } = await prepare();
   expect(unseen.flatMap(({ lines }) => lines)).toEqual([question, "Is 2*f enough?", "Picture: A split"]);
   expect(warnings.join()).toContain("session 9 publishes +44 20 7946 0000.");
+});
+
+it("reviews the prose in a session's front matter", () => {
+  const source = `---
+id: s1
+number: 1
+title: Leases
+when: Soon
+readings:
+  - id: leases
+    role: primary
+    kind: paper
+    title: Leases
+    authors: []
+    plan: [{ read: "the part on topiczz", text: marginzz, link: "https://wiki.corp/linkzz" }]
+    since: [{ text: sincezz }]
+    recap: [recapzz]
+check: [{ ask: askzz, answer: answerzz, table: ["Who | headerzz", "Ada | cellzz"], caption: captionzz }]
+route: [{ watch: paxos/one-leader, title: titlezz, text: lessonzz, result: resultzz }]
+---
+`;
+  const { season } = readSeason(undefined, "club", [{ fileName: "1.md", source }], knownLabs);
+  const reviewed = JSON.stringify(textsOf(season, ""));
+  expect(new Set(reviewed.match(plantedWord))).toEqual(new Set(source.match(plantedWord)));
 });
 
 it("refuses to publish an attached file that repeats withheld text", async () => {

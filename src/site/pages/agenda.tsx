@@ -27,10 +27,11 @@ export function Agenda({ site, root, session }: Place & { readonly session: Sess
   const item = ({ id, text, by: author, credit, guide, hands }: AgendaQuestion): JSX.Element => {
     const by = author ?? (credit && !credit.url ? guideAuthor : undefined);
     const entry = guide && guideNamed(site, guide.name);
-    const anchor = hands ? meetingFragment : (guide?.point ?? id);
+    const page = entry ? root + entryPath(entry) : "";
+    const href = hands ? `#${meetingFragment}` : withAnchor(page, guide?.point ?? id);
     return (
       <li>
-        <a href={withAnchor(entry ? root + entryPath(entry) : "", anchor)}>{withCurlyQuotes(text)}</a>
+        <a href={href}>{withCurlyQuotes(text)}</a>
         {by && (
           <span class="site-by site-meta">
             {by === guideAuthor ? <Icon name="guide" /> : <Avatar name={by} />}

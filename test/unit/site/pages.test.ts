@@ -98,6 +98,7 @@ it("a row links to the paper, guide, simulation, slides, recording and minutes, 
   expect(headings(after)).toMatch(/^Minutes; Plan; Afterwards; .*; Missed it\?$/);
   expect(headings(before)).toMatch(/^Read one of these; See it run; Agenda; .*; More about time$/);
   expect(before.match(/From the guide/g), "an empty agenda borrows the guide's questions").toHaveLength(5);
+  expect(texts(before, /href="([^"]*)">Would this work\? A show of hands/g)).toEqual(["#/meeting"]);
   expect(read("guides/summer-2021/s4.html")).toContain('data-session="https://club.example/sessions/club/s3.html"');
   expect(read("search.json")).toContain("We agreed.");
 

@@ -224,7 +224,6 @@ export function readTitleList(page: PageDraft, items: readonly ListItem[]): bool
   if (!hasLinks && !page.isPlainList && !mentionsMeetings(page.lines.slice(Math.max(0, heading), from).join(" ")))
     return false;
   const rows = items.map(rowOf);
-  const isDated = ({ cells }: ItemRow): boolean => cells.some(({ column }) => column === "date");
   if (rows.filter(isDated).length < Math.max(2, rows.length / 2)) return false;
   for (const row of rows) {
     const title = row.cells[0]?.text ?? "";
@@ -242,6 +241,18 @@ export function readTitleList(page: PageDraft, items: readonly ListItem[]): bool
 
 /** An item whose `to` covers its nested lines, of which `below` retains those that did not become cells. */
 type ItemRow = ListItem & { readonly cells: readonly ScheduleCell[] };
+
+const isDated = ({ cells }: ItemRow): boolean => cells.some(({ column }) => column === "date");
+
+/** Returns the items at which no dated list can start, because they and most of the items after them have no date. */
+export function undatedItems(page: PageDraft, items: readonly ListItem[]): readonly ListItem[] {
+  const dated = items.map((item) => leadingDate(item.text) !== undefined || isDated(rowOf(item)));
+  const indents = items.map(({ from }) => indentOf(page.line(from)));
+  return items.filter(
+    (_, at) =>
+      indents[at] === indents[0] && !dated[at] && dated.slice(at).filter(Boolean).length * 2 < items.length - at,
+  );
+}
 
 function rowOf(item: ListItem): ItemRow {
   const fields = item.below.flatMap((line) => {

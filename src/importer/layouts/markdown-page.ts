@@ -10,7 +10,7 @@ import { isGenericLabel, isCourseMaterialLink, isWebUrl, findLinks, looksLikePap
 import { bulletPattern, stripMarkup, withoutBullet } from "../text/plain";
 import { type SessionHeading, parseHeading, headingText, toSessionHeading, parseNumberedHeading } from "./headings";
 import { itemEndLine, listItemsAt, readNestedLines, readDatedList, readDatedParagraph, readTitleList } from "./lists";
-import type { ListItem } from "./lists";
+import { type ListItem, undatedItems } from "./lists";
 import { type ScheduleCell, readCells } from "./row-cells";
 import { inferAndRecordColumns, pipeTableAt, readTable } from "./rows";
 import { SessionBodyReader } from "./session-body";
@@ -29,6 +29,7 @@ export function readMarkdownPage(page: PageDraft, from: number, layout: PageLayo
   for (const [at, line] of page.lines.entries())
     if (page.roleOf(at) === "session") heads.set(at, toSessionHeading(line));
   const paragraphs = page.isPlainList || hasDatedParagraphs(page.lines.slice(from));
+  const undated = new Map<number, ListItem>();
   let fence = "";
   for (let at = from; at < page.lines.length;) {
     if (page.roleOf(at) === "reading" && addToSessionAbove(page, at)) {
@@ -43,7 +44,8 @@ export function readMarkdownPage(page: PageDraft, from: number, layout: PageLayo
     }
     const mark = /^ {0,3}(`{3,}|~{3,})/.exec(page.line(at))?.[1] ?? "";
     const isCode = fence !== "" || mark !== "";
-    const end = isCode || layout.heads.size > 0 ? undefined : readBlock(page, at, { ...layout, heads }, paragraphs);
+    const end =
+      isCode || layout.heads.size > 0 ? undefined : readBlock(page, at, { ...layout, heads }, paragraphs, undated);
     if (mark !== "") fence = fence === "" ? mark : mark.startsWith(fence) ? "" : fence;
     if (end === undefined) readText(page, at, isCode);
     at = end ?? at + 1;
@@ -61,18 +63,29 @@ function addToSessionAbove(page: PageDraft, at: number): boolean {
   return true;
 }
 
-/** Returns the index after the table, list or paragraph at `at` if it holds sessions. */
-function readBlock(page: PageDraft, at: number, layout: PageLayout, paragraphs: boolean): number | undefined {
+/**
+ * Returns the index after the table, list or paragraph at `at` if it holds sessions. `undated` caches list items by
+ * line, so that the rest of a long reading list is not parsed again at every item.
+ */
+function readBlock(
+  page: PageDraft,
+  at: number,
+  layout: PageLayout,
+  paragraphs: boolean,
+  undated: Map<number, ListItem>,
+): number | undefined {
   const { heads, isReadingList = false } = layout;
   const table = pipeTableAt(page, at);
   if (table !== undefined) return readTable(page, table, isReadingList) ? table.end : undefined;
   // A list is considered once, at its first item.
   const isWithinList =
     /^\s*(?:[-*+]|\d{1,3}[.)])\s|^\s+\S/.test(page.line(at - 1)) && page.notes[at - 1]?.session === undefined;
-  const items = listItemsAt(page, at, heads);
+  const cached = undated.get(at);
+  const items = cached ? [cached] : listItemsAt(page, at, heads);
   const last = items.at(-1);
   if (last !== undefined && (readDatedList(page, items) || (!isWithinList && readTitleList(page, items))))
     return itemEndLine(last);
+  if (!cached && !isWithinList) for (const item of undatedItems(page, items)) undated.set(item.from, item);
   const end = readDatedParagraph(page, at, paragraphs);
   if (end !== undefined || !(isReadingList || page.roleOf(at) === "reading") || page.roleOf(at) === "text") return end;
   return readUndated(page, items[0] ?? { text: page.line(at), from: at, to: at + 1, below: [] });

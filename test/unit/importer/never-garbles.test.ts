@@ -45,6 +45,7 @@ it.each([
   ["a long file", "A line of a log.\n".repeat(150_000), "2 MB"],
   ["many entries", repeat(2001, (at) => `@misc{k${at}, title={Logs}}`), "2,000"],
   ["many rows", `| Date | Paper |\n|---|---|\n${repeat(2001, () => "| 2027-02-03 | Logs |")}`, "2,000"],
+  ["a long list", repeat(2001, (at) => `- Old Logs, part ${at}`), "2,000"],
   ["long cells", `Title,Year,References\nLogs,2020,"${"Holm, Old Logs; ".repeat(400)}"`, "5,000"],
   ["doubling macros", `@string{m0="ab"}\n${repeat(30, (at) => `@string{m${at + 1}=m${at} # m${at}}`)}`, "100,000"],
 ])("refuses %s, and names the limit", (_, text, limit) => {

@@ -41,16 +41,19 @@ it("suggests the next step after listing the sessions", async () => {
   expect((await said("schedule", page)).text).toMatch(/Leases[^]*no files were written[^]*--out FOLDER/);
 });
 
-it("reads the _data file that a page's template refers to", async () => {
-  mkdirSync(join(folder, "_data"));
+it.each([
+  ["talks", ""],
+  ["talks.spring", "spring:\n"],
+])("reads the _data file that a page's template refers to as site.data.%s", async (name, key) => {
+  mkdirSync(join(folder, "_data"), { recursive: true });
   writeFileSync(
     join(folder, "_data/talks.yml"),
-    "- date: 2027-03-04\n  title: Old Logs\n- date: 2027-03-11\n  title: Disks\n",
+    `${key}- date: 2027-03-04\n  title: Old Logs\n- date: 2027-03-11\n  title: Disks\n`,
   );
   const index = join(folder, "index.md");
   writeFileSync(
     index,
-    "# Talks\n\n{% for talk in site.data.talks %}\n* {{ talk.date }}: {{ talk.title }}\n{% endfor %}\n",
+    `# Talks\n\n{% for talk in site.data.${name} %}\n* {{ talk.date }}: {{ talk.title }}\n{% endfor %}\n`,
   );
   const { text } = await said("schedule", index);
   expect(text).toContain("2027-03-04  Old Logs");

@@ -43,11 +43,12 @@ export function meetingTimeLabels(
   return on === undefined ? [] : [formatLongDate(on, locale)];
 }
 
-/** Returns the presenter, place and duration, where the session or its season specifies them. */
+/** Returns a meeting's presenter, place and duration, where the session or its season specifies them. */
 export function meetingDetails(
   season: Pick<Season, "where" | "minutes">,
-  session: Pick<Session, "where" | "minutes" | "presenter">,
+  session: Pick<Session, "where" | "minutes" | "presenter" | "closing">,
 ): readonly string[] {
+  if (session.closing) return [];
   const minutes = session.minutes ?? season.minutes;
   const details = [
     session.presenter && `Presented by ${session.presenter}`,

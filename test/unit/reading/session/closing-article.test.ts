@@ -18,6 +18,11 @@ it("is labelled as a closing article", () => {
   expect(renderPage(season, closing, [], knownLabs)).toMatch(/class="kicker">.*Closing article<\/p>/);
 });
 
+it("does not take the room and the length of its season's meetings", () => {
+  const page = renderPage({ ...season, where: "The Attic", minutes: 95 }, closing, [], knownLabs);
+  expect(page.match(/The Attic|95 minutes/g)).toBeNull();
+});
+
 it("has a guide and a brief, and nothing to read or discuss", () => {
   expect(outlineSteps(closing).map(({ part }) => part)).toEqual(["guide", "ready"]);
 });

@@ -34,8 +34,8 @@ function play(position: Position, move: string, side: Side): Position {
   return new Map([...position, ...[move, ...turned].map((square) => [square, side] as const)]);
 }
 
-const side = 27;
-const board = { x: (figureWidth - 8 * side) / 2, y: 158, width: 8 * side, height: 8 * side };
+const squareSize = 27;
+const board = { x: (figureWidth - 8 * squareSize) / 2, y: 158, width: 8 * squareSize, height: 8 * squareSize };
 const heading = { size: 17, bold: true, colour: "bright", align: "middle" } as const;
 const middle = figureWidth / 2;
 
@@ -44,20 +44,24 @@ function drawBoard(position: Position): Marks {
   return [
     rect(board, { fill: "#2e8b57", stroke: "#14522e", weight: 3, radius: 3 }),
     Array.from(files, (file, at) => {
-      const x = board.x + at * side;
-      const y = board.y + at * side;
+      const x = board.x + at * squareSize;
+      const y = board.y + at * squareSize;
       const label = { size: 13, colour: "muted", align: "middle" } as const;
       return [
         line({ x, y: board.y }, { x, y: board.y + board.height }, gridLine),
         line({ x: board.x, y }, { x: board.x + board.width, y }, gridLine),
-        text({ x: x + side / 2, y: board.y + board.height + 12 }, file, label),
-        text({ x: board.x - 12, y: y + side / 2 }, String(at + 1), label),
+        text({ x: x + squareSize / 2, y: board.y + board.height + 12 }, file, label),
+        text({ x: board.x - 12, y: y + squareSize / 2 }, String(at + 1), label),
       ];
     }),
     [...position].map(([square, owner]) =>
-      circle({ x: board.x + (columnOf(square) + 0.5) * side, y: board.y + (rowOf(square) + 0.5) * side }, side * 0.4, {
-        fill: owner === "black" ? "#15151a" : "#f7f5ee",
-      }),
+      circle(
+        { x: board.x + (columnOf(square) + 0.5) * squareSize, y: board.y + (rowOf(square) + 0.5) * squareSize },
+        squareSize * 0.4,
+        {
+          fill: owner === "black" ? "#15151a" : "#f7f5ee",
+        },
+      ),
     ),
   ];
 }

@@ -10,7 +10,7 @@ import { composePage } from "../../reading/path/compose-page";
 import { outlineOf } from "../../reading/path/outline";
 import type { Path, PathStep } from "../../reading/path/path";
 import { isStarted, resumeStep } from "../../reading/path/progress";
-import { labOf, sceneOfRun } from "../../reading/scenes/scene";
+import { castsFor, labOf, sceneOfRun } from "../../reading/scenes/scene";
 import { isMeeting } from "../../reading/schedule/calendar";
 import { formatDaysUntil, formatMeetingDay } from "../../reading/schedule/meeting-day";
 import { isFromMember } from "../../reading/session/point-header";
@@ -124,7 +124,8 @@ function placeIn(entry: SessionEntry, context: StartContext): string | undefined
 
 /** Returns the picture that the reader saw last, or else the guide's first. The page runs only built-in code. */
 function sceneAtPlace(entry: SessionEntry, context: StartContext): StagedScene | undefined {
-  const { scenes, casts, picture, title } = trackIn(entry, context);
+  const track = trackIn(entry, context);
+  const { scenes, picture, title } = track;
   const step = stepIn(entry, context);
   const last = step?.part === "guide" ? context.places.placeIn(entry.uri)?.scene : undefined;
   const reached = scenes.slice(0, scenes.findIndex(({ id }) => id === last) + 1);
@@ -140,7 +141,7 @@ function sceneAtPlace(entry: SessionEntry, context: StartContext): StagedScene |
     const isBuiltIn = cue.kind === "figure" || (cue.kind === "run" && builtInLabs.some(({ id }) => id === labOf(cue)));
     return isBuiltIn && !prediction;
   });
-  return scene && { scene, casts };
+  return scene && { scene, casts: castsFor(track, scene.reading ?? step?.reading) };
 }
 
 const followingMax = 6;

@@ -4,7 +4,7 @@ import { shortAuthors } from "../page/citation";
 import { questionKey } from "../meeting/question-key";
 import type { BorrowedGuide, GlossaryEntry, Reading, Session } from "../session/session";
 import { scenesOfLesson } from "../scenes/route-scenes";
-import type { Cue, GuideScenes } from "../scenes/scene";
+import type { Cast, Casts, Cue, GuideScenes } from "../scenes/scene";
 import { sceneIdOnPage } from "../scenes/guide-scenes";
 import { renderReadSteps } from "./derived-plans";
 import {
@@ -121,8 +121,21 @@ function scenesInTexts(session: Session, guides: readonly Guides[], readings: re
         reading: source.reading,
       })),
   );
-  const casts = [...sources.map((source) => source.session), session].flatMap((each) => Object.entries(each.casts));
-  return { scenes: [...borrowed, ...session.scenes], casts: Object.fromEntries(casts) };
+  return {
+    scenes: [...borrowed, ...session.scenes],
+    casts: mergeCasts([...sources.map((source) => source.session), session]),
+    castsByReading: Object.fromEntries(
+      sources.map((source) => [source.reading, mergeCasts([source.session, session])]),
+    ),
+  };
+}
+
+/** A simulation takes all its names from the last text that casts it, whereas colours and pictures accumulate. */
+function mergeCasts(texts: readonly Session[]): Casts {
+  const merged = new Map<string, Cast>();
+  for (const [key, cast] of texts.flatMap(({ casts }) => Object.entries(casts)))
+    merged.set(key, key === "colours" || key === "pictures" ? { ...merged.get(key), ...cast } : cast);
+  return Object.fromEntries(merged);
 }
 
 /** An image stays in its guide's folder, whereas a figure comes from the borrowing session's copy of the paper. */

@@ -4,7 +4,7 @@ import type { Arrangement } from "../../reading/meeting/arrangement";
 import type { MinutedQuestion, MinutesEntry } from "../../reading/meeting/minutes";
 import type { NewQuestion } from "../../reading/meeting/question-files";
 import type { Material } from "../../reading/meeting/running-order";
-import type { Casts } from "../../reading/scenes/scene";
+import type { GuideCasts } from "../../reading/scenes/scene";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { meetingEditorContract } from "../../wire/meeting";
 import type { RpcParams } from "../../wire/rpc";
@@ -22,7 +22,7 @@ export interface ScreenProps extends Pick<Material, "askedAt"> {
   /** The URL of the group's logo. */
   readonly logo: string | undefined;
   readonly startedAt: number;
-  readonly casts: Casts;
+  readonly guides: GuideCasts;
   readonly papers: OpenPapers;
   readonly actions: MeetingActions & MinutesActions;
 }

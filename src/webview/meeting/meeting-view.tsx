@@ -6,6 +6,7 @@ import { minuteLines } from "../../reading/publishing/public-recap";
 import { type LeftOver, leftOverLists } from "../../reading/meeting/recap";
 import { editionWarning } from "../../reading/meeting/running-order";
 import { fixedTopics } from "../../reading/meeting/stop-topics";
+import { castsFor } from "../../reading/scenes/scene";
 import { rendered } from "../path/step-props";
 import { DrawingView } from "../stage/scene-still";
 import { Heading } from "./heading";
@@ -99,10 +100,11 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 }
 
 function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null {
-  const { stop, view, progress, source, casts, spot, run, agenda } = meeting;
+  const { stop, view, progress, source, guides, spot, run, agenda } = meeting;
   const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
+  const casts = castsFor(guides, (progress.detour ? undefined : stop.question?.reading) ?? source.reading);
   if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Path } from "../../reading/path/path";
-import { type Scene, sceneOfRun, standsAlone } from "../../reading/scenes/scene";
+import { castsFor, type Scene, sceneOfRun, standsAlone } from "../../reading/scenes/scene";
 import { SceneView } from "../stage/scene-view";
 import type { PathHost } from "./step-props";
 
@@ -24,7 +24,7 @@ export function PathScene({ path, host, scene, isAsking = false, isStill = isAsk
     <SceneView
       key={JSON.stringify([scene.id, scene.cue, isAsking])}
       scenes={[]}
-      casts={path.casts}
+      casts={castsFor(path, scene.reading)}
       showing={{ id: 0, scene, plays: !isStill, isAsking }}
       openLab={host.openLab}
       stills={host.stills}

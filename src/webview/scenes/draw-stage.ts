@@ -2,7 +2,7 @@
 import { h, type JSX } from "preact";
 import { escapeProse } from "../../reading/markdown/escape";
 import { renderAnswers } from "../../reading/scenes/render-prediction";
-import { type Casts, labOf, type GuideScenes } from "../../reading/scenes/scene";
+import { type Casts, castsFor, labOf, type GuideScenes } from "../../reading/scenes/scene";
 import { htmlElement } from "../platform/html-element";
 import { importWithRetry } from "../platform/import-with-retry";
 import { loadLab } from "../player/code/lab-code";
@@ -19,14 +19,11 @@ const loadStage = async (): Promise<typeof Stage> => (loaded ??= await importWit
 const stillSize = { width: 640, height: 440 };
 
 /** Draws a protocol's scene as the stage ends it: with the guide's cast, and without giving an answer away. */
-export async function stillOfCue(
-  figure: HTMLElement,
-  { scenes, casts }: GuideScenes,
-): Promise<JSX.Element | undefined> {
-  const scene = scenes.find(({ id }) => id === figure.dataset["cue"]);
+export async function stillOfCue(figure: HTMLElement, story: GuideScenes): Promise<JSX.Element | undefined> {
+  const scene = story.scenes.find(({ id }) => id === figure.dataset["cue"]);
   const lab = scene?.cue.kind === "run" ? await loadLab(scene.cue.target.lab) : undefined;
   if (!scene || !lab || lab.kind === "study") return undefined;
-  return h((await loadStage()).SceneStill, { lab, scene, casts, ...stillSize });
+  return h((await loadStage()).SceneStill, { lab, scene, casts: castsFor(story, scene.reading), ...stillSize });
 }
 
 /** How long a scene may stay on the stage while the next one is loaded and computed. */

@@ -1,7 +1,7 @@
 // The diagram in the brief: the outcome of the reader's first prediction, or else the session's picture.
 import type { JSX } from "preact";
 import type { Path } from "../../../reading/path/path";
-import { labOf } from "../../../reading/scenes/scene";
+import { castsFor, labOf } from "../../../reading/scenes/scene";
 import { Cover } from "../../figures/cover";
 import { loadLab } from "../../player/code/lab-code";
 import { SceneStill } from "../../stage/scene-still";
@@ -21,14 +21,14 @@ export function KeyPicture({ path, done }: { readonly path: Path; readonly done:
     });
     for (const scene of outcomes.filter(({ cue }) => cue.kind === "run")) {
       const lab = await loadLab(labOf(scene.cue) ?? "");
-      if (lab.kind !== "study") return { outcome: { lab, scene } };
+      if (lab.kind !== "study") return { outcome: { lab, scene, casts: castsFor(path, scene.reading) } };
     }
     return {};
   });
   return (
     <div class="still-place" ref={ref}>
       {value?.outcome ? (
-        <SceneStill {...value.outcome} {...{ casts, width }} height={PICTURE_HEIGHT} />
+        <SceneStill {...value.outcome} width={width} height={PICTURE_HEIGHT} />
       ) : (
         (error ?? (value && picture && <Cover target={picture} casts={casts} height={PICTURE_HEIGHT} />))
       )}

@@ -185,7 +185,10 @@ function PointStage({
     const { invitation = waits ? "What happens next" : props.path.title } = answerTo(question);
     return upperFirst(invitation.replace(/^Try it[^:]*: /, ""));
   };
-  const scene = useMemo(() => run && { ...sceneOfRun(run, headlineOf(run)), id: question.id }, [question.id, isAsking]);
+  const scene = useMemo(
+    () => run && { ...sceneOfRun(run, headlineOf(run)), id: question.id, reading: topic.reading },
+    [question.id, isAsking],
+  );
   if (scene) return <PathScene {...props} {...{ scene, isAsking }} />;
   return <OpeningScene {...props} reading={topic.reading ?? props.path.readings[0]?.id} />;
 }

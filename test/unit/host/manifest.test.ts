@@ -105,6 +105,11 @@ describe("the manifest", () => {
       expect(conditionOf("commandPalette", name)).toMatch(/^idsrg\.hasSeason/);
   });
 
+  it("offers an assistant's commands in any PDF's tab, whether or not a session lists the paper", () => {
+    for (const name of ["draftGuide", "copyMcpConfiguration"])
+      expect(conditionOf("commandPalette", name)).toContain("|| activeWebviewPanelId == 'idsrg.paper'");
+  });
+
   it("lists one command each for a group's schedule, meeting and website, even among all commands", () => {
     expect(conditionOf("commandPalette", "newSession")).toBeUndefined();
     for (const name of ["moveSeason", "importPage", "addQuestions", "updateSite"])

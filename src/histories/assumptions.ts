@@ -85,7 +85,12 @@ function describeInitialState(history: History, specification: Specification, mo
       : [];
   if (/bank/.test(model ?? "") && (origin !== "declared" || !usesValue))
     return [...unused, "The total was taken from the first read of all accounts."];
-  if (id === "semaphore" || (origin !== "guessed" && !usesValue)) return unused;
+  if (id === "semaphore") return unused;
+  if (specification.isInitialUnknown)
+    return [
+      "No early read reveals the initial state, so the check started from an empty one. Data that was already there can look like a violation.",
+    ];
+  if (origin !== "guessed" && !usesValue) return unused;
   const values = listInitialValues(history, specification, model);
   if (origin === "declared") return [`Declared initial state: ${values}.`];
   return [

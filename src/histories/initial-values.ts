@@ -159,6 +159,11 @@ export function specificationFor(
 ): Specification {
   const { history } = parsed;
   const specification = findSpecification(id, history) ?? inferSpecification(history);
-  if (initial === "unknown") return withInitialValues(specification, guessUnknownContents(history));
+  if (initial === "unknown") {
+    const guess = guessUnknownContents(history);
+    return guess.initials?.size
+      ? withInitialValues(specification, guess)
+      : { ...specification, isInitialUnknown: true };
+  }
   return withInitialValues(specification, initial === undefined ? parsed : { initial, origin: "declared" });
 }

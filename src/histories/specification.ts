@@ -33,6 +33,8 @@ export interface Specification {
   readonly initials?: ReadonlyMap<string, JsonValue>;
   /** Where the initial values come from. If absent, they are the type's defaults. */
   readonly origin?: "declared" | "guessed";
+  /** Whether the user called the initial state unknown and no read revealed it, so that the default applies. */
+  readonly isInitialUnknown?: boolean;
   /** The object's behaviour, unless it is a register or a key. */
   readonly object?: ObjectType;
 }

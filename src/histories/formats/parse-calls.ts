@@ -3,6 +3,7 @@
 // append) and etcd's robustness tests (parse-etcd.ts). It also accepts flat objects with client, op, key, value, start
 // and end.
 import { isObject, type JsonObject } from "../../base/json";
+import { formatCount } from "../../base/text";
 import { type ParseResult, errorAtLine } from "./events";
 import {
   keyName,
@@ -40,7 +41,7 @@ export function parseCallRecords(list: readonly unknown[], lines: readonly numbe
   const { clients: assigned, remark } = assignClients(history);
   const problem = findMalformedOperation(assigned);
   if (problem !== undefined) return errorAtLine(lineOf[problem.index] ?? 1, problem.says);
-  const omissionRemark = `${omittedCount.toLocaleString("en")} operations left out: they neither read nor write one key as it is now.`;
+  const omissionRemark = `${formatCount(omittedCount, "operation")} left out: only reads and writes of a single key's current value are checked.`;
   const remarks = [...(omittedCount === 0 ? [] : [omissionRemark]), ...(remark === undefined ? [] : [remark])];
   return { history: assigned, lines: lineOf, remarks };
 }

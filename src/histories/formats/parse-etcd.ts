@@ -53,9 +53,11 @@ export function etcdOperations(data: unknown, earlier: readonly Operation[]): re
   }
   const txn = findField(input, "txn");
   const failed = findField(findField(output, "txn"), "failure") === true;
-  const steps = findField(txn, failed ? "operationsonfailure" : "operationsonsuccess");
+  const reportedBranch = failed ? "operationsonfailure" : "operationsonsuccess";
+  // Without a result, either branch may have run.
+  const branches = hasResult ? [reportedBranch] : ["operationsonsuccess", "operationsonfailure"];
+  const steps = branches.flatMap((branch) => findField(txn, branch) ?? []);
   const results = findField(findField(output, "txn"), "results");
-  if (!Array.isArray(steps)) return [];
   return steps.flatMap((step: unknown, at): readonly Operation[] => {
     const type = String(findField(step, "type"));
     const payload = (name: string): unknown => findField(step, name) ?? step;

@@ -65,6 +65,22 @@ describe("recorded histories", () => {
     ]).toEqual([type, expect.stringContaining(assumed)]);
   });
 
+  it.each([
+    ["write", 1, 1, "linearizable"],
+    ["append", "b", "ab", "linearizable"],
+    ["add", 1, 6, "counter"],
+  ] as const)("admit that an unknown initial state was not read before the first %s", (kind, input, output, model) => {
+    const found = read(
+      JSON.stringify([
+        { process: "A", kind, input, invoked: 0, returned: 1 },
+        { process: "A", kind: "read", output, invoked: 2, returned: 3 },
+      ]),
+    );
+    const assumptions = describeAssumptions(found, specificationFor(found, undefined, "unknown"), model).join(" ");
+    expect(assumptions).toContain("No early read reveals the initial state");
+    expect(assumptions).not.toContain("held nothing");
+  });
+
   it("are undecided if no operation succeeded", () => {
     expect(saidOf(judged(fixture("nothing-succeeded.edn")))).toBe(
       "No operation succeeded, so there is nothing to check.",
@@ -223,7 +239,23 @@ describe("Porcupine-style histories", () => {
     ];
     const [good, stale] = ["2", "1"].map((value) => read([...all, call(3, range, kvs(value), 4, 5)].join("\n")));
     expect([judged(good as ParsedHistory).type, judged(stale as ParsedHistory).type]).toEqual(["holds", "violated"]);
-    expect(good?.remarks).toEqual(["1 operations left out: they neither read nor write one key as it is now."]);
+    expect(good?.remarks).toEqual([
+      "1 operation left out: only reads and writes of a single key's current value are checked.",
+    ]);
+  });
+
+  it("allow either branch of an etcd transaction that timed out", () => {
+    const put = (Value: string): unknown => [{ Type: "put-operation", Put: { Key: "k", Value: { Value } } }];
+    const txn = { Type: "txn", Txn: { OperationsOnSuccess: put("then"), OperationsOnFailure: put("else") } };
+    const verdicts = ["then", "else", "neither"].map((Value) => {
+      const calls = [
+        call(1, txn, { Error: "timeout" }, 0, 1),
+        call(1, txn, { Error: "timeout" }, 2, 3),
+        call(2, { Type: "range", Range: { Start: "k" } }, { Range: { KVs: [{ Value: { Value } }] } }, 4, 5),
+      ];
+      return judged(read(calls.join("\n"))).type;
+    });
+    expect(verdicts).toEqual(["holds", "holds", "violated"]);
   });
 });
 

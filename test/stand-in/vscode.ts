@@ -217,11 +217,14 @@ export class CancellationTokenSource {
   readonly cancel = (): void => void (this.token.isCancellationRequested = true);
 }
 
+export class TabInputTextDiff {
+  constructor(readonly original: unknown) {}
+}
+
 export const ThemeColor = ThemeIcon;
 // Nothing looks into instances of these, so any class serves.
 export const TabInputCustom = ThemeIcon;
 export const TabInputText = ThemeIcon;
-export const TabInputTextDiff = ThemeIcon;
 export const TabInputWebview = ThemeIcon;
 export const CodeActionKind = {};
 export const ConfigurationTarget = { Global: 1 };

@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { baseName } from "../platform/files";
 import type { NoteFileContents } from "../../reading/notes/notes";
-import { type FileVersion, versionAt } from "../../reading/notes/versions";
+import { type FileVersion, versionAt, withoutAbsences } from "../../reading/notes/versions";
 import { resolveOrPickSession, treeNodeOf } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
@@ -15,11 +15,14 @@ export function versionCommands(services: FeatureServices) {
   const released = { openVersions: (subject: unknown) => compareVersions(services, subject) };
   return {
     compareVersions: (subject) => compareVersions(services, subject),
-    bringBackVersion: (subject) =>
-      bringBackVersion(services, subject instanceof vscode.Uri ? subject : activeVersionUri()),
+    // The button above a comparison passes its right-hand side, which is the current file.
+    bringBackVersion: (subject) => bringBackVersion(services, asVersionUri(subject) ?? activeVersionUri()),
     ...released,
   } satisfies FeatureCommands;
 }
+
+const asVersionUri = (subject: unknown): vscode.Uri | undefined =>
+  subject instanceof vscode.Uri && subject.scheme === versionScheme ? subject : undefined;
 
 /** Returns the URI of the version that the active editor shows or compares. */
 function activeVersionUri(): vscode.Uri | undefined {
@@ -30,7 +33,7 @@ function activeVersionUri(): vscode.Uri | undefined {
       : input instanceof vscode.TabInputText
         ? input.uri
         : undefined;
-  return uri?.scheme === versionScheme ? uri : undefined;
+  return asVersionUri(uri);
 }
 
 /** Maintains the context key that offers the restore command while the active editor shows a version. */
@@ -54,7 +57,7 @@ async function compareVersions(services: FeatureServices, subject: unknown): Pro
   const { versions } = services;
   const folder = versions.folderOf(services.notes.firstNameOf(file));
   await services.notes.recordVersion(file);
-  const history = (await versions.list(folder)).toReversed();
+  const history = withoutAbsences(await versions.list(folder)).toReversed();
   const name = baseName(file);
   if (history.length < 2) {
     const message = vscode.l10n.t(

@@ -19,7 +19,16 @@ export function parseVersionNames(names: readonly string[]): readonly FileVersio
     })
     .toSorted((one, other) => one.time - other.time);
   // Two windows that saw the same change have both stored it.
-  return found.filter((version, index) => version.hash !== found[index - 1]?.hash);
+  return withoutRepeats(found);
+}
+
+const withoutRepeats = (versions: readonly FileVersion[]): readonly FileVersion[] =>
+  versions.filter((version, index) => version.hash !== versions[index - 1]?.hash);
+
+/** Omits the empty versions that record a file's absence, as during a rename, unless the file is still absent. */
+export function withoutAbsences(versions: readonly FileVersion[]): readonly FileVersion[] {
+  const empty = hashText("");
+  return withoutRepeats(versions.filter((version) => version.hash !== empty || version === versions.at(-1)));
 }
 
 /** Returns undefined if the text is unchanged, or if the file has always been empty. `extension` includes the dot. */

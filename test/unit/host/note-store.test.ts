@@ -1,5 +1,5 @@
 // What the host stores, refuses and restores when a page or a command changes notes and drafts.
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { labBacklinks, sessionBacklinks } from "../../../src/host/notes/backlinks";
 import { describeNoteTarget } from "../../../src/host/notes/note-previews";
 import { versionUri } from "../../../src/host/notes/versions/version-file-system";
@@ -7,7 +7,7 @@ import { inverseChange, type NoteChange } from "../../../src/reading/notes/note-
 import type { Draft } from "../../../src/wire/drafts/draft";
 import type { Note } from "../../../src/wire/note";
 import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
+import { TabInputTextDiff, window, world } from "../../stand-in/vscode";
 import { home, Machine, openSession, pause, storage } from "../../stand-in/window";
 import { sessionText } from "../reading/session/session-text";
 
@@ -234,6 +234,16 @@ describe("an earlier version", () => {
     machine.disk.readOnly.pop();
     await services.run("idsrg.bringBackVersion", uri);
     expect(await notes()).toMatchObject([{ body: "First", colour: "pink" }]);
+  });
+
+  it("is restored by the button above a comparison, to which the editor passes the current file", async () => {
+    const { save, files, folder, services, versions, bodies } = await start();
+    const original = versionUri(services.versions, folder, (await versions()).at(-1)!);
+    await save(rewrite("Second"));
+    window.tabGroups.activeTabGroup = { activeTab: { input: new TabInputTextDiff(original) } };
+    onTestFinished(() => void (window.tabGroups.activeTabGroup = {}));
+    await services.run("idsrg.bringBackVersion", files.markdown);
+    expect(await bodies()).toEqual(["First"]);
   });
 
   it("is restored with the anchors of its own time, however many changes have followed", async () => {

@@ -13,6 +13,7 @@ export const missingGraceMs = 1500;
 
 export class FileTroubles implements vscode.Disposable {
   readonly #store: RepairedStore;
+  readonly #files: FileCache;
   readonly #repairs: FileRepairs;
   /** The files whose present trouble has been reported in this window, by session URI. */
   readonly #reported = new Map<string, ReadonlySet<string>>();
@@ -23,6 +24,7 @@ export class FileTroubles implements vscode.Disposable {
   constructor(store: RepairedStore, files: FileCache) {
     this.#repairs = new FileRepairs(store, files);
     this.#store = store;
+    this.#files = files;
   }
 
   /** Reports each trouble with a session's files once, if it lasts. */
@@ -58,6 +60,8 @@ export class FileTroubles implements vscode.Disposable {
   }
 
   async #reportNow(entry: SessionEntry): Promise<void> {
+    // A watcher may report only one half of a rename, which leaves the file cached under both names.
+    await this.#files.revalidate();
     const { missing, copies } = await this.#store.troublesOf(entry);
     this.#timers.delete(entry.uri);
     if (this.#store.isSaving) return this.report(entry);

@@ -106,6 +106,17 @@ describe("a notes file", () => {
     expect([await marked(), markdownFiles()]).toEqual([["First", "Second"], ["Tides.md"]]);
   });
 
+  it("is not called a copy of itself if a watcher reports only its new name", async () => {
+    const { disk, read, marked } = await start();
+    const text = read();
+    const fire = vi.spyOn(disk.changed, "fire").mockReturnValue();
+    disk.remove(file);
+    fire.mockRestore();
+    disk.put(`${home}/pdfs/Keeper.md`, text.replace("First", "Edited"));
+    await marked();
+    expect([await marked(), world.messages]).toEqual([["Edited"], []]);
+  });
+
   it.each(["Tides.anchors.json", "Tides.md"])(
     "is followed if it is renamed while %s is being written",
     async (name) => {
@@ -133,6 +144,21 @@ describe("a notes file", () => {
     expect(texts.at(-1)).toContain("Second");
     await run("idsrg.bringBackVersion", versionUri(versions, folder, history[texts.findIndex(Boolean)]!));
     expect([await marked(), markdownFiles()]).toEqual([["First"], ["Keeper.md"]]);
+  });
+
+  it.each([
+    ["renamed", 2],
+    ["deleted", 3],
+  ])("offers only the earlier versions that hold notes after it is %s", async (fate, count) => {
+    const { disk, move, add, marked, services } = await start();
+    await add("n-aaaaaaaaa2", "Second");
+    if (fate === "renamed") move(file, `${home}/Keeper.md`);
+    else disk.remove(file);
+    await marked();
+    let offered: readonly string[] = [];
+    world.answer = (labels) => (offered = labels).find((label) => label.includes("Tides"));
+    await services().run("idsrg.compareVersions", undefined);
+    expect(offered).toHaveLength(count);
   });
 
   it("keeps its pictures in the notes folder, wherever it is", async () => {

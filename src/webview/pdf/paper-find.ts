@@ -1,6 +1,7 @@
 // Find in an open paper: marks the matches, and steps through them.
 import type { TextSpan } from "../../reading/notes/searchable-text";
 import { findText } from "../../reading/papers/find-text";
+import type { PaperNavigation } from "./paper-navigation";
 import type { PaperParts } from "./paper-parts";
 import type { SearchState } from "./paper-state";
 
@@ -9,9 +10,11 @@ const nearPages = 3;
 
 export class PaperFind {
   readonly #paper: PaperParts;
+  readonly #navigation: PaperNavigation;
 
-  constructor(paper: PaperParts) {
+  constructor(paper: PaperParts, navigation: PaperNavigation) {
     this.#paper = paper;
+    this.#navigation = navigation;
   }
 
   get match(): TextSpan | undefined {
@@ -24,6 +27,8 @@ export class PaperFind {
     const { state, viewer } = this.#paper;
     const passages = state.content?.passages;
     if (!passages || query.trim() === "") return this.#show(undefined);
+    // Back returns to where the search began, however many matches it has visited.
+    if (!state.search) this.#navigation.recordPosition();
     const matches = findText(passages, query);
     const from = passages.paper.pages[viewer.view.page - 1] ?? 0;
     const next = matches.findIndex(({ start }) => start >= from);

@@ -57,6 +57,14 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
     await eventually(() => shownPage(page)).toBe("134"); // the printed page number
     await page.getByRole("button", { name: "Go back" }).click();
     await eventually(() => shownPage(page)).toBe("133");
+    await sheet(page, 3).evaluate((third) => third.scrollIntoView());
+    await eventually(() => shownPage(page)).toBe("135");
+    await page.keyboard.press("ControlOrMeta+f");
+    await page.getByRole("searchbox").fill("2.2 Sequencers");
+    await eventually(() => shownPage(page)).toBe("134");
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Go back" }).click();
+    await eventually(() => shownPage(page), "the page on which Find began").toBe("135");
     await call("showPaper", { reading: "island", place: "§3" });
     await sheet(page, 2).getByText("3 Many Locks").waitFor();
     await call("showPaper", { reading: "island", query: "" });

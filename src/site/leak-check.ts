@@ -68,8 +68,13 @@ export function refuseLeaks(
 }
 
 function lazySearch(sources: () => readonly string[]): (phrase: string) => boolean {
-  let text: string | undefined;
-  return (phrase) => (text ??= sources().map(comparable).join("\n")).includes(lettersAndDigits(phrase));
+  let texts: readonly string[] | undefined;
+  const comparables: string[] = [];
+  return (phrase) => {
+    const wanted = lettersAndDigits(phrase);
+    texts ??= sources();
+    return texts.some((text, at) => (comparables[at] ??= comparable(text)).includes(wanted));
+  };
 }
 
 const hashBase = 31;

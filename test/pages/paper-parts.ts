@@ -51,8 +51,10 @@ export async function goToPage(page: Page, number: string): Promise<void> {
 
 /** Selects from the start of one line to the end of another. */
 export async function select(page: Page, from: string, to = from): Promise<void> {
-  const first = await line(page, from).elementHandle();
-  const last = await line(page, to).elementHandle();
+  // A text layer arrives in pieces, and a selection counts only once pdf.js has marked its end.
+  const spans = page.locator(".textLayer:has(.endOfContent) span");
+  const first = await spans.filter({ hasText: from }).first().elementHandle();
+  const last = await spans.filter({ hasText: to }).first().elementHandle();
   await page.evaluate(
     ([one, other]) => one && other && getSelection()?.setBaseAndExtent(one, 0, other, 1),
     [first, last],

@@ -121,7 +121,7 @@ export class PaperPanels {
       setTimeout(() => {
         panel.dispose();
         this.#sessions().open(entry, { navigation });
-      });
+      }, 0);
       return;
     }
     const reader = this.#sessions().adopt(panel, entry, { reading, file });

@@ -11,7 +11,7 @@ import { boundariesIn } from "./note-extent";
 import { escapeProse, unescapeProse } from "./note-text";
 import { annotationsHeading, type NotesFile, rawTextOf } from "./notes-file";
 
-/** A file is its head, followed by the text of each stretch and the note that ends it. */
+/** A file is its head, followed by the text of each stretch and the note, or the notes' heading, that ends it. */
 interface Layout {
   readonly head: string;
   readonly hasTitle: boolean;
@@ -22,16 +22,23 @@ interface Layout {
 const titlePattern = /^(?:[ \t]*\r?\n)*#[ \t].*\r?(?:\n|$)/;
 
 const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
+const annotationsHeadingAtStart = new RegExp(String.raw`^${annotationsHeading}\r?\n(?:[ \t]*\r?\n)*`);
 
 function layoutOf({ parts, eol }: NotesFile): Layout {
   const stretches: { raw: string; note: string }[] = [];
   let raw = "";
-  for (const part of parts) {
-    if (part.kind === "note") {
-      const end = (stretches.length === 0 ? annotationsHeadingAtEnd.exec(raw)?.index : undefined) ?? raw.length;
-      stretches.push({ raw: raw.slice(0, end), note: raw.slice(end) + rawTextOf(part) });
-    }
-    raw = part.kind === "note" ? "" : raw + part.raw;
+  const firstNote = parts.findIndex(({ kind }) => kind === "note");
+  // The reader may have typed text between the heading and the first note.
+  const headingAt = parts.findLastIndex(
+    (part, at) => at < firstNote && annotationsHeadingAtStart.test(rawTextOf(part)),
+  );
+  for (const [at, part] of parts.entries()) {
+    const text = rawTextOf(part);
+    if (part.kind === "note" || at === headingAt) {
+      const note = annotationsHeadingAtStart.exec(text)?.[0] ?? text;
+      stretches.push({ raw, note });
+      raw = text.slice(note.length);
+    } else raw += text;
   }
   // The heading remains when the last note is deleted by hand.
   const end = (stretches.length === 0 ? annotationsHeadingAtEnd.exec(raw)?.index : undefined) ?? raw.length;

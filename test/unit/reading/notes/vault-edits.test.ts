@@ -127,6 +127,16 @@ describe("the end of a note", () => {
     );
   });
 
+  it.each(["## Clocks", "### Clocks", "Read these first."])(
+    "keeps “Annotations” out of the summary when “%s” is typed below it",
+    (text) => {
+      const file = byHand(three, (markdown) => markdown.replace("## Annotations", `$&\n\n${text}`));
+      expect(summary(file)).toBe(text);
+      const after = changeSummary(file, session, { kind: "edit", id: "", fields: { body: `Top\n\n${text}` } }, at);
+      expect("markdown" in after && after.markdown).toBe(file.markdown.replace("## Annotations", "Top\n\n$&"));
+    },
+  );
+
   it("comes before the reader's own task in the same list", () => {
     const todo = add(none, first, { kind: "todo", citation: undefined, body: "Ask" });
     const file = byHand(todo, (markdown) => markdown.replace("\n\nAsk", "\n    - Ask\n- [ ] Buy milk"));

@@ -63,6 +63,10 @@ describe("the manifest", () => {
     expect(listed.length, listed.join(" ")).toBeLessThanOrEqual(most);
   });
 
+  it("offers earlier versions to a reader whose notes are all gone", () => {
+    expect(conditionOf("commandPalette", "compareVersions")).toBe("idsrg.allCommands");
+  });
+
   it("gives every command a unique title", () => {
     const titles = commands.map(({ title }) => words[title.replaceAll("%", "")] ?? title);
     expect(titles.filter((title, at) => titles.indexOf(title) !== at)).toEqual([]);

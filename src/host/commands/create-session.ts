@@ -7,7 +7,11 @@ import { baseName, isSameFolder, listFolder, parentOf } from "../platform/files"
 import { draftSessionSource, uniquePaperId } from "../../reading/papers/paper-session";
 import { pickSessionsFolder } from "../panels/planner/group-folder";
 import { builtInLabs } from "../library/simulations/known-labs";
-import { ownFilesIn } from "../library/note-locations";
+import { ownFilesIn, stemOf } from "../library/note-locations";
+import { paperFileStem } from "../library/notes-path";
+import { formatFileId } from "../../reading/notes/file-identity";
+import { FileRepairs } from "../notes/file-repairs";
+import { idIn } from "../notes/note-file-finder";
 import type { FeatureServices } from "./services";
 import { type SessionEntry, isGroupSeason } from "../library/catalogue";
 import { findShippedPaper } from "../library/papers/mentions";
@@ -92,15 +96,22 @@ async function pickSeasonFolder({ library }: FeatureServices): Promise<vscode.Ur
 
 /**
  * Moves whole files, other members' included, so that text written between the notes moves too. Personal files stay
- * personal.
+ * personal, and one that the reader has renamed or moved keeps its path, because their vault may link to it.
  */
-async function moveNoteFiles(from: SessionEntry, to: SessionEntry, { notes, library }: FeatureServices): Promise<void> {
+async function moveNoteFiles(from: SessionEntry, to: SessionEntry, services: FeatureServices): Promise<void> {
+  const { notes, library } = services;
+  const defaultNames = new Set([stemOf(from), ...from.session.readings.map(paperFileStem)].map((stem) => `${stem}.md`));
   for (const files of await notes.filesOf(from)) {
     const folder = notes.folderOf(from, files.markdown);
     const target = library.noteFolders.foldersOf(to).find(({ kind }) => kind === folder?.kind);
-    // A file that the reader has moved within their vault stays there.
-    if (!folder || !target || folder.kind === "elsewhere" || !isSameFolder(parentOf(files.markdown), folder.uri))
+    if (!folder || !target || folder.kind === "elsewhere") continue;
+    const isMoved = !isSameFolder(parentOf(files.markdown), folder.uri);
+    if (folder.kind === "personal" && (isMoved || !defaultNames.has(baseName(files.markdown)))) {
+      // If the file cannot be written, the caller copies its notes.
+      await new FileRepairs(notes, services.files).setId(files, formatFileId(idIn(target, to))).catch(() => {});
       continue;
+    }
+    if (isMoved) continue;
     const member = authorOfNotes(from.session.fileName, baseName(files.markdown)) ?? "";
     const renamed = ownFilesIn({ ...target, member }, to);
     await vscode.workspace.fs.rename(files.markdown, renamed.markdown).then(

@@ -60,9 +60,14 @@ export class FileRepairs {
       await passGate(file, { content });
       await vscode.workspace.fs.rename(chosen, file, { overwrite: (await this.#disk.read(file)) === "" });
     }
-    await this.#files.change(file, (text) => withFileId(text, id, parseNotesFile(text).eol));
-    await this.#changeAnchors(files, { id });
+    await this.setId({ markdown: file, anchors: files.anchors }, id);
     await this.#store.search(folder);
+  }
+
+  /** Assigns a pair of files to the session that `id` names. */
+  async setId(files: NoteFiles, id: string): Promise<void> {
+    await this.#files.change(files.markdown, (text) => withFileId(text, id, parseNotesFile(text).eol));
+    await this.#changeAnchors(files, { id });
   }
 
   /** The anchors stay, so the notes have their marks if the missing file returns. */

@@ -33,11 +33,11 @@ const mark = (id: string, body: string) => ({
 });
 
 /** Opens a paper that has one highlight. */
-async function start(files: Record<string, string> = {}) {
+async function start(files: Record<string, string> = {}, folder?: string) {
   const machine = new Machine({ "/in/tides.pdf": pdfSaying("1"), ...files });
   const { disk } = machine;
   disk.guides = "none";
-  let services = await machine.open();
+  let services = await machine.open(folder);
   let page = await openPdf(services, "/in/tides.pdf", tides);
   await page.add(mark("n-aaaaaaaaa1", "First"));
   const read = (path = file): string => disk.textsUnder("")[path.slice(1)] ?? "";
@@ -62,7 +62,7 @@ async function start(files: Record<string, string> = {}) {
       disk.remove(from);
     },
     reopen: async (): Promise<void> => {
-      services = await machine.open();
+      services = await machine.open(folder);
       page = await openPdf(services, "/in/tides.pdf", tides);
     },
     /** Makes the files look like an earlier release's. */
@@ -405,3 +405,22 @@ it("a link to a notes file by its path or its new name opens the paper", async (
     await page().call("followNoteLink", { href, from: "" });
   expect(reveal.mock.calls.map(([{ session }]) => session.id)).toEqual(["tides", "tides"]);
 });
+
+it.each(["pdfs/On tides.md", "Harbours/Tides.md"])(
+  "a session made from the paper keeps its notes in %s",
+  async (path) => {
+    const { move, marked, services, markdownFiles, read } = await start({ "/club/README.md": "Our club" }, "/club");
+    move(file, `${home}/${path}`);
+    await marked();
+    world.answer = choosing(["My papers"]);
+    await services().run("idsrg.createSessionFromPaper", undefined);
+    const { library, notes } = services();
+    const entry = (await library.session("my-papers/tides"))!;
+    expect(await notes.notesOf(entry)).toMatchObject([{ body: "First", citation: { around } }]);
+    await notes.change(entry, notes.destinationOf(entry), { kind: "add", note: mark("n-aaaaaaaaa2", "Second") });
+    expect(markdownFiles()).toEqual([path]);
+    expect(read(`${home}/${path}`)).toContain("Second");
+    expect(await notes.troublesOf(entry)).toMatchObject({ missing: [], copies: [] });
+    expect(await library.standalone()).toEqual([]);
+  },
+);

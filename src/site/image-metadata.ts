@@ -85,12 +85,14 @@ function cleanPng(bytes: Buffer): Buffer {
   }
 }
 
+const webpImageChunk = /^(?:VP8[ LX]|ALPH|ANIM|ANMF|ICCP)$/;
+
 function cleanWebp(bytes: Buffer): Buffer {
   const kept = [bytes.subarray(0, 12)];
   for (let at = 12; at < 8 + bytes.readUInt32LE(4);) {
     const size = bytes.readUInt32LE(at + 4);
     const end = at + 8 + size + (size % 2);
-    if (!startsWith(bytes, "EXIF", at) && !startsWith(bytes, "XMP ", at)) kept.push(bytes.subarray(at, end));
+    if (webpImageChunk.test(bytes.toString("latin1", at, at + 4))) kept.push(bytes.subarray(at, end));
     at = end;
   }
   const clean = Buffer.concat(kept);

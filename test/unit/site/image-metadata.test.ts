@@ -27,6 +27,8 @@ it("a PNG and a WebP image keep only their image chunks", () => {
   const webp = (flags: string, ...types: string[]): string =>
     `RIFF${String.fromCharCode(14 + types.length * 12)}\0\0\0WEBPVP8X\x02\0\0\0${flags}\0${types.map((type) => `${type}\x03\0\0\0abc\0`).join("")}`;
   expect(clean(webp("\x1C", "VP8 ", "EXIF", "XMP "))).toBe(webp("\x10", "VP8 "));
+  const image = ["ICCP", "ANIM", "ANMF", "ALPH", "VP8L"];
+  expect(clean(webp("\x14", ...image, "XMP\0")), "ImageMagick’s name for XMP").toBe(webp("\x10", ...image));
 });
 
 it("camera formats that cannot be cleaned are refused, and documents pass unchanged", () => {

@@ -32,9 +32,9 @@ export function finishSessions(
   { bySession, dates, orders }: ResolvedMeetings,
 ): readonly FinishedSession[] {
   const allKeys = keysOf(page);
+  const repeats = new Map<string, number>();
   let near = [...bySession.values()].find(({ meeting }) => meeting !== undefined)?.meeting;
   return page.sessions.map((draft, index) => {
-    const keys = allKeys[index] ?? [];
     const fingerprint = draft.readings.map(({ title, link }) => link ?? title).join("\n");
     const read = {
       title: titleOf(draft, byRole(draft.readings)),
@@ -43,6 +43,10 @@ export function finishSessions(
       where: draft.where,
       readings: fingerprint,
     };
+    const fields = [read.date, read.title, read.presenter].join(" | ");
+    repeats.set(fields, (repeats.get(fields) ?? 0) + 1);
+    const fieldKey = `${fields} | ${repeats.get(fields)}`;
+    const keys = [...(allKeys[index] ?? []), fieldKey];
     const cells = draft.lines.flatMap((at) => page.cellsAt(at));
     const links = ownLinks(page, draft);
     const typed = findFieldEdits(page.corrections, keys, { read, cells });
@@ -86,7 +90,7 @@ export function finishSessions(
     const isBlankRow = session.title === "" && !draft.hasHeading && kept.length === 0;
     const isOpenSlot = isEmpty && !!session.meeting && !draft.isOff && (isBlankRow || session.title === openSlotTitle);
     const slot = isOpenSlot && { isOpenSlot, title: openSlotTitle };
-    const source = { line: keys[0] ?? "", read, typed, remark, otherLinks, cells, lines: draft.lines };
+    const source = { line: keys[0] ?? "", fieldKey, read, typed, remark, otherLinks, cells, lines: draft.lines };
     return { draft, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
   });
 }

@@ -7,7 +7,7 @@ import { appendFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { promisify } from "node:util";
 import { joinList } from "../base/text";
-import { readCorrections } from "../importer/corrections";
+import { readCorrections, writeCorrections } from "../importer/corrections";
 import { publicLineTest } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { correctionsFileName, pageFileName } from "../importer/session-files";
@@ -148,11 +148,20 @@ function mapJsonStrings(json: string, change: (text: string) => string): string 
   }
 }
 
+/** Identifies removed rows by their fields if `redact` changes their lines, which would no longer match the sheet. */
+function rekeyRemovedRows(json: string, sheet: string, redact: (line: string) => string): string {
+  const { removed = [], ...corrections } = readCorrections(json);
+  if (removed.every((line) => redact(line) === line)) return json;
+  const rows = readGroupPage(sheet, "", { corrections }).sources.filter(({ line }) => redact(line) !== line);
+  const keys = new Map(rows.map(({ line, fieldKey }) => [line, fieldKey]));
+  return writeCorrections({ ...corrections, removed: removed.map((line) => keys.get(line) ?? line) });
+}
+
 /** An import's corrections quote the rows of its stored sheet, so both are redacted alike. */
-function redactFile(name: string, text: string, season: Season, calls: RegExp): string {
+function redactFile(name: string, text: string, sheet: string, season: Season, calls: RegExp): string {
   const redactRows = (rows: string): string => redactCallParagraphs(redactLocations(rows, season), calls);
   if (name === pageFileName) return redactRows(text);
-  if (name === correctionsFileName) return mapJsonStrings(text, redactRows);
+  if (name === correctionsFileName) return mapJsonStrings(rekeyRemovedRows(text, sheet, redactRows), redactRows);
   const [fields = ""] = /^\s*---\s*\n[^]*?\n---/.exec(text) ?? [];
   const values = (name === "season.md" ? season : season.sessions.find((each) => each.fileName === name)) ?? {};
   return redactFields(fields, values, calls) + redactCallParagraphs(text.slice(fields.length), calls);
@@ -163,7 +172,9 @@ async function findCalls(
   folder: string,
 ): Promise<{ readonly files: readonly FileWithCall[]; readonly urls: readonly string[] }> {
   const { season, pages } = await readSeasonFolder(folder, createLabRegistry([]));
-  const written = { ...season, pages };
+  // The stored sheet also holds the rows that the user removed.
+  const sheet = (await readText(join(folder, pageFileName))) ?? "";
+  const written = { ...season, pages, sheet };
   const moved = await readMovedCalls(folder);
   if (mayPublish(season, "call-links") || withoutCallLinks(written, moved) === written) return { files: [], urls: [] };
   const calls = callLinkPattern(season, moved);
@@ -173,7 +184,7 @@ async function findCalls(
     const mayHoldCalls = /\.md$/i.test(name) || name === correctionsFileName;
     if (!mayHoldCalls || !(await isInsideFolder(folder, path))) continue;
     const text = (await readText(path)) ?? "";
-    const redacted = redactFile(name, text, season, calls);
+    const redacted = redactFile(name, text, sheet, season, calls);
     if (redacted !== text || text.search(calls) >= 0) found.push({ path, text, redacted });
   }
   return { files: found, urls: callUrlsOf(season).filter((url) => !moved.includes(url)) };

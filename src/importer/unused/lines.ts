@@ -40,6 +40,7 @@ export function markLines(page: GroupPage, rows: readonly ScheduleRow[]): readon
   // A dated heading that became the season's name may have been meant for a meeting.
   const seasonFields = fieldsOf(...[title, group, description].filter((text) => !containsOneDate(text)));
   const owners = ownersOf(page, rows);
+  const excerpts = new Map(rows.map((row) => [row, hasCells(page, row) ? [] : firstValueLines(page, row)]));
   const tables = new Map(page.tables.map((table) => [table.line, table]));
   const lines = page.importReport.flatMap((line, at): readonly MarkedLine[] => {
     const own = owners[at] ?? [];
@@ -48,8 +49,8 @@ export function markLines(page: GroupPage, rows: readonly ScheduleRow[]): readon
     const cells = isHeader
       ? headerCells(table, page)
       : cellsOf(line, own.length === 0 ? seasonFields : joinFields(own));
-    // An entry of a data file has no cells, so its first lines stand for it.
-    const isExcerpt = cells.length === 0 && own[0]?.lines.slice(0, 3).includes(at) === true && !hasCells(page, own[0]);
+    // An entry of a data file has no cells, so its first values stand for it.
+    const isExcerpt = cells.length === 0 && own[0] !== undefined && excerpts.get(own[0])?.includes(at) === true;
     const shown = isExcerpt ? [{ name: "", spans: [{ text: line.text }] }] : cells;
     if (shown.length === 0 || (!table && !/[\p{L}\p{N}]/u.test(line.text))) return [];
     const keys = own.map(({ key }) => key);
@@ -87,6 +88,10 @@ function withProseUnmarked(lines: readonly MarkedLine[]): readonly MarkedLine[] 
 
 const hasCells = ({ importReport }: GroupPage, { lines }: ScheduleRow): boolean =>
   lines.some((at) => (importReport[at]?.cells.length ?? 0) > 0);
+
+/** Skips the lines that only open or close a list or an object. */
+const firstValueLines = ({ importReport }: GroupPage, { lines }: ScheduleRow): readonly number[] =>
+  lines.filter((at) => !/^\s*(?:"[\w-]+":)?[\s[\]{},]*$/.test(importReport[at]?.text ?? "")).slice(0, 3);
 
 function cellsOf({ cells, isSetAside }: LineReport, fields: Fields): MarkedLine["cells"] {
   return cells.map(({ name, text, written = text }) => {

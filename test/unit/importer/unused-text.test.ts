@@ -5,7 +5,7 @@ import { readGroupPage } from "../../../src/importer/read-page";
 import { readTypedDate, readTypedPaper } from "../../../src/importer/typed-cells";
 import { markLines, unusedIn } from "../../../src/importer/unused/lines";
 import { marksOf, type Use, withMarksUsed } from "../../../src/importer/unused/marks";
-import { planRows } from "../../../src/importer/unused/rows";
+import { pageRows, planRows } from "../../../src/importer/unused/rows";
 import { editPlan } from "../../../src/reading/planner/edit-plan";
 import { planOf, today, winter } from "../reading/planner/season-folder";
 import { link, marked, read } from "./previewed";
@@ -14,6 +14,16 @@ import { table } from "./written-down";
 
 const logs = link("Old Logs");
 const locks = link("New Locks");
+
+it("shows the first values of a JSON entry as its source, without the lines that only open a list", () => {
+  const readings = [{ title: "Paxos Made Simple", link: "paxos.pdf", authors: ["Leslie Lamport"], kind: "paper" }];
+  const page = readGroupPage(JSON.stringify({ sessions: [{ readings }] }, undefined, 2), "papers");
+  expect(markLines(page, pageRows(page)).map(({ text }) => text.trim())).toEqual([
+    '"title": "Paxos Made Simple",',
+    '"link": "paxos.pdf",',
+    '"Leslie Lamport"',
+  ]);
+});
 
 it.each([
   [

@@ -20,9 +20,9 @@ export async function scheduleFromPdfs(resources: PanelResources, folder: vscode
   if (identities.length < files.length) throw new vscode.CancellationError();
   const readings = names.map((name, at): ScheduleReading => ({
     title: identities[at]?.title || name.replace(/\.pdf$/i, ""),
+    link: encodeURIComponent(name),
     authors: identities[at]?.authors ?? [],
     kind: "paper",
-    link: encodeURIComponent(name),
   }));
   return JSON.stringify({ sessions: readings.map((reading) => ({ readings: [reading] })) }, undefined, 2);
 }

@@ -57,7 +57,7 @@ export interface NextMeeting {
 
 /** What a paper's guide contributes besides its questions. */
 export interface AgendaGuide {
-  /** The guide's last scene, which shows the whole design, and its takeaways. */
+  /** The scene that shows the whole design, and the guide's takeaways. */
   readonly design?: { readonly scene: Scene; readonly pointsHtml: readonly string[] } | undefined;
   /** The figures and tables that the guide cites, the most cited first. */
   readonly figures: readonly string[];

@@ -94,9 +94,11 @@ function guideOf(session: Session, reading: Reading, registry: LabRegistry): Age
   const lent = session.borrowed?.find((guide) => guide.reading === reading.id && !guide.isRelated);
   const sources = [{ session, listed: reading }, ...(lent ? [lent] : [])];
   const { scenes, readings } = outlineOf(session);
-  const scene = scenes.findLast(
+  const candidates = scenes.filter(
     ({ cue, prediction, reading: id = reading.id }) => id === reading.id && cue.kind !== "turn" && !prediction,
   );
+  // An epilogue may follow the summary.
+  const scene = candidates.find(({ isSummary }) => isSummary) ?? candidates.at(-1);
   const hasArticle = readings.some(({ id, article }) => id === reading.id && article);
   if (!hasArticle && !sources.some(({ listed }) => listed?.plan)) return undefined;
   const cited = sources.flatMap(({ session: source, listed }) => [

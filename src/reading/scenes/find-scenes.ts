@@ -38,6 +38,8 @@ type Report = (message: string, line: number) => void;
 
 type Opening = Omit<FoundScene, "scene" | "list"> & { readonly scene: Omit<Scene, "switches"> };
 
+const summaryHeading = /^The whole (?:design|algorithm|protocol|argument)$/i;
+
 const lineOf = ([token]: Block): number => token.map?.[0] ?? 0;
 
 function blocksOf({ heading, content }: TextSection): readonly Block[] {
@@ -70,10 +72,16 @@ export function findScenes(
     const lacksPicture = hasCues && isFirst && shown.slice(0, at + 1).flat().length === 0;
     const lead = section.blocks.slice(0, own[0] && section.blocks.indexOf(own[0].start));
     const title = lacksPicture || lead.some(isExplainedPrediction) ? titleOpening(section) : [];
-    return [...title, ...own].map((opening) => ({ ...opening, reading: section.reading, section: section.blocks }));
+    const isSummary = summaryHeading.test(section.title);
+    return [...title, ...own].map((opening) => ({
+      ...opening,
+      isSummary,
+      reading: section.reading,
+      section: section.blocks,
+    }));
   });
   const all = sections.flatMap(({ blocks }) => blocks);
-  return openings.map(({ scene, start, source, reading, section }, at) => {
+  return openings.map(({ scene, start, source, reading, section, isSummary }, at) => {
     const next = openings[at + 1];
     const passage = all.slice(all.indexOf(start), next && all.indexOf(next.start));
     const asks = hasCues && scene.cue.kind !== "title" ? isPrediction : isExplainedPrediction;
@@ -83,7 +91,14 @@ export function findScenes(
     const prediction = list && readPrediction(list, { ...scene, id }, report);
     const switches = passage.flatMap((block) => switchesIn(block, registry));
     return {
-      scene: { ...scene, id, ...(prediction && { prediction }), switches, ...(reading && { reading }) },
+      scene: {
+        ...scene,
+        id,
+        ...(prediction && { prediction }),
+        switches,
+        ...(reading && { reading }),
+        ...(isSummary && { isSummary }),
+      },
       start,
       source,
       list,

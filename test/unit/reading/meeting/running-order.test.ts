@@ -202,6 +202,13 @@ describe("the running order", () => {
     expect(
       agendas.filter((agenda) => agenda.papers.length > 0 && !opensWith(agenda)).map(({ title }) => title),
     ).toEqual([]);
+    const headlineOf = (session: string) =>
+      agendas.find(({ id }) => id === session)?.papers[0]?.guide?.design?.scene.headline;
+    expect(["s1", "s2", "s3"].map(headlineOf)).toEqual([
+      "Four claims",
+      "Six sentences, and none to spare",
+      "Four failures at once, and the photo arrives",
+    ]);
     const dynamo = agendas.find(({ id }) => id === "dynamo")!;
     expect(dynamo.papers[0]?.guide?.figures).toEqual(expect.arrayContaining(["Table 1", "Figure 2", "Figure 3"]));
     expect(dynamo.questions.find(({ text }) => text.includes("percentile"))?.figure).toBe("Figure 4");

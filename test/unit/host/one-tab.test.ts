@@ -50,14 +50,26 @@ it("keeps another edition, which the session would not show", async () => {
   expect([clicked.isOpen(), papersShownIn(session)]).toEqual([true, []]);
 });
 
-it("keeps a PDF on which a note was left unfinished", async () => {
+it.each(["pages", "guide"])("keeps a PDF that has a draft on its %s", async (place) => {
   const { services, settle } = await openClub({ files });
   const earlier = await openPdf(services, download, raft);
   const draft = { type: "question", key: "asking", text: "Why terms?" } as const;
-  await services.drafts.keep(services.sessions.current!.uri, earlier.reading, { id: "d", at: 1, replaces: [], draft });
+  const scope = place === "pages" ? earlier.reading : "";
+  await services.drafts.keep(services.sessions.current!.uri, scope, { id: "d", at: 1, replaces: [], draft });
   earlier.panel.dispose();
   await openSession(services, (await services.library.session("raft"))!);
   const clicked = await clickFile(services, download);
+  await settle();
+  expect(clicked.isOpen()).toBe(true);
+});
+
+it("does not take the focus from another tab when a PDF is recognised", async () => {
+  const { services, settle } = await openClub({ files });
+  await openSession(services, (await services.library.session("raft"))!);
+  const clicked = await clickFile(services, download);
+  const { reading = "" } = await clicked.call("ready", {});
+  Object.assign(clicked.panel, { active: false });
+  void clicked.call("identified", { reading, details: raft });
   await settle();
   expect(clicked.isOpen()).toBe(true);
 });

@@ -25,7 +25,7 @@ import { isOtherFile } from "./served-paper";
 import type { CoreServices } from "../../library/core";
 
 interface Dependencies extends Pick<CoreServices, "library" | "progress" | "resources"> {
-  readonly drafts: Pick<Drafts, "of">;
+  readonly drafts: Pick<Drafts, "all">;
   readonly notes: Pick<NoteStore, "prepare">;
   readonly paperFiles: PaperFiles;
 }
@@ -139,11 +139,8 @@ export class PaperPanels {
     if (!session || String(await paperFiles.find(session.entry, session.reading)) !== String(file)) return undefined;
     if (session.entry.uri === paper.entry.uri) return session;
     // A changed file may hold another paper, and the session would not show the file's unfinished notes.
-    const [hasChanged, unfinished] = await Promise.all([
-      paperFiles.hasChanged(paper),
-      drafts.of(paper.entry.uri, paper.reading),
-    ]);
-    return hasChanged || unfinished.length > 0 ? undefined : session;
+    const hasDrafts = (await drafts.all()).some((draft) => draft.session === paper.entry.uri);
+    return hasDrafts || (await paperFiles.hasChanged(paper)) ? undefined : session;
   }
 
   /**
@@ -184,7 +181,7 @@ export class PaperPanels {
     if (!file) return false;
     const isRequested = this.#requested.delete(file.toString());
     const [tab, secondView] = this.#sessions().panelsOn(file);
-    if (!isRequested && (!tab || secondView)) return false;
+    if (!isRequested && (!tab?.panel.active || secondView)) return false;
     const paper = entry.origin === "pdf" ? { entry, reading: entry.session.id } : await this.#readingOf(file);
     const home = await (isRequested
       ? this.#sessionReading(file, paper)

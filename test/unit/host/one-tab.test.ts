@@ -1,6 +1,6 @@
 // A session has one tab and one name, even if its PDF is clicked in the Explorer or chosen in Quick Open.
 import { expect, it, vi } from "vitest";
-import { clickFile, openPdf, openSession, type Page, pdfSaying } from "../../stand-in/window";
+import { clickFile, openPdf, openSession, type Page, pdfSaying, uriOf } from "../../stand-in/window";
 import { boats, openBoats, openClub } from "./club";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
@@ -23,6 +23,16 @@ it("shows a clicked PDF in its open guide, when it is first recognised and after
   await settle();
   expect([guide, first, second].map((page) => page.isOpen())).toEqual([true, false, false]);
   expect(papersShownIn(guide)).toEqual(["ongaro-raft", "ongaro-raft"]);
+});
+
+it("shows a copy of an attached PDF in its open guide", async () => {
+  const { services, settle } = await openClub({ files: { ...files, "/club/copy.pdf": files[download] } });
+  const entry = (await services.library.session("raft"))!;
+  await services.paperFiles.attach(entry, "ongaro-raft", uriOf(download));
+  const guide = await openSession(services, entry);
+  const clicked = await clickFile(services, "/club/copy.pdf");
+  await settle();
+  expect([clicked.isOpen(), papersShownIn(guide)]).toEqual([false, ["ongaro-raft"]]);
 });
 
 it("shows a group's own PDF in its open session", async () => {

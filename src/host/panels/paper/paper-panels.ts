@@ -10,7 +10,7 @@ import { errorMessage } from "../../../base/errors";
 import type { SessionEntry } from "../../library/catalogue";
 import { currentEntry } from "../../library/papers/my-papers";
 import { isLinkable, type PaperFiles } from "../../library/papers/paper-files";
-import { fingerprintsOf } from "../../library/papers/fingerprint";
+import { fingerprintsOf, hasFingerprint } from "../../library/papers/fingerprint";
 import { readPaperFile } from "../../library/papers/read-files";
 import { homeOf, type SessionReading } from "../../library/papers/same-paper";
 import type { Drafts } from "../../notes/drafts";
@@ -136,7 +136,7 @@ export class PaperPanels {
   ): Promise<SessionReading | undefined> {
     const { drafts, paperFiles } = this.#services;
     const session = this.#sessions().inSessionTab(paper, column);
-    if (!session || String(await paperFiles.find(session.entry, session.reading)) !== String(file)) return undefined;
+    if (!session || !(await this.#shows(session, file))) return undefined;
     if (session.entry.uri === paper.entry.uri) return session;
     // A changed file may hold another paper, and the session would not show the file's unfinished notes.
     const hasDrafts = (await drafts.all()).some((draft) => draft.session === paper.entry.uri);
@@ -191,12 +191,19 @@ export class PaperPanels {
     return home !== undefined;
   }
 
-  /** Returns the session's reading that would show this very file, if there is one. */
+  /** Returns the session's reading that would show this PDF, if there is one. */
   async #sessionReading(file: vscode.Uri, paper: SessionReading): Promise<SessionReading | undefined> {
-    const { library, paperFiles } = this.#services;
-    const home = homeOf(paper, await library.openable());
-    const shown = home.entry.origin === "pdf" ? undefined : await paperFiles.find(home.entry, home.reading);
-    return shown?.toString() === file.toString() ? home : undefined;
+    const home = homeOf(paper, await this.#services.library.openable());
+    return home.entry.origin !== "pdf" && (await this.#shows(home, file)) ? home : undefined;
+  }
+
+  /** Whether a reading's PDF is this file or a copy of it. A commit's version keeps its own tab. */
+  async #shows({ entry, reading }: SessionReading, file: vscode.Uri): Promise<boolean> {
+    const shown = await this.#services.paperFiles.find(entry, reading);
+    if (String(shown) === String(file)) return true;
+    if (!shown || !isLinkable(file)) return false;
+    const [fingerprint] = await fingerprintsOf(file);
+    return fingerprint !== undefined && hasFingerprint(shown, fingerprint);
   }
 
   /** Tries again when the file changes, since the program that writes it may not have finished. */

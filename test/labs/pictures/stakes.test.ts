@@ -85,6 +85,11 @@ it.each(["raft/oneVote", "raft/disk", "raft/joint"])("%s: only the side without 
   expect(broken.ending).toMatchObject([{ text: "is told: x=1 is saved" }, { text: "then finds no x", isWrong: true }]);
 });
 
+it("raft/oneVote: the client of whom the captions speak is in the picture", () => {
+  const marks = allMarks(boardAtEnd(pairIn(raft, "raft/oneVote").broken).root);
+  expect(marks.find(({ id }) => id === "client")).toMatchObject({ role: "no value" });
+});
+
 it("grpc/status: the side with the rule does not hide its charge", () => {
   const verdict = pairIn(grpc, "grpc/status").kept.ending.at(-1);
   expect(verdict).toMatchObject({ text: expect.stringContaining("the card is charged"), isMishap: true });

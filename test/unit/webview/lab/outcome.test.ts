@@ -85,6 +85,12 @@ it("replays the moves that follow the win, and stops when the last has had its e
   expect(outlookOf(turn).source).toBe("violation");
 });
 
+it("dates the verdict on a win once the user has made another move", () => {
+  const moves = ["Hold “photo 1.1” to E1", "Let Alice add it to the album", "Let Bob read album"];
+  const won = press(play(start("cops", "overtaken"), ...moves), "Switch it off and replay");
+  expect(outcome(make(won, "Let Bob read album")).text).toBe(`When you won: ${outcome(won).text}`);
+});
+
 it("names a rule that makes a node wait once the wait has been seen", () => {
   const written = make(make(start("spanner", "undercut"), "Let Ann write at A1"), "Let Ben write at B1");
   const foiled = run(written);

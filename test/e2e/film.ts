@@ -12,6 +12,7 @@ interface Point {
 }
 
 const FRAME_MS = 80;
+const LONGEST_MS = 40_000;
 const GLIDE_FRAMES = 8;
 
 /** Draws the pointer, which screenshots leave out. */
@@ -45,8 +46,10 @@ export class Film {
     this.stills.push({ png: await this.page.screenshot(), milliseconds });
   }
 
-  async roll(milliseconds: number): Promise<void> {
-    for (let elapsed = 0; elapsed < milliseconds; elapsed += FRAME_MS) {
+  /** Films until `ending` is on screen. */
+  async rollUntil(ending: Locator): Promise<void> {
+    for (let elapsed = 0; !(await ending.isVisible()); elapsed += FRAME_MS) {
+      if (elapsed > LONGEST_MS) throw new Error("The film does not end.");
       await this.page.clock.runFor(FRAME_MS);
       await this.hold(FRAME_MS);
     }

@@ -87,9 +87,11 @@ async function* article({ page }: Setup): Stops {
   await film.hold(1500);
   await film.click(rule);
   await stageOf(reader).locator(".stage-pair").waitFor();
-  await film.roll(9000);
-  await film.hold(3500);
+  await film.rollUntil(stageOf(reader).locator(".run-ending").first());
   await page.clock.resume();
+  // The picture makes room for the endings.
+  await page.waitForTimeout(1500);
+  await film.hold(5000);
   yield ["rule-off", film];
 }
 
@@ -130,7 +132,7 @@ async function* history({ page }: Setup): Stops {
 
 async function* group({ page, folder }: Setup): Stops {
   await setTheme(page, "Light Modern");
-  await clickRow(page, "Start a group");
+  await runCommand(page, "IDSRG: Schedule…");
   const planner = await webviewFrame(page, ".planner");
   await hideSidebar(page);
   await planner.getByLabel("Group", { exact: true }).fill("Systems Reading Group");

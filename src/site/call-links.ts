@@ -58,7 +58,7 @@ export function callLinkPattern(season: Season, moved: readonly string[]): RegEx
 const redactCredentials = (text: string): string => text.replace(credentialValue, "$1(not published)");
 
 /** Replaces the call links and passcodes in a text, keeping its lines. */
-const redactCalls = (text: string, calls: RegExp): string =>
+export const redactCalls = (text: string, calls: RegExp): string =>
   redactCredentials(
     text.replace(calls, (_, label = "") => `${String(label).replace(calls, "")} ${withheldText}`.trim()),
   );

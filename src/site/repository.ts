@@ -22,6 +22,7 @@ import {
   movedCallLabel,
   publicPart,
   redactCallParagraphs,
+  redactCalls,
   redactLocations,
   withoutCallLinks,
 } from "./call-links";
@@ -161,7 +162,13 @@ function rekeyRemovedRows(json: string, sheet: string, redact: (line: string) =>
 function redactFile(name: string, text: string, sheet: string, season: Season, calls: RegExp): string {
   const redactRows = (rows: string): string => redactCallParagraphs(redactLocations(rows, season), calls);
   if (name === pageFileName) return redactRows(text);
-  if (name === correctionsFileName) return mapJsonStrings(rekeyRemovedRows(text, sheet, redactRows), redactRows);
+  if (name === correctionsFileName) {
+    const redactedSheet = redactRows(sheet);
+    // On its own, a row may not show that its password is a call's.
+    const redactRow = (row: string): string =>
+      sheet.includes(row) && !redactedSheet.includes(row) ? redactCalls(redactRows(row), calls) : redactRows(row);
+    return mapJsonStrings(rekeyRemovedRows(text, sheet, redactRow), redactRow);
+  }
   const [fields = ""] = /^\s*---\s*\n[^]*?\n---/.exec(text) ?? [];
   const values = (name === "season.md" ? season : season.sessions.find((each) => each.fileName === name)) ?? {};
   return redactFields(fields, values, calls) + redactCallParagraphs(text.slice(fields.length), calls);

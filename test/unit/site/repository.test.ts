@@ -101,13 +101,14 @@ it.each([call, "Passcode: SECRETCODE"])("still withholds “%s” if it is typed
 });
 
 it.each([
-  ["Room", "Attic https://zoom.us/j/1?pwd=SECRET"],
-  ["Room", "Attic passcode SECRET"],
-  ["Zoom", "https://zoom.us/j/1?pwd=SECRET"],
-])("moves a call out of an import's records, which still fit together (%s: %s)", async (column, cell) => {
+  ["Room", "Attic https://zoom.us/j/1?pwd=SECRET", ""],
+  ["Room", "Attic passcode SECRET", ""],
+  ["Zoom", "https://zoom.us/j/1?pwd=SECRET", ""],
+  ["Notes", "https://zoom.us/j/1", "Same link. Password: SECRET today"],
+])("moves a call out of an import's records, which still fit together (%s: %s)", async (column, cell, nextCell) => {
   const { root, read } = repository({});
   const folder = join(root, "sessions/club");
-  const sheet = `Date,${column},Paper\n2099-01-08,${cell},"Old Logs"\n2099-01-15,,Lamps\n`;
+  const sheet = `Date,${column},Paper\n2099-01-08,${cell},"Old Logs"\n2099-01-15,${nextCell},Lamps\n`;
   await writeSeason(importSource(root, "club.csv", sheet), folder, []);
   for (const { fix } of await findExposures([folder])) await fix?.apply();
   const page = String(read("sessions/club/group-page.md"));

@@ -26,14 +26,22 @@ const source = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe
 /** Returns the accessibility violations in a frame or part of a page. */
 export async function runAxe(frame: Frame | Page, options: AxeOptions = {}): Promise<Violation[]> {
   if (!(await frame.evaluate(() => "axe" in window))) await frame.evaluate(source);
-  const violations = await frame.evaluate(async ({ within, disabledRules = [], rules: only }): Promise<Axe.Result[]> => {
-    const { axe } = window as unknown as { axe: typeof Axe };
-    const rules = Object.fromEntries(disabledRules.map((rule) => [rule, { enabled: false }]));
-    // Child frames are separate webviews, which are checked separately.
-    const asked = only === undefined ? {} : { runOnly: [...only] };
-    const results = await axe.run(within ?? document, { ...asked, rules, iframes: false, resultTypes: ["violations"] });
-    return results.violations;
-  }, options);
+  const violations = await frame.evaluate(
+    async ({ within, disabledRules = [], rules: only }): Promise<Axe.Result[]> => {
+      const { axe } = window as unknown as { axe: typeof Axe };
+      const rules = Object.fromEntries(disabledRules.map((rule) => [rule, { enabled: false }]));
+      // Child frames are separate webviews, which are checked separately.
+      const asked = only === undefined ? {} : { runOnly: [...only] };
+      const results = await axe.run(within ?? document, {
+        ...asked,
+        rules,
+        iframes: false,
+        resultTypes: ["violations"],
+      });
+      return results.violations;
+    },
+    options,
+  );
   return violations.map(({ id, impact, help, nodes }) => ({
     rule: id,
     impact: impact ?? "unknown",

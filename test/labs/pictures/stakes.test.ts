@@ -87,7 +87,7 @@ it.each(["raft/oneVote", "raft/disk", "raft/joint"])("%s: only the side without 
 
 it("raft/oneVote: the client of whom the captions speak is in the picture", () => {
   const marks = allMarks(boardAtEnd(pairIn(raft, "raft/oneVote").broken).root);
-  expect(marks.find(({ id }) => id === "client")).toMatchObject({ role: "no value" });
+  expect(marks.find((mark) => "id" in mark && mark.id === "client")).toMatchObject({ role: "no value" });
 });
 
 it("grpc/status: the side with the rule does not hide its charge", () => {

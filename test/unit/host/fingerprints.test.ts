@@ -70,7 +70,7 @@ it.each(Object.entries(oldForms))(
       imported: (services: Services) => services.run("idsrg.importPapers", uriOf("/club/read")),
     };
     for (const [way, reach] of Object.entries(ways)) {
-      const { services, disk, machine, settle } = await openClub({
+      const { services, disk, settle, close } = await openClub({
         user: ({ choices }) => choices[0],
         files: { [`${home}/pdfs/papers.json`]: JSON.stringify(index) },
       });
@@ -89,7 +89,7 @@ it.each(Object.entries(oldForms))(
           ?.filter((each) => each !== fingerprint),
         way,
       ).toEqual([]);
-      machine.close();
+      await close();
     }
   },
 );

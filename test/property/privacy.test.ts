@@ -54,7 +54,10 @@ type Act = (typeof acts)[number];
 async function open(services: Services, place: string): Promise<Page & { readonly reading?: string }> {
   const pdf = Object.entries(pdfs).find(([name]) => name === place)?.[1];
   if (pdf) return openPdf(services, pdf.path, { title: pdf.title, authors: ["Secretauthor"] });
-  return openSession(services, (await services.library.session(place))!);
+  const page = await openSession(services, (await services.library.session(place))!);
+  // In the same editor group, a session would take the place of its PDF's tab.
+  Object.assign(page.panel, { viewColumn: 2 });
+  return page;
 }
 
 /** Returns whether the act stored `word`. */

@@ -1,5 +1,6 @@
 // Collects references to locations in a paper: sentences in guides, and the rules and scenarios of simulations. The
 // editor uses this module too, so it must not depend on Node.
+import { getOrInsert } from "../base/maps";
 import { findCitedPaper } from "../lab-kit/cited-paper";
 import { type LabDescription, labSummaries, ruleDescriptions, statedRules } from "../labs/descriptions";
 import { findLocationMentions } from "../reading/papers/location";
@@ -70,6 +71,10 @@ const ruleMentions = (lab: LabDescription): readonly PaperMention[] =>
       leadsTo: { kind: "lab", target: { lab: lab.id, tab: "rules" } },
     }));
 
+/** Resolving a citation is slow and is cached by identity, so all the rules of one paper share theirs. */
+const citations = new Map<string, { readonly title: string }>();
+const citationOf = (title: string): { readonly title: string } => getOrInsert(citations, title, () => ({ title }));
+
 /** Returns the rules that a reading states: those of its guides' own simulations, or else of the built-in ones. */
 export function rulesStatedIn(
   reading: Reading,
@@ -81,7 +86,7 @@ export function rulesStatedIn(
   const used = [session, guide?.session].flatMap((each) => (each ? referencedLabIds(each) : []));
   const own = labs.flatMap((lab) => (used.includes(lab.id) && lab.statedRules) || []);
   const found = [own, statedRules]
-    .map((all) => all.filter(({ paper: title }) => isSamePaper({ title }, paper)))
+    .map((all) => all.filter(({ paper: title }) => isSamePaper(citationOf(title), paper)))
     .find(({ length }) => length > 0);
   if (!found) return {};
   const vocabulary = found.find((rule) => rule.vocabulary)?.vocabulary;

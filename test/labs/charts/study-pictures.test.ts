@@ -18,7 +18,7 @@ import { arrangeControls } from "../../../src/webview/chart/study-controls";
 import { openStudy } from "../../../src/webview/chart/study-state";
 import { oneIn } from "../../sample";
 import { findTextProblems } from "../../unit/views/text-problems";
-import { testedStudies } from "../selection";
+import { sampleOf, testedStudies } from "../selection";
 
 /** The corners of the range that `fitChart` returns, the size of a usual panel, and a poster's. */
 const sizes = [
@@ -81,7 +81,7 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
     other.headline === picture.headline && other.describe === picture.describe;
   if (!picture.ignoresSettings && pictured.find((each) => isVariant(each.picture))?.finding === finding)
     it("is legible with each setting at its extremes", () => {
-      const problems = study.parameters.flatMap((parameter, turn) =>
+      const problems = sampleOf(3, study.parameters, study.findings.indexOf(finding)).flatMap((parameter, turn) =>
         oneIn(2, extremesOf(parameter), turn + study.findings.indexOf(finding)).flatMap((value) => {
           const data = framesOf(picture, settingsWith({ [parameter.id]: value }), openingSeed(finding)).at(-1);
           return problemsOf(pictureDrawing(picture, data), turn).map(

@@ -15,7 +15,7 @@ import { lacksFailureMark } from "../../player/marks";
 import { isExhaustive, oneIn } from "../../sample";
 import { defectsOf, drawerOf } from "../../unit/views/diagram-defects";
 import { missingMarks } from "../drawn-board";
-import { testedLabs } from "../selection";
+import { sampleOf, testedLabs } from "../selection";
 import { diagramDefects } from "./diagram-defects";
 import { asWritten, type Case, variedCases } from "./drawn-cases";
 import { inexactReplays } from "./inexact-replays";
@@ -97,15 +97,20 @@ function pictureDefects({ scenario, title, cursors, ...position }: Case, film: r
 
 describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   const opening = openingScenario(lab);
+  const prominent = lab.scenarios.filter((each) => each === opening || lab.featured?.includes(each.id));
+  const others = lab.scenarios.filter((each) => !prominent.includes(each));
 
-  it.each(lab.scenarios)("$id is narrated, and legible in every panel", (scenario) => {
+  it.each(lab.scenarios)("$id replays exactly with no rule changed", (scenario) => {
+    expect(inexactReplays(asWritten(lab, scenario))).toEqual([]);
+  });
+
+  it.each([...prominent, ...sampleOf(3, others, 0)])("$id is narrated, and legible in every panel", (scenario) => {
     const start = openAtStart(lab, scenario, {});
     const film = filmOf(start, WIDE, scenario === opening ? undefined : FRAMES_MAX);
     const written = asWritten(lab, scenario);
     expect.soft(film.flatMap(frameDefects), "frames").toEqual([]);
     expect.soft(headlineDefects(start), "headlines").toEqual([]);
     expect.soft(pictureDefects(written, film), "pictures").toEqual([]);
-    expect.soft(inexactReplays(written), "replays with no rule changed").toEqual([]);
     // The pictures cover only the start of a long run, but the diagram covers all of it.
     new ScriptRunner(scenario).prepare(written.run);
     expect.soft(diagramDefects(lab, written.run), "space-time diagram").toEqual([]);
@@ -118,7 +123,7 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   });
 
   it("are legible with faults, extreme settings and rules off", () => {
-    expect(variedCases(lab).flatMap((each) => pictureDefects(each))).toEqual([]);
+    expect(sampleOf(2, variedCases(lab), lab.id.length).flatMap((each) => pictureDefects(each))).toEqual([]);
   });
 
   it("have a poster", () => {

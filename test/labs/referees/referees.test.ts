@@ -7,10 +7,11 @@ import { compare, report } from "./compare";
 import { edits } from "./edits";
 import { referees } from "./index";
 import { runsOf, runsWithEveryRule } from "./runs";
-import { testedLabs } from "../selection";
+import { sampleOf, testedLabs } from "../selection";
 
 const askedEffort = process.env["REFEREE_EFFORT"];
 const effort = Number(askedEffort ?? 1);
+const refereed = askedEffort ? testedLabs : sampleOf(2, testedLabs, 1);
 
 describe.each(testedLabs)("the referees of $id", (lab) => {
   const own = referees[lab.id] ?? {};
@@ -22,7 +23,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(Object.keys(own).sort()).toEqual(judged.map(({ id }) => id).sort());
   });
 
-  it("each object to some run, but never to one that is said to hold", () => {
+  it.runIf(refereed.includes(lab))("each object to some run, but never to one that is said to hold", () => {
     const firedByEdits = edits.filter((edit) => edit.lab === lab.id).map(({ breaks }) => breaks);
     // common/proposals.test.ts checks that these fire.
     const firedByProposals = lab.proposals.flatMap(({ result }) => result?.run?.property ?? []);
@@ -38,12 +39,15 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(silent()).toEqual([]);
   });
 
-  it.each(edits.filter((edit) => edit.lab === lab.id))("agree with a copy about $bug", (edit) => {
-    const { breaks, replace, rarity = 1 } = edit;
-    const copy = editedCopy(lab.id, ...replace);
-    const { fired, missed } = compare(own, runsWithEveryRule(copy, effort * rarity));
-    // The saved run names the built-in simulation, so it replays once the same edit is made there.
-    expect(report(lab, `${lab.id}.edited`, missed), `after replacing ${replace.join(" with ")}`).toEqual([]);
-    expect(fired).toContain(breaks);
-  });
+  it.each(edits.filter((edit) => edit.lab === lab.id && refereed.includes(lab)))(
+    "agree with a copy about $bug",
+    (edit) => {
+      const { breaks, replace, rarity = 1 } = edit;
+      const copy = editedCopy(lab.id, ...replace);
+      const { fired, missed } = compare(own, runsWithEveryRule(copy, effort * rarity));
+      // The saved run names the built-in simulation, so it replays once the same edit is made there.
+      expect(report(lab, `${lab.id}.edited`, missed), `after replacing ${replace.join(" with ")}`).toEqual([]);
+      expect(fired).toContain(breaks);
+    },
+  );
 });

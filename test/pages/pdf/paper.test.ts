@@ -100,7 +100,7 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
           .length;
       };
       expect(await cheapInsertions("")).toBeGreaterThan(15);
-      expect(await cheapInsertions("ol:has(b) > :first-child { color: red }")).toBeLessThan(15);
+      expect(await cheapInsertions("body:has(i) span { color: red }")).toBeLessThan(15);
       await page.evaluate(() => void (document.adoptedStyleSheets = []));
     },
   );

@@ -72,21 +72,19 @@ export function quickTier({ npm }: Machine): Plan {
   const excluded = SLOW_UNITS.map((path) => `--exclude=${path.replace(/\/$/, "/**")}`);
   return [
     [
-      [
-        { name: "lint", command: script("lint") },
-        { name: "type check", command: script("typecheck") },
-      ],
-      [
-        { name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") },
-        nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", ...excluded),
-      ],
+      { name: "lint", command: script("lint") },
+      { name: "type check", command: script("typecheck") },
+    ],
+    [
+      { name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") },
+      nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", ...excluded),
     ],
   ];
 }
 
 /**
- * Completes the quick tier's build instead of repeating it. No phase has more than two workers. A third makes the tier
- * slower on two cores, because a browser that waits for its turn keeps polling and drawing.
+ * Completes the quick tier's build instead of repeating it. One lane drives the browsers and the other runs in Node,
+ * so that a core has work while a page waits for a timer or a stage for its last file.
  *
  * The editor's Node runs the simulations a third faster than Node 20, which is the oldest that we support.
  */
@@ -95,19 +93,17 @@ export function remainingTier(machine: Machine): Plan {
   const results = isLinux ? ["host", "web"] : ["host"];
   return [
     [
-      [
-        { name: "posters", command: node("scripts/build.mjs", "--only-posters"), needs: ["build"] },
-        { name: "package", command: node("scripts/package.mjs"), needs: ["posters"] },
-        browserStage("end to end", "e2e", machine),
-        { name: "host suites", command: node("out/editor/run-host.mjs"), needs: ["editor", "posters"], results },
-      ],
-      [
-        ...(isLinux ? [{ name: "editor", command: node("out/editor/install.mjs"), needs: ["build"] }] : []),
-        nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"),
-        { ...nodeStage("slow unit tests", editorNode, "--maxWorkers=1", ...SLOW_UNITS), needs: ["package"] },
-      ],
+      { name: "posters", command: node("scripts/build.mjs", "--only-posters"), needs: ["build"] },
+      { name: "package", command: node("scripts/package.mjs"), needs: ["posters"] },
+      browserStage("end to end", "e2e", machine),
+      { name: "host suites", command: node("out/editor/run-host.mjs"), needs: ["editor", "posters"], results },
+      browserStage("pages", "pages", machine),
     ],
-    [[nodeStage("simulations", editorNode, "test/labs/")]],
-    [[browserStage("pages", "pages", machine)]],
+    [
+      ...(isLinux ? [{ name: "editor", command: node("out/editor/install.mjs"), needs: ["build"] }] : []),
+      nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"),
+      { ...nodeStage("slow unit tests", editorNode, "--maxWorkers=1", ...SLOW_UNITS), needs: ["package"] },
+      nodeStage("simulations", editorNode, "test/labs/"),
+    ],
   ];
 }

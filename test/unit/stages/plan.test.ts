@@ -12,10 +12,10 @@ it("runs lanes side by side, and holds a stage back for what it needs from anoth
     [stage("a"), stage("b", "absent", "e")],
     [stage("c"), stage("d"), stage("e")],
   ];
-  await runPlan([lanes, [[stage("f", "a")]]], async ({ name }) => {
+  await runPlan(lanes, async ({ name }) => {
     events.push(`${name}(`);
     await nextTask();
     events.push(`)${name}`);
   });
-  expect(events.join(" ")).toBe("a( c( )a )c d( )d e( )e b( )b f( )f");
+  expect(events.join(" ")).toBe("a( c( )a )c d( )d e( )e b( )b");
 });

@@ -153,9 +153,15 @@ function mapJsonStrings(json: string, change: (text: string) => string): string 
 function rekeyRemovedRows(json: string, sheet: string, redact: (line: string) => string): string {
   const { removed = [], ...corrections } = readCorrections(json);
   if (removed.every((line) => redact(line) === line)) return json;
-  const rows = readGroupPage(sheet, "", { corrections }).sources.filter(({ line }) => redact(line) !== line);
+  const rows = readGroupPage(sheet, "", { corrections }).sources;
   const keys = new Map(rows.map(({ line, fieldKey }) => [line, fieldKey]));
-  return writeCorrections({ ...corrections, removed: removed.map((line) => keys.get(line) ?? line) });
+  const keyOf = (line: string): string => {
+    if (redact(line) === line) return line;
+    // Earlier releases redacted the sheet, but not its corrections.
+    const storedLine = keys.has(line) ? line : redact(line);
+    return keys.get(storedLine) ?? line;
+  };
+  return writeCorrections({ ...corrections, removed: removed.map(keyOf) });
 }
 
 /** An import's corrections quote the rows of its stored sheet, so both are redacted alike. */
@@ -165,8 +171,10 @@ function redactFile(name: string, text: string, sheet: string, season: Season, c
   if (name === correctionsFileName) {
     const redactedSheet = redactRows(sheet);
     // On its own, a row may not show that its password is a call's.
-    const redactRow = (row: string): string =>
-      sheet.includes(row) && !redactedSheet.includes(row) ? redactCalls(redactRows(row), calls) : redactRows(row);
+    const redactRow = (row: string): string => {
+      const withoutPassword = redactCalls(redactRows(row), calls);
+      return redactedSheet.includes(withoutPassword) ? withoutPassword : redactRows(row);
+    };
     return mapJsonStrings(rekeyRemovedRows(text, sheet, redactRow), redactRow);
   }
   const [fields = ""] = /^\s*---\s*\n[^]*?\n---/.exec(text) ?? [];
@@ -179,9 +187,10 @@ async function findCalls(
   folder: string,
 ): Promise<{ readonly files: readonly FileWithCall[]; readonly urls: readonly string[] }> {
   const { season, pages } = await readSeasonFolder(folder, createLabRegistry([]));
-  // The stored sheet also holds the rows that the user removed.
+  // The stored sheet and its corrections also hold the rows that the user removed.
   const sheet = (await readText(join(folder, pageFileName))) ?? "";
-  const written = { ...season, pages, sheet };
+  const corrections = await readText(join(folder, correctionsFileName));
+  const written = { ...season, pages, sheet, corrections };
   const moved = await readMovedCalls(folder);
   if (mayPublish(season, "call-links") || withoutCallLinks(written, moved) === written) return { files: [], urls: [] };
   const calls = callLinkPattern(season, moved);

@@ -117,6 +117,27 @@ it.each([
   expect(Object.keys(JSON.parse(corrections).files)).toEqual(page.trim().split("\n").slice(1));
 });
 
+it("finishes moving a call that an earlier release took out of the stored sheet only", async () => {
+  const removed = [
+    "2099-01-08,Old Logs,https://zoom.us/j/1?pwd=SECRET",
+    "2099-01-15,Locks,Same link. Password: SECRET",
+  ];
+  const kept = "Date,Paper,Notes\n2099-01-01,Lamps,\n";
+  const sheet = `${kept}${removed.join("\n")}\n`;
+  const { root, read, write } = repository({});
+  const folder = join(root, "sessions/club");
+  await writeSeason(importSource(root, "club.csv", kept), folder, []);
+  write("sessions/club/group-page.json", JSON.stringify({ source: "club.csv", removed }));
+  write(
+    "sessions/club/group-page.md",
+    sheet.replace(/https\S+/, "(call link not published)").replace("SECRET", "(not published)"),
+  );
+  for (const { fix } of await findExposures([folder])) await fix?.apply();
+  expect(String(read("sessions/club/group-page.json"))).not.toContain("SECRET");
+  const { page } = await writeSeason(importSource(root, "club.csv", sheet), folder, []);
+  expect(page.sessions.map(({ title }) => title)).toEqual(["Lamps"]);
+});
+
 it("keeps a removed row out after its call link has moved, until the sheet gives it another paper", async () => {
   const row = "2099-01-08,Attic https://zoom.us/j/1?pwd=SECRET,Old Logs";
   const sheet = `Date,Room,Paper\n${row}\n2099-01-15,Attic,Lamps\n`;

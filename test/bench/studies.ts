@@ -16,21 +16,25 @@ interface Timing {
 
 /** Runs in the page. Times the opening of `finding`, or without one a change of the first control. */
 async function time(finding: string | undefined): Promise<Timing | undefined> {
-  const find = (selector: string): Element | null => document.querySelector(`.study-screen ${selector}`);
+  const find = (selector: string): Element | null => document.querySelector(`.study ${selector}`);
   const result = (): string | undefined => find(":is(.chart-marks, .exhibit)")?.innerHTML;
   const isComputing = (): boolean => find(":is(.study-progress, .study-waiting)") !== null;
   const until = async (isMet: () => boolean): Promise<number> => {
-    do await new Promise(requestAnimationFrame);
-    while (!isMet() && performance.now() - start < 60_000);
+    do {
+      await new Promise(requestAnimationFrame);
+      if (performance.now() - start > 60_000) throw new Error(`A minute passed without ${String(isMet)}`);
+    } while (!isMet());
     return performance.now() - start;
   };
   const before = result();
   const start = performance.now();
   if (finding === undefined) {
-    const control = find(".study-controls :is(select, [type=range])") ?? find("[type=range]");
+    const control =
+      find(".study-controls :is(select, [type=range], [type=radio]:not(:checked))") ?? find("[type=range]");
     if (control instanceof HTMLSelectElement) control.selectedIndex = control.selectedIndex === 0 ? 1 : 0;
-    else if (control instanceof HTMLInputElement) control.value = control.value === "0" ? control.max : "0";
-    else return undefined;
+    else if (!(control instanceof HTMLInputElement)) return undefined;
+    else if (control.type === "radio") control.checked = true;
+    else control.value = control.value === "0" ? control.max : "0";
     for (const type of ["input", "change"]) control.dispatchEvent(new Event(type, { bubbles: true }));
   }
   const first = await until(() =>

@@ -23,8 +23,8 @@ function listen(): void {
     constructor(address: string | URL) {
       super(address);
       this.addEventListener("message", ({ data }) => {
-        const events: unknown = data?.result?.events;
-        if (typeof events === "number") told.judged.push([performance.now(), events]);
+        // The page waits for each reply before it sends more, so a reply covers every event so far.
+        if (data?.kind === "done") told.judged.push([performance.now(), told.events]);
       });
     }
     override postMessage(message: { readonly events?: readonly unknown[] }): void {

@@ -23,6 +23,8 @@ export interface SurveyedFiles extends NoteFiles {
 /** A Markdown file or an anchors file. */
 interface Sighting {
   readonly uri: vscode.Uri;
+  /** The other file of its pair, if that has the same name. It need not exist. */
+  readonly sibling: vscode.Uri;
   readonly id: FileId | undefined;
   readonly isInferred: boolean;
   /** Empty for a Markdown file that has an id. Any other is parsed only if it has been parted from its anchors. */
@@ -53,6 +55,7 @@ export const keyOf = ({ folder, session }: Omit<FileId, "member">): string => `$
 const isSurveyed = (name: string): boolean =>
   !name.startsWith(".") && (/\.md$/i.test(name) || name.endsWith(anchorsEnd));
 const isAnchors = ({ uri }: Pick<Sighting, "uri">): boolean => uri.path.endsWith(anchorsEnd);
+const identityOf = ({ id, isInferred }: Sighting): string => JSON.stringify({ id, isInferred });
 
 export class FolderSurvey {
   readonly #root: vscode.Uri;
@@ -133,7 +136,7 @@ export class FolderSurvey {
       if (!mayBeNotes(before) && !mayBeNotes(after)) return void (after && this.#paths.add(file.path.toLowerCase()));
       // A file that has gone may have been moved to a folder that is not watched.
       if (!after) await this.#searchNow();
-      else if (JSON.stringify(before) !== JSON.stringify(after)) this.#pair();
+      else if (!before || identityOf(before) !== identityOf(after)) this.#pair();
     });
   }
 
@@ -195,7 +198,8 @@ export class FolderSurvey {
     const file = parseAnchorsFile(text) ?? {};
     const id = parseFileId(stringOrEmpty(file["id"]));
     const noteIds = anchoredNoteIds(file);
-    if (id) return { uri, id, isInferred: false, noteIds: () => noteIds };
+    const sibling = markdownFor(uri);
+    if (id) return { uri, sibling, id, isInferred: false, noteIds: () => noteIds };
     const session = sessionIdInAnchors(file);
     const parent = parentOf(uri);
     const isInSeason =
@@ -204,21 +208,19 @@ export class FolderSurvey {
     const member = isInSeason && isAuthorName(suffix) ? suffix : "";
     const folder = isInSeason ? baseName(parent) : unknownFolder;
     const inferred = session === undefined ? undefined : { folder, session, member };
-    return { uri, id: inferred, isInferred: true, noteIds: () => noteIds };
+    return { uri, sibling, id: inferred, isInferred: true, noteIds: () => noteIds };
   }
 
   /** Pairs each Markdown file with its anchors, which stay behind when a vault's editor renames it. */
   #pair(): void {
     const all = [...this.#sightings.values()];
     const markdownFiles = all.filter((each) => !isAnchors(each));
-    const beside = (markdown: vscode.Uri): Sighting | undefined =>
-      this.#sightings.get(noteFilesFor(markdown).anchors.toString());
     const anchorsFiles = all.filter(isAnchors);
-    const strays = new Set(anchorsFiles.filter(({ uri }) => !this.has(markdownFor(uri))));
+    const strays = new Set(anchorsFiles.filter(({ sibling }) => !this.has(sibling)));
     const unclaimed = new Set(strays);
     const anchorsById = new Map([...anchorsFiles, ...strays].map((each) => [JSON.stringify(each.id), each]));
-    const anchorsFor = ({ uri, id, noteIds }: Sighting): Sighting | undefined => {
-      const own = beside(uri) ?? beside(vscode.Uri.joinPath(uri, "..", originalName(baseName(uri))));
+    const anchorsFor = ({ uri, sibling, id, noteIds }: Sighting): Sighting | undefined => {
+      const own = this.#sightings.get(String(sibling)) ?? this.#sightings.get(String(anchorsOfOriginal(uri)));
       if (own) return own;
       if (id) return anchorsById.get(JSON.stringify(id));
       const written = strays.size === 0 ? [] : noteIds();
@@ -229,12 +231,11 @@ export class FolderSurvey {
       const anchors = anchorsFor(markdown);
       const { id, isInferred } = markdown.id || !anchors ? markdown : anchors;
       if (anchors) unclaimed.delete(anchors);
-      const files = { markdown: markdown.uri, anchors: anchors?.uri ?? noteFilesFor(markdown.uri).anchors };
+      const files = { markdown: markdown.uri, anchors: anchors?.uri ?? markdown.sibling };
       if (id) addToGroup(byKey, keyOf(id), { ...files, id, isInferred, isMissing: false });
     }
-    for (const { uri, id, isInferred } of this.#hasSearched ? unclaimed : [])
-      if (id)
-        addToGroup(byKey, keyOf(id), { markdown: markdownFor(uri), anchors: uri, id, isInferred, isMissing: true });
+    for (const { uri, sibling, id, isInferred } of this.#hasSearched ? unclaimed : [])
+      if (id) addToGroup(byKey, keyOf(id), { markdown: sibling, anchors: uri, id, isInferred, isMissing: true });
     const before = this.#byKey;
     this.#byKey = byKey;
     this.#paths = new Set(all.map(({ uri }) => uri.path.toLowerCase()));
@@ -248,8 +249,12 @@ function readMarkdown(uri: vscode.Uri, text: string): Sighting {
   const unpaired = id || !mayHaveNotes(text) ? "" : text;
   let found: readonly string[] | undefined;
   const noteIds = (): readonly string[] => (found ??= noteBlocks(parseNotesFile(unpaired)).map((block) => block.id));
-  return { uri, id, isInferred: false, noteIds };
+  return { uri, sibling: noteFilesFor(uri).anchors, id, isInferred: false, noteIds };
 }
+
+/** Returns the anchors of the file that this one is a sync program's copy of. */
+const anchorsOfOriginal = (copy: vscode.Uri): vscode.Uri =>
+  noteFilesFor(vscode.Uri.joinPath(copy, "..", originalName(baseName(copy)))).anchors;
 
 /** An essay into which a note or two were pasted is not their file. */
 const holdsMostOf = (written: readonly string[], anchored: readonly string[]): boolean =>

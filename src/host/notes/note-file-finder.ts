@@ -129,15 +129,16 @@ export class NoteFileFinder implements vscode.Disposable {
     // Ids such as "s1" recur in every season, so a file without its season also needs its name.
     const moved =
       entry.origin === "workspace" ? [] : (survey?.filesWith(keyOf({ ...id, folder: unknownFolder })) ?? []);
-    const ownName = String(ownFilesIn(folder, entry).markdown);
+    const isReadersOwn = ({ markdown, id: { member } }: SurveyedFiles): boolean =>
+      member === folder.member || String(markdown) === String(ownFilesIn(folder, entry).markdown);
     return uniqueBy(
       [...(survey?.filesWith(keyOf(id)) ?? []).filter(isOwn), ...moved.filter((each) => entry.pdf || hasOwnName(each))],
       ({ markdown }) => String(markdown),
-    ).map(({ markdown, anchors, isMissing, id: { member } }) => ({
-      markdown,
-      anchors,
-      isMissing,
-      id: { ...id, member: String(markdown) === ownName ? folder.member : member },
+    ).map((files) => ({
+      markdown: files.markdown,
+      anchors: files.anchors,
+      isMissing: files.isMissing,
+      id: isReadersOwn(files) ? id : { ...id, member: files.id.member },
     }));
   }
 

@@ -1,10 +1,12 @@
 // Basic file operations on the editor's file system.
 import * as vscode from "vscode";
+import { memoize } from "../../base/maps";
 
 /** Returns the last segment of a URI's path. */
-export const baseName = (uri: vscode.Uri): string => uri.path.split("/").at(-1) ?? "";
+export const baseName = (uri: vscode.Uri): string => uri.path.slice(uri.path.lastIndexOf("/") + 1);
 
-export const parentOf = (uri: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(uri, "..");
+/** Cached because the result is often a key, and each new URI has to be encoded again. */
+export const parentOf = memoize((uri: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(uri, ".."));
 
 export const exists = (uri: vscode.Uri): Thenable<boolean> => vscode.workspace.fs.stat(uri).then(Boolean, () => false);
 

@@ -1,6 +1,7 @@
 // The format of the anchors file: JSON beside the Markdown that records what each note is attached to, in the terms of
 // the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
+import { memoize } from "../../base/maps";
 import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../conflict";
 import { annotationMotivations, kindForMotivation } from "./motivations";
 import {
@@ -76,7 +77,11 @@ const sessionOf = (entry: unknown): string | undefined =>
 
 export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined {
   const entry = entries(file)[id];
-  if (!Object.hasOwn(entries(file), id) || !isObject(entry)) return undefined;
+  return Object.hasOwn(entries(file), id) && isObject(entry) ? parseAnchor(entry) : undefined;
+}
+
+/** Cached because reading a file needs each anchor twice: for its note's extent, and for its target. */
+const parseAnchor = memoize((entry: JsonObject): NoteAnchor | undefined => {
   const target = isObject(entry["target"]) ? entry["target"] : {};
   const session = sessionOf(entry);
   if (session === undefined) return undefined;
@@ -102,7 +107,7 @@ export function anchorOf(file: AnchorsFile, id: string): NoteAnchor | undefined 
     ...(colour === undefined ? {} : { colour }),
     ...(isObject(entry["cited"]) ? { cited: parseCitationAnchor(entry["cited"]) } : {}),
   };
-}
+});
 
 function parseCitationAnchor(cited: JsonObject): CitationAnchor {
   const reading = stringOrEmpty(cited["source"]);
@@ -186,7 +191,9 @@ function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
 }
 
 export function withoutAnchor(file: AnchorsFile, id: string): AnchorsFile {
-  return { ...file, notes: Object.fromEntries(Object.entries(entries(file)).filter(([key]) => key !== id)) };
+  const notes = { ...entries(file) };
+  delete notes[id];
+  return { ...file, notes };
 }
 
 /** Returns the id of the session that the notes belong to; undefined if there is none, or more than one. */

@@ -20,7 +20,7 @@ import {
   textBelow,
   textOfLine,
 } from "./notes-file";
-import { formatNoteHeading, type NamedTarget, parseNoteHeading, updateNoteHeading, withoutPage } from "./notes-heading";
+import { announcesPassage, formatNoteHeading, type NamedTarget, updateNoteHeading, withoutPage } from "./notes-heading";
 import { mayTagNote } from "./private-notes";
 import { calloutLine, escapeQuotation } from "./quotation-text";
 
@@ -66,7 +66,7 @@ export function withNoteHeader(file: NotesFile, id: string, header: NoteHeader):
     const block = { ...before, ...closedHead(before, eol), ...moved };
     const heading = updateNoteHeading(citation === undefined ? block.heading : withoutPage(block.heading), header);
     const title = titleWith(block, heading, eol);
-    const words = parseNoteHeading(heading).passage ? target?.quote?.exact : undefined;
+    const words = announcesPassage(heading) ? target?.quote?.exact : undefined;
     const passage = words === undefined ? block.passage : requoted(block.passage, formatPassage(words, eol), eol);
     const nesting = nestingBelow(title, block);
     if (citation === undefined) return { ...block, title, nesting, passage };

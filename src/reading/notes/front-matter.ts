@@ -94,7 +94,14 @@ export function withProperties(
     if (line === undefined) return !Object.hasOwn(values, key);
     return JSON.stringify(itemsOf(values[key])) === JSON.stringify(itemsOf(parseValues(line)?.[key]));
   };
-  return changed.filter(isOurs).reduce((text, key) => withLine(text, key, wanted[key], eol), markdown);
+  const ours = changed.filter(isOurs);
+  const updated = ours
+    .filter((key) => written[key] !== undefined)
+    .reduce((text, key) => withLine(text, key, wanted[key], eol), markdown);
+  // Each edit parses the front matter twice, so the new properties are appended together.
+  const added = ours.filter((key) => written[key] === undefined);
+  if (added[0] === undefined) return updated;
+  return withLine(updated, added[0], added.map((key) => wanted[key]).join("\n"), eol);
 }
 
 /** Unlike the other properties, the id returns if it is deleted. */

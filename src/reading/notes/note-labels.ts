@@ -13,7 +13,7 @@ const wrappedLinesMax = 6;
 
 /** Takes lines without their endings. */
 export function findLabels(lines: readonly string[]): readonly Label[] {
-  const candidates = lines.flatMap((line, at) => (line.includes("^n-") ? (labelEndingAt(lines, at) ?? []) : []));
+  const candidates = lines.map((_, at) => labelEndingAt(lines, at)).filter((label) => label !== undefined);
   const marked = candidates.filter(({ isPlain }) => !isPlain);
   const markedIds = new Set(marked.map(({ id }) => id));
   const isFenced = fenceTest(lines, marked);
@@ -28,10 +28,11 @@ export function findLabels(lines: readonly string[]): readonly Label[] {
 }
 
 function labelEndingAt(lines: readonly string[], at: number): Label | undefined {
+  if (!lines[at]?.includes("^n-")) return undefined;
   const start = wrappedLabelStart(lines, at) ?? at;
   const continued = lines.slice(start + 1, at + 1).map((line) => line.slice(splitLead(line).margin.length));
   const found = parseNoteLine([lines[start], ...continued].join(" "));
-  return found && { ...found, start, end: at + 1 };
+  return found && { start, end: at + 1, ...found };
 }
 
 /** Returns the first line of the paragraph that ends in an id on line `at`, if it starts as our labels do. */

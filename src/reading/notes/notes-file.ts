@@ -16,7 +16,7 @@ import {
 import { findLabels, type Label } from "./note-labels";
 import { splitLead } from "./note-line";
 import { unescapeBody } from "./note-text";
-import { parseNoteHeading } from "./notes-heading";
+import { announcesPassage } from "./notes-heading";
 import { quotesSamePassage } from "./quotation-text";
 
 /** A note's lines below its label, in the order of the file. */
@@ -226,10 +226,10 @@ function readHead(source: NoteSource, raw: readonly string[]): NoteHead {
 
 /** Reads the passage and the citation that start at line `from`. */
 function readQuotations({ label, readings }: NoteSource, raw: readonly string[], from: number): NoteHead {
-  const afterPassage = parseNoteHeading(label.heading).passage ? endOfQuote(raw, from) : from;
+  const afterPassage = announcesPassage(label.heading) ? endOfQuote(raw, from) : from;
   const afterCited = endOfQuote(raw, afterPassage);
   const quoted = raw.slice(afterPassage, afterCited).join("");
-  const cited = parseCitationBlock(quoted, isBlank(raw[afterCited] ?? ""), readings);
+  const cited = quoted === "" ? undefined : parseCitationBlock(quoted, isBlank(raw[afterCited] ?? ""), readings);
   const passage = raw.slice(from, afterPassage).join("");
   return {
     between: raw.slice(0, from).join(""),

@@ -27,7 +27,7 @@ const kinds: Readonly<Record<string, NoteKind>> = {
 
 const checkboxPattern = /^\[(.)\][ \t]+/u;
 const colourPattern = new RegExp(` \\((${highlightColours.join("|")})\\)$`, "i");
-const pagePattern = /(?<=^[\w-]+) on p\. [\p{L}\d–-]+(: “[^“”]*”)?$/u;
+const pagePattern = /^([\w-]+) on p\. [\p{L}\d–-]+(: “[^“”]*”)?$/u;
 /** How many words of its quotation a heading repeats, so that a list of tasks tells them apart. */
 const openingWords = 5;
 const targetPattern = String.raw`(?:\[[^\]]*\]\((?:point:([^\s()]+)|#([^\s()]*))\)|(\S+))`;
@@ -50,7 +50,6 @@ interface NoteHeading {
   /** Undefined if there is no checkbox. "[x]" and "[-]" (cancelled) close a task, and "[/]" does not. */
   readonly done: boolean | undefined;
   readonly colour: HighlightColour | undefined;
-  readonly passage: boolean;
   readonly point: string | undefined;
   /** A section's anchor. */
   readonly section: string | undefined;
@@ -58,7 +57,7 @@ interface NoteHeading {
 
 /** Removes the checkbox, the colour and the page. */
 const bareHeading = (heading: string): string =>
-  heading.replace(checkboxPattern, "").replace(colourPattern, "").replace(pagePattern, "");
+  heading.replace(checkboxPattern, "").replace(colourPattern, "").replace(pagePattern, "$1");
 
 /** Removes the page and the opening words, which no longer hold when the citation has changed. */
 export const withoutPage = (heading: string): string =>
@@ -72,7 +71,7 @@ export function withPageAndColour(heading: string, { citation, colour = "yellow"
   if (parseNoteHeading(heading).kind === undefined) return heading;
   const bare = bareHeading(heading);
   const written = heading.replace(checkboxPattern, "").replace(colourPattern, "");
-  const present = pagePattern.exec(written)?.[1];
+  const present = pagePattern.exec(written)?.[2];
   const quoted = collapseWhitespace((citation?.quotation ?? "").replaceAll(/[“”[\]^#|*`$<\\]/g, "")).split(" ");
   const opening = quoted.length > openingWords ? `: “${quoted.slice(0, openingWords).join(" ")}…”` : "";
   const isOwnWording = present !== undefined && !present.endsWith("…”");
@@ -82,6 +81,10 @@ export function withPageAndColour(heading: string, { citation, colour = "yellow"
   return `${checkboxPattern.exec(heading)?.[0] ?? ""}${words}${hasColour ? ` (${colour})` : ""}`;
 }
 
+/** Whether a quoted passage follows the label. Words that the user has appended do not change that. */
+export const announcesPassage = (heading: string): boolean =>
+  /^(?:Note|Highlight|Question|To-?do) on a passage\b/i.test(heading.replace(checkboxPattern, ""));
+
 export function parseNoteHeading(heading: string): NoteHeading {
   const box = checkboxPattern.exec(heading)?.[1];
   const match = standardHeading.exec(bareHeading(heading));
@@ -90,8 +93,6 @@ export function parseNoteHeading(heading: string): NoteHeading {
     kind: kinds[match?.[1]?.toLowerCase() ?? ""],
     done: box === undefined ? undefined : /[x-]/i.test(box),
     colour: match ? parseHighlightColour(colourPattern.exec(heading)?.[1]?.toLowerCase()) : undefined,
-    // Words that the user has appended do not change what follows the label.
-    passage: /^(?:Note|Highlight|Question|To-?do) on a passage\b/i.test(bareHeading(heading)),
     point: match?.[3] ?? match?.[5] ?? match?.[6] ?? match?.[8],
     section: section === undefined ? undefined : `section-${section}`,
   };

@@ -7,7 +7,7 @@ import type { Citation, Quote } from "./note";
 import { parseNoteLine } from "./note-line";
 import { bodyOf, type NoteBlock, type NotesFile, rawTextOf } from "./notes-file";
 import { parseNoteHeading } from "./notes-heading";
-import { calloutLine, plainLetters, quotationWords, quotesSamePassage } from "./quotation-text";
+import { calloutLine, hasLetters, plainLetters, quotationWords, quotesSamePassage } from "./quotation-text";
 import type { Problem } from "../session/problem";
 
 /**
@@ -53,7 +53,7 @@ function contextOf(anchor: CitationAnchor, shown: string): NonNullable<Citation[
  * files. Words that the guide lacks are the user's own version of the quotation.
  */
 export function quotesOtherPassage(quoted: string | undefined, anchored: Quote | undefined, guide: string): boolean {
-  if (quoted === undefined || plainLetters(quoted) === "") return false;
+  if (quoted === undefined || !hasLetters(quoted)) return false;
   if (anchored === undefined) return true;
   return !quotesSamePassage(quoted, anchored.exact) && plainLetters(guide).includes(plainLetters(quoted));
 }

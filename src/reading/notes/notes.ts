@@ -430,6 +430,7 @@ export function completedAnchors(texts: NoteFileContents, session: Session): str
 
 /** Returns the 0-based line of a note's heading. */
 export function noteHeadingLine(markdown: string, id: string): number | undefined {
+  if (!markdown.includes(id)) return undefined;
   return noteBlocks(parseNotesFile(markdown)).find((block) => block.id === id)?.line;
 }
 

@@ -75,6 +75,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   const { parts } = file;
   const isFilePrivate = isPrivateFile(markdown);
   const scopes = hasPrivateMarks(markdown) ? scopesOf(file) : [];
+  if (!isFilePrivate && scopes.length === 0) return { notes: new Map(), summary: undefined };
   const notes = new Map<string, Note["coveredBy"]>();
   let summary: Note["coveredBy"] = isFilePrivate ? "file" : undefined;
   let isInPrivateItem = false;

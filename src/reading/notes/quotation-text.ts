@@ -32,9 +32,14 @@ export function quotationWords(markdown: string, written: string | undefined): s
 
 export const plainLetters = (text: string): string => (text.match(/[\p{L}\p{N}]+/gu) ?? []).join("");
 
+export const hasLetters = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+
 /** Half of a quotation is enough to count as the same, because formatters reflow quotations and users shorten them. */
 export function quotesSamePassage(quoted: string, passage: string): boolean {
+  const shown = quoted.replace(calloutLine, "");
+  if (!hasLetters(shown)) return false;
+  if (passage.includes(shown)) return true;
   const letters = plainLetters(passage);
-  const chunks = plainLetters(quoted.replace(calloutLine, "")).match(/.{1,8}/gsu) ?? [];
-  return chunks.length > 0 && chunks.filter((chunk) => letters.includes(chunk)).length * 2 >= chunks.length;
+  const chunks = plainLetters(shown).match(/.{1,8}/gsu) ?? [];
+  return chunks.filter((chunk) => letters.includes(chunk)).length * 2 >= chunks.length;
 }

@@ -9,7 +9,7 @@ import { frontMatterIn } from "./front-matter";
 import { trimBlankLines } from "./note-body";
 import { boundariesIn } from "./note-extent";
 import { escapeProse, unescapeProse } from "./note-text";
-import { annotationsHeading, type NotesFile, rawTextOf } from "./notes-file";
+import { annotationsHeading, type NotesFile, type Part, rawTextOf } from "./notes-file";
 
 /** A file is its head, followed by the text of each stretch and the note, or the notes' heading, that ends it. */
 interface Layout {
@@ -62,13 +62,17 @@ export function readSummary(file: NotesFile): { readonly text: string; readonly 
   return { text: texts.join("\n\n"), line: (above + blank).split("\n").length - 1 };
 }
 
+const isAnnotationsHeading = (part: Part | undefined): boolean =>
+  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
+
 /** Returns, by note id, the text of the reader's own heading that a note lies under. */
 export function headingsAboveNotes({ parts }: NotesFile): ReadonlyMap<string, string> {
   const headings = new Map<string, string>();
   let current = "";
-  for (const part of parts) {
+  for (const [at, part] of parts.entries()) {
     if (part.kind === "note") headings.set(part.id, current);
-    else if (part.raw.trimEnd() === annotationsHeading) current = "";
+    // No note lies under the text just above our own heading, so that text need not be parsed.
+    else if (isAnnotationsHeading(part) || isAnnotationsHeading(parts[at + 1])) current = "";
     else if (/^ {0,3}(?:#|[=-]+\s*$)/m.test(part.raw)) {
       const last = readIntendedBlocks(withoutComments(part.raw)).findLast((block) => block.kind === "heading");
       if (last) current = last.level > 1 && `## ${last.text}` !== annotationsHeading ? last.text : "";

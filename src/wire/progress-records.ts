@@ -119,8 +119,16 @@ function parseEntries({ holds, naming }: RecordLayout, record: JsonObject): read
     .filter(holds);
 }
 
+function hasRecords({ scope, get }: ProgressSource): boolean {
+  const papers = scope.papers.map(({ id }) => paperAddress(id));
+  const addresses = [...papers, sessionAddress(scope, "person"), sessionAddress(scope, "folder")];
+  return addresses.some((address) => get(address) !== undefined);
+}
+
 /** Returns a session's progress. Its current step is that of the paper in which the reader last moved. */
 export function readProgress(source: ProgressSource): PathProgress {
+  // The sidebar reads every paper of a large library, and most have not been started.
+  if (!hasRecords(source)) return pathNotStarted;
   const records = loadRecords(source).toSorted((one, other) => one.movedAt - other.movedAt);
   const progress = ["person", "folder"]
     .flatMap((area) => records.filter(({ layout }) => layout.area === area))

@@ -1,4 +1,5 @@
 // The structure of the Sessions view as plain data. Labels and icons are in session-rows.ts.
+import { memoize } from "../../base/maps";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
 import type { LabDescription } from "../../labs/descriptions";
 import { outlineSteps } from "../../reading/path/outline";
@@ -81,10 +82,10 @@ export function paperNodes(recent: readonly SessionEntry[], count: number): read
 }
 
 /** A paper of the reader's own is one screen, and a day off has nothing to read. */
-function partsOf({ origin, session }: SessionEntry): readonly PathPart[] {
+const partsOf = memoize(({ origin, session }: SessionEntry): readonly PathPart[] => {
   if (origin === "pdf" || !(isMeeting(session) || session.closing)) return [];
   return summariseParts(outlineSteps(session), pathNotStarted).map(({ part }) => part);
-}
+});
 
 export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): readonly SidebarNode[] {
   switch (node.kind) {

@@ -165,8 +165,8 @@ const formerFigures: Readonly<Record<(typeof formerFigureNames)[number], StaticF
 };
 
 export function findFigure(name: string): StaticFigure | undefined {
-  const all: Readonly<Record<string, StaticFigure>> = { ...formerFigures, ...figures };
-  return Object.hasOwn(all, name) ? all[name] : undefined;
+  const lists: readonly Readonly<Record<string, StaticFigure>>[] = [figures, formerFigures];
+  return lists.find((list) => Object.hasOwn(list, name))?.[name];
 }
 
 /** Returns the SVG of a figure, or an empty string for an unknown name. */

@@ -1,4 +1,5 @@
 // Turns text and queries into search terms: lower-case stems without accents or stop words.
+import { getOrInsert } from "../../base/maps";
 import { ellipsise } from "../../base/text";
 import { stemmer } from "stemmer";
 
@@ -28,18 +29,20 @@ interface Word {
   readonly compound?: string;
 }
 
-/** Caches stems, because stemming dominates the indexing time and words repeat. */
-const stems = new Map<string, string>();
-
 function stem(word: string): string {
-  const cached = stems.get(word);
-  if (cached !== undefined) return cached;
   const plain = word.normalize("NFKD").replaceAll(/[\u0300-\u036f]/g, "");
   // The stemmer knows only American spelling.
-  const term = stemmer(plain.replace(/(?<=...)is(?=e[ds]?$|ing$|ab(?:le|ility)$|ations?$)/, "iz"));
-  stems.set(word, term);
-  return term;
+  return stemmer(plain.replace(/(?<=...)is(?=e[ds]?$|ing$|ab(?:le|ility)$|ations?$)/, "iz"));
 }
+
+function parseWord(written: string): Word {
+  const pieces = written.split("-");
+  const parts = pieces.filter((piece) => !stopWords.has(piece)).map(stem);
+  return pieces.length > 1 ? { written, parts, compound: stem(pieces.join("")) } : { written, parts };
+}
+
+/** Cached because stemming dominates the indexing time, and words repeat. */
+const parsedWords = new Map<string, Word>();
 
 /** Splits text into words. Unspaced scripts yield bigrams plus the final character, so "算法" finds "共识算法". */
 export function wordsOf(text: string): readonly Word[] {
@@ -52,18 +55,21 @@ export function wordsOf(text: string): readonly Word[] {
     }
     return " ";
   });
-  const words = (spaced.match(wordPattern) ?? []).map((written): Word => {
-    const pieces = written.split("-");
-    const parts = pieces.filter((piece) => !stopWords.has(piece)).map(stem);
-    return pieces.length > 1 ? { written, parts, compound: stem(pieces.join("")) } : { written, parts };
-  });
+  const words = (spaced.match(wordPattern) ?? []).map((written) =>
+    getOrInsert(parsedWords, written, () => parseWord(written)),
+  );
   return [...words, ...bigrams];
 }
 
 const termsOfWord = ({ parts, compound }: Word): readonly string[] =>
   compound === undefined ? parts : [compound, ...parts];
 
-export const termsOf = (text: string): string[] => wordsOf(text).flatMap(termsOfWord);
+export function termsOf(text: string): string[] {
+  // This runs for every word of the library, and `flatMap` takes several times as long.
+  const terms: string[] = [];
+  for (const word of wordsOf(text)) for (const term of termsOfWord(word)) terms.push(term);
+  return terms;
+}
 
 /** Returns the words of `text` that have one of the terms, as written. */
 export const matchingWords = (text: string, terms: ReadonlySet<string>): readonly string[] => [

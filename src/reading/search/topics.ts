@@ -16,8 +16,8 @@ const lengthPenalty = 0.6;
 export function countTerms(names: readonly string[], texts: readonly string[]): TermCounts {
   const counts = new Map<string, number>();
   const add = (term: string, weight: number): void => void counts.set(term, (counts.get(term) ?? 0) + weight);
-  for (const term of names.flatMap(termsOf)) add(term, nameWeight);
-  for (const term of texts.flatMap(termsOf)) add(term, 1);
+  for (const name of names) for (const term of termsOf(name)) add(term, nameWeight);
+  for (const text of texts) for (const term of termsOf(text)) add(term, 1);
   return counts;
 }
 

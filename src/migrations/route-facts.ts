@@ -76,8 +76,8 @@ const legacyStopOrder: ReadonlyMap<string, readonly string[]> = new Map([
   ],
 ]);
 
-export const routeFactsOf = (session: Session): RouteFacts => ({
-  steps: outlineSteps(session).map(({ id }) => id),
+export const routeFactsOf = (session: Session, steps = outlineSteps(session)): RouteFacts => ({
+  steps: steps.map(({ id }) => id),
   stopIndices: lessonSteps(session).map(
     ({ id, lesson }) => legacyStopOrder.get(session.title)?.indexOf(id) ?? session.route?.indexOf(lesson) ?? -1,
   ),

@@ -12,7 +12,7 @@ export { createNoteRenderer } from "./notes/note-html";
 export { noteBlocks, parseNotesFile } from "./notes/notes-file";
 export { renderPage, renderPageParts } from "./page/page";
 export { borrowGuides } from "./path/borrow-guides";
-export { outlineOf } from "./path/outline";
+export { outlineOf, outlineSteps } from "./path/outline";
 export { quoted, setField } from "./session/edit-front-matter";
 export { parseSession } from "./session/parse-session";
 export { Problems } from "./session/problem";

@@ -1,4 +1,5 @@
 // Removes call links and their passcodes from a season, because anyone who finds them on a website could join the call.
+import { isObject } from "../base/json";
 import { escapeRegExp } from "../base/text";
 import type { Season } from "../reading/session/session";
 
@@ -80,17 +81,24 @@ export const redactLocations = (text: string, season: Season): string =>
     .toSorted((one, other) => other.length - one.length)
     .reduce((result, location) => result.split(location).join(publicPart(location)), text);
 
+/** Copies JSON data with each string replaced. A field is omitted if it becomes undefined. */
+function mapStrings(value: unknown, replace: (text: string, key: string) => string | undefined, key = ""): unknown {
+  if (typeof value === "string") return replace(value, key);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, replace));
+  if (!isObject(value)) return value;
+  const fields = Object.keys(value).map((name) => [name, mapStrings(value[name], replace, name)] as const);
+  return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+}
+
 /** Returns the season without call links. A season that has none is returned as it is. */
 export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
   const marker = callMarkerPattern(season, moved);
   const calls = callLinkPattern(season, moved);
-  const json = JSON.stringify(season);
   const hasCall =
     locationsOf(season).some((location) => privateLocationPattern.test(location) || location.includes(withheldText)) ||
-    marker.test(json);
+    marker.test(JSON.stringify(season));
   if (!hasCall) return season;
-  return JSON.parse(json, (key, value: unknown) => {
-    if (typeof value !== "string") return value;
+  return mapStrings(season, (value, key) => {
     if (key === "where") return publicPart(value);
     // A reading whose link is a call has no link.
     if (["link", "pdf", "slides", "recording"].includes(key) && value.search(calls) >= 0) return undefined;

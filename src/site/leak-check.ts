@@ -1,6 +1,6 @@
 // The second defence: looks for withheld text in the bytes of a website before it is written. It shares no code with
 // the filter, so it also catches a page that gets its text some other way.
-import { getOrInsert } from "../base/maps";
+import { addToGroup, uniqueBy } from "../base/maps";
 import { lettersAndDigits } from "../base/text";
 import type { SiteFiles } from "./output-folder";
 
@@ -34,8 +34,10 @@ function withheldPhrases({ source, written, published }: FilteredText): readonly
 const isText = (path: string): boolean => /\.(?:html|json|ics|svg|txt|csv|xml|css|js)$/i.test(path);
 
 /** A calendar folds its lines, even within a word. */
-const textOf = (content: string | Uint8Array): string =>
-  (typeof content === "string" ? content : new TextDecoder().decode(content)).replaceAll("\r\n ", "");
+function unfolded(content: string | Uint8Array): Buffer {
+  const bytes = Buffer.isBuffer(content) ? content : Buffer.from(content);
+  return bytes.includes("\r\n ") ? Buffer.from(bytes.toString().replaceAll("\r\n ", "")) : bytes;
+}
 
 /** Link destinations go, because a page shows the words on either side of one as a single phrase. */
 const comparable = (text: string): string => lettersAndDigits(text.replace(/\]\([^)\s]*\)|\\n/g, " "));
@@ -56,7 +58,7 @@ export function refuseLeaks(
   const cleared = new Set<string>();
   for (const [path, content] of files) {
     if (!isText(path)) continue;
-    for (const { text, source } of phrasesIn(textOf(content))) {
+    for (const { text, source } of phrasesIn(unfolded(content))) {
       if (cleared.has(text)) continue;
       if (!tests.some((isIn) => isIn(text)))
         throw new Error(
@@ -77,38 +79,37 @@ function lazySearch(sources: () => readonly string[]): (phrase: string) => boole
   };
 }
 
-const hashBase = 31;
-const extendHash = (hash: number, code: number): number => (Math.imul(hash, hashBase) + code) | 0;
+/** Wherever a phrase starts in a file, it covers a whole block that starts at a multiple of this many bytes. */
+const blockSize = phraseLengthMin / 2;
 
-/** Hashes a phrase's first `phraseLengthMin` characters. */
-function hashOfStart(text: string): number {
+function hashOfBlock(bytes: Buffer, start: number): number {
   let hash = 0;
-  for (let at = 0; at < phraseLengthMin; at++) hash = extendHash(hash, text.charCodeAt(at));
+  for (let at = start; at < start + blockSize; at++) hash = (Math.imul(hash, 31) + (bytes[at] ?? 0)) | 0;
   return hash;
 }
 
-/** The weight in the hash of the character that has just left the window. */
-const leavingWeight = Array.from({ length: phraseLengthMin }).reduce<number>((weight) => extendHash(weight, 0), 1);
+/** A block of a phrase, which starts `offset` bytes into it. */
+interface PhraseBlock {
+  readonly phrase: Phrase;
+  readonly bytes: Buffer;
+  readonly offset: number;
+}
 
-/** Rabin–Karp search, which reads each character of the site once, however many phrases there are. */
-function phraseFinder(phrases: readonly Phrase[]): (text: string) => readonly Phrase[] {
-  const byHash = new Map<number, Phrase[]>();
-  // Most windows are rejected by the low 16 bits of their hash, which is much cheaper than a lookup in the map.
-  const mayMatch = new Uint8Array(0x10000);
-  for (const phrase of phrases) {
-    const hash = hashOfStart(phrase.text);
-    getOrInsert(byHash, hash, () => []).push(phrase);
-    mayMatch[hash & 0xffff] = 1;
+/** Indexes the phrases by their blocks, so that a search needs one lookup per block, however many phrases there are. */
+function phraseFinder(phrases: readonly Phrase[]): (file: Buffer) => readonly Phrase[] {
+  const byHash = new Map<number, PhraseBlock[]>();
+  for (const phrase of uniqueBy(phrases, ({ text }) => text)) {
+    const bytes = Buffer.from(phrase.text);
+    for (let offset = 0; offset < blockSize; offset++)
+      addToGroup(byHash, hashOfBlock(bytes, offset), { phrase, bytes, offset });
   }
-  return (text) => {
+  return (file) => {
     const found: Phrase[] = [];
-    let hash = 0;
-    for (let end = 0; end < text.length; end++) {
-      const start = end + 1 - phraseLengthMin;
-      const leaving = start > 0 ? Math.imul(text.charCodeAt(start - 1), leavingWeight) : 0;
-      hash = extendHash(hash, text.charCodeAt(end) - leaving);
-      if (mayMatch[hash & 0xffff] === 0) continue;
-      for (const phrase of byHash.get(hash) ?? []) if (text.startsWith(phrase.text, start)) found.push(phrase);
+    for (let at = 0; at + blockSize <= file.length; at += blockSize) {
+      const candidates = byHash.get(hashOfBlock(file, at));
+      if (!candidates) continue;
+      for (const { phrase, bytes, offset } of candidates)
+        if (bytes.every((byte, index) => byte === file[at - offset + index])) found.push(phrase);
     }
     return found;
   };

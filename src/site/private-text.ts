@@ -77,7 +77,7 @@ export function redactSeason(
   }));
   // A file that needs no more than its own public version is not parsed again.
   const files = texts.map(({ file, published }) =>
-    published === withoutPrivateParts(file.source) ? file : { ...file, source: published },
+    published === file.source || published === withoutPrivateParts(file.source) ? file : { ...file, source: published },
   );
   const own = source.source && redact(source.source, isAbout);
   const season = publicSeason(readSeason(own, folderName(folder), files, registry, source.parsed).season);
@@ -136,9 +136,9 @@ function describeOmissions({ source = "", files, pages }: SeasonFolder, season: 
 
 /** The count of lines shows how far a mark has reached. */
 function describePrivateText(name: string, text: string): readonly string[] {
-  if (isPrivateFile(text)) return [`All of ${name}, which is tagged as private`];
   const published = withoutPrivateParts(text);
   if (published === text) return [];
+  if (isPrivateFile(text)) return [`All of ${name}, which is tagged as private`];
   const kept = new Set(published.split(/\r?\n/));
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !kept.has(line));
   const open = findComments(withoutFrontMatter(text).replace(/\r\n?/g, "\n")).find(({ isClosed }) => !isClosed);

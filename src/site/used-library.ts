@@ -46,7 +46,8 @@ function guidesUsedBy(seasons: readonly SiteSeason[]): ReadonlySet<string> {
       season.sessions.map((session) => ({ ...session, borrowed: [] })),
     ]),
   );
-  return new Set([...ofReadings, ...(text.match(/(?<=session:)[\w-]+\/[\w-]+/g) ?? [])]);
+  const linked = [...text.matchAll(/session:([\w-]+\/[\w-]+)/g)].map(([, guide = ""]) => guide);
+  return new Set([...ofReadings, ...linked]);
 }
 
 /** Returns the ids of the simulations that a session's page offers. */

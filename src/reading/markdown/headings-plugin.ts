@@ -94,14 +94,15 @@ function anchorHeadings(state: StateCore): void {
     token.attrSet("id", `section-${anchor}`);
     // Other renderers derive the slug from the title as typed, before hyphens became dashes.
     const externalSlug = githubSlug(title);
-    const asTyped = githubSlug(state.tokens[index + 1]?.content ?? "");
+    const typedTitle = state.tokens[index + 1]?.content ?? "";
+    const asTyped = typedTitle === title ? externalSlug : githubSlug(typedTitle);
     named.set(anchor, anchor);
     const former = before.map(anchorOf);
     // A section that was split is named above each of its parts, and its links lead to the first.
     const landing = [...new Set(former)].filter((id) => !placed.has(id));
     for (const id of landing) placed.add(id);
     token.meta = { ...token.meta, former, landing, renamed: renamed.map(anchorOf) };
-    for (const each of before) if (!named.has(slugOf(each))) named.set(slugOf(each), anchor);
+    for (const each of before.map(slugOf)) if (!named.has(each)) named.set(each, anchor);
     if (!named.has(externalSlug)) named.set(externalSlug, anchor);
     else if (times > 0) named.set(`${externalSlug}-${times}`, anchor);
     if (!named.has(asTyped)) named.set(asTyped, anchor);

@@ -95,11 +95,13 @@ function displayNumbers(marks: readonly Mark[]): ReadonlyMap<string, number> {
 function marksIn(state: StateCore): readonly Mark[] {
   const { paper } = contextFromEnv(state.env);
   let folded = false;
-  return state.tokens.flatMap((token) => {
+  const marks: Mark[] = [];
+  for (const token of state.tokens) {
     if (token.type === "folded_open") folded = !paper;
     else if (token.type === "folded_close") folded = false;
-    return (token.children ?? []).filter(({ type }) => type === "footnote_ref").map((mark) => ({ mark, folded }));
-  });
+    for (const mark of token.children ?? []) if (mark.type === "footnote_ref") marks.push({ mark, folded });
+  }
+  return marks;
 }
 
 interface NoteDefinition {

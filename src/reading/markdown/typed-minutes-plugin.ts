@@ -25,6 +25,7 @@ export function typedMinutesPlugin(md: MarkdownIt): void {
 
 function typedBlocks({ src, tokens }: StateCore): readonly (readonly Token[])[] {
   const ranges = src.includes("point:") ? typedLineRanges(src) : [];
+  if (ranges.length === 0) return [];
   return tokens.flatMap(({ map, children }) =>
     map && children && ranges.some(({ start, end }) => start <= map[0] && map[0] < end) ? [children] : [],
   );

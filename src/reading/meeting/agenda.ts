@@ -103,10 +103,11 @@ export interface Agenda {
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }
 
-export const membersOf = ({ sessions }: { readonly sessions: readonly Session[] }): readonly string[] =>
+export const membersOf = memoize(({ sessions }: { readonly sessions: readonly Session[] }): readonly string[] =>
   [...new Set(sessions.flatMap(({ presenter, points }) => [presenter, ...points.map(({ by }) => by)]))].flatMap(
     (name) => (name && name !== guideAuthor ? name : []),
-  );
+  ),
+);
 
 export const bodyLines = memoize(({ body }: Session): readonly string[] => body.split(/\r\n?|\n/));
 

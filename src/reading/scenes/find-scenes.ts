@@ -43,9 +43,12 @@ const summaryHeading = /^The whole (?:design|algorithm|protocol|argument)$/i;
 const lineOf = ([token]: Block): number => token.map?.[0] ?? 0;
 
 function blocksOf({ heading, content }: TextSection): readonly Block[] {
-  const tokens = [...heading, ...content];
-  const starts = tokens.flatMap(({ level, nesting }, at) => (level === 0 && nesting >= 0 ? [at] : []));
-  return starts.map((start, at) => tokens.slice(start, starts[at + 1]) as unknown as Block);
+  const blocks: [Token, ...Token[]][] = [];
+  for (const token of [...heading, ...content]) {
+    if (token.level === 0 && token.nesting >= 0) blocks.push([token]);
+    else blocks.at(-1)?.push(token);
+  }
+  return blocks;
 }
 
 export function findScenes(
@@ -219,19 +222,18 @@ function diagramOfRun(target: LabReference, registry: LabRegistry): Pick<Scene, 
   };
 }
 
-const linksIn = (block: Block): readonly { readonly link: Token; readonly text: string }[] =>
-  block
-    .filter(({ type }) => type === "inline")
-    .flatMap(({ children }) => {
-      const all = children ?? [];
-      return all
-        .filter(({ type }) => type === "link_open")
-        .map((link) => {
-          const rest = all.slice(all.indexOf(link));
-          const end = rest.findIndex(({ type }) => type === "link_close");
-          return { link, text: plainText(rest.slice(0, end)) };
-        });
-    });
+function linksIn(block: Block): readonly { readonly link: Token; readonly text: string }[] {
+  const links = [];
+  for (const { type: kind, children } of block) {
+    if (kind !== "inline" || !children) continue;
+    for (const link of children.filter(({ type }) => type === "link_open")) {
+      const rest = children.slice(children.indexOf(link));
+      const end = rest.findIndex(({ type }) => type === "link_close");
+      links.push({ link, text: plainText(rest.slice(0, end)) });
+    }
+  }
+  return links;
+}
 
 const openLinksIn = (block: Block): ReturnType<typeof linksIn> =>
   block[0].type === "folded_open" || block[0].type === "point_open" ? [] : linksIn(block);
@@ -263,12 +265,15 @@ const isExplainedPrediction = (block: Block): boolean =>
 export const answerTokensIn = (list: Block): readonly (readonly [readonly Token[], readonly Token[]])[] =>
   itemsOf(list).map(({ children }) => {
     const [box, ...rest] = children ?? [];
-    const first =
-      box && (Object.assign(Object.create(box), { content: box.content.replace(/^[☐☑]\s*/u, "") }) as Token);
-    const line = first ? [first, ...rest] : [];
+    const line = box ? [withoutCheckbox(box), ...rest] : [];
     const end = line.findIndex(({ type }) => type === "softbreak" || type === "hardbreak");
     return end < 0 ? [line, []] : [line.slice(0, end), line.slice(end + 1)];
   });
+
+function withoutCheckbox(token: Token): Token {
+  const copy = Object.create(Object.getPrototypeOf(token) as object) as Token;
+  return Object.assign(copy, token, { content: token.content.replace(/^[☐☑]\s*/u, "") });
+}
 
 function readPrediction(list: Block, scene: Pick<Scene, "id" | "headline">, report: Report): Prediction {
   const items = itemsOf(list);

@@ -4,6 +4,7 @@ import { formatPlainCitation } from "../../reading/page/citation";
 import { routeFactsOf } from "../../migrations/route-facts";
 import { guideName } from "../../reading/path/guide";
 import type { Session } from "../../reading/session/session";
+import { outlineSteps } from "../../reading/typesetting";
 import type { Background } from "../../wire/background";
 import type { PaperDescription } from "../../wire/paper";
 import type { SessionData } from "../../wire/site";
@@ -58,7 +59,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     notes: [...(season.notes.get(id) ?? [])],
     scope: progressScope(sessionPath(season.path, id), session),
     samePaper: pagesOnSamePaper(site, season, session),
-    migration: routeFactsOf(session),
+    migration: routeFactsOf(session, outlineSteps(session)),
   };
 }
 

@@ -19,3 +19,18 @@ it("accepts a phrase that is also public, or that a built-in guide has", () => {
   expect(() => refuseLeaks(files, repeated, [])).not.toThrow();
   expect(() => refuseLeaks(files, texts, [() => ["Our own [cluster](a.md) lost\ndata last week"]])).not.toThrow();
 });
+
+it.each(["twenty four letters long", "шестой узел потерял журнал"])(
+  "finds “%s” at any offset, if it is whole",
+  (secret) => {
+    const withheld = [{ source: "1.md", written: secret, published: "" }];
+    const publishing = (page: string) => () =>
+      refuseLeaks(new Map([["a.html", new TextEncoder().encode(page)]]), withheld, []);
+    for (let offset = 0; offset < 30; offset++) {
+      const before = ".".repeat(offset);
+      expect(publishing(before + secret)).toThrow(secret);
+      expect(publishing(before + secret.slice(1))).not.toThrow();
+      expect(publishing(before + secret.slice(0, -1))).not.toThrow();
+    }
+  },
+);

@@ -1,7 +1,6 @@
 // Removes call links and their passcodes from a season, because anyone who finds them on a website could join the call.
 import { isObject } from "../base/json";
 import { escapeRegExp } from "../base/text";
-import type { Season } from "../reading/session/session";
 
 /** Holds the lines that call links were moved out of, in the project's folder. Git ignores it. */
 export const callLinksFile = "call-links.txt";
@@ -34,10 +33,16 @@ const callWords =
   /\b(?:zoom|teams|webex|jitsi|dial[ -]in|call (?:link|password|pin)|passcode|kenncode|(?:meeting|webinar)[ -]?(?:id|password|pin)|access code)\b/i;
 const leadingCredential = new RegExp(String.raw`^[\s>*-]*${credentialPattern}`, "i");
 
-const locationsOf = (season: Season): readonly string[] =>
+/** The parts of a season that say where it meets. */
+export interface Schedule {
+  readonly where?: string | undefined;
+  readonly sessions: readonly { readonly where?: string | undefined }[];
+}
+
+const locationsOf = (season: Schedule): readonly string[] =>
   [season, ...season.sessions].flatMap(({ where }) => where ?? []);
 
-export const callUrlsOf = (season: Season): readonly string[] => [
+export const callUrlsOf = (season: Schedule): readonly string[] => [
   ...new Set(locationsOf(season).flatMap((location) => location.match(anyUrl) ?? [])),
 ];
 
@@ -45,13 +50,13 @@ export const parseMovedCalls = (text = ""): readonly string[] =>
   text.split("\n").flatMap((line) => (line.startsWith(movedCallLabel) ? (line.match(anyUrl) ?? []) : []));
 
 /** Matches the part of a URL that identifies it as a call. This is much faster than matching the whole link. */
-function callMarkerPattern(season: Season, moved: readonly string[]): RegExp {
+function callMarkerPattern(season: Schedule, moved: readonly string[]): RegExp {
   const callUrls = [...callUrlsOf(season), ...moved].map(withoutSchemeOrQuery).filter(Boolean).map(escapeRegExp);
   return new RegExp([...callServices, ...callUrls].join("|"), "i");
 }
 
 /** Matches a season's call links and the `moved` ones, and captures the label of one that is a Markdown link. */
-export function callLinkPattern(season: Season, moved: readonly string[]): RegExp {
+export function callLinkPattern(season: Schedule, moved: readonly string[]): RegExp {
   const url = String.raw`(?:\b[a-z][\w+.-]*://)?(?:\b[\w-]+\.)*(?:${callMarkerPattern(season, moved).source})${urlTail}`;
   return new RegExp(String.raw`\[([^\]\n]*)\]\(<?${url}[^)\n]*\)|<?${url}>?`, "gi");
 }
@@ -76,7 +81,7 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
 }
 
 /** Replaces each verbatim copy of a `where` field with its public part. One field may be the start of another. */
-export const redactLocations = (text: string, season: Season): string =>
+export const redactLocations = (text: string, season: Schedule): string =>
   [...new Set(locationsOf(season))]
     .toSorted((one, other) => other.length - one.length)
     .reduce((result, location) => result.split(location).join(publicPart(location)), text);
@@ -91,7 +96,7 @@ function mapStrings(value: unknown, replace: (text: string, key: string) => stri
 }
 
 /** Returns the season without call links. A season that has none is returned as it is. */
-export function withoutCallLinks<T extends Season>(season: T, moved: readonly string[] = []): T {
+export function withoutCallLinks<T extends Schedule>(season: T, moved: readonly string[] = []): T {
   const marker = callMarkerPattern(season, moved);
   const calls = callLinkPattern(season, moved);
   const hasCall =

@@ -24,6 +24,7 @@ import {
   redactCallParagraphs,
   redactCalls,
   redactLocations,
+  type Schedule,
   withoutCallLinks,
 } from "./call-links";
 import { numberedSessions } from "./disclosure";
@@ -164,9 +165,17 @@ function rekeyRemovedRows(json: string, sheet: string, redact: (line: string) =>
   return writeCorrections({ ...corrections, removed: removed.map(keyOf) });
 }
 
+interface StoredSeason {
+  readonly season: Season;
+  /** The sheet that it was imported from, or an empty string. */
+  readonly sheet: string;
+  /** Its sessions and the sheet's rows. */
+  readonly schedule: Schedule;
+}
+
 /** An import's corrections quote the rows of its stored sheet, so both are redacted alike. */
-function redactFile(name: string, text: string, sheet: string, season: Season, calls: RegExp): string {
-  const redactRows = (rows: string): string => redactCallParagraphs(redactLocations(rows, season), calls);
+function redactFile(name: string, text: string, { season, sheet, schedule }: StoredSeason, calls: RegExp): string {
+  const redactRows = (rows: string): string => redactCallParagraphs(redactLocations(rows, schedule), calls);
   if (name === pageFileName) return redactRows(text);
   if (name === correctionsFileName) {
     const redactedSheet = redactRows(sheet);
@@ -190,20 +199,22 @@ async function findCalls(
   // The stored sheet and its corrections also hold the rows that the user removed.
   const sheet = (await readText(join(folder, pageFileName))) ?? "";
   const corrections = await readText(join(folder, correctionsFileName));
-  const written = { ...season, pages, sheet, corrections };
+  const rows = readGroupPage(sheet, "", { corrections: { ...readCorrections(corrections ?? ""), removed: [] } });
+  const schedule = { ...season, sessions: [...season.sessions, ...rows.sessions] };
+  const written = { ...schedule, pages, sheet, corrections };
   const moved = await readMovedCalls(folder);
   if (mayPublish(season, "call-links") || withoutCallLinks(written, moved) === written) return { files: [], urls: [] };
-  const calls = callLinkPattern(season, moved);
+  const calls = callLinkPattern(schedule, moved);
   const found: FileWithCall[] = [];
   for (const name of await listFolder(folder)) {
     const path = join(folder, name);
     const mayHoldCalls = /\.md$/i.test(name) || name === correctionsFileName;
     if (!mayHoldCalls || !(await isInsideFolder(folder, path))) continue;
     const text = (await readText(path)) ?? "";
-    const redacted = redactFile(name, text, sheet, season, calls);
+    const redacted = redactFile(name, text, { season, sheet, schedule }, calls);
     if (redacted !== text || text.search(calls) >= 0) found.push({ path, text, redacted });
   }
-  return { files: found, urls: callUrlsOf(season).filter((url) => !moved.includes(url)) };
+  return { files: found, urls: callUrlsOf(schedule).filter((url) => !moved.includes(url)) };
 }
 
 /** Offers no fix, because the notes are part of the sessions' files and of the stored sheet. */

@@ -138,21 +138,27 @@ it("finishes moving a call that an earlier release took out of the stored sheet 
   expect(page.sessions.map(({ title }) => title)).toEqual(["Lamps"]);
 });
 
-it("keeps a removed row out after its call link has moved, until the sheet gives it another paper", async () => {
-  const row = "2099-01-08,Attic https://zoom.us/j/1?pwd=SECRET,Old Logs";
-  const sheet = `Date,Room,Paper\n${row}\n2099-01-15,Attic,Lamps\n`;
-  const { root, read, write } = repository({});
-  const folder = join(root, "sessions/club");
-  const titles = async (text: string) =>
-    (await writeSeason(importSource(root, "club.csv", text), folder, [])).page.sessions.map(({ title }) => title);
-  await titles(sheet.replace(`${row}\n`, ""));
-  write("sessions/club/group-page.json", JSON.stringify({ source: "club.csv", removed: [row] }));
-  expect(await titles(sheet)).toEqual(["Lamps"]);
-  for (const { fix } of await findExposures([folder])) await fix?.apply();
-  expect(String(read("sessions/club/group-page.json"))).not.toContain("SECRET");
-  expect(await titles(sheet)).toEqual(["Lamps"]);
-  expect(await titles(sheet.replace("Old Logs", "New Locks"))).toEqual(["New Locks", "Lamps"]);
-});
+it.each(["https://zoom.us/j/1?pwd=SECRET", "https://calls.example/SECRET", "passcode SECRET"])(
+  "keeps a removed row out after %s has moved, until the sheet gives it another paper",
+  async (detail) => {
+    const row = `2099-01-08,Attic ${detail},Old Logs`;
+    const sheet = `Date,Room,Paper\n${row}\n2099-01-15,Attic,Lamps\n`;
+    const { root, read, write } = repository({});
+    const folder = join(root, "sessions/club");
+    const titles = async (text: string) =>
+      (await writeSeason(importSource(root, "club.csv", text), folder, [])).page.sessions.map(({ title }) => title);
+    await titles(sheet.replace(`${row}\n`, ""));
+    write("sessions/club/group-page.json", JSON.stringify({ source: "club.csv", removed: [row] }));
+    expect(await titles(sheet)).toEqual(["Lamps"]);
+    for (const { fix } of await findExposures([folder])) await fix?.apply();
+    expect(String(read("sessions/club/group-page.json"))).not.toContain("SECRET");
+    expect(String(read("sessions/club/group-page.md"))).not.toContain("SECRET");
+    expect(String(read("call-links.txt"))).toContain(detail);
+    expect(await findExposures([folder])).toEqual([]);
+    expect(await titles(sheet)).toEqual(["Lamps"]);
+    expect(await titles(sheet.replace("Old Logs", "New Locks"))).toEqual(["New Locks", "Lamps"]);
+  },
+);
 
 it("moves a password beside a call, and leaves one in ordinary prose", async () => {
   const prose = "\nKerberos never sends the password: it derives a key.\n";

@@ -73,6 +73,20 @@ it.each(["pages", "guide"])("keeps a PDF that has a draft on its %s", async (pla
   expect(clicked.isOpen()).toBe(true);
 });
 
+it.each([false, true])(
+  "moves a PDF that is opened again to its guide, unless it has a draft (%s)",
+  async (hasDraft) => {
+    const { services, settle } = await openClub({ files });
+    const page = await openPdf(services, download, raft);
+    const draft = { type: "question", key: "asking", text: "Why terms?" } as const;
+    const record = { id: "d", at: 1, replaces: [], draft };
+    if (hasDraft) await services.drafts.keep(services.sessions.current!.uri, page.reading, record);
+    await services.run("idsrg.readPdf", uriOf(download));
+    await settle();
+    expect(page.isOpen()).toBe(hasDraft);
+  },
+);
+
 it("does not take the focus from another tab when a PDF is recognised", async () => {
   const { services, settle } = await openClub({ files });
   await openSession(services, (await services.library.session("raft"))!);

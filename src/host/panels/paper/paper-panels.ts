@@ -134,13 +134,18 @@ export class PaperPanels {
     paper: SessionReading,
     column: vscode.ViewColumn | undefined,
   ): Promise<SessionReading | undefined> {
-    const { drafts, paperFiles } = this.#services;
     const session = this.#sessions().inSessionTab(paper, column);
     if (!session || !(await this.#shows(session, file))) return undefined;
     if (session.entry.uri === paper.entry.uri) return session;
-    // A changed file may hold another paper, and the session would not show the file's unfinished notes.
-    const hasDrafts = (await drafts.all()).some((draft) => draft.session === paper.entry.uri);
-    return hasDrafts || (await paperFiles.hasChanged(paper)) ? undefined : session;
+    if (await this.#hidesDrafts(session, paper)) return undefined;
+    // A changed file may hold another paper.
+    return (await this.#services.paperFiles.hasChanged(paper)) ? undefined : session;
+  }
+
+  /** Whether a file has unfinished notes that a session's page would not show. */
+  async #hidesDrafts(session: SessionReading, paper: SessionReading): Promise<boolean> {
+    if (session.entry.uri === paper.entry.uri) return false;
+    return (await this.#services.drafts.all()).some((draft) => draft.session === paper.entry.uri);
   }
 
   /**
@@ -194,7 +199,8 @@ export class PaperPanels {
   /** Returns the session's reading that would show this PDF, if there is one. */
   async #sessionReading(file: vscode.Uri, paper: SessionReading): Promise<SessionReading | undefined> {
     const home = homeOf(paper, await this.#services.library.openable());
-    return home.entry.origin !== "pdf" && (await this.#shows(home, file)) ? home : undefined;
+    if (home.entry.origin === "pdf" || (await this.#hidesDrafts(home, paper))) return undefined;
+    return (await this.#shows(home, file)) ? home : undefined;
   }
 
   /** Whether a reading's PDF is this file or a copy of it. A commit's version keeps its own tab. */

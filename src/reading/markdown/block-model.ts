@@ -145,7 +145,7 @@ function createParser(): MarkdownIt {
 }
 
 function parseContainer(state: StateBlock, start: number, end: number, silent: boolean): boolean {
-  const container = containerAt(state, start, end);
+  const container = containerAt(state, start, end, silent);
   if (!container || silent) return container !== undefined;
   const open = Object.assign(state.push("container_open", "", 1), { meta: { container } });
   pushContainer(

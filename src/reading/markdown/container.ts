@@ -20,13 +20,21 @@ const withoutContainersKey = "without containers";
 
 export const foldedContainerName = "more";
 
-export function containerAt(state: StateBlock, start: number, end: number): MarkdownContainer | undefined {
-  if (state.blkIndent > 0 || (state.sCount[start] ?? 0) >= 4 || state.src[lineStart(state, start)] !== ":")
-    return undefined;
+/** `silent` is markdown-it's flag for asking only whether the line ends the block above it. */
+export function containerAt(
+  state: StateBlock,
+  start: number,
+  end: number,
+  silent: boolean,
+): MarkdownContainer | undefined {
+  if ((state.sCount[start] ?? 0) >= 4 || state.src[lineStart(state, start)] !== ":") return undefined;
   const [, name, rest = ""] = openingFence.exec(lineText(state, start)) ?? [];
   if (name === undefined || state.env[withoutContainersKey]) return undefined;
   const inside = (state.parentType as string) === "container";
-  if (state.level > 0 && !(inside && name === foldedContainerName)) return undefined;
+  const mayOpenHere = state.blkIndent === 0 && (state.level === 0 || (inside && name === foldedContainerName));
+  // An unindented line ends a list, table or paragraph, and the container then opens outside that block.
+  const interrupts = silent && state.src[lineStart(state, start) - 1] === "\n";
+  if (!mayOpenHere && !interrupts) return undefined;
   return { name, rest, start, ...findEnd(state, start, end) };
 }
 

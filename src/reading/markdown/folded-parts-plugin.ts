@@ -9,7 +9,7 @@ export function foldedPartsPlugin(md: MarkdownIt): void {
     "fence",
     "folded",
     (state, start, end, silent) => {
-      const part = containerAt(state, start, end);
+      const part = containerAt(state, start, end, silent);
       if (part?.name !== foldedContainerName) return false;
       if (silent) return true;
       const open = state.push("folded_open", "details", 1);

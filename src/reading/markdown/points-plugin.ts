@@ -48,7 +48,7 @@ export function discussionPointsPlugin(md: MarkdownIt): void {
 }
 
 function parsePoint(state: StateBlock, start: number, end: number, silent: boolean): boolean {
-  const container = containerAt(state, start, end);
+  const container = containerAt(state, start, end, silent);
   if (!container || container.name === foldedContainerName) return false;
   if (silent) return true;
   const [id = ""] = container.rest.split(/\s+/);

@@ -34,6 +34,12 @@ it.each([
   ["a list that touches a quotation", "> x #private|- y||a", "|a"],
   ["a formula with a blank line in it", "a||$$|x||y|$$|#private||b", "a|||b"],
   ["an HTML disclosure", "<details><summary>x #private</summary>||y||</details>||a", "|a"],
+  ["a point that touches a list", "- a|::: point p1 #private|x||y|:::", "- a"],
+  ["a point that touches a list, with a tagged question", "- a|::: point p1|x #private||y|:::", "- a"],
+  ["a folded part that touches a question", "::: point p1|a|::: more x #private||y|:::|:::", "::: point p1|a|:::"],
+  // markdown-it 15.2 reads both of these indented lines as code.
+  ["a quotation whose tagged line is indented", "> x|>|\t> y #private||a", "|a"],
+  ["a comment in a list below a definition", "[r]: a|2. b||    c <!-- x -->", "[r]: a|2. b||    c"],
   ["a quotation with its lazy line", "> x #private|y||a", "|a"],
   ["a list item whose second paragraph is tagged", "- x||  y #private|- a", "- a"],
   ["a nested item, but not its parent", "- a|  - x #private|  - b", "- a|  - b"],

@@ -80,7 +80,7 @@ function lazySearch(sources: () => readonly string[]): (phrase: string) => boole
 }
 
 /** Wherever a phrase starts in a file, it covers a whole block that starts at a multiple of this many bytes. */
-const blockSize = phraseLengthMin / 2;
+const blockSize = Math.floor(phraseLengthMin / 2);
 
 function hashOfBlock(bytes: Buffer, start: number): number {
   let hash = 0;

@@ -65,7 +65,10 @@ const valuesIn = (markdown: string): JsonObject | undefined =>
 const itemsOf = (value: unknown): readonly string[] =>
   [value].flat().flatMap((item) => (typeof item === "string" && item !== "" ? collapseWhitespace(item) : []));
 
-/** Replaces or adds a property's lines, or removes them. Front matter in an unusual style may not allow that. */
+/**
+ * Replaces a property's lines with any YAML, or removes them. If the property is missing, the YAML is appended. Front
+ * matter in an unusual style may not allow that.
+ */
 function withLine(markdown: string, key: string, line: string | undefined, eol: string): string {
   const text = frontMatterIn(markdown) === "" ? `---${eol}---${eol}${eol}${markdown}` : markdown;
   try {

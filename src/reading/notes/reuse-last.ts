@@ -3,7 +3,10 @@ import type { NoteFileContents } from "./notes";
 
 type Change = (texts: NoteFileContents) => NoteFileContents;
 
-/** Caches a change's latest result. If the change returned its argument, so does the cached one. */
+/**
+ * Caches the latest result of a change, which must stay valid for as long as the texts are equal. If the change
+ * returned its argument, so does the cached one.
+ */
 export function reusingLast(change: Change): Change {
   let last: { readonly before: NoteFileContents; readonly after: NoteFileContents } | undefined;
   return (texts) => {

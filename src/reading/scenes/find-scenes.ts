@@ -270,6 +270,7 @@ export const answerTokensIn = (list: Block): readonly (readonly [readonly Token[
     return end < 0 ? [line, []] : [line.slice(0, end), line.slice(end + 1)];
   });
 
+/** Returns a copy, because the list's own tokens may be read again. */
 function withoutCheckbox(token: Token): Token {
   const copy = Object.create(Object.getPrototypeOf(token) as object) as Token;
   return Object.assign(copy, token, { content: token.content.replace(/^[☐☑]\s*/u, "") });

@@ -59,6 +59,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     notes: [...(season.notes.get(id) ?? [])],
     scope: progressScope(sessionPath(season.path, id), session),
     samePaper: pagesOnSamePaper(site, season, session),
+    // Only the typesetting bundle has the outline in its cache.
     migration: routeFactsOf(session, outlineSteps(session)),
   };
 }

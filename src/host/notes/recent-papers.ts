@@ -7,7 +7,17 @@ import type { SessionLibrary } from "../library/library";
 import { homeOf, type SessionReading } from "../library/papers/same-paper";
 import { compareDescending, lastWritten, type NoteIndex } from "./note-index";
 
-const homesIn = memoize((_: Catalogue) => new WeakMap<SessionEntry, SessionReading>());
+/** Keyed by the paper's session, because viewing a new PDF renews the entries of all the others. */
+const homesIn = memoize((_: Catalogue) => new WeakMap<SessionEntry["session"], SessionReading | "itself">());
+
+function cachedHomeOf(entry: SessionEntry, catalogue: Catalogue): SessionReading {
+  const paper = { entry, reading: entry.session.id };
+  const home = getOrInsert(homesIn(catalogue), entry.session, () => {
+    const found = homeOf(paper, allSessions(catalogue));
+    return found === paper ? "itself" : found;
+  });
+  return home === "itself" ? paper : home;
+}
 
 interface RecentPaper {
   readonly entry: SessionEntry;
@@ -25,8 +35,7 @@ export async function recentPapers(
   index: Pick<NoteIndex, "notesOfEach">,
 ): Promise<readonly RecentPaper[]> {
   const [catalogue, papers] = await Promise.all([library.catalogue(), library.standalone()]);
-  const home = (entry: SessionEntry): SessionReading =>
-    getOrInsert(homesIn(catalogue), entry, () => homeOf({ entry, reading: entry.session.id }, allSessions(catalogue)));
+  const home = (entry: SessionEntry): SessionReading => cachedHomeOf(entry, catalogue);
   const homes = papers.map(home);
   const [own, filed] = await Promise.all([
     index.notesOfEach(papers),

@@ -59,7 +59,10 @@ function parseJsonAnchors(text: string): AnchorsFile | undefined {
   const parsed = parseJson(text);
   const usable =
     isObject(parsed) && parsed["version"] === 1 && (parsed["notes"] === undefined || isObject(parsed["notes"]));
-  return usable ? withoutAnchor(parsed, endKey) : undefined;
+  if (!usable) return undefined;
+  // Nothing else refers to the parsed object yet, so its thousands of anchors need not be copied.
+  Reflect.deleteProperty(entries(parsed), endKey);
+  return parsed;
 }
 
 export function serializeAnchorsFile(file: AnchorsFile): string {
@@ -191,9 +194,7 @@ function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
 }
 
 export function withoutAnchor(file: AnchorsFile, id: string): AnchorsFile {
-  const notes = { ...entries(file) };
-  delete notes[id];
-  return { ...file, notes };
+  return { ...file, notes: Object.fromEntries(Object.entries(entries(file)).filter(([key]) => key !== id)) };
 }
 
 /** Returns the id of the session that the notes belong to; undefined if there is none, or more than one. */

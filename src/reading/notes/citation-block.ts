@@ -2,7 +2,7 @@
 // or "— [Lamport 1998, p. 7](…/paper?id=lamport98&…)".
 // Formatters may join the attribution to the quotation, and users may type directly below it. If it names a known
 // reading, the text before it is the quotation and the text after it belongs to the note's body.
-import { collapseWhitespace } from "../../base/text";
+import { allMatches, collapseWhitespace } from "../../base/text";
 import { safeDecodeUri } from "../page/anchor";
 import type { Citation } from "./note";
 import { escapeQuotation } from "./quotation-text";
@@ -66,9 +66,9 @@ export function parseCitationBlock(
   const words = quoted.replaceAll(/^> ?/gm, (mark) => " ".repeat(mark.length));
   const linked = words.includes("/paper?") ? parseLinkedCitation(quoted, words, readings) : undefined;
   if (linked) return linked;
-  const attributions = [...words.matchAll(inlineAttributionPattern)]
-    .filter(({ 1: reading = "" }) => readings.has(reading))
-    .at(-1);
+  const attributions = allMatches(words, inlineAttributionPattern).findLast(({ 1: reading = "" }) =>
+    readings.has(reading),
+  );
   const lines = blockQuoteLines(quoted);
   const last = attributionPattern.exec(lines.at(-1) ?? "");
   const [, reading = "", page = ""] = last ?? [];

@@ -105,7 +105,7 @@ export function parseNotesFile(text: string, { readings = new Set(), anchors }: 
     const next = labels[at + 1];
     const source = { label, anchor: anchors && anchorOf(anchors, label.id), readings };
     const readUpTo = (end: number): NoteReading =>
-      readNote(source, lines[label.start] ?? "", raw.slice(label.end, end));
+      readNote(source, lines[label.start] ?? "", raw.slice(label.end, end), lines.slice(label.end, end));
     const whole = readUpTo(next?.start ?? lines.length);
     const nextStart = openingOf(next, label.end + whole.certainLength);
     const { fields, length } = nextStart < label.end + whole.length ? readUpTo(nextStart) : whole;
@@ -138,16 +138,18 @@ interface NoteReading {
   readonly certainLength: number;
 }
 
-/** Reads the lines below a label. If the label is in a list or a callout, the rest of its note may be there or not. */
-function readNote(source: NoteSource, title: string, below: readonly string[]): NoteReading {
+/**
+ * Reads the lines `below` a label, which `lines` holds without their endings. If the label is in a list or a callout,
+ * the rest of its note may be there or not.
+ */
+function readNote(source: NoteSource, title: string, below: readonly string[], lines: readonly string[]): NoteReading {
   const lead = splitLead(title);
-  const flat = readLines(source, title, below);
+  const flat = readLines(source, title, below, lines);
   if (lead.margin === "" && lead.bullet === "") return flat;
-  const lines = below.map(textOfLine);
   const nested = nestedLines(lead, lines);
   if (nested) {
     const unnested = nested.lines.map((line, at) => line + endingOf(below[at] ?? ""));
-    const inner = readLines(source, title, unnested);
+    const inner = readLines(source, title, unnested, nested.lines);
     const isNested = inner.certainLength > 0 || (lead.margin !== "" && flat.certainLength === 0);
     if (isNested) {
       // The blank lines that follow a callout are outside it.
@@ -162,7 +164,7 @@ function readNote(source: NoteSource, title: string, below: readonly string[]): 
   const gap = lines.findIndex(isBlank);
   const sibling = lines.slice(0, gap < 0 ? undefined : gap).findIndex((line) => isSiblingItem(line, lead.margin));
   const endsAtSibling = lead.bullet !== "" && sibling >= 0 && flat.certainLength === 0;
-  return endsAtSibling ? readLines(source, title, below.slice(0, sibling)) : flat;
+  return endsAtSibling ? readLines(source, title, below.slice(0, sibling), lines.slice(0, sibling)) : flat;
 }
 
 function leadingBlankLines(lines: readonly string[]): number {
@@ -171,9 +173,8 @@ function leadingBlankLines(lines: readonly string[]): number {
 }
 
 /** Reads lines that have no margin, up to the boundary that ends their note. */
-function readLines(source: NoteSource, title: string, raw: readonly string[]): NoteReading {
+function readLines(source: NoteSource, title: string, raw: readonly string[], lines: readonly string[]): NoteReading {
   const { anchor } = source;
-  const lines = raw.map(textOfLine);
   const boundaries = boundariesIn(lines);
   const foreign = firstForeign(boundaries, anchor?.ownBlocks ?? [])?.line ?? lines.length;
   const { length: certainLength, ...head } = readHead(source, raw.slice(0, foreign));

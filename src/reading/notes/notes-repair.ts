@@ -84,7 +84,7 @@ export function textAfterQuote(markdown: string | undefined, anchored: Quote | u
  * its id is restored.
  */
 export function missingIdProblems({ parts }: NotesFile, anchored: readonly string[]): readonly Problem[] {
-  const presentIds = new Set(parts.flatMap((part) => (part.kind === "note" ? [part.id] : [])));
+  const presentIds = new Set(parts.filter((part) => part.kind === "note").map(({ id }) => id));
   const free = anchored.filter((id) => !presentIds.has(id));
   if (free.length === 0) return [];
   const order = new Map(anchored.map((id, index) => [id, index]));

@@ -200,7 +200,7 @@ export function changeSummary(
   change: NoteChange,
   at: string,
 ): NoteFileContents | { readonly reason: string } {
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  const anchorsFile = parseFiles(texts, session).anchors;
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { reason: refusal ?? unreadableAnchorsMessage };
   const current = summaryIn(texts, session, "");
@@ -286,7 +286,7 @@ export function addNotes(
     const others = notes.filter((note) => note !== summary);
     return "reason" in merged ? undefined : addNotes(merged, session, others);
   }
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  const anchorsFile = parseFiles(texts, session).anchors;
   if (!anchorsFile || reasonNotToWrite(texts, anchorsFile) !== undefined) return undefined;
   const order = readNotes(texts.markdown, texts.anchors, session).notes.map((note) => ({
     id: note.id,
@@ -332,7 +332,7 @@ export interface NoteEdit extends NoteFields {
 
 export function editNote(found: NoteFileContents, session: Session, requested: NoteEdit): NoteChangeResult {
   const texts = withLostTagsRestored(found, session);
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  const anchorsFile = parseFiles(texts, session).anchors;
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
   const before = readNotes(texts.markdown, texts.anchors, session).notes.find(({ id }) => id === requested.id);
@@ -391,7 +391,7 @@ export function deleteNote(
 ): NoteChangeResult {
   // The note above must not take over the text that follows this one.
   const texts = { ...withLostTagsRestored(found, session), anchors: completedAnchors(found, session) };
-  const anchorsFile = parseAnchorsFile(texts.anchors);
+  const anchorsFile = parseFiles(texts, session).anchors;
   const refusal = reasonNotToWrite(texts, anchorsFile);
   if (!anchorsFile || refusal !== undefined) return { kind: "refused", reason: refusal ?? unreadableAnchorsMessage };
   const note = readNotes(texts.markdown, texts.anchors, session).notes.find((each) => each.id === id);

@@ -42,7 +42,8 @@ export function withPaperDetails(
   session: Session,
   { linkBase, citekey, pdf, id: fileId, tags, formerTags }: DetailsOptions,
 ): NoteFileContents {
-  const anchors = parseAnchorsFile(texts.anchors);
+  const file = parseFiles(texts, session);
+  const { anchors } = file;
   if (!anchors || texts.markdown === "" || reasonNotToWrite(texts, anchors) !== undefined) return texts;
   const main = session.readings.find(({ id }) => id === session.paper);
   const properties = main ? propertiesOf(main, citekey ?? main.id, pdf, session.short) : {};
@@ -62,7 +63,6 @@ export function withPaperDetails(
       .replace(/^>.*(?=\s*$(?![^]))/m, (line) => (line === plain ? linked : line))
       .replace(`— ${formerLabel}(`, () => `— ${linkLabel(source, citation.page)}(`);
   };
-  const file = parseFiles(texts, session);
   const completed = parseAnchorsFile(completedAnchors(texts, session));
   const describe = (block: NoteBlock, note: Note): NoteBlock => {
     const heading = withPageAndColour(block.heading, note);

@@ -16,8 +16,8 @@ export const upperFirst = (text: string): string => text.charAt(0).toUpperCase()
 /** Like `upperFirst`, but leaves a name such as "f4" or "gRPC" in its own case. */
 export const capitalise = (text: string): string => (/^\p{Ll}+[\p{Lu}\d]/u.test(text) ? text : upperFirst(text));
 
-/** Trims the text, and replaces each run of white space with one space. */
-export const collapseWhitespace = (text: string): string => text.replace(/\s+/g, " ").trim();
+/** Trims the text, and replaces each run of white space with one space. A lone space needs no replacing. */
+export const collapseWhitespace = (text: string): string => text.replace(/\s{2,}|[^\S ]/g, " ").trim();
 
 export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 

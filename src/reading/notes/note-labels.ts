@@ -28,12 +28,15 @@ export function findLabels(lines: readonly string[]): readonly Label[] {
 }
 
 function labelEndingAt(lines: readonly string[], at: number): Label | undefined {
-  if (!lines[at]?.includes("^n-")) return undefined;
+  const line = lines[at];
+  if (!line?.includes("^n-")) return undefined;
   const start = wrappedLabelStart(lines, at) ?? at;
-  const continued = lines.slice(start + 1, at + 1).map((line) => line.slice(splitLead(line).margin.length));
-  const found = parseNoteLine([lines[start], ...continued].join(" "));
+  const found = parseNoteLine(start === at ? line : unwrapped(lines.slice(start, at + 1)));
   return found && { start, end: at + 1, ...found };
 }
+
+const unwrapped = ([first, ...others]: readonly string[]): string =>
+  [first, ...others.map((line) => line.slice(splitLead(line).margin.length))].join(" ");
 
 /** Returns the first line of the paragraph that ends in an id on line `at`, if it starts as our labels do. */
 function wrappedLabelStart(lines: readonly string[], at: number): number | undefined {

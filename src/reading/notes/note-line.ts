@@ -27,7 +27,7 @@ export interface Lead {
 }
 
 export function splitLead(line: string): Lead {
-  const [whole = "", margin = "", callout = "", bullet = ""] = leadPattern.exec(line) ?? [];
+  const { 0: whole = "", 1: margin = "", 2: callout = "", 3: bullet = "" } = leadPattern.exec(line) ?? [];
   return { margin, callout, bullet, text: line.slice(whole.length) };
 }
 

@@ -130,17 +130,13 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
     }
     const heading = parseNoteHeading(block.heading);
     const storedAnchor = anchorsFile && anchorOf(anchorsFile, block.id);
-    const byWords = (): NoteTarget => inferTarget(block, session);
     const typed = textAfterQuote(block.quote, storedAnchor?.target.quote);
-    const anchor: NoteAnchor = storedAnchor
-      ? {
-          ...storedAnchor,
-          target:
-            typed === "" && quotesOtherPassage(block.quote, storedAnchor.target.quote, session.body)
-              ? byWords()
-              : storedAnchor.target,
-        }
-      : { target: byWords(), created: "", modified: "" };
+    const isOutdated = ({ target }: NoteAnchor): boolean =>
+      typed === "" && quotesOtherPassage(block.quote, target.quote, session.body);
+    const anchor: NoteAnchor =
+      storedAnchor && !isOutdated(storedAnchor)
+        ? storedAnchor
+        : { created: "", modified: "", ...storedAnchor, target: inferTarget(block, session) };
     const { citation, body } = recoverCitation(block, anchor.cited);
     if (citation === undefined && anchor.cited !== undefined && body.startsWith(">"))
       problems.push({ line: block.line, message: missingCitationMessage, severity: "warning" });
@@ -498,8 +494,9 @@ function inferTarget(
  * the note is either found again or listed as unattached. Otherwise the note belongs to the whole session.
  */
 function retargetIfRemoved(target: NoteTarget, session: Session): NoteTarget {
+  if (target.point === undefined) return target;
   const { point, ...rest } = target;
-  if (point !== undefined && session.points.some(({ id }) => id === point)) return target;
+  if (session.points.some(({ id }) => id === point)) return target;
   const retiredText = session.retired.find(({ id }) => id === point)?.text;
   return retiredText === undefined || rest.quote !== undefined
     ? rest

@@ -80,11 +80,14 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
   });
 }
 
+/** The start of a longer path is not a copy. */
+const copiesOf = (location: string): RegExp => new RegExp(String.raw`${escapeRegExp(location)}(?!/\w|(?<=/)\w)`);
+
 /** Replaces each verbatim copy of a `where` field with its public part. One field may be the start of another. */
 export const redactLocations = (text: string, season: Schedule): string =>
   [...new Set(locationsOf(season))]
     .toSorted((one, other) => other.length - one.length)
-    .reduce((result, location) => result.split(location).join(publicPart(location)), text);
+    .reduce((result, location) => result.split(copiesOf(location)).join(publicPart(location)), text);
 
 /** Copies JSON data with each string replaced. A field is omitted if it becomes undefined. */
 function mapStrings(value: unknown, replace: (text: string, key: string) => string | undefined, key = ""): unknown {

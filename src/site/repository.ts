@@ -204,7 +204,8 @@ async function findCalls(
   const written = { ...schedule, pages, sheet, corrections };
   const moved = await readMovedCalls(folder);
   if (mayPublish(season, "call-links") || withoutCallLinks(written, moved) === written) return { files: [], urls: [] };
-  const calls = callLinkPattern(schedule, moved);
+  // A removed row's place may be a conference's page, so it does not make other links calls.
+  const calls = callLinkPattern(season, moved);
   const found: FileWithCall[] = [];
   for (const name of await listFolder(folder)) {
     const path = join(folder, name);
@@ -214,7 +215,7 @@ async function findCalls(
     const redacted = redactFile(name, text, { season, sheet, schedule }, calls);
     if (redacted !== text || text.search(calls) >= 0) found.push({ path, text, redacted });
   }
-  return { files: found, urls: callUrlsOf(schedule).filter((url) => !moved.includes(url)) };
+  return { files: found, urls: callUrlsOf(season).filter((url) => !moved.includes(url)) };
 }
 
 /** Offers no fix, because the notes are part of the sessions' files and of the stored sheet. */

@@ -160,6 +160,20 @@ it.each(["https://zoom.us/j/1?pwd=SECRET", "https://calls.example/SECRET", "pass
   },
 );
 
+it("leaves a paper's link that starts like the place of a removed row", async () => {
+  const link = "https://conference.example/2099/papers/lamps";
+  const row = "2099-01-08,https://conference.example/2099,Old Logs";
+  const sheet = `Date,Room,Paper\n${row}\n2099-01-15,Attic,Lamps ${link}\n`;
+  const { root, read, write } = repository({});
+  const folder = join(root, "sessions/club");
+  await writeSeason(importSource(root, "club.csv", sheet.replace(`${row}\n`, "")), folder, []);
+  write("sessions/club/group-page.json", JSON.stringify({ source: "club.csv", removed: [row] }));
+  write("sessions/club/group-page.md", sheet);
+  for (const { fix } of await findExposures([folder])) await fix?.apply();
+  expect(String(read("sessions/club/group-page.md"))).toContain(link);
+  expect(await findExposures([folder])).toEqual([]);
+});
+
 it("moves a password beside a call, and leaves one in ordinary prose", async () => {
   const prose = "\nKerberos never sends the password: it derives a key.\n";
   const { read, write, fix } = repository({ [seasonFile]: `${seasonText()}\nPassword: SECRETWORD\n${prose}` });

@@ -32,8 +32,9 @@ export function containerAt(
   if (name === undefined || state.env[withoutContainersKey]) return undefined;
   const inside = (state.parentType as string) === "container";
   const mayOpenHere = state.blkIndent === 0 && (state.level === 0 || (inside && name === foldedContainerName));
-  // An unindented line ends a list, table or paragraph, and the container then opens outside that block.
-  const interrupts = silent && state.src[lineStart(state, start) - 1] === "\n";
+  // Our own containers end a list, table or paragraph that they touch, and then open outside that block.
+  const isOutdented = state.src[lineStart(state, start) - 1] === "\n" || (state.sCount[start] ?? 0) < state.blkIndent;
+  const interrupts = silent && isOutdented && (name === "point" || name === foldedContainerName);
   if (!mayOpenHere && !interrupts) return undefined;
   return { name, rest, start, ...findEnd(state, start, end) };
 }

@@ -57,8 +57,17 @@ export function coveredRanges(blocks: readonly Block[], end: number, text: Marke
     if (section) ranges.push(section);
     sectionEnd = section?.end ?? sectionEnd;
     for (const range of rangesOf(block, { blocks, at, end }, text)) ranges.push(range);
+    const next = blocks[at + 1];
+    if (next && isAttachedContainer(next, block) && ranges.at(-1)?.end === block.end) ranges.push(next);
   }
   return ranges;
+}
+
+/** Whether a container touches the text above it, and so may continue it. A point below prose starts a new topic. */
+function isAttachedContainer(block: Block, above: Block): boolean {
+  if (block.kind !== "container" || block.start !== above.end) return false;
+  if (above.kind === "paragraph" || above.kind === "quote") return block.name !== "point";
+  return ["list", "table", "definition"].includes(above.kind);
 }
 
 /** A block's position among its siblings. */

@@ -37,6 +37,11 @@ it.each([
   ["a point that touches a list", "- a|::: point p1 #private|x||y|:::", "- a"],
   ["a point that touches a list, with a tagged question", "- a|::: point p1|x #private||y|:::", "- a"],
   ["a folded part that touches a question", "::: point p1|a|::: more x #private||y|:::|:::", "::: point p1|a|:::"],
+  ["a slightly indented point that touches a list", "- a| ::: point p1 #private|x||y|:::", "- a"],
+  ["a folded part that touches an item", "- x #private|::: more y|z|:::||a", "|a"],
+  ["a folded part that touches a footnote", "[^1]: x #private|::: more y|z|:::||a", "|a"],
+  ["a folded part that touches an answer", "::: point p1|a||x #private|::: more y|z|:::|:::", "::: point p1|a||:::"],
+  ["an item, but not a folded part below a blank line", "- x #private||::: more a|b|:::", "|::: more a|b|:::"],
   // markdown-it 15.2 reads both of these indented lines as code.
   ["a quotation whose tagged line is indented", "> x|>|\t> y #private||a", "|a"],
   ["a comment in a list below a definition", "[r]: a|2. b||    c <!-- x -->", "[r]: a|2. b||    c"],

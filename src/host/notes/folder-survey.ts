@@ -55,7 +55,6 @@ export const keyOf = ({ folder, session }: Omit<FileId, "member">): string => `$
 const isSurveyed = (name: string): boolean =>
   !name.startsWith(".") && (/\.md$/i.test(name) || name.endsWith(anchorsEnd));
 const isAnchors = ({ uri }: Pick<Sighting, "uri">): boolean => uri.path.endsWith(anchorsEnd);
-const identityOf = ({ id, isInferred }: Sighting): string => JSON.stringify({ id, isInferred });
 
 export class FolderSurvey {
   readonly #root: vscode.Uri;
@@ -136,8 +135,15 @@ export class FolderSurvey {
       if (!mayBeNotes(before) && !mayBeNotes(after)) return void (after && this.#paths.add(file.path.toLowerCase()));
       // A file that has gone may have been moved to a folder that is not watched.
       if (!after) await this.#searchNow();
-      else if (!before || identityOf(before) !== identityOf(after)) this.#pair();
+      else if (!before || this.#pairedId(before) !== this.#pairedId(after)) this.#pair();
     });
+  }
+
+  /** Serialises the id under which a file is paired. A Markdown file without one goes by its anchors'. */
+  #pairedId(file: Sighting): string {
+    const anchors = file.id || isAnchors(file) ? undefined : this.#sightings.get(String(file.sibling));
+    const { id, isInferred } = anchors ?? file;
+    return JSON.stringify({ id, isInferred });
   }
 
   async #searchNow(): Promise<void> {
@@ -218,10 +224,11 @@ export class FolderSurvey {
     const anchorsFiles = all.filter(isAnchors);
     const strays = new Set(anchorsFiles.filter(({ sibling }) => !this.has(sibling)));
     const unclaimed = new Set(strays);
-    const anchorsById = new Map([...anchorsFiles, ...strays].map((each) => [JSON.stringify(each.id), each]));
+    let anchorsById: ReadonlyMap<string, Sighting> | undefined;
     const anchorsFor = ({ uri, sibling, id, noteIds }: Sighting): Sighting | undefined => {
       const own = this.#sightings.get(String(sibling)) ?? this.#sightings.get(String(anchorsOfOriginal(uri)));
       if (own) return own;
+      anchorsById ??= new Map([...anchorsFiles, ...strays].map((each) => [JSON.stringify(each.id), each]));
       if (id) return anchorsById.get(JSON.stringify(id));
       const written = strays.size === 0 ? [] : noteIds();
       return written.length === 0 ? undefined : [...strays].find((stray) => holdsMostOf(written, stray.noteIds()));
@@ -231,8 +238,9 @@ export class FolderSurvey {
       const anchors = anchorsFor(markdown);
       const { id, isInferred } = markdown.id || !anchors ? markdown : anchors;
       if (anchors) unclaimed.delete(anchors);
-      const files = { markdown: markdown.uri, anchors: anchors?.uri ?? markdown.sibling };
-      if (id) addToGroup(byKey, keyOf(id), { ...files, id, isInferred, isMissing: false });
+      const anchorsUri = anchors?.uri ?? markdown.sibling;
+      if (id)
+        addToGroup(byKey, keyOf(id), { markdown: markdown.uri, anchors: anchorsUri, id, isInferred, isMissing: false });
     }
     for (const { uri, sibling, id, isInferred } of this.#hasSearched ? unclaimed : [])
       if (id) addToGroup(byKey, keyOf(id), { markdown: sibling, anchors: uri, id, isInferred, isMissing: true });

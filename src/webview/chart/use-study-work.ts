@@ -1,5 +1,5 @@
 // Runs a study's computation in a worker. The previous result stays available until a new one is ready.
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { canonicalJson } from "../../kernel/canonical";
 import type { Study } from "../../lab-kit/charts/study";
 import type { StudyResult, StudyTask, TaskProgress } from "../../lab-kit/charts/study-task";
@@ -40,8 +40,9 @@ export function useStudyWork(study: Study, scope: string, task: StudyTask | unde
   const running = useRef<RunningTask | undefined>(undefined);
   const ahead = useRef<Pick<Heard, "scope" | "latest"> | undefined>(undefined);
   const key = task === undefined ? "" : canonicalJson(task);
-  useEffect(() => () => running.current?.cancel(), []);
-  useEffect(() => {
+  useLayoutEffect(() => () => running.current?.cancel(), []);
+  // An ordinary effect would start the worker only after the page has been laid out and painted.
+  useLayoutEffect(() => {
     const start = (): void => {
       running.current?.cancel();
       running.current = undefined;

@@ -1,4 +1,11 @@
 // Formats numbers and amounts for charts and tables.
+import { getOrInsert } from "./maps";
+
+const formats = new Map<string, Intl.NumberFormat>();
+
+/** Like `toLocaleString` in English, which is slow with options because it builds a new format for every call. */
+export const formatWith = (value: number, options: Intl.NumberFormatOptions): string =>
+  getOrInsert(formats, JSON.stringify(options), () => new Intl.NumberFormat("en", options)).format(value);
 
 const superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 const raised = (power: number): string =>
@@ -13,8 +20,8 @@ export function formatNumber(value: number): string {
     return short === "1" ? `10${raised(Number(power))}` : `${short} × 10${raised(Number(power))}`;
   }
   return size >= 100
-    ? value.toLocaleString("en", { maximumFractionDigits: 0 })
-    : value.toLocaleString("en", { maximumSignificantDigits: 3 });
+    ? formatWith(value, { maximumFractionDigits: 0 })
+    : formatWith(value, { maximumSignificantDigits: 3 });
 }
 
 /** Makes a unit singular for the value 1: "1 day", "2 days". "times" is left unchanged. */
@@ -33,7 +40,7 @@ export function formatAmount(value: number, unit: string): string {
 
 /** Formats large numbers as "12 million" or "220 billion". */
 export const formatCompact = (value: number): string =>
-  value.toLocaleString("en", { notation: "compact", compactDisplay: "long" });
+  formatWith(value, { notation: "compact", compactDisplay: "long" });
 
 /**
  * Formats a count as "1,250". Small ones avoid `Intl`, whose first use in a page takes about 15 ms, as long as laying

@@ -1,4 +1,5 @@
 // Defines a history: client operations with their invocation and response times, each identified by its index.
+import { formatWith } from "../base/format-number";
 import { addToGroup } from "../base/maps";
 import { objectOperationKinds, type JsonValue } from "../kernel/client-history";
 
@@ -122,7 +123,7 @@ function findOverlap(history: History): { readonly index: number; readonly says:
 }
 
 /** Formats a time in the history's own unit, to the precision that it was recorded with. */
-export const formatTime = (time: number): string => time.toLocaleString("en", { maximumFractionDigits: 9 });
+export const formatTime = (time: number): string => formatWith(time, { maximumFractionDigits: 9 });
 
 /** Formats an operation: "A: write(x, 1)". */
 export function formatOperation(operation: Operation): string {

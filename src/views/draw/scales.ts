@@ -1,6 +1,6 @@
 // Linear and logarithmic scales from values to pixels, with their ticks.
 import { clamp } from "../../base/numbers";
-import { formatNumber } from "../../base/format-number";
+import { formatNumber, formatWith } from "../../base/format-number";
 import type { Tick } from "./axis";
 
 interface ScaleTick extends Tick {
@@ -108,5 +108,5 @@ export function niceTicks(low: number, high: number, most: number): readonly num
 /** Formats a tick with just enough decimals to distinguish it from its neighbours. */
 function formatTick(value: number, rows: readonly number[]): string {
   const step = (rows[1] ?? 1) - (rows[0] ?? 0);
-  return value.toLocaleString("en", { maximumFractionDigits: Math.max(0, Math.ceil(-Math.log10(step) - 1e-9)) });
+  return formatWith(value, { maximumFractionDigits: Math.max(0, Math.ceil(-Math.log10(step) - 1e-9)) });
 }

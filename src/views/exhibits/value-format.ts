@@ -1,5 +1,5 @@
 // Formats a chart's numbers, so that its axis, its labels and its headline all use the same unit.
-import { formatCompact, formatNumber } from "../../base/format-number";
+import { formatCompact, formatNumber, formatWith } from "../../base/format-number";
 import type { ChartAxis } from "./exhibit";
 
 export interface ValueFormat {
@@ -24,7 +24,7 @@ function roundValue(amount: number): number {
 export function writeNumber(amount: number): string {
   const size = Math.abs(amount);
   if (size >= 1e15 || (size > 0 && size < 1e-5)) return formatNumber(amount);
-  return size >= 1e6 ? formatCompact(amount) : amount.toLocaleString("en", { maximumSignificantDigits: 6 });
+  return size >= 1e6 ? formatCompact(amount) : formatWith(amount, { maximumSignificantDigits: 6 });
 }
 
 /** Rounds a percentage, without turning 99.6 % into 100 %. */

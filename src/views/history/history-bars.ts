@@ -1,4 +1,5 @@
 // Computes the geometry of a history's visible bars, their labels, and the arrows of an anomaly.
+import { formatWith } from "../../base/format-number";
 import { clamp } from "../../base/numbers";
 import type { History, Operation } from "../../histories/history";
 import type { OrderingEdge } from "../../histories/verdict";
@@ -207,7 +208,7 @@ export function timeTicks(lanes: LaneLayout, scale: LaneScale, visibleArea: Visi
   ) {
     ticks.push({
       x: timeToX(lanes, scale, time),
-      text: Number(time.toPrecision(12)).toLocaleString("en", { maximumFractionDigits: 9 }),
+      text: formatWith(Number(time.toPrecision(12)), { maximumFractionDigits: 9 }),
     });
     if (ticks.length > 200) break;
   }

@@ -1,9 +1,10 @@
 // Formats measured values as text and as CSV.
+import { formatWith } from "../../base/format-number";
 import { formatCsv } from "../../base/csv";
 import type { MeasureSeries } from "./series";
 
 export const formatMeasure = (value: number | undefined, unit: string): string =>
-  value === undefined ? "not yet" : `${value.toLocaleString("en", { maximumFractionDigits: 1 })} ${unit}`;
+  value === undefined ? "not yet" : `${formatWith(value, { maximumFractionDigits: 1 })} ${unit}`;
 
 interface Column {
   readonly heading: string;

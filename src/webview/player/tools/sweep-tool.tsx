@@ -1,6 +1,7 @@
 // “Sweep a setting”: varies one parameter, with many seeds per value, and plots a measure next to the published value.
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { formatWith } from "../../../base/format-number";
 import { errorMessage } from "../../../base/errors";
 import type { Lab, Measure, Parameter } from "../../../lab-kit/lab";
 import { setupFor } from "../../../lab-kit/settings";
@@ -282,7 +283,7 @@ const Table = ({ rows, axis, measure, open }: TableProps): JSX.Element => (
 );
 
 const formatValue = (value: number | undefined): string =>
-  value === undefined ? "" : value.toLocaleString("en", { maximumFractionDigits: 2 });
+  value === undefined ? "" : formatWith(value, { maximumFractionDigits: 2 });
 
 const titleWithUnit = (parameter: Parameter): string =>
   "unit" in parameter && parameter.unit !== undefined ? `${parameter.title} (${parameter.unit})` : parameter.title;

@@ -7,8 +7,8 @@ import { getOrInsert } from "../base/maps";
 import type { Study } from "../lab-kit/charts/study";
 import { withParts } from "../lab-kit/charts/study-parts";
 import type { Lab } from "../lab-kit/lab";
-import { type LabBundle, runBundle } from "../labs/bundle";
-import { labDescriptions, studyParts } from "../labs/descriptions";
+import { type LabBundle, runBundle, type StudyBundle } from "../labs/bundle";
+import { labDescriptions, studyIds, studyParts } from "../labs/descriptions";
 
 const exportPrefix = "export default ";
 
@@ -16,20 +16,20 @@ const exportPrefix = "export default ";
  * A bundle is an ES module that exports one function. `import()` would make every look-up asynchronous, and an editor
  * may run this program on a Node that cannot `require` an ES module, so the function is evaluated as a script.
  */
-function readBundle(id: string): LabBundle {
+function readBundle<B extends LabBundle | StudyBundle>(id: string): B {
   const filename = join(__dirname, "webview/labs", `${id}.js`);
   const source = readFileSync(filename, "utf8");
   if (!source.startsWith(exportPrefix)) throw new Error(`${filename} is not a simulation's bundle.`);
-  return runInThisContext(`"use strict"; (${source.slice(exportPrefix.length)})`, { filename }) as LabBundle;
+  return runInThisContext(`"use strict"; ${source.slice(exportPrefix.length)}`, { filename }) as B;
 }
 
 const loadedLabs = new Map<string, Lab>();
-const loadLab = (id: string): Lab => getOrInsert(loadedLabs, id, () => runBundle(readBundle(id)) as Lab);
+const loadLab = (id: string): Lab => getOrInsert(loadedLabs, id, () => runBundle(readBundle<LabBundle>(id)));
 
 const loadedStudies = new Map<string, Study>();
 const loadStudy = (id: string): Study =>
   getOrInsert(loadedStudies, id, () =>
-    withParts(runBundle(readBundle(id)) as Study, (studyParts[id] ?? []).map(loadStudy)),
+    withParts(readBundle<StudyBundle>(id)().default, (studyParts[id] ?? []).map(loadStudy)),
   );
 
 /** Returns an array that loads each element when it is read. */
@@ -41,7 +41,6 @@ function lazyArray<T>(ids: readonly string[], load: (id: string) => T): readonly
 }
 
 const labIds = labDescriptions.filter(({ kind }) => kind === "lab").map(({ id }) => id);
-const studyIds = labDescriptions.filter(({ kind }) => kind === "study").map(({ id }) => id);
 
 export const labs = lazyArray(labIds, loadLab);
 export const studies = lazyArray(studyIds, loadStudy);

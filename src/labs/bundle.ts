@@ -1,17 +1,20 @@
-// Each built-in simulation ships as a bundle of its own, without the kit that it is written against. Whoever runs the
-// bundle passes the kit in, so that pages, workers and the terminal share the same files.
+// Each built-in simulation ships as a bundle of its own, which pages, workers and the terminal share. A protocol's
+// bundle lacks the kit that it is written against, so whoever runs the bundle passes the kit in.
 import type { Study } from "../lab-kit/charts/study";
 import type { Lab } from "../lab-kit/lab";
 import * as kitModule from "./kit";
 
-/** A CommonJS module wrapped in a function, whose default export is the simulation (`scripts/build/labs.mjs`). */
+/** A CommonJS module wrapped in a function, whose default export is the protocol (`scripts/build/labs.mjs`). */
 export type LabBundle = (require: (name: "kit") => unknown, module: { exports: object }) => void;
+
+/** A chart's bundle needs no kit, and returns its exports. */
+export type StudyBundle = () => { readonly default: Study };
 
 /** Copied into a plain object, because a bundled namespace reads each of its members through a getter. */
 const kit = { ...kitModule };
 
-export function runBundle(bundle: LabBundle): Lab | Study {
+export function runBundle(bundle: LabBundle): Lab {
   const module = { exports: {} };
   bundle(() => kit, module);
-  return (module.exports as { readonly default: Lab | Study }).default;
+  return (module.exports as { readonly default: Lab }).default;
 }

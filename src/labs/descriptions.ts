@@ -23,6 +23,8 @@ export const scenarioIds: Readonly<Record<string, readonly string[]>> = Object.f
   labDescriptions.map(({ id, scenarios }) => [id, scenarios.map((scenario) => scenario.id)]),
 );
 
+export const studyIds: readonly string[] = studies.map(({ id }) => id);
+
 /** The ids of a study's parts, keyed by its own. */
 export const studyParts: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   studies.flatMap(({ id, parts }) => (parts ? [[id, parts.map((part) => part.id)]] : [])),

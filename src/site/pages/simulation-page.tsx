@@ -36,13 +36,14 @@ export function simulationPage(site: SiteContent, lab: SiteLab): SitePage {
   const reading = home && findCitedPaper(lab.paper, home.session.readings);
   const paperUrl = reading && readingUrl(home.season, reading, root);
   const sentences = sentencesLinkingTo(lab, sessions);
+  const engine = lab.kind === "study" ? [] : ["engine.js"];
   return {
     title,
     description: summary,
     data: { page: "simulation", root, id, title, code: userLabModules([lab]), home: home?.uri, paperUrl, sentences },
     main: <p class="no-script">{summary} The simulation needs JavaScript and a web server.</p>,
     scripts: ["site-lab.js"],
-    preload: ["engine.js", lab.code ?? `labs/${id}.js`],
+    preload: [...engine, lab.code ?? `labs/${id}.js`],
     section: "Simulations",
     poster: id,
   };

@@ -302,3 +302,14 @@ test("charts are changed, shared and compared with real programs", async () => {
     },
   );
 });
+
+test("a chart is computed by its worker, without the protocols' engine", async () => {
+  const requested: string[] = [];
+  const { close } = await openStudy({
+    target: { lab: "grpc-real" },
+    prepare: async (page) => void page.on("request", (request) => requested.push(new URL(request.url()).pathname)),
+  });
+  onTestFinished(close);
+  // If the worker failed, the page would load the engine to compute the chart itself.
+  expect(requested.filter((path) => path.endsWith(".js"))).toEqual(["/lab.js", "/labs/grpc-real.js"]);
+});

@@ -21,8 +21,11 @@ describe("the gzipped size of what the editor loads", () => {
   });
 
   it("is at most 465 kB to open any simulation", () => {
-    const largest = Math.max(...builtInLabs.map(({ id }) => sizeOf(`dist/webview/labs/${id}.js`)));
-    const page = sizeOf("dist/webview/lab.js", "dist/webview/lab.css", "dist/webview/engine.js");
+    const engine = sizeOf("dist/webview/engine.js");
+    const largest = Math.max(
+      ...builtInLabs.map(({ id, kind }) => sizeOf(`dist/webview/labs/${id}.js`) + (kind === "study" ? 0 : engine)),
+    );
+    const page = sizeOf("dist/webview/lab.js", "dist/webview/lab.css");
     expect(page + largest).toBeLessThanOrEqual(465);
   });
 

@@ -149,7 +149,7 @@ export class LabPanel {
   /** Reloads the page, which restores its saved state and then requests its target. */
   reload(firstPaint?: string): void {
     const { webview } = this.panel;
-    const { id, title } = this.lab;
+    const { id, kind, title } = this.lab;
     this.#link.disconnect();
     if (this.#isWorkspaceLab && !vscode.workspace.isTrusted)
       return showMessageInPanel(this.panel, this.#resources, {
@@ -158,7 +158,8 @@ export class LabPanel {
         command: { name: "workbench.trust.manage", title: vscode.l10n.t("Manage Workspace Trust") },
       });
     webview.options = this.#resources.options();
-    const preloads = ["engine.js", ...(this.#isWorkspaceLab ? [] : [`labs/${id}.js`])];
+    const engine = kind === "study" ? [] : ["engine.js"];
+    const preloads = this.#isWorkspaceLab ? engine : [...engine, `labs/${id}.js`];
     webview.html = this.#resources.document(webview, "lab", {
       title,
       html: "",

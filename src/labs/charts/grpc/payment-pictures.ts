@@ -31,6 +31,7 @@ import {
   text,
 } from "../chart-kit";
 import { callLevelFrames } from "./compare-frames";
+import { adaHues } from "./hues";
 import { predictedFrames } from "./predicted-frames";
 
 const protoFile = [
@@ -49,8 +50,6 @@ const serverCode = ["func (s *srv) Pay(…)", "{ return charge(…) }"];
 type Language = keyof typeof shopCode;
 const languages: readonly Language[] = ["Python", "Java"];
 const moves = { Python: "y", Java: "j", pay: "p" } as const;
-
-export const adaHues = { Ada: "blue" } as const;
 
 const purple = (words: string): RichText => styled(words, { colour: "purple", bold: true });
 const hueOf = ({ from }: Http2Frame): Hue => (from === "client" ? "blue" : "orange");

@@ -2,7 +2,8 @@
 import { ada, paymentProps } from "../../protocols/grpc/payment";
 import * as kit from "../chart-kit";
 import { frameTable } from "./compare-frames";
-import { adaHues, contentOf, unaryFrames } from "./payment-pictures";
+import { adaHues } from "./hues";
+import { contentOf, unaryFrames } from "./payment-pictures";
 
 const { cell, column, lanes, message, pin, server } = kit.board;
 

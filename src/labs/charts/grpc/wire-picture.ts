@@ -28,7 +28,7 @@ import {
   truncateText,
 } from "../chart-kit";
 import { asJson, exchange, type ExchangedField, type Settings, sizeOf } from "./old-message";
-import { adaHues } from "./payment-pictures";
+import { adaHues } from "./hues";
 import { explainBytes, type ChangeSummary, summariseChange } from "./wire-story";
 
 interface Transfer extends ChangeSummary {

@@ -1,6 +1,6 @@
 // Loads a simulation's code, which is a separate file, when the simulation is opened.
-import type { LabBundle } from "../../../labs/bundle";
-import { scenarioIds, studyParts } from "../../../labs/descriptions";
+import type { LabBundle, StudyBundle } from "../../../labs/bundle";
+import { scenarioIds, studyIds, studyParts } from "../../../labs/descriptions";
 import type { Lab } from "../../../lab-kit/lab";
 import type { UserLab } from "../../../lab-kit/public/user-lab";
 import type { Study } from "../../../lab-kit/charts/study";
@@ -15,7 +15,7 @@ import { toTrialProblem } from "./trial-problem";
 import type { WorkHandler } from "./worker-messages";
 
 /**
- * The code that simulations share: the kit, the worker's entry points and the runtime for workspace simulations.
+ * The code that protocols share: the kit, the worker's entry points and the runtime for workspace simulations.
  */
 type Engine = typeof EngineModule;
 
@@ -28,6 +28,9 @@ interface EngineFile {
 }
 interface LabFile {
   readonly default: LabBundle;
+}
+interface StudyFile {
+  readonly default: StudyBundle;
 }
 
 const loaded = new Map<string, Promise<Lab | Study>>();
@@ -100,14 +103,17 @@ const loadWorkspaceLab = async (id: string): Promise<Lab> =>
   loadNewVersion(await (userLabPort as UserLabPort).codeOf(id));
 
 async function load(id: string): Promise<Lab | Study> {
-  const [[shared, file], parts] = await Promise.all([filesOf(id), Promise.all((studyParts[id] ?? []).map(loadLab))]);
-  const lab = (await engineFrom(shared)).runBundle(file.default);
-  return lab.kind === "study"
-    ? withParts(
-        lab,
-        parts.filter((part) => part.kind === "study"),
-      )
-    : lab;
+  if (studyIds.includes(id)) return loadStudy(id);
+  const [shared, file] = await protocolFiles(id);
+  return (await engineFrom(shared)).runBundle(file.default);
+}
+
+async function loadStudy(id: string): Promise<Study> {
+  const [file, parts] = await Promise.all([studyFile(id), Promise.all((studyParts[id] ?? []).map(loadLab))]);
+  return withParts(
+    file.default().default,
+    parts.filter((part) => part.kind === "study"),
+  );
 }
 
 /** Instantiates the engine once. Retries on the next call after a failure. */
@@ -132,11 +138,17 @@ export async function loadWorkerSource(id: string): Promise<string> {
     const { default: shared } = await importWithRetry<EngineFile>("engine.js");
     return workerScript(code, String(shared), "engine.serveUserLab");
   }
-  const [shared, lab] = await filesOf(id);
+  if (studyIds.includes(id)) {
+    const study = await studyFile(id);
+    return `const exported = (${study.default})(); exported.serveStudy(exported.default);`;
+  }
+  const [shared, lab] = await protocolFiles(id);
   return `const engine = (${shared.default})(); engine.serveLab(engine.runBundle(${lab.default}));`;
 }
 
-async function filesOf(id: string): Promise<readonly [EngineFile, LabFile]> {
+const studyFile = (id: string): Promise<StudyFile> => importWithRetry(`labs/${id}.js`);
+
+async function protocolFiles(id: string): Promise<readonly [EngineFile, LabFile]> {
   // Only known ids may become part of a URL.
   if (!isShipped(id)) throw new Error(`Simulation “${id}” not found.`);
   return await Promise.all([importWithRetry<EngineFile>("engine.js"), importWithRetry<LabFile>(`labs/${id}.js`)]);

@@ -1,4 +1,4 @@
-// The worker's entry points for all simulations, and the runtime for workspace simulations. This is the entry point
+// The entry points of a protocol's worker, and the runtime for workspace simulations. This is the entry point
 // of engine.js.
 import type { Lab } from "../../../lab-kit/lab";
 import { loadUserLab, type CompiledScript } from "../../../lab-kit/public/kit";
@@ -23,12 +23,6 @@ export const runTrial = (id: string, script: CompiledScript): void =>
 export const workHandlerFor = (lab: Lab | Study): WorkHandler<never, unknown, unknown> =>
   lab.kind === "study" ? (task: StudyTask) => runStudyTask(lab, task) : protocolWorkHandler(lab);
 
-export const serveLab = (lab: Lab | Study): void =>
-  lab.kind === "study"
-    ? serveWork(
-        (task: StudyTask) => runStudyTask(lab, task),
-        ({ isWhole }) => isWhole,
-      )
-    : serveWork(protocolWorkHandler(lab));
+export const serveLab = (lab: Lab): void => serveWork(protocolWorkHandler(lab));
 
 export const serveUserLab = (id: string, script: CompiledScript): void => serveLab(loadUserLab(id, script));

@@ -1,5 +1,6 @@
 // Highlights passages with the CSS Custom Highlight API, which leaves the DOM unchanged. Each kind has its own style.
 import type { Note } from "../../wire/reader";
+import { paintHighlight } from "../platform/paint-highlight";
 
 /** The styles of saved notes. "highlight" is yellow, and so is "plain", a note without a colour of its own. */
 export const noteStyles = ["plain", "highlight", "green", "blue", "pink", "note", "question", "todo", "done"] as const;
@@ -31,6 +32,6 @@ export function setHighlights(
     const highlight = new Highlight(...others, ...ranges);
     // Where highlights overlap, the kind that is later in `highlightNames` wins.
     highlight.priority = highlightNames.indexOf(kind as HighlightName);
-    CSS.highlights.set(`note-${kind}`, highlight);
+    paintHighlight(`note-${kind}`, highlight);
   }
 }

@@ -5,6 +5,7 @@ import type { PaperDescription } from "../../wire/paper";
 import { htmlElement } from "../platform/html-element";
 import { HoverPopover } from "../ui/hover-popover";
 import { anchorAt } from "../ui/popover";
+import { paintHighlight } from "../platform/paint-highlight";
 import type { TextLayerMap } from "./notes/text-layer-map";
 
 type Entry = NonNullable<PaperDescription["words"]>[number];
@@ -46,7 +47,7 @@ export class GlossaryWords {
   /** Call this after a page's text layer has been rendered. */
   repaint(): void {
     const ranges = this.#firstUses.flatMap((use) => this.#textLayers?.ranges(use) ?? []);
-    CSS.highlights.set("glossary-word", new Highlight(...ranges));
+    paintHighlight("glossary-word", new Highlight(...ranges));
   }
 
   #point({ target, buttons, clientX: x, clientY: y }: PointerEvent): void {

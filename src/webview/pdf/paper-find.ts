@@ -1,6 +1,7 @@
 // Find in an open paper: marks the matches, and steps through them.
 import type { TextSpan } from "../../reading/notes/searchable-text";
 import { findText } from "../../reading/papers/find-text";
+import { paintHighlight } from "../platform/paint-highlight";
 import type { PaperNavigation } from "./paper-navigation";
 import type { PaperParts } from "./paper-parts";
 import type { SearchState } from "./paper-state";
@@ -49,7 +50,7 @@ export class PaperFind {
     const mark = (name: string, spans: readonly TextSpan[]): void => {
       const highlight = new Highlight();
       for (const range of spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])) highlight.add(range);
-      CSS.highlights.set(name, highlight);
+      paintHighlight(name, highlight);
     };
     const { match } = this;
     mark("find", search?.matches.filter((each) => each !== match && each.start >= from && each.start < to) ?? []);

@@ -6,6 +6,7 @@ import { type IdeaCard, placeIdeaCards } from "../../reading/ideas/place-ideas";
 import type { TextSpan } from "../../reading/notes/searchable-text";
 import type { PaperText } from "../../reading/papers/paper-text";
 import { announceFailure } from "../ui/status";
+import { paintHighlight } from "../platform/paint-highlight";
 import type { PaperParts } from "./paper-parts";
 import type { AssumedIdeas } from "./paper-state";
 
@@ -84,8 +85,8 @@ export class PaperIdeas {
       const span = this.#spanOf(mention);
       return (span && this.#paper.state.content?.textLayers.ranges(span)) ?? [];
     };
-    CSS.highlights.set("idea", new Highlight(...this.#underlined().flatMap(({ at }) => rangesOf(at))));
-    CSS.highlights.set("idea-open", new Highlight(...(this.#pointed ? rangesOf(this.#pointed) : [])));
+    paintHighlight("idea", new Highlight(...this.#underlined().flatMap(({ at }) => rangesOf(at))));
+    paintHighlight("idea-open", new Highlight(...(this.#pointed ? rangesOf(this.#pointed) : [])));
   }
 
   /** Returns where a name is in the window, or nothing if its page is not rendered. */

@@ -57,6 +57,8 @@ test("a guide's text is selected by keyboard and by mouse", async () => {
     const words = await selected();
     await call("compose", { kind: "highlight" });
     expect(await page.evaluate(() => CSS.highlights.get("note-highlight")?.size)).toBe(1);
+    // Chromium has no need of the slow rules.
+    expect(await page.locator(".no-highlight-inheritance").count()).toBe(0);
 
     await eventually(() => sent("changeNote")).toMatchObject([
       { change: { note: { target: { quote: { exact: words } } } } },

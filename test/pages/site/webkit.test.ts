@@ -135,6 +135,15 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
         await expect.poll(marked, { timeout: WAIT_MS }).toContain("Introduction");
       },
     );
+
+    await step("the highlight has its colour, although WebKit does not inherit it", async () => {
+      const colour = () =>
+        page.evaluate(() => {
+          const words = document.querySelector(".textLayer span");
+          return words && getComputedStyle(words, "::highlight(note-highlight)").backgroundColor;
+        });
+      await expect.poll(colour, { timeout: WAIT_MS }).toBe("rgba(255, 204, 0, 0.32)");
+    });
   });
 
   test("a chart's picture is computed, and takes the theme's colours", async () => {

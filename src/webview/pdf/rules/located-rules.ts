@@ -5,6 +5,7 @@ import { type FoundSentence, SentenceFinder } from "../../../reading/papers/sent
 import type { PaperDescription, PaperRule } from "../../../wire/paper";
 import type { RulesInPlay } from "../../player/rules-in-play";
 import type { TextLayerMap } from "../notes/text-layer-map";
+import { paintHighlight } from "../../platform/paint-highlight";
 
 export interface LocatedRule extends PaperRule, FoundSentence {
   /** The paper's sentence. */
@@ -58,7 +59,7 @@ export function paintRules({ rules, pointedRule, content }: PaintedState, inPlay
   };
   const paint = (style: string, isPainted: (rule: LocatedRule) => boolean): void => {
     const spans = rules.filter(isPainted).flatMap((rule) => rule.spans);
-    CSS.highlights.set(style, new Highlight(...spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])));
+    paintHighlight(style, new Highlight(...spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])));
   };
   for (const style of ["rule-off", "rule-applied"]) paint(style, (rule) => styleOf(rule) === style);
   paint("rule-stated", (rule) => styleOf(rule) === undefined);

@@ -57,16 +57,29 @@ export function coveredRanges(blocks: readonly Block[], end: number, text: Marke
     if (section) ranges.push(section);
     sectionEnd = section?.end ?? sectionEnd;
     for (const range of rangesOf(block, { blocks, at, end }, text)) ranges.push(range);
-    const next = blocks[at + 1];
-    if (next && isAttachedContainer(next, block) && ranges.at(-1)?.end === block.end) ranges.push(next);
+    const covered = ranges.at(-1);
+    if (covered && block.kind !== "container")
+      ranges[ranges.length - 1] = withAttachedContainers(covered, { blocks, at, end });
   }
   return ranges;
 }
 
+/** Extends a range that ends with the block at `at`, or with a later one, over the containers attached below it. */
+function withAttachedContainers(range: LineRange, { blocks, at, end: parentEnd }: Position): LineRange {
+  let { end } = range;
+  for (let next = at + 1; next < blocks.length; next++) {
+    const above = blocks[next - 1];
+    const block = blocks[next];
+    if (!above || !block || block.start > end) break;
+    if (block.start === end && isAttachedContainer(block, above)) end = block.isClosed ? block.end : parentEnd;
+  }
+  return { start: range.start, end };
+}
+
 /** Whether a container touches the text above it, and so may continue it. A point below prose starts a new topic. */
-function isAttachedContainer(block: Block, above: Block): boolean {
+function isAttachedContainer(block: Block, above: Block): block is Container {
   if (block.kind !== "container" || block.start !== above.end) return false;
-  if (above.kind === "paragraph" || above.kind === "quote") return block.name !== "point";
+  if (["paragraph", "quote", "fence", "container"].includes(above.kind)) return block.name !== "point";
   return ["list", "table", "definition"].includes(above.kind);
 }
 

@@ -113,7 +113,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     labs,
     registry,
     ideas: catalogue.ideas,
-    // A simulation's bundle works only with the engine it was built with, so a cache must never mix two releases.
+    // A protocol's bundle works only with the engine it was built with, so a cache must never mix two releases.
     assets: `assets/${contentHash(assets.values())}/`,
     now,
     previousCalendars: await readCalendars(out, ownSeasons.map(calendarPath)),

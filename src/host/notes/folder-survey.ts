@@ -139,11 +139,11 @@ export class FolderSurvey {
     });
   }
 
-  /** Serialises the id under which a file is paired. A Markdown file without one goes by its anchors'. */
+  /** Serialises the id by which a file is paired. One without an id goes by its anchors' id, or else by its notes. */
   #pairedId(file: Sighting): string {
     const anchors = file.id || isAnchors(file) ? undefined : this.#sightings.get(String(file.sibling));
     const { id, isInferred } = anchors ?? file;
-    return JSON.stringify({ id, isInferred });
+    return JSON.stringify(id ? { id, isInferred } : file.noteIds());
   }
 
   async #searchNow(): Promise<void> {

@@ -97,6 +97,16 @@ describe("a notes file", () => {
     expect((await vault.notes()).filter(({ isExposed }) => isExposed)).toEqual([]);
   });
 
+  it("is found when its notes are pasted, without its properties, into a file beside it", async () => {
+    const other = `${home}/pdfs/Harbours.md`;
+    const vault = await start({ [other]: "# Harbours\n" });
+    const pasted = vault.read().replace(/^---\n[^]*?\n---\n/, "");
+    vault.disk.remove(file);
+    expect(await vault.marked()).toEqual([]);
+    vault.disk.put(other, vault.read(other) + pasted);
+    expect(await vault.marked()).toEqual(["First"]);
+  });
+
   it("is found before a save if no watcher has reported its move", async () => {
     const { disk, move, add, marked, markdownFiles } = await start();
     const fire = vi.spyOn(disk.changed, "fire").mockReturnValue();

@@ -96,7 +96,7 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
         const trace: { traceEvents: { name: string; args: { elementCount: number } }[] } = JSON.parse(
           String(await browser.stopTracing()),
         );
-        return trace.traceEvents.filter(({ name, args }) => name === "UpdateLayoutTree" && args.elementCount < 1000)
+        return trace.traceEvents.filter(({ name, args }) => name === "UpdateLayoutTree" && args.elementCount < 100)
           .length;
       };
       expect(await cheapInsertions("")).toBeGreaterThan(15);

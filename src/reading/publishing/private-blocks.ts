@@ -71,15 +71,19 @@ function withAttachedContainers(range: LineRange, { blocks, at, end: parentEnd }
     const above = blocks[next - 1];
     const block = blocks[next];
     if (!above || !block || block.start > end) break;
-    if (block.start === end && isAttachedContainer(block, above)) end = block.isClosed ? block.end : parentEnd;
+    if (block.start === end && isAttachedContainer(block, above)) end = block.end;
+    // The author may have meant the container to go on past the heading that cuts it short.
+    if (block.end === end && block.kind === "container" && !block.isClosed)
+      return { start: range.start, end: parentEnd };
   }
   return { start: range.start, end };
 }
 
 /** Whether a container touches the text above it, and so may continue it. A point below prose starts a new topic. */
-function isAttachedContainer(block: Block, above: Block): block is Container {
+function isAttachedContainer(block: Block, above: Block): boolean {
   if (block.kind !== "container" || block.start !== above.end) return false;
-  if (["paragraph", "quote", "fence", "container"].includes(above.kind)) return block.name !== "point";
+  if (["paragraph", "quote", "fence", "formula", "indented code", "container"].includes(above.kind))
+    return block.name !== "point";
   return ["list", "table", "definition"].includes(above.kind);
 }
 

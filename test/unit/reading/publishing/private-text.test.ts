@@ -45,6 +45,9 @@ it.each([
   ["a folded part that touches a paragraph's quotation", "x #private|> y|::: more y|z|:::||a", "|a"],
   ["a folded part that touches a paragraph's code", "x #private|```|y|```|::: more y|z|:::||a", "|a"],
   ["two folded parts that touch a paragraph", "x #private|::: more y|z|:::|::: more y|z|:::||a", "|a"],
+  ["a folded part below a lone tag, past a heading", "## a||b||x||#private|::: more y|## y|z|:::", "## a||b||"],
+  ["an indented folded part, past a heading", "a||x #private|  ::: more y|## y|z|:::", "a|"],
+  ["a folded part that touches a paragraph's formula", "x #private|$$|y|$$|::: more y|z|:::||a", "|a"],
   ["an item, but not a folded part below a blank line", "- x #private||::: more a|b|:::", "|::: more a|b|:::"],
   // markdown-it 15.2 reads both of these indented lines as code.
   ["a quotation whose tagged line is indented", "> x|>|\t> y #private||a", "|a"],

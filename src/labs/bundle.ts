@@ -1,5 +1,5 @@
 // Each built-in simulation ships as a bundle of its own, which pages, workers and the terminal share. A protocol's
-// bundle lacks the kit that it is written against, so whoever runs the bundle passes the kit in.
+// bundle excludes the kit, so the caller passes it in.
 import type { Study } from "../lab-kit/charts/study";
 import type { Lab } from "../lab-kit/lab";
 import * as kitModule from "./kit";

@@ -13,7 +13,6 @@ import type { Message, Request, SpannerReplica } from "../../../src/labs/protoco
 import { anyRun } from "../any-run";
 import { isSettled } from "../recovery/spanner";
 import { scenarioOf, scenarioRun } from "../scenario-run";
-import { isThorough } from "../selection";
 import { slowestCall } from "../../figures/spanner";
 
 const lab = spanner as Lab;
@@ -39,7 +38,7 @@ it("stays safe under crashes, message loss and partitions (§4.1)", () => {
     },
   };
   for (const scenario of lab.scenarios.filter(({ off, id }) => off.length === 0 && id !== "wrong-clock")) {
-    for (let seed = 1; seed <= (isThorough ? 60 : 20); seed++) {
+    for (let seed = 1; seed <= 60; seed++) {
       const { recording } = anyRun(lab, scenario, seed, 150, faults);
       expect({ scenario: scenario.id, seed, broken: broken(recording) }).toEqual({
         scenario: scenario.id,

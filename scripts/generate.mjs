@@ -12,6 +12,6 @@ await compileWasm();
 writeGuidePapers();
 writeIndex();
 const { labDescriptions } = await importTypeScript("src/labs/descriptions.ts");
-await writeSimulationCommands(labDescriptions);
+writeSimulationCommands(labDescriptions);
 const { schemaFiles } = await importTypeScript("scripts/build/schemas.ts");
 for (const [path, content] of Object.entries(schemaFiles)) writeFileSync(join(root, path), content);

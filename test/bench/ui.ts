@@ -58,7 +58,7 @@ async function session(page: Page): Promise<number> {
 }
 
 async function lab(page: Page): Promise<number> {
-  await runCommand(page, "Simulation: Paxos: the Synod");
+  await runCommand(page, "Simulation: Paxos: the Synod of Lamport’s Part-Time Parliament");
   return timeToDrawn(page, await labFrame(page));
 }
 

@@ -112,7 +112,7 @@ async function* pdf(setup: Setup): Stops {
 async function* simulations({ page }: Setup): Stops {
   await setTheme(page, "Dark Modern");
   await hideSidebar(page);
-  await runCommand(page, "Simulation: Raft");
+  await runCommand(page, "Simulation: Raft: consensus, leader election and log replication");
   const raft = await labFrame(page, "Raft");
   await yourTurn(raft);
   await act(raft, node(raft, "S1"), "Crash S1");

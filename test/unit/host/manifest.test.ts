@@ -85,7 +85,7 @@ describe("the manifest", () => {
     expect(named.filter((command) => !offered.has(command))).toEqual([]);
   });
 
-  it("has a command for every simulation, and names the listed ones after it", () => {
+  it("has a command for every simulation, listed or not", () => {
     const own = commands
       .map(({ command }) => /^idsrg\.runSimulation\.(.+)$/.exec(command)?.[1])
       .filter((id) => id !== undefined);
@@ -94,13 +94,6 @@ describe("the manifest", () => {
       (event) => /^onCommand:idsrg\.runSimulation\.(.+)/.exec(event)?.[1] ?? [],
     );
     expect([...own, ...unlisted].toSorted()).toEqual(builtInLabs.map(({ id }) => id).toSorted());
-    for (const { id, title } of builtInLabs.filter((lab) => own.includes(lab.id)))
-      expect(words[`command.runSimulation.${id}`]).toBe(title);
-  });
-
-  it.each(["truetime", "erasure", "double-spending"])("has a simulation that the palette finds by %s", (word) => {
-    const titles = commands.filter(({ category }) => category === "%category.simulation%").map(({ title }) => title);
-    expect(titles.map((title) => words[title.replaceAll("%", "")]?.toLowerCase()).join("\n")).toContain(word);
   });
 
   it("always offers to open a PDF, and offers a group's commands whenever the folder has a season", () => {

@@ -16,7 +16,7 @@ export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   dynamo: ["eventual consistency", "vector clock", "quorum", "consistent hashing", "hinted handoff", "Cassandra"],
   pbft: [
     "PBFT",
-    "Byzantine fault",
+    "Byzantine faults",
     "consensus",
     "state machine replication",
     "blockchain",
@@ -43,7 +43,7 @@ export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   f4: ["hot storage", "warm storage", "blob storage", "erasure coding", "Reed-Solomon"],
   cleaner: ["garbage collection", "versioned file system", "retention"],
   grpc: ["RPC", "remote procedure call", "retry", "idempotency", "deadline", "timeout"],
-  rollout: ["schema evolution", "backward compatibility", "rolling upgrade"],
+  rollout: ["gRPC", "Protobuf", "schema evolution", "backward compatibility", "rolling upgrade"],
   transactions: ["serializability", "isolation", "MVCC", "two-phase locking", "deadlock", "write skew", "OCC", "ACID"],
   "one-copy": ["linearizability", "sequential consistency", "CAP theorem", "eventual consistency", "monotonic reads"],
   "storage-engine": ["WAL", "write-ahead log", "checkpoint", "LSM tree", "B-tree", "Bloom filter", "buffer pool"],
@@ -60,7 +60,7 @@ export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   stomping: ["last writer wins", "write conflicts", "eventual consistency"],
   parrots: ["LLM", "large language model", "text generation"],
   "training-data": ["LLM", "large language model", "privacy", "data leak"],
-  "in-context": ["LLM", "prompt", "few-shot", "zero-shot"],
+  "in-context": ["Stochastic Parrots", "LLM", "prompt", "few-shot", "zero-shot"],
   languages: ["LLM", "multilingual", "translation"],
   tokens: ["LLM", "tokenizer", "BPE", "price"],
   mixtures: ["LLM", "ensemble", "interpolation"],
@@ -86,7 +86,7 @@ export const labKeywords: Readonly<Record<string, readonly string[]>> = {
   "double-spending": ["blockchain", "Bitcoin", "confirmations", "51% attack"],
   spark: ["batch processing", "lineage", "checkpoint", "dataflow"],
   cops: ["causal consistency", "geo-replication", "dependencies"],
-  protobuf: ["Protocol Buffers", "serialization", "backward compatibility"],
+  protobuf: ["gRPC", "Protocol Buffers", "serialization", "backward compatibility"],
 };
 
 export const keywordsOf = (lab: string): readonly string[] => labKeywords[lab] ?? [];

@@ -17,7 +17,9 @@ const sessions = allSessions(shippedCatalogue()).map(({ session }) => session);
 function sidebarNames(lab: string): readonly string[] {
   const titles = papersSimulatedBy(lab).map(({ title }) => title);
   return sessions.flatMap(({ short = "", readings }) =>
-    readings.filter(({ title }) => titles.includes(title)).flatMap(({ title }) => [short, title]),
+    readings
+      .filter(({ title }) => titles.some((known) => title.startsWith(known)))
+      .flatMap(({ title }) => [short, title]),
   );
 }
 

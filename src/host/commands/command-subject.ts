@@ -50,6 +50,7 @@ export async function resolveOrPickSession(
 /** Returns the id of the reading that a subject names, as a paper's row under a topic does. */
 export function readingIdOf(subject: unknown): string | undefined {
   const node = treeNodeOf(subject);
+  if (node?.kind === "reading") return node.reading.id;
   if (node && "paper" in node) return node.paper?.reading.id;
   return isObject(subject) && typeof subject["reading"] === "string" ? subject["reading"] : undefined;
 }

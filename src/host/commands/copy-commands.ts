@@ -72,6 +72,7 @@ async function linksTo(
     }
     case "season":
     case "part":
+    case "reading":
     case "lost":
     case "earlier":
       return undefined;

@@ -1,7 +1,14 @@
 // The commands for opening, navigating, marking and exporting sessions.
 import * as vscode from "vscode";
 import { withPathResumed } from "../../reading/path/progress";
-import { withAllSteps, withPartOpen, outlineOf, outlineSteps } from "../../reading/path/outline";
+import {
+  withAllSteps,
+  withStepsOpen,
+  outlineOf,
+  outlineSteps,
+  stepsOfPart,
+  stepsOfReading,
+} from "../../reading/path/outline";
 import { treeNodeOf, pointIdOf, readingIdOf, resolveOrPickSession, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import { meetingToLead } from "../library/agenda-sessions";
@@ -9,11 +16,9 @@ import { lazy } from "../platform/lazy";
 import { pickSessionOrPaper } from "./picks";
 import type { FeatureServices } from "./services";
 import { openSessionSource } from "../notes/open-source-file";
-import { makeRoomForPath } from "../panels/session/path-handlers";
 import { featuredSession } from "../library/featured-session";
 import type { SessionEntry } from "../library/catalogue";
 import { isOption, withOptionChosen } from "../library/reading-state";
-import { openSimulation } from "./lab-commands";
 
 export function sessionCommands(services: FeatureServices) {
   return {
@@ -56,12 +61,19 @@ async function openPicked(services: FeatureServices): Promise<void> {
 async function open(services: FeatureServices, subject: unknown, beside: boolean): Promise<void> {
   const node = treeNodeOf(subject);
   if (node?.kind === "note" && (node.note.citation || !beside)) return services.papers.reveal(node.entry, node.note);
-  if (node?.kind === "lab") return openSimulation(services, node.lab.id);
+  if (node?.kind === "lab") return services.labs.open({ lab: node.lab.id });
   const entry = await resolveSession(services, subject);
   if (entry === undefined) return openPicked(services);
   chooseOption(services, entry, subject);
   if (node?.kind === "part")
-    services.sessions.changePath(entry, (before) => withPartOpen(before, entry.session, node.part));
+    services.sessions.changePath(entry, (before) =>
+      withStepsOpen(before, stepsOfPart(entry.session, before, node.part)),
+    );
+  if (node?.kind === "reading") {
+    const steps = stepsOfReading(entry.session, services.paperProgress.pathIn(entry), node.reading.id);
+    if (steps.length === 0) return services.papers.open(entry, node.reading.id);
+    services.sessions.changePath(entry, (before) => withStepsOpen(before, steps));
+  }
   services.sessions.open(entry, {
     beside,
     ...(node?.kind === "note" && { navigation: { method: "showNote", params: { id: node.note.id } } }),
@@ -90,9 +102,7 @@ async function continueReading(services: FeatureServices): Promise<void> {
   const entry = lastEntry ?? featuredSession(await services.library.catalogue(), services.paperProgress, Date.now());
   if (entry === undefined) throw new Error(vscode.l10n.t("No sessions found."));
   services.sessions.open(entry);
-  if (lab === undefined || lastEntry === undefined) return;
-  await services.labs.resume(lab);
-  services.sessions.open(entry);
+  if (lab !== undefined && lastEntry !== undefined) services.labs.resume(lab);
 }
 
 /** Starts a session's guided path, or resumes it where the reader stopped. */
@@ -102,8 +112,6 @@ async function startPath(services: FeatureServices, subject: unknown): Promise<v
   chooseOption(services, entry, subject);
   services.sessions.changePath(entry, (before) => withPathResumed(before, outlineSteps(entry.session, before)));
   services.sessions.open(entry);
-  // A guide's page asks for room only if it lacks it.
-  if (services.paperProgress.pathIn(entry).isOpen) await makeRoomForPath();
 }
 
 /** Opens the meeting view on the subject, on the group's session or the PDF in front, or else on the next meeting. */

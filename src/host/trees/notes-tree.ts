@@ -2,7 +2,7 @@
 // no notes that pass the filter are omitted.
 import * as vscode from "vscode";
 import { type Facet, facetsOf, matchesFilter, parseStoredFilter } from "../../reading/notes/notes-filter";
-import { withNumber } from "../../reading/session/session";
+import { tabTitle } from "../library/session-names";
 import type { Note } from "../../wire/reader";
 import { commandId } from "../platform/commands";
 import { allSessions, type SessionEntry } from "../library/catalogue";
@@ -194,11 +194,12 @@ function earlierItem(count: number): vscode.TreeItem {
   return item;
 }
 
-function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: SessionNotesNode): vscode.TreeItem {
+function sessionItem({ entry, notes, isExpanded }: SessionNotesNode): vscode.TreeItem {
+  const { uri, session, origin } = entry;
   const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
   const count = notes.length;
   const isPaper = origin === "pdf";
-  const label = isPaper ? session.title : withNumber(session, session.short ?? session.title);
+  const label = isPaper ? session.title : tabTitle(entry);
   const item = new vscode.TreeItem(label, isExpanded ? Expanded : Collapsed);
   item.tooltip = session.title;
   // The editor remembers by id whether a row is folded.
@@ -208,7 +209,7 @@ function sessionItem({ entry: { uri, session, origin }, notes, isExpanded }: Ses
   item.contextValue = "notes";
   item.accessibilityInformation = {
     label:
-      isPaper || session.closing || session.number < 1
+      label === (session.short ?? session.title) || isPaper
         ? vscode.l10n.t("{0}, notes: {1}", session.title, count)
         : vscode.l10n.t("Session {0}: {1}, notes: {2}", session.number, session.title, count),
   };

@@ -2,11 +2,9 @@
 import { memoize } from "../../base/maps";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
 import type { LabDescription } from "../../labs/descriptions";
-import { outlineSteps } from "../../reading/path/outline";
-import { summariseParts } from "../../reading/path/parts";
-import type { PathPart } from "../../reading/path/path";
-import { pathNotStarted } from "../../reading/path/progress";
+import { type ListedPart, outlineSteps } from "../../reading/path/outline";
 import { isMeeting } from "../../reading/schedule/calendar";
+import type { Reading } from "../../reading/session/session";
 import {
   type Catalogue,
   workspaceFirst,
@@ -21,15 +19,14 @@ interface InSession {
   readonly entry: SessionEntry;
   /** Set under a topic, where a session of Summer 2021 appears a second time, and once for each of its papers. */
   readonly paper?: TopicPaper | undefined;
-  /** Set under In progress, where a session appears once more. */
-  readonly isRecent?: true;
 }
 
 /** A node that commands accept as their argument. */
 export type SessionNode =
   | { readonly kind: "season"; readonly season: SeasonEntry; readonly isHome: boolean }
   | ({ readonly kind: "session" } & InSession)
-  | ({ readonly kind: "part"; readonly part: PathPart } & InSession)
+  | ({ readonly kind: "part"; readonly part: ListedPart } & InSession)
+  | ({ readonly kind: "reading"; readonly reading: Reading } & InSession)
   | ({ readonly kind: "lab"; readonly lab: LabDescription } & InSession);
 
 export type SidebarAction = "startHere" | "openLibrary" | "readPdf" | "newSession" | "moveSeason";
@@ -38,7 +35,8 @@ export type SidebarNode =
   | SessionNode
   | { readonly kind: "topic"; readonly topic: LibraryTopic }
   | { readonly kind: "papers" }
-  | { readonly kind: "inProgress"; readonly sessions: readonly SessionEntry[] }
+  /** `latest` is the unfinished session that was read last. The row is always there, so that the others hold still. */
+  | { readonly kind: "continue"; readonly latest: SessionEntry | undefined }
   /** Leads to My papers in the library. */
   | { readonly kind: "allPapers"; readonly count: number }
   /** Says where the reader's notes on a group's season go. */
@@ -48,19 +46,12 @@ export type SidebarNode =
 
 const recentPapersMax = 6;
 
-const inProgressMax = 4;
-
-/** `unfinished` has the session that was read last first. */
-export function rootNodes(
-  catalogue: Catalogue,
-  now: number,
-  unfinished: readonly SessionEntry[] = [],
-): readonly SidebarNode[] {
+export function rootNodes(catalogue: Catalogue, now: number, latest?: SessionEntry): readonly SidebarNode[] {
   const home = homeSeason(catalogue, now);
   return [
     { kind: "action", command: "startHere" },
+    { kind: "continue", latest },
     { kind: "action", command: "openLibrary" },
-    ...(unfinished.length > 0 ? [{ kind: "inProgress", sessions: unfinished.slice(0, inProgressMax) } as const] : []),
     ...workspaceFirst(catalogue)
       .filter(({ origin, name }) => origin !== "pdf" && !isListedByTopic(origin, name))
       .map((season) => ({ kind: "season" as const, season, isHome: season === home })),
@@ -82,10 +73,24 @@ export function paperNodes(recent: readonly SessionEntry[], count: number): read
 }
 
 /** A paper of the reader's own is one screen, and a day off has nothing to read. */
-const partsOf = memoize(({ origin, session }: SessionEntry): readonly PathPart[] => {
-  if (origin === "pdf" || !(isMeeting(session) || session.closing)) return [];
-  return summariseParts(outlineSteps(session), pathNotStarted).map(({ part }) => part);
-});
+const hasParts = ({ origin, session }: SessionEntry): boolean =>
+  origin !== "pdf" && (isMeeting(session) || Boolean(session.closing));
+
+const partsIn = memoize(({ session }: SessionEntry) => new Set(outlineSteps(session).map(({ part }) => part)));
+
+/** Follows the order of a group's own page. Under a topic, the session's alternative papers have rows elsewhere. */
+function partNodes({ entry, paper }: InSession): readonly SessionNode[] {
+  const nodesFor = (...parts: readonly ListedPart[]): readonly SessionNode[] =>
+    parts.filter((part) => partsIn(entry).has(part)).map((part) => ({ kind: "part", part, entry, paper }));
+  const readings = entry.session.readings.filter(
+    ({ id, role }) => !paper || role !== "choose-one" || id === paper.reading.id,
+  );
+  return [
+    ...nodesFor("guide"),
+    ...readings.map((reading) => ({ kind: "reading" as const, reading, entry, paper })),
+    ...nodesFor("discuss", "check", "ready"),
+  ];
+}
 
 export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): readonly SidebarNode[] {
   switch (node.kind) {
@@ -99,14 +104,14 @@ export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): read
     }
     case "topic":
       return node.topic.papers.map((paper) => ({ kind: "session", entry: paper.entry, paper }));
-    case "inProgress":
-      return node.sessions.map((entry) => ({ kind: "session", entry, isRecent: true }));
     case "session":
       return [
-        ...partsOf(node.entry).map((part) => ({ ...node, kind: "part" as const, part })),
+        ...(hasParts(node.entry) ? partNodes(node) : []),
         ...withoutParts(node.entry.labs).map((lab) => ({ ...node, kind: "lab" as const, lab })),
       ];
     case "part":
+    case "reading":
+    case "continue":
     case "allPapers":
     case "lab":
     case "action":
@@ -115,10 +120,7 @@ export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): read
   }
 }
 
-function sessionId({ entry, paper, isRecent }: InSession): string {
-  if (isRecent) return `${entry.uri}?recent`;
-  return paper ? `${entry.uri}#${paper.reading.id}` : entry.uri;
-}
+const sessionId = ({ entry, paper }: InSession): string => (paper ? `${entry.uri}#${paper.reading.id}` : entry.uri);
 
 /** Returns a unique id that is stable across reloads. */
 export function nodeId(node: SidebarNode): string {
@@ -131,10 +133,12 @@ export function nodeId(node: SidebarNode): string {
       return `${sessionId(node)}?simulations/${node.lab.id}`;
     case "part":
       return `${sessionId(node)}?parts/${node.part}`;
+    case "reading":
+      return `${sessionId(node)}?readings/${node.reading.id}`;
     case "topic":
       return `topic:${node.topic.title}`;
     case "papers":
-    case "inProgress":
+    case "continue":
     case "allPapers":
       return node.kind;
     case "sharing":

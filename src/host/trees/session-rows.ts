@@ -2,12 +2,13 @@
 import * as vscode from "vscode";
 import { labSummaries } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
-import { outlineSteps } from "../../reading/path/outline";
-import { partOf, type ReadingStatus, summariseParts } from "../../reading/path/parts";
-import { partTitle, type PathPart } from "../../reading/path/path";
-import { type PathProgress, resumeStep } from "../../reading/path/progress";
+import { type ListedPart, stepsOfPart, stepsOfReading } from "../../reading/path/outline";
+import { type ReadingStatus, summariseSteps } from "../../reading/path/parts";
+import { partTitle } from "../../reading/path/path";
+import type { PathProgress } from "../../reading/path/progress";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { formatMeetingDay, hasMet } from "../../reading/schedule/meeting-day";
+import type { Reading } from "../../reading/session/session";
 import type { SeasonEntry, SessionEntry } from "../library/catalogue";
 import { isOption, readingStatus, withOptionChosen } from "../library/reading-state";
 import { authorAndYear, tabTitle } from "../library/session-names";
@@ -38,8 +39,14 @@ export function rowOf(node: SidebarNode, { pathIn, isSharing, notesInGroup }: Ro
       return seasonRow(node.season);
     case "papers":
       return { label: vscode.l10n.t("My papers") };
-    case "inProgress":
-      return { label: vscode.l10n.t("In progress") };
+    case "continue":
+      return {
+        label: vscode.l10n.t("Continue"),
+        icon: new vscode.ThemeIcon("debug-continue"),
+        description: node.latest ? tabTitle(node.latest) : vscode.l10n.t("choose a session"),
+      };
+    case "reading":
+      return readingRow(node.reading, node.entry, pathIn(node.entry));
     case "part":
       return partRow(
         node.part,
@@ -125,7 +132,8 @@ function topicRow({ title, summary, papers }: LibraryTopic, pathIn: RowContext["
 function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper | undefined): Row {
   const { session, season, problems, origin } = entry;
   const status = readingStatus(session, path, paper?.reading.id);
-  const day = origin === "workspace" ? formatMeetingDay(season, session, vscode.env.language, "short") : undefined;
+  const isDated = origin === "workspace" || (session.meeting !== undefined && !paper);
+  const day = isDated ? formatMeetingDay(season, session, vscode.env.language, "short") : undefined;
   const date = session.cancelled ? vscode.l10n.t("cancelled") : day;
   const problem = problems.length === 0 ? undefined : vscode.l10n.t("Problems in this file: {0}", problems.length);
   const byline = origin === "pdf" ? authorAndYear(session) : "";
@@ -152,17 +160,27 @@ function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper |
   };
 }
 
-function partRow(part: PathPart, { session }: SessionEntry, path: PathProgress): Row {
-  const steps = outlineSteps(session, path);
-  const { status = "new" } = summariseParts(steps, path).find((summary) => summary.part === part) ?? {};
-  const step = readingStatus(session, path) === "started" ? resumeStep(steps, path) : undefined;
+function partRow(part: ListedPart, { session }: SessionEntry, path: PathProgress): Row {
+  if (part === "discuss")
+    return { label: vscode.l10n.t("Discussion"), icon: new vscode.ThemeIcon("comment-discussion") };
   const label = partTitle(part);
-  const description = step && partOf(step) === part ? vscode.l10n.t("continue here") : undefined;
+  if (part === "ready") return { label, icon: new vscode.ThemeIcon("note") };
+  const { status = "new" } = summariseSteps(stepsOfPart(session, path, part), path) ?? {};
+  return { label, icon: statusIcon(status), spoken: [label, statusLabel(status)] };
+}
+
+/** A related reading has no steps, and so no progress. Unless it is a paper, it opens in the browser. */
+function readingRow(reading: Reading, { session }: SessionEntry, path: PathProgress): Row {
+  const { id, kind, role, title: label, why } = reading;
+  const steps = stepsOfReading(session, withOptionChosen(session, path, id), id);
+  const status = summariseSteps(steps, path)?.status;
+  const description = role === "related" ? vscode.l10n.t("related {0}", kind) : undefined;
   return {
     label,
-    icon: part === "ready" ? new vscode.ThemeIcon("note") : statusIcon(status),
+    icon: status ? statusIcon(status) : new vscode.ThemeIcon(kind === "paper" ? "file" : "link-external"),
     description,
-    spoken: [label, statusLabel(status), description],
+    tooltip: paragraphs([formatPlainCitation(reading), why]),
+    spoken: [label, description, status && statusLabel(status)],
   };
 }
 

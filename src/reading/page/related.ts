@@ -1,13 +1,15 @@
-// Lists a session's further papers, talks and podcasts in one line.
+// Lists a session's further papers, talks and podcasts in one line. A paper opens in the reader.
 import { upperFirst } from "../../base/text";
 import { escapeProse, htmlAttributes } from "../markdown/escape";
+import { linkAttributes } from "../markdown/link-attributes";
+import type { UrlFor } from "../markdown/markdown-context";
 import type { RelatedReading } from "../path/path";
 
-function renderItem({ kind, title, link }: RelatedReading): string {
-  const name =
-    link === undefined ? escapeProse(title) : `<a${htmlAttributes({ href: link })}>${escapeProse(title)}</a>`;
+function renderItem({ id, kind, title, link }: RelatedReading, urlFor: UrlFor | undefined): string {
+  const opens = kind === "paper" ? linkAttributes({ kind: "paper", reading: id }, urlFor) : link && { href: link };
+  const name = opens ? `<a${htmlAttributes(opens)}>${escapeProse(title)}</a>` : escapeProse(title);
   return `<li>${upperFirst(kind)}: ${name}</li>`;
 }
 
-export const renderRelated = (related: readonly RelatedReading[]): string =>
-  `<ul class="related-readings path-meta" aria-label="Related reading">${related.map(renderItem).join("")}</ul>`;
+export const renderRelated = (related: readonly RelatedReading[], urlFor?: UrlFor): string =>
+  `<ul class="related-readings path-meta" aria-label="Related reading">${related.map((each) => renderItem(each, urlFor)).join("")}</ul>`;

@@ -74,7 +74,15 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
     readings,
     related: session.readings
       .filter((reading) => reading.role === "related" && !main.includes(reading))
-      .map(({ id, kind, title, link }) => ({ id, kind, title, ...(link && { link }) })),
+      .map(({ id, kind, title, authors, year, why, link }) => ({
+        id,
+        kind,
+        title,
+        authors,
+        ...(year !== undefined && { year }),
+        ...(why && { why }),
+        ...(link && { link }),
+      })),
     picture: session.picture ?? readings.find(({ picture }) => picture)?.picture,
     words: groupSynonyms([
       ...session.key,

@@ -3,8 +3,8 @@ import { getOrInsert } from "../../base/maps";
 import type { Session } from "../session/session";
 import { composePage, type ReaderRecord } from "./compose-page";
 import { fullPath } from "./full-path";
-import { summariseParts } from "./parts";
-import type { FullPath, Path, PathPart } from "./path";
+import { summariseSteps } from "./parts";
+import type { FullPath, Path, StepOutline } from "./path";
 import { pathNotStarted, type PathProgress, withStepDone, withStepOpen } from "./progress";
 import { readyStep } from "./steps";
 
@@ -18,11 +18,21 @@ export const outlineSteps = (
   record: ReaderRecord = { chosen: session.readings.map(({ id }) => id) },
 ): Path["steps"] => composePage(outlineOf(session), record).steps;
 
-/** Opens one part of the path, at the step where the reader left it. */
-export function withPartOpen(progress: PathProgress, session: Session, part: PathPart): PathProgress {
-  const summary = summariseParts(outlineSteps(session, progress), progress).find((each) => each.part === part);
-  if (!summary) return progress;
-  return part === "guide" ? { ...progress, isOpen: false } : withStepOpen(progress, summary.step.id);
+/** A part that the sidebar lists as one row. It lists the readings by name instead. */
+export type ListedPart = Exclude<StepOutline["part"], "read">;
+
+export const stepsOfPart = (session: Session, progress: PathProgress, part: ListedPart): Path["steps"] =>
+  outlineSteps(session, progress).filter((step) => step.part === part);
+
+/** Returns no steps for a reading that is not on the reader's path. */
+export const stepsOfReading = (session: Session, progress: PathProgress, reading: string): Path["steps"] =>
+  outlineSteps(session, progress).filter((step) => step.part === "read" && step.reading === reading);
+
+/** Opens the steps of one part or reading where the reader left them. The guide keeps the place among the others. */
+export function withStepsOpen(progress: PathProgress, steps: readonly StepOutline[]): PathProgress {
+  const step = summariseSteps(steps, progress)?.step;
+  if (!step) return progress;
+  return step.part === "guide" ? { ...progress, isOpen: false } : withStepOpen(progress, step.id);
 }
 
 /** Marks every step as done, or starts the path afresh. The links to the reader's written answers are kept. */

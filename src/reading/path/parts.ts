@@ -16,18 +16,21 @@ export interface PartSummary {
 export const partOf = ({ part }: StepOutline): PathPart => (part === "discuss" ? "check" : part);
 
 /** Omits the parts that have no steps. */
-export function summariseParts(all: readonly StepOutline[], progress: PathProgress): readonly PartSummary[] {
-  return pathParts.flatMap((part) => {
+export const summariseParts = (all: readonly StepOutline[], progress: PathProgress): readonly PartSummary[] =>
+  pathParts.flatMap((part) => {
     const steps = all.filter((step) => partOf(step) === part);
-    const [unfinished] = unfinishedSteps(steps, progress);
-    const isBegun = part !== "ready" && steps.some((each) => each.id === progress.at || isDone(each, progress));
-    const step = steps.find(({ id }) => id === progress.at) ?? (isBegun ? unfinished : undefined) ?? steps[0];
-    if (!step) return [];
-    const isFinished = steps.every((each) => each.part === "discuss" || isDone(each, progress));
-    return {
-      part,
-      status: isBegun ? (isFinished ? "done" : "started") : "new",
-      step,
-    };
+    const summary = summariseSteps(steps, progress);
+    return summary ? { part, ...summary } : [];
   });
+
+/** Returns undefined if there are no steps. */
+export function summariseSteps(
+  steps: readonly StepOutline[],
+  progress: PathProgress,
+): Omit<PartSummary, "part"> | undefined {
+  const [unfinished] = unfinishedSteps(steps, progress);
+  const isBegun = steps.some((each) => each.part !== "ready" && (each.id === progress.at || isDone(each, progress)));
+  const step = steps.find(({ id }) => id === progress.at) ?? (isBegun ? unfinished : undefined) ?? steps[0];
+  const isFinished = steps.every((each) => each.part === "discuss" || isDone(each, progress));
+  return step && { status: isBegun ? (isFinished ? "done" : "started") : "new", step };
 }

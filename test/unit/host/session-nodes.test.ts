@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { allSessions, type Catalogue, findSession } from "../../../src/host/library/catalogue";
 import { childrenOf, nodeId, rootNodes, type SidebarNode } from "../../../src/host/trees/session-nodes";
 import { studies } from "../../../src/labs/index";
-import { outlineSteps, withPartOpen } from "../../../src/reading/path/outline";
+import { outlineSteps, stepsOfPart, stepsOfReading, withStepsOpen } from "../../../src/reading/path/outline";
 import { groupFile, groupSeasonEntry } from "./group-sessions";
 import { shippedCatalogue } from "./shipped-catalogue";
 
@@ -22,35 +22,60 @@ const outline = (seasons: Catalogue): string =>
     .replace(/topic:Consensus .*(?= papers)/, "TOPICS");
 
 it("begins with Start here, and opens only Summer 2021", () => {
-  expect(outline(catalogue)).toBe("?startHere ?openLibrary summer-2021* TOPICS papers ?newSession");
+  expect(outline(catalogue)).toBe("?startHere continue ?openLibrary summer-2021* TOPICS papers ?newSession");
 });
 
 it("lists a group's seasons first, and opens only the one with the next meeting", () => {
   const empty = { ...groupSeasonEntry([]), name: "empty", folder: "file:///empty" };
   expect(outline([...catalogue, empty, groupSeasonEntry([groupFile(1, ["Boats"])])])).toBe(
-    "?startHere ?openLibrary empty club* summer-2021 TOPICS papers",
+    "?startHere continue ?openLibrary empty club* summer-2021 TOPICS papers",
   );
 });
 
-it("lists a session's four parts, and then its simulations", () => {
-  const children = childrenOf({ kind: "session", entry: findSession(catalogue, "s4")! });
-  const names = children.map((node) => (node.kind === "part" ? node.part : node.kind));
-  expect(names.join(" ")).toMatch(/^guide read check ready( lab)+$/);
+const namesBelow = (node: SidebarNode): string =>
+  below(node)
+    .slice(1)
+    .map((child) => {
+      if (child.kind === "reading") return child.reading.id;
+      return child.kind === "lab" ? `lab:${child.lab.id}` : child.kind === "part" && child.part;
+    })
+    .join(" ");
+
+it("lists a session's guide, each reading, the discussion, the questions, the brief and then its simulations", () => {
+  const names = namesBelow({ kind: "session", entry: findSession(catalogue, "s3")! });
+  expect(names).toMatch(/^guide muralidhar-f4 lu-existential santry-elephant discuss check ready( lab:\S+)+$/);
+  expect(names).toMatch(/lab:existential lab:elephant/);
 });
 
-it("lists what is in progress above the seasons, under ids of its own", () => {
-  const nodes = rootNodes(catalogue, 0, [findSession(catalogue, "raft")!, findSession(catalogue, "s2")!]);
-  expect(nodes.slice(2, 4).map(({ kind }) => kind)).toEqual(["inProgress", "season"]);
-  const ids = nodes.flatMap(below).map(nodeId);
-  expect(new Set(ids).size).toBe(ids.length);
+it("lists both of Session 4's papers and its talks, but only one of the papers under a topic", () => {
+  expect(namesBelow({ kind: "session", entry: findSession(catalogue, "s4")! })).toMatch(
+    /^guide lamport\S* corbett-spanner se-radio-howard kleppmann-spanner discuss/,
+  );
+  const spanner = all.find((node) => node.kind === "session" && node.paper?.reading.id === "corbett-spanner")!;
+  expect(namesBelow(spanner)).toMatch(/^guide corbett-spanner se-radio-howard/);
+});
+
+it("has the same rows, whatever the reader has begun", () => {
+  const begun = rootNodes(catalogue, 0, findSession(catalogue, "s2")!);
+  expect(begun.flatMap(below).map(nodeId)).toEqual(all.map(nodeId));
 });
 
 it("opens a part where the reader left it, and the guide without losing that place", () => {
   const { session } = findSession(catalogue, "raft")!;
   const [first, second] = outlineSteps(session).filter(({ part }) => part === "check");
-  const opened = withPartOpen({ isOpen: false, done: [first!.id] }, session, "check");
+  const before = { isOpen: false, done: [first!.id] };
+  const opened = withStepsOpen(before, stepsOfPart(session, before, "check"));
   expect(opened).toMatchObject({ isOpen: true, at: second!.id });
-  expect(withPartOpen(opened, session, "guide")).toMatchObject({ isOpen: false, at: second!.id });
+  expect(withStepsOpen(opened, stepsOfPart(session, opened, "guide"))).toMatchObject({ isOpen: false, at: second!.id });
+});
+
+it("leads from the discussion to the questions, and has no steps for a related paper", () => {
+  const { session } = findSession(catalogue, "s3")!;
+  const start = { isOpen: false, done: [] };
+  const discussing = withStepsOpen(start, stepsOfPart(session, start, "discuss"));
+  expect(discussing).toMatchObject({ isOpen: true, at: "discuss" });
+  expect(withStepsOpen(discussing, stepsOfPart(session, discussing, "check")).at).toMatch(/^check:/);
+  expect(stepsOfReading(session, start, "santry-elephant")).toEqual([]);
 });
 
 it("lists every simulation of every session, except the charts that are part of another", () => {

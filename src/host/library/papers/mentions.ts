@@ -1,4 +1,5 @@
 // Describes a paper to the viewer, with what its session and its guide say about it.
+import { withoutParts } from "../../../lab-kit/charts/study-parts";
 import type { LabDescription } from "../../../labs/descriptions";
 import { formatPlainCitation } from "../../../reading/page/citation";
 import { guessNote, isSamePaper } from "../../../reading/papers/resolve-paper";
@@ -25,6 +26,7 @@ export function describePaper(
     mentions: mentionsOf(reading, seasonOf(entry), labs),
     words: [...entry.session.key],
     ...rulesStatedIn(reading, entry.session, labs),
+    lab: reading.role === "related" ? withoutParts(labsOf(reading, [entry], labs))[0]?.id : undefined,
   };
   const shipped =
     entry.origin === "built-in"

@@ -71,7 +71,9 @@ function useVisibleRule(paper: PaperController, scenes: readonly Scene[]): Locat
 
 export function useSectionScene({ paper, path: { scenes }, step, reading }: PaperProps): SectionScene | undefined {
   const rule = useVisibleRule(paper, scenes);
-  const related = reading.steps.some(({ html }) => html !== "") ? undefined : paper.state.guide?.lab;
+  const related = reading.steps.some(({ html }) => html !== "")
+    ? undefined
+    : (paper.state.guide?.lab ?? paper.state.lab);
   return useMemo(() => {
     const ofRule = rule && sceneOfRule(scenes, rule);
     if (ofRule) return { scene: ofRule, rule };

@@ -91,7 +91,8 @@ export function findScenes(
     const [list, ...surplus] = passage.filter((block) => section.includes(block) && asks(block));
     for (const block of surplus) report("A scene asks only one prediction. Put a cue above this one.", lineOf(block));
     const id = unique(scene.id);
-    const prediction = list && readPrediction(list, { ...scene, id }, report);
+    const question = (list && questionIn(all[all.indexOf(list) - 1])) ?? scene.headline;
+    const prediction = list && readPrediction(list, id, question, report);
     const switches = passage.flatMap((block) => switchesIn(block, registry));
     return {
       scene: {
@@ -276,7 +277,18 @@ function withoutCheckbox(token: Token): Token {
   return Object.assign(copy, token, { content: token.content.replace(/^[☐☑]\s*/u, "") });
 }
 
-function readPrediction(list: Block, scene: Pick<Scene, "id" | "headline">, report: Report): Prediction {
+/** Returns the question with which a paragraph ends: its bold text, or else its last sentence. */
+function questionIn(block: Block | undefined): string | undefined {
+  const tokens = block?.[0].type === "paragraph_open" ? (block[1]?.children ?? []) : [];
+  const text = plainText(tokens).trim();
+  if (!text.endsWith("?")) return undefined;
+  const boldStart = tokens.findLastIndex(({ type }) => type === "strong_open");
+  const boldEnd = tokens.findLastIndex(({ type }) => type === "strong_close");
+  const bold = plainText(tokens.slice(boldStart + 1, Math.max(boldEnd, 0))).trim();
+  return bold.endsWith("?") ? bold : text.split(/(?<=[.!?])\s+(?=\p{Lu})/u).at(-1);
+}
+
+function readPrediction(list: Block, sceneId: string, question: string, report: Report): Prediction {
   const items = itemsOf(list);
   const comment = String(list[0].meta?.["id"] ?? "");
   const { id, numbers } = parsePredictionIds(comment, items.length, (message) => report(message, lineOf(list) - 1));
@@ -286,8 +298,8 @@ function readPrediction(list: Block, scene: Pick<Scene, "id" | "headline">, repo
     return claims ? { claims } : {};
   };
   return {
-    id: lessonId(id ?? `predict:${scene.id.replace(/^lab:/, "")}`),
-    question: scene.headline,
+    id: lessonId(id ?? `predict:${sceneId.replace(/^lab:/, "")}`),
+    question,
     answers: answerTokensIn(list).map(([answer, feedback], at) => ({
       choice: (numbers?.[at] ?? at + 1) - 1,
       text: plainText(answer),

@@ -1,5 +1,6 @@
 // Gathers what went wrong while the reader played: the rules that they crossed out, and their wrong guesses.
 import { useEffect, useState } from "preact/hooks";
+import { withFullStop } from "../../../base/text";
 import type { Lab, LabProposal, ProtocolRule } from "../../../lab-kit/lab";
 import type { Pair } from "../../../lab-kit/story/pair";
 import type { Path } from "../../../reading/path/path";
@@ -115,7 +116,9 @@ function wrongAnswer({ prediction, cue }: Scene, { choices }: PathProgress): rea
   if (!prediction || !answer || answer.isRight) return [];
   const { id: key, question: asked } = prediction;
   const run = cue.kind === "run" ? cue.target : undefined;
-  return [{ key, place: "", asked, said: `I said “${answer.text}”`, why: answer.feedback, run }];
+  const right = prediction.answers.find(({ isRight }) => isRight);
+  const said = `I said “${withFullStop(answer.text)}”${right ? ` The answer is “${withFullStop(right.text)}”` : ""}`;
+  return [{ key, place: "", asked, said, why: answer.feedback, run }];
 }
 
 const inWords = (guess: Guess): string => guesses.find(({ verdict }) => verdict === guess)?.title.toLowerCase() ?? "";

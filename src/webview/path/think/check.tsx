@@ -24,7 +24,7 @@ export function Check(props: StepProps<CheckStep>): JSX.Element {
   const isDone = progress.done.includes(step.id);
   const isHidden = !isDone && step.answerHtml !== undefined;
   const isEmpty = state.answer.text.trim() === "";
-  useForward(setForward, isHidden || (!isDone && isEmpty) ? skipping(props) : undefined);
+  useForward(setForward, !isDone && isEmpty ? skipping(props) : undefined);
   useLayoutEffect(() => {
     // On a touch screen, the keyboard would cover the question.
     const target = text.current?.querySelector<HTMLElement>(

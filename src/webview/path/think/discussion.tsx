@@ -95,7 +95,7 @@ export function Discussion(props: Props): JSX.Element {
               {...{ topic, question }}
               isCurrent={question === current?.question}
               enter={() => setCurrentId(question.id)}
-              reveal={isAsking(question) ? () => setRevealed([...revealed, question.id]) : undefined}
+              reveal={revealed.includes(question.id) ? undefined : () => setRevealed([...revealed, question.id])}
             />
           ))}
         </section>
@@ -112,7 +112,7 @@ interface PlacedPoint extends Props {
 interface PointProps extends PlacedPoint {
   readonly isCurrent: boolean;
   readonly enter: () => void;
-  /** Set while the answer is hidden, because the point's run waits for the reader. */
+  /** Set until the reader has asked for the answer. */
   readonly reveal: (() => void) | undefined;
 }
 
@@ -130,6 +130,8 @@ function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointPro
     reveal?.();
     point.current?.querySelector("h3")?.focus({ preventScroll: true });
   };
+  // What follows a member's question is its context, rather than an answer.
+  const isHidden = reveal !== undefined && (question.run?.waits === true || (question.by === undefined && html !== ""));
   const headingId = `think-${question.id}`;
   // The card has to stay while the reader clears it.
   const hadText = useRef(false);
@@ -152,8 +154,10 @@ function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointPro
       />
       {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}
       <div aria-live="polite">
-        {reveal ? (
-          <TextAction onClick={show}>Show the answer</TextAction>
+        {isHidden ? (
+          <TextAction aria-describedby={headingId} onClick={show}>
+            Show the answer
+          </TextAction>
         ) : (
           <div class="note-body" {...rendered(html)} />
         )}

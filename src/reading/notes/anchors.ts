@@ -1,5 +1,6 @@
 // Finds a quoted passage again, even after the text has been edited. A match is accepted only if enough of the passage
 // and its context agree, and no other match is nearly as good.
+import { findWithGaps } from "./match-with-gaps";
 import { memoize } from "../../base/maps";
 import { type Candidate, findCandidates } from "./anchor-candidates";
 import { buildQuery, chunkLength, type PassageQuery, scoreMatch, wasInContext } from "./anchor-evidence";
@@ -66,6 +67,8 @@ export function findQuote(
   if (same) return { kind: "found", span: same };
   const unspacedMatch = findIgnoringSpacing(squeezedOf(page), quote);
   if (unspacedMatch) return { kind: "found", span: unspacedMatch };
+  const gapped = findWithGaps(page.text, quote);
+  if (gapped) return { kind: "found", span: gapped };
   const query = buildQuery(quote);
   const exact = rankCandidates(page, query, findCandidates(page.plain, query.exact, false), storedSpan, findHomeSpan());
   if (exact.kind === "found") return exact;

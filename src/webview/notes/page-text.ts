@@ -17,7 +17,7 @@ export interface PageText {
   ranges(span: TextSpan): readonly StaticRange[];
   /** Returns the part of a range that lies in the text, or undefined if none does. */
   span(range: Range): TextSpan | undefined;
-  /** Returns a span's quote, with the enclosing discussion point or section. */
+  /** Returns a quote of the span's visible text, with the enclosing discussion point or section. */
   passageAt(span: TextSpan): Passage;
   /** Returns the span of a passage's discussion point or section. */
   enclosingSpan(passage: Passage): TextSpan | undefined;
@@ -59,16 +59,34 @@ export function indexPageText(body: Element): PageText {
     searched: page,
     ranges: (span) => toRanges(segments, span),
     span: (range) => toSpan(segments, text, range),
-    passageAt: (span) => {
+    passageAt: (whole) => {
+      const pieces = visiblePieces(segments, text, whole);
+      const span = { start: pieces[0]?.start ?? whole.start, end: pieces.at(-1)?.end ?? whole.end };
+      const quote = quoteOf(page, span);
+      const exact = pieces.map(({ start, end }) => text.slice(start, end)).join("\n") || quote.exact;
       const first = segments[indexAt(segments, span.start)];
       const mainTextSpan = first?.sideNote ? { start: first.home, end: first.home } : span;
       const point = at("point", mainTextSpan);
       const section = at("section", mainTextSpan);
       const location = point === undefined ? (section === undefined ? {} : { section }) : { point };
-      return { kind: "passage", ...location, quote: quoteOf(page, span) };
+      return { kind: "passage", ...location, quote: { ...quote, exact } };
     },
     enclosingSpan: ({ point, section }) => regions.find(({ id }) => id === (point ?? resolveSection(body, section))),
   };
+}
+
+/** A cue is left to the stage. A formula is never split, although its source is not rendered. */
+function isHidden({ node: { parentElement: element, data } }: Segment): boolean {
+  if (!element || data.trim() === "") return false;
+  return element.closest(".with-stage [data-cue]") !== null || !(element.closest("math") ?? element).checkVisibility();
+}
+
+/** Splits a span at its hidden text, which it omits. */
+function visiblePieces(segments: readonly Segment[], text: string, { start, end }: TextSpan): readonly TextSpan[] {
+  const hidden = segments.slice(indexAt(segments, start), indexAt(segments, end - 1) + 1).filter(isHidden);
+  if (hidden.length === 0) return [{ start, end }];
+  const starts = [start, ...hidden.map((segment) => segment.start + segment.node.length)];
+  return starts.flatMap((from, at) => trimSpan(text, { start: from, end: hidden[at]?.start ?? end }) ?? []);
 }
 
 /** Collects the text nodes, with those of side notes last. The order must match `page-words`. */

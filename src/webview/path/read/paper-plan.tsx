@@ -1,4 +1,4 @@
-// "The paper" without its PDF: the ways to get it, and the guide's note on each section.
+// "The paper" without its PDF: the ways to get it, and the guide's note and the reader's own on each section.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { sum } from "../../../base/numbers";
@@ -12,14 +12,12 @@ import { Split } from "../../ui/split";
 import { rendered, type StepProps } from "../step-props";
 import { GetPaper } from "./get-paper";
 import { NoteList } from "./note-list";
+import { SectionNotes } from "./section-notes";
 
-export function PaperPlan({
-  reading,
-  path,
-  host,
-  paper,
-  citation,
-}: StepProps<ReadStep> & { readonly reading: PathReading; readonly paper: PaperController | undefined }): JSX.Element {
+type Props = StepProps<ReadStep> & { readonly reading: PathReading; readonly paper: PaperController | undefined };
+
+export function PaperPlan(props: Props): JSX.Element {
+  const { reading, path, host, paper, citation } = props;
   const { title, authors, year, why, steps } = reading;
   const cited = useRef<HTMLLIElement>(null);
   const citedId = citation?.reading === reading.id ? citation.step : undefined;
@@ -38,6 +36,7 @@ export function PaperPlan({
       {why && <p>{withCurlyQuotes(why)}</p>}
       <GetPaper {...{ reading, host }} />
       {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
+      {!hasNotes && !path.isBarePaper && <SectionNotes {...props} placeholder="Write a note…" />}
       {hasNotes && (
         <section class="plan-notes">
           <h2 class="eyebrow">Reading it elsewhere? Our notes, section by section</h2>
@@ -46,6 +45,7 @@ export function PaperPlan({
               <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
                 <h3>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
                 <p {...rendered(step.html)} />
+                <SectionNotes {...props} step={step} placeholder="Write a note…" />
               </li>
             ))}
           </ol>

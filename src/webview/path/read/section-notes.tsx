@@ -14,14 +14,14 @@ import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-facts";
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
-export function SectionNotes(props: StepProps<ReadStep>): JSX.Element {
-  const { step } = props;
+export function SectionNotes(props: StepProps<ReadStep> & { readonly placeholder?: string }): JSX.Element {
+  const { step, placeholder = "Write a note, or select text in the paper…" } = props;
   const state = useAnswer(props, `On ${step.name}:`);
   const { answer, error } = state;
   const label = `My notes on ${sectionName(step) ?? "this reading"}`;
   return (
     <div class="writing-card read-own">
-      <AnswerField state={state} aria-label={label} placeholder="Write a note, or select text in the paper…" />
+      <AnswerField state={state} aria-label={label} placeholder={placeholder} />
       <AskAboutSection {...props} answer={answer} />
       <Alert kind="problem" text={error} />
     </div>

@@ -1,0 +1,60 @@
+// New Note on a step of the path. The note is written where the reader is, so that the page does not change.
+import type { JSX } from "preact";
+import type { DraftStore } from "../../wire/drafts/draft-store";
+import type { Note } from "../../wire/note";
+import { newNoteId } from "../notes/note-drafts";
+import { noteKindLabels } from "../notes/note-kinds";
+import { useStore } from "../platform/store";
+import { announce } from "../ui/status";
+import { DraftForm } from "./brief/draft-form";
+import type { PathHost } from "./step-props";
+
+const writtenKinds = ["note", "question", "todo"] as const;
+
+const draftKey = (kind: Note["kind"]): string => `new ${kind}`;
+
+/** A reading's plan has a field for each section. Any other note gets a form above the bar. */
+export function composeOnStep(drafts: DraftStore, kind: Note["kind"]): void {
+  if (kind === "highlight") return announce("You can highlight the guide and PDFs. Here, write a note instead.");
+  const field = kind === "note" ? sectionField() : undefined;
+  if (field) return field.focus();
+  const key = draftKey(kind);
+  if (drafts.get("question", key)) document.querySelector<HTMLElement>(".step-note textarea")?.focus();
+  else void drafts.put({ type: "question", key, text: "" });
+}
+
+/** Returns the field of the section that holds the selection, or else of the first section in view. */
+function sectionField(): HTMLElement | undefined {
+  const fields = [...document.querySelectorAll<HTMLElement>(".paper-plan .read-own > textarea")];
+  const selection = getSelection();
+  const selected = selection?.isCollapsed === false ? selection.anchorNode : null;
+  return (
+    fields.find((field) => field === document.activeElement || field.closest("li")?.contains(selected)) ??
+    fields.find((field) => field.getBoundingClientRect().top >= 0) ??
+    fields.at(-1)
+  );
+}
+
+export function StepNote({ host, session }: { readonly host: PathHost; readonly session: string }): JSX.Element | null {
+  const { drafts, notes } = host;
+  useStore(drafts);
+  const forms = writtenKinds.flatMap((kind) => {
+    const draft = drafts.get("question", draftKey(kind));
+    if (!draft) return [];
+    const save = async (body: string): Promise<void> => {
+      await notes.write({ kind: "add", note: { id: newNoteId(), kind, done: false, target: { session }, body } });
+      drafts.discard(draft);
+      announce("Saved to your notes and your brief.");
+    };
+    return (
+      <DraftForm
+        key={kind}
+        label={`${noteKindLabels[kind]} on this session`}
+        {...{ drafts, draft }}
+        takesFocus={draft.text === ""}
+        actions={[{ label: "Done", act: save }]}
+      />
+    );
+  });
+  return forms.length > 0 ? <div class="step-note">{forms}</div> : null;
+}

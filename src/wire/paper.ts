@@ -54,6 +54,8 @@ export const paperDescriptionSchema = z.object({
   /** The rules that the paper states, and its title, by which a wrong PDF can be told. */
   stated: z.optional(z.object({ title: z.string(), rules: z.array(paperRule), vocabulary: z.optional(z.string()) })),
   guide: z.optional(paperGuide),
+  /** The simulation of a paper that a built-in session lists as related reading. */
+  lab: z.optional(z.string()),
   /** Present only for a standalone paper, which belongs to no session. */
   details: z.optional(paperDetailsSchema),
   /** The guide's glossary. */
@@ -136,6 +138,4 @@ export const paperPageContract = {
   paperChanged: { params: readingSchema },
   /** In bytes. `all` is set if the server reports it. */
   downloadProgress: { params: z.extend(readingSchema, { got: z.number(), all: z.optional(z.number()) }) },
-  /** Plays a simulation beside the paper that is on screen. */
-  playBeside: { params: labTarget },
 } as const satisfies RpcContract;

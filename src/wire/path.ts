@@ -64,8 +64,8 @@ export const pathCoreContract = {
 } as const satisfies RpcContract;
 
 export const pathEditorContract = {
-  /** Closes the sidebar, because a text and its simulation need the width. */
-  makeRoom: { params: z.object({}) },
+  /** Asks for a wider page: for a "picture" beside the text, a "paper", or a "paper and simulation". */
+  makeRoom: { params: z.object({ need: z.enum(["picture", "paper", "paper and simulation"]) }) },
 } as const satisfies RpcContract;
 
 /** The requests that the page handles. */

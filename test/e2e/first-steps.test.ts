@@ -13,7 +13,7 @@ import { step } from "../editor/step";
 import { stageOf } from "../pages/guide/article-parts";
 import { ledger } from "../papers/ledger";
 import { useSession } from "./fixture";
-import { clearWorkbench, eventually, openSidebar, row } from "./panels";
+import { clearWorkbench, eventually, openSidebar, row, unfold } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
 import { openOverview, openStep } from "./path-bar";
@@ -39,6 +39,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   const start = await webviewFrame(page, ".start-here");
   await start.getByRole("switch").click();
   await start.getByText("One election, two leaders").waitFor();
+  expect(await start.locator('a[title^="command:"]').count(), "tooltips that show an internal address").toBe(0);
   await shot("path-start-here");
   await start.getByRole("link", { name: /Raft/ }).first().click();
   const reader = await webviewFrame(page, ".guide-stage svg");
@@ -60,10 +61,12 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
 
   const raft = await standInRaft(await sharedBrowser());
   await openStep(reader, /^The paper/);
-  await page.locator(".part.sidebar").waitFor({ state: "hidden" });
+  await reader.getByRole("button", { name: "Choose a PDF…" }).first().waitFor();
+  expect(await page.locator(".part.sidebar").isVisible(), "the sidebar stays until a PDF needs the room").toBe(true);
   await reader.getByRole("button", { name: "Choose a PDF…" }).first().click();
   await choosePdf("raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
+  await page.locator(".part.sidebar").waitFor({ state: "hidden" });
   await openStep(reader, /^The paper: §5\.2/);
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
   await reader.locator(".beside-player").getByText("One election, two leaders").first().waitFor();
@@ -82,14 +85,13 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
 
   await openOverview(reader);
   await openSidebar(page);
-  await row(page, /Raft.*in progress/).waitFor();
-  await row(page, /^Think it over, in progress/).waitFor();
+  await row(page, /^Continue, Raft/).waitFor();
   await shot("path-overview");
   await resumePath(page);
 });
 
 async function expectSideBySide(reader: Frame): Promise<void> {
-  expect(await reader.page().locator(".part.auxiliarybar").isVisible(), "Chat is open").toBe(true);
+  expect(await reader.page().locator(".part.sidebar").isVisible(), "the sidebar is open").toBe(true);
   const text = await reader.locator(".body").getByRole("switch").first().boundingBox();
   const picture = await stageOf(reader).boundingBox();
   expect(picture?.x, "the simulation's left edge").toBeGreaterThanOrEqual(text ? text.x + text.width : Infinity);
@@ -100,18 +102,17 @@ async function resumePath(page: Page): Promise<void> {
   await row(page, "Start here").click();
   await (await webviewFrame(page, ".start-here")).getByRole("heading", { name: "Welcome back" }).click();
   await page.keyboard.press("ControlOrMeta+Enter");
-  // The tab comes forward with the guide still on screen. Its bar changes with the step, and moves with the sidebar.
-  await page.locator(".part.sidebar").waitFor({ state: "hidden" });
   const reader = await webviewFrame(page, ".path.open .path-track");
   await openStep(reader, "My brief");
   await openSidebar(page);
+  await unfold(row(page, /^Consensus/));
   const raft = row(page, /Raft.*in progress/);
   await raft.hover();
   await raft.getByRole("button", { name: "Read the Guide" }).click();
   await reader.locator("body:not(.on-path) .guide-stage").waitFor();
   // The tree renders only the rows that fit, and the next steps need its last ones.
   await openSidebar(page);
-  await row(page, /^In progress/).click();
+  await row(page, /^Consensus/).click();
   await raft.waitFor({ state: "detached" });
 }
 

@@ -137,6 +137,9 @@ export async function labFrame(page: Page, title = PAXOS): Promise<Frame> {
   return frame;
 }
 
+/** The frame of the simulation beside a session's text. */
+export const simulationBeside = (reader: Frame | Page): Locator => reader.locator(".simulation-beside");
+
 /** Opens Session 2 from the sidebar and returns its frame. */
 export async function openSession2(page: Page): Promise<Frame> {
   await showSummer(page);
@@ -154,8 +157,8 @@ export async function unfoldDiscussion(reader: Frame | Page): Promise<void> {
   if ((await closed.count()) > 0) await closed.press("Enter");
 }
 
-/** Follows a link in a guide's discussion, which opens the simulation in a tab. */
-export async function openInTab(reader: Frame | Page, link: Locator): Promise<void> {
+/** Follows a link in a guide's discussion, which opens the simulator. */
+export async function openFromDiscussion(reader: Frame | Page, link: Locator): Promise<void> {
   await unfoldDiscussion(reader);
   await link.click();
 }

@@ -38,18 +38,20 @@ export async function createServices(
   const core = createCoreServices(context);
   const notes = registerNotes(core, notesView, () => services.paperFiles);
   // These callbacks reach features that are created later. They run only after a user's action.
-  const navigation: Pick<ReaderPanelDependencies, "openLab" | "openSession"> = {
+  const navigation: Pick<ReaderPanelDependencies, "openLab" | "openSession" | "labServices"> = {
+    labServices: () => labServices,
     openLab: (target) => services.labs.open(target),
     openSession: (name, origin, anchor) => services.sessions.follow(name, origin, anchor),
   };
   const papers = registerPapers({ ...core, ...notes }, () => services.sessions);
   const sessions = registerSessions({ ...core, ...notes, ...papers, ...navigation, covers });
+  const { labServices, ...labs } = registerLabs({ ...core, ...notes, ...papers, ...sessions });
   const services: FeatureServices = {
     ...core,
     ...notes,
     ...papers,
     ...sessions,
-    ...registerLabs({ ...core, ...notes, ...papers, ...sessions }),
+    ...labs,
     showHistory: (uri, panel) => showHistory(uri, panel, core.resources, core.log),
   };
   const libraryPanel = new LibraryPanel({ ...services, search: (query) => searchNotes(services, query) });

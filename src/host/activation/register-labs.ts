@@ -9,6 +9,7 @@ import type { Services } from "../commands/services";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import { runWebLink } from "../library/web-links";
 import type { LabPanelDependencies } from "../panels/simulation/lab-panel";
+import type { LabHandlerDependencies } from "../panels/simulation/lab-handlers";
 import { LabPanels } from "../panels/simulation/lab-panels";
 import { homeSessionOf, relatedSessions } from "../library/simulations/lab-sentences";
 import { LinkHandler } from "../panels/link-handler";
@@ -22,7 +23,9 @@ type Dependencies = Pick<
 > &
   Pick<LabPanelDependencies, "log" | "userLabs" | "panelHistory" | "progress" | "resources">;
 
-export function registerLabs(services: Dependencies): Pick<Services, "labs" | "runs" | "sharing" | "links"> {
+export function registerLabs(
+  services: Dependencies,
+): Pick<Services, "labs" | "runs" | "sharing" | "links"> & { readonly labServices: LabHandlerDependencies } {
   const { context, library, notes, papers, sessions, linkBase } = services;
   const { version } = context.extension.packageJSON as { readonly version: string };
   const sharing = new RunSharing(linkBase, version, async (run) =>
@@ -63,8 +66,8 @@ export function registerLabs(services: Dependencies): Pick<Services, "labs" | "r
     },
     isReading: () => sessions.current !== undefined,
   };
-  const labs: LabPanels = new LabPanels(dependencies);
+  const labs: LabPanels = new LabPanels(dependencies, sessions);
   services.serializers.set(viewTypes.lab, labs);
   const links = new LinkHandler({ library, notes, sessions, labs, papers, base: linkBase });
-  return { labs, runs: new RunEditors(dependencies), sharing, links };
+  return { labs, runs: new RunEditors(dependencies), sharing, links, labServices: dependencies };
 }

@@ -6,6 +6,7 @@ import { allSessions, isGroupSeason } from "../library/catalogue";
 import { registerSessionDiagnostics } from "../library/diagnostics";
 import { registerIdeaDiagnostics } from "../library/ideas";
 import type { ReaderPanelDependencies } from "../panels/session/reader-panel";
+import { RoomMaker } from "../panels/session/make-room";
 import { ReaderPanels } from "../panels/session/reader-panels";
 import { mayBeSession } from "../library/session-path";
 import { viewTypes } from "../platform/view-types";
@@ -13,12 +14,13 @@ import { SessionsTree } from "../trees/sessions-tree";
 import { createSessionStatusItem } from "../panels/session/status-bar";
 
 type Dependencies = Pick<Services, "context" | "notesTree" | "papers" | "serializers"> &
-  Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf">;
+  Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf" | "room">;
 
 export function registerSessions(services: Dependencies): Pick<Services, "sessions" | "sessionsTree"> {
   const { context, library, notes, papers } = services;
   const sessions = new ReaderPanels({
     ...services,
+    room: new RoomMaker(),
     openPaper: (target, origin) => papers.follow(target, origin),
     mentionsOf: async (entry) => {
       const season = allSessions(await library.catalogue()).filter(({ folder }) => folder === entry.folder);

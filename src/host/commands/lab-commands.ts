@@ -17,12 +17,12 @@ export function labCommands(services: FeatureServices) {
   return {
     runSimulation: async () => {
       const lab = await pickSimulation(services, vscode.l10n.t("Find a simulation by its name, topic or paper"));
-      if (lab) await openSimulation(services, lab.id);
+      if (lab) await services.labs.open({ lab: lab.id });
     },
     checkLab: () => openAtTab(services, "properties", vscode.l10n.t("Select a simulation to check")),
     breakRule: () => openAtTab(services, "rules", vscode.l10n.t("Select a simulation whose rule to cross out")),
     sweep: () => openAtTab(services, "sweep", vscode.l10n.t("Select a simulation for the parameter sweep")),
-    ...Object.fromEntries(builtInLabs.map(({ id }) => [`runSimulation.${id}`, () => openSimulation(services, id)])),
+    ...Object.fromEntries(builtInLabs.map(({ id }) => [`runSimulation.${id}`, () => services.labs.open({ lab: id })])),
     openSavedRun,
     checkHistory: async (subject) => {
       const file = subject instanceof vscode.Uri ? subject : await pickHistory(services.context.extensionUri);
@@ -32,10 +32,6 @@ export function labCommands(services: FeatureServices) {
     openRunAsText,
     openRunInText: (fence) => openRunInText(services, fence),
   } satisfies FeatureCommands;
-}
-
-export async function openSimulation({ labs, sessions }: FeatureServices, lab: string): Promise<void> {
-  if (!sessions.playBeside({ lab })) await labs.open({ lab });
 }
 
 /** Lists the current session's simulations first, or else those that are open. */

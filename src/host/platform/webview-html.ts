@@ -52,6 +52,7 @@ ${page.styles.map((href) => `<link rel="stylesheet" href="${escapeText(href)}">`
 </head>
 <body${page.text === undefined ? "" : ` data-text="${escapeText(page.text)}"`}>
 <main id="page">${page.page}</main>
+<script nonce="${nonce}">${removeAddressTitlesScript}</script>
 ${page.firstPaint ? `<div id="first-paint">${page.firstPaint}</div><script nonce="${nonce}">${holdClicksScript}</script>` : ""}
 ${script === undefined ? "" : scriptElements(script, page.modules ?? [], nonce)}
 </body>
@@ -86,6 +87,10 @@ const retryScript = `addEventListener("error", ({ target: old }) => {
   again.dataset.tries = tries;
   old.replaceWith(again);
 }, true);`;
+
+/** The editor gives each link its address as a tooltip, which helps nobody unless the link leads to the web. */
+const removeAddressTitlesScript = `for (const link of document.querySelectorAll("a[title]:not([href^=http])"))
+  if (link.title === link.getAttribute("href")) link.removeAttribute("title");`;
 
 /** Holds back clicks, and the forward button's shortcut, until webview/platform/first-paint.ts repeats them. */
 const holdClicksScript = `{

@@ -8,7 +8,7 @@ import {
   expectCursor,
   moment,
   node,
-  openInTab,
+  openFromDiscussion,
   pauseAtMove,
   scenarioButton,
   scrubber,
@@ -146,7 +146,7 @@ test("a user reads, opens and forks a run and writes a note, and everything is r
   const workspace = await openWorkspace({ "sessions/coast/1-lamp.md": lighthouseText }, { guides: "none", viewport });
   const { editor, window, read } = workspace;
   const reader = (await window.openSession("own")).page.mainFrame();
-  await openInTab(reader, toSecondBallot(reader));
+  await openFromDiscussion(reader, toSecondBallot(reader));
   const lab = await labIn(window);
   const there = await expectKeyStep(lab);
   await crashTwo(lab.page(), lab, there);

@@ -1,7 +1,7 @@
 // A window on a folder, for the reader's journeys across commands, tabs and reloads.
 import { posix } from "node:path";
 import type { Frame } from "playwright-core";
-import { openInTab, toSecondBallot } from "../../e2e/panels";
+import { openFromDiscussion, toSecondBallot } from "../../e2e/panels";
 import { home } from "../../stand-in/window";
 import { type EditorOptions, type EditorWindow, startEditor } from "../joined";
 
@@ -40,6 +40,6 @@ export const labIn = (window: EditorWindow): Promise<Frame> =>
 export async function openBoth() {
   const workspace = await openWorkspace({}, { viewport: { width: 800, height: 950 } });
   const reader = (await workspace.window.openSession("s2")).page.mainFrame();
-  await openInTab(reader, toSecondBallot(reader));
+  await openFromDiscussion(reader, toSecondBallot(reader));
   return { ...workspace, reader, lab: await labIn(workspace.window) };
 }

@@ -18,19 +18,9 @@ import type { CoreServices } from "../../library/core";
 
 type Dependencies = Pick<CoreServices, "library" | "paperProgress" | "linkBase">;
 
-/** Closes the sidebar, because the guided path's diagrams and PDF need the window's full width. */
-export const makeRoomForPath = (): Thenable<unknown> => vscode.commands.executeCommand("workbench.action.closeSidebar");
-
-export function pathHandlers(
-  services: Dependencies,
-  onOpen: () => void,
-  entry: () => SessionEntry,
-): RpcHandlers<typeof pathCoreContract> {
+export function pathHandlers(services: Dependencies, entry: () => SessionEntry): RpcHandlers<typeof pathCoreContract> {
   return {
-    changeProgress: async ({ changes }) => {
-      if (changes.some(({ field, value }) => field === "isOpen" && value)) onOpen();
-      await services.paperProgress.change(entry(), changes);
-    },
+    changeProgress: ({ changes }) => services.paperProgress.change(entry(), changes),
     // Does not wait, because saving prompts the user.
     exportBrief: (content) => {
       exportBrief(services, entry(), content).catch((error: unknown) =>

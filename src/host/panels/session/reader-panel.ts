@@ -25,7 +25,11 @@ import { type AskDependencies, askHandlers } from "./ask-handlers";
 import { meetingHandlers } from "./meeting-handlers";
 import { localFileHandlers } from "./local-files";
 import { type NoteLinkDependencies, noteLinkHandlers } from "./note-link-handlers";
-import { makeRoomForPath, pathHandlers } from "./path-handlers";
+import { pathHandlers } from "./path-handlers";
+import type { RoomMaker } from "./make-room";
+import { relayToSimulationHost } from "./simulation-relay";
+import type { LabHandlerDependencies } from "../simulation/lab-handlers";
+import { RealProgramRunner } from "../simulation/real-programs";
 import { tabTitle } from "../../library/session-names";
 import { messagePageHtml } from "../../platform/webview-html";
 import { PagePapers } from "../paper/page-papers";
@@ -46,6 +50,9 @@ export interface ReaderPanelDependencies extends AskDependencies, PaperDependenc
   mentionsOf(entry: SessionEntry): Promise<NoteBacklink[]>;
   readonly covers: Covers;
   readonly userLabs: UserLabs;
+  readonly room: RoomMaker;
+  /** Returns the services for the simulation beside the text. They are created after the sessions'. */
+  labServices(): LabHandlerDependencies;
   /** Opens a reading, by default from the session `origin`. */
   openPaper(target: PaperTarget, origin: SessionEntry): Promise<void>;
   openSession(session: string, origin: SessionEntry, anchor: string | undefined): Promise<void>;
@@ -58,6 +65,7 @@ type NavigationMethod =
   | "askGroup"
   | "discuss"
   | "playBeside"
+  | "resumeBeside"
   | "showPaper"
   | "showNote"
   | "showWords";
@@ -85,6 +93,8 @@ export class ReaderPanel {
   #isDocumentStale = false;
   #isSuspended = false;
   #drawsPdfFirst = false;
+  /** Whether the page has been sent a workspace simulation's code. */
+  #hasWorkspaceCode = false;
   /** The progress that the document was rendered with. */
   #renderedProgress = pathNotStarted;
 
@@ -153,7 +163,9 @@ export class ReaderPanel {
       link.whenReady("leave", () => link.notify("leave", { fromOtherPanel }));
     if (!navigation) return;
     const params = navigation.method === "showPaper" ? { ...navigation.params, fromOtherPanel } : navigation.params;
-    link.whenReady(method === "compose" ? method : "navigate", () => link.notify(navigation.method, params));
+    // These leave the reader's position alone.
+    const staysInPlace = method === "compose" || method === "playBeside" || method === "resumeBeside";
+    link.whenReady(staysInPlace ? method : "navigate", () => link.notify(navigation.method, params));
   }
 
   /** Applies a newly parsed session. A live page is updated in place, so that drafts are not lost. */
@@ -181,6 +193,7 @@ export class ReaderPanel {
   }
 
   codeChanged(code: UserLabCode): void {
+    this.#hasWorkspaceCode = true;
     this.#link.notify("codeChanged", code);
   }
 
@@ -326,7 +339,9 @@ export class ReaderPanel {
   }
 
   #handlers(): RpcHandlers<typeof readerHostContract> {
-    const { userLabs, progress, openPaper, openSession, panelHistory, linkBase } = this.#dependencies;
+    const { userLabs, progress, openPaper, openSession, panelHistory, linkBase, room, log } = this.#dependencies;
+    const programs = new RealProgramRunner();
+    this.panel.onDidDispose(() => programs.close());
     return {
       ...noteHandlers(
         {
@@ -349,21 +364,29 @@ export class ReaderPanel {
         this.#shownReading = reading;
         this.tab.onPaperShown();
       },
-      // Someone who clicks through files still needs the Explorer.
-      ...pathHandlers(
-        this.#dependencies,
-        () => void (this.tab.file ?? makeRoomForPath()),
-        () => this.#entry,
-      ),
-      // A preview beside its source leaves the layout alone.
-      makeRoom: () => void (this.panel.active && makeRoomForPath()),
+      ...pathHandlers(this.#dependencies, () => this.#entry),
+      makeRoom: ({ need }) => {
+        // A preview beside its source leaves the layout alone.
+        if (this.panel.active) room.make(need, this.tab.file !== undefined);
+      },
+      relay: (request) =>
+        relayToSimulationHost(
+          request,
+          { panel: this.panel, programs, hasWorkspaceCode: this.#hasWorkspaceCode },
+          this.#dependencies.labServices(),
+          (line) => log.warn(`Lab ${request.lab}: ${line}`),
+        ),
+      closedBeside: ({ lab }) => progress.closedLab(lab),
       ...meetingHandlers(this.#dependencies.library, () => this.#entry, this.panel),
       ...askHandlers(this.#dependencies, () => this.#entry),
       ...localFileHandlers(this.#dependencies.library, () => this.#entry),
       ready: () => this.#ready(),
       // Does not wait, because most commands prompt the user.
       run: ({ command, ...subject }) => void executeCommand(command, { ...subject, session: this.#entry.uri }),
-      codeOf: ({ lab }) => userLabs.codeOf(lab),
+      codeOf: ({ lab }) => {
+        this.#hasWorkspaceCode = true;
+        return userLabs.codeOf(lab);
+      },
       goBeyond: () => panelHistory.back(this.panel)?.reveal(),
       openExternal: ({ href }) => openExternal(href),
       openSession: async ({ session, anchor }) => {

@@ -9,12 +9,10 @@ import { findReading, isGuideTo, otherReadingsOf, type SessionReading } from "..
 import { configuredTextSize } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
 import { viewTypes } from "../../platform/view-types";
-import { makeRoomForPath } from "./path-handlers";
 import { opensOnPages, type PendingNavigation, ReaderPanel, type ReaderPanelDependencies } from "./reader-panel";
 import { tabTitle } from "../../library/session-names";
 import { errorMessage } from "../../../base/errors";
 import { progressChanges } from "../../../reading/path/progress-changes";
-import type { LabTarget } from "../../../wire/run";
 import type { SessionTab } from "../paper/served-paper";
 
 interface OpenOptions {
@@ -125,14 +123,12 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     return reading !== undefined;
   }
 
-  /** Plays a simulation beside the paper that is being read. Returns false if there is none. */
-  playBeside(target: LabTarget): boolean {
-    const reader = this.paperPanel;
-    if (!reader) return false;
-    reader.panel.reveal();
-    reader.navigate({ method: "playBeside", params: target }, false);
-    void makeRoomForPath();
-    return true;
+  /** Plays a simulation beside the text of the session that is showing. Returns false if there is none. */
+  playBeside(navigation: Extract<PendingNavigation, { readonly method: "playBeside" | "resumeBeside" }>): boolean {
+    const reader = [this.#last, ...this.#open].find((each) => each?.panel.visible);
+    reader?.panel.reveal();
+    reader?.navigate(navigation, false);
+    return reader !== undefined;
   }
 
   /** Opens another view of the paper that is being read. */
@@ -210,7 +206,6 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     // A standalone paper has no written guide to start from.
     if (entry.origin === "pdf" && !isOpen)
       this.changePath(entry, (path) => ({ ...path, at: isInGuide(at) ? undefined : at, isOpen: true }));
-    if (isOpen && at?.startsWith("read:")) void makeRoomForPath();
   }
 
   #reveal(reader: ReaderPanel, options: OpenOptions): void {

@@ -2,50 +2,29 @@
 // uses the simulations' descriptions and never loads their code.
 import * as vscode from "vscode";
 import type { LabDescription } from "../../../labs/descriptions";
-import { labHostContract, labPageContract, type LinkingSentence } from "../../../wire/lab";
+import { labHostContract, labPageContract } from "../../../wire/lab";
 import type { UserLabCode } from "../../../wire/user-lab-code";
-import type { NoteBacklink } from "../../../wire/note-backlink";
 import type { RpcResult } from "../../../wire/rpc";
-import { type LabTarget, namesOnlyLab, type SavedLab } from "../../../wire/run";
-import { executeCommand } from "../../platform/commands";
+import { type LabTarget, namesOnlyLab } from "../../../wire/run";
 import { untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
 import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
-import { builtInLabs } from "../../library/simulations/known-labs";
 import type { UserLabProblem } from "../../library/simulations/user-lab-diagnostics";
 import { RealProgramRunner } from "./real-programs";
-import type { RunSharing } from "./run-sharing";
+import { isWorkspaceLab, type LabHandlerDependencies, labHandlers } from "./lab-handlers";
 import type { CoreServices } from "../../library/core";
 
-export interface LabPanelDependencies extends Pick<
-  CoreServices,
-  "progress" | "resources" | "log" | "panelHistory" | "userLabs"
-> {
-  readonly sharing: RunSharing;
-  openSession(lab: LabDescription, session: string, anchor: string | undefined): Promise<void>;
-  /** Returns the sessions' links into a simulation. */
-  sentencesOn(lab: LabDescription): Promise<LinkingSentence[]>;
-  /** Returns the notes, from any session, that link into a simulation. */
-  notesOn(lab: LabDescription): Promise<NoteBacklink[]>;
-  /** Returns whether the simulation's session includes the paper that it models. */
-  hasPaper(lab: LabDescription): Promise<boolean>;
-  /** Opens a simulation's paper at a location such as "§2.1". */
-  openPaper(lab: LabDescription, place: string): Promise<void>;
+export interface LabPanelDependencies extends LabHandlerDependencies, Pick<CoreServices, "resources" | "log"> {
   /** Whether a session is open. */
   isReading(): boolean;
 }
 
-/** The target to open, and a saved run to restore first. */
+/** What a panel opens with. */
 export interface LabPanelStart {
   readonly target?: LabTarget;
-  readonly saved?: SavedLab;
   /** For a panel that edits a saved-run file: that run, shown whenever the page has no state of its own. */
   readonly file?: LabTarget;
-}
-
-async function copy({ text }: { readonly text: string }): Promise<void> {
-  await vscode.env.clipboard.writeText(text);
 }
 
 export class LabPanel {
@@ -61,7 +40,7 @@ export class LabPanel {
     dependencies: LabPanelDependencies,
   ) {
     this.#start = start;
-    const { progress, resources, sharing } = dependencies;
+    const { progress, resources } = dependencies;
     const log = (line: string): void => dependencies.log.warn(`Lab ${lab.id}: ${line}`);
     const programs = new RealProgramRunner();
     panel.onDidDispose(() => programs.close());
@@ -69,39 +48,12 @@ export class LabPanel {
       serves: labHostContract,
       calls: labPageContract,
       handlers: {
+        ...labHandlers(lab, { panel, programs, hasWorkspaceCode: isWorkspaceLab(lab) }, dependencies),
         ready: ({ kept }) => this.#ready(kept, dependencies),
         // The editor itself restores panels for saved-run files.
         place: (saved) => {
           if (start.file === undefined) progress.ran(saved);
         },
-        share: async (params) => ({ said: await sharing.share(params) }),
-        exportAs: async (params) => ({ said: await sharing.exportAs(params) }),
-        openSession: async ({ session, anchor }) => {
-          dependencies.panelHistory.recordActivity(panel);
-          await dependencies.openSession(lab, session, anchor);
-        },
-        sentences: async () => ({ sentences: await dependencies.sentencesOn(lab) }),
-        notes: async () => ({ notes: await dependencies.notesOn(lab) }),
-        hasPaper: async () => ({ has: await dependencies.hasPaper(lab) }),
-        openPaper: async ({ place }) => {
-          dependencies.panelHistory.recordActivity(panel);
-          await dependencies.openPaper(lab, place);
-        },
-        codeOf: ({ lab: id }) => dependencies.userLabs.codeOf(id),
-        ran: ({ problem, ...version }) => dependencies.userLabs.recordTrial(version, problem ?? undefined),
-        // Does not wait for the command, which may prompt the user.
-        startExercise: () => void executeCommand("startExercise"),
-        openSource: ({ rule }) => {
-          if (!this.#isWorkspaceLab) void executeCommand("openSimulationSource", { lab: lab.id, rule });
-        },
-        copy,
-        whyNothingReal: () => ({ why: programs.problem ?? null }),
-        askReal: (request) => {
-          // Workspace code runs in the page and could send this request too.
-          if (this.#isWorkspaceLab) throw new Error("This simulation starts no programs.");
-          return programs.ask(request);
-        },
-        stopReal: () => programs.stop(),
       },
       log,
     });
@@ -114,8 +66,8 @@ export class LabPanel {
   }
 
   get #opensAtPoster(): boolean {
-    const { target, saved } = this.#start;
-    return this.lab.kind === "lab" && !this.#isWorkspaceLab && !saved && target !== undefined && namesOnlyLab(target);
+    const { target } = this.#start;
+    return this.lab.kind === "lab" && !isWorkspaceLab(this.lab) && target !== undefined && namesOnlyLab(target);
   }
 
   async #loadWithPoster(): Promise<void> {
@@ -133,17 +85,12 @@ export class LabPanel {
   }
 
   #ready(savedAt: number | null, { progress }: LabPanelDependencies): RpcResult<typeof labHostContract, "ready"> {
-    const { target, saved, file } = this.#start;
+    const { target, file } = this.#start;
     this.#start = file === undefined ? {} : { file };
     // The editor may persist a page's state only every few seconds, so the host's copy can be newer.
     const stored =
       file !== undefined || (savedAt === null && target) ? undefined : progress.laterLab(this.lab.id, savedAt);
-    return { target: target ?? (savedAt === null ? file : undefined) ?? null, saved: saved ?? stored ?? null };
-  }
-
-  /** Whether the simulation comes from the workspace. */
-  get #isWorkspaceLab(): boolean {
-    return !builtInLabs.some(({ id }) => id === this.lab.id);
+    return { target: target ?? (savedAt === null ? file : undefined) ?? null, saved: stored ?? null };
   }
 
   /** Reloads the page, which restores its saved state and then requests its target. */
@@ -151,7 +98,7 @@ export class LabPanel {
     const { webview } = this.panel;
     const { id, kind, title } = this.lab;
     this.#link.disconnect();
-    if (this.#isWorkspaceLab && !vscode.workspace.isTrusted)
+    if (isWorkspaceLab(this.lab) && !vscode.workspace.isTrusted)
       return showMessageInPanel(this.panel, this.#resources, {
         heading: title,
         sentence: untrustedWorkspaceMessage(),
@@ -159,7 +106,7 @@ export class LabPanel {
       });
     webview.options = this.#resources.options();
     const engine = kind === "study" ? [] : ["engine.js"];
-    const preloads = this.#isWorkspaceLab ? engine : [...engine, `labs/${id}.js`];
+    const preloads = isWorkspaceLab(this.lab) ? engine : [...engine, `labs/${id}.js`];
     webview.html = this.#resources.document(webview, "lab", {
       title,
       html: "",

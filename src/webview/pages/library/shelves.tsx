@@ -9,6 +9,7 @@ import { Button } from "../../ui/button";
 import { useSize } from "../../ui/use-size";
 import type { Actions, PosterImages } from "./actions";
 import { IdeaPanel } from "./idea-panel";
+import { pageWidth } from "../../platform/page-width";
 import type { View } from "./state";
 
 interface Props {
@@ -22,7 +23,7 @@ const headingWidth = 182;
 const cardWidthMin = 190;
 
 export function Shelves({ shelves, view, actions }: Props): JSX.Element {
-  const [root, { width }] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 });
+  const [root, { width }] = useSize<HTMLDivElement>({ width: pageWidth(), height: 0 });
   const isStacked = width < breakpoints.medium;
   const columns = Math.max(2, Math.floor((width - (isStacked ? 0 : headingWidth)) / cardWidthMin));
   return (

@@ -10,6 +10,7 @@ import { PaperViewer, untilPainted } from "../../pdf/viewer";
 import { connectToHost } from "../../platform/connection";
 import { htmlElement } from "../../platform/html-element";
 import { importWithRetry } from "../../platform/import-with-retry";
+import { pageWidth } from "../../platform/page-width";
 import { announceFailure } from "../../ui/status";
 
 /** The part of a `SavedPaper` that decides what to draw. */
@@ -42,7 +43,10 @@ function frameAround(pages: HTMLElement): HTMLElement {
   const box = (className: string, ...children: readonly Node[]) => htmlElement("div", { className }, ...children);
   const choices = storedChoices.get() ?? {};
   const inMargin = choices.hasPlan ? "notes" : "cards";
-  const { className, style } = layoutAttributes(readLayout(innerWidth, undefined, inMargin, choices), !choices.hasPlan);
+  const { className, style } = layoutAttributes(
+    readLayout(pageWidth(), undefined, inMargin, choices),
+    !choices.hasPlan,
+  );
   const frame = box(className, box("read-stage", box("paper-bar"), box("sheets-room", pages)));
   for (const [name, value] of Object.entries(style)) frame.style.setProperty(name, value);
   return Object.assign(frame, { ariaBusy: "true" });

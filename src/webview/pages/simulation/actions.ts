@@ -44,10 +44,11 @@ export function createActions(store: Store<State, PageEvent>, host: Host) {
     dispatch({ kind: "linked", hasPaper: has, sentences });
   };
   // Nothing is shown until the host has said which saved state is newer, so restoring cannot undo a user's action.
-  const start = async (): Promise<void> => {
+  const start = async (requested: LabTarget | undefined): Promise<void> => {
     const pageState = savedLabSchema.safeParse(host.savedState).data;
-    const { target, saved } = await call("ready", { kept: pageState ? (pageState.keptAt ?? 0) : null });
-    const newer = saved ?? pageState;
+    const ready = await call("ready", { kept: pageState ? (pageState.keptAt ?? 0) : null });
+    const target = requested ?? ready.target;
+    const newer = ready.saved ?? pageState;
     if (newer) enqueue(() => restoredScreen(newer).then(open));
     // A link may have been followed while the panel was hidden. Restore first, then follow it.
     if (target) show(target);
@@ -70,8 +71,8 @@ export function createActions(store: Store<State, PageEvent>, host: Host) {
     run,
     show,
     showRun,
-    /** Resolves once a simulation or an error is shown. */
-    start: (): Promise<void> => start().catch(fail),
+    /** Opens `target`, or else whatever the host names. Resolves once a simulation or an error is shown. */
+    start: (target?: LabTarget): Promise<void> => start(target).catch(fail),
     /** Replaces the simulation with a newly saved version, staying at the current step. */
     changeCode: (code: UserLabCode): void => enqueue(() => changeCode(code)),
     rejectCode: (problem: string): void => enqueue(() => dispatch({ kind: "codeFailed", problem })),

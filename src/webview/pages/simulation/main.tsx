@@ -26,7 +26,7 @@ enableUserLabs({ codeOf: actions.codeOf, ran: actions.reportTrial });
 addEventListener("pagehide", actions.run.save);
 
 // The bar has a root of its own, because the simulation fills the page's element.
-const bar = htmlElement("div", { id: "own-bar" });
+const bar = htmlElement("div", { className: "user-lab-bar" });
 pageElement().before(bar);
 render(<UserLabBar store={store} actions={actions} />, bar);
 render(

@@ -6,6 +6,7 @@ import type { IdeaCard } from "../../../reading/ideas/place-ideas";
 import type { PaperController } from "../../pdf/paper-controller";
 import { breakpoints } from "../../ui/breakpoints";
 import { Popover } from "../../ui/popover";
+import { pageWidth } from "../../platform/page-width";
 import { IdeaCardBody } from "./idea-card";
 
 interface Props {
@@ -30,7 +31,7 @@ export function IdeaPopover({ paper, card }: Props): JSX.Element {
     }),
     [card],
   );
-  const isWide = innerWidth >= breakpoints.column;
+  const isWide = pageWidth() >= breakpoints.column;
   const body = useRef<HTMLElement>(null);
   useEffect(() => {
     body.current?.focus({ preventScroll: true });

@@ -94,6 +94,9 @@ function turnEventFor({ journal, cursor, from, length }: Turn, command: PlayerCo
 export const goTo = (state: PlayerState, cursor: number): PlayerState =>
   isTurn(state) ? update(state, { kind: "go to", cursor }) : pause(seek(state, cursor));
 
+export const canDismiss = ({ side, selected, compared, tab }: PlayerState): boolean =>
+  Boolean(side ?? selected ?? compared) || tab !== "";
+
 export function applyCommand(state: PlayerState, command: PlayerCommand): PlayerState {
   const event = isTurn(state) && turnEventFor(state.mode.turn, command);
   if (event && isTurn(state)) return update(state, event);
@@ -134,11 +137,11 @@ const focusKeys: ReadonlySet<string> = new Set(["Tab", "Enter", "ArrowUp", "Arro
 export function useShortcuts(
   root: { readonly current: HTMLElement | null },
   compact: boolean,
-  busy: boolean,
+  takes: (command: PlayerCommand) => boolean,
   run: (command: PlayerCommand) => void,
 ): void {
-  const latest = useRef(run);
-  latest.current = run;
+  const latest = useRef({ takes, run });
+  latest.current = { takes, run };
   // True from a press of the pointer inside the player until a key moves the focus.
   const wasClicked = useRef(false);
   useEffect(() => {
@@ -148,11 +151,11 @@ export function useShortcuts(
     };
     const onKeyDown = (event: Event): void => {
       if (event instanceof KeyboardEvent && focusKeys.has(event.key)) wasClicked.current = false;
-      if (!(event instanceof KeyboardEvent) || busy || event.defaultPrevented) return;
+      if (!(event instanceof KeyboardEvent) || event.defaultPrevented) return;
       const command = commandForKey({ ...toKeyPress(event), wasClicked: wasClicked.current });
-      if (!command) return;
+      if (!command || !latest.current.takes(command)) return;
       event.preventDefault();
-      latest.current(command);
+      latest.current.run(command);
     };
     target?.addEventListener("keydown", onKeyDown);
     target?.addEventListener("pointerdown", onPointerDown);
@@ -160,5 +163,5 @@ export function useShortcuts(
       target?.removeEventListener("keydown", onKeyDown);
       target?.removeEventListener("pointerdown", onPointerDown);
     };
-  }, [root, compact, busy]);
+  }, [root, compact]);
 }

@@ -52,10 +52,10 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
   const gestures = useMemo(() => gesturesOf(state.mode.turn, source), [setup, state.mode.turn.challenge]);
   const counts = isPage ? steppersOf(state.mode.turn) : [];
   const invitation = isPage && challengeOf(state.mode.turn)?.guards && (
-    <>
+    <span class="turn-advice">
       {" "}
       When a rule stops you, <b>switch it off</b>.
-    </>
+    </span>
   );
   const remark = isPage && lab.play.remark?.(setup);
   return (
@@ -69,7 +69,7 @@ export function TurnTools({ isPage, ...controls }: PageProps): JSX.Element {
               {at > 0 && ","} {thing} to <b>{verb}</b> it
             </>
           ))}
-          .{isPage && <span class="for-pointer"> Point at one for more.</span>}
+          .{isPage && <span class="for-pointer turn-advice"> Point at one for more.</span>}
           <span class="for-touch"> Press and hold for more.</span>
           {invitation}
         </p>

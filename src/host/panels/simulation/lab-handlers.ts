@@ -1,0 +1,77 @@
+// Handles a simulation's requests, whether it has a tab of its own or plays beside a session's text.
+import * as vscode from "vscode";
+import type { LabDescription } from "../../../labs/descriptions";
+import type { labHostContract, LinkingSentence } from "../../../wire/lab";
+import type { NoteBacklink } from "../../../wire/note-backlink";
+import type { RpcHandlers } from "../../../wire/rpc";
+import type { CoreServices } from "../../library/core";
+import { builtInLabs } from "../../library/simulations/known-labs";
+import { executeCommand } from "../../platform/commands";
+import type { RealProgramRunner } from "./real-programs";
+import type { RunSharing } from "./run-sharing";
+
+export interface LabHandlerDependencies extends Pick<CoreServices, "progress" | "panelHistory" | "userLabs"> {
+  readonly sharing: RunSharing;
+  openSession(lab: LabDescription, session: string, anchor: string | undefined): Promise<void>;
+  /** Returns the sessions' links into a simulation. */
+  sentencesOn(lab: LabDescription): Promise<LinkingSentence[]>;
+  /** Returns the notes, from any session, that link into a simulation. */
+  notesOn(lab: LabDescription): Promise<NoteBacklink[]>;
+  /** Returns whether the simulation's session includes the paper that it models. */
+  hasPaper(lab: LabDescription): Promise<boolean>;
+  /** Opens a simulation's paper at a location such as "§2.1". */
+  openPaper(lab: LabDescription, place: string): Promise<void>;
+}
+
+/** The page in which a simulation runs. */
+export interface LabPage {
+  readonly panel: vscode.WebviewPanel;
+  readonly programs: RealProgramRunner;
+  /** Whether code from the workspace may be running in the page, and could therefore be the sender of a request. */
+  readonly hasWorkspaceCode: boolean;
+}
+
+export const isWorkspaceLab = (lab: LabDescription): boolean => !builtInLabs.some(({ id }) => id === lab.id);
+
+export function labHandlers(
+  lab: LabDescription,
+  { panel, programs, hasWorkspaceCode }: LabPage,
+  dependencies: LabHandlerDependencies,
+): Omit<RpcHandlers<typeof labHostContract>, "ready"> {
+  const { progress, sharing, panelHistory, userLabs } = dependencies;
+  const refusal = hasWorkspaceCode
+    ? vscode.l10n.t(
+        "This tab has loaded a simulation from the workspace, so it starts no programs. Close and reopen it.",
+      )
+    : undefined;
+  return {
+    place: (saved) => progress.ran(saved),
+    share: async (params) => ({ said: await sharing.share(params) }),
+    exportAs: async (params) => ({ said: await sharing.exportAs(params) }),
+    openSession: async ({ session, anchor }) => {
+      panelHistory.recordActivity(panel);
+      await dependencies.openSession(lab, session, anchor);
+    },
+    sentences: async () => ({ sentences: await dependencies.sentencesOn(lab) }),
+    notes: async () => ({ notes: await dependencies.notesOn(lab) }),
+    hasPaper: async () => ({ has: await dependencies.hasPaper(lab) }),
+    openPaper: async ({ place }) => {
+      panelHistory.recordActivity(panel);
+      await dependencies.openPaper(lab, place);
+    },
+    codeOf: ({ lab: id }) => userLabs.codeOf(id),
+    ran: ({ problem, ...version }) => userLabs.recordTrial(version, problem ?? undefined),
+    // Does not wait for the command, which may prompt the user.
+    startExercise: () => void executeCommand("startExercise"),
+    openSource: ({ rule }) => {
+      if (!isWorkspaceLab(lab)) void executeCommand("openSimulationSource", { lab: lab.id, rule });
+    },
+    copy: ({ text }) => vscode.env.clipboard.writeText(text),
+    whyNothingReal: () => ({ why: refusal ?? programs.problem ?? null }),
+    askReal: (request) => {
+      if (refusal !== undefined) throw new Error(refusal);
+      return programs.ask(request);
+    },
+    stopReal: () => programs.stop(),
+  };
+}

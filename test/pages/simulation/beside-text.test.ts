@@ -1,0 +1,123 @@
+// A simulation that is opened while a session is showing.
+import type { Locator, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { eventually, nodes, simulationBeside, standing } from "../../e2e/panels";
+import { openStep } from "../../e2e/path-bar";
+import { runAxe } from "../../editor/axe";
+import { takePicture } from "../../editor/picture";
+import { step } from "../../editor/step";
+import { readAt, stageOf } from "../guide/article-parts";
+import { startEditor } from "../joined";
+import { printed } from "../paper-parts";
+import { openReadIt, openSession, shipped } from "../session-page";
+
+/** The page of a 1280×720 editor with its sidebar open. */
+const viewport = { width: 932, height: 623 };
+
+const playerIn = (page: Page): Locator => simulationBeside(page).locator(".player");
+
+async function expectBeside(page: Page, text: Locator): Promise<void> {
+  await playerIn(page).waitFor();
+  const [words, pane] = [(await text.boundingBox())!, (await simulationBeside(page).boundingBox())!];
+  expect(await text.isVisible()).toBe(true);
+  expect(words.width).toBeGreaterThan(300);
+  expect(words.x + words.width).toBeLessThanOrEqual(pane.x + 1);
+}
+
+test("a simulation takes the picture's half of the guide, until it is closed", async () => {
+  const { page, window, editor } = await openSession(shipped(2), { viewport });
+  const run = () => window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  const pane = simulationBeside(page);
+  const paragraph = page.getByText(/^Wasn.t Rome lucky/);
+  await readAt(paragraph);
+  const place = await standing(page.mainFrame());
+  await run();
+  await expectBeside(page, paragraph);
+  expect([window.tabs.length, await standing(page.mainFrame())]).toEqual([1, place]);
+
+  await step("it has its name, goals and rules", async () => {
+    await pane.getByRole("heading", { name: "Paxos: the Synod", level: 2 }).waitFor();
+    await pane.getByRole("heading", { name: /^Can you/ }).waitFor();
+    await takePicture(page, "beside-guide");
+    await pane.getByRole("button", { name: "Goals and rules" }).click();
+    await pane.getByRole("list", { name: "Goals" }).waitFor();
+    await pane.getByRole("switch").first().waitFor();
+    await takePicture(page, "beside-rules");
+    expect(await runAxe(page)).toEqual([]);
+  });
+  await step("Escape closes the rules first, and scrolling closes nothing", async () => {
+    await page.keyboard.press("Escape");
+    await pane.getByRole("list", { name: "Goals" }).waitFor({ state: "detached" });
+    await readAt(page.getByText(/^Now let Oslo live/));
+    await editor.settled();
+    expect([await pane.isVisible(), await stageOf(page).isVisible()]).toEqual([true, false]);
+  });
+  await step("one button gives it the whole width, and back", async () => {
+    await pane.getByRole("button", { name: "Give the simulation the whole width" }).click();
+    await pane.locator(".player.with-column").waitFor();
+    expect(await paragraph.isVisible()).toBe(false);
+    await takePicture(page, "beside-wide");
+    await pane.getByRole("button", { name: "Show the text" }).click();
+    await expectBeside(page, paragraph);
+  });
+  await step("Escape brings back the picture for the text that is now being read, and loses no move", async () => {
+    await nodes(page.mainFrame()).last().click();
+    const crashed = pane.getByRole("button", { name: /^Node \w+ ?, down/ });
+    await crashed.waitFor();
+    await playerIn(page).press("Escape");
+    await stageOf(page).getByText("Ben").first().waitFor();
+    expect(await pane.count()).toBe(0);
+    await run();
+    await crashed.waitFor();
+  });
+  await step("a reload restores it", async () => {
+    await editor.settled();
+    await window.reload();
+    await simulationBeside(window.page)
+      .getByRole("button", { name: /^Node \w+ ?, down/ })
+      .waitFor();
+  });
+  await step("a switch in the text plays on the guide's stage", async () => {
+    await window.page.locator(".body").getByRole("switch").first().click();
+    await stageOf(window.page).locator(".shows-pair").waitFor();
+    expect(await simulationBeside(window.page).count()).toBe(0);
+  });
+});
+
+test("it stays beside each part of the session, and above the text in a narrow window", async () => {
+  const { page, window } = await openSession(shipped(2), { viewport });
+  await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  for (const [name, text] of [
+    [/^The paper/, ".paper-plan > .split-text"],
+    [/^Think it over: question 1/, ".think > .split-text"],
+    [/the discussion/, ".think-record > .split-text"],
+    [/^My brief/, ".brief-sheet"],
+  ] as const) {
+    await openStep(page, name);
+    await expectBeside(page, page.locator(text));
+    await takePicture(page, `beside-${text.slice(1).split(" ")[0]}`);
+  }
+  await page.setViewportSize({ width: 440, height: 800 });
+  const pane = (await simulationBeside(page).boundingBox())!;
+  expect((await page.locator(".brief-sheet").boundingBox())!.y).toBeGreaterThanOrEqual(pane.y + pane.height - 1);
+  await takePicture(page, "beside-narrow");
+  expect(window.tabs).toHaveLength(1);
+});
+
+test("beside a PDF it is the same simulation, and the pages stay in view", async () => {
+  const { page, window } = await openReadIt(shipped(2), printed, { viewport: { width: 1232, height: 623 } });
+  await page.locator(".read-paper[aria-busy=false]").waitFor();
+  await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  await simulationBeside(page)
+    .getByRole("heading", { name: /^Can you/ })
+    .waitFor();
+  await expectBeside(page, page.locator(".sheets"));
+  await takePicture(page, "beside-pdf");
+});
+
+test("without a session it has a tab of its own", async () => {
+  const window = await (await startEditor()).openWindow();
+  await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  await window.frameWith("#page > .player");
+  await eventually(() => window.tabs.map(({ panel }) => panel.viewType)).toEqual(["idsrg.lab"]);
+});

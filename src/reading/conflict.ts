@@ -52,3 +52,18 @@ export function keepSecondSides(text: string, conflicts: readonly Conflict[]): s
   for (const { first, middle, last } of conflicts) lines.fill("", first, middle + 1).fill("", last, last + 1);
   return lines.join("\n");
 }
+
+/** Returns the text as each branch has it, without the markers. Undefined if there is no conflict. */
+export function sidesOf(text: string): { readonly ours: string; readonly theirs: string } | undefined {
+  const conflicts = findMergeConflicts(text);
+  if (conflicts.length === 0) return undefined;
+  const side = (isKept: (conflict: Conflict, line: number) => boolean): string =>
+    text
+      .split("\n")
+      .filter((_, line) => conflicts.every((each) => line < each.first || line > each.last || isKept(each, line)))
+      .join("\n");
+  return {
+    ours: side(({ first, base, middle }, line) => line > first && line < (base ?? middle)),
+    theirs: side(({ middle, last }, line) => line > middle && line < last),
+  };
+}

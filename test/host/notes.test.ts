@@ -26,6 +26,7 @@ async function anotherWindow(uri: vscode.Uri): Promise<NoteStore> {
   const layout = {
     usedRoots: new Set<string>(),
     isApart: () => false,
+    placeOf: (folder: vscode.Uri) => folder,
     foldersOf: () => folders,
     onDidChange: () => new vscode.Disposable(() => {}),
   };

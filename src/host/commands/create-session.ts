@@ -1,17 +1,11 @@
 // Turns a standalone paper into a session in the workspace, together with its PDF and its notes.
 import * as vscode from "vscode";
-import { copyKey } from "../../reading/notes/note";
-import { authorOfNotes } from "../../reading/notes/note-author";
 import { newSeasonText } from "../../reading/session/season-file";
-import { baseName, isSameFolder, listFolder, parentOf } from "../platform/files";
+import { listFolder } from "../platform/files";
 import { draftSessionSource, uniquePaperId } from "../../reading/papers/paper-session";
 import { pickSessionsFolder } from "../panels/planner/group-folder";
 import { builtInLabs } from "../library/simulations/known-labs";
-import { ownFilesIn, stemOf } from "../library/note-locations";
-import { paperFileStem } from "../library/notes-path";
-import { formatFileId } from "../../reading/notes/file-identity";
-import { FileRepairs } from "../notes/file-repairs";
-import { idIn } from "../notes/note-file-finder";
+import { handOverNotes } from "../notes/hand-over-notes";
 import type { FeatureServices } from "./services";
 import { type SessionEntry, isGroupSeason } from "../library/catalogue";
 import { findShippedPaper } from "../library/papers/mentions";
@@ -55,15 +49,7 @@ export async function createSession(services: FeatureServices, paper: SessionEnt
   await paperFiles.attach(entry, reading.id, await paperFiles.find(paper, reading.id));
   await services.paperProgress.change(entry, progressEntries({ ...path, isOpen: false }));
   services.sessions.close(paper);
-  const before = await notes.notesOf(paper);
-  await moveNoteFiles(paper, entry, services);
-  await services.files.revalidate();
-  // The files still carry the paper's id.
-  await notes.updateDetails(entry);
-  // Copy the notes of any file that could not be moved, or that is in a folder that is not open.
-  const moved = new Set((await notes.notesOf(entry)).map(copyKey));
-  const unmoved = before.filter((note) => !moved.has(copyKey(note)));
-  await notes.copyToPersonalFolder(entry, unmoved);
+  await handOverNotes(services, paper, entry);
   if (paper.pdf) await services.standalonePapers.remove(paper.pdf, (await notes.filesOf(paper)).length > 0);
   await library.refreshPapers();
   services.sessions.open(entry);
@@ -92,31 +78,4 @@ async function pickSeasonFolder({ library }: FeatureServices): Promise<vscode.Ur
   if (picked?.folder !== undefined) return vscode.Uri.parse(picked.folder, true);
   const root = picked && (await pickSessionsFolder());
   return root && vscode.Uri.joinPath(root, defaultSeason);
-}
-
-/**
- * Moves whole files, other members' included, so that text written between the notes moves too. Personal files stay
- * personal, and one that the reader has renamed or moved keeps its path, because their vault may link to it.
- */
-async function moveNoteFiles(from: SessionEntry, to: SessionEntry, services: FeatureServices): Promise<void> {
-  const { notes, library } = services;
-  const defaultNames = new Set([stemOf(from), ...from.session.readings.map(paperFileStem)].map((stem) => `${stem}.md`));
-  for (const files of await notes.filesOf(from)) {
-    const folder = notes.folderOf(from, files.markdown);
-    const target = library.noteFolders.foldersOf(to).find(({ kind }) => kind === folder?.kind);
-    if (!folder || !target || folder.kind === "elsewhere") continue;
-    const isMoved = !isSameFolder(parentOf(files.markdown), folder.uri);
-    if (folder.kind === "personal" && (isMoved || !defaultNames.has(baseName(files.markdown)))) {
-      // If the file cannot be written, the caller copies its notes.
-      await new FileRepairs(notes, services.files).setId(files, formatFileId(idIn(target, to))).catch(() => {});
-      continue;
-    }
-    if (isMoved) continue;
-    const member = authorOfNotes(from.session.fileName, baseName(files.markdown)) ?? "";
-    const renamed = ownFilesIn({ ...target, member }, to);
-    await vscode.workspace.fs.rename(files.markdown, renamed.markdown).then(
-      () => vscode.workspace.fs.rename(files.anchors, renamed.anchors).then(undefined, () => {}),
-      () => {},
-    );
-  }
 }

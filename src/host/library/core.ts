@@ -10,6 +10,7 @@ import { type StateStore, ReadingProgress } from "./progress";
 import { PaperProgress } from "./paper-progress";
 import { errorMessage } from "../../base/errors";
 import { PaperIndexes } from "./papers/paper-indexes";
+import { reportMissingIndex } from "./papers/missing-index";
 import { FileCache } from "../platform/file-cache";
 import { baseName } from "../platform/files";
 import { NoteFolders } from "./note-folders";
@@ -50,13 +51,24 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
   const folderId = hasWorkspace ? String(context.storageUri) : "";
   const paperProgress = new PaperProgress({ person, folder: memory, folderId });
   const warn = (error: unknown): void => void vscode.window.showWarningMessage(errorMessage(error));
+  let indexReport: Promise<void> | undefined;
+  const checkIndex = (): void => {
+    indexReport ??= reportMissingIndex(paperIndexes, noteFolders.home)
+      .catch(warn)
+      .finally(() => (indexReport = undefined));
+  };
+  checkIndex();
+  const onIndexChanged = async (): Promise<void> => {
+    await library.refreshPapers();
+    checkIndex();
+  };
   context.subscriptions.push(
     log,
     library,
     userLabs,
     noteFolders,
     files,
-    files.onDidChange(({ uri }) => void (baseName(uri) === "papers.json" && library.refreshPapers())),
+    files.onDidChange(({ uri }) => void (baseName(uri) === "papers.json" && onIndexChanged())),
     vscode.window.onDidChangeWindowState(({ focused }) => focused && paperProgress.refresh()),
   );
   return {

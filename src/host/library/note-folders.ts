@@ -46,6 +46,7 @@ export class NoteFolders implements vscode.Disposable {
   #inputs = "";
   #usedRoots: ReadonlySet<string> | undefined;
   #groups: ReadonlySet<string> | undefined;
+  readonly #places = new Map<string, vscode.Uri>();
   readonly #lists = new Map<string, NoteFolderList>();
   #listsByEntry = new WeakMap<SessionEntry, NoteFolderList>();
 
@@ -86,6 +87,15 @@ export class NoteFolders implements vscode.Disposable {
   isApart(folder: vscode.Uri): boolean {
     this.#groups ??= new Set(this.#known.flatMap(({ group }) => group ?? []));
     return this.usedRoots.has(folder.toString()) || this.#groups.has(folder.toString());
+  }
+
+  /** Returns where a season's folder is, which for My papers is wherever its index was last found. */
+  placeOf(folder: vscode.Uri): vscode.Uri {
+    return this.#places.get(folder.toString()) ?? folder;
+  }
+
+  setPlace(folder: vscode.Uri, place: vscode.Uri): void {
+    this.#places.set(folder.toString(), place);
   }
 
   /** Finds out which workspace folders are used for reading, and records their roots for other windows. */

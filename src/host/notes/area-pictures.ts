@@ -1,8 +1,10 @@
 // The images of annotated areas. A note's first is named "ID.png", and one from a later PDF "ID.VERSION.png".
 import * as vscode from "vscode";
 import type { Note } from "../../reading/notes/note";
-import { baseName, listFolder, parentOf } from "../platform/files";
+import { folderAt } from "../platform/editor-file";
+import { baseName, parentOf } from "../platform/files";
 import { writeFile } from "../platform/group-gate";
+import { movePicture } from "./move-files";
 
 const noteIdIn = (name: string): string | undefined => /^(n-[\w-]+)(?:\.[\w-]+)?\.png$/.exec(name)?.[1];
 const nameIn = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
@@ -31,9 +33,6 @@ export async function readPicture(folder: vscode.Uri, path: string): Promise<Uin
 /** Moves the images of a note's area along with the note. An image that the user linked by hand stays where it is. */
 export async function movePictures({ id, citation }: Note, source: vscode.Uri, target: vscode.Uri): Promise<void> {
   if (noteIdIn(nameIn(citation?.picture ?? "")) !== id || String(source) === String(target)) return;
-  for (const name of (await listFolder(source)).filter((each) => noteIdIn(each) === id)) {
-    const picture = vscode.Uri.joinPath(source, name);
-    await writeFile(vscode.Uri.joinPath(target, name), await vscode.workspace.fs.readFile(picture));
-    await vscode.workspace.fs.delete(picture);
-  }
+  for (const name of (await folderAt(source).list()).filter((each) => noteIdIn(each) === id))
+    await movePicture(vscode.Uri.joinPath(source, name), vscode.Uri.joinPath(target, name));
 }

@@ -1,30 +1,54 @@
-// Mends a session's notes when their file has gone missing or has a second copy. No repair deletes a file.
+// Mends a session's notes when their file has gone missing, has a second copy or a Git conflict, or has lost notes to
+// another file. No repair deletes a file.
 import * as vscode from "vscode";
-import { mergeMissingAnchors, parseAnchorsFile, serializeAnchorsFile } from "../../reading/notes/anchors-file";
+import { sidesOf } from "../../reading/conflict";
+import {
+  mergeMissingAnchors,
+  parseAnchorsFile,
+  serializeAnchorsFile,
+  withAnchorsFields,
+} from "../../reading/notes/anchors-file";
 import { fileIdIn, formatFileId } from "../../reading/notes/file-identity";
-import { withFileId, withPropertiesOfCopy } from "../../reading/notes/front-matter";
+import { withPropertiesOfCopy } from "../../reading/notes/front-matter";
 import { changesFromCopy, unmergedLines } from "../../reading/notes/merge-copy";
+import { withLinkSetApart, withNotesLeftElsewhere } from "../../reading/notes/moved-notes";
 import { isSummary, type Note } from "../../reading/notes/note";
 import type { NoteChange } from "../../reading/notes/note-change";
 import { readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
+import { withCoverAsTag } from "../../reading/publishing/privacy";
 import { isPrivateFile } from "../../reading/publishing/private-text";
 import type { SessionEntry } from "../library/catalogue";
+import type { NoteFolder } from "../library/note-folders";
 import type { NoteFiles } from "../library/note-locations";
 import type { FileCache } from "../platform/file-cache";
-import { baseName, exists } from "../platform/files";
+import { baseName } from "../platform/files";
 import { passGate } from "../platform/group-gate";
 import { SharedTextFiles } from "../platform/shared-text-file";
+import type { NoteHolder } from "./folder-survey";
+import { moveFile, moveNoteFiles } from "./move-files";
 import type { FileCopy, MissingFile, NoteIndex } from "./note-index";
 
-export interface RepairedStore extends Pick<NoteIndex, "filesOf" | "isSearched" | "search" | "troublesOf"> {
+export interface RepairedStore extends Pick<
+  NoteIndex,
+  "filesOf" | "filesWithNotes" | "folderOf" | "isSearched" | "search" | "troublesOf"
+> {
   readonly isSaving: boolean;
   addTo(entry: SessionEntry, files: NoteFiles, notes: readonly Note[]): Promise<void>;
   change(entry: SessionEntry, files: NoteFiles, change: NoteChange): Promise<unknown>;
   updateDetails(entry: SessionEntry): Promise<void>;
 }
 
-interface Merged {
+/** One of the reader's files, and the folder that it belongs to. */
+export interface OwnFiles {
+  readonly original: NoteFiles;
+  readonly folder: NoteFolder;
+}
+
+/** Notes that have an anchor in the original, but now lie in another file. */
+export interface MovedNotes extends OwnFiles, NoteHolder {}
+
+export interface Merged {
   /** Where the copy is now. */
   readonly kept: vscode.Uri;
   /** The copy's lines that hold words which could not be merged. */
@@ -35,6 +59,8 @@ interface Merged {
 
 /** The hidden folder, in a notes folder, that keeps the copies that have been merged. */
 const mergedFolder = ".merged";
+
+const timestamp = (): string => new Date().toISOString().replaceAll(":", ".");
 
 export class FileRepairs {
   readonly #store: RepairedStore;
@@ -56,26 +82,59 @@ export class FileRepairs {
       );
     if (folder.kind !== "personal" && isPrivateFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
-    if (file !== chosen) {
-      await passGate(file, { content });
-      await vscode.workspace.fs.rename(chosen, file, { overwrite: (await this.#disk.read(file)) === "" });
-    }
-    await this.setId({ markdown: file, anchors: files.anchors }, id);
+    if (file !== chosen) await passGate(file, { content });
+    const { anchors } = files;
+    await moveNoteFiles(this.#files, { markdown: chosen, anchors }, { markdown: file, anchors }, id);
     await this.#store.search(folder);
-  }
-
-  /** Assigns a pair of files to the session that `id` names. */
-  async setId(files: NoteFiles, id: string): Promise<void> {
-    await this.#files.change(files.markdown, (text) => withFileId(text, id, parseNotesFile(text).eol));
-    await this.#changeAnchors(files, { id });
   }
 
   /** The anchors stay, so the notes have their marks if the missing file returns. */
   async startAfresh(entry: SessionEntry, { files, folder }: MissingFile): Promise<void> {
-    await this.#changeAnchors(files, { properties: undefined, tags: undefined });
+    await this.#files.change(files.anchors, (text) =>
+      withAnchorsFields(text, { properties: undefined, tags: undefined }),
+    );
     await this.#files.change(files.markdown, (text) => text || `# ${titleOf(entry.session)}\n`);
     await this.#store.search(folder);
     await this.#store.updateDetails(entry);
+  }
+
+  /** Turns the second side of a Git conflict into a copy, and merges that. Undefined if the conflict is gone. */
+  async mergeConflict(entry: SessionEntry, { original, folder }: OwnFiles): Promise<Merged | undefined> {
+    const conflicted = await this.#disk.read(original.markdown);
+    const sides = sidesOf(conflicted);
+    if (!sides) return undefined;
+    const name = baseName(original.markdown).replace(/\.md$/i, ` (Git conflict ${timestamp()}).md`);
+    const file = vscode.Uri.joinPath(original.markdown, "..", name);
+    // The copy comes first. If a later step fails, it is reported like any other.
+    await this.#disk.change(file, () => sides.theirs, conflicted);
+    await this.#files.change(original.markdown, (text) => (text === conflicted ? sides.ours : text));
+    await this.#files.update(file);
+    return this.mergeCopy(entry, { file, anchors: [], original, folder });
+  }
+
+  /** Copies notes back from another file, which is the reader's own and so is left as it is. */
+  async copyBack(entry: SessionEntry, moved: MovedNotes): Promise<void> {
+    const { file, ids, original } = moved;
+    const [markdown, anchors] = await Promise.all([this.#disk.read(file), this.#disk.read(original.anchors)]);
+    const notes = readNotes(markdown, anchors, entry.session).notes.filter(({ id }) => ids.includes(id));
+    await this.#setLinkApart(moved);
+    await this.#store.addTo(entry, original, notes.map(withCoverAsTag));
+  }
+
+  /** The anchors stay, so the notes have their marks if they return. */
+  async leaveElsewhere(moved: MovedNotes): Promise<void> {
+    await this.#setLinkApart(moved);
+    await this.#files.change(moved.original.anchors, (text) => {
+      const anchors = parseAnchorsFile(text);
+      return anchors ? serializeAnchorsFile(withNotesLeftElsewhere(anchors, moved.ids)) : text;
+    });
+  }
+
+  async #setLinkApart({ original, file }: MovedNotes): Promise<void> {
+    const anchors = parseAnchorsFile(await this.#disk.read(original.anchors));
+    await this.#files.change(original.markdown, (text) =>
+      withLinkSetApart(parseNotesFile(text, { anchors }), baseName(file)),
+    );
   }
 
   /** Gives the original whatever its copy holds, and then moves the copy out of sight. */
@@ -106,26 +165,17 @@ export class FileRepairs {
     await this.#files.change(original.markdown, (text) =>
       withPropertiesOfCopy(text, markdown, parseNotesFile(text).eol),
     );
-    const target = vscode.Uri.joinPath(folder.uri, "..", mergedFolder, new Date().toISOString().replaceAll(":", "."));
+    const target = vscode.Uri.joinPath(folder.uri, "..", mergedFolder, timestamp());
     // Another copy may need the same anchors.
     const others = (await this.#store.troublesOf(entry)).copies.filter((copy) => String(copy.file) !== String(file));
     const needed = new Set(others.flatMap((copy) => copy.anchors.map(String)));
-    for (const uri of [file, ...anchors.filter((each) => !needed.has(String(each)))]) {
-      if (await exists(uri)) await vscode.workspace.fs.rename(uri, vscode.Uri.joinPath(target, baseName(uri)));
-      await this.#files.update(uri);
-    }
+    for (const uri of [file, ...anchors.filter((each) => !needed.has(String(each)))])
+      await moveFile(this.#files, uri, vscode.Uri.joinPath(target, baseName(uri)));
     const merged = (await this.#store.filesOf(entry)).map((each) => each.texts.markdown);
     return {
       kept: vscode.Uri.joinPath(target, baseName(file)),
       unmerged: unmergedLines(markdown, merged),
       combinedCount: edits.filter(({ original: note, fields }) => fields.body && !isSummary(note)).length,
     };
-  }
-
-  #changeAnchors({ anchors }: NoteFiles, fields: Readonly<Record<string, unknown>>): Promise<void> {
-    return this.#files.change(anchors, (text) => {
-      const file = parseAnchorsFile(text);
-      return file ? serializeAnchorsFile({ ...file, ...fields }) : text;
-    });
   }
 }

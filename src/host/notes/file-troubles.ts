@@ -1,21 +1,31 @@
-// Tells the reader about notes files that are missing or have a second copy, and carries out what they choose.
+// Tells the reader about notes files that are missing, have a second copy or a Git conflict, or have lost notes to
+// another file, and carries out what they choose.
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { ellipsise, formatCount } from "../../base/text";
+import { findMergeConflicts } from "../../reading/conflict";
+import { absentNoteIds } from "../../reading/notes/moved-notes";
+import { parseFiles } from "../../reading/notes/notes";
 import type { SessionEntry } from "../library/catalogue";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, browse, exists, parentOf } from "../platform/files";
-import { FileRepairs, type RepairedStore } from "./file-repairs";
+import { FileRepairs, type Merged, type MovedNotes, type OwnFiles, type RepairedStore } from "./file-repairs";
 import type { FileCopy, MissingFile } from "./note-index";
 
 /** A first save, or a sync program, may deliver the anchors before their Markdown. */
 export const missingGraceMs = 1500;
 
+interface Trouble {
+  /** Stays the same for as long as the trouble lasts. */
+  readonly key: string;
+  readonly offerRepair: () => Promise<void>;
+}
+
 export class FileTroubles implements vscode.Disposable {
   readonly #store: RepairedStore;
   readonly #files: FileCache;
   readonly #repairs: FileRepairs;
-  /** The files whose present trouble has been reported in this window, by session URI. */
+  /** The keys of the present troubles that have been reported in this window, by session URI. */
   readonly #reported = new Map<string, ReadonlySet<string>>();
   /** Where this window last found each Markdown file, by the URI of its anchors. */
   readonly #lastSeen = new Map<string, vscode.Uri>();
@@ -29,11 +39,13 @@ export class FileTroubles implements vscode.Disposable {
 
   /** Reports each trouble with a session's files once, if it lasts. */
   async report(entry: SessionEntry): Promise<void> {
-    const { missing, copies } = await this.#store.troublesOf(entry);
+    const troubles = await this.#troublesOf(entry);
     for (const { anchors, markdown, texts } of await this.#store.filesOf(entry))
       if (texts.markdown !== "") this.#lastSeen.set(String(anchors), markdown);
-    if (missing.length + copies.length === 0) return void this.#reported.delete(entry.uri);
-    if (this.#timers.has(entry.uri)) return;
+    if (troubles.length === 0) return void this.#reported.delete(entry.uri);
+    const reported = this.#reported.get(entry.uri);
+    const isUnchanged = reported?.size === troubles.length && troubles.every(({ key }) => reported.has(key));
+    if (isUnchanged || this.#timers.has(entry.uri)) return;
     this.#timers.set(
       entry.uri,
       setTimeout(() => void this.#reportNow(entry), missingGraceMs),
@@ -62,18 +74,70 @@ export class FileTroubles implements vscode.Disposable {
   async #reportNow(entry: SessionEntry): Promise<void> {
     // A watcher may report only one half of a rename, which leaves the file cached under both names.
     await this.#files.revalidate();
-    const { missing, copies } = await this.#store.troublesOf(entry);
+    const troubles = await this.#troublesOf(entry);
     this.#timers.delete(entry.uri);
     if (this.#store.isSaving) return this.report(entry);
     const before = this.#reported.get(entry.uri);
-    this.#reported.set(entry.uri, new Set([...missing, ...copies].map(({ file }) => String(file))));
-    const isNew = ({ file }: { readonly file: vscode.Uri }): boolean => !before?.has(String(file));
-    const offers = [
-      ...missing.filter(isNew).map((each) => this.#offerToLocate(entry, each)),
-      ...copies.filter(isNew).map((each) => this.#offerToMerge(entry, each)),
+    this.#reported.set(entry.uri, new Set(troubles.map(({ key }) => key)));
+    for (const { offerRepair } of troubles.filter(({ key }) => !before?.has(key)))
+      offerRepair().catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
+  }
+
+  async #troublesOf(entry: SessionEntry): Promise<readonly Trouble[]> {
+    const { missing, copies } = await this.#store.troublesOf(entry);
+    const files = await this.#store.filesOf(entry);
+    const present = new Set(files.flatMap(({ notes }) => notes.map(({ id }) => id)));
+    const inFiles = files.flatMap(({ markdown, anchors, texts, author }): readonly Trouble[] => {
+      const folder = this.#store.folderOf(entry, markdown);
+      if (!folder || author !== undefined) return [];
+      const own = { original: { markdown, anchors }, folder };
+      if (findMergeConflicts(texts.markdown).length > 0)
+        return [{ key: `conflict ${String(markdown)}`, offerRepair: () => this.#offerToResolve(entry, own) }];
+      // A copy may hold the absent notes, and has its own message.
+      const ids = copies.length > 0 ? [] : absentNoteIds(parseFiles(texts, entry.session).anchors ?? {}, present);
+      return ids.length === 0 ? [] : [{ key: ids.join(), offerRepair: () => this.#lookForNotes(entry, own, ids) }];
+    });
+    return [
+      ...missing.map((each) => ({ key: String(each.file), offerRepair: () => this.#offerToLocate(entry, each) })),
+      ...copies.map((each) => ({ key: String(each.file), offerRepair: () => this.#offerToMerge(entry, each) })),
+      ...inFiles,
     ];
-    for (const offer of offers)
-      offer.catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
+  }
+
+  /** A note that is in no other file has been deleted by hand, which needs no message. */
+  async #lookForNotes(entry: SessionEntry, own: OwnFiles, ids: readonly string[]): Promise<void> {
+    const holders = await this.#store.filesWithNotes(own.folder, ids);
+    const others = holders.filter(({ file }) => String(file) !== String(own.original.markdown));
+    await Promise.all(others.map((holder) => this.#offerToCopyBack(entry, { ...own, ...holder })));
+  }
+
+  async #offerToCopyBack(entry: SessionEntry, moved: MovedNotes): Promise<void> {
+    const copy = vscode.l10n.t("Copy Back");
+    const leave = vscode.l10n.t("Leave There");
+    const message = vscode.l10n.t(
+      "{0} on “{1}” moved to “{2}”. The paper shows only the notes in “{3}”.",
+      formatCount(moved.ids.length, "note"),
+      entry.session.title,
+      baseName(moved.file),
+      baseName(moved.original.markdown),
+    );
+    const answer = await vscode.window.showWarningMessage(message, copy, leave);
+    if (answer === copy) await this.#repairs.copyBack(entry, moved);
+    if (answer === leave) await this.#repairs.leaveElsewhere(moved);
+  }
+
+  async #offerToResolve(entry: SessionEntry, own: OwnFiles): Promise<void> {
+    const { markdown } = own.original;
+    const merge = vscode.l10n.t("Merge");
+    const open = vscode.l10n.t("Open File");
+    const message = vscode.l10n.t(
+      "“{0}” has a Git conflict. Both sides are shown, but no note can be saved there until you merge them.",
+      baseName(markdown),
+    );
+    const answer = await vscode.window.showWarningMessage(message, merge, open);
+    if (answer === open) await vscode.window.showTextDocument(markdown);
+    const merged = answer === merge && (await this.#repairs.mergeConflict(entry, own));
+    if (merged) await reportMerge(markdown, merged);
   }
 
   async #offerToLocate(entry: SessionEntry, missing: MissingFile): Promise<void> {
@@ -145,24 +209,27 @@ export class FileTroubles implements vscode.Disposable {
     const current = (await this.#store.troublesOf(entry)).copies.find(({ file }) => String(file) === String(copy.file));
     if (!current)
       throw new Error(vscode.l10n.t("“{0}” is no longer a copy, so nothing was merged.", baseName(copy.file)));
-    const { kept, unmerged, combinedCount } = await this.#repairs.mergeCopy(entry, current);
-    const [first] = unmerged;
-    const combined = vscode.l10n.t("{0} gained text from the copy.", formatCount(combinedCount, "note"));
-    const whereabouts = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
-    const place = combinedCount > 0 ? `${combined} ${whereabouts}` : whereabouts;
-    const show = vscode.l10n.t("Show the Copy");
-    const message =
-      first === undefined
-        ? vscode.l10n.t("Merged into “{0}”. {1}", baseName(current.original.markdown), place)
-        : vscode.l10n.t(
-            "Merged, except for {0}, starting with “{1}”. {2}",
-            formatCount(unmerged.length, "edited line"),
-            ellipsise(first, excerptLengthMax),
-            place,
-          );
-    const report = first === undefined ? vscode.window.showInformationMessage : vscode.window.showWarningMessage;
-    if (await report(message, show)) await vscode.window.showTextDocument(kept);
+    await reportMerge(current.original.markdown, await this.#repairs.mergeCopy(entry, current));
   }
+}
+
+async function reportMerge(original: vscode.Uri, { kept, unmerged, combinedCount }: Merged): Promise<void> {
+  const [first] = unmerged;
+  const combined = vscode.l10n.t("{0} gained text from the copy.", formatCount(combinedCount, "note"));
+  const whereabouts = vscode.l10n.t("The copy is kept in the hidden folder “.merged”.");
+  const place = combinedCount > 0 ? `${combined} ${whereabouts}` : whereabouts;
+  const show = vscode.l10n.t("Show the Copy");
+  const message =
+    first === undefined
+      ? vscode.l10n.t("Merged into “{0}”. {1}", baseName(original), place)
+      : vscode.l10n.t(
+          "Merged, except for {0}, starting with “{1}”. {2}",
+          formatCount(unmerged.length, "edited line"),
+          ellipsise(first, excerptLengthMax),
+          place,
+        );
+  const report = first === undefined ? vscode.window.showInformationMessage : vscode.window.showWarningMessage;
+  if (await report(message, show)) await vscode.window.showTextDocument(kept);
 }
 
 const excerptLengthMax = 80;

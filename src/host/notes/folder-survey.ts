@@ -20,6 +20,11 @@ export interface SurveyedFiles extends NoteFiles {
   readonly isMissing: boolean;
 }
 
+export interface NoteHolder {
+  readonly file: vscode.Uri;
+  readonly ids: readonly string[];
+}
+
 /** A Markdown file or an anchors file. */
 interface Sighting {
   readonly uri: vscode.Uri;
@@ -27,7 +32,7 @@ interface Sighting {
   readonly sibling: vscode.Uri;
   readonly id: FileId | undefined;
   readonly isInferred: boolean;
-  /** Empty for a Markdown file that has an id. Any other is parsed only if it has been parted from its anchors. */
+  /** A Markdown file is parsed only if it has been parted from its anchors. */
   readonly noteIds: () => readonly string[];
 }
 
@@ -122,6 +127,19 @@ export class FolderSurvey {
     }));
   }
 
+  /** Reads every Markdown file again, since most are not watched. Nothing else waits for this. */
+  async filesWithNotes(wanted: readonly string[]): Promise<readonly NoteHolder[]> {
+    const files = (await this.#list()).filter((uri) => !isAnchors({ uri }));
+    const holders: NoteHolder[] = [];
+    await inBatches(files, async (file) => {
+      const text = await readText(file).catch(() => "");
+      const written = wanted.some((id) => text.includes(id)) ? readMarkdown(file, text).noteIds() : [];
+      const ids = wanted.filter((id) => written.includes(id));
+      if (ids.length > 0) holders.push({ file, ids });
+    });
+    return holders;
+  }
+
   /** Catches up with a file that has appeared, changed or gone. */
   update(file: vscode.Uri): void {
     if (!isSurveyed(baseName(file)) || !this.covers(file)) return;
@@ -154,15 +172,14 @@ export class FolderSurvey {
     const isOurs = (uri: vscode.Uri): boolean => isAnchors({ uri }) || listed.has(String(noteFilesFor(uri).anchors));
     const read = async (uri: vscode.Uri): Promise<string> => {
       const { files } = this.#options;
-      const text = isOurs(uri) ? undefined : await readText(uri).catch(() => "");
+      // One that cannot be read may exist only as a draft, which the cache adopts.
+      const text = isOurs(uri) ? undefined : await readText(uri).catch(() => undefined);
       // The cache may have listed the file's folder before the file arrived.
       if (this.#hasSearched && (text === undefined || fileIdIn(text) || mayHaveNotes(text))) await files.update(uri);
       return text ?? files.read(uri);
     };
-    const readAll = async (files: readonly vscode.Uri[]): Promise<void> => {
-      for (let at = 0; at < files.length; at += concurrentReads)
-        await Promise.all(files.slice(at, at + concurrentReads).map(async (uri) => this.#record(uri, await read(uri))));
-    };
+    const readAll = (files: readonly vscode.Uri[]): Promise<void> =>
+      inBatches(files, async (uri) => this.#record(uri, await read(uri)));
     await readAll(fresh.filter(isOurs));
     const others = readAll(fresh.filter((uri) => !isOurs(uri)));
     const isSlow = await Promise.race([others, this.#hasSearched ? others : impatience()]);
@@ -229,7 +246,9 @@ export class FolderSurvey {
       const own = this.#sightings.get(String(sibling)) ?? this.#sightings.get(String(anchorsOfOriginal(uri)));
       if (own) return own;
       anchorsById ??= new Map([...anchorsFiles, ...strays].map((each) => [JSON.stringify(each.id), each]));
-      if (id) return anchorsById.get(JSON.stringify(id));
+      // A file that is given to another session gets its new id before its anchors do.
+      const identified = id && anchorsById.get(JSON.stringify(id));
+      if (identified) return identified;
       const written = strays.size === 0 ? [] : noteIds();
       return written.length === 0 ? undefined : [...strays].find((stray) => holdsMostOf(written, stray.noteIds()));
     };
@@ -252,9 +271,14 @@ export class FolderSurvey {
   }
 }
 
+async function inBatches(files: readonly vscode.Uri[], read: (file: vscode.Uri) => Promise<void>): Promise<void> {
+  for (let at = 0; at < files.length; at += concurrentReads)
+    await Promise.all(files.slice(at, at + concurrentReads).map(read));
+}
+
 function readMarkdown(uri: vscode.Uri, text: string): Sighting {
   const id = fileIdIn(text);
-  const unpaired = id || !mayHaveNotes(text) ? "" : text;
+  const unpaired = mayHaveNotes(text) ? text : "";
   let found: readonly string[] | undefined;
   const noteIds = (): readonly string[] => (found ??= noteBlocks(parseNotesFile(unpaired)).map((block) => block.id));
   return { uri, sibling: noteFilesFor(uri).anchors, id, isInferred: false, noteIds };

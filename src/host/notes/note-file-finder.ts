@@ -10,7 +10,7 @@ import { filesAt, type NoteFiles, ownFilesIn, stemOf } from "../library/note-loc
 import { isNamedAfter, paperFileStem } from "../library/notes-path";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, isSameFolder, parentOf, userHome } from "../platform/files";
-import { FolderSurvey, keyOf, type SurveyedFiles, unknownFolder } from "./folder-survey";
+import { FolderSurvey, keyOf, type NoteHolder, type SurveyedFiles, unknownFolder } from "./folder-survey";
 
 export interface FoundFiles extends NoteFiles {
   /** The id that the file has or, at its next save, gets. */
@@ -18,6 +18,8 @@ export interface FoundFiles extends NoteFiles {
   /** Set if only the anchors exist. */
   readonly isMissing: boolean;
 }
+
+type Layout = Pick<NoteFolders, "usedRoots" | "isApart" | "placeOf">;
 
 const isPersonalSeasonFolder = (name: string): boolean =>
   name === standaloneSeasonName || builtInSeasons.some(({ folder }) => folder === name) || / \(.+\)$/.test(name);
@@ -33,12 +35,12 @@ export class NoteFileFinder implements vscode.Disposable {
   /** Fires with the ids of the sessions whose files have appeared, moved or gone. */
   readonly onDidChange = this.#changed.event;
   readonly #files: FileCache;
-  readonly #layout: Pick<NoteFolders, "usedRoots" | "isApart">;
+  readonly #layout: Layout;
   /** By root. */
   readonly #surveys = new Map<string, FolderSurvey>();
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(files: FileCache, layout: Pick<NoteFolders, "usedRoots" | "isApart">) {
+  constructor(files: FileCache, layout: Layout) {
     this.#files = files;
     this.#layout = layout;
     this.#subscriptions = vscode.Disposable.from(
@@ -90,7 +92,7 @@ export class NoteFileFinder implements vscode.Disposable {
     if (!paper && !isNamedTaken) return named;
     const stem = (paper && paperFileStem(paper)) || stemOf(entry);
     for (let count = 1; ; count++) {
-      const files = filesAt(folder.uri, count === 1 ? stem : `${stem} ${count}`);
+      const files = filesAt(this.#layout.placeOf(folder.uri), count === 1 ? stem : `${stem} ${count}`);
       if (!survey.isTaken(files.markdown) && !survey.isTaken(files.anchors)) return { ...named, ...files };
     }
   }
@@ -103,6 +105,11 @@ export class NoteFileFinder implements vscode.Disposable {
   /** Whether a file lies where it would be found by its id. */
   covers(folder: NoteFolder, file: vscode.Uri): boolean {
     return this.#surveyOf(folder)?.covers(file) ?? false;
+  }
+
+  /** Returns the Markdown files, anywhere in the folder's root, that have any of these notes. */
+  async filesWithNotes(folder: NoteFolder, ids: readonly string[]): Promise<readonly NoteHolder[]> {
+    return (await this.#surveyOf(folder)?.filesWithNotes(ids)) ?? [];
   }
 
   /** Looks through the whole folder again. */

@@ -4,8 +4,9 @@ import * as vscode from "vscode";
 import { getOrInsert, memoize, uniqueBy } from "../../base/maps";
 import { anchoredNoteIds, parseAnchorsFile, summaryAnchorOf } from "../../reading/notes/anchors-file";
 import { fileIdIn, isConflictCopy, originalName } from "../../reading/notes/file-identity";
+import { notesOfBothSides } from "../../reading/notes/git-conflict";
 import { copyKey, type Note } from "../../reading/notes/note";
-import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes, summaryIn } from "../../reading/notes/notes";
+import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes } from "../../reading/notes/notes";
 import { noteBlocks } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
 import { isMarkedPrivate } from "../../reading/publishing/privacy";
@@ -16,6 +17,7 @@ import type { NoteFolder, NoteFolderList, NoteFolders } from "../library/note-fo
 import { markdownFor, type NoteFiles, noteFilesFor, stemOf, summaryIdOf } from "../library/note-locations";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, parentOf } from "../platform/files";
+import type { NoteHolder } from "./folder-survey";
 import { NoteDiagnostics } from "./note-diagnostics";
 import { type FoundFiles, NoteFileFinder } from "./note-file-finder";
 import { watchFilesIn, watchFolder } from "../platform/watch-file";
@@ -76,7 +78,7 @@ export interface AnnotatedSession {
   readonly notes: readonly Note[];
 }
 
-export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots" | "isApart">;
+export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots" | "isApart" | "placeOf">;
 
 const changeDelayMs = 50;
 
@@ -194,6 +196,11 @@ export class NoteIndex implements vscode.Disposable {
     return this.finder.search(folder);
   }
 
+  /** Returns the files in a notes folder's root that have any of these notes. Reads them all. */
+  filesWithNotes(folder: NoteFolder, ids: readonly string[]): Promise<readonly NoteHolder[]> {
+    return this.finder.filesWithNotes(folder, ids);
+  }
+
   /** Whether a file lies where the folder's notes are looked for. */
   isSearched(folder: NoteFolder, file: vscode.Uri): boolean {
     return this.finder.covers(folder, file);
@@ -244,11 +251,10 @@ export class NoteIndex implements vscode.Disposable {
     if (before?.texts.markdown === markdown && before.texts.anchors === anchors) return before;
     const found = readNotes(markdown, anchors, session);
     const previous = new Map(before?.notes.map((note) => [note.id, note]));
-    const summary = summaryIn({ markdown, anchors }, session, summaryIdOf(files));
     const isShared = this.kindOf(entry, files) !== "personal";
     // Another member's private note stays off the reader's pages, although its file is in their folder. So do their
     // headings, which belong to a summary that may be private.
-    const all = [...(summary ? [summary] : []), ...found.notes].filter(
+    const all = notesOfBothSides({ markdown, anchors }, session, summaryIdOf(files)).filter(
       (note) => author === undefined || !isMarkedPrivate(note),
     );
     const notes = all.map((parsed): Note => {
@@ -334,9 +340,10 @@ export class NoteIndex implements vscode.Disposable {
     const gone = read.filter(
       ({ found: { isMissing }, file }) => isMissing && file.author === undefined && file.texts.markdown === "",
     );
+    const shown = originals.flatMap(({ file }) => file.notes);
     return {
       files: originals.map(({ file }) => file),
-      missing: gone.flatMap((each) => missingFile(each.found, each.file.texts.anchors, folder) ?? []),
+      missing: gone.flatMap((each) => missingFile(each.found, each.file.texts.anchors, folder, shown) ?? []),
       copies: (await Promise.all(copies)).flat(),
     };
   }
@@ -383,9 +390,18 @@ function isCopyOf(file: NotesFile, original: NotesFile): boolean {
   return fileIdIn(file.texts.markdown) !== undefined && file.notes.some((note) => keys.has(copyKey(note)));
 }
 
-function missingFile(files: FoundFiles, anchors: string, folder: NoteFolder): MissingFile | undefined {
+/** An interrupted move may leave a second copy of the anchors, whose notes are all `shown`. */
+function missingFile(
+  files: FoundFiles,
+  anchors: string,
+  folder: NoteFolder,
+  shown: readonly Note[],
+): MissingFile | undefined {
   const parsed = parseAnchorsFile(anchors) ?? {};
-  const noteCount = anchoredNoteIds(parsed).length;
+  const anchored = anchoredNoteIds(parsed);
+  const noteCount = anchored.length;
+  const shownIds = new Set(shown.map(({ id }) => id));
+  if (noteCount > 0 && anchored.every((id) => shownIds.has(id))) return undefined;
   return noteCount > 0 || summaryAnchorOf(parsed).source !== ""
     ? { file: files.markdown, files, folder, noteCount }
     : undefined;

@@ -31,17 +31,21 @@ const settleMs = 50;
 /** The waits between attempts while a virus scanner or a sync program holds the file, as they do on Windows. */
 const inUseWaitsMs = [100, 200, 400, 800, 1600];
 
-export async function applyChange(file: ChangeTarget, change: Change): Promise<void> {
+/** Repeats an idempotent step for as long as its file may be held only briefly. */
+export async function retryWhileInUse<T>(file: Pick<SharedFile, "sleep">, step: () => Promise<T>): Promise<T> {
   for (const waitMs of inUseWaitsMs) {
     try {
-      return await changeUntilApplied(file, change);
+      return await step();
     } catch (error) {
       if (!isFileInUse(error)) throw error;
       await file.sleep(waitMs);
     }
   }
-  return changeUntilApplied(file, change);
+  return step();
 }
+
+export const applyChange = (file: ChangeTarget, change: Change): Promise<void> =>
+  retryWhileInUse(file, () => changeUntilApplied(file, change));
 
 async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
   let written: string | undefined;

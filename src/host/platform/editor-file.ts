@@ -11,7 +11,7 @@ export const sharedFileAt = (uri: vscode.Uri): SharedFile => ({
   uniqueId: () => randomId(8),
 });
 
-function folderAt(folder: vscode.Uri): Folder {
+export function folderAt(folder: vscode.Uri): Folder {
   const { fs } = vscode.workspace;
   const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(folder, name);
   return {
@@ -34,7 +34,7 @@ function folderAt(folder: vscode.Uri): Folder {
   };
 }
 
-async function unlessMissing<T>(request: Thenable<T>): Promise<T | undefined> {
+export async function unlessMissing<T>(request: Thenable<T>): Promise<T | undefined> {
   try {
     return await request;
   } catch (error) {

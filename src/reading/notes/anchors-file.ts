@@ -222,6 +222,12 @@ export function mergeMissingAnchors(preferred: string, other: string): string {
   return file && otherFile ? serializeAnchorsFile(withMissingAnchors(file, otherFile)) : preferred;
 }
 
+/** Sets top-level fields, or removes those that are undefined. Returns an invalid text unchanged. */
+export function withAnchorsFields(text: string, fields: JsonObject): string {
+  const file = parseAnchorsFile(text);
+  return file ? serializeAnchorsFile({ ...file, ...fields }) : text;
+}
+
 /** The prefix of section anchors, which distinguishes them from the ids of discussion points. */
 const sectionPrefix = "section-";
 

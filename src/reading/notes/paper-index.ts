@@ -22,7 +22,8 @@ export interface PaperDetails extends Publication {
 }
 
 /** The fields of the index that map reading ids to values. */
-type Field = "papers" | "fingerprints" | "details" | "added" | "tags";
+const fields = ["papers", "fingerprints", "details", "added", "tags"] as const;
+type Field = (typeof fields)[number];
 
 const entriesOf = (json: JsonObject, field: Field): readonly (readonly [string, unknown])[] =>
   isObject(json[field]) ? Object.entries(json[field]) : [];
@@ -57,6 +58,14 @@ export function withIndexValues(
   const sorted = Object.fromEntries(all.toSorted(([one], [other]) => (one < other ? -1 : 1)));
   return papersOf({ ...json, [field]: all.length === 0 && field !== "papers" ? undefined : sorted });
 }
+
+/** Adds the values that only `other` has. */
+export const withMissingPapers = (index: PaperIndex, other: PaperIndex): PaperIndex =>
+  fields.reduce(
+    (merged, field) =>
+      withIndexValues(merged, field, [...entriesOf(other.json, field), ...entriesOf(index.json, field)]),
+    index,
+  );
 
 export const withPaperLink = (papers: PaperIndex, id: string, link: string | undefined): PaperIndex =>
   withIndexField(papers, "papers", id, link);

@@ -1,9 +1,11 @@
 // Notes files that are renamed, moved, copied and deleted in a vault, and whose properties its editor rewrites.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse as parseYaml, stringify } from "yaml";
+import type { Services } from "../../../src/host/commands/services";
 import { paperFileStem } from "../../../src/host/library/notes-path";
 import { recentPapers, tagsOfPaper } from "../../../src/host/notes/recent-papers";
 import { versionUri } from "../../../src/host/notes/versions/version-file-system";
+import { isPrivateNote } from "../../../src/reading/publishing/privacy";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import {
@@ -339,6 +341,131 @@ describe("a conflict copy", () => {
       "Frank",
       "Open",
     ]);
+  });
+});
+
+describe("the folder of My papers", () => {
+  const renameFolder = ({ disk, move }: Awaited<ReturnType<typeof start>>, to: string): void => {
+    for (const name of Object.keys(disk.textsUnder(`${home}/pdfs`))) move(`${home}/pdfs/${name}`, `${to}/${name}`);
+  };
+  const titles = async ({ library }: Services) => (await library.standalone()).map(({ session }) => session.title);
+
+  it.each([
+    ["Papers", true],
+    ["Papers", false],
+    ["Research/Reading/Papers", false],
+  ])("is followed to %s, and takes new papers there (while the window is open: %s)", async (name, isOpen) => {
+    const vault = await start({ "/in/lamps.pdf": pdfSaying("2") });
+    renameFolder(vault, `${home}/${name}`);
+    if (!isOpen) await vault.reopen();
+    expect([await vault.marked(), await titles(vault.services())]).toEqual([["First"], [tides.title]]);
+    const lamps = await openPdf(vault.services(), "/in/lamps.pdf", { title: "Lamps", authors: [] });
+    await lamps.add(highlight("n-aaaaaaaaa2", "lamps", "wick"));
+    await vault.reopen();
+    expect((await titles(vault.services())).toSorted()).toEqual(["Lamps", tides.title]);
+    expect([vault.disk.textsUnder(`${home}/pdfs`), world.messages]).toEqual([{}, []]);
+  });
+
+  it("is followed on a computer that never saw it under its first name", async () => {
+    const vault = await start();
+    renameFolder(vault, `${home}/Papers`);
+    for (const name of Object.keys(vault.disk.textsUnder(storage))) vault.disk.remove(`${storage}/${name}`);
+    await vault.reopen();
+    expect([await vault.marked(), await titles(vault.services())]).toEqual([["First"], [tides.title]]);
+  });
+
+  it("is reported if it has left the personal folder, and its list can be located", async () => {
+    const vault = await start();
+    world.answer = (labels, prompt) =>
+      prompt.title?.includes("list of My papers")
+        ? choosing(["Locate…"], { path: "/out/papers.json" })(labels, prompt)
+        : undefined;
+    renameFolder(vault, "/out");
+    await pause(10_000);
+    expect(world.messages).toContain(`The list of My papers, “papers.json”, is no longer in ${home}.`);
+    expect(await titles(vault.services())).toEqual([tides.title]);
+  });
+});
+
+describe("a note that is cut into another file", () => {
+  const other = `${home}/Ideas/That file.md`;
+
+  async function cutOut(isPasted = true) {
+    const vault = await start();
+    await vault.add("n-aaaaaaaaa2", "Second");
+    const [kept = "", cut = ""] = vault.read().split(/^(?=.*\^n-aaaaaaaaa2$)/m);
+    if (isPasted) vault.disk.put(other, cut, "unnoticed");
+    vault.disk.put(file, isPasted ? `${kept}![[That file]]\n` : kept);
+    return { ...vault, cut };
+  }
+
+  it("is reported, and can be copied back with its mark", async () => {
+    const { marked, read, cut } = await cutOut();
+    world.answer = choosing(["Copy Back"]);
+    await marked();
+    expect([await marked(), read(other)]).toEqual([["First", "Second"], cut]);
+    expect(world.messages).toEqual([expect.stringMatching(/^1 note on “Tides.*” moved to “That file.md”/)]);
+  });
+
+  it("can be left there for good, and its embed is then no other note's text", async () => {
+    const { marked, read, reopen } = await cutOut();
+    world.answer = choosing(["Leave There"]);
+    await marked();
+    await reopen();
+    expect([await marked(), world.messages]).toEqual([["First"], []]);
+    expect([read().includes("![[That file]]"), read(anchors).includes("n-aaaaaaaaa2")]).toEqual([true, true]);
+  });
+
+  it("is not reported if it was deleted instead", async () => {
+    const { marked } = await cutOut(false);
+    expect([await marked(), world.messages]).toEqual([["First"], []]);
+  });
+});
+
+describe.each(["\n", "\r\n"])("a Git conflict, in a file whose lines end in %j,", (eol) => {
+  /** Each branch adds a note. Git writes the lines that both share only once. */
+  async function conflicted() {
+    const vault = await start();
+    const { disk, read, add } = vault;
+    const base = { [file]: read(), [anchors]: read(anchors) };
+    const sides: Record<string, string>[] = [];
+    for (const [id, body] of [
+      ["n-aaaaaaaaa2", "Frank #private"],
+      ["n-aaaaaaaaa3", "Open"],
+    ] as const) {
+      for (const [path, text] of Object.entries(base)) disk.put(path, text);
+      await add(id, body);
+      sides.push({ [file]: read(), [anchors]: read(anchors) });
+    }
+    for (const path of [file, anchors]) {
+      const [ours = [], theirs = []] = sides.map((side) => side[path]!.split("\n"));
+      const from = ours.findIndex((line, at) => line !== theirs[at]);
+      const shared = ours.toReversed().findIndex((line, at) => line !== theirs.at(-1 - at));
+      const own = (lines: string[]) => lines.slice(from, lines.length - shared);
+      const lines = [...ours.slice(0, from), "<<<<<<< HEAD", ...own(ours), "=======", ...own(theirs), ">>>>>>> laptop"];
+      disk.put(path, [...lines, ...ours.slice(ours.length - shared)].join(eol));
+    }
+    return vault;
+  }
+
+  it("is reported at once, and shows each side's notes as they were written", async () => {
+    const { notes } = await conflicted();
+    expect((await notes()).map((note) => [note.body, isPrivateNote(note)])).toEqual([
+      ["First", false],
+      ["Frank #private", true],
+      ["Open", false],
+    ]);
+    expect(world.messages).toEqual([expect.stringContaining("“Tides.md” has a Git conflict")]);
+  });
+
+  it("is merged on request, in both files", async () => {
+    const { marked, read, markdownFiles } = await conflicted();
+    world.answer = choosing(["Merge"]);
+    await marked();
+    await pause(10_000);
+    expect([await marked(), markdownFiles()]).toEqual([["First", "Frank #private", "Open"], ["pdfs/Tides.md"]]);
+    expect(read() + read(anchors)).not.toMatch(/<{7}|={7}|>{7}/);
+    expect(world.messages).toEqual([expect.stringContaining("Git conflict"), expect.stringMatching(/^Merged into/)]);
   });
 });
 

@@ -22,6 +22,7 @@ import { type NoteFolders, settingFor } from "../note-folders";
 import { relativePath } from "../../../base/relative-path";
 import { contains, userHome } from "../../platform/files";
 import { fingerprintsOf, preferStored } from "./fingerprint";
+import { IndexFinder, type SearchedFolders } from "./index-finder";
 
 export interface PaperLink {
   readonly index: vscode.Uri;
@@ -52,6 +53,7 @@ export class PaperIndexes {
   readonly #files: FileCache;
   readonly #storage: vscode.Uri;
   readonly #folders: Pick<NoteFolders, "home">;
+  readonly #finder: IndexFinder;
   readonly #parsed = new Map<string, { readonly text: string; readonly papers: PaperIndex | undefined }>();
   readonly #links = new Map<string, { readonly from: readonly unknown[]; readonly links: PaperLinks }>();
   readonly #companions = new Map<string, readonly [vscode.Uri, ...vscode.Uri[]]>();
@@ -59,7 +61,8 @@ export class PaperIndexes {
   readonly #unsaved = new Map<string, PaperIndex>();
 
   /** `storage` is a folder in the extension's storage. */
-  constructor(files: FileCache, storage: vscode.Uri, folders: Pick<NoteFolders, "home">) {
+  constructor(files: FileCache, storage: vscode.Uri, folders: Pick<NoteFolders, "home"> & SearchedFolders) {
+    this.#finder = new IndexFinder(files, folders);
     this.#files = files;
     this.#folders = folders;
     this.#storage = storage;
@@ -69,9 +72,15 @@ export class PaperIndexes {
   /** Undefined if the index is damaged. The result keeps its identity until the file changes. */
   async read(index: vscode.Uri): Promise<PaperIndex | undefined> {
     const key = index.toString();
-    const text = await this.#files.read(index);
+    const text = await this.#files.read(await this.#finder.find(index));
     if (this.#parsed.get(key)?.text !== text) this.#parsed.set(key, { text, papers: parsePapers(text) });
     return this.#unsaved.get(key) ?? this.#parsed.get(key)?.papers;
+  }
+
+  /** Whether an index is gone, although its companion still links to the files of its papers. */
+  async isMissing(index: vscode.Uri): Promise<boolean> {
+    const links = Object.values((await this.read(this.#withPrivate(index)[0]))?.papers ?? {});
+    return links.some(Boolean) && (await this.#files.read(await this.#finder.find(index, "afresh"))) === "";
   }
 
   /** Catches up with other windows, which no watcher reports for the extension's storage. */
@@ -84,7 +93,7 @@ export class PaperIndexes {
     const unsaved = this.#unsaved.get(index.toString());
     if (unsaved) return void this.#unsaved.set(index.toString(), change(unsaved));
     try {
-      await this.#files.change(index, (text) => {
+      await this.#files.change(await this.#finder.find(index, "afresh"), (text) => {
         const before = parsePapers(text);
         if (before === undefined)
           throw errorWithRemedy(vscode.l10n.t("The file is damaged. Fix or delete it, then try again."));

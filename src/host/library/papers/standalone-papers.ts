@@ -32,7 +32,7 @@ export interface StandalonePaper {
 /** Of older viewed PDFs only the id and fingerprint are kept, so that no other file inherits their progress. */
 const viewedMax = 100;
 
-const indexIn = (root: vscode.Uri | string): vscode.Uri =>
+export const indexIn = (root: vscode.Uri | string): vscode.Uri =>
   vscode.Uri.joinPath(typeof root === "string" ? vscode.Uri.parse(root) : root, standaloneSeasonName, "papers.json");
 
 export class StandalonePapers {

@@ -1,0 +1,65 @@
+// The only module that moves notes files and their pictures. Like a save, each step waits for a file that is in use,
+// and the anchors go first, so that a move which stops at any step leaves every note with its anchor.
+import * as vscode from "vscode";
+import { mergeMissingAnchors, withAnchorsFields } from "../../reading/notes/anchors-file";
+import { withFileId } from "../../reading/notes/front-matter";
+import { parseNotesFile } from "../../reading/notes/notes-file";
+import type { NoteFiles } from "../library/note-locations";
+import { retryWhileInUse } from "../platform/apply-change";
+import { readWhenStable } from "../platform/atomic-write";
+import { sharedFileAt, unlessMissing } from "../platform/editor-file";
+import type { FileCache } from "../platform/file-cache";
+import { baseName, statIfExists } from "../platform/files";
+import { writeFile } from "../platform/group-gate";
+import { errorWithRemedy } from "../platform/save-error";
+
+const isSame = (one: vscode.Uri, other: vscode.Uri): boolean => String(one) === String(other);
+const patiently = <T>(file: vscode.Uri, step: () => Promise<T>): Promise<T> =>
+  retryWhileInUse(sharedFileAt(file), step);
+const read = (file: vscode.Uri): Promise<string> => patiently(file, () => readWhenStable(sharedFileAt(file)));
+const remove = (file: vscode.Uri): Promise<void> =>
+  patiently(file, () => unlessMissing(vscode.workspace.fs.delete(file)));
+
+/**
+ * Moves a pair of files, and assigns them to the session that `id` names. Either file may keep its place. Rejects
+ * rather than replace another Markdown file.
+ */
+export async function moveNoteFiles(files: FileCache, from: NoteFiles, to: NoteFiles, id: string): Promise<void> {
+  const movesMarkdown = !isSame(from.markdown, to.markdown);
+  const movesAnchors = !isSame(from.anchors, to.anchors);
+  const writeAnchors = async (): Promise<void> => {
+    const anchors = await read(from.anchors);
+    if (anchors !== "")
+      await files.change(to.anchors, (text) => withAnchorsFields(mergeMissingAnchors(anchors, text), { id }));
+  };
+  if (movesMarkdown && (await read(to.markdown)) !== "")
+    throw errorWithRemedy(vscode.l10n.t("“{0}” already exists.", baseName(to.markdown)));
+  const createsAnchors = movesAnchors && (await read(to.anchors)) === "";
+  if (movesAnchors) await writeAnchors();
+  try {
+    if (movesMarkdown) await moveFile(files, from.markdown, to.markdown);
+  } catch (error) {
+    // Anchors without their Markdown would be reported as a missing file.
+    if (createsAnchors && (await read(to.markdown)) === "") await remove(to.anchors);
+    await files.update(to.anchors);
+    throw error;
+  }
+  await files.change(to.markdown, (text) => text && withFileId(text, id, parseNotesFile(text).eol));
+  // This also carries over an anchor that another window has saved in the meantime.
+  await writeAnchors();
+  if (movesAnchors) await remove(from.anchors);
+  await files.update(from.anchors);
+}
+
+/** Moves one file, and replaces only an empty one. Does nothing if the file no longer exists. */
+export async function moveFile(files: FileCache, from: vscode.Uri, to: vscode.Uri): Promise<void> {
+  const overwrite = (await statIfExists(to))?.size === 0;
+  await patiently(from, () => unlessMissing(vscode.workspace.fs.rename(from, to, { overwrite })));
+  await Promise.all([files.update(from), files.update(to)]);
+}
+
+/** Copies before it deletes, because the two folders may be on different disks. */
+export async function movePicture(from: vscode.Uri, to: vscode.Uri): Promise<void> {
+  await patiently(from, async () => writeFile(to, await vscode.workspace.fs.readFile(from)));
+  await remove(from);
+}

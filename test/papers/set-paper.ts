@@ -48,7 +48,7 @@ const widths = (
   .split(" ")
   .map(Number);
 
-const widthOf = (text: string, size: number): number =>
+export const widthOf = (text: string, size: number): number =>
   ([...text].reduce((sum, letter) => sum + (widths[letter.charCodeAt(0) - 32] ?? 500), 0) * size) / 1000;
 
 const margin = 54;

@@ -73,7 +73,7 @@ export class FileTroubles implements vscode.Disposable {
 
   async #reportNow(entry: SessionEntry): Promise<void> {
     // A watcher may report only one half of a rename, which leaves the file cached under both names.
-    await this.#files.revalidate();
+    if ((await this.#troublesOf(entry)).length > 0) await this.#files.revalidate();
     const troubles = await this.#troublesOf(entry);
     this.#timers.delete(entry.uri);
     if (this.#store.isSaving) return this.report(entry);

@@ -44,8 +44,9 @@ export async function retryWhileInUse<T>(file: Pick<SharedFile, "sleep">, step: 
   return step();
 }
 
-export const applyChange = (file: ChangeTarget, change: Change): Promise<void> =>
-  retryWhileInUse(file, () => changeUntilApplied(file, change));
+export function applyChange(file: ChangeTarget, change: Change): Promise<void> {
+  return retryWhileInUse(file, () => changeUntilApplied(file, change));
+}
 
 async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
   let written: string | undefined;

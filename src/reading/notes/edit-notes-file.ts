@@ -6,6 +6,7 @@ import type { Citation, Note, NoteContent } from "./note";
 import { trimBlankLines, trimBody } from "./note-body";
 import { boundariesIn, isBlank } from "./note-extent";
 import { formatNoteLine, splitLead } from "./note-line";
+import { withChildrenOutdented, withoutItemText } from "./note-nesting";
 import { escapeBody, escapeOpenComment, hasOpenComment } from "./note-text";
 import {
   annotationsHeading,
@@ -40,9 +41,15 @@ function serializeBody(body: string, eol: string, before = ""): string {
 /** Replaces a note's body. No other lines change. */
 export function withBody(file: NotesFile, id: string, body: string): NotesFile {
   const { eol } = file;
-  return updateBlock(file, id, (block) => {
-    const wanted = trimBody(body);
-    if (wanted === bodyOf(block)) return block;
+  const whole = trimBody(body);
+  const later = noteBlocks(file).find((block) => block.id === id)?.later ?? "";
+  // Text below a nested note stays there if it is unchanged, and otherwise joins the note's other text.
+  const keepsLater = later !== "" && `\n\n${whole}`.endsWith(`\n\n${later}`);
+  const wanted = keepsLater ? trimBlankLines(whole.slice(0, -later.length)) : whole;
+  const parts = keepsLater || later === "" ? file.parts : withoutItemText(file.parts, id);
+  return updateBlock({ parts, eol }, id, (found) => {
+    const block = keepsLater || later === "" ? found : { ...found, later: "" };
+    if (wanted === bodyOf({ ...block, later: "" })) return block;
     const above = textAbove(block);
     const keepsAbove = above !== "" && `${wanted}\n\n`.startsWith(`${above}\n\n`);
     const text = serializeBody(keepsAbove ? trimBlankLines(wanted.slice(above.length)) : wanted, eol, block.rest);
@@ -114,14 +121,15 @@ export function withDoubtfulTextDetached(file: NotesFile, id: string, suffix: st
 }
 
 /**
- * `marks` take the note's place, and may join the note above. Also removes the heading above the notes, if it would be
- * left empty.
+ * The notes nested in it move up a level. `marks` take its place, and may join the note above. Also removes
+ * the heading above the notes, if it would be left empty.
  */
 export function withoutNote(file: NotesFile, id: string, marks = ""): NotesFile {
-  const { parts, eol } = file;
+  const { eol } = file;
   const at = indexOfNote(file, id);
-  const block = parts[at];
+  const block = file.parts[at];
   if (block?.kind !== "note") return file;
+  const parts = withChildrenOutdented(withoutItemText(file.parts, id), at);
   const above = parts[at - 1];
   const next = parts[at + 1];
   const textAboveNote = block.opening || (above ? rawTextOf(above) : "");
@@ -219,6 +227,7 @@ function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): NoteBlo
     id,
     heading,
     line: 0,
+    later: "",
     opening: "",
     title: formatNoteLine(heading, id) + eol,
     between: "",

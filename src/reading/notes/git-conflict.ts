@@ -1,4 +1,4 @@
-// Reads a notes file that has a Git conflict. Each side is a well-formed file, whereas the text with its markers is not:
+// Reads a notes file that has a Git conflict. Each side is a well-formed file, unlike the text with its markers:
 // the separator underlines a heading, and a note may end in the other side's tag.
 import { sidesOf } from "../conflict";
 import type { Session } from "../session/session";

@@ -29,8 +29,8 @@ function isLinkTo(line: string, fileName: string): boolean {
 }
 
 /**
- * Puts a rule above a link to the file that ends a note, so that the link is no longer read as that note's text. Returns
- * the file's text.
+ * Puts a rule above a link to the file that ends a note, so that the link is no longer read as that note's text.
+ * Returns the whole text.
  */
 export function withLinkSetApart({ parts, eol }: NotesFile, fileName: string): string {
   const texts = parts.map((part) => {

@@ -66,7 +66,7 @@ interface NestedLines {
 }
 
 /** Removes up to `width` columns of indentation. */
-function dedent(line: string, width: number): string {
+export function dedent(line: string, width: number): string {
   let at = 0;
   for (let column = 0; column < width && /[ \t]/.test(line.charAt(at)); at++) column += line[at] === "\t" ? 4 : 1;
   return line.slice(at);

@@ -49,11 +49,14 @@ export interface NoteBlock extends NoteLines {
   /** The Markdown of the passage. That of the paper's words is the citation's `quotation`. */
   readonly quote: string | undefined;
   readonly citation: Citation | undefined;
+  /** The text of the parts that the note owns, which follow a note nested in it. It ends the body. */
+  readonly later: string;
   /** The label's 0-based line. */
   readonly line: number;
 }
 
-export type Part = NoteBlock | { readonly kind: "text"; readonly raw: string };
+/** Text with an `owner` lies in that note's list item, and is part of its body. Any other is the summary's. */
+export type Part = NoteBlock | { readonly kind: "text"; readonly raw: string; readonly owner?: string };
 
 export interface NotesFile {
   readonly parts: readonly Part[];
@@ -114,6 +117,7 @@ export function parseNotesFile(text: string, { readings = new Set(), anchors }: 
       id: label.id,
       heading: label.heading,
       line: label.start,
+      later: "",
       opening: raw.slice(start, label.start).join(""),
       title: raw.slice(label.start, label.end).join(""),
       ...fields,
@@ -296,4 +300,4 @@ function withFirstLinesUnindented(text: string): string {
 
 export const joinParagraphs = (...texts: readonly string[]): string => texts.filter((text) => text !== "").join("\n\n");
 
-export const bodyOf = (block: NoteBlock): string => joinParagraphs(textAbove(block), textBelow(block));
+export const bodyOf = (block: NoteBlock): string => joinParagraphs(textAbove(block), textBelow(block), block.later);

@@ -51,6 +51,7 @@ import {
   rawTextOf,
   serializeNotesFile,
 } from "./notes-file";
+import { withItemTextAssigned } from "./note-nesting";
 import { parseNoteHeading } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
 import { coversIn, marksForTextBelow, notesCutOffFromTag } from "./private-notes";
@@ -441,7 +442,8 @@ export function parseFiles({ markdown, anchors }: NoteFileContents, session: Ses
   const last = lastParsed.get(session);
   if (last?.texts.markdown === markdown && last.texts.anchors === anchors) return last.parsed;
   const anchorsFile = parseAnchorsFile(anchors);
-  const file = parseNotesFile(markdown, { readings: readingsOf(session), anchors: anchorsFile });
+  const { parts, eol } = parseNotesFile(markdown, { readings: readingsOf(session), anchors: anchorsFile });
+  const file = { parts: withItemTextAssigned(parts), eol };
   lastParsed.set(session, { texts: { markdown, anchors }, parsed: { ...file, anchors: anchorsFile } });
   return { ...file, anchors: anchorsFile };
 }

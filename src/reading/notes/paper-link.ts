@@ -35,16 +35,17 @@ export function paperLink(
   return `${linkLabel(source, page)}(${base}/paper?${query.join("&")})`;
 }
 
-/** Returns a quotation as Markdown. It belongs to no note, so its link finds the passage by its first words. */
+/** Returns a quotation as Markdown. It belongs to no note, so its link holds the first `printed` words. */
 export function linkedQuotation(
   base: string,
   session: string,
   paper: Reading,
   page: string,
   quotation: string,
+  printed = quotation,
 ): string {
   // The editor decodes a query before we split it, so the words must not contain its separator.
-  const [words = ""] = quotation.split("&").filter((part) => part.trim() !== "");
+  const [words = ""] = printed.split("&").filter((part) => part.trim() !== "");
   const text = collapseWhitespace(words).split(" ").slice(0, linkedWordsMax).join(" ");
   const link = paperLink(
     base,

@@ -86,6 +86,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     const continuesItem: boolean = /^[ \t>]/.test(rawTextOf(part)) && (isBelowTag || isInPrivateItem);
     isInPrivateItem = continuesItem || (part.kind === "note" && opensPrivately(part.opening, part.title));
     if (part.kind === "text") {
+      if (part.owner !== undefined) continue;
       if (comment) summary ??= "comment";
       // A heading ends a note, though its author may have meant to go on with it.
       else if (above?.kind === "note" && (isBelowTag || continuesItem || section)) summary ??= "note above";

@@ -34,7 +34,7 @@ function layoutOf({ parts, eol }: NotesFile): Layout {
   );
   for (const [at, part] of parts.entries()) {
     const text = rawTextOf(part);
-    if (part.kind === "note" || at === headingAt) {
+    if (part.kind === "note" || part.owner !== undefined || at === headingAt) {
       const note = annotationsHeadingAtStart.exec(text)?.[0] ?? text;
       stretches.push({ raw, note });
       raw = text.slice(note.length);

@@ -6,6 +6,7 @@ export type CrossReference =
   | { readonly kind: "float"; readonly name: string }
   /** `place` is a location in a form that `parsePaperLocation` accepts. */
   | { readonly kind: "section"; readonly place: string }
+  /** The key that was pointed at comes first. */
   | { readonly kind: "citation"; readonly keys: readonly string[] };
 
 /** How many characters on either side of an offset are examined. */
@@ -29,7 +30,7 @@ export function crossReferenceAt(text: string, offset: number): CrossReference |
   const matchAt = (pattern: RegExp): RegExpExecArray | undefined =>
     [...nearbyText.matchAll(pattern)].find(({ 0: all, index }) => index <= at && at <= index + all.length);
   const citation = citationsIn(nearbyText).find(({ start, end }) => start <= at && at <= end);
-  if (citation) return { kind: "citation", keys: citation.keys };
+  if (citation) return { kind: "citation", keys: withPointedFirst(citation.keys, nearbyText, at) };
   const mention = findLocationMentions(nearbyText).find(({ start, end }) => start <= at && at <= end);
   const name = mention && canonicalFloatName(mention.place);
   if (name !== undefined) return { kind: "float", name };
@@ -39,6 +40,13 @@ export function crossReferenceAt(text: string, offset: number): CrossReference |
   const isList = /^(?:§§|\S+s\.? )/.test(sections[0]);
   const number = isList ? numbers.find(({ 0: all, index }) => sections.index + index + all.length >= at) : numbers[0];
   return number && { kind: "section", place: `§${number[0]}` };
+}
+
+/** Puts first the key that is printed at an offset or, between two keys, before it. */
+function withPointedFirst(keys: readonly string[], text: string, at: number): readonly string[] {
+  const word = [...text.matchAll(/[^\s,;()[\]–-]+/g)].findLast(({ index }) => index <= at)?.[0] ?? "";
+  const pointed = keys.find((key) => key === citationKey(word) || key.endsWith(` ${word}`));
+  return pointed === undefined ? keys : [pointed, ...keys.filter((key) => key !== pointed)];
 }
 
 interface CitationMark {

@@ -3,17 +3,26 @@ import type { JSX, RefObject, TextareaHTMLAttributes } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NoteLink } from "../../wire/note";
 import type { ReaderHost } from "../platform/connection";
+import { announce, announceFailure } from "../ui/status";
 import { useUniqueId } from "../ui/use-unique-id";
+import { insertPicture, pastedPicture, type StorePicture, toggleEmphasis } from "./field-editing";
 
-export type CompleteLink = (query: string) => Promise<readonly NoteLink[]>;
+/** What a field needs from the editor. */
+export interface FieldHost {
+  readonly completeLink: (query: string) => Promise<readonly NoteLink[]>;
+  readonly storePicture: StorePicture;
+}
 
-/** Undefined on a website, whose notes link to nothing. */
-export const linkCompleter = (editor: ReaderHost["editor"]): CompleteLink | undefined =>
-  editor && (async (query) => (await editor("completeLink", { query })).choices);
+/** Undefined on a website, whose notes link to nothing. `reading` is set beside a paper. */
+export const fieldHostOf = (editor: ReaderHost["editor"], reading?: string): FieldHost | undefined =>
+  editor && {
+    completeLink: async (query) => (await editor("completeLink", { query })).choices,
+    storePicture: async (bytes) => (await editor("pastePicture", { bytes, reading })).path,
+  };
 
 interface Props extends TextareaHTMLAttributes<HTMLTextAreaElement> {
   readonly field: RefObject<HTMLTextAreaElement | null>;
-  readonly complete: CompleteLink | undefined;
+  readonly host: FieldHost | undefined;
   readonly change: (text: string) => void;
 }
 
@@ -21,7 +30,7 @@ interface Props extends TextareaHTMLAttributes<HTMLTextAreaElement> {
 const queryIn = ({ value, selectionEnd }: HTMLTextAreaElement): string | undefined =>
   /\[\[([^[\]|\n]{0,60})$/.exec(value.slice(0, selectionEnd))?.[1];
 
-export function NoteField({ field, complete, change, ...attributes }: Props): JSX.Element {
+export function NoteField({ field, host, change, ...attributes }: Props): JSX.Element {
   const [choices, setChoices] = useState<readonly NoteLink[]>([]);
   const [active, setActive] = useState(0);
   const list = useRef<HTMLUListElement>(null);
@@ -34,7 +43,7 @@ export function NoteField({ field, complete, change, ...attributes }: Props): JS
   }, [choices]);
   const offer = async (area: HTMLTextAreaElement): Promise<void> => {
     const query = queryIn(area);
-    const found = query === undefined ? [] : await complete?.(query).catch(() => []);
+    const found = query === undefined ? [] : await host?.completeLink(query).catch(() => []);
     if (query !== queryIn(area) || document.activeElement !== area) return;
     setChoices(found ?? []);
     setActive(0);
@@ -50,6 +59,7 @@ export function NoteField({ field, complete, change, ...attributes }: Props): JS
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, isComposing, ctrlKey, metaKey } = event;
+    if (field.current) toggleEmphasis(field.current, event);
     const choice = choices[active];
     if (!choice || isComposing || ctrlKey || metaKey) return;
     if (key === "Enter" || key === "Tab") accept(choice);
@@ -60,6 +70,13 @@ export function NoteField({ field, complete, change, ...attributes }: Props): JS
     event.preventDefault();
     event.stopPropagation();
   };
+  const onPaste = (event: ClipboardEvent): void => {
+    const picture = pastedPicture(event);
+    if (!picture || !field.current) return;
+    event.preventDefault();
+    if (host) announceFailure(insertPicture(field.current, picture, host.storePicture));
+    else announce("Notes on a website cannot hold pictures.");
+  };
   const isOpen = choices.length > 0;
   return (
     <>
@@ -68,6 +85,7 @@ export function NoteField({ field, complete, change, ...attributes }: Props): JS
         {...(isOpen && { "aria-controls": id, "aria-activedescendant": `${id}-${active}` })}
         ref={field}
         onKeyDown={onKeyDown}
+        onPaste={onPaste}
         onBlur={() => setChoices([])}
         onInput={({ currentTarget }) => {
           change(currentTarget.value);

@@ -39,6 +39,7 @@ function memoryNotes() {
   const store: ConstructorParameters<typeof GatheredNotes>[0] = {
     filesOf: async (entry) => [{ notes: await notesOf(entry) } as never],
     destinationOf: () => ({}) as never,
+    personalFilesOf: () => ({}) as never,
     prepare: async (entry) => entry,
     change: async (entry, _files, change) => {
       if (change.kind === "add") stored.get(entry)!.set(change.note.id, { ...change.note, created: "", modified: "" });

@@ -51,11 +51,9 @@ describe("the code", () => {
   it("puts content in a file only through the gate, or for a reason given here", () => {
     const reasons = {
       "host/commands/authoring/add-to-session.ts": "inserts a placeholder into an editor, and saves nothing",
-      "host/commands/create-session.ts": "renames notes within one kind of folder",
       "host/library/papers/paper-files.ts": "renames a download or a copy within the extension's storage",
       "host/notes/drafts-file.ts": "renames a draft within the extension's storage",
-      "host/notes/file-repairs.ts":
-        "renames a copy within its notes folder, and passes the gate to move a file into one",
+      "host/notes/move-files.ts": "renames notes within one kind of folder, or a located file that has passed the gate",
       "host/notes/versions/version-store.ts": "renames a version within the extension's storage",
       "host/panels/planner/planned-pdfs.ts": "copies the PDFs that the organiser has added to the plan",
       "host/platform/editor-file.ts": "performs the writes of SharedTextFiles",

@@ -561,3 +561,17 @@ it.each(["pdfs/On tides.md", "Harbours/Tides.md"])(
     expect(await library.standalone()).toEqual([]);
   },
 );
+
+it("a pasted picture is in a group's folder only while its note is", async () => {
+  const machine = new Machine({ "/club/sessions/spring/9-test.md": sessionText() }, { "idsrg.notes.name": "ada" });
+  const services = await machine.open("/club");
+  const { call } = await openSession(services, (await services.library.session("s9"))!);
+  const holders = () => machine.disk.paths.filter((path) => path.endsWith(".png")).map((path) => path.split("/n-")[0]);
+  const { path } = await call("pastePicture", { bytes: new Uint8Array([1]) });
+  expect(holders()).toEqual([`${home}/pictures`]);
+  const body = `![Picture](${path})`;
+  await call("changeNote", { change: { kind: "add", note: highlight("n-1", "one", "words", body) }, records: [] });
+  expect(holders()).toEqual([`${home}/pictures`, "/club/notes/pictures"]);
+  await call("changeNote", { change: { kind: "edit", id: "n-1", fields: { body: `${body} #private` } }, records: [] });
+  expect(holders()).toEqual([`${home}/pictures`]);
+});

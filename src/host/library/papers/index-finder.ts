@@ -1,6 +1,6 @@
 // Finds the index of My papers after its folder has been renamed or moved. A vault's editor hides JSON files, so the
 // reader cannot know that the folder holds anything but notes.
-import * as vscode from "vscode";
+import type * as vscode from "vscode";
 import { getOrInsert } from "../../../base/maps";
 import { paperDetailsIn, parsePapers } from "../../../reading/notes/paper-index";
 import type { FileCache } from "../../platform/file-cache";

@@ -99,7 +99,7 @@ export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
           aria-label="Summary"
           placeholder={`The paper in your own words.${openFile ? " Type [[ to link to another." : ""}`}
           value={typed?.trim() === summary.text.trim() ? typed : summary.text}
-          complete={view.editorActions.completeLink}
+          host={view.editorActions.fieldHost}
           change={(text) => {
             setTyped(text);
             void summary.edit(text);

@@ -1,4 +1,5 @@
 // Relates the locations in a paper to the citations with which its notes are stored.
+import { stripSpacing } from "../../../reading/notes/match-ignoring-spacing";
 import { type Citation, citedQuote } from "../../../reading/notes/note";
 import { areaAt, type NoteLocation, onPage, pageAt } from "../../notes/note-location";
 
@@ -15,4 +16,11 @@ export function citationAt(location: NoteLocation, reading: string, labelOf: (pa
   if (location.kind !== "passage") return { reading, page, quotation: "", ...(area && { area }) };
   const { exact, prefix, suffix, start } = location.quote;
   return { reading, page, quotation: exact.replaceAll(/\s+/g, " "), around: { prefix, suffix, start } };
+}
+
+/** Changes the words that a citation shows. It stays attached by those that the PDF yields. */
+export function withQuotation(citation: Citation, quotation: string): Citation {
+  const { around } = citation;
+  if (!around || stripSpacing(quotation) === stripSpacing(citation.quotation)) return citation;
+  return { ...citation, quotation, around: { ...around, printed: citedQuote(citation).exact } };
 }

@@ -3,6 +3,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Citation } from "../../../reading/notes/note";
 import { followArea } from "./follow-area";
+import { textWithScripts } from "../../../reading/papers/scripts";
 import { landmarkOf } from "../../../reading/papers/landmarks";
 import type { PageLabels } from "../../../reading/papers/page-labels";
 import type { Note } from "../../../wire/note";
@@ -12,7 +13,7 @@ import { waitUntilIdle } from "../extract-text";
 import type { PaperHost } from "../paper-host";
 import { drawArea } from "../previews/draw-float";
 import { loadAreaPicture, pixelsOf } from "./area-picture";
-import { citationAt, citedLocation } from "./citations";
+import { citationAt, citedLocation, withQuotation } from "./citations";
 import type { TextLayerMap } from "./text-layer-map";
 import { describeOutcomes, type Outcome } from "./version-message";
 
@@ -52,9 +53,11 @@ export class PaperVersion {
     const { fingerprint: version, textLayers, labels } = this.#content;
     const citation = citationAt(location, this.#host.reading, labels.labelOf);
     const page = pageAt(location) ?? 1;
-    // A draft may have been started on an earlier version.
-    if (location.kind === "passage")
-      return textLayers.locate(location.quote, page) ? { ...citation, version } : citation;
+    if (location.kind === "passage") {
+      const span = textLayers.locate(location.quote, page);
+      // A draft may have been started on an earlier version.
+      return span ? { ...withQuotation(citation, textWithScripts(textLayers.passages, span)), version } : citation;
+    }
     const landmark = landmarkOf(textLayers.passages.paper, page, areaAt(location));
     return { ...citation, version, ...(landmark && { landmark }) };
   }

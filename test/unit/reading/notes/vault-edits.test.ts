@@ -203,6 +203,48 @@ describe("a nested note", () => {
   });
 });
 
+describe.each([
+  ["a tab", "\t", "\n"],
+  ["two spaces", "  ", "\n"],
+  ["a tab, with CRLF", "\t", "\r\n"],
+])("a note that holds another, indented by %s,", (_, step, eol) => {
+  const item = (note: string, margin: string): string =>
+    `${margin}- ${note.trimEnd().replaceAll(/\n(?=.)/g, `\n${margin}  `)}\n`;
+  const nest = (text = "Three") =>
+    byHand(edit(three, third, { body: text }), (markdown) => {
+      const [above = "", parent = "", child = ""] = markdown.split(/^(?=\*\*(?:Note|Highlight))/m);
+      return `${above}${item(parent, "")}${item(child, step)}${step}- Mine\n\nA summary.\n`.replaceAll("\n", eol);
+    });
+  const file = nest();
+  const [questionBody] = bodies(three);
+
+  it("has the reader's own item that follows the child", () =>
+    expect([bodies(file), summary(file)]).toEqual([[questionBody, "Two\n\n- Mine", "Three"], "A summary."]));
+
+  it.each(["Second\n\n- Mine", "Two\n\n- Yours", "Two", "- Mine"])("can be changed to %j", (body) => {
+    const edited = edit(file, second, { body });
+    expect([bodies(edited), summary(edited)]).toEqual([[questionBody, body, "Three"], "A summary."]);
+  });
+
+  it("keeps that item when the summary or the child changes", () => {
+    const reworded = changeSummary(file, session, { kind: "edit", id: "", fields: { body: "Another." } }, at);
+    for (const texts of [reworded as NoteFileContents, edit(file, third, { body: "3" }), remove(file, third)])
+      expect(bodies(texts)[1]).toMatch(/^Two\n+- Mine$/);
+  });
+
+  it("leaves its child a level higher when it is deleted", () => {
+    const after = remove(file, second);
+    expect([read(after), summary(after)]).toEqual([read(remove(three, second)), "A summary."]);
+    expect(after.markdown).toMatch(/^- \*\*Highlight/m);
+    expect(renderNote(after.markdown, {} as never)).not.toMatch(/<pre|Mine/);
+  });
+
+  it("does not get an item that may continue a private child", () => {
+    const texts = nest("Three #private");
+    expect([bodies(texts)[1], privacyOf(summaryIn(texts, session, "")!)]).toEqual(["Two", "note above"]);
+  });
+});
+
 describe("a label", () => {
   it.each(["/", "-", "?", "⭐"])("keeps %s in its box until it is ticked or reopened", (state) => {
     const file = byHand(question, (markdown) => markdown.replace("[ ]", `[${state}]`));

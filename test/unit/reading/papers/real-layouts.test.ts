@@ -130,7 +130,11 @@ describe("cross-references", () => {
   it.each([
     ["as Fig.\n|2 shows", { kind: "float", name: "Figure 2" }],
     ["in Tab|le IV", { kind: "float", name: "Table 4" }],
-    ["others [3, |5–7] agree", { kind: "citation", keys: ["3", "5", "6", "7"] }],
+    ["others [3, |5–7] agree", { kind: "citation", keys: ["5", "3", "6", "7"] }],
+    ["others |[3, 5–7] agree", { kind: "citation", keys: ["3", "5", "6", "7"] }],
+    ["others [3, 5–|7] agree", { kind: "citation", keys: ["7", "3", "5", "6"] }],
+    ["others [3,\n14, 15|] agree", { kind: "citation", keys: ["15", "3", "14"] }],
+    ["(Keeper 2019, 20|21)", { kind: "citation", keys: ["keeper 2021", "keeper 2019"] }],
     ["see [La|m78]", { kind: "citation", keys: ["Lam78"] }],
     ["log[in|dex]", undefined],
     ["log[|1] and", undefined],

@@ -1,0 +1,64 @@
+// The pictures in notes. The image of a note's area is named "ID.png", and one from a later PDF "ID.VERSION.png". A
+// picture that was pasted into a note is named "OTHER-ID.pasted.png".
+import * as vscode from "vscode";
+import type { Note } from "../../reading/notes/note";
+import { folderAt } from "../platform/editor-file";
+import { baseName, exists, parentOf } from "../platform/files";
+import { writeFile } from "../platform/group-gate";
+import { randomId } from "../platform/random-id";
+import { movePicture } from "./move-files";
+
+const noteIdIn = (name: string): string | undefined => /^(n-[\w-]+)(?:\.[\w-]+)?\.png$/.exec(name)?.[1];
+const nameIn = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+/** Returns the image's path, relative to the notes file, which lies somewhere under the parent of `folder`. */
+export async function savePicture(
+  folder: vscode.Uri,
+  notesFile: vscode.Uri,
+  { id, version, bytes }: { readonly id: string; readonly version?: string | undefined; readonly bytes: Uint8Array },
+): Promise<string> {
+  const name = version === undefined ? `${id}.png` : `${id}.${version}.png`;
+  await writeFile(vscode.Uri.joinPath(folder, name), bytes);
+  const depthOf = (uri: vscode.Uri): number => parentOf(uri).path.split("/").filter(Boolean).length;
+  return `${"../".repeat(depthOf(notesFile) - depthOf(folder))}${baseName(folder)}/${name}`;
+}
+
+/** Returns undefined if the image is missing. A path comes from a notes file, so only its name is used. */
+export async function readPicture(folder: vscode.Uri, path: string): Promise<Uint8Array | undefined> {
+  if (noteIdIn(nameIn(path)) === undefined) return undefined;
+  return vscode.workspace.fs.readFile(vscode.Uri.joinPath(folder, nameIn(path))).then(
+    (bytes) => new Uint8Array(bytes),
+    () => undefined,
+  );
+}
+
+/** A pasted picture gets an id of its own, because its note may not have one yet. */
+export const pastedPictureName = (): { readonly id: string; readonly version: string } => ({
+  id: `n-${randomId(10)}`,
+  version: "pasted",
+});
+
+const pastedIn = (body: string): readonly string[] => body.match(/\bn-[\w-]+\.pasted\.png/g) ?? [];
+
+/** Moves a note's pasted pictures and the images of its area. An image that the user linked by hand stays. */
+export async function movePictures(
+  { id, citation, body }: Note,
+  source: vscode.Uri,
+  target: vscode.Uri,
+): Promise<void> {
+  const hasArea = noteIdIn(nameIn(citation?.picture ?? "")) === id;
+  const pasted = pastedIn(body);
+  if ((!hasArea && pasted.length === 0) || String(source) === String(target)) return;
+  for (const name of await folderAt(source).list())
+    if (pasted.includes(name) || (hasArea && noteIdIn(name) === id))
+      await movePicture(vscode.Uri.joinPath(source, name), vscode.Uri.joinPath(target, name));
+}
+
+/** A picture is pasted into the personal folder, and reaches a group's only with a note that the group may read. */
+export async function sharePastedPictures(body: string, personal: vscode.Uri, shared: vscode.Uri): Promise<void> {
+  for (const name of pastedIn(body)) {
+    const target = vscode.Uri.joinPath(shared, name);
+    const bytes = (await exists(target)) ? undefined : await readPicture(personal, name);
+    if (bytes) await writeFile(target, bytes);
+  }
+}

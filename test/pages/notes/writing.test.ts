@@ -1,0 +1,99 @@
+// Writing a note beside a paper: its quotation, its keys, pasted pictures and the focus.
+import { expect, test } from "vitest";
+import { eventually } from "../../e2e/panels";
+import { takePicture } from "../../editor/picture";
+import { step } from "../../editor/step";
+import { column } from "../../papers/ledger";
+import { makePdf } from "../../papers/make-pdf";
+import { paperWithScripts } from "../../papers/scripts";
+import { home } from "../../stand-in/window";
+import { highlighted, line, select, textIsRead } from "../paper-parts";
+import { openPdf } from "../session-page";
+
+test("a note on a formula is written with the list of notes open", async () => {
+  const pdf = paperWithScripts("it takes O(n^{14}) steps or 2^{|C|} tries");
+  const { page, editor, window } = await openPdf(pdf, { viewport: { width: 1090, height: 820 } });
+  await textIsRead(page);
+  await page
+    .getByRole("button", { name: "Notes", exact: true })
+    .or(page.getByRole("tab", { name: "Notes" }))
+    .click();
+  await select(page, "Hence it takes", "tries here.");
+  await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
+  const field = page.getByPlaceholder("Your note…");
+
+  await step("Ctrl+B and Ctrl+I mark text, and do not reach the editor", async () => {
+    await page.evaluate(() =>
+      addEventListener("keydown", ({ key, ctrlKey }) => ctrlKey && key === "b" && (document.title = "reached")),
+    );
+    await page.keyboard.type("Far ");
+    await page.keyboard.press("Control+b");
+    await page.keyboard.type("too");
+    await page.keyboard.press("Control+b");
+    await page.keyboard.type(" slow");
+    for (let count = 0; count < 4; count++) await page.keyboard.press("Shift+ArrowLeft");
+    const values = [];
+    for (const key of ["i", "b", "i", "z"]) {
+      await page.keyboard.press(`Control+${key}`);
+      values.push(await field.inputValue());
+    }
+    expect(values).toEqual(["*slow*", "***slow***", "**slow**", "***slow***"].map((end) => `Far **too** ${end}`));
+    expect(await page.title()).not.toBe("reached");
+    await page.keyboard.press("End");
+  });
+
+  await step("the card keeps the focus when the layout changes", async () => {
+    for (const width of [1392, 700, 1090]) {
+      await page.setViewportSize({ width, height: 820 });
+      await editor.settled();
+      await page.keyboard.type("!");
+    }
+    expect(await field.inputValue()).toMatch(/\*!!!$/);
+  });
+
+  await step("a pasted picture is saved and linked", async () => {
+    await page.keyboard.type(" ");
+    await field.evaluate(async (area) => {
+      const canvas = Object.assign(document.createElement("canvas"), { width: 4, height: 4 });
+      const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/jpeg"));
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File([blob!], "photo.jpg", { type: "image/jpeg" }));
+      area.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    });
+    await eventually(() => field.inputValue()).toMatch(/!\[Picture\]\(\.\.\/pictures\/n-\w+\.pasted\.png\)$/);
+    expect(Object.values(editor.disk.textsUnder(`${home}/pictures`))).toEqual([expect.stringMatching(/^.PNG/)]);
+    await takePicture(page, "writing-note");
+  });
+
+  await step("the quotation keeps its exponents, and its mark returns after a reload", async () => {
+    await page.keyboard.press("Control+Enter");
+    await editor.settled();
+    const quotation = "Hence it takes O(n¹⁴) steps or 2^(|C|) tries here.";
+    await page.locator(".note-list").getByText(quotation).waitFor();
+    await page.locator(".note-list").getByRole("link", { name: "Picture" }).waitFor();
+    await takePicture(page, "written-note");
+    expect(Object.values(editor.disk.textsUnder(`${home}/pdfs`)).join()).toContain("> Hence it takes O(n¹⁴) steps");
+    await window.reload();
+    await eventually(async () => (await highlighted(window.page, "note")).join("")).toContain("O(n14) steps");
+  });
+});
+
+test("a citation's card starts with the reference under the pointer", async () => {
+  const numbers = [1, 2, 3, 4, 5, 6, 7];
+  const entries = numbers.flatMap((n) => [
+    `[${n}] A. Keeper. Lamps and ledgers, part ${n}. In Proceedings of`,
+    `the Harbour Society, 199${n}.`,
+  ]);
+  const marks = [
+    ...column(54, 740, ["Many keepers have written about the lamps [1, 2, 3, 4, 5, 6, 7]"]),
+    ...column(54, 700, ["References"], 12, "Times-Bold"),
+    ...column(54, 680, entries),
+  ];
+  const { page } = await openPdf(makePdf([marks]));
+  await textIsRead(page);
+  const { x, y, width, height } = (await line(page, "Many keepers").boundingBox())!;
+  await page.mouse.move(x + width * 0.978, y + height / 2, { steps: 2 });
+  await eventually(() => page.locator(".cited-entry").allTextContents()).toHaveLength(7);
+  expect(await page.locator(".cited-entry").first().textContent()).toContain("part 7");
+  await takePicture(page, "citation-card");
+});

@@ -1,6 +1,7 @@
 // Random Markdown of nested blocks, of which random parts are private. Every word is unique and says whether it may be
 // published, such as "zz12zz", or not, such as "qq13qq". The tree decides that, without any parser.
 import * as fc from "fast-check";
+import { format } from "oxfmt";
 
 interface Node {
   readonly kind: "paragraph" | "fence" | "list" | "callout" | "table";
@@ -31,6 +32,18 @@ export const blocksOf = (depth: number): fc.Arbitrary<readonly Node[]> =>
     { maxLength: 3 },
   );
 
+export interface Point {
+  readonly isPrivate: boolean;
+  readonly style: number;
+  readonly blocks: readonly Node[];
+}
+
+/** Also serves for notes. */
+export const points = fc.array(fc.record({ isPrivate: sometimes, style, blocks: blocksOf(1) }), {
+  minLength: 1,
+  maxLength: 4,
+});
+
 export const sectionsOf = (depth: number): fc.Arbitrary<readonly Section[]> =>
   fc.array(
     fc.record({
@@ -41,6 +54,10 @@ export const sectionsOf = (depth: number): fc.Arbitrary<readonly Section[]> =>
     }),
     { maxLength: 3 },
   );
+
+/** oxfmt garbles a point whose code has a line of colons, so that decoy is dropped. It is the line after a word. */
+export const formatted = async (markdown: string): Promise<string> =>
+  (await format("a.md", markdown.replace(/(?<=(?:zz|qq)\n)[ >]*:::\n/g, ""))).code;
 
 export const wordsIn = (text: string): readonly string[] => [...new Set(text.match(/zz\d+zz|qq\d+qq/g))].toSorted();
 export const isSecret = (word: string): boolean => word.startsWith("qq");
@@ -66,7 +83,7 @@ export class Writer {
 
   /** `isHidden` says that a block around this one is private. */
   paragraph(isHidden: boolean, isTagged: boolean, choice: number): string {
-    const words = Array.from({ length: 4 }, () => this.word(isHidden || isTagged));
+    const words = ["", "", "", "."].map((stop) => this.word(isHidden || isTagged) + stop);
     const comment = [[], ["<!--", this.word(true), "-->"], ["%%", this.word(true), "%%"], []][choice % 4] ?? [];
     const tag = isTagged ? ["#private"] : [];
     const all = words.toSpliced(1 + (choice % 3), 0, ...comment).toSpliced(choice % 7, 0, ...tag);
@@ -78,7 +95,40 @@ export class Writer {
 
   /** Unless `mayTag` is set, the blocks are written without tags. */
   blocks(nodes: readonly Node[], isHidden: boolean, mayTag = true): readonly string[] {
-    return nodes.map((node) => this.#block(node, isHidden, mayTag));
+    const texts: string[] = [];
+    let isIntroduced = false;
+    for (const [at, node] of nodes.entries()) {
+      const isParagraph = node.kind === "paragraph";
+      const isTagged = node.isPrivate && mayTag;
+      isIntroduced &&= !isParagraph;
+      const text = this.#block(node, isHidden || isIntroduced, mayTag);
+      // A formatter puts a blank line between a paragraph and the block that it introduces.
+      const touches = isIntroduced && nodes[at - 1]?.kind === "paragraph" && node.style % 2 === 0;
+      if (isParagraph && isTagged && node.style % 5 === 0) texts.push(`![${this.word(true)}](picture.png)`);
+      texts.push(touches ? `${texts.pop()}\n${text}` : text);
+      if (isParagraph) isIntroduced = isTagged;
+      // A plain paragraph ends the reach of a tag in a list or a callout.
+      else if (!isIntroduced && text.includes("#private")) texts.push(this.word(isHidden));
+    }
+    return texts;
+  }
+
+  /** Each point that is a follow-up stands under the one before it. `prefix` starts their ids. */
+  points(points: readonly Point[], prefix: string, isHidden: boolean) {
+    let isAboveHidden = false;
+    return points.map(({ isPrivate, style: choice, blocks }, at) => {
+      const isFollowUp = at > 0 && choice % 3 === 0;
+      const isCovered = isHidden || (isFollowUp && isAboveHidden);
+      const hides = (isAboveHidden = isCovered || isPrivate);
+      const id = `${prefix}.${at + 1}`;
+      const header = `::: point ${id}${isFollowUp ? ` under=${prefix}.${at}` : ""}`;
+      const question = this.paragraph(isCovered, isPrivate, choice);
+      const minutes = [`<!-- point: ${id} -->\n### Question`, this.word(hides), ...this.blocks(blocks, hides)];
+      return {
+        text: [`${header}\n${question}`, ...this.blocks(blocks, hides), ":::"].join("\n\n"),
+        minutes: minutes.join("\n\n"),
+      };
+    });
   }
 
   sections(sections: readonly Section[], level: number, isHidden: boolean): readonly string[] {

@@ -2,7 +2,7 @@
 import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/meeting/minutes-section";
 import { escapeMarkdown } from "../reading/export/text-as-markdown";
 import { isMinutesTitle } from "../reading/meeting/minutes-title";
-import { pointComment } from "../reading/publishing/private-blocks";
+import { pointComment } from "../reading/publishing/block-roles";
 import { parseDay, parseInstant } from "../reading/schedule/instant";
 import { guideAuthor } from "../reading/session/point-header";
 import { currentSections } from "../reading/session/sections";

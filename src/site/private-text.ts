@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { formatCount, joinList } from "../base/text";
 import { readCorrections } from "../importer/corrections";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
+import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { findComments } from "../reading/publishing/comments";
 import { privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
@@ -22,6 +23,7 @@ import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
 import { hasBegun, holdsMinutes } from "./minutes";
+import { layoutWarning } from "./privacy-warnings";
 import { folderName, type SeasonFolder } from "./read-season-folder";
 
 /** It has no sources, so nothing that is derived from it can get around the filter. */
@@ -35,6 +37,8 @@ export interface RedactedFolder extends Pick<SeasonFolder, "folder" | "pages" | 
   readonly callUrls: readonly string[];
   readonly withheld: readonly string[];
   readonly isWithheld: WithheldTest;
+  /** Returns the ids of a file's notes that are on a session's private questions, readings or passages. */
+  readonly notesOnPrivateParts: (session: string, texts: NoteFileContents) => readonly string[];
 }
 
 /** The built-in seasons hold nothing private. */
@@ -46,6 +50,7 @@ export const unredacted = (source: SeasonFolder): RedactedFolder => ({
   callUrls: [],
   withheld: [],
   isWithheld: nothingWithheld,
+  notesOnPrivateParts: () => [],
 });
 
 /** Throws if the season cannot be published without its private text. */
@@ -99,7 +104,7 @@ export function redactSeason(
   ];
   return {
     folder,
-    warnings,
+    warnings: [...warnings, ...filtered.flatMap((text) => layoutWarning(text.source, text.written))],
     filtered,
     season: { ...season, ...(audience && { audience }), body: [season.body, ...daysOff].join("\n\n") },
     pages: Object.fromEntries(
@@ -116,6 +121,11 @@ export function redactSeason(
       texts.map(({ file }) => file.source).join("\n"),
       texts.map(({ published }) => published).join("\n"),
     ),
+    notesOnPrivateParts: (id, { markdown, anchors }) => {
+      const session = written.sessions.find((each) => each.id === id && each.publicVersion && !each.isPrivate);
+      const notes = session ? readNotes(markdown, anchors, session).notes : [];
+      return notes.flatMap((note) => (note.coveredBy === "passage" ? note.id : []));
+    },
   };
 }
 

@@ -16,6 +16,7 @@ import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
 import { contentHash, isInsideFolder } from "./files";
+import { titleWarnings } from "./privacy-warnings";
 import type { RedactedFolder } from "./private-text";
 import { notesOn, readNotesFolder } from "./published-note-files";
 import { folderName, projectRootOf, readMovedCalls, type SeasonFolder } from "./read-season-folder";
@@ -29,6 +30,7 @@ interface PublishableSeason {
   copies(): readonly (readonly [path: string, bytes: Uint8Array])[];
   disclosure(): Disclosure;
   texts(): readonly PublishedText[];
+  warnings(): readonly string[];
 }
 
 export async function publishableSeason(
@@ -55,7 +57,7 @@ export async function publishableSeason(
     (callTest ??= withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions)))(passage);
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
-  const notes = await readSeasonNotes(folder, season, registry, isWithheld);
+  const notes = await readSeasonNotes(source, season, registry, isWithheld);
   const files = new SeasonFiles({ folder, path, season, pages });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -85,6 +87,15 @@ export async function publishableSeason(
       ...[...files.pages.values()].map(({ name, markdown }) => ({ place: name, lines: linesOf(markdown) })),
       { place: "Notes", lines: [...notes.bySession.values()].flat().flatMap(({ body }) => linesOf(body)) },
       { place: "Attached", lines: isShipped ? [] : material().published },
+    ],
+    warnings: () => [
+      ...files.warnings,
+      ...titleWarnings(folder, about),
+      ...(isShipped ? [] : season.sessions).flatMap(({ fileName, title, body, groups }) =>
+        titleWarnings(join(folder, fileName), body, [title, ...groups.map((each) => each.title)]),
+      ),
+      ...[...files.pages.values()].flatMap(({ name, markdown }) => titleWarnings(join(folder, name), markdown, [name])),
+      ...[...notes.bySession.values()].flat().flatMap(({ author, body }) => titleWarnings(`A note (${author})`, body)),
     ],
   };
 }
@@ -228,7 +239,7 @@ function describeCommented(notes: readonly Note[], { number }: Session): string 
 }
 
 async function readSeasonNotes(
-  folder: string,
+  { folder, notesOnPrivateParts }: RedactedFolder,
   season: Season,
   registry: LabRegistry,
   isWithheld: WithheldTest,
@@ -242,7 +253,7 @@ async function readSeasonNotes(
   const copies = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
-    const { notes: all, skipped } = await notesOn(files, session);
+    const { notes: all, skipped } = await notesOn(files, session, (texts) => notesOnPrivateParts(session.id, texts));
     copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
     const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });

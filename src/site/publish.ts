@@ -149,7 +149,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
       ...(await findExposures(folders.filter((folder) => !isShipped(folder)))).map(({ warning }) => warning),
       ...[...sources, ...guideSources, own].flatMap(({ warnings }) => warnings),
       ...catalogue.problems,
-      ...seasons.flatMap((season) => season.content.files.warnings),
+      ...seasons.flatMap((season) => season.warnings()),
       ...sources.flatMap(({ season }) => seasonWarnings(season, content.now)),
       ...(audience === "internal" ? [] : contactWarnings(texts, addresses)),
     ],

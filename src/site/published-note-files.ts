@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { fileIdIn, originalName } from "../reading/notes/file-identity";
 import type { Note } from "../reading/notes/note";
 import { authorOfNotes } from "../reading/notes/note-author";
-import { readNotes } from "../reading/notes/notes";
+import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { isPrivateNote } from "../reading/publishing/privacy";
 import { isPrivateFile } from "../reading/publishing/private-text";
 import type { Session } from "../reading/session/session";
@@ -41,6 +41,7 @@ interface SessionNotes {
 interface SessionFile {
   readonly name: string;
   readonly markdown: string;
+  readonly anchors: string;
   readonly member: string;
   /** Whether the file's name and its id agree on whose it is. */
   readonly isNamed: boolean;
@@ -55,7 +56,7 @@ async function readSessionFile(folder: NotesFolder, name: string, session: Sessi
   const member = !isNamed && id?.session === session.id ? id.member : memberIn(session, originalName(name));
   if (member === undefined) return undefined;
   const anchors = (await readText(join(folder.path, name.replace(/\.md$/i, ".anchors.json")))) ?? "";
-  return { name, markdown, member, isNamed, notes: readNotes(markdown, anchors, session).notes };
+  return { name, markdown, anchors, member, isNamed, notes: readNotes(markdown, anchors, session).notes };
 }
 
 /** An earlier release's file has no id, and a file manager calls its copy "ada 2" or "ada - Copy". */
@@ -66,13 +67,19 @@ const isDuplicateOf = (file: SessionFile, other: SessionFile): boolean =>
   fileIdIn(file.markdown) === undefined &&
   file.notes.some(({ id }) => other.notes.some((note) => note.id === id));
 
-/** A note that is private in any copy of its file is private in the original too. */
-export async function notesOn(folder: NotesFolder, session: Session): Promise<SessionNotes> {
+/** A note that is private in any copy of its file is private in the original too, as is one in `alsoPrivate`. */
+export async function notesOn(
+  folder: NotesFolder,
+  session: Session,
+  alsoPrivate: (texts: NoteFileContents) => readonly string[],
+): Promise<SessionNotes> {
   const read = await Promise.all([...folder.texts.keys()].map((name) => readSessionFile(folder, name, session)));
   const files = read.filter((file) => file !== undefined);
   const originals = files.filter((file) => file.isNamed && !files.some((other) => isDuplicateOf(file, other)));
   const copies = files.filter((file) => !originals.includes(file));
-  const privateIds = new Set(files.flatMap(({ notes }) => notes.filter(isPrivateNote).map(({ id }) => id)));
+  const privateIds = new Set(
+    files.flatMap((file) => [...file.notes.filter(isPrivateNote).map(({ id }) => id), ...alsoPrivate(file)]),
+  );
   const notes = originals.flatMap((file) => {
     const hasPrivateCopy = copies.some(({ member, markdown }) => member === file.member && isPrivateFile(markdown));
     return file.notes.map((note): Note => {

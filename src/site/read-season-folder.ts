@@ -74,8 +74,10 @@ export async function readSeasonFolder(
   const parsed: SeasonFolder["parsed"] = (file) =>
     getOrInsert(parses, file, () => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry));
   const { season, problems, sessions } = readSeason(source, folderName(folder), all, registry, parsed);
+  // Nothing of a private file is published, so its problems hold nothing up.
+  const published = sessions.filter(({ session }) => !session.isPrivate).map(withLenientMinutes);
   const located = (severity: Problem["severity"]): readonly string[] =>
-    [{ session: { fileName: "season.md" }, problems }, ...sessions.map(withLenientMinutes)].flatMap((file) =>
+    [{ session: { fileName: "season.md" }, problems }, ...published].flatMap((file) =>
       file.problems
         .filter((problem) => problem.severity === severity)
         .map(({ line, message }) => `${join(folder, file.session.fileName)}:${line + 1}: ${message}`),

@@ -1,8 +1,10 @@
 // The files beside a season's sessions. One is published only if a page asks for it and it lies in the season's folder.
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
+import { decodeText } from "../reading/decode-text";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
+import { hasPrivateTag } from "../reading/publishing/privacy";
 import { isDrawingPath } from "../reading/scenes/drawing-steps";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";
@@ -33,6 +35,13 @@ const scriptInDrawing =
 
 /** Returns a drawing without its comments. Latin-1 keeps every other byte as it is. */
 const publishedDrawing = (file: string): string => readFileSync(file, "latin1").replaceAll(/<!--[^]*?-->/g, "");
+
+/** Only Markdown has blocks for a tag to cover, so any other text is withheld whole. */
+function isTaggedText(file: string): boolean {
+  const bytes = readFileSync(file);
+  const isBinary = decodeText(bytes.subarray(0, 4096)).includes("\0");
+  return !isBinary && !/\.pdf$/i.test(file) && hasPrivateTag(decodeText(bytes));
+}
 
 const aboutFile = "about.md";
 
@@ -99,6 +108,7 @@ export class SeasonFiles {
     if (scriptInDrawing.test(drawing)) return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
+    if (isTaggedText(file)) return "it contains the tag #private.";
     const papers = season.sessions.flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []));
     const isPaper = papers.some(
       (paper) => existsSync(join(folder, paper)) && realpathSync.native(join(folder, paper)) === file,

@@ -62,6 +62,7 @@ export const noteSchema = z.extend(newNote, {
   underHeading: z.optional(z.string()),
   coveredBy: z.optional(z.enum(noteCovers)),
   isExposed: z.optional(z.boolean()),
+  exposedComments: z.optional(z.array(z.string())),
   created: z.string(),
   modified: z.string(),
 });

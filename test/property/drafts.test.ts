@@ -87,6 +87,7 @@ function openPage(machine: Machine) {
       }),
   });
   const minutes = new MinutesStore(readMinutes(machine.sessionFile, questions), {
+    addNote: () => {},
     drafts,
     save: isSite ? undefined : (changes) => call(() => machine.saveMinutes(changes)),
     onChange: () => {},

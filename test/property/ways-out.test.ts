@@ -1,5 +1,5 @@
 // Random sessions and notes, with random private parts, go through every way out. No private word appears in any
-// output, and every other word that belongs there does, however the lines are wrapped.
+// output, and every other word that belongs there does, however the lines are wrapped or formatted.
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
@@ -26,13 +26,9 @@ import { calendar } from "../../src/reading/schedule/calendar";
 import { readSeason } from "../../src/reading/session/read-season";
 import { prepareSite } from "../../src/site/publishing";
 import { projectRoot } from "../editor/paths";
-import { blocksOf, isSecret, sectionsOf, sometimes, wordsIn, Writer } from "../random-markdown";
+import { formatted, isSecret, points as entries, sectionsOf, wordsIn, Writer } from "../random-markdown";
 import { siteProject } from "../site-project";
 
-const entries = fc.array(fc.record({ isPrivate: sometimes, style: fc.nat(999), blocks: blocksOf(1) }), {
-  minLength: 1,
-  maxLength: 4,
-});
 const shapes = fc.record({
   sections: sectionsOf(1),
   points: entries,
@@ -54,17 +50,7 @@ function write(shape: Shape, writer: Writer, number: number) {
 readings: [{ id: tides, role: primary, kind: paper, title: Tides, authors: [] }]
 groups: [{ id: g, title: Group }]\nstandfirst: >\n  ${writer.word(true)}\n  ${writer.word(true)} #private
 ${isHidden ? "tags: [private]\n" : ""}`;
-  const points = shape.points.map(({ isPrivate, style, blocks }, at) => {
-    const hides = isHidden || isPrivate;
-    const id = `s${number}.g.${at + 1}`;
-    const question = writer.paragraph(isHidden, isPrivate, style);
-    return {
-      text: [`::: point ${id}\n${question}`, ...writer.blocks(blocks, hides), ":::"].join("\n\n"),
-      minutes: [`<!-- point: ${id} -->\n### Question`, writer.word(hides), ...writer.blocks(blocks, hides)].join(
-        "\n\n",
-      ),
-    };
-  });
+  const points = writer.points(shape.points, `s${number}.g`, isHidden);
   const text = [...writer.sections(shape.sections, 2, isHidden), "## Discussion", ...points.map((each) => each.text)];
   const minutes = ["## Minutes (8 October)", ...points.map((each) => each.minutes)].join("\n\n");
   const source = `---\n${fields}---\n\n${text.join("\n\n")}\n\n${minutes}\n`;
@@ -81,6 +67,8 @@ function writeNotes({ notes, privateFrom, privateFile }: Shape, writer: Writer):
       `> ${writer.word(hides)}${tagIn("quotation")}\n>\n> — tides, p. 1`,
       // Comments do not nest.
       writer.paragraph(hides, place === "body", place === "comment" ? 0 : style),
+      // Earlier releases copied a note's words into a link to it. This one leads to a note on another paper.
+      `[[other#^n-bbbbbbbbbb|${writer.word(true)}]]`,
       ...writer.blocks(place === "comment" ? [] : blocks, hides, false),
     ];
     const heading = at === privateFrom ? [`## ${writer.word(true)} #private`] : [];
@@ -147,8 +135,10 @@ const numRuns = Number(process.env["FUZZ_RUNS"] ?? 25);
 
 it("exports, the brief, the meeting and the MCP server get every public word and no private one", () =>
   fc.assert(
-    fc.property(shapes, fc.integer({ min: 1, max: 4 }), (shape, wordsPerLine) => {
-      for (const width of [wordsPerLine, Infinity]) expectOutputs(write(shape, new Writer(width), 1));
+    fc.asyncProperty(shapes, fc.integer({ min: 1, max: 4 }), async (shape, wordsPerLine) => {
+      expectOutputs(write(shape, new Writer(wordsPerLine), 1));
+      const files = write(shape, new Writer(Infinity), 1);
+      expectOutputs({ ...files, source: await formatted(files.source), notes: await formatted(files.notes) });
     }),
     { numRuns },
   ));
@@ -164,13 +154,19 @@ it("a public website, with its data, search and calendars, gets every public wor
   const writer = new Writer(3);
   const expected = fc.sample(shapes, numRuns).flatMap((shape, at) => {
     const { title, text, source, notes } = write(shape, writer, at + 1);
-    writeFile(`sessions/club/${at + 1}-a.md`, source);
+    const isTagged = at % 2 === 0;
+    const attached = `${writer.word(isTagged || shape.privateFile === "session")}\n\n${isTagged ? "#private" : ""}`;
+    writeFile(`sessions/club/${at + 1}.txt`, attached);
+    writeFile(
+      `sessions/club/${at + 1}-a.md`,
+      source.replace("## Discussion", `## Handout\n\n[Agenda](${at + 1}.txt)\n\n$&`),
+    );
     writeFile(`notes/club/${at + 1}-a.member.md`, notes);
-    return shape.privateFile === "session" ? [] : [title, text, notes];
+    return shape.privateFile === "session" ? [] : [title, text, notes, attached];
   });
   await (await prepareSite({ folders: [join(root, "sessions/club")], out, installation })).write();
   const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
-    /\.(?:html|json|ics)$/.test(path),
+    /\.(?:html|json|ics|txt)$/.test(path),
   );
   const bytes = paths.map((path) => readFileSync(join(out, path), "utf8").replaceAll("\r\n ", "")).join(" ");
   expect(wordsIn(bytes)).toEqual(publicWordsIn(...expected));

@@ -22,7 +22,6 @@ const SLOW_UNITS = [
   "test/unit/guides/scenes.test.ts",
   "test/unit/host/adjusted-passages.test.ts",
   "test/unit/host/cancel.test.ts",
-  "test/unit/host/group-gate.test.ts",
   "test/unit/host/guards.test.ts",
   "test/unit/host/note-index.test.ts",
   "test/unit/host/notes-page.test.ts",

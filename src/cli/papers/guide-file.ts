@@ -4,7 +4,7 @@ import { splitIntoLines } from "../../reading/markdown/block-model";
 import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
-import { publicSession } from "../../reading/publishing/privacy";
+import { privatePoints, publicSession } from "../../reading/publishing/privacy";
 import { publicProblems, withoutPrivateParts } from "../../reading/publishing/private-fields";
 import type { Problem } from "../../reading/session/problem";
 import { readSeason } from "../../reading/session/read-season";
@@ -55,7 +55,7 @@ export function publicGuide(guide: GuideFile): GuideFile {
   return {
     ...guide,
     session: publicSession(session),
-    source: session.publicVersion ? withoutPrivateParts(source) : source,
+    source: session.publicVersion ? withoutPrivateParts(source, { points: privatePoints(session) }) : source,
     problems: session.publicVersion ? publicProblems(problems, source, session) : problems,
   };
 }

@@ -8,6 +8,7 @@ import { mainTitle, sourceName } from "../../reading/notes/paper-link";
 import { formatWikiLink, nameKey, wikiLinksIn } from "../../reading/notes/personal-links";
 import { citationKey } from "../../reading/page/citation";
 import { uniquePaperId } from "../../reading/papers/paper-session";
+import { noteLinkLabel } from "../../reading/publishing/note-link-labels";
 import type { Session } from "../../reading/session/session";
 import type { NoteLink } from "../../wire/note";
 import { allSessions, type SessionEntry } from "../library/catalogue";
@@ -134,10 +135,9 @@ export class LinkTargets {
       .filter(({ note }) => matchesWords(query, [note.body, note.citation?.quotation]))
       .slice(0, choicesMax)
       .map(async ({ entry, note }) => {
-        const label = notePreview(note, entry);
         const file = (await this.#notes.locate(entry, note.id))?.uri;
-        const link = formatWikiLink(`${file ? stemOf(file) : this.#stemOf(entry)}#^${note.id}`, label);
-        return { link, label, detail: vscode.l10n.t("Note on {0}", labelOf(entry)) };
+        const link = formatWikiLink(`${file ? stemOf(file) : this.#stemOf(entry)}#^${note.id}`, noteLinkLabel(note));
+        return { link, label: notePreview(note, entry), detail: vscode.l10n.t("Note on {0}", labelOf(entry)) };
       });
     return [...papers, ...files, ...(await Promise.all(notes))].slice(0, choicesMax);
   }

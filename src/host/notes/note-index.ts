@@ -9,6 +9,7 @@ import { copyKey, type Note } from "../../reading/notes/note";
 import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes } from "../../reading/notes/notes";
 import { noteBlocks } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
+import { commentTexts } from "../../reading/publishing/comments";
 import { isMarkedPrivate } from "../../reading/publishing/privacy";
 import type { Problem } from "../../reading/session/problem";
 import type { Session } from "../../reading/session/session";
@@ -258,7 +259,7 @@ export class NoteIndex implements vscode.Disposable {
       (note) => author === undefined || !isMarkedPrivate(note),
     );
     const notes = all.map((parsed): Note => {
-      const own = isShared && isMarkedPrivate(parsed) ? { ...parsed, isExposed: true } : parsed;
+      const own = isShared ? withExposure(parsed) : parsed;
       const note = author === undefined ? own : { ...parsed, author, underHeading: undefined };
       const old = previous.get(note.id);
       return old && JSON.stringify(old) === JSON.stringify(note) ? old : note;
@@ -405,6 +406,13 @@ function missingFile(
   return noteCount > 0 || summaryAnchorOf(parsed).source !== ""
     ? { file: files.markdown, files, folder, noteCount }
     : undefined;
+}
+
+/** Records what the group can read of a note in its folder, although it looks private. */
+function withExposure(note: Note): Note {
+  if (isMarkedPrivate(note)) return { ...note, isExposed: true };
+  const exposedComments = commentTexts(note.body);
+  return exposedComments.length > 0 ? { ...note, exposedComments } : note;
 }
 
 function exposureProblems({ texts, session }: NotesFile, notes: readonly Note[]): readonly Problem[] {

@@ -2,6 +2,7 @@
 // problems that the parser finds in any session.
 import { formatCount, joinList } from "../../base/text";
 import { resolvePaper } from "../papers/resolve-paper";
+import { isPrivateReading } from "../publishing/privacy";
 import { normalisedSource } from "../session/front-matter";
 import { type Problem, Problems, type TextRange } from "../session/problem";
 import type { LabRegistry, Session } from "../session/session";
@@ -66,14 +67,12 @@ export function summariseCheck({ problems, scope }: GuideCheck): string {
   return `${counts} ${scope} This check does not prove the explanations right, and cannot notice a reversed claim.`;
 }
 
-function describeScope(
-  claims: readonly Claim[],
-  { readings }: Session,
-  papers: ReadonlyMap<string, SourcePaper>,
-): string {
+function describeScope(claims: readonly Claim[], session: Session, papers: ReadonlyMap<string, SourcePaper>): string {
   if (papers.size === 0) return "Nothing was compared with a paper.";
   const counts = claimKinds.map((kind) => formatCount(claims.filter((claim) => claim.kind === kind).length, kind));
-  const unchecked = readings.filter(({ id, kind }) => kind === "paper" && !papers.has(id)).map(({ id }) => id);
+  const unchecked = session.readings
+    .filter(({ id, kind }) => kind === "paper" && !papers.has(id))
+    .map(({ id }) => (isPrivateReading(session, id) ? "a private reading" : id));
   return `Looked up ${joinList(counts)}.${unchecked.length > 0 ? ` Not compared with ${joinList(unchecked, "or")}.` : ""}`;
 }
 

@@ -3,6 +3,8 @@
 import type { MarkdownIt, Token } from "markdown-it";
 import { type MarkdownContainer, containerAt, foldedContainerName, pushContainer } from "./container";
 import { contextFromEnv } from "./markdown-context";
+import { isShaded, shadingIf } from "./shading-plugin";
+import { htmlAttributes } from "./escape";
 
 export function foldedPartsPlugin(md: MarkdownIt): void {
   md.block.ruler.before(
@@ -34,7 +36,7 @@ export function foldedPartsPlugin(md: MarkdownIt): void {
     const { paper, unfolded = [] } = contextFromEnv(env);
     if (paper) return `<section class="folded">\n`;
     const open = unfolded.includes(String(tokens[index + 1]?.attrGet("id")));
-    return `<details class="folded"${open ? " open" : ""}>\n`;
+    return `<details class="folded"${htmlAttributes(shadingIf(isShaded(tokens[index])))}${open ? " open" : ""}>\n`;
   };
   md.renderer.rules["folded_close"] = (_tokens, _index, _options, env) =>
     contextFromEnv(env).paper ? "</section>\n" : "</details>\n";

@@ -4,6 +4,7 @@
 import Markdown, { type MarkdownIt } from "markdown-it";
 import { parseDestination } from "../page/destination";
 import { htmlAttributes } from "./escape";
+import { shadingIf, withheldLinesIn } from "./shading-plugin";
 
 const listItem = /^\s*(?:[-*+]|\d{1,3}[.)])\s/;
 
@@ -56,8 +57,16 @@ export function importedTextPlugin(md: MarkdownIt): void {
   md.renderer.rules["fence"] = (tokens, index, options, env, renderer) => {
     const token = tokens[index];
     if (token?.info !== "page") return fence?.(tokens, index, options, env, renderer) ?? "";
-    plain ??= createRenderer();
-    const text = withListsClosed(token.content.split("\n").map(withoutSyntax)).join("\n");
-    return `<div${renderer.renderAttrs(token)}>${plain.render(text)}</div>\n`;
+    const runs: { readonly isPrivate: boolean; readonly lines: string[] }[] = [];
+    for (const [at, line] of token.content.split("\n").entries()) {
+      const isPrivate = withheldLinesIn(env)?.has((token.map?.[0] ?? 0) + 1 + at) === true;
+      if (runs.at(-1)?.isPrivate !== isPrivate) runs.push({ isPrivate, lines: [] });
+      runs.at(-1)?.lines.push(withoutSyntax(line));
+    }
+    const parts = runs.map(({ isPrivate, lines }) => {
+      const html = (plain ??= createRenderer()).render(withListsClosed(lines).join("\n"));
+      return isPrivate ? `<div${htmlAttributes(shadingIf(true))}>${html}</div>` : html;
+    });
+    return `<div${renderer.renderAttrs(token)}>${parts.join("")}</div>\n`;
   };
 }

@@ -4,6 +4,7 @@ import type { MarkdownIt, StateInline, Token } from "markdown-it";
 import { displayMathsPlugin } from "./display-maths-plugin";
 import { htmlAttributes, escapeHtml } from "./escape";
 import { renderFormula } from "./formula";
+import { isShaded, shadingIf } from "./shading-plugin";
 
 export function mathsPlugin(md: MarkdownIt): void {
   md.inline.ruler.before("escape", "formula", parseInlineMaths);
@@ -17,7 +18,11 @@ export function mathsPlugin(md: MarkdownIt): void {
   md.renderer.rules["formula"] = (tokens, index) => typeset(tokens[index]?.content ?? "", false);
   md.renderer.rules["formula_block"] = (tokens, index) => {
     const token = tokens[index];
-    const block = htmlAttributes({ class: "formula", "data-block": token?.attrGet("data-block") ?? undefined });
+    const block = htmlAttributes({
+      class: "formula",
+      "data-block": token?.attrGet("data-block") ?? undefined,
+      ...shadingIf(isShaded(token)),
+    });
     return `<div${block}>${typeset(token?.content ?? "", true)}</div>\n`;
   };
 }

@@ -6,6 +6,7 @@ import { notesHtml } from "../export/exported-notes";
 import { contextFromEnv } from "./markdown-context";
 import { authorLabel, type PointHeader, pointHeaderOf, parsePointId, unescapeAuthor } from "../session/point-header";
 import type { Credit } from "../session/session";
+import { isShaded, shadingIf } from "./shading-plugin";
 
 function creditHtml({ label, url }: Credit): string {
   const text = escapeHtml(label);
@@ -27,7 +28,7 @@ export function discussionPointsPlugin(md: MarkdownIt): void {
       : "";
     const names = header.under === undefined ? "point" : "point under";
     return (
-      `${heading}<section${htmlAttributes({ class: names, id: header.id, "data-point": header.id, "data-under": header.under })}>` +
+      `${heading}<section${htmlAttributes({ class: names, id: header.id, "data-point": header.id, "data-under": header.under, ...shadingIf(isShaded(token)) })}>` +
       `<span class="point-number" aria-hidden="true">${String(token?.meta?.["place"])}</span>\n`
     );
   };

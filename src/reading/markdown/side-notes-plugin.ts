@@ -4,6 +4,7 @@ import footnote from "markdown-it-footnote";
 import type { MarkdownIt, StateCore, Token } from "markdown-it";
 import { htmlAttributes } from "./escape";
 import { contextFromEnv } from "./markdown-context";
+import { isShaded, shadingIf } from "./shading-plugin";
 
 export interface SideNote {
   /** The note's position among all notes of the text. */
@@ -158,7 +159,7 @@ function renderSideNote(token: Token | undefined, inline: (paragraph: Token) => 
     .map((paragraph) => `<span class="side-note-paragraph">${inline(paragraph)}</span>`)
     .join(" ");
   return (
-    `${mark(`note-mark-${number}`)}<span${htmlAttributes({ class: "side-note", id: `note-${number}`, role: "note" })}>` +
+    `${mark(`note-mark-${number}`)}<span${htmlAttributes({ class: "side-note", id: `note-${number}`, role: "note", ...shadingIf(isShaded(note.paragraphs[0])) })}>` +
     `<span class="side-note-number">${displayNumber}</span> ${content}</span>`
   );
 }

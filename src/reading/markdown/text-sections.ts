@@ -39,7 +39,7 @@ export function splitSections(tokens: readonly Token[]): readonly TextSection[] 
 export const isClosing = ({ title }: Pick<TextSection, "title">): boolean =>
   /^(?:Questions that readers ask|More about .+|Discussion)$/.test(title);
 
-const isInArticle = (section: Pick<TextSection, "title">): boolean =>
+export const isInArticle = (section: Pick<TextSection, "title">): boolean =>
   !isClosing(section) && section.title !== "Minutes";
 
 /** Omits the closing sections and the minutes. */

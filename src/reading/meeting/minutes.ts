@@ -13,7 +13,7 @@ import {
 import { findFrontMatter } from "../markdown/front-matter";
 import { mergeNoteBodies } from "../notes/merge-bodies";
 import { findComments } from "../publishing/comments";
-import { pointComment } from "../publishing/private-blocks";
+import { pointComment } from "../publishing/block-roles";
 import { withoutNewPrivateText } from "../publishing/private-text";
 import { isMinutesTitle, opensMinutes } from "./minutes-title";
 
@@ -145,8 +145,10 @@ export function escapeMinutes(text: string): string {
             (indent) => (lines[at - 1]?.trim() && !/^\s*[-*+]( |$)/.test(lines[at - 1] ?? "") ? "\n" : "") + indent,
           ),
   );
-  return withCommentsEnded(withFenceClosed(contained.join("\n")));
+  return withBlocksClosed(contained.join("\n"));
 }
+
+export const withBlocksClosed = (text: string): string => withCommentsEnded(withFenceClosed(text.trimEnd()));
 
 /** An open comment would hide the minutes below. "<!--" is more likely an arrow, and "%%" an unfinished aside. */
 function withCommentsEnded(text: string): string {
@@ -156,9 +158,9 @@ function withCommentsEnded(text: string): string {
   return withCommentsEnded(`${text.slice(0, open.from)}\\${text.slice(open.from)}`);
 }
 
-/** Returns the part of an edit that goes to the session's file, which takes no new line tagged #private. */
+/** Returns the part of an edit that goes to the session's file, which takes no new comment or private line. */
 export const sharedMinutes = ({ text, answered, base }: MinutesChange): MinutesEntry => ({
-  text: escapeMinutes(withoutNewPrivateText(text, base.text)),
+  text: escapeMinutes(withoutNewPrivateText(withBlocksClosed(text), base.text)),
   answered,
 });
 

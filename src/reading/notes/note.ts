@@ -103,6 +103,8 @@ export interface Note extends NoteContent {
   readonly coveredBy?: (typeof noteCovers)[number] | undefined;
   /** Set on a note that its author has marked as private, but that lies in a folder which others can read. */
   readonly isExposed?: boolean | undefined;
+  /** The comments in a note of the user's own that lies in such a folder. Never stored. */
+  readonly exposedComments?: string[] | undefined;
   /** ISO 8601 timestamps; empty if unknown. */
   readonly created: string;
   readonly modified: string;

@@ -6,6 +6,7 @@ import {
   hasPrivateMarks,
   hasPrivateTag,
   isMarkedPrivate,
+  isPrivateReading,
   privacyOf,
   privatePoints,
   tagged,
@@ -176,7 +177,9 @@ function isOnPrivatePassage(note: Note, session: Session): boolean {
   if (!session.publicVersion) return false;
   const { point } = note.target;
   const isOnPrivatePoint = point !== undefined && privatePoints(session).some(({ id }) => id === point);
-  return isOnPrivatePoint || isOnWithheldText(note, withheldIn(session));
+  // A private session may well read a paper that is no secret.
+  const isOnPrivatePaper = !session.isPrivate && isPrivateReading(session, note.citation?.reading);
+  return isOnPrivatePoint || isOnPrivatePaper || isOnWithheldText(note, withheldIn(session));
 }
 
 /** Returns a file's summary as a note, or undefined if it has none. The caller supplies an id that names the file. */

@@ -2,10 +2,11 @@
 // note's broken Markdown cannot hide a mark in another, and so that most parts need no parse.
 import { readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
+import { isDashedHeading, opensWithTags } from "../publishing/block-roles";
 import { findComments } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
-import { isDashedHeading, opensWithTags, withParagraphsJoined } from "../publishing/private-blocks";
-import { isPrivateFile } from "../publishing/private-text";
+import { withParagraphsJoined } from "../publishing/private-blocks";
+import { isPrivateFile, withheldLines } from "../publishing/private-text";
 import type { Note } from "./note";
 import { splitLead } from "./note-line";
 import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
@@ -79,12 +80,14 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   const notes = new Map<string, Note["coveredBy"]>();
   let summary: Note["coveredBy"] = isFilePrivate ? "file" : undefined;
   let isInPrivateItem = false;
+  let isIntroduced = false;
   for (const [at, part] of parts.entries()) {
     const { section, comment } = scopes[at] ?? {};
     const above = parts[at - 1];
     const isBelowTag = above !== undefined && scopes.length > 0 && hasPrivateTag(rawTextOf(above));
     const continuesItem: boolean = /^[ \t>]/.test(rawTextOf(part)) && (isBelowTag || isInPrivateItem);
     isInPrivateItem = continuesItem || (part.kind === "note" && opensPrivately(part.opening, part.title));
+    isIntroduced = listedPattern.test(rawTextOf(part)) && (isIntroduced || (isBelowTag && introducesList(above)));
     if (part.kind === "text") {
       if (part.owner !== undefined) continue;
       if (comment) summary ??= "comment";
@@ -93,7 +96,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     } else if (notes.has(part.id)) continue;
     else if (isFilePrivate) notes.set(part.id, "file");
     else if (comment) notes.set(part.id, "comment");
-    else if (section || isInPrivateItem) notes.set(part.id, "section");
+    else if (section || isInPrivateItem || isIntroduced) notes.set(part.id, "section");
     else notes.set(part.id, scopes.length > 0 && mayTagNote(parts[at + 1], part) ? "text below" : undefined);
   }
   return { notes, summary };
@@ -115,6 +118,14 @@ export function notesCutOffFromTag({ parts }: NotesFile): ReadonlySet<string> {
 /** Whether a note lacks the blank line that we write after it. The notes in a list or a callout need none. */
 const runsIntoNextLine = (note: NoteBlock): boolean =>
   !note.nesting && note.rest + note.cited + note.passage !== "" && !/\n[ \t]*\r?\n$/.test(rawTextOf(note));
+
+const listedPattern = /^\s*(?:[-*+] |\d+[.)] |>)/;
+
+/** Whether the text between notes ends in something private that would cover a list below it. */
+function introducesList(part: Part): boolean {
+  if (part.kind !== "text" || listedPattern.test(splitIntoLines(part.raw.trimEnd()).at(-1) ?? "")) return false;
+  return withheldLines(`${part.raw}\n- item`).whole.has(splitIntoLines(part.raw).length);
+}
 
 /** Whether the list item or callout around a label is tagged. */
 const opensPrivately = (opening: string, label: string): boolean => hasPrivateTag(opening + splitLead(label).callout);

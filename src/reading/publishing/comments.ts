@@ -2,7 +2,6 @@
 // in Obsidian, and one that is never closed hides the rest of the text there.
 import { allBlocks, type Block, readIntendedBlocks } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
-import { hasPrivateTag } from "./privacy";
 
 export interface Comment {
   /** Offsets in the text. `to` is exclusive. */
@@ -76,6 +75,14 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
   return comments;
 }
 
+/** Returns what the comments say, without their marks. */
+export const commentTexts = (markdown: string): string[] =>
+  findComments(markdown)
+    .map(({ from, to }) => withoutCommentMarks(markdown.slice(from, to)).trim())
+    .filter(Boolean);
+
+export const withoutCommentMarks = (markdown: string): string => markdown.replace(/<!--|-->|%%/g, "");
+
 /** Returns a test of whether a line starts outside every comment that is closed. */
 export function outsideComments(lines: readonly string[]): (line: number) => boolean {
   const comments = findComments(lines.join("\n")).filter(({ isClosed }) => isClosed);
@@ -83,34 +90,36 @@ export function outsideComments(lines: readonly string[]): (line: number) => boo
   return (line) => !comments.some(({ from, to }) => from < (offsets[line] ?? 0) && (offsets[line] ?? 0) < to);
 }
 
-/** Removes ranges of a text, which must be ascending by their start. The space before a gap goes if another follows. */
-export function withoutRanges(text: string, ranges: readonly Pick<Comment, "from" | "to">[]): string {
-  const pieces: string[] = [];
+/** Offsets in a text. `to` is exclusive. */
+export type Span = Pick<Comment, "from" | "to">;
+
+/** Returns what lies outside `removed`, which must be ascending. The space before a gap goes if another follows. */
+export function spansOutside(text: string, removed: readonly Span[]): readonly Span[] {
+  const spans: Span[] = [];
   let at = 0;
-  for (const { from, to } of ranges) {
+  for (const { from, to } of removed) {
     const isPadded = /^\S $/.test(text.slice(Math.max(from - 2, at), from)) && /^\s?$/.test(text.charAt(to));
-    if (from > at) pieces.push(text.slice(at, isPadded ? from - 1 : from));
+    if (from > at) spans.push({ from: at, to: isPadded ? from - 1 : from });
     at = Math.max(at, to);
   }
-  return pieces.join("") + text.slice(at);
+  return [...spans, { from: at, to: text.length }];
 }
 
-/** Removes each comment that overruns its block, so that the rest parses as it was meant. A tag in that block stays. */
-export function withoutOverrunningComments(markdown: string): string {
-  let text = markdown;
-  for (;;) {
-    const comment = findComments(text).find(({ overruns }) => overruns !== undefined);
-    if (!comment) return text;
-    const { from, to, overruns } = comment;
-    const isTagged = hasPrivateTag(text.slice(from, overruns));
-    text = isTagged ? `${text.slice(0, from)}<!-- #private -->${text.slice(to)}` : withoutRanges(text, [comment]);
-  }
-}
+const withoutSpans = (text: string, removed: readonly Span[]): string =>
+  spansOutside(text, removed)
+    .map(({ from, to }) => text.slice(from, to))
+    .join("");
+
+/** Such a comment must be removed first, so that the rest parses as it was meant. */
+export const firstOverrunningComment = (markdown: string): Comment | undefined =>
+  findComments(markdown).find(({ overruns }) => overruns !== undefined);
 
 export function withoutComments(markdown: string): string {
   if (!mayHaveComment(markdown)) return markdown;
   const original = markdown.replace(/\r\n?/g, "\n");
-  const text = withoutOverrunningComments(original);
-  const result = withoutRanges(text, findComments(text));
+  let text = original;
+  for (let first = firstOverrunningComment(text); first; first = firstOverrunningComment(text))
+    text = withoutSpans(text, [first]);
+  const result = withoutSpans(text, findComments(text));
   return result === original ? markdown : result;
 }

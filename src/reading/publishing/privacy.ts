@@ -1,9 +1,10 @@
 // What marks text as private, and the type of what may leave the reader's device. This module needs no parser, so pages
-// can use it. `private-text.ts` decides how far a mark reaches.
+// can use it. `private-blocks.ts` decides how far a mark reaches.
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../notes/note";
 import type { Season, Session } from "../session/session";
+import { hasNoteLink } from "./note-link-labels";
 
 declare const filtered: unique symbol;
 
@@ -14,9 +15,9 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 
 /**
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
- * does any level of a nested tag, as in "#work/private", and the mark of a callout, "[!private]".
+ * does any level of a nested tag, as in "#work/private", the mark of a callout, "[!private]", and Dataview's field.
  */
-const privateTag = /#(?:[\p{L}\p{M}\p{N}_/-]*\/)?private(?![a-z\d])|\[!private[\]|]/iu;
+const privateTag = /#(?:[\p{L}\p{M}\p{N}_/-]*\/)?private(?![a-z\d])|\[!private[\]|]|\bprivate::[ \t]*(?:true|yes)\b/iu;
 
 export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
 
@@ -24,7 +25,7 @@ export const withoutPrivateTags = (text: string): string => text.split(privateTa
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>
-  hasPrivateTag(text) || text.includes("<!--") || text.includes("%%");
+  hasPrivateTag(text) || text.includes("<!--") || text.includes("%%") || hasNoteLink(text);
 
 /** Returns a test for the lines tagged #private that `known` lacks. Markup and punctuation are ignored. */
 export function newPrivateLineTest(known: string): (line: string) => boolean {
@@ -39,9 +40,18 @@ export const ifUnmarked = <T>(value: T): Public<T> | undefined =>
 export const publicSession = (session: Session): Public<Session> =>
   (session.publicVersion ?? session) as Public<Session>;
 
-/** Returns the points of a session that `shown` lacks. */
-export const privatePoints = (session: Session, shown = session.publicVersion ?? session): Session["points"] =>
-  session.points.filter(({ id }) => !shown.points.some((point) => point.id === id));
+const lackingIn = <T extends { readonly id: string }>(shown: readonly T[], written: readonly T[]): readonly T[] =>
+  written.filter(({ id }) => !shown.some((each) => each.id === id));
+
+/** Returns the points of a session that `shown` lacks, or whose group it lacks. */
+export function privatePoints(session: Session, shown = session.publicVersion ?? session): Session["points"] {
+  const groups = lackingIn(shown.groups, session.groups).map(({ id }) => id);
+  const published = shown.points.filter(({ group }) => !groups.includes(group));
+  return lackingIn(published, session.points);
+}
+
+export const isPrivateReading = (session: Session, id: string | undefined): boolean =>
+  lackingIn(publicSession(session).readings, session.readings).some((reading) => reading.id === id);
 
 /** Omits the sessions that are private as a whole. A season that has nothing private keeps its identity. */
 export const publicSeason = memoize((season: Season): PublicSeason => {
@@ -66,6 +76,13 @@ export const isPrivateNote = (note: NoteText): boolean => privacyOf(note) !== un
 export function isMarkedPrivate(note: NoteText): boolean {
   const cause = privacyOf(note);
   return cause !== undefined && !["passage", "note above", "text below"].includes(cause);
+}
+
+/** Drops the text around a note's passage if it has a private mark. The note is then found by its passage alone. */
+export function withoutMarkedContext<N extends { readonly target?: Note["target"] | undefined }>(note: N): N {
+  const quote = note.target?.quote;
+  if (!quote || !hasPrivateMarks(quote.prefix + quote.suffix)) return note;
+  return { ...note, target: { ...note.target, quote: { ...quote, prefix: "", suffix: "" } } };
 }
 
 export const tagged = (body: string): string => `${body}\n\n#private`.trimStart();

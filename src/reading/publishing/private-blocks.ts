@@ -1,239 +1,316 @@
-// How far a private mark reaches in a Markdown text: over the block that holds it, and whatever belongs to that block.
-// Where that is unclear, it reaches further.
+// The rule for private text: a mark covers its block, and whatever belongs to that block in the parsed tree.
 import { indentOf } from "../../base/text";
 import { allBlocks, type Block, type Container, type Fence, linesOfBlock } from "../markdown/block-model";
+import { isInArticle } from "../markdown/text-sections";
+import { isMinutesTitle } from "../meeting/minutes-title";
+import {
+  isCaption,
+  isCue,
+  isDashedHeading,
+  isInvisible,
+  isLeadIn,
+  isLoneTag,
+  isOnlyTags,
+  isPicture,
+  isUnfinished,
+  opensWithTags,
+  pointComment,
+  textOf,
+} from "./block-roles";
 import { withoutSyntaxComments } from "./comments";
-import { hasPrivateTag } from "./privacy";
 
 /** 0-based lines. `end` is exclusive. */
-export type LineRange = Pick<Block, "start" | "end">;
+type LineRange = Pick<Block, "start" | "end">;
 
 export interface MarkedText {
   readonly lines: readonly string[];
-  /** The lines that are tagged, or that open a section or a question's minutes which must be withheld. */
+  /** The lines that are tagged, or that open a question, a section or minutes which must be withheld. */
   readonly marked: ReadonlySet<number>;
+  /** If set, nothing is covered out of caution merely because of how its lines are laid out. */
+  readonly ignoresLayout?: boolean | undefined;
 }
 
-export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
-
-/** Whether a block consists of tags alone, "#private" among them. Such a block is about its surroundings. */
-export function isLoneTag(block: Block | undefined, lines: readonly string[]): boolean {
-  if (block?.kind !== "paragraph" && block?.kind !== "comment") return false;
-  return isOnlyTags(lines.slice(block.start, block.end).join("\n"));
-}
-
-const isOnlyTags = (text: string): boolean =>
-  hasPrivateTag(text) && !/[\p{L}\p{N}]/u.test(text.replace(/#[\p{L}\p{N}_/-]+|^\W*tags?::?/giu, ""));
-
-/** Whether a block tags the heading or the file that it opens. Text may follow directly below the line of tags. */
-export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
-  isLoneTag(block, lines) || (block?.kind === "paragraph" && isOnlyTags(lines[block.start] ?? ""));
-
-/** Whether a heading is underlined with dashes. Its author may have meant a paragraph with a rule below it. */
-export const isDashedHeading = (block: Block): boolean =>
-  block.kind === "heading" && block.level === 2 && block.end - block.start > 1;
-
-/** Rejoins the paragraphs that a comment has split, as one does when wrapping happens to give it lines of its own. */
-export function withParagraphsJoined(blocks: readonly Block[], lines: readonly string[]): readonly Block[] {
-  const isProse = ({ kind, start }: Block): boolean =>
-    kind === "paragraph" || (kind === "comment" && withoutSyntaxComments(lines[start] ?? "") !== "");
-  const joined: Block[] = [];
-  for (const block of blocks) {
-    const last = joined.at(-1);
-    if (last?.end === block.start && isProse(last) && isProse(block))
-      joined[joined.length - 1] = { kind: "paragraph", start: last.start, end: block.end, children: [] };
-    else joined.push({ ...block, children: withParagraphsJoined(block.children, lines) });
-  }
-  return joined;
-}
-
-/** Returns the ranges that the marks cover among sibling blocks, whose parent's content stops at `end`. */
-export function coveredRanges(blocks: readonly Block[], end: number, text: MarkedText): readonly LineRange[] {
-  const ranges: LineRange[] = [];
-  let sectionEnd = 0;
-  for (const [at, block] of blocks.entries()) {
-    if (block.end <= sectionEnd || !holdsMark(block, text)) continue;
-    const section = sectionOpenedAt({ blocks, at, end }, text);
-    if (section) ranges.push(section);
-    sectionEnd = section?.end ?? sectionEnd;
-    for (const range of rangesOf(block, { blocks, at, end }, text)) ranges.push(range);
-    const covered = ranges.at(-1);
-    if (covered && block.kind !== "container")
-      ranges[ranges.length - 1] = withAttachedContainers(covered, { blocks, at, end });
-  }
-  return ranges;
-}
-
-/** Extends a range that ends with the block at `at`, or with a later one, over the containers attached below it. */
-function withAttachedContainers(range: LineRange, { blocks, at, end: parentEnd }: Position): LineRange {
-  let { end } = range;
-  for (let next = at + 1; next < blocks.length; next++) {
-    const above = blocks[next - 1];
-    const block = blocks[next];
-    if (!above || !block || block.start > end) break;
-    if (block.start === end && isAttachedContainer(block, above)) end = block.end;
-    // The author may have meant the container to go on past the heading that cuts it short.
-    if (block.end === end && block.kind === "container" && !block.isClosed)
-      return { start: range.start, end: parentEnd };
-  }
-  return { start: range.start, end };
-}
-
-/** Whether a container touches the text above it, and so may continue it. A point below prose starts a new topic. */
-function isAttachedContainer(block: Block, above: Block): boolean {
-  if (block.kind !== "container" || block.start !== above.end) return false;
-  if (["paragraph", "quote", "fence", "formula", "indented code", "container"].includes(above.kind))
-    return block.name !== "point";
-  return ["list", "table", "definition"].includes(above.kind);
-}
-
-/** A block's position among its siblings. */
+/** A block's position among its siblings, whose parent's content stops at the line `end`. */
 interface Position {
   readonly blocks: readonly Block[];
   readonly at: number;
   readonly end: number;
 }
 
+/** To a formatter, a comment that starts a line is a block, which runs to the end of the line that closes it. */
+const startsWithComment = /^[\s>]*<!--/;
+const endsWithComment = /(?:^|\n)[ \t>]*<!--(?:(?!-->)[^])*-->.*$/;
+
+/**
+ * Rejoins the paragraphs that a comment has split, as one does when wrapping happens to give it lines of its own. A
+ * formatter then adds blank lines, after which only the unfinished sentence shows that they belong together.
+ */
+export function withParagraphsJoined(
+  blocks: readonly Block[],
+  lines: readonly string[],
+  ignoresLayout = false,
+): readonly Block[] {
+  const isProse = ({ kind, start }: Block): boolean =>
+    kind === "paragraph" || (kind === "comment" && withoutSyntaxComments(lines[start] ?? "") !== "");
+  const continues = (block: Block, last: Block): boolean => {
+    if (last.end === block.start && !ignoresLayout) return true;
+    const isAtComment = startsWithComment.test(textOf(block, lines)) || endsWithComment.test(textOf(last, lines));
+    return isAtComment && isUnfinished(last, lines) && !isLoneTag(block, lines);
+  };
+  const joined: Block[] = [];
+  for (const block of blocks) {
+    const last = joined.at(-1);
+    if (last && isProse(last) && isProse(block) && continues(block, last))
+      joined[joined.length - 1] = { kind: "paragraph", start: last.start, end: block.end, children: [] };
+    else joined.push({ ...block, children: withParagraphsJoined(block.children, lines, ignoresLayout) });
+  }
+  return joined;
+}
+
+/** Returns the ranges that the marks cover among sibling blocks, whose parent's content stops at `end`. */
+export function coveredRanges(blocks: readonly Block[], end: number, text: MarkedText): readonly LineRange[] {
+  let sectionEnd = 0;
+  return blocks.flatMap((block, at) => {
+    if (block.end <= sectionEnd || !holdsMark(block, text)) return [];
+    const position = { blocks, at, end };
+    const section = sectionOpenedAt(position, text);
+    sectionEnd = section?.end ?? sectionEnd;
+    const parts = markedParts(block, position, text);
+    const targets = isLoneTag(block, text.lines) ? [at, ...neighboursOf(position, text)] : [at];
+    const own = parts ?? targets.flatMap((each) => withBelongings({ ...position, at: each }, text));
+    return section ? [section, ...own] : own;
+  });
+}
+
 const holdsMark = (range: LineRange, { marked }: MarkedText): boolean =>
   linesOfBlock(range).some((line) => marked.has(line));
 
-function rangesOf(block: Block, position: Position, text: MarkedText): readonly LineRange[] {
+/** A lone tag may be meant for the block above it or for the one below, and for a heading only after a rule. */
+function neighboursOf({ blocks, at }: Position, { lines }: MarkedText): readonly number[] {
+  const above = blocks.findLastIndex((block, index) => index < at && !isInvisible(block, lines));
+  const below = blocks.findIndex((block, index) => index > at && !isInvisible(block, lines));
+  return [...new Set([above, at - 1, at + 1, below])].filter((each) => {
+    const kind = blocks[each]?.kind;
+    return kind !== undefined && (kind !== "heading" || blocks[above]?.kind === "rule");
+  });
+}
+
+/** Returns the covered parts of a block whose parts stand alone, such as a list. Undefined if all of it is covered. */
+function markedParts(block: Block, position: Position, text: MarkedText): readonly LineRange[] | undefined {
+  const withFollowers = (parts: readonly LineRange[]): readonly LineRange[] =>
+    parts.at(-1)?.end === block.end ? [...parts, ...followersOf(position, text)] : parts;
   switch (block.kind) {
     case "list":
-      return block.children
-        .flatMap((item) => rangesOfItem(item, text))
-        .map((range) => (range.end < block.end ? range : { ...range, end: withDependants(block, position, text).end }));
-    case "quote":
-      return [withDependants(block, position, text)];
+      return hasTagItem(block, text) ? undefined : withFollowers(markedItems(block, text));
+    case "table": {
+      const rows = block.children.filter((row) => holdsMark(row, text));
+      // A line of tags directly below a table is parsed as its last row, but is meant for all of it.
+      const isWhole = rows.some(({ start }) => start === block.start || isOnlyTags(text.lines[start] ?? ""));
+      return isWhole ? undefined : withFollowers(rows);
+    }
     case "container":
-      return rangesOfContainer(block, position.end, text);
-    case "table":
-      return rangesOfTable(block, text);
+      return markedContent(block, position.end, text);
     case "fence":
-      return rangesOfFence(block, position.end, text);
-    case "paragraph":
-    case "comment":
-      if (isLoneTag(block, text.lines)) return withNeighbours(position);
-      return [withDependants(block, position, text), ...enclosures(block, position, text)];
+      return block.info === "page" && block.isClosed ? markedEntries(block, text) : undefined;
     default:
-      return [block];
+      return undefined;
   }
 }
 
-/** A line of tags directly below a table is parsed as its last row, but is meant for all of it. */
-function rangesOfTable(table: Block, text: MarkedText): readonly LineRange[] {
-  const rows = table.children.filter((row) => holdsMark(row, text));
-  const isWhole = rows.some(({ start }) => start === table.start || isOnlyTags(text.lines[start] ?? ""));
-  return isWhole ? [table] : rows;
-}
-
-/** Returns the formula or the HTML disclosure that a paragraph opens or closes. Blank lines split those into blocks. */
-function enclosures(block: Block, { blocks, at, end }: Position, { lines }: MarkedText): readonly LineRange[] {
-  const textOf = (each: Block): string => lines.slice(each.start, each.end).join("\n");
-  const count = (each: Block, mark: RegExp): number => textOf(each).match(mark)?.length ?? 0;
-  const depthChange = (each: Block): number => count(each, /<details\b/gi) - count(each, /<\/details>/gi);
-  if (depthChange(block) > 0) {
-    let depth = 0;
-    const last = blocks.slice(at).find((each) => (depth += depthChange(each)) <= 0);
-    return [{ start: block.start, end: last?.end ?? end }];
-  }
-  const hasOneMark = (each: Block): boolean => each.kind === "paragraph" && count(each, /^\s*\$\$\s*$/gm) === 1;
-  if (!hasOneMark(block)) return [];
-  const halves = blocks.filter(hasOneMark);
-  const index = halves.indexOf(block);
-  const other = halves[index % 2 === 0 ? index + 1 : index - 1] ?? block;
-  return [{ start: Math.min(block.start, other.start), end: Math.max(block.end, other.end) }];
-}
+/** Whether an item consists of tags alone. It then stands for its list, or for the item that holds that list. */
+const hasTagItem = (list: Block, text: MarkedText): boolean =>
+  list.children.some(
+    (item) =>
+      item.children.length === 1 &&
+      holdsMark(item, text) &&
+      isOnlyTags(textOf(item, text.lines).replace(/^\s*\d+/, "")),
+  );
 
 /** A mark in a nested item leaves the outer one public. */
-function rangesOfItem(item: Block, text: MarkedText): readonly LineRange[] {
-  if (item.children.some((child) => child.kind !== "list" && holdsMark(child, text))) return [item];
-  return item.children.flatMap(({ kind, children }) =>
-    kind === "list" ? children.flatMap((nested) => rangesOfItem(nested, text)) : [],
+const markedItems = (list: Block, text: MarkedText): readonly LineRange[] =>
+  list.children.flatMap((item) =>
+    item.children.some((child) => (child.kind === "list" ? hasTagItem(child, text) : holdsMark(child, text)))
+      ? [item]
+      : item.children.flatMap((child) => (child.kind === "list" ? markedItems(child, text) : [])),
   );
-}
 
-/** A mark on a point's question covers the point. */
-function rangesOfContainer(container: Container, parentEnd: number, text: MarkedText): readonly LineRange[] {
+/** Returns undefined if a mark covers the container's title or a point's question, and so all of it. */
+function markedContent(container: Container, parentEnd: number, text: MarkedText): readonly LineRange[] | undefined {
   const { start, end, name, children, isClosed } = container;
   const question = name === "point" ? children.find(({ kind }) => kind !== "comment") : undefined;
   const head = { start, end: question?.end ?? start + 1 };
-  const isHeadMarked = holdsMark(head, text) || isLoneTag(children[0], text.lines);
-  if (isHeadMarked) return [{ start, end: isClosed ? end : parentEnd }];
+  if (holdsMark(head, text) || isLoneTag(children[0], text.lines)) return undefined;
   const ranges = coveredRanges(children, isClosed ? end - 1 : parentEnd, text);
   return ranges.some((range) => range.start < head.end) ? [container, ...ranges] : ranges;
 }
 
-function rangesOfFence(fence: Fence, parentEnd: number, { lines, marked }: MarkedText): readonly LineRange[] {
-  if (!fence.isClosed) return [{ start: fence.start, end: parentEnd }];
-  if (fence.info !== "page") return [fence];
-  // The lines of an imported page are separate entries, apart from those that are indented below one.
-  return linesOfBlock(fence).flatMap((start) => {
+/** The lines of an imported page are separate entries, apart from those that are indented below one. */
+const markedEntries = (fence: Fence, { lines, marked }: MarkedText): readonly LineRange[] =>
+  linesOfBlock(fence).flatMap((start) => {
     if (!marked.has(start)) return [];
     const isNested = (line: string): boolean => line.trim() === "" || indentOf(line) > indentOf(lines[start] ?? "");
     let end = start + 1;
     while (end < fence.end - 1 && isNested(lines[end] ?? "")) end++;
     return { start, end };
   });
+
+/** Returns a whole block and whatever belongs to it. */
+function withBelongings(position: Position, text: MarkedText): readonly LineRange[] {
+  const { blocks, at, end } = position;
+  const block = blocks[at];
+  if (!block || block.kind === "rule") return block ? [block] : [];
+  if (block.kind === "heading") return [sectionFrom(position, block.level, text)];
+  return [
+    extentOf(block, end),
+    ...captionedBy(position, text),
+    ...followersOf(position, text),
+    ...enclosedBy(block, position, text),
+    ...(isCue(block, text.lines) ? [sceneFrom(position, text)] : []),
+  ];
 }
 
-/** Extends a block over the blocks that it introduces: those that touch it or are indented below it. */
-function withDependants(block: Block, { blocks, at }: Position, { lines }: MarkedText): LineRange {
-  const indent = indentOf(lines[block.start] ?? "");
-  let { end } = block;
-  for (let next = at + 1; next < blocks.length && block.kind !== "comment"; next++) {
-    const { kind, start, end: nextEnd } = blocks[next] ?? block;
-    const touches = start === end && !["heading", "container", "comment", "rule"].includes(kind);
-    if (!touches && indentOf(lines[start] ?? "") <= indent) break;
-    end = nextEnd;
+/** The author may have meant a block that lacks its closing line to go on past whatever cuts it short. */
+const extentOf = (block: Block, parentEnd: number): LineRange =>
+  "isClosed" in block && !block.isClosed ? { start: block.start, end: parentEnd } : block;
+
+const isPoint = (block: Block): boolean => block.kind === "container" && block.name === "point";
+
+/** Whether a block is a table, code or a picture, and so may have a caption. */
+const isFigure = (block: Block, lines: readonly string[]): boolean =>
+  ["table", "fence", "indented code", "formula"].includes(block.kind) || isPicture(block, lines);
+
+/** Returns the figure above a caption. Any paragraph below pictures may be their caption. */
+function captionedBy({ blocks, at }: Position, { lines }: MarkedText): readonly Block[] {
+  const block = blocks[at];
+  if (block?.kind !== "paragraph" || isPicture(block, lines)) return [];
+  const above = blocks.slice(0, at).filter((each) => !isInvisible(each, lines));
+  const pictures = above.slice(above.findLastIndex((each) => !isPicture(each, lines)) + 1);
+  if (pictures.length > 0) return pictures;
+  return isCaption(block, lines) ? above.slice(-1).filter((each) => isFigure(each, lines)) : [];
+}
+
+/** Returns the blocks below a covered one that belong to it, or to one another in turn. */
+function followersOf({ blocks, at, end }: Position, text: MarkedText): readonly LineRange[] {
+  const owner = blocks[at];
+  if (!owner) return [];
+  const followers: LineRange[] = [];
+  let above = owner;
+  for (const [offset, block] of blocks.slice(at + 1).entries()) {
+    const isLaidOutBelow = !text.ignoresLayout && isAttached(block, above, owner, text.lines);
+    if (isInvisible(block, text.lines) && !isLaidOutBelow) continue;
+    if (!isLaidOutBelow && !isIntroduced(block, above, owner, text.lines)) break;
+    const previous = blocks.slice(0, at + offset + 1).findLast((each) => each === above || each.kind !== "comment");
+    followers.push({ start: (previous ?? above).end, end: extentOf(block, end).end });
+    above = block;
   }
-  return { start: block.start, end };
+  return followers;
 }
 
-/** A lone tag may be meant for the block above it or for the one below. */
-const withNeighbours = ({ blocks, at }: Position): readonly LineRange[] =>
-  blocks.slice(Math.max(at - 1, 0), at + 2).filter(({ kind }) => kind !== "heading");
+/** Text introduces everything up to the next paragraph or topic. A figure is followed only by its caption or notes. */
+function isIntroduced(block: Block, above: Block, owner: Block, lines: readonly string[]): boolean {
+  if (block.kind === "heading" || block.kind === "rule" || isPoint(block) || isCue(block, lines)) return false;
+  if (block.kind === "paragraph" && !isPicture(block, lines))
+    return isLeadIn(above, lines) || (isFigure(above, lines) && isCaption(block, lines));
+  // Two callouts in a row are separate remarks.
+  if (owner.kind === "quote" && above.kind === "quote" && block.kind === "quote") return false;
+  return isText(owner) || (block.kind === "container" && owner.kind !== "container");
+}
+
+const isText = ({ kind }: Block): boolean => kind === "paragraph" || kind === "quote" || kind === "list";
+
+/** Whether a block looks like part of a covered one in the source, because it touches it or is indented below it. */
+function isAttached(block: Block, above: Block, owner: Block, lines: readonly string[]): boolean {
+  const touches = block.start === above.end;
+  if (isText(owner) && indentOf(lines[block.start] ?? "") > indentOf(lines[owner.start] ?? "")) return true;
+  if (isPoint(block)) return touches && ["list", "table", "definition"].includes(above.kind);
+  return (
+    touches && (block.kind === "container" || (isText(owner) && !["heading", "comment", "rule"].includes(block.kind)))
+  );
+}
+
+/** Returns the formula or the HTML disclosure that a paragraph opens or closes. Blank lines split those into blocks. */
+function enclosedBy(block: Block, { blocks, at, end }: Position, text: MarkedText): readonly LineRange[] {
+  const { lines } = text;
+  if (block.kind !== "paragraph" && block.kind !== "comment") return [];
+  const count = (each: Block, mark: RegExp): number => textOf(each, lines).match(mark)?.length ?? 0;
+  const depthChange = (each: Block): number => count(each, /<details\b/gi) - count(each, /<\/details>/gi);
+  if (Math.max(depthChange(block), count(block, /<summary\b/gi) - count(block, /<\/details>/gi)) > 0) {
+    let depth = Math.max(depthChange(block), 1);
+    const last = blocks.slice(at + 1).find((each) => (depth += depthChange(each)) <= 0);
+    const followers = last ? followersOf({ blocks, at: blocks.indexOf(last), end }, text) : [];
+    return [{ start: block.start, end: last?.end ?? end }, ...followers];
+  }
+  const hasOneMark = (each: Block): boolean => each.kind === "paragraph" && count(each, /^\s*\$\$\s*$/gm) === 1;
+  if (!hasOneMark(block)) return [];
+  const halves = blocks.filter(hasOneMark);
+  const index = halves.indexOf(block);
+  const other = halves[index % 2 === 0 ? index + 1 : index - 1] ?? block;
+  const last = other.end > block.end ? other : block;
+  return [
+    { start: Math.min(block.start, other.start), end: last.end },
+    ...followersOf({ blocks, at: blocks.indexOf(last), end }, text),
+  ];
+}
+
+/** A scene lasts until the next cue or the end of the article. It starts at the heading, if its cue follows one. */
+function sceneFrom(position: Position, { lines }: MarkedText): LineRange {
+  const { blocks, at } = position;
+  const openingOf = (cue: number): number => {
+    const above = blocks.findLastIndex((block, index) => index < cue && !isInvisible(block, lines));
+    return blocks[above]?.kind === "heading" ? above : cue;
+  };
+  const endsArticle = (block: Block): boolean =>
+    isPoint(block) ||
+    (block.kind === "heading" &&
+      block.level <= 2 &&
+      (isMinutesTitle(block.text) || !isInArticle({ title: block.text })));
+  const next = blocks.findIndex((block, index) => index > at && (isCue(block, lines) || endsArticle(block)));
+  return rangeBetween(position, openingOf(at), next < 0 ? blocks.length : openingOf(next));
+}
 
 /** Returns the section that a marked block withholds, if it is a heading, holds one, or tags the one above it. */
 function sectionOpenedAt(position: Position, text: MarkedText): LineRange | undefined {
   const { blocks, at } = position;
   const block = blocks[at];
   if (!block) return undefined;
-  if (block.kind === "heading") return sectionFrom(position, block.level);
+  if (block.kind === "heading") return sectionFrom(position, block.level, text);
   if (block.kind === "list") {
     const heading = allBlocks(block.children).find((each) => each.kind === "heading" && holdsMark(each, text));
     return heading?.kind === "heading"
-      ? { start: heading.start, end: sectionFrom(position, heading.level).end }
+      ? { start: heading.start, end: sectionFrom(position, heading.level, text).end }
       : undefined;
   }
-  const above = blocks[at - 1];
-  if (above?.kind === "heading" && opensWithTags(block, text.lines))
-    return sectionFrom({ ...position, at: at - 1 }, above.level);
+  const above = blocks.findLastIndex((each, index) => index < at && !isInvisible(each, text.lines));
+  const heading = blocks[above];
+  if (heading?.kind === "heading" && opensWithTags(block, text.lines))
+    return sectionFrom({ ...position, at: above }, heading.level, text);
   return isPointComment(block, text) ? minutesFrom(position, text) : undefined;
 }
 
 const isPointComment = ({ kind, start }: Block, { lines }: MarkedText): boolean =>
   kind === "comment" && pointComment.test(lines[start] ?? "");
 
-/** The comments directly above a heading belong to its section. */
-function sectionFrom({ blocks, at, end }: Position, level: number): LineRange {
+/** Returns the lines from one block up to another. The comments directly above a block go with it. */
+function rangeBetween({ blocks, end }: Position, first: number, next: number): LineRange {
   const startOf = (index: number): number => {
-    let first = index;
-    while (blocks[first - 1]?.kind === "comment") first--;
-    return blocks[first]?.start ?? end;
+    let top = index;
+    while (blocks[top - 1]?.kind === "comment") top--;
+    return blocks[top]?.start ?? end;
   };
-  const usesDashes = blocks.slice(0, at + 1).some(isDashedHeading);
-  const endsSection = (index: number): boolean => {
-    const block = blocks[index];
+  return { start: startOf(first), end: next < blocks.length ? startOf(next) : end };
+}
+
+function sectionFrom(position: Position, level: number, { ignoresLayout }: MarkedText): LineRange {
+  const { blocks, at } = position;
+  const usesDashes = ignoresLayout === true || blocks.slice(0, at + 1).some(isDashedHeading);
+  const next = blocks.findIndex((block, index) => {
     const above = blocks[index - 1];
     // The author may have meant the heading to lie inside the container that it cuts short.
     const cutsContainer = above?.kind === "container" && !above.isClosed;
-    if (block?.kind !== "heading" || cutsContainer) return false;
+    if (index <= at || block.kind !== "heading" || cutsContainer) return false;
     return block.level <= level && (usesDashes || !isDashedHeading(block));
-  };
-  let next = at + 1;
-  while (next < blocks.length && !endsSection(next)) next++;
-  return { start: startOf(at), end: next < blocks.length ? startOf(next) : end };
+  });
+  return rangeBetween(position, at, next < 0 ? blocks.length : next);
 }
 
 /** Returns the minutes that a point's comment opens. Their heading is optional. */
@@ -241,7 +318,8 @@ function minutesFrom(position: Position, text: MarkedText): LineRange {
   const { blocks, at, end } = position;
   const start = blocks[at]?.start ?? end;
   const heading = blocks[at + 1];
-  if (heading?.kind === "heading") return { start, end: sectionFrom({ ...position, at: at + 1 }, heading.level).end };
+  if (heading?.kind === "heading")
+    return { start, end: sectionFrom({ ...position, at: at + 1 }, heading.level, text).end };
   const next = blocks
     .slice(at + 1)
     .find((block) => (block.kind === "heading" && block.level <= 3) || isPointComment(block, text));

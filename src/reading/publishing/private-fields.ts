@@ -1,5 +1,5 @@
 // Removes the private parts of a file that has YAML front matter.
-import { isNode, isPair, LineCounter, parseDocument, visit } from "yaml";
+import { isMap, isNode, isPair, isSeq, LineCounter, parseDocument, visit } from "yaml";
 import { splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
 import type { Problem } from "../session/problem";
@@ -23,7 +23,9 @@ export function publicProblems(
 ): readonly Public<Problem>[] {
   const lines = splitIntoLines(source);
   const shown = new Set(splitIntoLines(withoutPrivateParts(source, { points: privatePoints(session) })));
-  return problems.filter(({ line }) => shown.has(lines[line] ?? "")) as Public<Problem>[];
+  return problems.filter(
+    ({ line, message }) => shown.has(lines[line] ?? "") && !hasPrivateTag(message),
+  ) as Public<Problem>[];
 }
 
 /** Removes each field or list entry that is tagged #private, with its nested lines, and the comments in the others. */
@@ -46,16 +48,24 @@ export function withoutPrivateFields(yaml: string): string {
   );
 }
 
-/** Returns the 0-based first line of each field or entry whose text has the tag, however that text is wrapped. */
+/** The fields that name an entry of a list, as a heading names its section. */
+const namingKeys = ["id", "title", "ask"];
+
+/** Returns the 0-based first line of each tagged field, and the lines of its entry if it is a name. */
 function openingsOfTaggedValues(yaml: string): ReadonlySet<number> {
   const lineCounter = new LineCounter();
+  const lineAt = (offset: number): number => lineCounter.linePos(offset).line - 1;
   const openings = new Set<number>();
   visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
     Scalar(_, { range }, path) {
       const [start = 0, , end = 0] = range ?? [];
-      const parent = path.at(-1);
-      const key = isPair(parent) && isNode(parent.key) ? parent.key.range?.[0] : undefined;
-      if (hasPrivateTag(yaml.slice(start, end))) openings.add(lineCounter.linePos(key ?? start).line - 1);
+      if (!hasPrivateTag(yaml.slice(start, end))) return;
+      const [parent, entry, list] = path.toReversed();
+      const key = isPair(parent) && isNode(parent.key) ? parent.key : undefined;
+      openings.add(lineAt(key?.range?.[0] ?? start));
+      if (!isMap(entry) || !entry.range || !isSeq(list) || !namingKeys.includes(String(key))) return;
+      const last = lineAt(yaml.slice(0, entry.range[1]).trimEnd().length);
+      for (let line = lineAt(entry.range[0]); line <= last; line++) openings.add(line);
     },
   });
   return openings;

@@ -4,79 +4,145 @@ import { allBlocks, type Block, linesOfBlock, readIntendedBlocks, splitIntoLines
 import { findFrontMatter } from "../markdown/front-matter";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import type { DiscussionPoint } from "../session/session";
+import { onlyPictures, opensWithTags, pointComment } from "./block-roles";
 import {
   findComments,
+  firstOverrunningComment,
   lineOffsets,
   mayHaveComment,
+  type Span,
+  spansOutside,
   withoutComments,
-  withoutOverrunningComments,
-  withoutRanges,
   withoutSyntaxComments,
 } from "./comments";
+import { hasNoteLink, withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
-import { coveredRanges, opensWithTags, pointComment, withParagraphsJoined } from "./private-blocks";
+import { coveredRanges, withParagraphsJoined } from "./private-blocks";
 
 export interface AlsoWithheld {
   readonly minutes?: boolean;
-  /** Private points, whose minutes go whether a comment or only their heading links them. */
+  /** Private points. Their minutes go too, whether a comment or only their heading links them. */
   readonly points?: readonly Pick<DiscussionPoint, "id" | "text">[];
 }
 
 interface Rules extends AlsoWithheld {
-  readonly isTagged: (line: string) => boolean;
-  /** If set, a comment goes only with a block that holds a part of it. */
-  readonly keepsComments?: boolean;
+  /** Text whose tagged lines and comments are left alone. */
+  readonly known?: string;
+  readonly ignoresLayout?: boolean;
 }
+
+/** What remains of a text whose lines end in "\n". */
+interface Remainder {
+  readonly text: string;
+  /** The offset of each character in the original. */
+  readonly origins: readonly number[];
+}
+
+const withLineFeeds = (markdown: string): string => markdown.replace(/\r\n?/g, "\n");
+
+const mayWithhold = (markdown: string, { minutes, points = [] }: AlsoWithheld): boolean =>
+  hasPrivateTag(markdown) ||
+  mayHaveComment(withoutSyntaxComments(markdown)) ||
+  (minutes === true && /minutes/i.test(markdown)) ||
+  points.length > 0;
 
 /** Returns a text that has nothing private unchanged. Otherwise, the result's lines end in "\n". */
 export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): string {
-  const mayChange =
-    hasPrivateTag(markdown) ||
-    mayHaveComment(withoutSyntaxComments(markdown)) ||
-    (also.minutes === true && /minutes/i.test(markdown)) ||
-    (also.points ?? []).length > 0;
-  if (!mayChange) return markdown;
-  const text = markdown.replace(/\r\n?/g, "\n");
-  const result = redact(withoutOverrunningComments(text), { ...also, isTagged: hasPrivateTag });
-  // Removing a block can change the structure of what remains, so that is checked in turn.
-  return result === text ? markdown : withoutPrivateText(result, also);
+  if (!mayWithhold(markdown, also) && !hasNoteLink(markdown)) return markdown;
+  const text = withLineFeeds(markdown);
+  const result = withoutCopiedLabels(remainderOf(text, also).text);
+  return result === text ? markdown : result;
 }
 
 /** For text that is shown without a session's syntax, and so keeps no comments at all. */
 export const publicText = (markdown: string): Public<string> =>
   withoutComments(withoutPrivateText(markdown)) as Public<string>;
 
-/** Removes only what the tags on lines that `known` lacks cover. */
-export function withoutNewPrivateText(markdown: string, known: string): string {
-  const isTagged = newPrivateLineTest(known);
-  return markdown.split("\n").some(isTagged) ? redact(markdown, { isTagged, keepsComments: true }) : markdown;
+/** Removes only the comments that `known` lacks, and what the tags on lines that it lacks cover. */
+export const withoutNewPrivateText = (markdown: string, known: string): string =>
+  mayWithhold(markdown, {}) ? remainderOf(withLineFeeds(markdown), { known }).text : markdown;
+
+/** 0-based lines that are not blank. */
+interface WithheldLines {
+  /** The lines of which nothing is published. */
+  readonly whole: ReadonlySet<number>;
+  /** Those, and the lines that lose only a part, such as a comment. */
+  readonly touched: ReadonlySet<number>;
 }
 
-function redact(markdown: string, rules: Rules): string {
-  const lines = splitIntoLines(markdown);
-  const text = lines.join("\n");
+/** Traces the filter's result back to the text, so that what a page marks is exactly what is withheld. */
+export function withheldLines(markdown: string, rules: Rules = {}): WithheldLines {
+  const whole = new Set<number>();
+  const touched = new Set<number>();
+  if (!mayWithhold(markdown, rules)) return { whole, touched };
+  const text = withLineFeeds(markdown);
+  const kept = new Set(remainderOf(text, rules).origins);
+  let offset = 0;
+  for (const [at, line] of text.split("\n").entries()) {
+    const areKept = [...line.matchAll(/\S/g)].map(({ index }) => kept.has(offset + index));
+    if (areKept.includes(false)) touched.add(at);
+    if (areKept.length > 0 && !areKept.includes(true)) whole.add(at);
+    offset += line.length + 1;
+  }
+  return { whole, touched };
+}
+
+/** Returns the first line that is withheld only because of the source's layout, which a formatter may change. */
+export function firstLineWithheldByLayout(markdown: string): number | undefined {
+  const { whole } = withheldLines(markdown, { ignoresLayout: true });
+  return [...withheldLines(markdown).whole].find((line) => !whole.has(line));
+}
+
+function remainderOf(text: string, rules: Rules): Remainder {
+  let current: Remainder = { text, origins: Array.from({ length: text.length }, (_, at) => at) };
+  // Removing a block can change the structure of what remains, so that is checked in turn.
+  for (;;) {
+    const next = withoutOverrun(current, rules) ?? redact(current, rules);
+    if (next.text === current.text) return current;
+    current = next;
+  }
+}
+
+function without({ text, origins }: Remainder, removed: readonly Span[]): Remainder {
+  const spans = spansOutside(text, removed);
+  return {
+    text: spans.map(({ from, to }) => text.slice(from, to)).join(""),
+    origins: spans.flatMap(({ from, to }) => origins.slice(from, to)),
+  };
+}
+
+/** Removes the first comment that overruns its block, if there is one. A tag in that block stays. */
+function withoutOverrun(remainder: Remainder, { known }: Rules): Remainder | undefined {
+  const { text, origins } = remainder;
+  const comment = firstOverrunningComment(text);
+  if (!comment || known?.includes(text.slice(comment.from, comment.to))) return undefined;
+  const { from, to, overruns } = comment;
+  if (!hasPrivateTag(text.slice(from, overruns))) return without(remainder, [comment]);
+  const tag = "<!-- #private -->";
+  return {
+    text: text.slice(0, from) + tag + text.slice(to),
+    origins: origins.toSpliced(from, to - from, ...Array.from(tag, () => -1)),
+  };
+}
+
+function redact(remainder: Remainder, rules: Rules): Remainder {
+  const { text, origins } = remainder;
+  const lines = splitIntoLines(text);
   const blocks = readIntendedBlocks(text);
   const offsets = lineOffsets(lines);
-  const comments = findComments(text, blocks).map((comment) => ({
-    ...comment,
-    start: lineAt(offsets, comment.from),
-    end: lineAt(offsets, comment.to - 1) + 1,
-  }));
-  const marked = markedLines(lines, blocks, rules);
-  const covered = new Set([
-    ...marked,
-    ...coveredRanges(withParagraphsJoined(blocks, lines), lines.length, { lines, marked }).flatMap(linesOfBlock),
-  ]);
-  const withheld = withUnusedDefinitions(covered, lines, blocks);
-  const isSyntax = (line: number): boolean => !mayHaveComment(withoutSyntaxComments(lines[line] ?? ""));
-  const removed = comments.filter(
-    (comment) =>
-      linesOfBlock(comment).some((line) => withheld.has(line)) || !(rules.keepsComments || isSyntax(comment.start)),
-  );
-  if (withheld.size === 0 && removed.length === 0) return markdown;
+  const withheld = withUnusedDefinitions(coveredLines(lines, blocks, rules), lines, blocks);
+  const comments = findComments(text, blocks).filter(({ from, to }) => {
+    const start = lineAt(offsets, from);
+    const isSyntax = !mayHaveComment(withoutSyntaxComments(lines[start] ?? ""));
+    const isCovered = linesOfBlock({ start, end: lineAt(offsets, to - 1) + 1 }).some((line) => withheld.has(line));
+    return isCovered || !(isSyntax || rules.known?.includes(text.slice(from, to)));
+  });
+  if (withheld.size === 0 && comments.length === 0) return remainder;
   const ofLines = [...withheld].map((line) => ({ from: offsets[line] ?? 0, to: offsets[line + 1] ?? 0 }));
-  const ranges = [...ofLines, ...removed].toSorted((one, other) => one.from - other.from);
-  return withoutRanges(`${text}\n`, ranges).replace(/\n$/, "");
+  const removed = [...ofLines, ...comments].toSorted((one, other) => one.from - other.from);
+  // The last line gets an ending too, so that removing it leaves no blank line.
+  const rest = without({ text: `${text}\n`, origins: [...origins, -1] }, removed);
+  return { text: rest.text.slice(0, -1), origins: rest.origins.slice(0, -1) };
 }
 
 /** Finds the line of an offset by binary search. */
@@ -91,11 +157,32 @@ function lineAt(offsets: readonly number[], offset: number): number {
   return low;
 }
 
+/** A question that is covered marks its follow-ups in turn, wherever they stand. */
+function coveredLines(lines: readonly string[], blocks: readonly Block[], rules: Rules): ReadonlySet<number> {
+  const { ignoresLayout } = rules;
+  const tree = withParagraphsJoined(blocks, lines, ignoresLayout);
+  const points = allBlocks(blocks).flatMap((block) => {
+    if (block.kind !== "container" || block.name !== "point") return [];
+    return { line: block.start, id: block.rest.split(/\s/)[0], under: /\sunder="?([^\s"]+)/.exec(block.rest)?.[1] };
+  });
+  const marked = new Set(markedLines(lines, blocks, rules));
+  for (;;) {
+    const ranges = coveredRanges(tree, lines.length, { lines, marked, ignoresLayout });
+    const covered = new Set([...marked, ...ranges.flatMap(linesOfBlock)]);
+    const ids = new Set(rules.points?.map(({ id }): string | undefined => id));
+    for (const { id, line, under } of points) if (covered.has(line) || (under && ids.has(under))) ids.add(id);
+    const added = points.filter(({ id, line }) => ids.has(id) && !covered.has(line));
+    if (added.length === 0) return covered;
+    for (const { line } of added) marked.add(line);
+  }
+}
+
 function markedLines(
   lines: readonly string[],
   blocks: readonly Block[],
-  { isTagged, minutes = false, points = [] }: Rules,
-): ReadonlySet<number> {
+  { known = "", minutes = false, points = [] }: Rules,
+): readonly number[] {
+  const isTagged = newPrivateLineTest(known);
   const questions = new Set(points.map(({ text }) => lettersAndDigits(withoutPrivateTags(text))));
   const isWithheldTitle = (title: string): boolean =>
     (minutes && isMinutesTitle(title)) || questions.has(lettersAndDigits(title));
@@ -105,10 +192,10 @@ function markedLines(
     const point = block.kind === "comment" ? pointComment.exec(lines[block.start] ?? "")?.[1] : undefined;
     return points.some(({ id }) => id === point);
   };
-  return new Set([
+  return [
     ...lines.flatMap((line, at) => (isTagged(line) ? at : [])),
     ...allBlocks(blocks).flatMap((block) => (opensWithheldPart(block) ? block.start : [])),
-  ]);
+  ];
 }
 
 /** Adds the definitions of the footnotes and links that only withheld text refers to. */
@@ -142,23 +229,23 @@ const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").to
 /** Enough for a banner, a comment, a title and a line of tags below it. */
 const headLines = 40;
 
-const onlyPictures = /^(?:\s*!\[(?:\[[^\]]*\]\]|[^\]]*\]\([^)]*\)))*\s*$/;
-
 /** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
 const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
 
 /** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
-  if (!/private|publish/i.test(source)) return false;
+  if (!/private|publi|share/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const fieldText = (name: string): string =>
     new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
   const tags = fieldText("tags?");
   if (privateAmongTags.test(tags) || [tags, fieldText("title")].some(hasPrivateTag)) return true;
   if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
-  // Obsidian Publish's own switch.
-  if (/:\s*["']?false\b/i.test(fieldText("publish"))) return true;
+  if (/:\s*["']?private["']?\s*$/i.test(fieldText("(?:visibility|access)"))) return true;
+  // The switches of Obsidian Publish, and of the plugins that replace it.
+  if (["publish", "dg-publish", "public", "share"].some((name) => /:\s*["']?(?:false|no)\b/i.test(fieldText(name))))
+    return true;
   const lines = source
     .slice(bodyOffset)
     .trimStart()

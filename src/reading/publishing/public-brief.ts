@@ -4,6 +4,7 @@ import { lettersAndDigits } from "../../base/text";
 import type { ExportedBrief } from "../export/export-brief";
 import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
+import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, type Public } from "./privacy";
 import { shownTextOf } from "./withheld-passages";
 
@@ -28,7 +29,11 @@ export function publicBrief(brief: ExportedBrief, session?: Session): Public<Exp
     title,
     items: items
       .filter(({ context, text }) => ![text, ...context.split(" · ")].some(isPrivate))
-      .map((item) => ({ ...item, context: withoutComments(item.context), text: withoutComments(item.text).trimEnd() }))
+      .map((item) => ({
+        ...item,
+        context: withoutComments(item.context),
+        text: withoutCopiedLabels(withoutComments(item.text)).trimEnd(),
+      }))
       .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
   }));
   // The title may name a private reading by its short name, which has no tag.

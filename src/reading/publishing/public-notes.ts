@@ -2,19 +2,22 @@
 import { linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
+import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
 import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
 
 /** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
 export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] {
   // A heading is part of the summary, which may be private.
-  const kept = notes.flatMap(({ underHeading: _, ...note }) => {
+  const kept = notes.flatMap(({ underHeading: _heading, exposedComments: _comments, ...note }) => {
     if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
     const shown = withoutNoteComments(withoutWithheldContext(note, isWithheld));
     const wasOnlyComment = shown.body === "" && note.body !== "" && !note.citation && !note.target.quote;
     return wasOnlyComment ? [] : [shown];
   });
-  return withoutUncitedFootnotes(kept) as readonly Public<Note>[];
+  const ids = new Set(kept.map(({ id }) => id));
+  const relabelled = kept.map((note) => ({ ...note, body: withoutCopiedLabels(note.body, ids) }));
+  return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }
 
 /** A footnote's text lies at the end of the file, and so in the last note, whichever note cites it. */

@@ -1,12 +1,14 @@
 // Renders a prediction's answers. They are not part of the text, so a search never finds a wrong one.
 import { escapeHtml, htmlAttributes } from "../markdown/escape";
 import type { Answer, Prediction } from "./scene";
+import { shadingIf } from "../markdown/shading-plugin";
 
 /** The HTML of an answer and of its feedback. */
 type AnswerHtml = readonly [string, string];
 
 interface Options {
   readonly block?: string | number | undefined;
+  readonly isPrivate?: boolean;
   /** An export has no buttons, and gives the right answer below the list. */
   readonly isExport?: boolean;
   /** The label of the button that goes on without an answer. */
@@ -30,8 +32,8 @@ export function renderAnswers(
 }
 
 export function renderPrediction(prediction: Prediction, texts: readonly AnswerHtml[], options: Options): string {
-  const { block, isExport, skip = "Just show me" } = options;
-  const open = htmlAttributes({ class: "prediction article-aid", "data-block": block });
+  const { block, isPrivate = false, isExport, skip = "Just show me" } = options;
+  const open = htmlAttributes({ class: "prediction article-aid", "data-block": block, ...shadingIf(isPrivate) });
   if (isExport) {
     const right = texts[prediction.answers.findIndex(({ isRight }) => isRight)] ?? [];
     const items = texts.map(([html]) => `<li>${html}</li>`).join("");

@@ -114,7 +114,9 @@ function checkSeasonMembership(session: Session, season: Season, problems: Probl
   const sameId = others.find(({ id }) => id === session.id);
   if (sameId)
     problems.error({ line: 0 }, `The id "${session.id}" is already used by ${sameId.fileName}. Choose another one.`);
-  const sameNumber = others.find(({ number }) => number === session.number && !session.closing);
+  const sameNumber = others.find(
+    ({ number, isPrivate }) => number === session.number && !session.closing && !isPrivate,
+  );
   if (sameNumber)
     problems.error(
       { line: 0 },

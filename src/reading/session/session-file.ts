@@ -10,12 +10,13 @@ const sessionKeys = /^(id|number|meeting|standfirst|readings|labs|groups|discuss
 
 /**
  * Returns whether a Markdown file in sessions/<folder>/ is intended as a session, even a broken one. That folder name
- * is common, so without a season.md the file must look like a session; otherwise unrelated files would get diagnostics.
+ * is common, and a season's pages may have properties too, so the file must look like a session; otherwise unrelated
+ * files would get diagnostics.
  */
 export function isSessionFile(name: string, source: string, hasSeason: boolean): boolean {
   if (!/\.md$/i.test(name) || ["season.md", "group-page.md"].includes(name.toLowerCase())) return false;
   const numbered = /^\d/.test(name);
   const frontMatter = /^\uFEFF?---[ \t]*[\r\n]([\s\S]*?)(?:[\r\n]---|$(?![\s\S]))/.exec(source)?.[1];
   if (frontMatter === undefined) return hasSeason && numbered;
-  return hasSeason || numbered || new Set(frontMatter.match(sessionKeys)).size >= 2;
+  return numbered || new Set(frontMatter.match(sessionKeys)).size >= (hasSeason ? 1 : 2);
 }

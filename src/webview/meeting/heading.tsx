@@ -45,7 +45,7 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
         </Button>
       )}
       {(isOverview || stop.kind === "recap") && (
-        <Button variant="link" onClick={meeting.leave}>
+        <Button variant="link" onClick={() => meeting.setEnded(true)}>
           Stop leading
         </Button>
       )}

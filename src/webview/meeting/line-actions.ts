@@ -1,8 +1,9 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
 import { citingDetour, detourTo } from "../../reading/meeting/detour";
+import { shownMinutes } from "../../reading/meeting/private-minutes";
 import { recapStop, type Stop } from "../../reading/meeting/running-order";
 import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
-import { hasPrivateMarks } from "../../reading/publishing/privacy";
+import { hasPrivateMarks, hasPrivateTag } from "../../reading/publishing/privacy";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
@@ -17,8 +18,11 @@ export function bottomLineOf(meeting: Meeting) {
   const filedUnder = isOverview ? recapStop : stop;
   const setText = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
-  const addToMinutes = (): void =>
-    meeting.edit(filedUnder, { text: withMinute(minutes.entry(filedUnder.id).text, minute) });
+  const addToMinutes = (): void => {
+    const shown = shownMinutes(minutes.entry(filedUnder.id).text);
+    meeting.edit(filedUnder, { text: shown.restore(withMinute(shown.text, minute)) });
+    minutes.movePrivateLines();
+  };
   const ask = (text: string, by: string): void => {
     const id = meeting.add({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
     if (isOverview) meeting.select({ id });
@@ -30,7 +34,7 @@ export function bottomLineOf(meeting: Meeting) {
       case "empty":
         return isOverview ? { hint: "", act: meeting.forward.act } : { hint: "" };
       case "minutes":
-        return { hint: "add to the minutes", act: addToMinutes };
+        return { hint: hasPrivateTag(draft.text) ? "add to my notes" : "add to the minutes", act: addToMinutes };
       case "count":
         return { hint: "count the hands", act: () => meeting.set({ hands: typed.hands }) };
       case "question":

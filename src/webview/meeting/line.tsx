@@ -1,10 +1,11 @@
 // The bar at the bottom of the shared screen: the one line in which the leader types, and the keys that move on.
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { splitMessages } from "../../reading/chat/copied-chat";
 import { labels } from "../../reading/chat/message-format";
 import { pastedLengthMax } from "../../reading/chat/pasted-messages";
-import { newPrivateLineTest } from "../../reading/publishing/privacy";
+import { type ShownMinutes, shownMinutes } from "../../reading/meeting/private-minutes";
+import { hasPrivateMarks } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
 import { Button, IconButton } from "../ui/button";
@@ -76,7 +77,9 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   });
   return (
     <footer>
-      {isEditing && <MinutesEditor meeting={meeting} stop={line.filedUnder} close={toggleEditor} />}
+      {isEditing && (
+        <MinutesEditor key={line.filedUnder.id} meeting={meeting} stop={line.filedUnder} close={toggleEditor} />
+      )}
       {minutes.status.kind === "failed" && (
         <p class="meeting-minutes" role="alert">
           {minutes.status.reason}{" "}
@@ -141,9 +144,19 @@ type EditorProps = Readonly<{ meeting: Meeting; stop: Meeting["stop"]; close: ()
 
 function MinutesEditor({ meeting, stop, close }: EditorProps): JSX.Element {
   const { minutes } = meeting;
-  const { text } = minutes.entry(stop.id);
+  const { text: whole } = minutes.entry(stop.id);
+  // A line that is being typed stays in the box when it gets its tag. Otherwise, the rest of it would be public.
+  const [typed, setTyped] = useState<ShownMinutes & { readonly whole: string }>();
+  const { text, restore } = typed?.whole === whole ? typed : shownMinutes(whole);
+  const type = (edited: string): void => {
+    setTyped({ text: edited, restore, whole: restore(edited) });
+    meeting.edit(stop, { text: restore(edited) });
+  };
   const field = useRef<HTMLTextAreaElement>(null);
-  useLayoutEffect(() => field.current?.focus(), []);
+  useLayoutEffect(() => {
+    field.current?.focus();
+    return () => minutes.movePrivateLines();
+  }, []);
   const status = {
     saved: "Saved in the group’s folder.",
     saving: "Saving…",
@@ -157,11 +170,10 @@ function MinutesEditor({ meeting, stop, close }: EditorProps): JSX.Element {
         rows={4}
         aria-label="Minutes of this stop"
         value={text}
-        onInput={({ currentTarget }) => meeting.edit(stop, { text: currentTarget.value })}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
       />
       {status[minutes.status.kind]}{" "}
-      {text.split("\n").some(newPrivateLineTest(minutes.savedText(stop.id))) &&
-        "Text tagged #private stays on this device. "}
+      {hasPrivateMarks(text) && "Private text moves to your notes when you close this box. "}
       <Button variant="link" onClick={close}>
         Close <kbd>Esc</kbd>
       </Button>

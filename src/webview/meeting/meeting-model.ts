@@ -30,7 +30,7 @@ export interface ScreenProps extends Pick<Material, "askedAt"> {
 export type MeetingLinks = Partial<Record<"slides" | "recording", string>>;
 
 export interface MinutesActions {
-  readonly minutes: Pick<MinutesStore, "entry" | "savedText" | "status" | "sync">;
+  readonly minutes: Pick<MinutesStore, "entry" | "movePrivateLines" | "status" | "sync">;
   readonly edit: (question: MinutedQuestion, change: Partial<MinutesEntry>) => void;
 }
 

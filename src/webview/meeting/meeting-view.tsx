@@ -9,6 +9,7 @@ import { fixedTopics } from "../../reading/meeting/stop-topics";
 import { castsFor } from "../../reading/scenes/scene";
 import { rendered } from "../path/step-props";
 import { DrawingView } from "../stage/scene-still";
+import { EndView } from "./end-view";
 import { Heading } from "./heading";
 import { Line } from "./line";
 import type { ScreenProps } from "./meeting-model";
@@ -27,6 +28,12 @@ export function MeetingScreen(props: ScreenProps): JSX.Element {
   const { stop, isOverview, progress } = meeting;
   const hands = stop.question?.hands;
   const detour = progress.detour && <Exhibit meeting={meeting} />;
+  if (meeting.hasEnded)
+    return (
+      <section class="meeting" aria-label="Meeting">
+        <EndView meeting={meeting} />
+      </section>
+    );
   if (meeting.paste)
     return (
       <section class="meeting" aria-label="Meeting">

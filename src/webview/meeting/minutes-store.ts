@@ -1,6 +1,6 @@
 // Holds the minutes as they are typed. Each question's text is a draft until it has been merged into the session's
-// file. If the page has no file to write to, it remains a draft. So does text with a new line tagged #private,
-// since the file takes only the rest.
+// file. If the page has no file to write to, it remains a draft. So does text with a new private line, until
+// that line has become a note.
 import { errorMessage } from "../../base/errors";
 import {
   escapeMinutes,
@@ -12,6 +12,8 @@ import {
   noMinutes,
   sharedMinutes,
 } from "../../reading/meeting/minutes";
+import { notesFromMinutes } from "../../reading/meeting/private-minutes";
+import type { NoteContent } from "../../reading/notes/note";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 
 type SaveStatus =
@@ -22,6 +24,8 @@ interface StoreOptions {
   readonly drafts: DraftStore;
   /** Undefined if there is no file to write to. */
   readonly save: ((changes: MinutesChange[]) => Promise<Minutes>) | undefined;
+  /** Must store the note, or a draft of it, before it returns. */
+  readonly addNote: (note: NoteContent) => void;
   readonly onChange: () => void;
 }
 
@@ -44,16 +48,14 @@ export class MinutesStore {
     this.#options = options;
     this.#saved = saved;
     options.drafts.subscribe(options.onChange);
-    void options.drafts.opened.then(() => (options.drafts.all("minutes").length > 0 ? this.sync() : undefined));
+    void options.drafts.opened.then(() => {
+      this.movePrivateLines();
+      return options.drafts.all("minutes").length > 0 ? this.sync() : undefined;
+    });
   }
 
   entry(id: string): MinutesEntry {
     return this.#change(id) ?? this.#saved[id] ?? noMinutes;
-  }
-
-  /** Returns a question's minutes as the session's file has them. */
-  savedText(id: string): string {
-    return this.#saved[id]?.text ?? "";
   }
 
   get status(): SaveStatus {
@@ -68,6 +70,16 @@ export class MinutesStore {
     const base = this.#change(id)?.base ?? this.#saved[id] ?? noMinutes;
     this.#keep({ ...this.entry(id), ...change, question: { id, text }, base });
     this.#options.onChange();
+  }
+
+  /** Turns the private lines that were typed into notes. Call it when the typing is over. */
+  movePrivateLines(): void {
+    const { drafts, addNote, onChange } = this.#options;
+    for (const draft of drafts.all("minutes").filter(hasWithheldLines)) {
+      for (const note of notesFromMinutes(draft)) addNote(note);
+      this.#keep({ ...draft, ...sharedMinutes(draft) });
+      onChange();
+    }
   }
 
   /** Saves what is unsaved, and takes in outside edits. Never rejects: a failure appears in `status`. */

@@ -75,6 +75,7 @@ export function useMeeting(props: ScreenProps) {
   );
   const stops = useMemo(() => arranged(allStops, arrangement), [allStops, arrangement]);
   const [paste, setPaste] = useState<Paste>();
+  const [hasEnded, setEnded] = useState(false);
   const [isFullScreen, setFullScreen] = useState(true);
   const toggleFullScreen = (): void => {
     const isOn = actions.isOnWebsite || !isFullScreen;
@@ -131,7 +132,7 @@ export function useMeeting(props: ScreenProps) {
     ...agenda.members,
     ...questions.flatMap(({ by }) => (by === undefined || by === guideAuthor ? [] : by)),
   ];
-  const controls = { paste, setPaste, isFullScreen, toggleFullScreen };
+  const controls = { paste, setPaste, hasEnded, setEnded, isFullScreen, toggleFullScreen };
   return {
     ...props,
     ...actions,

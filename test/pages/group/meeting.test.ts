@@ -4,10 +4,11 @@ import type { Note } from "../../../src/wire/reader";
 import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { slipway } from "../../papers/slipway";
+import { home } from "../../stand-in/window";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 
-const session = sessionFrom(`---
+const source = `---
 id: own
 number: 1
 title: Slipway
@@ -34,7 +35,8 @@ It can vote twice.
 
 [Try it](lab:raft/disk-lost#3 "wait; until: two-leaders")
 :::
-`);
+`;
+const session = sessionFrom(source);
 const note: Note = {
   id: "n-one",
   kind: "question",
@@ -182,6 +184,31 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     expect(await findings(page, "the meeting's recap")).toEqual([]);
     expect(sent("fillWindow")).toEqual([{ isOn: true }]);
     await meeting().getByRole("button", { name: "Stop leading" }).click();
+    await heading("The meeting has ended");
+    expect(await page.getByText("A private doubt").first().isVisible()).toBe(false);
+    expect(await findings(page, "the meeting's end")).toEqual([]);
+    await meeting().getByRole("button", { name: "Leave" }).click();
     await meeting().waitFor({ state: "detached" });
   });
+});
+
+test("the minutes box shows no private line, and what is typed privately becomes a note", async () => {
+  const minutes = "\n## Minutes\n\n<!-- point: own.members.1 -->\n### Seal\n\n- Agreed\n- Beforehand #private\n";
+  const { editor, page } = await openSession(sessionFrom(source + minutes));
+  const file = () => Object.values(editor.disk.textsUnder("/club")).join("\n");
+  const notes = () => Object.values(editor.disk.textsUnder(home)).join("\n");
+  await page.getByRole("button", { name: "Lead the meeting" }).first().click();
+  const meeting = page.getByRole("region", { name: "Meeting" });
+  await meeting.getByText("What if the seal is lost?").click();
+  await meeting.getByRole("heading", { level: 1, name: "What if the seal is lost?" }).waitFor();
+  await page.keyboard.type("To do: warn the chair #private\n");
+  await page.keyboard.press("ArrowUp");
+  const box = meeting.getByRole("textbox", { name: "Minutes of this stop" });
+  expect(await box.inputValue()).toBe("- Agreed");
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type(" by all\n- #private an aside");
+  await page.keyboard.press("Escape");
+  await eventually(file).toContain("- Agreed by all\n- Beforehand #private\n");
+  await eventually(notes).toMatch(/To-do[^]*warn the chair #private[^]*#private an aside/);
+  expect(file() + (await meeting.innerText())).not.toMatch(/chair|aside/);
 });

@@ -189,6 +189,7 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await reader.getByRole("button", { name: "Publish the website…" }).click();
   await reader.getByText(/^Wrote the website/).waitFor();
   await reader.getByRole("button", { name: "Stop leading" }).click();
+  await reader.getByRole("button", { name: "Leave", exact: true }).click();
   expect(await reader.getByAltText("Whiteboard").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
 
   const site = join(root, "site");

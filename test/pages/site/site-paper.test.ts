@@ -177,6 +177,7 @@ test("a paper without a guide is read from a copy, even one that cannot be store
     await page.locator(".meeting-paper [role=img] canvas").waitFor();
     await page.keyboard.press("Escape");
     await press(page, "Stop leading");
+    await press(page, "Leave");
     await page.getByRole("link", { name: "Read your copy here" }).click();
   });
 

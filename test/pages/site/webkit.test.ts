@@ -108,6 +108,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
       );
       await page.click("//button[starts-with(@aria-label, 'Overview')]");
       await page.click("//button[.='Stop leading']");
+      await page.click("//button[.='Leave']");
     });
 
     await step(

@@ -148,7 +148,7 @@ it.each([
 describe("in a meeting's recap", () => {
   function openRecap(save?: () => Promise<never>) {
     const drafts = openTab(new MemoryStorage());
-    const minutes = new MinutesStore({}, { drafts, save, onChange: () => {} });
+    const minutes = new MinutesStore({}, { drafts, save, addNote: () => {}, onChange: () => {} });
     const finish = vi.fn(async () => "");
     const agenda = { file: { slides: "old.pdf", recording: "" } };
     const typedLinks = createStore({}, (_, links: object) => links);

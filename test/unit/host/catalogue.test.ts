@@ -17,7 +17,7 @@ describe("isSessionFile", () => {
     ["1-x.md", "---\nid: [broken\n---\n", false],
     ["x.md", "---\nid: x\nnumber: 3", false],
     ["1-x.md", "No front matter at all", true],
-    ["x.md", "---\ntitle: X\n---\n", true],
+    ["x.md", "---\nid: x\ntitle: X\n---\n", true],
   ])("accepts %s: %j (beside a season.md: %s)", (name, source, hasSeason) =>
     expect(isSessionFile(name, source, hasSeason)).toBe(true),
   );
@@ -26,6 +26,7 @@ describe("isSessionFile", () => {
     ["season.md", session, true],
     ["x.txt", session, true],
     ["README.md", "# About", true],
+    ["prep.md", "---\ntitle: X\ntags: [private]\n---\n", true],
     ["post.md", "---\ntitle: My holidays\nlayout: post\n---\n", false],
     ["1-post.md", "# No front matter", false],
   ])("rejects %s: %j (beside a season.md: %s)", (name, source, hasSeason) =>

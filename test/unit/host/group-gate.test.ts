@@ -349,6 +349,36 @@ describe("a member who shares their notes", () => {
     expect([filesWith("SECRET"), filesWith("Plain", home)]).toEqual([[], [personalNotes]]);
   });
 
+  it("keeps an imported note personal that quotes the tag, and shares the others", async () => {
+    const { services, filesWith } = await openClub({ settings: sharing });
+    const citation = { reading: "boats", page: "1", quotation: "SECRET #private" };
+    await (
+      await openBoats(services)
+    ).call("addNotes", { notes: [{ ...noteSaying("Mine"), citation }, noteSaying("Plain", "n-2")] });
+    expect([filesWith("SECRET"), filesWith("Mine", home), filesWith("Plain")]).toEqual([
+      [],
+      [personalNotes],
+      ["notes/spring/1-boats.ada.md"],
+    ]);
+  });
+
+  it("shares a note on public words without the private text beside them", async () => {
+    const { services, filesWith } = await openClub({ settings: sharing });
+    const target = { session: "", quote: { exact: "Oars", prefix: "SECRET #private ", suffix: " row.", start: 0 } };
+    await (await openBoats(services)).change({ kind: "add", note: { ...noteSaying("Plain"), target } });
+    expect([filesWith("SECRET"), filesWith("Plain")]).toEqual([[], ["notes/spring/1-boats.ada.md"]]);
+  });
+
+  it.each([
+    [sharing, ["unread"]],
+    [{}, undefined],
+  ])("is told which comments the group can read, with the settings %j", async (settings, comments) => {
+    const { services } = await openClub({ settings });
+    const { change, entry } = await openBoats(services);
+    await change({ kind: "add", note: noteSaying("Nice. %%unread%%") });
+    expect((await services.notes.notesOf(entry)).map((note) => note.exposedComments)).toEqual([comments]);
+  });
+
   it("loses nothing by tagging a note while the personal folder is read-only", async () => {
     const { services, disk, filesWith } = await openClub({ settings: sharing });
     const { change } = await openBoats(services);
@@ -415,6 +445,15 @@ describe("the screen", () => {
     await (await openBoats(services)).change({ kind: "add", note: noteSaying("Plain") });
     expect(world.messages.at(-1)).toContain("/club/old is inside its folder");
   });
+});
+
+it("a meeting hides the editor's tabs, and restores the user's setting", async () => {
+  const { services } = await openClub({ settings: { "zenMode.showTabs": "single" } });
+  const { call } = await openBoats(services);
+  await call("fillWindow", { isOn: true });
+  expect(world.settings["zenMode.showTabs"]).toBe("none");
+  await call("fillWindow", { isOn: false });
+  expect(world.settings["zenMode.showTabs"]).toBe("single");
 });
 
 it("a session without a number is not announced as session 0", async () => {

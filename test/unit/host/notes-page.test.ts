@@ -213,7 +213,7 @@ describe("a link in the reader's note", () => {
     const { paper, lamps, change } = await start({ [`${home}/lamp oil.md`]: "Mine" });
     const { choices } = await paper.call("completeLink", { query: "lamp" });
     const links = choices.map(({ link }) => link);
-    expect(links).toEqual(["[[Lamps at Dusk]]", "[[lamp oil]]", "[[Lamps at Dusk#^n-lamp|the lamp is lit]]"]);
+    expect(links).toEqual(["[[Lamps at Dusk]]", "[[lamp oil]]", "[[Lamps at Dusk#^n-lamp|note on p. 1]]"]);
     expect((await lamps.call("aboutNotes", {})).linkedFrom).toEqual([]);
     await change({ kind: "add", note: { ...summary, body: `Unlike ${links[0]}.` } });
     expect((await lamps.call("aboutNotes", {})).linkedFrom).toMatchObject([{ link: "[[Tides]]" }]);
@@ -326,7 +326,7 @@ describe("a PDF that has a guide", () => {
     expect(open.mock.calls).toMatchObject([[{}, { navigation: { method: "showPaper" } }]]);
     await annotate();
     expect(machine.disk.paths).toContainEqual(expect.stringContaining(`/classics/${name}.md`));
-    expect(await complete("at the head")).toBe(`[[${name}#^n-head|at the head]]`);
+    expect(await complete("at the head")).toBe(`[[${name}#^n-head|note on p. 1]]`);
   });
 
   it("is credited in a copied quotation with its authors' whole surnames and the guide's year", async () => {

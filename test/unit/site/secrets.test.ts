@@ -71,6 +71,8 @@ A lineqq ${tag} and [a file](hidden.txt)
 <!-- ${tag}
 blockqq -->
 
+A list follows.
+
 - An itemqq ${tag}
   - nestedqq
 

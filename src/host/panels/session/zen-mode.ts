@@ -10,14 +10,34 @@ interface Filled {
 let filled: Filled | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Most of the commands are toggles, so two sequences must not interleave. */
-async function run(...commands: readonly (string | false)[]): Promise<void> {
-  for (const command of commands)
-    if (command) queue = queue.then(() => vscode.commands.executeCommand(command)).catch(() => undefined);
+/** The user's own value of `zenMode.showTabs`, while ours replaces it. */
+let replacedTabs: { readonly value: unknown } | undefined;
+
+/** Runs commands and functions in order. Most of the commands are toggles, so two sequences must not interleave. */
+async function run(...steps: readonly (string | (() => Promise<void>) | false)[]): Promise<void> {
+  for (const step of steps)
+    if (step)
+      queue = queue
+        .then(() => (typeof step === "string" ? vscode.commands.executeCommand(step) : step()))
+        .catch(() => undefined);
   await queue;
 }
 
-const isSet = (name: string): boolean => vscode.workspace.getConfiguration("zenMode").get(name) === true;
+const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration("zenMode");
+
+/** The tabs name the presenter's other papers, and only a setting hides them. */
+async function hideTabs(): Promise<void> {
+  if (settings().get("showTabs") === "none") return;
+  replacedTabs ??= { value: settings().inspect("showTabs")?.globalValue };
+  await settings().update("showTabs", "none", vscode.ConfigurationTarget.Global);
+}
+
+async function restoreTabs(): Promise<void> {
+  if (replacedTabs) await settings().update("showTabs", replacedTabs.value, vscode.ConfigurationTarget.Global);
+  replacedTabs = undefined;
+}
+
+const isSet = (name: string): boolean => settings().get(name) === true;
 const hasSeveralGroups = (): boolean => vscode.window.tabGroups.all.length > 1;
 
 export async function fillWindow(panel: vscode.WebviewPanel): Promise<void> {
@@ -25,6 +45,7 @@ export async function fillWindow(panel: vscode.WebviewPanel): Promise<void> {
   filled = { panel, isMaximised: hasSeveralGroups() };
   panel.reveal();
   await run(
+    hideTabs,
     // An extension cannot ask whether Zen Mode is on, as it is after a reload.
     "workbench.action.exitZenMode",
     "workbench.action.toggleZenMode",
@@ -40,5 +61,6 @@ export async function restoreWindow(panel: vscode.WebviewPanel): Promise<void> {
   await run(
     isMaximised && hasSeveralGroups() && "workbench.action.toggleMaximizeEditorGroup",
     "workbench.action.exitZenMode",
+    restoreTabs,
   );
 }

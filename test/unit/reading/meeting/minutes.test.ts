@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hasMinutes, minutesAnchorOf } from "../../../../src/reading/meeting/minutes-section";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
-import { escapeMinutes, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/meeting/minutes";
+import { mergeMinutes, noMinutes, readMinutes, sharedMinutes } from "../../../../src/reading/meeting/minutes";
 import { withMinute } from "../../../../src/reading/meeting/typed-line";
 import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
 import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
@@ -107,7 +107,7 @@ describe("minutes", () => {
         const typed = ["First", ...lines].join("\n");
         const written = write(before, one, typed, "x");
         expect(readMinutes(written, [one, two])).toEqual({
-          [one.id]: { text: escapeMinutes(typed), answered: false },
+          [one.id]: sharedMinutes({ question: one, text: typed, answered: false, base: noMinutes }),
           [two.id]: { text: "- Kept", answered: false },
         });
         expect(

@@ -22,6 +22,7 @@ it.each([
   ["@1|a|### x #private|@2|b|### y|@3|c", ["text below", "section", undefined]],
   ["## x|#private|@1|a|```\n## y\n```|@2|b", ["section", "section"]],
   ["## x #private|## Note ^n-1|a", ["section"]],
+  ["a|x: #private|- @1|- @2|@3|b", ["section", "section", undefined]],
   ["## Note #private ^n-1|a|@2|b", ["tag", undefined]],
   ["## x\n#private\ny|@1|a", ["section"]],
   ["## x #private|y\n---|@1|a", ["section"]],

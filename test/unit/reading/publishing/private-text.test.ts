@@ -3,7 +3,12 @@ import { expect, it } from "vitest";
 import { audienceChange, audienceOf, mayPublish } from "../../../../src/reading/publishing/audience";
 import { hasPrivateTag, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateFields } from "../../../../src/reading/publishing/private-fields";
-import { isPrivateFile, withoutNames, withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import {
+  firstLineWithheldByLayout,
+  isPrivateFile,
+  withoutNames,
+  withoutPrivateText,
+} from "../../../../src/reading/publishing/private-text";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import type { Audience, PrivateMaterial } from "../../../../src/reading/session/session";
 
@@ -48,7 +53,7 @@ it.each([
   ["a folded part below a lone tag, past a heading", "## a||b||x||#private|::: more y|## y|z|:::", "## a||b||"],
   ["an indented folded part, past a heading", "a||x #private|  ::: more y|## y|z|:::", "a|"],
   ["a folded part that touches a paragraph's formula", "x #private|$$|y|$$|::: more y|z|:::||a", "|a"],
-  ["an item, but not a folded part below a blank line", "- x #private||::: more a|b|:::", "|::: more a|b|:::"],
+  ["a folded part below an item", "- x #private||::: more y|z|:::||a", "|a"],
   // markdown-it 15.2 reads both of these indented lines as code.
   ["a quotation whose tagged line is indented", "> x|>|\t> y #private||a", "|a"],
   ["a comment in a list below a definition", "[r]: a|2. b||    c <!-- x -->", "[r]: a|2. b||    c"],
@@ -101,6 +106,59 @@ it.each([
   ["one paragraph of another container", "::: note|x #private||a|:::", "::: note||a|:::"],
 ])("#private removes %s", (_, markdown, kept) => expect(withoutPrivateText(lines(markdown))).toBe(lines(kept)));
 
+const cue = (headline: string): string => `> [${headline}](lab:paxos/one-leader#chosen)`;
+
+// Each word of x, y and z is private, and each of a, b and c is public.
+it.each([
+  ["the list below a paragraph", "a||x #private||- y|- z||b"],
+  ["the code and the quotation below a paragraph", "x #private||```|y|```||> z||a"],
+  ["a list past a comment and a footnote", "a[^1]||x #private||[^1]: b||<!-- id: y -->||- z||c"],
+  ["the paragraph after a colon", "x: #private||y||a"],
+  ["the paragraph below a bold label", "**x** #private||y||a"],
+  ["the pictures above a caption", "a||![y](y.png)||![[z.png]]||x #private||b"],
+  ["the caption below a picture", "![x](x.png) #private||*y*||a"],
+  ["the code above its caption", "a||```|y|```||Listing 1: x #private||b"],
+  ["an embedded file below a paragraph", "x #private||![[y]]||a"],
+  ["the list that has an item of tags", "a||- #private|- x||b"],
+  ["the item whose child is a tag", "- x|  - y|  - #private|- a"],
+  ["the list above its id and a lone tag", "a||- x||^y||#private||## b"],
+  ["a paragraph with Dataview's field", "a||x [private:: true]||b"],
+  ["a callout, but not the next one", "> [!private] x||> [!tip] a"],
+  ["code, but not the list below it", "```|x #private|```||- a"],
+  ["the list of a paragraph below a lone tag", "## a||b||x||#private ^z||y||- z||c"],
+  ["the section below a rule and a lone tag", "a||---||#private||## x||y||## b"],
+  ["a section whose line of tags follows a comment", "## x||%% y %%||#private||y||z||## a"],
+  ["a disclosure whose summary stands apart", "<details>||<summary>x #private</summary>||y||z||</details>||a"],
+  ["a scene up to the next cue", `a||${cue("x #private")}||y||### z||z||${cue("b")}||c`],
+  ["a scene with its heading, up to the next one's", `a||## x||${cue("y")} #private||z||## b||${cue("c")}`],
+  ["a scene past an ordinary quotation", `${cue("x #private")}||y||> [z](z.png)||z||## Discussion||a`],
+  ["a paragraph, but not the scene below it", `x #private||${cue("a")}||b`],
+  [
+    "a question's follow-ups, and theirs",
+    "::: point p1|x #private|:::||::: point p2|a|:::||::: point p3 under=p1|y|:::||::: point p4 under=p3|z|:::",
+  ],
+  ["a follow-up, but not its question", "::: point p1|a|:::||::: point p2 under=p1|x #private|:::"],
+])("#private covers %s", (_, markdown) => {
+  const kept = withoutPrivateText(lines(markdown));
+  expect(kept.match(/\b[abcxyz]\b/g)).toEqual(markdown.match(/\b[abc]\b/g));
+});
+
+it.each([
+  ["x #private|```|y|```|z", 4],
+  ["x #private||  y", 2],
+  ["x #private|- y||a", undefined],
+])("in %j, the first line that a formatter might publish is %s", (markdown, line) =>
+  expect(firstLineWithheldByLayout(lines(markdown))).toBe(line),
+);
+
+it("#private on a group's title covers its questions", () => {
+  const source = lines(
+    "---|id: s|groups:|  - id: g|    title: x #private|  - id: h|---|::: point s.g.1|y?|:::|::: point s.h.1|a?|:::",
+  );
+  const { session } = parseSession(source, "s.md", { lab: () => undefined, ids: [] });
+  expect(publicSession(session).body.trim()).toBe(lines("::: point s.h.1|a?|:::"));
+});
+
 it("#private removes a row of a table, or the table if its header is tagged", () => {
   expect(withoutPrivateText("| a |\n|-|\n| x #private |\n| b |")).toBe("| a |\n|-|\n| b |");
   expect(withoutPrivateText("| x |\n|-|\n| y |\n#private\n\na")).toBe("\na");
@@ -134,6 +192,9 @@ it.each([
   ["---|title: x #private|---", true],
   ["---|private: true|---", true],
   ["---|publish: false|---", true],
+  ["---|visibility: private|---", true],
+  ["---|dg-publish: false|---", true],
+  ["private:: true||y", true],
   ["---|publish: true|---", false],
   ["---|private: false|---", false],
   ["---|a: 1|---||# x #private", true],
@@ -193,6 +254,8 @@ it.each([
   ["a text whose last line is tagged", "x: >|  y|  z: z #private|a: 1", "a: 1"],
   ["nothing else, while comments in a text go", "a: >|  b %%x%% c|d: 1|x: 2 #private|", 'a: "b c"|d: 1|'],
   ["one entry of a list", "a:|- x: 1 #private|  y: 2|- b: 3", "a:|- b: 3"],
+  ["the entry that a title names", "a:|- id: x|  title: y #private|  link: z|- id: b", "a:|- id: b"],
+  ["only a field that names nothing", "a:|- id: b|  why: x #private|  link: c", "a:|- id: b|  link: c"],
   ["the last field, but not the closing line", "---|x: 1 #private|---|", "---|---|"],
 ])("in front matter, #private removes %s", (_, yaml, kept) =>
   expect(withoutPrivateFields(lines(yaml))).toBe(lines(kept)),

@@ -43,3 +43,15 @@ it.each([
   const notes = [note(citing), note("a[^1]\n\n[^1]: c\n\n[^2]: y[^3]\n\n[^3]: z")];
   expect(publicNotes(notes).map(({ body }) => body)).toEqual([...rest, "a[^1]\n\n[^1]: c"]);
 });
+
+it.each([
+  ["a private note", "[[p#^n-2|Our ledger loses]]", "[[p#^n-2|note]]"],
+  ["a note on another paper", "[[q#^n-9|Our ledger\nloses]]", "[[q#^n-9|note]]"],
+  ["a private note, in a table", "[[p#^n-2\\|Our ledger loses]]", "[[p#^n-2\\|note]]"],
+  ["a private note, by its place", "[[p#^n-2|note on p. 4]]", "[[p#^n-2|note on p. 4]]"],
+  ["a public note", "[[p#^n-1|this one]]", "[[p#^n-1|this one]]"],
+  ["a paper", "[[p|Raft]]", "[[p|Raft]]"],
+])("a link to %s carries no private words", (_, link, shown) => {
+  const notes = [note(link), note("Our ledger loses #private", { id: "n-2" })];
+  expect(publicNotes(notes).map(({ body }) => body)).toEqual([shown]);
+});

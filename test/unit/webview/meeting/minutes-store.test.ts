@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { readMinutes } from "../../../../src/reading/meeting/minutes";
 import { writeMinutes } from "../../../../src/reading/meeting/write-minutes";
+import type { NoteContent } from "../../../../src/reading/notes/note";
 import { MinutesStore } from "../../../../src/webview/meeting/minutes-store";
 import { MemoryStorage, openTab, settled } from "../../drafts/memory-storage";
 
@@ -9,6 +10,7 @@ const question = { id: "s4.members.1", text: "Why?" };
 
 function setUp() {
   const disk = { source: "", isFull: false, journal: new MemoryStorage(), whileSaving: (): void => {} };
+  const notes: NoteContent[] = [];
   const open = (): MinutesStore =>
     new MinutesStore(readMinutes(disk.source, [question]), {
       drafts: openTab(disk.journal),
@@ -18,9 +20,10 @@ function setUp() {
         disk.whileSaving();
         return readMinutes(disk.source, [question]);
       },
+      addNote: (note) => void notes.push(note),
       onChange: () => {},
     });
-  return { disk, open, store: open() };
+  return { disk, notes, open, store: open() };
 }
 
 it("leaves the field as it was typed after saving it", async () => {
@@ -59,8 +62,8 @@ it("reports a failure, and saves the text after a reload", async () => {
   expect(disk.source).toContain("- a");
 });
 
-it("takes a line out of the file once it is tagged #private, and keeps it through outside edits and a reload", async () => {
-  const { disk, open, store } = setUp();
+it("takes a line out of the file once it is tagged #private, keeps it through outside edits, and makes it a note after a reload", async () => {
+  const { disk, notes, open, store } = setUp();
   for (const text of ["- a\n- salary", "- a\n- salary #private"]) {
     store.edit(question, { text });
     await store.sync();
@@ -70,8 +73,26 @@ it("takes a line out of the file once it is tagged #private, and keeps it throug
   await store.sync();
   const reloaded = open();
   await reloaded.sync();
-  expect(reloaded.entry(question.id).text).toBe("- theirs\n- a\n- salary #private");
+  expect(reloaded.entry(question.id).text).toBe("- theirs\n- a");
+  expect(notes.map(({ body }) => body)).toEqual(["salary #private\n\nFrom the meeting, on “Why?”"]);
   expect(readMinutes(disk.source, [question])[question.id]?.text).toBe("- theirs\n- a");
+});
+
+it.each([
+  ["- To do: warn the chair #private", "todo", "warn the chair #private", "- a"],
+  ["- b %%warn the chair%%", "note", "b warn the chair", "- a\n- b"],
+  ["- b <!-- warn the chair -->", "note", "b  warn the chair", "- a\n- b"],
+  ["- b %%warn the chair", "note", "b warn the chair", "- a\n- b"],
+])("turns %j into one private note, and leaves no draft", async (line, kind, words, shared) => {
+  const { disk, notes, store } = setUp();
+  store.edit(question, { text: `- a\n${line}` });
+  await store.sync();
+  expect(disk.source).not.toContain("chair");
+  for (const _ of [1, 2]) store.movePrivateLines();
+  await store.sync();
+  expect(notes).toEqual([{ kind, done: false, body: expect.stringContaining(words) }]);
+  expect(notes[0]?.body).toContain("#private");
+  expect([readMinutes(disk.source, [question])[question.id]?.text, Object.keys(disk.journal)]).toEqual([shared, []]);
 });
 
 it("leaves a tagged line in the file that has it already", async () => {
@@ -105,7 +126,10 @@ it("removes minutes that were erased while they were being saved", async () => {
 });
 
 it("without a file, says when the draft is not stored", async () => {
-  const store = new MinutesStore({}, { drafts: openTab(undefined), save: undefined, onChange: () => {} });
+  const store = new MinutesStore(
+    {},
+    { drafts: openTab(undefined), save: undefined, addNote: () => {}, onChange: () => {} },
+  );
   store.edit(question, { text: "- a\n- salary #private" });
   await settled();
   expect(store.status.kind).toBe("failed");

@@ -1,0 +1,71 @@
+// Recognises the roles that Markdown has no syntax for, such as a caption or a line of tags.
+import type { Block } from "../markdown/block-model";
+import { isStill } from "../scenes/scene";
+import { parseCue } from "../scenes/scene-syntax";
+import { withoutComments } from "./comments";
+import { hasPrivateTag } from "./privacy";
+
+export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
+
+export const textOf = ({ start, end }: Block, lines: readonly string[]): string => lines.slice(start, end).join("\n");
+
+/** Matches a tag, or Obsidian's id of a block. A link's "#place" is neither. */
+const tagOrId = /(?<=^|[\s*_])(?:#[\p{L}\p{N}/-]+|\^[\w-]+$)/gu;
+
+/** Returns a paragraph's words on one line, without comments and tags. Empty for any other block. */
+const proseOf = (block: Block | undefined, lines: readonly string[]): string =>
+  block?.kind === "paragraph"
+    ? withoutComments(textOf(block, lines).trim()).replace(tagOrId, "").replace(/\s+/g, " ").trim()
+    : "";
+
+export const isOnlyTags = (text: string): boolean =>
+  hasPrivateTag(text) &&
+  !/[\p{L}\p{N}]/u.test(text.replace(/#[\p{L}\p{N}_/-]+|private::\s*\w+|^\W*tags?::?|\^[\w-]+\s*$/giu, ""));
+
+/** Whether a block consists of tags alone, "#private" among them. Such a block is about its surroundings. */
+export const isLoneTag = (block: Block | undefined, lines: readonly string[]): boolean =>
+  (block?.kind === "paragraph" || block?.kind === "comment") && isOnlyTags(textOf(block, lines));
+
+/** Whether a block tags the heading or the file that it opens. Text may follow directly below the line of tags. */
+export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
+  isLoneTag(block, lines) || (block?.kind === "paragraph" && isOnlyTags(lines[block.start] ?? ""));
+
+/** Whether a block has no words of its own at its place: a comment, a definition, or the id of the block above. */
+export const isInvisible = (block: Block, lines: readonly string[]): boolean =>
+  block.kind === "comment" || block.kind === "definition" || /^\^[\w-]+$/.test(textOf(block, lines).trim());
+
+/** Whether a heading is underlined with dashes. Its author may have meant a paragraph with a rule below it. */
+export const isDashedHeading = (block: Block): boolean =>
+  block.kind === "heading" && block.level === 2 && block.end - block.start > 1;
+
+export const onlyPictures =
+  /^(?:\s*(?:!\[\[[^\]]*\]\]|\[?!\[[^\]]*\](?:\([^)]*\)|\[[^\]]*\])(?:\]\([^)]*\))?|<img\b[^>]*>))*\s*$/;
+
+/** Whether a paragraph holds only images or embedded files. */
+export function isPicture(block: Block | undefined, lines: readonly string[]): boolean {
+  const prose = proseOf(block, lines);
+  return prose !== "" && onlyPictures.test(prose);
+}
+
+/** Whether a paragraph is all in italics, or starts as "Table 2:" does. */
+export const isCaption = (block: Block | undefined, lines: readonly string[]): boolean =>
+  /^([*_])(?!\1)[^*_]+\1$|^[*_]*(?:fig(?:ure|\.)|table|listing|caption|source) ?\d*[*_]*[:.]/i.test(
+    proseOf(block, lines),
+  );
+
+/** Whether a paragraph only announces what follows: it ends in a colon, or is all in bold. */
+export const isLeadIn = (block: Block, lines: readonly string[]): boolean =>
+  /[:：][*_= ]*$|^(\*\*|__)(?:(?!\1).)+\1$/.test(proseOf(block, lines));
+
+/** Whether a paragraph breaks off in the middle of a sentence. */
+export const isUnfinished = (block: Block, lines: readonly string[]): boolean =>
+  /[\p{L}\p{N},;]$/u.test(proseOf(block, lines));
+
+/** Whether a quotation starts a scene, or would without its tags. */
+export function isCue(block: Block | undefined, lines: readonly string[]): boolean {
+  if (block?.kind !== "quote") return false;
+  const text = withoutComments(textOf(block, lines).replace(/^\s*>/gm, "").trim()).replace(tagOrId, "");
+  const [, href = "", title = ""] = /^\s*\[(?:(?!\]\()[^])*\]\(<?([^\s>]+?)>?(\s+["'][^]*["'])?\)\s*$/.exec(text) ?? [];
+  const cue = parseCue(href);
+  return cue !== undefined && (!isStill(cue) || title.includes("alt:"));
+}

@@ -1,0 +1,39 @@
+// Warns of text that its author may take for private, but that is published, or would be after reformatting.
+import { allBlocks, type Block, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
+import { findFrontMatter } from "../reading/markdown/front-matter";
+import { isLeadIn } from "../reading/publishing/block-roles";
+import { firstLineWithheldByLayout, isPrivateFile } from "../reading/publishing/private-text";
+
+/** The subjects of papers, such as private keys and confidential computing, are exempt. */
+const saysPrivate =
+  /\b(?:private(?![ -](?:information retrieval|set intersection|keys?|clouds?|blockchains?|networks?)\b)|confidential(?! computing)|(?:do not|don['’]t) (?:publish|share))\b/i;
+
+/** Returns a block's title: that of a section, a folded part or a callout, or a label such as "Private:". */
+function titleOf(block: Block, lines: readonly string[]): string {
+  const first = (lines[block.start] ?? "").replace(/^(?:\s*(?:>|[-*+] ))*\s*/, "");
+  if (block.kind === "heading") return block.text;
+  if (block.kind === "container") return block.name === "point" ? "" : block.rest;
+  if (block.kind !== "paragraph") return "";
+  const isTitle = first.startsWith("[!") || (isLeadIn(block, lines) && first.split(" ").length <= 5);
+  return isTitle ? first : (/^[*_(#[]*(?:private|confidential)(?: \w+)?[*_]*[:)\]]/i.exec(first)?.[0] ?? "");
+}
+
+/** Takes a published text, and the titles that it has outside its Markdown. */
+export function titleWarnings(place: string, markdown: string, titles: readonly string[] = []): readonly string[] {
+  const lines = splitIntoLines(markdown);
+  const blocks = saysPrivate.test(markdown) ? allBlocks(readBlocks(markdown)) : [];
+  return [...new Set([...titles, ...blocks.map((block) => titleOf(block, lines))])]
+    .filter((title) => saysPrivate.test(title))
+    .map((title) => `${place} publishes “${title}”. To withhold it, add #private to that title.`);
+}
+
+/** Takes a file as it was written. */
+export function layoutWarning(path: string, source: string): readonly string[] {
+  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const line = isPrivateFile(source) ? undefined : firstLineWithheldByLayout(source.slice(bodyOffset));
+  return line === undefined
+    ? []
+    : [
+        `${path}:${bodyLine + line + 1}: This is withheld only because it adjoins private text, which a formatter may change. Add #private to it, or set it apart with a blank line.`,
+      ];
+}

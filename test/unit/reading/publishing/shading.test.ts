@@ -1,0 +1,102 @@
+// The author's page shades what is withheld. Words that start with "qq" are private, and those with "zz" are public.
+import { expect, it } from "vitest";
+import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
+import { renderPage } from "../../../../src/reading/page/page";
+import { readSeason } from "../../../../src/reading/session/read-season";
+import { isSecret, wordsIn } from "../../../random-markdown";
+
+const registry = { lab: () => undefined, ids: [] };
+const source = `---
+id: s1
+number: 1
+title: zz1zz
+standfirst: qq2qq #private
+groups: [{ id: g, title: Ours }]
+readings:
+  - { id: open, role: primary, title: zz3zz, why: zz4zz }
+  - id: qq5qq
+    role: primary
+    title: qq6qq #private
+---
+
+zz7zz[^a]
+
+qq8qq #private
+
+- qq9qq
+
+$$qq10qq$$
+
+::: more qq11qq
+qq12qq
+:::
+
+zz13zz
+
+- zz14zz
+  - qq15qq #private
+- zz16zz
+
+| zz17zz |
+|-|
+| qq18qq #private |
+| zz19zz |
+
+\`\`\`page
+zz20zz
+qq21qq #private
+\`\`\`
+
+[^a]: qq22qq #private
+
+## Discussion
+
+::: point s1.g.1
+qq23qq #private
+:::
+
+::: point s1.g.2 under=s1.g.1
+qq24qq
+:::
+
+## Minutes
+
+### qq23qq
+
+qq25qq
+`;
+
+function seasonOf(text: string) {
+  const { season } = readSeason(undefined, "club", [{ fileName: "1-a.md", source: text }], registry);
+  return { season, session: season.sessions[0]! };
+}
+
+/** Returns the words inside and outside the shaded elements of the page, apart from its lists of what is below. */
+function wordsOn(text: string): Record<"shaded" | "plain", readonly string[]> {
+  const { season, session } = seasonOf(text);
+  const html = renderPage(season, session, [], registry).replace(/<(nav|template)\b.*?<\/\1>/gs, "");
+  const open: boolean[] = [];
+  const texts = { shaded: "", plain: "" };
+  for (const [, tag = "", words = ""] of html.matchAll(/(<[^>]*>)([^<]*)/g)) {
+    if (tag.startsWith("</")) open.pop();
+    else if (!/^<(?:br|hr|img|input)\b|\/>$/.test(tag)) open.push(tag.includes(" data-private="));
+    texts[open.includes(true) ? "shaded" : "plain"] += words;
+  }
+  return { shaded: wordsIn(texts.shaded), plain: wordsIn(texts.plain) };
+}
+
+it.each(["\n", "\r\n"])("shades exactly the private words of a file whose lines end in %j", (ending) => {
+  const { shaded, plain } = wordsOn(source.replaceAll("\n", ending));
+  expect(shaded).toEqual(wordsIn(source).filter((word) => isSecret(word) && word !== "qq5qq"));
+  expect(plain).toEqual(wordsIn(source).filter((word) => !isSecret(word)));
+});
+
+it("shades all of a private file", () =>
+  expect(wordsOn(source.replace("number: 1", "number: 1\ntags: [private]")).plain).toEqual([]));
+
+it("the guide check does not name a private reading", () => {
+  const papers = new Map([["other", undefined as never]]);
+  expect(checkGuide("", { ...seasonOf(source).session, body: "" }, papers, registry).scope).toContain(
+    "Not compared with open or a private reading.",
+  );
+});

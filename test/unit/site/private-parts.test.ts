@@ -1,0 +1,86 @@
+// What belongs to private text stays off the website, and the review warns of what only looks private.
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { prepareSite } from "../../../src/site/publishing";
+import { projectRoot } from "../../editor/paths";
+
+const head = `---
+id: s1
+number: 1
+title: Boats
+meeting: 2001-03-11T17:00:00Z
+groups: [{ id: g, title: Ours }]
+readings:
+  - { id: tides, role: primary, kind: paper, title: Tides, authors: [] }
+  - { id: draft, role: related, kind: paper, title: "SECRET #private", authors: [] }
+---
+
+`;
+
+/** Paths are relative to the season's folder. */
+async function publish(body: string, others: Readonly<Record<string, string | Uint8Array>> = {}) {
+  const root = mkdtempSync(join(tmpdir(), "idsrg-private-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const [folder = "", out = "", installation = ""] = ["sessions/club", "site", "app"].map((name) => join(root, name));
+  const season = "---\nid: club\ntitle: Club\naudience: public\npublish: [notes]\n---\n";
+  for (const [name, content] of Object.entries({ "season.md": season, "1-a.md": head + body, ...others })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  // An installation without the built-in guides, which take most of the time to render.
+  mkdirSync(installation);
+  symlinkSync(join(projectRoot, "dist"), join(installation, "dist"), "junction");
+  const site = await prepareSite({ folders: [folder], out, installation });
+  await site.write();
+  const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
+    /\.(?:html|json|txt)$/.test(path),
+  );
+  const text = paths.map((path) => readFileSync(join(out, path), "utf8").replaceAll("\0", "")).join(" ");
+  return { words: [...new Set(text.match(/SECRET|PLAIN\d/g))].toSorted(), warnings: site.warnings.join("\n") };
+}
+
+it("leaves out an attached text that has the tag, in any encoding, with a warning", async () => {
+  const { words, warnings } = await publish("[a](a.txt) [b](b.txt) [c](c.txt)", {
+    "a.txt": "SECRET\n\nMine. #private",
+    "b.txt": Buffer.from("\uFEFFSECRET #private", "utf16le"),
+    "c.txt": "PLAIN1",
+  });
+  expect(words).toEqual(["PLAIN1"]);
+  expect(warnings.match(/\w\.txt(?= is left out: it contains the tag)/g)).toEqual(["a.txt", "b.txt"]);
+});
+
+it("skips a private file whatever its name, and publishes a page that has properties", async () => {
+  const { words } = await publish("[a](page.md)", {
+    "prep.md": "---\ntags: [private]\n---\nSECRET",
+    "1 prep.md": "---\ntags: [private]\n---\nSECRET",
+    "page.md": "---\naliases: [Rules]\n---\nPLAIN1",
+  });
+  expect(words).toEqual(["PLAIN1"]);
+});
+
+it("withholds the notes on a private question, on its follow-up and on a private reading", async () => {
+  const points = "::: point s1.g.1\nWho? #private\n:::\n\n::: point s1.g.2 under=s1.g.1\nSECRET?\n:::\n";
+  const notes = [
+    "## Note on s1.g.1 ^n-a\n\nSECRET",
+    "## Note on s1.g.2 ^n-b\n\nSECRET",
+    "## Note ^n-c\n\n> SECRET\n>\n> — draft, p. 1",
+    "## Note ^n-d\n\nPLAIN1",
+  ];
+  const { words } = await publish(points, { "../../notes/club/1-a.bo.md": notes.join("\n\n") });
+  expect(words).toEqual(["PLAIN1"]);
+});
+
+it("warns of each title that says Private without a tag, and of text that only its layout withholds", async () => {
+  const titles = ["## Private notes", "> [!note] Private\n> a", "**Private:** a", "::: more Confidential\na\n:::"];
+  const others = ["## Private keys", "A private matter.", "x #private\n```\ny\n```\nz", "## Private too #private"];
+  const { warnings } = await publish([...titles, ...others].join("\n\n"));
+  expect(warnings.match(/(?<=publishes “).*(?=”)/g)).toEqual([
+    "Private notes",
+    "[!note] Private",
+    "**Private:",
+    "Confidential",
+  ]);
+  expect(warnings).toMatch(/1-a\.md:31: This is withheld only because/);
+});

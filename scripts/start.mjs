@@ -1,8 +1,18 @@
-// `npm start`: builds and packages the extension, then opens it in an editor. See test/editor/open.ts for arguments.
+// `npm start`: builds the product and shows it. See launcher/launch.ts.
 import { join } from "node:path";
-import { installPackages, root, runNode } from "./project.mjs";
+import { importTypeScript } from "./import-typescript.mjs";
+import { root, runNode } from "./project.mjs";
 
-installPackages();
-runNode("scripts/build.mjs", "--test");
-runNode("scripts/package.mjs");
-runNode("out/editor/open.mjs", join(root, "reading-group.vsix"), ...process.argv.slice(2));
+function build() {
+  console.log("Building IDSRG Reader, which takes a minute or two");
+  runNode("scripts/build.mjs");
+  runNode("scripts/package.mjs");
+}
+
+try {
+  const { launch } = await importTypeScript("scripts/launcher/launch.ts");
+  await launch({ root, vsix: join(root, "reading-group.vsix"), build });
+} catch (error) {
+  console.error(`\n${error.message}`);
+  process.exitCode = 1;
+}

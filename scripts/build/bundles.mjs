@@ -253,7 +253,6 @@ export const tests = [
     banner: { js: "#!/usr/bin/env node" },
   },
   { entryPoints: ["test/editor/install.ts"], outfile: "out/editor/install.mjs", ...script },
-  { entryPoints: ["test/editor/open.ts"], outfile: "out/editor/open.mjs", ...script },
   { entryPoints: ["test/editor/run-host.ts"], outfile: "out/editor/run-host.mjs", ...script },
   {
     entryPoints: ["test/host/index.ts"],

@@ -15,6 +15,8 @@ export interface PreviewServer {
 /** Most hosts serve a site under a sub-path, so the preview does too. */
 const previewPath = "/preview/";
 
+const anyFreePort = 0;
+
 const contentTypes: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -33,26 +35,27 @@ const contentTypes: Readonly<Record<string, string>> = {
 };
 
 /** Serves only the files that the publisher wrote. */
-export const startPreviewServer = (out: string): Promise<PreviewServer> =>
-  serve(previewPath, async (path) => {
+export const startPreviewServer = (out: string, port = anyFreePort): Promise<PreviewServer> =>
+  serve(previewPath, port, async (path) => {
     const isPublished = (await readManifest(out))?.files.includes(path);
     return isPublished ? readFile(join(out, path)) : undefined;
   });
 
 /** Serves one exported file. It may be personal, and the machine shared, so its address cannot be guessed. */
 export async function serveFile(name: string, read: () => PromiseLike<Uint8Array>): Promise<PreviewServer> {
-  const { url, dispose } = await serve(`/${randomUUID()}/`, async (path) => (path === name ? read() : undefined));
+  const { url, dispose } = await serve(`/${randomUUID()}/`, anyFreePort, async (path) =>
+    path === name ? read() : undefined,
+  );
   return { url: url + encodeURIComponent(name), dispose };
 }
 
 type ReadFile = (path: string) => Promise<Uint8Array | undefined>;
 
-/** Listens on a free port. */
-async function serve(basePath: string, read: ReadFile): Promise<PreviewServer> {
+async function serve(basePath: string, port: number, read: ReadFile): Promise<PreviewServer> {
   const server = createServer(({ url = "/" }, response) => {
     respond(basePath, read, url.replace(/\?.*/, ""), response).catch(() => response.writeHead(404).end("Not found"));
   });
-  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(0, "127.0.0.1", resolve));
+  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${basePath}`,
     dispose: () => server.close().closeAllConnections(),

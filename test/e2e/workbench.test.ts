@@ -8,9 +8,10 @@ import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { afterAll, beforeEach, expect, inject, test } from "vitest";
 import { complaints, runAxe } from "../editor/axe";
+import { installVsix } from "../../scripts/launcher/server";
 import { pick, runById, setTheme, type Theme, THEMES, webviewFrame } from "../editor/drive";
-import { installEditor } from "../editor/installation";
-import { installVsix } from "../editor/server";
+import { installTestEditor } from "../editor/installation";
+import { testProfile } from "../editor/server";
 import { dataOf } from "../editor/session";
 import { QUIET } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
@@ -309,7 +310,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
 
   const later = join(folder, "later.vsix");
   packageAs("99.0.0", later);
-  await installVsix(installEditor(), later, join(folder, "extensions"), dataOf(folder));
+  await installVsix(installTestEditor(), testProfile(dataOf(folder), join(folder, "extensions")), later);
   await session().reload("idsrg.lab");
 
   await webviewFrame(page, ".session-notes", { timeout: START_MS });

@@ -7,10 +7,10 @@ import { format } from "node:util";
 import type { Browser } from "playwright-core";
 import { parseArguments, type CodeArguments } from "./arguments";
 import { sharedBrowser } from "./browser";
-import { editorVersion, installEditor } from "./installation";
+import { editorVersion, installTestEditor } from "./installation";
 import { temporaryFolder } from "./paths";
 import { RESULTS_MARK, RESULTS_VARIABLE } from "./results";
-import { startServer, type Server } from "./server";
+import { startTestServer, type Server } from "./server";
 import type { Settings } from "./settings";
 import { useWebHost } from "./web-host";
 import { openWorkbench } from "./workbench";
@@ -34,14 +34,14 @@ async function main(): Promise<number> {
     console.log(editorVersion());
     return 0;
   }
-  const editor = installEditor();
+  const editor = installTestEditor();
   const dataFolder = temporaryFolder();
   let server: Server | undefined;
   let browser: Browser | undefined;
   try {
     const extensionsFolder = args.first("extensions-dir");
     const onOutput = verbose ? (text: string): void => void process.stderr.write(text) : undefined;
-    server = await startServer({
+    server = await startTestServer({
       editor,
       dataFolder,
       settings: userSettings(args),

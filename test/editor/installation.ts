@@ -1,110 +1,16 @@
-// Installs a real VS Code from npm: code-server's lib/vscode (VS Code's own server and workbench), with a Node to run
-// it. Runs no install scripts or native builds, and does nothing if these versions are already installed.
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { installNode, nodeIn } from "./editor-node";
+// Installs the editor of the tests, with the launcher's installer.
+import { hasMicromamba } from "../../scripts/launcher/editor-node";
+import { type Editor, installEditor } from "../../scripts/launcher/installation";
+import { type Release, RELEASES, requestedRelease } from "../../scripts/launcher/releases";
 import { editorHome } from "./paths";
-import { spdlog, watchdog } from "./stand-ins";
 
-/** The code-server and Node versions for the newest and the oldest supported VS Code. */
-const EDITORS: Readonly<Record<string, { readonly codeServer: string; readonly node: string }>> = {
-  "1.139.1": { codeServer: "4.139.1", node: "24.16.0" },
-  "1.100.3": { codeServer: "4.100.3", node: "20.19.3" },
-};
+const testedRelease = (): Release => requestedRelease(process.env) ?? RELEASES[0];
 
-/** Parts that no extension test uses: chat agents, their sandboxes and sign-in. */
-const UNUSED_PACKAGES = /^(?:@github\/|@devcontainers\/|@microsoft\/mxc-sdk|@vscode\/sqlite3)/;
-const UNUSED_EXTENSIONS = ["copilot", "mermaid-markdown-features", "microsoft-authentication"];
+export const editorVersion = (): string => testedRelease().version;
 
-/** The installed editor: `vscode` is the server's folder, and `node` is the binary that runs it. */
-export interface Editor {
-  readonly vscode: string;
-  readonly node: string;
-}
-
-export function locateEditor(home: string): Editor {
-  return {
-    vscode: join(home, "node_modules/code-server/lib/vscode"),
-    node: nodeIn(join(home, "node")),
-  };
-}
-
-/** Returns READER_EDITOR_VERSION. Its default, "stable", stands for the newest version listed here. */
-export function editorVersion(): string {
-  const [newest = ""] = Object.keys(EDITORS);
-  const wanted = process.env["READER_EDITOR_VERSION"] ?? "stable";
-  return wanted === "stable" ? newest : wanted;
-}
-
-/** Installs the editor if it is missing, and returns its location. */
-export function installEditor(home = editorHome()): Editor {
-  const version = editorVersion();
-  const source = EDITORS[version];
-  if (!source) throw new Error(`READER_EDITOR_VERSION is ${version}; it may be ${Object.keys(EDITORS).join(" or ")}.`);
-  const codeServer = `code-server@${source.codeServer}`;
-  const wanted = `${codeServer} node@${source.node} layout 2`;
-  const stamp = join(home, ".installed");
-  const editor = locateEditor(home);
-  const installed = existsSync(stamp) && readFileSync(stamp, "utf8") === wanted;
-  if (installed && existsSync(editor.node)) return editor;
-  if (process.platform !== "linux") {
+/** Prefers the Node that the editor was released with, so that results do not depend on the machine's. */
+export function installTestEditor(): Editor {
+  if (process.platform !== "linux")
     throw new Error("The editor of the tests is packaged for Linux only; elsewhere use READER_EDITOR=download.");
-  }
-  console.log(`Installing VS Code ${version} into ${home}`);
-  remove(home);
-  mkdirSync(home, { recursive: true });
-  writeFileSync(join(home, "package.json"), JSON.stringify({ name: "editor-under-test", private: true }));
-  installNode(source.node, join(home, "node"));
-  unpack(codeServer, join(home, "node_modules/code-server"));
-  leaveOutUnused(join(editor.vscode, "package.json"));
-  // The editor pins its packages in a shrinkwrap file, which npm 12 ignores. Every version reads this name.
-  renameSync(join(editor.vscode, "npm-shrinkwrap.json"), join(editor.vscode, "package-lock.json"));
-  npm(editor.vscode, "install", "--omit=dev", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error");
-  standIn(editor, ["@vscode/spdlog"], spdlog);
-  standIn(editor, ["@vscode/native-watchdog", "native-watchdog"], watchdog);
-  prune(editor);
-  writeFileSync(stamp, wanted); // last, so that an interrupted install starts over
-  return editor;
-}
-
-/** Replaces an unbuilt native module with `code`, under whichever of `names` this version uses. */
-function standIn({ vscode }: Editor, names: readonly string[], code: string): void {
-  const folders = names.map((name) => join(vscode, "node_modules", name)).filter((folder) => existsSync(folder));
-  for (const folder of folders) writeFileSync(join(folder, "index.js"), code);
-}
-
-/** Extracts only VS Code from the code-server package. */
-function unpack(name: string, folder: string): void {
-  mkdirSync(folder, { recursive: true });
-  npm(folder, "pack", name, "--loglevel=error");
-  const [archive = ""] = readdirSync(folder);
-  const unused = UNUSED_EXTENSIONS.map((each) => `--exclude=package/lib/vscode/extensions/${each}`);
-  const flags = ["--strip-components=1", "--exclude=*.map", ...unused];
-  execFileSync("tar", ["-xzf", archive, ...flags, "package/lib/vscode"], { cwd: folder });
-  remove(join(folder, archive));
-}
-
-function leaveOutUnused(manifest: string): void {
-  const all = JSON.parse(readFileSync(manifest, "utf8")) as { readonly dependencies: Readonly<Record<string, string>> };
-  const used = Object.entries(all.dependencies).filter(([name]) => !UNUSED_PACKAGES.test(name));
-  writeFileSync(manifest, JSON.stringify({ ...all, dependencies: Object.fromEntries(used) }));
-}
-
-function npm(folder: string, ...words: string[]): void {
-  // An enclosing `npm run` exports its own npm_* variables, which must not affect this separate install.
-  const kept = Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|command)/.test(name));
-  const env = Object.fromEntries(kept);
-  execFileSync("npm", words, { cwd: folder, stdio: "inherit", env });
-}
-
-function prune({ vscode }: Editor): void {
-  const ripgrep = join(vscode, "node_modules/@vscode/ripgrep-universal/bin");
-  for (const platform of existsSync(ripgrep) ? readdirSync(ripgrep) : []) {
-    if (platform !== `linux-${process.arch}`) remove(join(ripgrep, platform));
-  }
-}
-
-function remove(path: string): void {
-  rmSync(path, { recursive: true, force: true });
+  return installEditor(testedRelease(), hasMicromamba() ? "conda-forge" : "own", editorHome());
 }

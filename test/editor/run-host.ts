@@ -6,7 +6,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
-import { hasDisplay } from "./display";
+import { hasDisplay } from "../../scripts/launcher/display";
 import { outPath, projectRoot, temporaryFolder } from "./paths";
 import { lineOf, readResults } from "../stages/results";
 import { GREP_VARIABLE, RESULTS_VARIABLE } from "./results";

@@ -2,10 +2,11 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
+import { installVsix } from "../../scripts/launcher/server";
 import { launchBrowser } from "./browser";
-import { installEditor } from "./installation";
+import { installTestEditor } from "./installation";
 import { temporaryFolder } from "./paths";
-import { installVsix, startServer, type Server, type ServerOptions } from "./server";
+import { startTestServer, testProfile, type Server, type ServerOptions } from "./server";
 
 export interface EditorOptions extends Pick<ServerOptions, "settings" | "omitsLanguageServers"> {
   readonly vsix: string;
@@ -29,14 +30,14 @@ export const dataOf = (folder: string): string => join(folder, "data");
 
 /** Starts a server with the .vsix installed in a fresh extensions folder. */
 export async function startEditor({ vsix, others = [], ...options }: EditorOptions): Promise<RunningEditor> {
-  const editor = installEditor();
+  const editor = installTestEditor();
   const folder = temporaryFolder();
   const remove = (): void => rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   try {
     const dataFolder = dataOf(folder);
     const extensionsFolder = join(folder, "extensions");
-    for (const each of [vsix, ...others]) await installVsix(editor, each, extensionsFolder, dataFolder);
-    const server = await startServer({ editor, dataFolder, extensionsFolder, ...options });
+    for (const each of [vsix, ...others]) await installVsix(editor, testProfile(dataFolder, extensionsFolder), each);
+    const server = await startTestServer({ editor, dataFolder, extensionsFolder, ...options });
     return { server, folder, close: () => server.stop().finally(remove) };
   } catch (error) {
     remove();

@@ -6,7 +6,7 @@ const environment = typeof process === "undefined" ? {} : process.env;
 /** For anything that should appear immediately, such as a control or a row. */
 export const WAIT_MS = Number(environment["READER_WAIT_MS"] ?? 60_000);
 
-/** For a server or a workbench to start. */
+/** For a workbench to start. */
 export const START_MS = 240_000;
 
 /** For a whole test or hook. Anything slower is assumed to hang. */

@@ -1,8 +1,8 @@
 // Runs tiers of tests, continuing past failures. Type check, lint, build and package count as one test each. The last
 // line is always "N passed, N failed", even after an interruption.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { locateEditor } from "../../scripts/launcher/installation";
 import { findChromium } from "../editor/chromium";
-import { locateEditor } from "../editor/installation";
 import { editorHome, outPath, projectRoot } from "../editor/paths";
 import { runPlan } from "./plan";
 import { notRun, type Outcome, runStage, type Stage } from "./stage";

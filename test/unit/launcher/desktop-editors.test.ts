@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findEditor, launchCommand } from "../../editor/desktop-editors";
+import { findEditor, launchCommand } from "../../../scripts/launcher/desktop-editors";
 
 const mac = { PATH: "/usr/bin:/bin", HOME: "/people/Ann Lee" };
 const windows = {

@@ -1,0 +1,65 @@
+// Decides how to show the product on a machine.
+import { findEditor, type System } from "./desktop-editors";
+import { hasDisplay } from "./display";
+import type { NodeSource } from "./editor-node";
+import { type Release, RELEASES, requestedRelease, runsOn } from "./releases";
+
+export interface Machine extends System {
+  /** The version of the Node that runs this script. */
+  readonly node: string;
+  readonly hasMicromamba: boolean;
+}
+
+export interface ServedEditor {
+  readonly kind: "server";
+  readonly release: Release;
+  readonly node: NodeSource;
+}
+
+export type Choice =
+  | { readonly kind: "desktop"; readonly command: string }
+  | ServedEditor
+  | { readonly kind: "website" };
+
+/** Returns the choices in order of preference. READER_EDITOR skips those before "server" or "website". */
+export function choicesFor(machine: Machine): readonly Choice[] {
+  const website: Choice = { kind: "website" };
+  const first = machine.env["READER_EDITOR"];
+  if (first === "website") return [website];
+  return [...(first === "server" ? [] : desktopEditors(machine)), ...servedEditors(machine), website];
+}
+
+function desktopEditors(machine: Machine): readonly Choice[] {
+  // In a remote terminal there is no display, but `code` reaches the window that the terminal belongs to.
+  const canOpenWindow = hasDisplay(machine) || machine.env["VSCODE_IPC_HOOK_CLI"] !== undefined;
+  const command = canOpenWindow ? findEditor(machine) : undefined;
+  return command === undefined ? [] : [{ kind: "desktop", command }];
+}
+
+function servedEditors({ platform, env, node, hasMicromamba }: Machine): readonly ServedEditor[] {
+  if (platform !== "linux") return [];
+  const requested = requestedRelease(env);
+  const newest = requested ?? RELEASES[0];
+  const runnable = (requested ? [requested] : RELEASES).find((release) => runsOn(release, node));
+  const choices: ServedEditor[] = [];
+  if (hasMicromamba && runnable !== newest) choices.push({ kind: "server", release: newest, node: "conda-forge" });
+  if (runnable) choices.push({ kind: "server", release: runnable, node: "own" });
+  return choices;
+}
+
+/** Tries each choice until one starts, and reports why the others did not. Rejects if the last fails too. */
+export async function startFirst<Started>(
+  choices: readonly Choice[],
+  start: (choice: Choice) => Promise<Started>,
+  report: (failed: Choice, error: unknown) => void,
+): Promise<Started> {
+  const [choice, ...others] = choices;
+  if (!choice) throw new Error("There is nothing to start.");
+  try {
+    return await start(choice);
+  } catch (error) {
+    if (others.length === 0) throw error;
+    report(choice, error);
+    return startFirst(others, start, report);
+  }
+}

@@ -12,6 +12,7 @@ export const world = {
   folder: undefined as Uri | undefined,
   settings: {} as Record<string, unknown>,
   remoteName: undefined as string | undefined,
+  isInBrowser: false,
   answer: (() => undefined) as Answer,
   messages: [] as string[],
   /** The text editors and external links that have been opened, as "/a.md", "/a.md:2" or a URL. */
@@ -29,6 +30,7 @@ export const world = {
 
 export const events = {
   focus: new EventEmitter<{ focused: boolean }>(),
+  trust: new EventEmitter<void>(),
   save: new EventEmitter<{ uri: Uri }>(),
   configuration: new EventEmitter<{ affectsConfiguration: (section: string) => boolean }>(),
 };
@@ -116,6 +118,7 @@ export const workspace = withDefaults({
     return { onDidChange: on.change.event, onDidCreate: on.create.event, onDidDelete: on.delete.event, dispose };
   },
   onDidSaveTextDocument: events.save.event,
+  onDidGrantWorkspaceTrust: events.trust.event,
   onDidChangeConfiguration: events.configuration.event,
 });
 
@@ -162,7 +165,9 @@ export const languages = withDefaults({
 export const env = {
   language: "en",
   uriScheme: "vscode",
-  uiKind: 1,
+  get uiKind() {
+    return world.isInBrowser ? UIKind.Web : UIKind.Desktop;
+  },
   clipboard: {
     readText: async () => world.clipboard,
     writeText: async (text: string) => void (world.clipboard = text),
@@ -237,5 +242,5 @@ export const StatusBarAlignment = { Right: 2 };
 export const TextEditorRevealType = {};
 export const TreeItemCheckboxState = { Unchecked: 0, Checked: 1 };
 export const TreeItemCollapsibleState = { None: 0, Collapsed: 1, Expanded: 2 };
-export const UIKind = { Desktop: 1 };
+export const UIKind = { Desktop: 1, Web: 2 };
 export const ViewColumn = { Active: -1, Beside: -2, One: 1, Two: 2 };

@@ -42,7 +42,7 @@ export interface OpenWindow {
 export class Machine {
   readonly disk = new MemoryDisk();
   readonly settings: Record<string, unknown>;
-  readonly #state = new MemoryStore();
+  globalState = new MemoryStore();
   workspaceState = new MemoryStore();
   readonly #windows: (() => void)[] = [];
 
@@ -65,6 +65,7 @@ export class Machine {
     this.close();
     const { disk, settings } = this;
     const fresh = {
+      isInBrowser: false,
       answer: () => undefined,
       messages: [],
       opened: [],
@@ -85,7 +86,7 @@ export class Machine {
       extensionUri,
       extensionPath: extensionUri.fsPath,
       globalStorageUri: Uri.file(storage),
-      globalState: this.#state,
+      globalState: this.globalState,
       workspaceState: this.workspaceState,
       subscriptions,
       extension: { id: "idsrg.reading-group", packageJSON: { version: "0" } },

@@ -34,8 +34,11 @@ export async function createServices(
   context: vscode.ExtensionContext,
   notesView: vscode.TreeView<NotesNode>,
 ): Promise<Services> {
-  const covers = JSON.parse((await readPrerendered(context.extensionUri, "covers.json")) ?? "{}") as Covers;
-  const core = createCoreServices(context);
+  const [coversText = "{}", core] = await Promise.all([
+    readPrerendered(context.extensionUri, "covers.json"),
+    createCoreServices(context),
+  ]);
+  const covers = JSON.parse(coversText) as Covers;
   const notes = registerNotes(core, notesView, () => services.paperFiles);
   // These callbacks reach features that are created later. They run only after a user's action.
   const navigation: Pick<ReaderPanelDependencies, "openLab" | "openSession" | "labServices"> = {

@@ -8,6 +8,7 @@ import { SessionLibrary } from "./library";
 import { withMigratedUris } from "../../migrations/session-uris";
 import { type StateStore, ReadingProgress } from "./progress";
 import { PaperProgress } from "./paper-progress";
+import { ProgressFile } from "./progress-file";
 import { errorMessage } from "../../base/errors";
 import { PaperIndexes } from "./papers/paper-indexes";
 import { reportMissingIndex } from "./papers/missing-index";
@@ -36,7 +37,7 @@ export interface CoreServices {
   readonly linkBase: string;
 }
 
-export function createCoreServices(context: vscode.ExtensionContext): CoreServices {
+export async function createCoreServices(context: vscode.ExtensionContext): Promise<CoreServices> {
   const { extensionUri } = context;
   const log = vscode.window.createOutputChannel("IDSRG Reader", { log: true });
   const userLabs = new UserLabs();
@@ -46,10 +47,18 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
   const standalonePapers = new StandalonePapers(paperIndexes, noteFolders);
   const library = new SessionLibrary(extensionUri, log, userLabs, standalonePapers, noteFolders);
   const hasWorkspace = (vscode.workspace.workspaceFolders ?? []).length > 0;
-  const person = withMigratedUris(context.globalState, extensionUri.toString());
-  const memory = hasWorkspace ? withMigratedUris(context.workspaceState, extensionUri.toString()) : person;
+  const profile = withMigratedUris(context.globalState, extensionUri.toString());
+  const memory = hasWorkspace ? withMigratedUris(context.workspaceState, extensionUri.toString()) : profile;
   const folderId = hasWorkspace ? String(context.storageUri) : "";
-  const paperProgress = new PaperProgress({ person, folder: memory, folderId });
+  const person: ProgressFile = new ProgressFile({
+    folders: noteFolders,
+    storage: context.globalStorageUri,
+    state: context.globalState,
+    onChange: () => paperProgress.refresh(),
+  });
+  const paperProgress = new PaperProgress({ person, folder: memory, profile, folderId });
+  // The user is told when a change of theirs cannot be saved.
+  const syncProgress = (): Promise<void> => person.sync().catch((error: unknown) => log.warn(errorMessage(error)));
   const warn = (error: unknown): void => void vscode.window.showWarningMessage(errorMessage(error));
   let indexReport: Promise<void> | undefined;
   const checkIndex = (): void => {
@@ -69,8 +78,16 @@ export function createCoreServices(context: vscode.ExtensionContext): CoreServic
     noteFolders,
     files,
     files.onDidChange(({ uri }) => void (baseName(uri) === "papers.json" && onIndexChanged())),
-    vscode.window.onDidChangeWindowState(({ focused }) => focused && paperProgress.refresh()),
+    vscode.window.onDidChangeWindowState(({ focused }) => {
+      if (!focused) return;
+      paperProgress.refresh();
+      void syncProgress();
+    }),
+    vscode.workspace.onDidChangeConfiguration(
+      (event) => void (event.affectsConfiguration("idsrg.notes.home") && syncProgress()),
+    ),
   );
+  await syncProgress();
   return {
     context,
     log,

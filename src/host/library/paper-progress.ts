@@ -1,5 +1,5 @@
-// The reader's progress along guided paths. It is stored by paper in the editor's global state, so it is the same in
-// every folder. Another window may replace that state at any time and without an event, so nothing is cached.
+// The reader's progress along guided paths. It is stored by paper, so it is the same in every folder. Another window
+// may change the stores at any time, so nothing is cached here.
 import { errorMessage } from "../../base/errors";
 import { getOrInsert } from "../../base/maps";
 import { earlierProgressOf, sessionsToMigrate } from "../../migrations/editor-progress";
@@ -15,22 +15,23 @@ import {
   type ProgressRecord,
   type ProgressSource,
   readProgress,
+  type RecordAddress,
 } from "../../wire/progress-records";
 import type { SessionEntry } from "./catalogue";
-import type { StateStore } from "./progress";
+import type { ListableStore } from "./progress";
 import { progressScope } from "../../reading/papers/session-papers";
-
-type ListableStore = StateStore & { keys(): readonly string[] };
 
 interface ProgressStores {
   readonly person: ListableStore;
-  /** The same as `person` if no folder is open. */
   readonly folder: ListableStore;
+  /** The editor's global state, which is the `folder` of a window that has none open. Defaults to `person`. */
+  readonly profile?: ListableStore;
   /** Identifies the workspace; empty if no folder is open. */
   readonly folderId: string;
 }
 
 const knownIdeaPrefix = "idsrg.knownIdea/";
+const viewedPrefix = "idsrg.viewed ";
 const scopes = new WeakMap<SessionEntry, ProgressScope>();
 
 /** The URI of a built-in session changes with each release, and that of a PDF may differ between folders. */
@@ -67,7 +68,7 @@ export class PaperProgress {
   /** Applies changes to the latest stored progress. They can be read at once. Rejects with a message for the user. */
   async change(entry: SessionEntry, changes: readonly ProgressChange[]): Promise<void> {
     const records = changedRecords(this.#sourceOf(entry), changes, Date.now());
-    const stored = this.#store(records);
+    const stored = this.#store(entry, records);
     if (records.length > 0) this.refresh();
     await stored.catch((error: unknown) => {
       throw new Error(`Your progress was not saved: ${errorMessage(error)}`, { cause: error });
@@ -91,8 +92,8 @@ export class PaperProgress {
   async migrate(
     findSession: (name: string) => Promise<SessionEntry | undefined>,
   ): Promise<readonly (DraftRecord & { readonly session: string })[]> {
-    const { person, folder, folderId } = this.#stores;
-    const withoutFolder = folderId === "" ? undefined : new PaperProgress({ person, folder: person, folderId: "" });
+    const { person, folder, profile = person, folderId } = this.#stores;
+    const withoutFolder = folderId === "" ? undefined : new PaperProgress({ person, folder: profile, folderId: "" });
     const names = sessionsToMigrate((key) => folder.get(key), folder.keys());
     const entries = (await Promise.all([...names].map(findSession))).filter((entry) => entry !== undefined);
     const answers = [...new Set(entries)].flatMap((entry) =>
@@ -114,21 +115,35 @@ export class PaperProgress {
     for (const listener of this.#listeners) listener();
   }
 
-  #store(records: readonly ProgressRecord[]): Promise<unknown> {
-    return Promise.all(records.map(({ area, key, record }) => this.#stores[area].update(`idsrg.${key}`, record)));
+  /** A PDF that has only been viewed leaves no trace in the personal folder, so its new records go to the profile. */
+  #store(entry: SessionEntry, records: readonly ProgressRecord[]): Promise<unknown> {
+    const { person, profile = person } = this.#stores;
+    const writes = records.map(({ area, key, record }) => {
+      const isViewedOnly = entry.pdf?.isInMyPapers === false && area === "person" && !person.get(`idsrg.${key}`);
+      if (isViewedOnly) return profile.update(viewedPrefix + key, record);
+      return this.#stores[area].update(`idsrg.${key}`, record);
+    });
+    return Promise.all(writes);
+  }
+
+  #get({ area, key }: RecordAddress): unknown {
+    const { person, profile = person } = this.#stores;
+    return this.#stores[area].get(`idsrg.${key}`) ?? profile.get(viewedPrefix + key);
   }
 
   /** Opens a session's records. A restored tab may need them before `migrate` has reached its session. */
   #sourceOf(entry: SessionEntry): ProgressSource {
     const { folder, folderId } = this.#stores;
     const scope = scopeOf(entry);
-    const source: ProgressSource = { scope, get: ({ area, key }) => this.#stores[area].get(`idsrg.${key}`) };
+    const source: ProgressSource = { scope, get: (address) => this.#get(address) };
     if (this.#opened.has(scope)) return source;
     this.#opened.add(scope);
     const earlier = earlierProgressOf((key) => folder.get(key), entry.uri, entry.session);
     if (!earlier) return source;
     // If the write fails, the original is still there for the next window.
-    this.#store(migrateProgress(source, { ...earlier, id: hashText(`${folderId} ${scope.session}`) })).catch(() => {});
+    this.#store(entry, migrateProgress(source, { ...earlier, id: hashText(`${folderId} ${scope.session}`) })).catch(
+      () => {},
+    );
     return source;
   }
 }

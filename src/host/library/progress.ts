@@ -13,6 +13,8 @@ export interface StateStore {
   update(key: string, value: unknown): PromiseLike<void>;
 }
 
+export type ListableStore = StateStore & { keys(): readonly string[] };
+
 /** The stored lists, whose rows are [session URI, value], most recent last. `papers` has a reading id in between. */
 type Table = "places" | "unfolded" | "papers";
 

@@ -3,7 +3,8 @@ import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { homeSetting, type NoteFolders, seasonsWithNotes } from "../library/note-folders";
 import { homeFolderName } from "../library/notes-path";
-import { baseName, exists, isSameFolder, listFolder, browse } from "../platform/files";
+import { progressFileName } from "../library/progress-file";
+import { baseName, isSameFolder, listFolder, browse } from "../platform/files";
 import { isInGroupFolder } from "../platform/group-gate";
 
 /** The kinds of remote host whose home directory is lost when they are rebuilt. */
@@ -43,7 +44,9 @@ export async function checkHomeFolder(folders: Pick<NoteFolders, "home">): Promi
     return;
   }
   const isDefault = !vscode.workspace.getConfiguration("idsrg.notes").get("home");
-  if (!isDefault || !containers.includes(vscode.env.remoteName ?? "") || (await exists(folders.home))) return;
+  if (!isDefault || !containers.includes(vscode.env.remoteName ?? "")) return;
+  // Progress is saved before the first note.
+  if ((await listFolder(folders.home)).some((name) => !name.includes(progressFileName))) return;
   const detail = vscode.l10n.t(
     "Personal notes go to {0}, which is deleted when the container is rebuilt. Choose a mounted folder to keep them.",
     folders.home.fsPath,

@@ -76,6 +76,9 @@ describe("a viewed PDF", () => {
     expect(await myPapers(later)).toEqual([details.title]);
     expect((await openPdf(later, offer, details)).notes).toHaveLength(1);
     expect(later.paperProgress.pathIn(later.sessions.current!).done).toEqual(["read:offer/1"]);
+
+    await later.paperProgress.change(later.sessions.current!, [{ field: "done", key: "read:offer/2", value: true }]);
+    expect(filesWith("done read:/1")).toEqual([`${home}/reading-progress.json`]);
   });
 
   it("joins on request, but only once it has opened", async () => {

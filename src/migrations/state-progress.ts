@@ -1,0 +1,18 @@
+// Finds the progress that versions 0.4 to 0.8 kept in the editor's global state. The original is left as it is.
+import type { JsonObject } from "../base/json";
+
+interface State {
+  keys(): readonly string[];
+  get(key: string): unknown;
+}
+
+const isProgressKey = (key: string): boolean => /^idsrg\.(?:paper |session |knownIdea\/)/.test(key);
+
+/** Returns the records by key. */
+export const progressInState = (state: State): JsonObject =>
+  Object.fromEntries(
+    state
+      .keys()
+      .filter(isProgressKey)
+      .map((key) => [key, state.get(key)]),
+  );

@@ -1,0 +1,169 @@
+// Progress is kept in a file beside the personal notes.
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import type { Services } from "../../../src/host/commands/services";
+import { allSessions } from "../../../src/host/library/catalogue";
+import { PaperProgress } from "../../../src/host/library/paper-progress";
+import type { ProgressChange } from "../../../src/reading/path/progress-changes";
+import { events } from "../../stand-in/vscode";
+import { home, Machine, pause, storage } from "../../stand-in/window";
+import { clubFiles } from "./club";
+import { MemoryStore } from "./memory-store";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+
+const name = "reading-progress.json";
+const file = `${home}/${name}`;
+
+const tick = (key: string): ProgressChange => ({ field: "done", key, value: true });
+const untick = (key: string): ProgressChange => ({ field: "done", key, value: undefined });
+
+const raftIn = async ({ library }: Services) =>
+  allSessions(await library.catalogue()).find(({ session }) => session.id === "raft")!;
+const change = async (services: Services, ...changes: ProgressChange[]): Promise<void> =>
+  services.paperProgress.change(await raftIn(services), changes);
+const doneIn = async (services: Services): Promise<readonly string[]> =>
+  services.paperProgress.pathIn(await raftIn(services)).done.toSorted();
+
+let machine: Machine;
+const stored = (): string => machine.disk.textsUnder(home)[name]!;
+const progressFiles = (): readonly string[] => machine.disk.paths.filter((path) => path.includes(name));
+
+/** Opens the same disk from another browser, whose editor state starts as `state`. */
+function openInAnotherBrowser(state = new MemoryStore()): Promise<Services> {
+  machine.globalState = state;
+  return machine.open();
+}
+
+/** Returns the global state in which version 0.8 would have stored these changes. */
+async function earlierState(...changes: ProgressChange[]): Promise<MemoryStore> {
+  const state = new MemoryStore();
+  const progress = new PaperProgress({ person: state, folder: state, folderId: "" });
+  await progress.change(await raftIn(await machine.open()), changes);
+  await progress.knowIdea("lease", true);
+  return state;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }).setTimerTickMode("nextTimerAsync");
+  vi.stubEnv("HOME", "/reader").stubEnv("USERPROFILE", "/reader");
+  machine = new Machine(clubFiles);
+});
+
+afterEach(() => {
+  machine.close();
+  vi.useRealTimers().unstubAllEnvs();
+});
+
+describe("progress", () => {
+  it("creates no file until there is some, and is then found from another browser", async () => {
+    const first = await machine.open();
+    expect(progressFiles()).toEqual([]);
+    await change(first, tick("a"));
+    await first.paperProgress.knowIdea("lease", true);
+    expect(progressFiles()).toEqual([file]);
+    const second = await openInAnotherBrowser();
+    expect([await doneIn(second), second.paperProgress.knownIdeas()]).toEqual([["a"], ["lease"]]);
+  });
+
+  it("keeps what two windows change in one paper at the same instant", async () => {
+    const one = await machine.open();
+    await change(one, tick("old"));
+    const other = (await machine.addWindow()).services;
+    await Promise.all([change(one, tick("a"), untick("old")), change(other, tick("b")), change(one, tick("c"))]);
+    expect(await doneIn(await machine.open())).toEqual(["a", "b", "c"]);
+  });
+
+  it("shows another window's change once this one has the focus", async () => {
+    const one = await machine.open();
+    await change((await machine.addWindow()).services, tick("a"));
+    const entry = await raftIn(one);
+    let shown: readonly string[] = [];
+    one.paperProgress.onDidChange(() => (shown = one.paperProgress.pathIn(entry).done));
+    events.focus.fire({ focused: true });
+    await pause(1000);
+    expect(shown).toEqual(["a"]);
+  });
+
+  it("reports a change that cannot be written, and writes it with the next", async () => {
+    const services = await machine.open();
+    machine.disk.readOnly.push(home);
+    await expect(change(services, tick("a"))).rejects.toThrow("Your progress was not saved");
+    machine.disk.readOnly.pop();
+    await change(services, tick("b"));
+    expect(await doneIn(await machine.open())).toEqual(["a", "b"]);
+  });
+
+  it("reads a file with a BOM and CRLF, and keeps what a later version added", async () => {
+    await change(await machine.open(), tick("a"));
+    const later = stored().replace("{", '{ "later": 1,').replace('"done a"', '"starred a": 2, $&');
+    machine.disk.put(file, `\uFEFF${later.replaceAll("\n", "\r\n")}`);
+    await change(await machine.open(), tick("b"));
+    expect(await doneIn(await machine.open())).toEqual(["a", "b"]);
+    expect(stored()).toMatch(/"starred a": 2[^]*"later": 1/);
+  });
+
+  it.each(["<<<<<<< HEAD\n{}", '{ "chapter": 3 }'])(
+    "names a file that it cannot read, and leaves it: %j",
+    async (text) => {
+      machine.disk.put(file, text);
+      await expect(change(await machine.open(), tick("a"))).rejects.toThrow(`${name} is damaged`);
+      expect(stored()).toBe(text);
+    },
+  );
+
+  it("follows the personal folder to its new place, without the ticks that were removed", async () => {
+    await change(await openInAnotherBrowser(await earlierState(tick("a"))), untick("a"), tick("b"));
+    machine.settings["idsrg.notes.home"] = "/reader/Vault";
+    await machine.open();
+    machine.disk.remove(file);
+    expect(await doneIn(await openInAnotherBrowser())).toEqual(["b"]);
+  });
+
+  it.each([["/club"], [undefined]])("stays out of a group's folder, in a window on %s", async (folder) => {
+    machine.settings["idsrg.notes.home"] = "/club/mine/notes";
+    await change(await machine.open(folder), tick("a"));
+    expect(progressFiles()).toEqual([`${storage}/${name}`]);
+    expect(await doneIn(await machine.open("/club"))).toEqual(["a"]);
+  });
+});
+
+describe("progress in the editor's state, from an earlier version", () => {
+  it("moves to the file whole, and the original stays as it was", async () => {
+    const state = await earlierState(tick("a"), { field: "at", value: "read:ongaro-raft/5.2" });
+    const original = structuredClone(state.values);
+    await openInAnotherBrowser(state);
+    expect(state.values).toMatchObject(original);
+    expect(JSON.parse(stored()).records).toEqual(original);
+  });
+
+  it("is imported once, so a removed tick does not come back", async () => {
+    const services = await openInAnotherBrowser(await earlierState(tick("a"), tick("b")));
+    await change(services, untick("a"));
+    await services.paperProgress.knowIdea("lease", false);
+    const next = await machine.open();
+    expect([await doneIn(next), next.paperProgress.knownIdeas()]).toEqual([["b"], []]);
+  });
+
+  it("is merged from two browsers, and resumes where the reader moved last", async () => {
+    const older = await earlierState(tick("a"), { field: "at", value: "read:ongaro-raft/5.1" });
+    await pause(60_000);
+    const newer = await earlierState(tick("b"), { field: "at", value: "read:ongaro-raft/5.2" });
+    for (const order of [
+      [older, newer],
+      [newer, older],
+    ]) {
+      machine = new Machine();
+      for (const state of order) await openInAnotherBrowser(state);
+      const services = await openInAnotherBrowser();
+      expect(await doneIn(services)).toEqual(["a", "b"]);
+      expect(services.paperProgress.pathIn(await raftIn(services)).at).toBe("read:ongaro-raft/5.2");
+      machine.close();
+    }
+  });
+
+  it("shows even while the personal folder cannot be written", async () => {
+    const state = await earlierState(tick("a"));
+    machine.disk.readOnly.push(home);
+    expect(await doneIn(await openInAnotherBrowser(state))).toEqual(["a"]);
+  });
+});

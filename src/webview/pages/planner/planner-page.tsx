@@ -1,5 +1,6 @@
 // The planner's layout: the season's name, three buttons and the panel of each, the table, and the bar that saves it.
 import type { JSX } from "preact";
+import { shortcutKey } from "../../platform/shortcuts";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import { groupFolderName, type seasonTexts } from "../../../reading/planner/plan";
@@ -235,7 +236,12 @@ function useShortcuts(forward: (() => void) | undefined, undo: (() => void) | un
         target.blur();
         save();
       } else if (key === "Enter" && !repeat) forward?.();
-      else if (key === "z" && !isTyping && !(target instanceof HTMLTextAreaElement && target.value !== "")) undo?.();
+      else if (
+        shortcutKey(event) === "z" &&
+        !isTyping &&
+        !(target instanceof HTMLTextAreaElement && target.value !== "")
+      )
+        undo?.();
       else return;
       // Otherwise the editor would undo the field's text as well.
       event.preventDefault();

@@ -1,6 +1,7 @@
 // The player's keyboard shortcuts. They apply only inside the player and do not take keys from a text field, slider,
 // list or menu.
 import { useEffect, useRef } from "preact/hooks";
+import { shortcutKey } from "../../platform/shortcuts";
 import { endComparison, swapComparedRuns, toggleComparison } from "../compare/comparing";
 import { pause, playToNextPause, stepBack, stepOn } from "../story/playback";
 import { play } from "./animation";
@@ -26,6 +27,7 @@ export type PlayerCommand =
 
 export interface KeyPress {
   readonly key: string;
+  readonly keyCode: number;
   readonly plain: boolean;
   /** The focused element's tag, role and, for an input, type. */
   readonly tag: string;
@@ -35,21 +37,23 @@ export interface KeyPress {
   readonly wasClicked?: boolean;
 }
 
-export function commandForKey({ key, plain, tag, role, type, wasClicked }: KeyPress): PlayerCommand | undefined {
+export function commandForKey(press: KeyPress): PlayerCommand | undefined {
+  const { plain, tag, role, type, wasClicked } = press;
+  const key = shortcutKey(press);
   if (!plain || role === "menuitem" || tag === "TEXTAREA" || tag === "SELECT") return undefined;
-  if (key === "Escape") return "dismiss";
+  if (key === "escape") return "dismiss";
   if (tag === "INPUT" && type !== "checkbox") return undefined;
   switch (key) {
     // Space activates a control that the keyboard has focused, and toggles playback everywhere else.
     case " ":
       return ["BUTTON", "INPUT", "A", "SUMMARY"].includes(tag) && !wasClicked ? undefined : "toggle";
-    case "ArrowRight":
+    case "arrowright":
       return "step";
-    case "ArrowLeft":
+    case "arrowleft":
       return "back";
-    case "Home":
+    case "home":
       return "start";
-    case "End":
+    case "end":
       return "end";
     case "n":
       return "next moment";
@@ -70,6 +74,7 @@ function toKeyPress(event: KeyboardEvent): KeyPress {
   const target = event.target instanceof HTMLElement ? event.target : undefined;
   return {
     key: event.key,
+    keyCode: event.keyCode,
     plain: !event.ctrlKey && !event.altKey && !event.metaKey && !event.shiftKey,
     tag: target?.tagName ?? "",
     role: target?.getAttribute("role") ?? "",

@@ -3,9 +3,17 @@ import { commandForKey, type KeyPress } from "../../../../src/webview/player/sta
 import { itemAfterKey } from "../../../../src/webview/player/use-stage-keys";
 
 const press = (key: string, over: Partial<KeyPress> = {}) =>
-  commandForKey({ key, plain: true, tag: "DIV", role: "", type: "", ...over });
+  commandForKey({ key, keyCode: 0, plain: true, tag: "DIV", role: "", type: "", ...over });
 
 describe("player shortcuts", () => {
+  it("reads a letter with Caps Lock on, and on a Russian layout", () => {
+    expect([press("N", { keyCode: 78 }), press("т", { keyCode: 78 }), press("ч", { keyCode: 88 })]).toEqual([
+      "next moment",
+      "next moment",
+      "swap",
+    ]);
+  });
+
   it("maps each key to its command", () => {
     expect(
       [" ", "ArrowRight", "ArrowLeft", "Home", "End", "n", "p", "e", "Escape", "c", "x"].map((key) => press(key)),

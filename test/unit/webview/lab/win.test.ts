@@ -239,7 +239,7 @@ it("records nothing for stepping across a win that was already in the run", () =
 });
 
 it("pauses on Space after a click on a button, but not after tabbing to it", () => {
-  const press = { key: " ", plain: true, tag: "BUTTON", role: "", type: "button" };
+  const press = { key: " ", keyCode: 32, plain: true, tag: "BUTTON", role: "", type: "button" };
   expect([commandForKey({ ...press, wasClicked: true }), commandForKey(press)]).toEqual(["toggle", undefined]);
 });
 

@@ -46,6 +46,8 @@ export interface PublishRequest {
 export interface PreparedSite extends Disclosure {
   readonly audience: Audience | undefined;
   readonly warnings: readonly string[];
+  /** Whether the site includes code from the group's folder. */
+  readonly hasOwnCode: boolean;
   /** The group's text that is not on the site yet. */
   readonly unseen: readonly PublishedText[];
   /** Returns a sentence about what was written. */
@@ -143,6 +145,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const addresses = sources.flatMap(({ season }) => season.ask ?? []);
   return {
     audience,
+    hasOwnCode: own.labs.length > 0,
     unseen: unseenTexts(texts, previous?.texts ?? []),
     ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: [] }]),
     warnings: [

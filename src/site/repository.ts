@@ -63,8 +63,10 @@ const isInRepository = (folder: string): boolean =>
 async function listNotes(project: string, ...flags: readonly string[]): Promise<string | undefined> {
   // On a Mac without the developer tools, running Git raises a prompt to install them.
   if (!isInRepository(resolve(project))) return undefined;
+  // The folder may be untrusted, and its configuration can name programs for watching files and for fetching.
   const options = ["-c", "core.fsmonitor=false", "-C", project];
-  return promisify(execFile)("git", [...options, "ls-files", ...flags, "--", "notes"]).then(
+  const env = { ...process.env, GIT_ALLOW_PROTOCOL: "none" };
+  return promisify(execFile)("git", [...options, "ls-files", ...flags, "--", "notes"], { env }).then(
     ({ stdout }) => stdout,
     () => undefined,
   );

@@ -44,7 +44,6 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const { seen, report } = isObject(subject) ? subject : {};
   const tell = (outcome: string): void =>
     void (typeof report === "function" && Reflect.apply(report, undefined, [outcome]));
-  if (!vscode.workspace.isTrusted) return offerToTrust(tell);
   const requestedFolder = seasonNameOf(subject);
   const to = outputUriOf(subject);
   await services.library.refresh();
@@ -61,18 +60,48 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const mustAsk = !isScripted && needsAudience(own.map((entry) => entry.season));
   const audience = mustAsk ? await askForAudience() : undefined;
   if (mustAsk && !audience) return;
-  const publisher = await lazy.publishing();
+  await writeSite(services, {
+    publisher: await lazy.publishing(),
+    project,
+    site,
+    out,
+    audience,
+    isScripted,
+    isUpdate: isUpdate && !mustAsk,
+    isRemembered: remembered !== undefined,
+    seen: Array.isArray(seen) ? seen.map(String) : [],
+    tell,
+  });
+}
+
+/** A request to publish, with all its questions answered. */
+interface Job extends Pick<Published, "publisher" | "project" | "out"> {
+  readonly site: Site;
+  /** Set if the organiser has just chosen it. */
+  readonly audience: PublishRequest["audience"];
+  readonly isScripted: boolean;
+  readonly isUpdate: boolean;
+  readonly isRemembered: boolean;
+  readonly seen: readonly string[];
+  readonly tell: (outcome: string) => void;
+}
+
+async function writeSite(services: FeatureServices, job: Job): Promise<void> {
+  const { publisher, project, site, out, audience, isScripted, isUpdate, isRemembered, seen, tell } = job;
+  const { seasons } = site;
+  const isTrusted = vscode.workspace.isTrusted;
   const publication = await prepareWithProgress(services, publisher, {
     folders: seasons.map(pathOf),
     out: out.fsPath,
     audience,
-    runsSimulations: vscode.workspace.isTrusted,
+    runsSimulations: isTrusted,
   });
   if (!publication) return;
-  const needsReview = !isUpdate || mustAsk || hasUnseenText(publication, Array.isArray(seen) ? seen.map(String) : []);
-  if (!isScripted && needsReview && !(await confirmContents(publication, remembered !== undefined && !mustAsk))) return;
+  if (publication.hasOwnCode && !isTrusted) return offerToTrust(tell, () => writeSite(services, job));
+  const needsReview = !isUpdate || hasUnseenText(publication, seen);
+  if (!isScripted && needsReview && !(await confirmContents(publication, isRemembered && isUpdate))) return;
   if (audience)
-    for (const entry of own.filter((each) => each.season.audience === undefined))
+    for (const entry of seasons.filter(({ origin, season }) => origin === "workspace" && !season.audience))
       await applyChanges(vscode.Uri.parse(entry.folder, true), [audienceChange(entry.season, audience)]);
   const progress = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t("Writing the website…") };
   await vscode.window.withProgress(progress, () => publication.write());
@@ -82,7 +111,7 @@ async function publishSeason(services: FeatureServices, subject: unknown, isUpda
   const { length: warnings } = publication.warnings;
   tell(warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}.", written, warnings));
   // A folder elsewhere is typically synced, so nothing is left to do, and a notification would cover a page's buttons.
-  const isFinished = remembered !== undefined && !isInProject(published) && warnings === 0;
+  const isFinished = isRemembered && !isInProject(published) && warnings === 0;
   if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${written}`, statusMs);
   else void offerNextSteps(services, published);
   offerToKeepOutOfGit(published).catch(showError);
@@ -94,14 +123,20 @@ function withoutGuideFolders(catalogue: Catalogue): Catalogue {
   return seasons.some(({ origin }) => origin === "workspace") ? seasons : catalogue;
 }
 
+/** Continues the last request that was refused for lack of trust. */
+let awaitingTrust: vscode.Disposable | undefined;
+
 /** A group's new folder opens in Restricted Mode, and the editor does not ask for trust by itself. */
-async function offerToTrust(tell: (outcome: string) => void): Promise<void> {
+async function offerToTrust(tell: (outcome: string) => void, resume: () => Promise<void>): Promise<void> {
   const message = vscode.l10n.t(
-    "Publishing puts any simulation code in this folder on the website. Trust the folder, then publish again.",
+    "The website would include this folder's simulation code. Trust the folder to continue.",
   );
   tell(message);
-  if (await vscode.window.showWarningMessage(message, vscode.l10n.t("Manage Workspace Trust")))
-    await vscode.commands.executeCommand("workbench.trust.manage");
+  if (!(await vscode.window.showWarningMessage(message, vscode.l10n.t("Manage Workspace Trust")))) return;
+  if (vscode.workspace.isTrusted) return resume();
+  awaitingTrust?.dispose();
+  awaitingTrust = vscode.workspace.onDidGrantWorkspaceTrust(() => void resume().catch(showError));
+  await vscode.commands.executeCommand("workbench.trust.manage");
 }
 
 const showError = (error: unknown): void => void vscode.window.showErrorMessage(errorMessage(error));

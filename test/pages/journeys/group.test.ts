@@ -8,10 +8,11 @@ import ICAL from "ical.js";
 import { addDays } from "../../../src/reading/schedule/instant";
 import { eventually } from "../../e2e/panels";
 import { writeFiles } from "../../editor/session";
+import { WAIT_MS } from "../../editor/timeouts";
 import { printed } from "../paper-parts";
 import { chooseForRow, pasteIntoFocus } from "../../e2e/planner";
 import { choosing } from "../../stand-in/prompts";
-import { Uri, world } from "../../stand-in/vscode";
+import { events, Uri, workspace as editorWorkspace, world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
 import { folder, openWorkspace, type Workspace } from "./workspace";
 import { pathNotStarted } from "../../../src/reading/path/progress";
@@ -61,6 +62,24 @@ async function openPublishable(more: Readonly<Record<string, string>> = {}) {
 
 const publishing = ["Public", "Write the Website"];
 const timesWritten = (): number => world.messages.filter((message) => message.startsWith("Wrote the website")).length;
+
+test("in Restricted Mode, publishing asks for trust only if the site would have the folder's code, and then goes on", async () => {
+  editorWorkspace.isTrusted = false;
+  onTestFinished(() => void (editorWorkspace.isTrusted = true));
+  const { window, root } = await openPublishable({ "labs/mine.lab.ts": "export default {};\n" });
+  const asksForTrust = (): boolean => world.messages.some((message) => message.includes("Trust the folder"));
+  world.answer = choosing([...publishing, "Manage Workspace Trust"], { input: "site" });
+  await window.run("idsrg.publishSeason");
+  expect([asksForTrust(), timesWritten()]).toEqual([false, 1]);
+
+  const lamps = "sessions/spring/2-lamps.md";
+  writeFiles(root, { [lamps]: files[lamps].replace("number: 2", "number: 2\nlabs: [mine]") });
+  await window.run("idsrg.publishSeason");
+  expect([asksForTrust(), timesWritten()]).toEqual([true, 1]);
+  editorWorkspace.isTrusted = true;
+  events.trust.fire();
+  await expect.poll(timesWritten, { timeout: WAIT_MS }).toBe(2);
+});
 
 test("Publish Website writes the site and its workflow, and the editor opens its links", async () => {
   const { window, root, readReal } = await openPublishable();

@@ -58,11 +58,11 @@ describe.each([true, false])("in a workspace that is trusted: %s", (isTrusted) =
     "/club/sessions/spring/run.sh": "",
   };
 
-  it.each(["publishSeason", "updateSite", "draftGuide"])("%s starts only with trust", async (name) => {
+  it("draftGuide starts only with trust", async () => {
     const { prompts, user } = recordingUser({ pick: undefined, input: undefined });
     const seen = vi.fn(user);
     const { services, screen } = await openClub({ user: seen, isTrusted });
-    await services.run(`idsrg.${name}`, undefined);
+    await services.run("idsrg.draftGuide", undefined);
     const said = [...screen.errors, ...seen.mock.calls.flatMap(([prompt]) => prompt.choices)];
     expect([prompts.length > 0, said.some((text) => /trust/i.test(text))]).toEqual([isTrusted, !isTrusted]);
   });

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pdfResourceFolders } from "../wire/paper-file";
 import type { SiteLab } from "./content";
-import { listFolder } from "./files";
+import { listFolder, readText } from "./files";
 import type { SiteFiles } from "./output-folder";
 import { iconPath, type Poster, posterPath } from "./posters";
 import { shippedLabs } from "./read-labs";
@@ -48,7 +48,9 @@ async function readViewer(dist: string): Promise<SiteFiles> {
 }
 
 async function readPosters(dist: string, labs: readonly SiteLab[]): Promise<SiteFiles> {
-  const drawn = JSON.parse(await readFile(join(dist, "posters/posters.json"), "utf8")) as Record<string, Poster>;
+  const index = await readText(join(dist, "posters/posters.json"));
+  if (index === undefined) throw new Error("This build has no posters, which a website needs. Run `npm run build`.");
+  const drawn = JSON.parse(index) as Record<string, Poster>;
   const files = new Map<string, string | Uint8Array>();
   for (const [lab, { light, dark }] of Object.entries(drawn)) {
     if (!labs.some(({ id }) => id === lab)) continue;

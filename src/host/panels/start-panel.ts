@@ -56,9 +56,10 @@ function createPanel({ resources }: Dependencies, html: string, preserveFocus: b
   return panel;
 }
 
+/** Looks for no moved files, because the page must neither wait for a search of the workspace nor fail with it. */
 async function findPdfs({ paperFiles }: Dependencies, entry: SessionEntry): Promise<KnownPdfs> {
   const found = mainReadings(entry.session).map(
-    async ({ id }) => [id, (await paperFiles.find(entry, id)) !== undefined] as const,
+    async ({ id }) => [id, (await paperFiles.existing(entry, id)) !== undefined] as const,
   );
   return Object.fromEntries(await Promise.all(found));
 }

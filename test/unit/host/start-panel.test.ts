@@ -1,0 +1,17 @@
+// Start here opens whatever has become of the reader's PDFs.
+import { expect, it, onTestFinished, vi } from "vitest";
+import { workspace } from "../../stand-in/vscode";
+import { uriOf } from "../../stand-in/window";
+import { offer, openClub } from "./club";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+
+it("opens without searching the workspace for a missing PDF", async () => {
+  const { services, disk, screen } = await openClub();
+  await services.paperFiles.attach((await services.library.session("spring/s1"))!, "boats", uriOf(offer));
+  disk.remove(offer);
+  const search = vi.spyOn(workspace, "findFiles").mockRejectedValue(new Error("spawn rg ENOENT"));
+  onTestFinished(() => search.mockRestore());
+  await services.run("idsrg.startHere", undefined);
+  expect([screen.tabs.map(({ title }) => title), search.mock.calls]).toEqual([["Start here"], []]);
+});

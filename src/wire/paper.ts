@@ -126,6 +126,8 @@ export const paperEditorContract = {
   /** The host holds a protected file's password in memory, until the window closes. */
   rememberPassword: { params: z.extend(readingSchema, { password: z.string() }) },
   recallPassword: { params: readingSchema, result: z.object({ password: z.optional(z.string()) }) },
+  /** Attaches the file that the user chose after `askForPaper`. */
+  uploadPaper: { params: z.extend(readingSchema, { name: z.string(), bytes: bytesSchema }) },
   /** Detaches a PDF that has turned out to be another paper, and opens it as a standalone one. */
   openOnItsOwn: { params: readingSchema },
 } as const satisfies RpcContract;
@@ -136,6 +138,8 @@ export const paperPageContract = {
   showPaper: { params: paperRequest },
   /** The file has changed, so the page must request it again. */
   paperChanged: { params: readingSchema },
+  /** Answers `choosePaper` in an editor that runs in a browser: the page shows the browser's file dialog. */
+  askForPaper: { params: readingSchema },
   /** In bytes. `all` is set if the server reports it. */
   downloadProgress: { params: z.extend(readingSchema, { got: z.number(), all: z.optional(z.number()) }) },
 } as const satisfies RpcContract;

@@ -3,9 +3,9 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { sharedBrowser } from "../editor/browser";
-import { pick, reachFileDialog, webviewFrame } from "../editor/drive";
+import { pick, reachFileDialog, uploadPdf, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { UNATTENDED } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
@@ -63,8 +63,9 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await openStep(reader, /^The paper/);
   await reader.getByRole("button", { name: "Choose a PDF…" }).first().waitFor();
   expect(await page.locator(".part.sidebar").isVisible(), "the sidebar stays until a PDF needs the room").toBe(true);
-  await reader.getByRole("button", { name: "Choose a PDF…" }).first().click();
-  await choosePdf("raft.pdf", raft);
+  const choose = (): Promise<void> => reader.getByRole("button", { name: "Choose a PDF…" }).first().click();
+  if (inject("isDesktop")) await choose().then(() => choosePdf("raft.pdf", raft));
+  else await uploadPdf(page, choose, "raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
   await page.locator(".part.sidebar").waitFor({ state: "hidden" });
   await openStep(reader, /^The paper: §5\.2/);
@@ -197,17 +198,7 @@ test("six papers, weekly dates, a week off and a preview of the website take at 
   await act(planner.getByLabel("Members send questions to").fill("papers@example.org"));
   await shot("planned");
   await act(planner.getByRole("button", { name: "Save 6 meetings" }).click());
-  await step("the new folder opens in Restricted Mode, and the editor's own steps lift that", async () => {
-    await publish();
-    await page.getByRole("button", { name: "Manage Workspace Trust", exact: true }).click();
-    await shot("trust");
-    await page.getByRole("button", { name: "Trust", exact: true }).click();
-    await page.getByText("You trust this folder").waitFor();
-    await page
-      .locator(".monaco-modal-editor-block")
-      .getByRole("button", { name: /^Close/ })
-      .click();
-  });
+  // The new folder opens in Restricted Mode, and has no code that would need trust.
   await act(publish());
   await page.getByText("Nothing is uploaded").first().waitFor();
   await act(page.keyboard.press("Enter"));

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { startPreviewServer } from "../../src/site/preview-server";
-import { pick, reachFileDialog, runCommand, setTheme, webviewFrame } from "../editor/drive";
+import { pick, reachFileDialog, runCommand, setTheme, uploadPdf, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { readAt, stageOf } from "../pages/guide/article-parts";
 import { Film } from "./film";
@@ -54,8 +54,8 @@ async function chooseFile({ page, folder }: Setup, name: string): Promise<void> 
 }
 
 async function* reading(setup: Setup): Stops {
-  const { page, folder, browser } = setup;
-  writeFiles(folder, { "raft.pdf": await standInRaft(browser) });
+  const { page, browser } = setup;
+  const raft = await standInRaft(browser);
   await setTheme(page, "Light Modern");
   await clickRow(page, "Start here");
   await webviewFrame(page, ".start-here");
@@ -64,8 +64,7 @@ async function* reading(setup: Setup): Stops {
   await (await webviewFrame(page, ".start-here")).getByRole("link", { name: /Raft/ }).first().click();
   const reader = await webviewFrame(page, ".guide-stage");
   await openStep(reader, /^The paper/);
-  await press(reader, "Choose a PDF…");
-  await chooseFile(setup, "raft.pdf");
+  await uploadPdf(page, () => press(reader, "Choose a PDF…"), "raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
   await openStep(reader, /^The paper: §5\.2/);
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).waitFor();

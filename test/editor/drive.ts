@@ -31,6 +31,12 @@ export async function reachFileDialog(page: Page): Promise<void> {
   await rows.filter({ hasNotText: "On the server" }).first().waitFor();
 }
 
+/** Answers the browser's own file dialog, which `open` makes a page show. */
+export async function uploadPdf(page: Page, open: () => Promise<void>, name: string, pdf: Uint8Array): Promise<void> {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), open()]);
+  await chooser.setFiles({ name, mimeType: "application/pdf", buffer: Buffer.from(pdf) });
+}
+
 /** The initial timeout for the palette to list a command. It doubles each time the palette is reopened. */
 const LISTED_MS = 4000;
 

@@ -7,12 +7,16 @@ const ownComputerScheme = "vscode-local";
 
 export const isOnOwnComputer = ({ scheme }: vscode.Uri): boolean => scheme === ownComputerScheme;
 
+/** `npm start` sets the variable when it serves the editor to a browser on the same computer. */
+const isOneComputer = (): boolean =>
+  vscode.env.remoteName === undefined || (typeof process !== "undefined" && "IDSRG_LOCAL_BROWSER" in process.env);
+
 /**
  * Asks for files to read. A remote window first asks where they are, because an extension's dialog shows only one
  * machine: that of its default folder (microsoft/vscode#131138). Returns nothing if the user cancels.
  */
 export async function browseFiles(options: vscode.OpenDialogOptions): Promise<readonly vscode.Uri[]> {
-  const place = vscode.env.remoteName === undefined ? { options } : await pickMachine(options);
+  const place = isOneComputer() ? { options } : await pickMachine(options);
   const files = (place && (await vscode.window.showOpenDialog(place.options))) ?? [];
   await Promise.all(files.filter(isOnOwnComputer).map(requireReachable));
   return files;
@@ -38,14 +42,12 @@ function pickMachine(options: vscode.OpenDialogOptions) {
           label: vscode.l10n.t("On the server"),
           detail: vscode.l10n.t("The machine that this window is connected to"),
         };
-  const places = [
-    {
-      label: vscode.l10n.t("On my computer"),
-      detail: vscode.l10n.t("The machine that shows this window"),
-      options: { ...options, defaultUri },
-    },
-    { ...remote, options },
-  ];
+  const server = { ...remote, options };
+  const own = { label: vscode.l10n.t("On my computer"), options: { ...options, defaultUri } };
+  const places =
+    vscode.env.uiKind === vscode.UIKind.Web
+      ? [server, { ...own, detail: vscode.l10n.t("Needs Chrome or Edge") }]
+      : [{ ...own, detail: vscode.l10n.t("The machine that shows this window") }, server];
   return vscode.window.showQuickPick(places, {
     ...(options.title && { title: options.title }),
     placeHolder: vscode.l10n.t("Where is the file?"),

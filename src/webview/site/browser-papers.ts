@@ -2,13 +2,13 @@
 import * as z from "zod/mini";
 import { type paperCoreContract, paperDescriptionSchema } from "../../wire/paper";
 import { paperViewportSchema } from "../../wire/paper-viewport";
-import { isPdf, maxPaperBytes, pdfResourcePath } from "../../wire/paper-file";
+import { pdfResourcePath } from "../../wire/paper-file";
 import type { readerCoreContract, readerPageContract } from "../../wire/reader";
 import { backgroundSchema } from "../../wire/background";
 import type { RpcHandlers, RpcPeer } from "../../wire/rpc";
 import type { SessionData } from "../../wire/site";
 import { backgroundPath, paperDescriptionsPath } from "../../wire/site-links";
-import { htmlElement } from "../platform/html-element";
+import { choosePdf, readPdfFile } from "../platform/choose-pdf";
 import { storedValue } from "../platform/stored";
 import { announce, announceFailure } from "../ui/status";
 import { downloadFile, openPaper } from "./browser";
@@ -29,9 +29,7 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
     (publishedUrl(reading) ?? (await copies.get(paperOf(reading)))) !== undefined;
   let revision = 0;
   const attach = async (reading: string, file: File): Promise<void> => {
-    if (file.size > maxPaperBytes) throw new Error(`${file.name} is larger than ${maxPaperBytes / 1e6} MB.`);
-    const bytes = await file.arrayBuffer();
-    if (!isPdf(new Uint8Array(bytes))) throw new Error(`${file.name} is not a PDF.`);
+    const bytes = await readPdfFile(file);
     const isStored = await copies.set(paperOf(reading), bytes);
     revision++;
     await call("paperChanged", { reading });
@@ -68,7 +66,7 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
     resource: async (resource) => ({
       bytes: await bytesOf(await fetchFromSite(new URL(pdfResourcePath(resource), import.meta.url))),
     }),
-    choosePaper: ({ reading }) => chooseFile((file) => attach(reading, file)),
+    choosePaper: ({ reading }) => choosePdf((file) => announceFailure(attach(reading, file))),
     paperView: ({ reading, view }) => void viewOf(reading).set(view),
     saveExport: ({ reading, bytes }) => ({ said: downloadFile(`${reading} (annotated).pdf`, new Uint8Array(bytes)) }),
   };
@@ -80,15 +78,6 @@ async function fetchFromSite(url: string | URL): Promise<Response> {
   const response = await fetch(url).catch(() => undefined);
   if (!response?.ok) throw new Error("The paper could not be loaded. Check your connection, and reload the page.");
   return response;
-}
-
-function chooseFile(use: (file: File) => Promise<void>): void {
-  const input = htmlElement("input", { type: "file", accept: "application/pdf,.pdf", hidden: true });
-  input.addEventListener("change", () => input.files?.[0] && announceFailure(use(input.files[0])));
-  // Safari may not report the choice of an input that is outside the document.
-  document.querySelector("body > input[type=file]")?.remove();
-  document.body.append(input);
-  input.click();
 }
 
 /** While a screen asks for a paper, the whole window accepts it, so that a near miss does not leave the page. */

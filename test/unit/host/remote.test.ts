@@ -50,6 +50,28 @@ describe("choosing a PDF", () => {
     expect([await shownText(), filesWith("%PDF", storage)]).toEqual([pdfSaying("offer"), []]);
   });
 
+  it("in a browser offers the server first, and under npm start does not ask", async () => {
+    const asked: (readonly string[])[] = [];
+    const { services } = await openClub({ user: ({ kind, choices }) => void (kind === "open" || asked.push(choices)) });
+    Object.assign(world, { remoteName: "127.0.0.1:4370", isInBrowser: true });
+    await services.run("idsrg.readPdf", undefined);
+    vi.stubEnv("IDSRG_LOCAL_BROWSER", "1");
+    await services.run("idsrg.readPdf", undefined);
+    expect(asked).toEqual([["On the server", "On my computer"]]);
+  });
+
+  it.each(["../../../mine.pdf", "..\\mine.pdf", ".."])(
+    "in the page keeps a file named %s among the copies",
+    async (name) => {
+      const { services, filesWith } = await openClub();
+      const { call } = await openBoats(services);
+      await call("uploadPaper", { reading: "boats", name, bytes: new TextEncoder().encode(pdfSaying("uploaded")) });
+      expect(filesWith("uploaded", storage)).toEqual([
+        expect.stringMatching(/^papers\/\.copies\/[^/]+\/[^/\\]+\.pdf$/),
+      ]);
+    },
+  );
+
   it("twice with Open a PDF opens one copy, under the file's name", async () => {
     const { services, screen, filesWith } = await openRemote("On my computer");
     for (const _ of [1, 2]) await services.run("idsrg.readPdf", undefined);

@@ -219,7 +219,13 @@ export class PaperFiles implements vscode.Disposable {
     const title = vscode.l10n.t("Copying {0}…", baseName(file));
     const progress = { location: vscode.ProgressLocation.Notification, title };
     const bytes = await vscode.window.withProgress(progress, () => requirePdf(file));
-    const copy = vscode.Uri.joinPath(this.#downloads, ".copies", fingerprintOfBytes(bytes), baseName(file));
+    return this.storeCopy(baseName(file), bytes);
+  }
+
+  /** Stores a PDF from the reader's computer in the extension's storage. `name` may come from a page. */
+  async storeCopy(name: string, bytes: Uint8Array): Promise<vscode.Uri> {
+    const safeName = name.replaceAll(/[\p{C}\\/:*?"<>|]/gu, "_").replace(/^\.*$/, "paper.pdf");
+    const copy = vscode.Uri.joinPath(this.#downloads, ".copies", fingerprintOfBytes(bytes), safeName);
     await writeAtomically(copy, bytes);
     return copy;
   }

@@ -1,0 +1,21 @@
+// Asks for a PDF with the browser's own file dialog.
+import { isPdf, maxPaperBytes } from "../../wire/paper-file";
+import { htmlElement } from "./html-element";
+
+/** Call it soon after a click, or the browser shows nothing. `use` is not called if the user cancels. */
+export function choosePdf(use: (file: File) => void): void {
+  const input = htmlElement("input", { type: "file", accept: "application/pdf,.pdf", hidden: true });
+  input.addEventListener("change", () => input.files?.[0] && use(input.files[0]));
+  // Safari may not report the choice of an input that is outside the document.
+  document.querySelector("body > input[type=file]")?.remove();
+  document.body.append(input);
+  input.click();
+}
+
+/** Rejects with a message for the user if the file is too large, or is not a PDF. */
+export async function readPdfFile(file: File): Promise<ArrayBuffer> {
+  if (file.size > maxPaperBytes) throw new Error(`${file.name} is larger than ${maxPaperBytes / 1e6} MB.`);
+  const bytes = await file.arrayBuffer();
+  if (!isPdf(new Uint8Array(bytes))) throw new Error(`${file.name} is not a PDF.`);
+  return bytes;
+}

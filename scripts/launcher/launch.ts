@@ -92,7 +92,7 @@ IDSRG Reader is running as a website. Open this address in your browser:
   ${url}
 
 It has every guide and simulation, and keeps your notes and progress in the browser. Ctrl+C stops it.
-An editor adds the sidebar of sessions, commands, notes as Markdown files, any PDF of your own, and planning a season.
+An editor adds the sidebar of sessions, commands, notes as Markdown files, your own PDFs, and planning a season.
 To get those, install VS Code from https://code.visualstudio.com and run npm start again, or run
 “Extensions: Install from VSIX…” in your editor and choose ${vsix}`);
   return { stop: dispose };

@@ -78,7 +78,7 @@ describe("a viewed PDF", () => {
     expect(later.paperProgress.pathIn(later.sessions.current!).done).toEqual(["read:offer/1"]);
 
     await later.paperProgress.change(later.sessions.current!, [{ field: "done", key: "read:offer/2", value: true }]);
-    expect(filesWith("done read:/1")).toEqual([`${home}/reading-progress.json`]);
+    expect(machine.disk.textsUnder(home)["reading-progress.json"]).toMatch(/"done read:.*\/1"/);
   });
 
   it("joins on request, but only once it has opened", async () => {

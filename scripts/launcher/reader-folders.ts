@@ -15,7 +15,8 @@ const FIRST_SETTINGS = {
   // The extension asks for trust when it needs it.
   "security.workspace.trust.startupPrompt": "never",
   "security.workspace.trust.banner": "never",
-  // The editor would otherwise use the network unasked.
+  // The editor would otherwise use the network unasked. Its built-in extensions ignore --disable-telemetry.
+  "telemetry.telemetryLevel": "off",
   "workbench.enableExperiments": false,
   "workbench.settings.enableNaturalLanguageSearch": false,
   "extensions.autoCheckUpdates": false,

@@ -200,7 +200,8 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await window.reload();
   reader = window.page;
   await line().press("ArrowUp");
-  await eventually(() => minutes().inputValue()).toBe(typed);
+  await eventually(() => minutes().inputValue()).toBe("- Only stale ones.");
+  await eventually(() => Object.values(editor.disk.textsUnder(home)).join()).toContain(`${privateRemark} #private`);
   for (const key of ["Escape", "Escape", "End", "Enter"]) await line().press(key);
   await reader.getByText("Slides and recording…").click();
   await reader.getByLabel("Recording").fill("https://video.example/1");

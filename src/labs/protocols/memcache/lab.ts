@@ -21,6 +21,7 @@ export default protocol<MemcacheTypes>({
     "The 10-second interval between tokens is shortened to 600 ms, and a delete does not reset it. A client that is told to wait is never offered a stale value instead.",
     "The paper does not cover database failover. Here calls are repeated until the database is back.",
     "If the regional pool does not answer, a read goes to the master database and a write proceeds without a marker. The paper uses Gutter.",
+    "With six nodes, the non-master region has no regional pool and so no remote markers. A writer can then miss its own write (§5).",
   ],
   nodes: {
     title: "Nodes (7 for a non-master region)",
@@ -53,6 +54,8 @@ export default protocol<MemcacheTypes>({
   assumptions,
   faults: { crashes: 1, drops: 1, cuts: 1 },
   latency: [20, 35],
+  // Six nodes make a non-master region that has nowhere to keep remote markers.
+  assumes: ({ nodes }) => nodes !== 6,
   smallest: { reads: 1, retries: 0, crashes: 1 },
   bounds: ["retries"],
   rules,

@@ -12,16 +12,24 @@ import { readAt } from "./article-parts";
 
 type Visit = Awaited<ReturnType<typeof openSession>>;
 
-test("cards, side notes, focus mode and the contents help at any width", async () => {
-  const visit = await openSession(sessionFrom(storySource), {
-    viewport: { width: 900, height: 1000 },
-    intercept: { openLab: () => ({}) },
-  });
-  const { page, call } = visit;
-  await wear(page, "Dark Modern");
-  await step("a glossary term shows its modern equivalent", () => checkGlossary(page));
-  await step("a focused citation shows its card, and Escape dismisses it", () => checkCitation(page));
-  await step("focus mode marks one paragraph, and follows scrolling and clicks", () => checkFocusMode(visit));
+const WIDE = { width: 900, height: 1000 };
+const NARROW = { width: 430, height: 700 };
+
+async function openStory(viewport: typeof WIDE): Promise<Visit> {
+  const visit = await openSession(sessionFrom(storySource), { viewport, intercept: { openLab: () => ({}) } });
+  await wear(visit.page, "Dark Modern");
+  return visit;
+}
+
+test("a card explains a term, a citation or a run", async () => {
+  const visit = await openStory(WIDE);
+  await step("a glossary term shows its modern equivalent", () => checkGlossary(visit.page));
+  await step("a focused citation shows its card, and Escape dismisses it", () => checkCitation(visit.page));
+  await step("a link in a fold previews its run, and opens the simulator", () => checkRunCard(visit));
+});
+
+test("side notes fit at any width", async () => {
+  const { page, call } = await openStory(WIDE);
   await step("a side note in a table cell stays inside the cell", async () => {
     await call("reveal", { anchor: "section-why-a-ferry" });
     await page.locator("td .note-mark a").click();
@@ -31,8 +39,7 @@ test("cards, side notes, focus mode and the contents help at any width", async (
     expect.soft(inner && outer && inner.x >= outer.x && inner.x + inner.width <= outer.x + outer.width).toBe(true);
     expect.soft(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
   });
-  await step("a link in a fold previews its run, and opens the simulator", () => checkRunCard(visit));
-  await page.setViewportSize({ width: 430, height: 700 });
+  await page.setViewportSize(NARROW);
   await step("a side note shows on hover, and expands below its line", async () => {
     const words = "Any two majorities share";
     const note = page.locator(".side-note", { hasText: words });
@@ -45,8 +52,6 @@ test("cards, side notes, focus mode and the contents help at any width", async (
     await mark.click();
     await note.waitFor({ state: "hidden" });
   });
-  await step("the contents navigate, and the text can be enlarged", () => checkBar(visit));
-  await step("after scrolling, Tab moves to a stop in sight", () => checkTab(page));
 });
 
 async function checkGlossary(page: Page): Promise<void> {
@@ -86,7 +91,8 @@ async function checkCitation(page: Page): Promise<void> {
   await title.waitFor({ state: "detached" });
 }
 
-async function checkFocusMode({ page, call }: Visit): Promise<void> {
+test("focus mode marks one paragraph, and follows scrolling and clicks", async () => {
+  const { page, call } = await openStory(WIDE);
   await readAt(page.getByText("A value is"));
   await call("toggleFocus", {});
   const atHand = () =>
@@ -104,7 +110,7 @@ async function checkFocusMode({ page, call }: Visit): Promise<void> {
   await eventually(opacity, "an answer is read with its question").toBe("1");
   await call("toggleFocus", {});
   await eventually(atHand).toEqual([]);
-}
+});
 
 async function checkRunCard({ page, call, sent }: Visit): Promise<void> {
   await call("reveal", { anchor: "section-glossary" });
@@ -142,7 +148,8 @@ async function checkRunCard({ page, call, sent }: Visit): Promise<void> {
   expect.soft(sent("openLab")).toMatchObject([{ lab: "cleaner" }]);
 }
 
-async function checkBar({ page, editor }: Visit): Promise<void> {
+test("the contents navigate, and the text can be enlarged", async () => {
+  const { page, editor } = await openStory(NARROW);
   const outline = page.getByRole("navigation", { name: "Contents" });
   const link = outline.getByRole("link", { name: "Rivals" });
   await outline.locator("summary").click();
@@ -159,9 +166,10 @@ async function checkBar({ page, editor }: Visit): Promise<void> {
   expect.soft(await size()).toBeCloseTo((before * 15) / 14, 1);
   await editor.settled();
   expect.soft(editor.machine.settings["idsrg.textSize"]).toBe(15);
-}
+});
 
-async function checkTab(page: Page): Promise<void> {
+test("after scrolling, Tab moves to a stop in sight", async () => {
+  const { page } = await openStory(NARROW);
   const reached = (): Promise<number> =>
     page.evaluate(() => document.activeElement?.getBoundingClientRect().top ?? NaN);
   await page.getByRole("button", { name: "Larger text" }).focus();
@@ -173,4 +181,4 @@ async function checkTab(page: Page): Promise<void> {
     expect(await reached(), `${key}: a stop in sight`).toBeGreaterThan(0);
     expect(await reached()).toBeLessThan(700);
   }
-}
+});

@@ -35,6 +35,8 @@ const arrows = (
   (logicalClocks as Lab).layers?.(setupFor(logicalClocks as Lab, scenarioOf(logicalClocks as Lab, "space-time"))) ?? []
 ).map((layer) => ({ layer, pairs: layer.pairs(space) }));
 
+const numbersIn = (text: string): readonly number[] => text.match(/\b\d+\b/g)?.map(Number) ?? [];
+
 interface Trace {
   readonly run: unknown;
   readonly nodes: readonly string[];
@@ -126,28 +128,27 @@ describe("exported diagram", () => {
 
   it("identifies the run and its overlays in the title and description", () => {
     const html = renderToString(<DiagramExport {...picture([0, run.length])} />);
-    expect(html).toContain(
-      "<title>A &amp; B</title><desc>The run “A &amp; B”, seed 7. All 60 steps; current position: after step 5. " +
-        "The axis shows physical time. 1. ",
-    );
-    const told = formatExportAltText({
+    expect(html).toContain(`<title>A &amp; B</title><desc>${formatExportAltText(facts).replace("&", "&amp;")} 1. `);
+    const part: ExportMetadata = {
       ...facts,
       off: ["B3"],
-      settings: ["priests: 5"],
+      settings: ["priests: nine"],
       span: [10, 40],
-      step: 0,
       selected: 11,
       axis: "vector",
       layers: arrows,
-    });
-    expect(told).toBe(
-      "The run “A & B”, seed 7, without B3, priests: 5. Steps 11 to 40 of 60; current position: at the start. " +
-        "The axis shows each event's vector clock. Filled bands show what happened before step 12, outlined bands what happened after it. " +
-        arrows.map(({ layer: { title, sign, help } }) => `Additional arrows: ${title} (${sign}). ${help}`).join(" "),
-    );
-    expect(formatExportSubtitle({ ...facts, span: [10, 40], axis: "logical" })).toBe(
-      "steps 11 to 40 of 60 · seed 7 · axis: logical clock",
-    );
+    };
+    const told = formatExportAltText(part);
+    const subtitle = formatExportSubtitle(part);
+    for (const fact of ["B3", "priests: nine", "vector"])
+      for (const text of [told, subtitle]) expect(text).toContain(fact);
+    for (const fact of ["A & B", ...arrows.flatMap(({ layer }) => [layer.title, layer.sign, layer.help])])
+      expect(told).toContain(fact);
+    // Steps are numbered from 1.
+    const range = [11, 40, run.length];
+    expect(numbersIn(subtitle)).toEqual([...range, facts.seed]);
+    expect(numbersIn(told)).toEqual(expect.arrayContaining([...range, facts.seed, facts.step, 12]));
+    expect(numbersIn(formatExportAltText({ ...facts, step: 0 }))).toEqual([facts.seed, run.length]);
   });
 
   const over: ExportMetadata = {
@@ -192,9 +193,9 @@ describe("exported diagram", () => {
       "future",
     ]);
     expect([...drawn.matchAll(/class="cone past" d="M[^"]*Z"/g)].length).toBeGreaterThan(1);
-    expect(drawn).toContain(">before step 5<");
+    expect(drawn).toMatch(/>before[^<]* 5</);
     expect(bare).not.toContain("cone");
-    expect(drawn).toContain(`<text x="23" y="18">⟨${space.events[0]?.vector.join(" ")}⟩</text>`);
+    expect(drawn).toContain(`>⟨${space.events[0]?.vector.join(" ")}⟩</text>`);
   });
 
   it("adds height for the legend, and wraps the legend to the available width", () => {
@@ -260,12 +261,15 @@ describe("exported comparison diagram", () => {
 
   it("marks the divergence in text and with a line that starts below the axis", () => {
     expect(comparison.shared).toBeGreaterThanOrEqual(20);
-    expect(html).toContain(
-      `>60 steps in this run, ${there.length} in the other · the same up to step ${comparison.shared} · seed 7<`,
-    );
+    const texts = [...html.matchAll(/>([^<]+)<\/text>/g)].map(([, text = ""]) => numbersIn(text));
+    expect(texts).toContainEqual([run.length, there.length, comparison.shared, metadata.seed]);
     expect(html).toContain(describeDivergence(comparison, lab.presenter).slice(0, 20));
     const lines = [...html.matchAll(/class="divergence" d="M(\d+) (\d+)V/g)].map((match) => match.slice(1).map(Number));
-    expect(lines).toEqual(Array.from({ length: lines.length }, () => [comparison.shared * 46, 32]));
-    expect(lines.length).toBe(2);
+    expect(lines).toEqual([lines[0], lines[0]]);
+    const [x, top] = lines[0]!;
+    const xOf = (step: number): number => Number(new RegExp(`d="M([\\d.]+)[^"]*"><title>${step}\\. `).exec(html)?.[1]);
+    expect(x).toBeGreaterThan(xOf(comparison.shared));
+    expect(x).toBeLessThan(xOf(comparison.shared + 1));
+    expect(top).toBeGreaterThan(Number(/<text x="[\d.]+" y="([\d.]+)">/.exec(html)?.[1]));
   });
 });

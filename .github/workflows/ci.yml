@@ -12,6 +12,18 @@ permissions:
   contents: read
 
 jobs:
+  audit:
+    name: No dependency has a known serious vulnerability
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: lts/*
+      # The libraries that ship are bundled, so they are development dependencies too.
+      - run: npm audit --package-lock-only --include=dev --audit-level=high
+
   quick:
     name: npm test on ${{ matrix.os }}
     strategy:
@@ -22,6 +34,8 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: lts/*
@@ -86,9 +100,12 @@ jobs:
     name: Both tiers on Linux, with the oldest supported Node
     # Later releases may give WebKit's driver another package name.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The history chooses which sweeps run.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 20.19.0

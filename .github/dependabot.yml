@@ -1,0 +1,30 @@
+version: 2
+
+updates:
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: monthly
+    cooldown:
+      default-days: 7
+    groups:
+      # The two must have the same version.
+      vitest:
+        patterns: [vitest, "@vitest/*"]
+      minor:
+        update-types: [minor, patch]
+        # A later pdf.js needs Node 22, so its request must not hold up the others.
+        exclude-patterns: [pdfjs-dist, vitest, "@vitest/*"]
+    ignore:
+      # These describe the oldest editor and the oldest Node that we support.
+      - dependency-name: "@types/vscode"
+      - dependency-name: "@types/node"
+        update-types: ["version-update:semver-major"]
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ["*"]

@@ -1,9 +1,13 @@
 // Checks Zab against Figure 5 and an abstract specification.
 import { describe, expect, it } from "vitest";
+import { uniqueBy } from "../../../src/base/maps";
 import { packNetwork } from "../../../src/checker/encoding/pack-network";
 import { exploreAll } from "../../../src/checker/search/explore";
+import { deepEqual } from "../../../src/kernel/canonical";
+import { chooseFirst } from "../../../src/kernel/choice-source";
 import { nodeViewProperty } from "../../../src/kernel/network";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
+import { playWithRulesOn } from "../../../src/lab-kit/checks/survey/claims";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { zab } from "../../../src/labs/index";
 import type { Message, Server } from "../../../src/labs/protocols/zab/state";
@@ -18,6 +22,30 @@ it("sends the nine messages of Figure 5 in their order, once for each follower",
   const types = events.flatMap(({ sent }) => sent.map(({ message }) => (message as Message).type));
   expect(types).toHaveLength(18);
   expect([...new Set(types)].join(" ")).toBe("CEPOCH NEWEPOCH ACK-E NEWLEADER ACK-LD COMMIT-LD PROPOSE ACK COMMIT");
+});
+
+it("ignores every message of an epoch before the one that a server has accepted", () => {
+  const runs = lab.scenarios.map((scenario) => playWithRulesOn(lab, scenario).run);
+  // These three belong to no epoch: they report the sender's, in order to elect a leader.
+  const electing = new Set(["CEPOCH", "LOOKING", "STATUS"]);
+  const sent = runs.flatMap(({ events }) => events.flatMap((event) => event.sent.map((one) => one.message as Message)));
+  const messages = uniqueBy(sent, ({ type }) => type).filter(({ type }) => !electing.has(type));
+  expect(messages.map(({ type }) => type)).toEqual(expect.arrayContaining(["ACK-E", "ACK-LD", "ACK", "PING", "PONG"]));
+  const heeded = new Set<string>();
+  for (const { model, worlds } of runs)
+    for (const self of model.nodes) {
+      const peers = model.nodes.filter((node) => node !== self);
+      const env = { self, peers, pick: chooseFirst, now: 0 };
+      const states = new Set(worlds.map(({ nodes }) => nodes[self]!.state as Server));
+      for (const state of [...states].filter(({ accepted }) => accepted > 0))
+        for (const from of peers)
+          for (const each of messages) {
+            const message = { ...each, epoch: state.accepted - 1 };
+            if (!deepEqual(model.protocol.on(state, { type: "message", from, message }, env), [state]))
+              heeded.add(message.type);
+          }
+    }
+  expect([...heeded]).toEqual([]);
 });
 
 describe("a specification with two epochs and one transaction", () => {

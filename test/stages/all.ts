@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { locateEditor } from "../../scripts/launcher/installation";
 import { findChromium } from "../editor/chromium";
 import { editorHome, outPath, projectRoot } from "../editor/paths";
+import { chooseSample, describeSample, type Sample } from "./choose-sample";
 import { runPlan } from "./plan";
 import { notRun, type Outcome, runStage, type Stage } from "./stage";
 import { summary } from "./summary";
@@ -18,6 +19,7 @@ type Selection = "quick" | "full" | "remaining";
 interface QuickRun {
   readonly outcomes: readonly (readonly [string, Outcome])[];
   readonly seconds: number;
+  readonly sample: Sample;
 }
 
 /** Returns whether everything passed. */
@@ -29,7 +31,12 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
   for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(name, () => interruption.abort());
   const fileOf = (name: string): string => outPath("results", `${name}.jsonl`);
   const earlier: QuickRun =
-    selection === "remaining" ? JSON.parse(readFileSync(quickFile, "utf8")) : { outcomes: [], seconds: 0 };
+    selection === "remaining"
+      ? JSON.parse(readFileSync(quickFile, "utf8"))
+      : { outcomes: [], seconds: 0, sample: chooseSample(projectRoot) };
+  const { sample } = earlier;
+  const env = { ...process.env, ...sample };
+  console.log(describeSample(sample));
   const outcomes = new Map(earlier.outcomes);
   const started = Date.now();
   const elapsed = (): number => earlier.seconds + (Date.now() - started) / 1000;
@@ -43,7 +50,7 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
       ? notRun(stage, "the tests were interrupted")
       : missing !== undefined
         ? notRun(stage, `${missing} failed`)
-        : await runStage(stage, { root: projectRoot, env: process.env, fileOf, silenceMs: SILENCE_MS, signal });
+        : await runStage(stage, { root: projectRoot, env, fileOf, silenceMs: SILENCE_MS, signal });
     outcomes.set(stage.name, outcome);
     console.log(`=== ${stage.name}: ${outcome.seconds.toFixed(1)} s`);
   };
@@ -53,9 +60,12 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
   const machine = { npm, editorNode, isLinux, hasBrowser: isLinux || findChromium() !== undefined };
   if (selection !== "remaining") {
     await runPlan(quickTier(machine), run);
-    writeFileSync(quickFile, JSON.stringify({ outcomes: [...outcomes], seconds: elapsed() } satisfies QuickRun));
+    writeFileSync(
+      quickFile,
+      JSON.stringify({ outcomes: [...outcomes], seconds: elapsed(), sample } satisfies QuickRun),
+    );
   }
   if (selection !== "quick") await runPlan(remainingTier(machine), run);
-  console.log(summary(outcomes, skipped, elapsed()));
+  console.log(summary(outcomes, skipped, elapsed(), sample));
   return ![...outcomes.keys()].some(failed);
 }

@@ -38,7 +38,7 @@ export class ResultsReporter implements Reporter {
     const { state } = test.result();
     if (state === "passed") this.#write({ is: "passed", title: titleOf(test) });
     else if (state === "failed") this.#write({ is: "failed", ...failureOf(test) });
-    else this.#write({ is: "over", title: titleOf(test) });
+    else this.#write({ is: "skipped", title: titleOf(test) });
   }
 
   /** An error outside any test, during loading or in a hook, counts as one more failure. */
@@ -53,6 +53,7 @@ export class ResultsReporter implements Reporter {
       path: title,
       seconds: module.meta().cpuSeconds ?? (collectDuration + duration) / 1000,
       passed: [...module.children.allTests("passed")].length,
+      skipped: [...module.children.allTests("skipped")].length,
       failures: [...[...module.children.allTests("failed")].map(failureOf), ...own],
     });
   }

@@ -2,9 +2,9 @@
 // the stage crashes or is killed. This file has no imports, because it also runs in the web extension host.
 
 export type Entry =
-  | { readonly is: "started" | "passed"; readonly title: string }
+  | { readonly is: "started" | "passed" | "skipped"; readonly title: string }
   | { readonly is: "failed"; readonly title: string; readonly message: string }
-  /** A file has finished or a test was skipped. Counts as neither a pass nor a failure. */
+  /** A file has finished. Counts as neither a pass nor a failure. */
   | { readonly is: "over"; readonly title: string }
   /** Follows a file's last test, and repeats its counts. */
   | ({ readonly is: "file" } & FileResults)
@@ -18,6 +18,7 @@ export interface Failure {
 
 export interface Counts {
   readonly passed: number;
+  readonly skipped: number;
   readonly failures: readonly Failure[];
 }
 
@@ -46,6 +47,7 @@ export function readResults(text: string): Results {
   const failures: Failure[] = [];
   const files: FileResults[] = [];
   let passed = 0;
+  let skipped = 0;
   let ended = false;
   for (const entry of entries) {
     if (entry.is === "ended") {
@@ -59,7 +61,8 @@ export function readResults(text: string): Results {
     if (entry.is === "started") running.add(entry.title);
     else running.delete(entry.title);
     if (entry.is === "passed") passed += 1;
+    if (entry.is === "skipped") skipped += 1;
     if (entry.is === "failed") failures.push({ title: entry.title, message: entry.message });
   }
-  return { passed, failures, files, running: [...running], ended };
+  return { passed, skipped, failures, files, running: [...running], ended };
 }

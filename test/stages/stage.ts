@@ -39,10 +39,15 @@ export interface Outcome extends Counts {
 
 type Attempt = Counts & Pick<Outcome, "files" | "cpuSeconds">;
 
-const oneFailure = (title: string, message: string): Counts => ({ passed: 0, failures: [{ title, message }] });
+const oneFailure = (title: string, message: string): Counts => ({
+  passed: 0,
+  skipped: 0,
+  failures: [{ title, message }],
+});
 
 export const total = (all: readonly Counts[]): Counts => ({
   passed: all.reduce((sum, { passed }) => sum + passed, 0),
+  skipped: all.reduce((sum, { skipped }) => sum + skipped, 0),
   failures: all.flatMap(({ failures }) => failures),
 });
 
@@ -67,10 +72,10 @@ export async function runStage(stage: Stage, around: Surroundings): Promise<Outc
 function withRerun(first: Attempt, second: Attempt): Omit<Outcome, "seconds"> {
   const again = new Map(second.files.map((file) => [file.path, file]));
   const replaced = first.files.filter(({ path }) => again.has(path));
-  const { passed, failures } = total(replaced);
+  const { passed, skipped, failures } = total(replaced);
   const standing = first.failures.filter(({ title }) => !failures.some((failure) => failure.title === title));
   return {
-    ...total([{ passed: first.passed - passed, failures: standing }, second]),
+    ...total([{ passed: first.passed - passed, skipped: first.skipped - skipped, failures: standing }, second]),
     cpuSeconds: first.cpuSeconds && first.cpuSeconds + (second.cpuSeconds ?? 0),
     files: first.files.map((file) => again.get(file.path) ?? file),
     flaky: replaced.filter((file) => file.failures.length > 0 && again.get(file.path)?.failures.length === 0),
@@ -82,7 +87,7 @@ async function attempt({ name, command, results = [] }: Stage, around: Surroundi
   for (const path of paths) rmSync(path, { force: true });
   const { ending, cpuSeconds } = await run(command, paths, around);
   const all = results.map((each, at) => resultsIn(each, paths[at] ?? "", ending));
-  const counts = results.length === 0 && ending === undefined ? { passed: 1, failures: [] } : total(all);
+  const counts = results.length === 0 && ending === undefined ? { passed: 1, skipped: 0, failures: [] } : total(all);
   const unexplained = ending !== undefined && counts.failures.length === 0 ? [oneFailure(name, ending)] : [];
   return { ...total([counts, ...unexplained]), files: all.flatMap(({ files }) => files), cpuSeconds };
 }
@@ -90,8 +95,8 @@ async function attempt({ name, command, results = [] }: Stage, around: Surroundi
 /** Reads a results file. An incomplete file counts as one more failure, which names the tests that were running. */
 function resultsIn(name: string, path: string, ending = "it ended early"): Attempt {
   if (!existsSync(path)) return { ...oneFailure(name, `It left no results: ${ending}.`), files: [] };
-  const { passed, failures, files, running, ended } = readResults(readFileSync(path, "utf8"));
-  const counts = { passed, failures };
+  const { passed, skipped, failures, files, running, ended } = readResults(readFileSync(path, "utf8"));
+  const counts = { passed, skipped, failures };
   if (!ended) {
     const where = running.length === 0 ? "No test was running." : `Still running:\n${running.join("\n")}`;
     return { ...total([counts, oneFailure(`${name}, not finished`, `${ending}\n${where}`)]), files };

@@ -1,4 +1,5 @@
 // The report at the end of a run. Its last line is always "N passed, N failed".
+import { describeSample, type Sample } from "./choose-sample";
 import type { Failure } from "./results";
 import { type Outcome, type Stage, total } from "./stage";
 
@@ -11,9 +12,14 @@ const openingOf = ({ title, message }: Failure): string =>
   indented(`${title}: ${message.trim().split("\n").slice(0, 3).join("\n")}`);
 
 /** Stages overlap, so `seconds`, the time of the whole run, is less than the sum of theirs. */
-export function summary(outcomes: ReadonlyMap<string, Outcome>, skipped: readonly Stage[], seconds: number): string {
+export function summary(
+  outcomes: ReadonlyMap<string, Outcome>,
+  skippedStages: readonly Stage[],
+  seconds: number,
+  sample: Sample,
+): string {
   const all = [...outcomes.values()];
-  const { passed, failures } = total(all);
+  const { passed, skipped, failures } = total(all);
   const dearest = all
     .flatMap(({ files }) => files)
     .toSorted((one, other) => other.seconds - one.seconds)
@@ -23,12 +29,13 @@ export function summary(outcomes: ReadonlyMap<string, Outcome>, skipped: readonl
     "\n=== dearest files",
     ...dearest.map((file) => `${time(file.seconds)}  ${file.path}`),
     `\n${"=== summary".padEnd(20)} elapsed     CPU`,
-    ...skipped.map(({ name, skip }) => `${name.padEnd(20)} skipped: ${skip}`),
+    ...skippedStages.map(({ name, skip }) => `${name.padEnd(20)} skipped: ${skip}`),
     ...[...outcomes].map(
       ([name, stage]) =>
-        `${name.padEnd(20)}${time(stage.seconds)}${time(stage.cpuSeconds)}  ${stage.passed} passed, ${stage.failures.length} failed`,
+        `${name.padEnd(20)}${time(stage.seconds)}${time(stage.cpuSeconds)}  ${stage.passed} passed, ${stage.failures.length} failed, ${stage.skipped} skipped`,
     ),
-    `${"total".padEnd(20)}${time(seconds)}${time(cpuSeconds || undefined)}`,
+    `${"total".padEnd(20)}${time(seconds)}${time(cpuSeconds || undefined)}  ${skipped} skipped`,
+    describeSample(sample),
     ...all
       .flatMap(({ flaky }) => flaky)
       .flatMap((file) => [

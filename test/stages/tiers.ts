@@ -49,6 +49,9 @@ const SLOW_UNITS = [
   "test/unit/webview/lab/win.test.ts",
 ] as const;
 
+/** The quick tier's only test of the simulations. */
+const SHORT_SEARCHES = "test/labs/searches/short.test.ts";
+
 const node = (...args: readonly string[]): Stage["command"] => [process.execPath, ...args];
 const vitest = (program: string, config: string, ...args: readonly string[]): Stage["command"] => [
   program,
@@ -87,7 +90,7 @@ export function quickTier({ npm }: Machine): Plan {
     ],
     [
       { name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") },
-      nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", ...excluded),
+      nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", SHORT_SEARCHES, ...excluded),
     ],
   ];
 }
@@ -113,7 +116,7 @@ export function remainingTier(machine: Machine): Plan {
       ...(isLinux ? [{ name: "editor", command: node("out/editor/install.mjs"), needs: ["build"] }] : []),
       nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"),
       { ...nodeStage("slow unit tests", editorNode, "--maxWorkers=1", ...SLOW_UNITS), needs: ["package"] },
-      nodeStage("simulations", editorNode, "test/labs/"),
+      nodeStage("simulations", editorNode, "test/labs/", `--exclude=${SHORT_SEARCHES}`),
     ],
   ];
 }

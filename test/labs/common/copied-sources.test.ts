@@ -24,7 +24,7 @@ describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (i
     // The hashes below cover the explanations, so they also show that no step is taken for a departure.
     const copy = asCopyOf(own, original);
     // The smoke test plays and draws every scenario again. The tutorial copies Raft.
-    if (isThorough || id === "raft") expect(smokeTest(copy)).toBeUndefined();
+    if (isThorough(id) || id === "raft") expect(smokeTest(copy)).toBeUndefined();
     expect(copy.smallest).toEqual(original.smallest);
     expect(oneIn(3, copy.scenarios, 0).map((scenario) => traceHash(scenarioRun(copy, scenario)))).toEqual(
       oneIn(3, original.scenarios, 0).map((scenario) => traceHash(scenarioRun(original, scenario))),

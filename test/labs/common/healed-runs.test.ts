@@ -8,7 +8,7 @@ import { playHealedRuns } from "../../../src/lab-kit/checks/survey/recovery";
 import { surveyLab } from "../../../src/lab-kit/checks/survey/survey";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { builtInSources, editedCopy } from "../edited-copy";
-import { isTested, isThorough, testedLabs } from "../selection";
+import { isSwept, isTested, testedLabs } from "../selection";
 
 function firstFinding(lab: Lab): string | undefined {
   for (const finding of playHealedRuns(lab, claimsOf(lab))) if (finding) return describeFinding(lab, finding);
@@ -23,7 +23,7 @@ it.each(testedLabs.filter(({ liveness }) => liveness?.parameters["crashes"]))(
   },
 );
 
-it.runIf(isThorough && isTested("raft"))(
+it.runIf(isTested("raft") && isSwept("raft", 3, 1))(
   "finds the endless election of a Pre-Vote that ignores a lagging voter",
   () => {
     const source = Object.values(builtInSources["raft"]!.modules).join("");

@@ -99,12 +99,14 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   const opening = openingScenario(lab);
   const prominent = lab.scenarios.filter((each) => each === opening || lab.featured?.includes(each.id));
   const others = lab.scenarios.filter((each) => !prominent.includes(each));
+  const sample = [...prominent, ...sampleOf(lab.id, 3, others, 0)];
 
   it.each(lab.scenarios)("$id replays exactly with no rule changed", (scenario) => {
     expect(inexactReplays(asWritten(lab, scenario))).toEqual([]);
   });
 
-  it.each([...prominent, ...sampleOf(3, others, 0)])("$id is narrated, and legible in every panel", (scenario) => {
+  it.for(lab.scenarios)("$id is narrated, and legible in every panel", (scenario, { skip }) => {
+    skip(!sample.includes(scenario));
     const start = openAtStart(lab, scenario, {});
     const film = filmOf(start, WIDE, scenario === opening ? undefined : FRAMES_MAX);
     const written = asWritten(lab, scenario);
@@ -123,7 +125,7 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   });
 
   it("are legible with faults, extreme settings and rules off", () => {
-    expect(sampleOf(2, variedCases(lab), lab.id.length).flatMap((each) => pictureDefects(each))).toEqual([]);
+    expect(sampleOf(lab.id, 2, variedCases(lab), lab.id.length).flatMap((each) => pictureDefects(each))).toEqual([]);
   });
 
   it("have a poster", () => {

@@ -1,12 +1,13 @@
 // Compares each simulation with its generated transcript in ../transcripts/. After an intended change, run
 // `LABS=paxos npm run transcripts` and review the diff. The assertions in this file hold whatever a transcript
-// says, so an update cannot record a broken protocol.
+// says, so an update cannot record a violation with every rule on. `../searches` looks for those beyond `smallest`.
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import { packNetwork } from "../../../src/checker/encoding/pack-network";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { explore } from "../../../src/checker/search/explore";
-import { ablationRequest, modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
+import { ablationRequest, modelCheckingSetup, runFromPath } from "../../../src/lab-kit/checks/ablation";
+import { claimsOf, isExcused } from "../../../src/lab-kit/checks/survey/claims";
 import { beatKeyframe } from "../../../src/lab-kit/story/keyframes";
 import { beatLeadingTo, tellRun } from "../../../src/lab-kit/story/story";
 import { lacksFailureMark } from "../../player/marks";
@@ -60,16 +61,34 @@ function checkWithoutRule(lab: Lab, rule: ProtocolRule): string {
 }
 
 function checkGoal(lab: Lab, scenario: Scenario, property: string): string {
-  const model = packNetwork(lab.build(setupFor(lab, scenario)));
-  const result = finish(explore(model, { bounds: defaultSearchBounds, until: property }));
+  const setup = setupFor(lab, scenario);
+  const model = lab.build(setup);
+  const result = finish(explore(packNetwork(model), { bounds: defaultSearchBounds, until: property }));
+  if (setup.off.length === 0 && !model.isWeakened) {
+    const unexcused = result.violations.filter((each) => !isExcused(runFromPath(lab, setup, each.path), each.property));
+    expect(
+      unexcused.map((each) => each.property),
+      `violations in ${scenario.id}, with every rule on`,
+    ).toEqual([]);
+  }
   const found = [...result.violations, ...result.witnesses].find((each) => each.property === property);
   expect(found !== undefined || result.complete, `the search for ${scenario.id} has an answer`).toBe(true);
   const verdict = found ? `possible in ${found.path.length} steps` : `impossible in ${result.states} states`;
   return section(`Goal ${scenario.id}: ${verdict}`, []);
 }
 
+/** A scenario may violate an invariant only with a rule off, a weaker design or a broken assumption. */
+function checkScenarios(lab: Lab): void {
+  const { scenarios, demonstrations } = claimsOf(lab);
+  const violations = [...scenarios, ...demonstrations].flatMap(({ scenario, violation }) =>
+    violation ? `${scenario.id} violates ${violation.property}` : [],
+  );
+  expect(violations, "with every rule on").toEqual([]);
+}
+
 for (const lab of testedLabs)
   it(`matches the transcript of ${lab.id}`, async () => {
+    checkScenarios(lab);
     const sections = [
       checkAllStates(lab),
       ...lab.rules.map((rule) => checkWithoutRule(lab, rule)),

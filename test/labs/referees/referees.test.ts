@@ -7,14 +7,14 @@ import { compare, report } from "./compare";
 import { edits } from "./edits";
 import { referees } from "./index";
 import { runsOf, runsWithEveryRule } from "./runs";
-import { sampleOf, testedLabs } from "../selection";
+import { isSwept, testedLabs } from "../selection";
 
 const askedEffort = process.env["REFEREE_EFFORT"];
 const effort = Number(askedEffort ?? 1);
-const refereed = askedEffort ? testedLabs : sampleOf(2, testedLabs, 1);
 
 describe.each(testedLabs)("the referees of $id", (lab) => {
   const own = referees[lab.id] ?? {};
+  const isRefereed = askedEffort !== undefined || isSwept(lab.id, 2, 1);
 
   it("cover every invariant", () => {
     const invariants = lab.build(modelCheckingSetup(lab)).properties.filter(({ kind }) => kind === "always");
@@ -23,7 +23,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(Object.keys(own).sort()).toEqual(judged.map(({ id }) => id).sort());
   });
 
-  it.runIf(refereed.includes(lab))("each object to some run, but never to one that is said to hold", () => {
+  it.runIf(isRefereed)("each object to some run, but never to one that is said to hold", () => {
     const firedByEdits = edits.filter((edit) => edit.lab === lab.id).map(({ breaks }) => breaks);
     // common/proposals.test.ts checks that these fire.
     const firedByProposals = lab.proposals.flatMap(({ result }) => result?.run?.property ?? []);
@@ -39,15 +39,12 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(silent()).toEqual([]);
   });
 
-  it.each(edits.filter((edit) => edit.lab === lab.id && refereed.includes(lab)))(
-    "agree with a copy about $bug",
-    (edit) => {
-      const { breaks, replace, rarity = 1 } = edit;
-      const copy = editedCopy(lab.id, ...replace);
-      const { fired, missed } = compare(own, runsWithEveryRule(copy, effort * rarity));
-      // The saved run names the built-in simulation, so it replays once the same edit is made there.
-      expect(report(lab, `${lab.id}.edited`, missed), `after replacing ${replace.join(" with ")}`).toEqual([]);
-      expect(fired).toContain(breaks);
-    },
-  );
+  it.runIf(isRefereed).each(edits.filter((edit) => edit.lab === lab.id))("agree with a copy about $bug", (edit) => {
+    const { breaks, replace, rarity = 1 } = edit;
+    const copy = editedCopy(lab.id, ...replace);
+    const { fired, missed } = compare(own, runsWithEveryRule(copy, effort * rarity));
+    // The saved run names the built-in simulation, so it replays once the same edit is made there.
+    expect(report(lab, `${lab.id}.edited`, missed), `after replacing ${replace.join(" with ")}`).toEqual([]);
+    expect(fired).toContain(breaks);
+  });
 });

@@ -14,6 +14,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const log = vi.spyOn(console, "log").mockImplementation(() => {});
 afterAll(() => log.mockRestore());
 
+const sample = { ROTATION: "12", CHANGED: "raft" };
+
 const around = (more: Partial<Surroundings> = {}): Surroundings => ({
   root: folder,
   env: process.env,
@@ -92,21 +94,24 @@ it.runIf(process.platform === "linux")("a stage is charged for a descendant that
     .stdout.once("data", () => setTimeout(() => process.exit(), 2000))`;
   const outcome = await runStage({ name: "busy", command: ["node", "-e", parent] }, around());
   expect(outcome.cpuSeconds).toBeGreaterThan(0.4);
-  expect(summary(new Map([["busy", { ...outcome, seconds: 7, cpuSeconds: 12 }]]), [], 7)).toMatch(/\nbusy +7 s +12 s /);
+  expect(summary(new Map([["busy", { ...outcome, seconds: 7, cpuSeconds: 12 }]]), [], 7, sample)).toMatch(
+    /\nbusy +7 s +12 s /,
+  );
 });
 
 it("a results line that was truncated by a kill is ignored", () => {
   const results = readResults(`${lineOf({ is: "started", title: "one" })}{"is":"pas`);
-  expect(results).toEqual({ passed: 0, failures: [], files: [], running: ["one"], ended: false });
+  expect(results).toEqual({ passed: 0, skipped: 0, failures: [], files: [], running: ["one"], ended: false });
 });
 
-/** The events of a file with two tests, the second of which may fail. */
+/** The events of a file with three tests, of which the second may fail and the third is skipped. */
 function fileOf(path: string, fails = false, seconds = 1): readonly Entry[] {
   const failures = fails ? [{ title: `two (${path})`, message: "no\n  at somewhere" }] : [];
   return [
     { is: "passed", title: `one (${path})` },
     failures[0] ? { is: "failed", ...failures[0] } : { is: "passed", title: `two (${path})` },
-    { is: "file", path, seconds, passed: 2 - failures.length, failures },
+    { is: "skipped", title: `three (${path})` },
+    { is: "file", path, seconds, passed: 2 - failures.length, skipped: 1, failures },
   ];
 }
 
@@ -123,7 +128,7 @@ async function runPages(first: readonly Entry[], second: Stage["command"]) {
     return second;
   };
   const outcome = await runStage({ name: "pages", command: reporting(first), rerun, results: ["pages"] }, around());
-  return { reruns, report: summary(new Map([["pages", outcome]]), [], 7) };
+  return { reruns, report: summary(new Map([["pages", outcome]]), [], 7, sample) };
 }
 
 it("only the file that failed is rerun, and if it then passes it is named as flaky and counted once", async () => {
@@ -158,5 +163,10 @@ it("a stage that passes is not rerun, and the report has its time and its ten de
   const { reruns, report } = await runPages(files.flat(), reporting([]));
   expect(reruns).toEqual([]);
   expect(report.match(/(?<= s {2}file-)\d+/g)?.join(" ")).toBe("11 10 9 8 7 6 5 4 3 2");
-  expect(report).toMatch(/\npages +\d+ s.* 24 passed, 0 failed\ntotal +7 s.*\n\n24 passed, 0 failed$/);
+  expect(report).toMatch(/\npages +\d+ s.* 24 passed, 0 failed.*\ntotal +7 s.*\n.*\n\n24 passed, 0 failed$/);
+});
+
+it("the report counts each skipped test once, even in a rerun file, and says how to repeat the sample", async () => {
+  const { report } = await runPages([...fileOf("a"), ...fileOf("b", true)], reporting(fileOf("b")));
+  expect(report).toMatch(/\npages .* 2 skipped\ntotal .* 2 skipped\n.*ROTATION=12 CHANGED=raft\n/);
 });

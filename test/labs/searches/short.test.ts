@@ -1,0 +1,42 @@
+// The part of `rules-on.test.ts` that `npm test` has time for.
+import { expect, it } from "vitest";
+import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
+import { claimsOf } from "../../../src/lab-kit/checks/survey/claims";
+import { declaredSetups, variedSetups } from "../../../src/lab-kit/checks/survey/configurations";
+import { raft } from "../../../src/labs/index";
+import type { Lab } from "../../../src/lab-kit/lab";
+import { isChanged, isTested, testedLabs } from "../selection";
+import { CONTROL_STATES, playUntimed, searchStates } from "./search";
+
+const STATES = 3000;
+const RUNS = 6;
+
+/** The protocols that the guides of Summer 2021 list. */
+const SUMMER_2021 = [
+  "anti-entropy",
+  "clocks",
+  "consistency",
+  "f4",
+  "grpc",
+  "multi-paxos",
+  "paxos",
+  "physical-clocks",
+  "spanner",
+];
+
+it.each(testedLabs.filter(({ id }) => SUMMER_2021.includes(id) || id === "raft" || isChanged(id)))(
+  "a short search finds no violation in $id",
+  (lab) => {
+    const subject = { lab, claims: claimsOf(lab) };
+    const variedSetup = variedSetups(lab, subject.claims);
+    expect(declaredSetups(lab).flatMap((setup) => searchStates(subject, setup, STATES))).toEqual([]);
+    for (let seed = 1; seed <= RUNS; seed++) expect(playUntimed(subject, variedSetup(seed), seed)).toEqual([]);
+  },
+);
+
+// A stale read takes two elections, which is deeper than a short search goes.
+it.runIf(isTested("raft"))("Raft serves no stale read", () => {
+  const lab = raft as Lab;
+  const setup = modelCheckingSetup(lab, lab.rules.find(({ id }) => id === "stillLeads")!.broken);
+  expect(searchStates({ lab, claims: claimsOf(lab) }, setup, CONTROL_STATES)).toEqual([]);
+});

@@ -104,7 +104,7 @@ export const packages: Readonly<Record<string, readonly RegExp[]>> = {
   "lab-kit": [/^preact$/],
   labs: [/^preact$/],
   "lab-kit/compiler": [/^sucrase/],
-  reading: [/^markdown-it/, /^yaml$/, /^approx-string-match$/, /^minisearch$/, /^stemmer$/, /^temml$/],
+  reading: [/^markdown-it/, /^yaml$/, /^approx-string-match$/, /^minisearch$/, /^node-diff3$/, /^stemmer$/, /^temml$/],
   migrations: [/^zod\/mini$/],
   overview: [/^preact(-render-to-string)?$/],
   importer: [

@@ -17,6 +17,16 @@ it.each([
   ["nothing else changed", "A", "B ", "A", "B"],
   ["a paragraph was appended", "A", "A2", "A\n\nB", "A2\n\nB"],
   ["different paragraphs changed", "A\n\nB\n\nC", "A2\n\nB\n\nC", "A\n\nB\n\nC2", "A2\n\nB\n\nC2"],
+  [
+    "both ends of a list changed",
+    "- a\n- b\n- c\n- d",
+    "- A\n- b\n- c\n- d",
+    "- a\n- b\n- c\n- D",
+    "- A\n- b\n- c\n- D",
+  ],
+  ["neighbouring items changed", "- a\n- b", "- A\n- b", "- a\n- B", "- A\n- B"],
+  ["a list grew at both ends", "- b\n- c", "- a\n- b\n- c", "- b\n- c\n- d", "- a\n- b\n- c\n- d"],
+  ["the same item changed", "- a\n- b", "- a\n- ours", "- a\n- theirs", "- a\n- ours\n\n- a\n- theirs"],
   ["the same paragraph changed", "A", "Ours", "Theirs", "Ours\n\nTheirs"],
   ["one side deleted what the other changed", "A\n\nB", "A", "A\n\nB2", "A\n\nB2"],
   ["only the file changed", "A", "A", "B", "B"],
@@ -40,6 +50,20 @@ it("mergeNoteBodies keeps every paragraph that either side added, and is idempot
       const merged = merge(theirs.join("\n\n"));
       for (const added of [...ours, ...theirs]) if (!base.includes(added)) expect(merged).toContain(added);
       expect(merge(merged).split("\n\n").toSorted()).toEqual(merged.split("\n\n").toSorted());
+    }),
+    { numRuns: 1000 },
+  );
+});
+
+it("mergeNoteBodies keeps every line that either side added, and a retry changes no line's count", () => {
+  const text = fc.array(fc.constantFrom("- a", "- b", "- c", "- d", "- e", "- f\n"), { maxLength: 5 });
+  const linesOf = (merged: string) => merged.split("\n").filter(Boolean).toSorted();
+  fc.assert(
+    fc.property(text, text, text, (...sides) => {
+      const [base = "", ours = "", theirs = ""] = sides.map((lines) => lines.join("\n").trim());
+      const merged = mergeNoteBodies(base, ours, theirs);
+      for (const added of linesOf(`${ours}\n${theirs}`)) if (!base.includes(added)) expect(merged).toContain(added);
+      expect(linesOf(mergeNoteBodies(base, ours, merged))).toEqual(linesOf(merged));
     }),
     { numRuns: 1000 },
   );

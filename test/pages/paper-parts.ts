@@ -76,3 +76,12 @@ export const painted = (page: Page, highlight: string): Promise<readonly string[
       }),
     highlight,
   );
+
+/** Follows a link to a simulation in the margin, as a section's note may have. */
+export const playInMargin = (page: Page, target: { readonly lab: string; readonly scenario?: string }): Promise<void> =>
+  page.locator(".read-margin").evaluate((margin, dataset) => {
+    const link = margin.appendChild(Object.assign(document.createElement("a"), { href: "#" }));
+    Object.assign(link.dataset, dataset);
+    link.click();
+    link.remove();
+  }, target);

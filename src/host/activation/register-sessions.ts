@@ -61,6 +61,7 @@ function updateContextKeys(sessions: ReaderPanels): vscode.Disposable {
     void vscode.commands.executeCommand("setContext", "idsrg.ownSession", isEditable);
     void vscode.commands.executeCommand("setContext", "idsrg.sessionOpen", sessions.current !== undefined);
     void vscode.commands.executeCommand("setContext", "idsrg.paperInFront", sessions.paperPanel !== undefined);
+    void vscode.commands.executeCommand("setContext", "idsrg.simulationBeside", sessions.currentPanel?.hasSimulation);
     const isStandalone = sessions.current?.origin === "pdf" && sessions.currentPanel?.panel.active;
     void vscode.commands.executeCommand("setContext", "idsrg.standalonePaperInFront", isStandalone);
     const isUnlisted = isStandalone && sessions.current.pdf?.isInMyPapers === false;

@@ -18,7 +18,7 @@ import type { FeatureServices } from "./services";
 import { openSessionSource } from "../notes/open-source-file";
 import { featuredSession } from "../library/featured-session";
 import type { SessionEntry } from "../library/catalogue";
-import { isOption, withOptionChosen } from "../library/reading-state";
+import { isOption, withOptionAdded, withOptionChosen } from "../library/reading-state";
 
 export function sessionCommands(services: FeatureServices) {
   return {
@@ -64,7 +64,9 @@ async function open(services: FeatureServices, subject: unknown, beside: boolean
   if (node?.kind === "lab") return services.labs.open({ lab: node.lab.id });
   const entry = await resolveSession(services, subject);
   if (entry === undefined) return openPicked(services);
-  chooseOption(services, entry, subject);
+  if (node?.kind === "reading" && isOption(entry.session, node.reading.id))
+    services.sessions.changePath(entry, (before) => withOptionAdded(entry.session, before, node.reading.id));
+  else chooseOption(services, entry, subject);
   if (node?.kind === "part")
     services.sessions.changePath(entry, (before) =>
       withStepsOpen(before, stepsOfPart(entry.session, before, node.part)),
@@ -102,7 +104,9 @@ async function continueReading(services: FeatureServices): Promise<void> {
   const entry = lastEntry ?? featuredSession(await services.library.catalogue(), services.paperProgress, Date.now());
   if (entry === undefined) throw new Error(vscode.l10n.t("No sessions found."));
   services.sessions.open(entry);
-  if (lab !== undefined && lastEntry !== undefined) services.labs.resume(lab);
+  if (lab === undefined || lastEntry === undefined) return;
+  if (services.userLabs.known.find(lab.setup.lab) && !services.labs.panelOf(lab.setup.lab))
+    services.sessions.open(entry, { navigation: { method: "resumeBeside", params: lab } });
 }
 
 /** Starts a session's guided path, or resumes it where the reader stopped. */

@@ -37,3 +37,9 @@ export function readingStatus(session: Session, path: PathProgress, reading?: st
 /** Chooses an option, unless the reader already has. The steps that are done in the other options stay done. */
 export const withOptionChosen = (session: Session, path: PathProgress, reading: string | undefined): PathProgress =>
   isOption(session, reading) && !path.chosen?.includes(reading) ? { ...path, chosen: [reading], isOpen: false } : path;
+
+/** Adds an option to the path. It replaces only those that the reader has neither chosen nor begun. */
+export function withOptionAdded(session: Session, path: PathProgress, reading: string): PathProgress {
+  const kept = path.chosen ?? optionsOf(session).filter((id) => readingStatus(session, path, id) !== "new");
+  return { ...path, chosen: [...new Set([...kept, reading])] };
+}

@@ -1,4 +1,4 @@
-// Finds a quotation that omits blocks of the text, such as a picture's headline, which were hidden when it was selected.
+// Finds a quotation that omits blocks which were hidden when it was selected, such as a picture's headline.
 import type { Quote } from "./note";
 import type { TextSpan } from "./searchable-text";
 

@@ -11,6 +11,8 @@ export function useKeys(keyMap: KeyMap, isFirst = false): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const { target, isComposing, altKey, ctrlKey, metaKey, defaultPrevented } = event;
+      // A simulation beside the meeting has keys of its own.
+      if (target instanceof Element && target.closest(".simulation-beside")) return;
       const isLineEmpty = target instanceof HTMLTextAreaElement && target.id === "meeting-line" && target.value === "";
       const act =
         isComposing || altKey || defaultPrevented

@@ -11,6 +11,7 @@ import type { PathHost } from "./step-props";
 
 const writtenKinds = ["note", "question", "todo"] as const;
 
+/** A "question" draft is plain text under a key, so it serves every kind of note. */
 const draftKey = (kind: Note["kind"]): string => `new ${kind}`;
 
 /** A reading's plan has a field for each section. Any other note gets a form above the bar. */
@@ -19,7 +20,8 @@ export function composeOnStep(drafts: DraftStore, kind: Note["kind"]): void {
   const field = kind === "note" ? sectionField() : undefined;
   if (field) return field.focus();
   const key = draftKey(kind);
-  if (drafts.get("question", key)) document.querySelector<HTMLElement>(".step-note textarea")?.focus();
+  if (drafts.get("question", key))
+    document.querySelector<HTMLElement>(`.step-note > [data-kind="${kind}"] textarea`)?.focus();
   else void drafts.put({ type: "question", key, text: "" });
 }
 
@@ -47,13 +49,14 @@ export function StepNote({ host, session }: { readonly host: PathHost; readonly 
       announce("Saved to your notes and your brief.");
     };
     return (
-      <DraftForm
-        key={kind}
-        label={`${noteKindLabels[kind]} on this session`}
-        {...{ drafts, draft }}
-        takesFocus={draft.text === ""}
-        actions={[{ label: "Done", act: save }]}
-      />
+      <div key={kind} data-kind={kind}>
+        <DraftForm
+          label={`${noteKindLabels[kind]} on this session`}
+          {...{ drafts, draft }}
+          takesFocus={draft.text === ""}
+          actions={[{ label: "Done", act: save }]}
+        />
+      </div>
     );
   });
   return forms.length > 0 ? <div class="step-note">{forms}</div> : null;

@@ -112,7 +112,7 @@ async function predict(visit: Visit): Promise<void> {
   expect.soft(await page.locator(".body").ariaSnapshot(), "for a screen reader").toContain("Rome adopts");
   expect.soft(await page.locator(".body").ariaSnapshot()).not.toContain("Another vote");
   expect.soft(await findings(page, "an open prediction")).toEqual([]);
-  await page.getByRole("group", { name: "What does Rome propose?" }).getByRole("button", { name: "Coffee." }).click();
+  await page.locator(".prediction").getByRole("button", { name: "Coffee." }).click();
   expect.soft(await page.locator(".prediction .wrong").innerText()).toContain("Not quite. Another vote");
   expect.soft(await isBlurred(outcome)).toBe(false);
   await untilStaged(page, "Rome gives in");
@@ -153,10 +153,11 @@ test("on a phone the stage stays above the text, and a reader left in the articl
   expect.soft(await page.evaluate(() => scrollY)).toBeGreaterThan(300);
   await readAt(inText(page, "Rome wants coffee"), 0.55);
   await untilStaged(page, "What does Rome propose?");
+  const width = await page.evaluate(() => document.documentElement.clientWidth);
   const stage = await boxOf(stageOf(page));
-  expect.soft([stage.y, stage.width]).toEqual([0, 390]);
+  expect.soft([stage.y, stage.width]).toEqual([0, width]);
   expect.soft(await isOnScreen(page.getByRole("button", { name: "Tea." }))).toBe(true);
-  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   const outcome = inText(page, "Rome adopts the earlier vote");
   expect.soft(await isBlurred(outcome)).toBe(true);
   await readAt(outcome, 0.5);
@@ -193,7 +194,13 @@ test("a route and an article of the last release play unedited, from the lesson 
     await untilStaged(page, "Four ballots.");
   });
   await step("the page has the text that the host expects", async () => {
-    await page.evaluate(() => getSelection()?.selectAllChildren(document.querySelector(".body")!));
+    await page.evaluate(() => {
+      // A quotation omits whatever is hidden.
+      document.querySelector(".with-stage")!.classList.remove("with-stage");
+      for (const element of document.querySelectorAll(".body [hidden]")) element.removeAttribute("hidden");
+      for (const fold of document.querySelectorAll<HTMLDetailsElement>(".body details")) fold.open = true;
+      getSelection()?.selectAllChildren(document.querySelector(".body")!);
+    });
     await call("compose", { kind: "highlight" });
     await eventually(storedNotes).toHaveLength(1);
     expect((await storedNotes())[0]?.target.quote?.exact).toBe(searchablePage(entry.page()).text.trim());

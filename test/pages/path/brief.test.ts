@@ -144,7 +144,7 @@ test("a note on a PDF is the reader's own and can be edited, although it is stor
   const entry = page.locator(".brief-entry", { hasText: "Clock drift matters." });
   await eventually(() => entry.locator(".brief-actions").textContent()).toBe("Edit");
   await entry.getByRole("button", { name: "Edit" }).click();
-  await page.locator(".read-margin").getByText("Clock drift matters.").waitFor();
+  await page.locator(".read-margin .note-body").getByText("Clock drift matters.").waitFor();
 });
 
 test("an empty brief says what it will keep, and leads back to the guide", async () => {

@@ -7,7 +7,7 @@ import { labs } from "../../../src/labs/index";
 import { statedRules } from "../../../src/labs/descriptions";
 import { wear } from "../../player/colours";
 import { selectedIds } from "../../stages/selected-labs";
-import { printed, textIsRead, useTool } from "../paper-parts";
+import { printed, textIsRead, useTool, playInMargin } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
 
 /** The pages that the editor gives in windows of 1440×900 and 1000×700. */
@@ -109,7 +109,7 @@ test("a guide's protocol stays calm while it is watched, crossed out, played and
   const check = checker(page);
   const press = (name: string) => player.getByRole("button", { name, exact: true }).press("Enter");
   for (const lab of guided) {
-    await call("playBeside", { lab: lab.id });
+    await playInMargin(page, { lab: lab.id });
     await player.getByRole("group", { name: lab.title, exact: true }).getByRole("slider").press("End");
     await check(lab, "watching");
     const rule = rules.find((one) => one.lab === lab.id);

@@ -8,7 +8,7 @@ import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import { ledger } from "../../papers/ledger";
-import { highlighted, painted, line, printed, select, sheet, textIsRead, useTool } from "../paper-parts";
+import { highlighted, painted, line, printed, select, sheet, textIsRead, useTool, playInMargin } from "../paper-parts";
 import { openReadIt, pdfPath, sessionFrom, stating } from "../session-page";
 import { world } from "../../stand-in/vscode";
 import { uriOf } from "../../stand-in/window";
@@ -85,7 +85,7 @@ test("the note follows the section, a figure plays beside one column, and highli
   await eventually(() => hoverFirstWord(page)).toEqual(["Today: message"]);
 
   await step("finishing a section opens the next one's run, paused, if a simulation is open", async () => {
-    await call("playBeside", { lab: "raft", scenario: "split-vote" });
+    await playInMargin(page, { lab: "raft", scenario: "split-vote" });
     await page.getByRole("button", { name: "Run: A split vote" }).waitFor();
     await forward(page, "Done with §1").click();
     await page.getByRole("button", { name: "Run: One president passes a decree" }).waitFor();
@@ -180,7 +180,7 @@ test("a rule's switch strikes its sentence through and plays the failure, and a 
   expect(await toggle.isChecked()).toBe(false);
   await page.keyboard.press("Space");
   await eventually(() => painted(page, "rule-off")).toEqual([]);
-  await call("playBeside", { lab: "raft", scenario: "split-vote" });
+  await playInMargin(page, { lab: "raft", scenario: "split-vote" });
   await player.getByRole("slider").press("End");
   await player.getByText("Conclusion").first().waitFor();
   await player.getByRole("button", { name: "Replay" }).click();

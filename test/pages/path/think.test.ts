@@ -80,11 +80,13 @@ test("the guide's answers wait for the reader's, and the group's discussion foll
     release();
     await expectAccessible(page, "a question");
   });
-  await step("every point is open, and takes the reader's view", async () => {
+  await step("each point shows its answer on request, and takes the reader's view", async () => {
     await button("Next: the discussion").click();
     await page.getByRole("heading", { name: "What the group discussed" }).waitFor();
-    for (const answer of ["The others bail.", "the ferry waits for it"])
-      await page.locator("#path").getByText(answer).waitFor();
+    const answers = ["The others bail.", "the ferry waits for it"].map((text) => page.locator("#path").getByText(text));
+    expect(await Promise.all(answers.map((answer) => answer.count()))).toEqual([0, 0]);
+    while ((await button("Show the answer").count()) > 0) await button("Show the answer").first().click();
+    for (const answer of answers) await answer.waitFor();
     const point = page.locator(".think-point", { hasText: "How large is a boat?" });
     await point.getByRole("button", { name: "Add my view" }).click();
     await page.keyboard.type("Small.");
@@ -156,9 +158,9 @@ test("the brief sends a question with its passage, and exports all but private n
   await page.getByText("leaves out 1 private note").waitFor();
   await page.keyboard.press("Control+Enter");
   await eventually(() => JSON.stringify(exported)).toMatch(
-    /My questions.*key database.*From Summer 2021.*ten seeks.*What to remember.*larger zone/,
+    /My questions.*key database.*From Summer 2021.*ten seeks.*What to remember/,
   );
-  expect(JSON.stringify(exported)).not.toMatch(/outage|slow host/);
+  expect(JSON.stringify(exported)).not.toMatch(/outage|slow host|larger zone/);
 });
 
 test("without a guide, each check has its own part of the paper, and the brief gives everything back", async () => {

@@ -5,7 +5,18 @@ import { eventually } from "../../e2e/panels";
 import { openOverview, openStep } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
-import { highlighted, isInView, isStream, line, printed, select, sheet, shownPage, textIsRead } from "../paper-parts";
+import {
+  highlighted,
+  isInView,
+  isStream,
+  line,
+  printed,
+  select,
+  sheet,
+  shownPage,
+  textIsRead,
+  playInMargin,
+} from "../paper-parts";
 import { openPaper, sessionFrom, type SessionOptions } from "../session-page";
 
 const session = sessionFrom(`---
@@ -148,7 +159,7 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
 
   await step("the text is at least 14 px beside a simulation", async () => {
     await returnTo(/§1/, 1392, 812);
-    await call("playBeside", { lab: "paxos" });
+    await playInMargin(page, { lab: "paxos" });
     await eventually(() => isStream(page)).toBe(true);
     expect(await textSize(page)).toBeGreaterThanOrEqual(14);
   });

@@ -60,6 +60,12 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
     await pane.getByRole("button", { name: "Show the text" }).click();
     await expectBeside(page, paragraph);
   });
+  await step("a command that leads into the text shows it again", async () => {
+    await pane.getByRole("button", { name: "Give the simulation the whole width" }).click();
+    await window.run("idsrg.openGuide");
+    await pane.getByRole("button", { name: "Give the simulation the whole width" }).waitFor();
+    await readAt(page.getByText(/^Now let Oslo live/));
+  });
   await step("Escape brings back the picture for the text that is now being read, and loses no move", async () => {
     await nodes(page.mainFrame()).last().click();
     const crashed = pane.getByRole("button", { name: /^Node \w+ ?, down/ });
@@ -113,6 +119,18 @@ test("beside a PDF it is the same simulation, and the pages stay in view", async
     .waitFor();
   await expectBeside(page, page.locator(".sheets"));
   await takePicture(page, "beside-pdf");
+});
+
+test("Escape closes it during a meeting, whose screen stays as it was", async () => {
+  const { page, window, call } = await openSession(shipped(2), { viewport });
+  await call("discuss", {});
+  const meeting = page.locator(".meeting");
+  await meeting.getByRole("heading").first().waitFor();
+  await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  await expectBeside(page, meeting);
+  await playerIn(page).press("Escape");
+  await simulationBeside(page).waitFor({ state: "detached" });
+  expect(await meeting.isVisible()).toBe(true);
 });
 
 test("without a session it has a tab of its own", async () => {

@@ -1,6 +1,7 @@
 // The structure of the Sessions view.
 import { expect, it } from "vitest";
 import { allSessions, type Catalogue, findSession } from "../../../src/host/library/catalogue";
+import { withOptionAdded } from "../../../src/host/library/reading-state";
 import { childrenOf, nodeId, rootNodes, type SidebarNode } from "../../../src/host/trees/session-nodes";
 import { studies } from "../../../src/labs/index";
 import { outlineSteps, stepsOfPart, stepsOfReading, withStepsOpen } from "../../../src/reading/path/outline";
@@ -76,6 +77,15 @@ it("leads from the discussion to the questions, and has no steps for a related p
   expect(discussing).toMatchObject({ isOpen: true, at: "discuss" });
   expect(withStepsOpen(discussing, stepsOfPart(session, discussing, "check")).at).toMatch(/^check:/);
   expect(stepsOfReading(session, start, "santry-elephant")).toEqual([]);
+});
+
+it("adds a paper to the one that the reader has begun, and replaces one that they have not", () => {
+  const { session } = findSession(catalogue, "s4")!;
+  const lamport = session.readings[0]!.id;
+  const start = { isOpen: false, done: [] };
+  expect(withOptionAdded(session, start, "corbett-spanner").chosen).toEqual(["corbett-spanner"]);
+  const begun = { ...start, done: [stepsOfReading(session, { ...start, chosen: [lamport] }, lamport)[0]!.id] };
+  expect(withOptionAdded(session, begun, "corbett-spanner").chosen).toEqual([lamport, "corbett-spanner"]);
 });
 
 it("lists every simulation of every session, except the charts that are part of another", () => {

@@ -19,6 +19,7 @@ import { copyPreferredLink, sessionWebLink } from "../../library/web-links";
 import { openSessionSource } from "../../notes/open-source-file";
 import { GatheredNotes } from "../../notes/gathered-notes";
 import type { UserLabs } from "../../library/simulations/user-labs";
+import type { UserLabProblem } from "../../library/simulations/user-lab-diagnostics";
 import { PageConnection } from "../../platform/page-connection";
 import { LatestOnlyDelivery } from "../../platform/latest-only";
 import { type AskDependencies, askHandlers } from "./ask-handlers";
@@ -77,7 +78,8 @@ export type PendingNavigation = {
 
 interface PanelOptions extends SessionTab {
   readonly isNew: boolean;
-  readonly onPaperShown: () => void;
+  /** Called when the page shows another paper, or opens or closes its simulation. */
+  readonly onShownChanged: () => void;
 }
 
 export class ReaderPanel {
@@ -93,8 +95,9 @@ export class ReaderPanel {
   #isDocumentStale = false;
   #isSuspended = false;
   #drawsPdfFirst = false;
-  /** Whether the page has been sent a workspace simulation's code. */
-  #hasWorkspaceCode = false;
+  /** The ids of the workspace simulations whose code the page has requested. */
+  readonly #workspaceLabs = new Set<string>();
+  #hasSimulation = false;
   /** The progress that the document was rendered with. */
   #renderedProgress = pathNotStarted;
 
@@ -193,8 +196,16 @@ export class ReaderPanel {
   }
 
   codeChanged(code: UserLabCode): void {
-    this.#hasWorkspaceCode = true;
-    this.#link.notify("codeChanged", code);
+    if (this.#workspaceLabs.has(code.lab)) this.#link.notify("codeChanged", code);
+  }
+
+  codeFailed(lab: string, { reason, place }: UserLabProblem): void {
+    if (this.#workspaceLabs.has(lab)) this.#link.notify("codeFailed", { lab, reason, ...(place && { place }) });
+  }
+
+  /** Whether a simulation is open beside the text. */
+  get hasSimulation(): boolean {
+    return this.#hasSimulation;
   }
 
   /** Sets the font size, in pixels. */
@@ -362,7 +373,7 @@ export class ReaderPanel {
       ...this.papers.handlers(),
       paperShown: ({ reading }) => {
         this.#shownReading = reading;
-        this.tab.onPaperShown();
+        this.tab.onShownChanged();
       },
       ...pathHandlers(this.#dependencies, () => this.#entry),
       makeRoom: ({ need }) => {
@@ -372,11 +383,15 @@ export class ReaderPanel {
       relay: (request) =>
         relayToSimulationHost(
           request,
-          { panel: this.panel, programs, hasWorkspaceCode: this.#hasWorkspaceCode },
+          { panel: this.panel, programs, hasWorkspaceCode: this.#workspaceLabs.size > 0 },
           this.#dependencies.labServices(),
           (line) => log.warn(`Lab ${request.lab}: ${line}`),
         ),
-      closedBeside: ({ lab }) => progress.closedLab(lab),
+      simulationShown: ({ lab, isOpen }) => {
+        if (!isOpen) progress.closedLab(lab);
+        this.#hasSimulation = isOpen;
+        this.tab.onShownChanged();
+      },
       ...meetingHandlers(this.#dependencies.library, () => this.#entry, this.panel),
       ...askHandlers(this.#dependencies, () => this.#entry),
       ...localFileHandlers(this.#dependencies.library, () => this.#entry),
@@ -384,7 +399,7 @@ export class ReaderPanel {
       // Does not wait, because most commands prompt the user.
       run: ({ command, ...subject }) => void executeCommand(command, { ...subject, session: this.#entry.uri }),
       codeOf: ({ lab }) => {
-        this.#hasWorkspaceCode = true;
+        this.#workspaceLabs.add(lab);
         return userLabs.codeOf(lab);
       },
       goBeyond: () => panelHistory.back(this.panel)?.reveal(),

@@ -13,6 +13,7 @@ import { opensOnPages, type PendingNavigation, ReaderPanel, type ReaderPanelDepe
 import { tabTitle } from "../../library/session-names";
 import { errorMessage } from "../../../base/errors";
 import { progressChanges } from "../../../reading/path/progress-changes";
+import type { LabTarget } from "../../../wire/run";
 import type { SessionTab } from "../paper/served-paper";
 
 interface OpenOptions {
@@ -61,6 +62,9 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       }),
       dependencies.userLabs.onDidChange((code) => {
         for (const panel of this.#open) panel.codeChanged(code);
+      }),
+      dependencies.userLabs.onDidFail(({ lab, problem }) => {
+        for (const panel of this.#open) panel.codeFailed(lab, problem);
       }),
       // Workspace simulations could not be shown before the workspace was trusted.
       vscode.workspace.onDidGrantWorkspaceTrust(() => {
@@ -124,10 +128,10 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
   }
 
   /** Plays a simulation beside the text of the session that is showing. Returns false if there is none. */
-  playBeside(navigation: Extract<PendingNavigation, { readonly method: "playBeside" | "resumeBeside" }>): boolean {
+  playBeside(target: LabTarget): boolean {
     const reader = [this.#last, ...this.#open].find((each) => each?.panel.visible);
     reader?.panel.reveal();
-    reader?.navigate(navigation, false);
+    reader?.navigate({ method: "playBeside", params: target }, false);
     return reader !== undefined;
   }
 
@@ -293,8 +297,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     const open = (): readonly number[] => this.#panelsOf(entry.uri).map(({ tab }) => tab.number);
     let number = 0;
     while (open().includes(number)) number++;
-    const onPaperShown = (): void => this.#changed.fire();
-    const reader = new ReaderPanel(panel, entry, this.#dependencies, { ...paper, number, open, isNew, onPaperShown });
+    const onShownChanged = (): void => this.#changed.fire();
+    const reader = new ReaderPanel(panel, entry, this.#dependencies, { ...paper, number, open, isNew, onShownChanged });
     this.#open.add(reader);
     this.#last = reader;
     panel.onDidChangeViewState(() => {

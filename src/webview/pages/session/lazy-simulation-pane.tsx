@@ -6,9 +6,10 @@ import { type Store, useStore } from "../../platform/store";
 import { announce } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import type * as Pane from "./simulation-pane";
+import type { PaneProps } from "./simulation-pane";
 import type { PageEvent, State } from "./state";
 
-interface Props extends Pick<Pane.PaneProps, "editor" | "changedCode"> {
+interface Props extends Pick<PaneProps, "editor" | "userLabEvents"> {
   readonly store: Store<State, PageEvent>;
 }
 
@@ -27,7 +28,7 @@ export function LazySimulationPane({ store, ...props }: Props): JSX.Element | nu
   );
 }
 
-function LoadedPane(props: Pane.PaneProps): JSX.Element | null {
+function LoadedPane(props: PaneProps): JSX.Element | null {
   const { value: loaded, error } = useLoaded(loadPane);
   useLayoutEffect(() => {
     if (error === undefined) return;

@@ -9,20 +9,26 @@ import type { UserLabCode } from "../../../wire/user-lab-code";
 import type { HostConnection, ReaderHost } from "../../platform/connection";
 import { isTyping } from "../../platform/shortcuts";
 import { createStore, type ReadableStore, useStore } from "../../platform/store";
+import { describeProblem } from "../../player/code/user-code";
 import { IconButton } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
-import { createActions } from "../simulation/actions";
+import { type Actions, createActions } from "../simulation/actions";
 import { SimulationPage } from "../simulation/simulation-page";
 import { initialState, update } from "../simulation/state";
 import { UserLabBar } from "../simulation/user-lab-bar";
 import type { PageEvent, SimulationBeside } from "./state";
 
+/** A workspace simulation was saved, and has compiled or failed to, or the page has tried its code. */
+export type UserLabEvent =
+  | { readonly kind: "changed"; readonly lab: string; readonly code: UserLabCode }
+  | { readonly kind: "failed"; readonly lab: string; readonly problem: Parameters<typeof describeProblem>[0] }
+  | { readonly kind: "tried"; readonly lab: string; readonly report: Parameters<Actions["reportTrial"]>[0] };
+
 export interface PaneProps {
   readonly simulation: SimulationBeside;
   /** The run to restore, if it belongs to this simulation and the target names no other. */
   readonly lastRun: SavedLab | undefined;
-  /** The latest version of any workspace simulation. */
-  readonly changedCode: ReadableStore<UserLabCode | undefined>;
+  readonly userLabEvents: ReadableStore<UserLabEvent | undefined>;
   /** Set on a meeting's shared screen, where the reader's notes on the run must not appear. */
   readonly isPublic: boolean;
   readonly editor: NonNullable<ReaderHost["editor"]>;
@@ -31,7 +37,7 @@ export interface PaneProps {
 
 /** Key it by the simulation's id. */
 export function SimulationPane(props: PaneProps): JSX.Element {
-  const { simulation, changedCode, editor, dispatch } = props;
+  const { simulation, userLabEvents, editor, dispatch } = props;
   const { target, isWide } = simulation;
   const page = useMemo(() => createPage(props), []);
   const { actions } = page;
@@ -39,13 +45,14 @@ export function SimulationPane(props: PaneProps): JSX.Element {
   const firstTarget = useRef(target);
   useEffect(() => void (target === firstTarget.current ? actions.start(target) : actions.show(target)), [target]);
   useLayoutEffect(() => {
-    const unsubscribe = changedCode.subscribe(() => {
-      if (changedCode.state?.lab === target.lab) actions.changeCode(changedCode.state);
+    announceFailure(editor("simulationShown", { lab: target.lab, isOpen: true }));
+    const unsubscribe = userLabEvents.subscribe(() => {
+      if (userLabEvents.state?.lab === target.lab) handleUserLabEvent(actions, userLabEvents.state);
     });
     return () => {
       unsubscribe();
       actions.run.save();
-      announceFailure(editor("closedBeside", { lab: target.lab }));
+      announceFailure(editor("simulationShown", { lab: target.lab, isOpen: false }));
     };
   }, []);
   const close = (): void => dispatch({ kind: "simulationClosed" });
@@ -74,6 +81,17 @@ export function SimulationPane(props: PaneProps): JSX.Element {
       </div>
     </section>
   );
+}
+
+function handleUserLabEvent(actions: Actions, event: UserLabEvent): void {
+  switch (event.kind) {
+    case "changed":
+      return actions.changeCode(event.code);
+    case "failed":
+      return actions.rejectCode(describeProblem(event.problem));
+    case "tried":
+      return actions.reportTrial(event.report);
+  }
 }
 
 function createPage(props: PaneProps) {

@@ -44,6 +44,7 @@ const SLOW_UNITS = [
   "test/unit/reading/page/search.test.ts",
   "test/unit/reading/papers/paper-passages.test.ts",
   "test/unit/site/",
+  "test/unit/stages/choose-sample.test.ts",
   "test/unit/webview/lab/headline.test.ts",
   "test/unit/webview/lab/outcome.test.ts",
   "test/unit/webview/lab/win.test.ts",

@@ -42,12 +42,17 @@ function labelled(label: string, find: () => readonly string[]): readonly string
  * Searches breadth first. If a rule has its counterexample under these settings, this is its control, so nothing
  * excuses a violation of the invariant that it protects.
  */
-export function searchStates({ lab, claims }: Subject, setup: RunSetup, statesMax: number): readonly string[] {
+export function searchStates(
+  { lab, claims }: Subject,
+  setup: RunSetup,
+  statesMax: number,
+  bytesMax = defaultSearchBounds.bytesMax,
+): readonly string[] {
   const controlled = lab.rules
     .filter(({ broken }) => deepEqual(modelCheckingSetup(lab, broken), setup))
     .map(({ protects }) => protects);
   return labelled(describeSetup(lab, setup), () =>
-    runToEnd(searchAllStates(lab, setup, { ...defaultSearchBounds, statesMax }))
+    runToEnd(searchAllStates(lab, setup, { statesMax, bytesMax }))
       .violations.filter(
         ({ property, path }) =>
           controlled.includes(property) ||

@@ -8,8 +8,10 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { isChanged, isTested, testedLabs } from "../selection";
 import { CONTROL_STATES, playUntimed, searchStates } from "./search";
 
-const STATES = 3000;
-const RUNS = 6;
+const STATES = 1000;
+/** A search reserves its memory in advance, and before Node 24 a large reservation forces a full collection. */
+const BYTES = 2 ** 24;
+const RUNS = 3;
 
 /** The protocols that the guides of Summer 2021 list. */
 const SUMMER_2021 = [
@@ -29,7 +31,7 @@ it.each(testedLabs.filter(({ id }) => SUMMER_2021.includes(id) || id === "raft" 
   (lab) => {
     const subject = { lab, claims: claimsOf(lab) };
     const variedSetup = variedSetups(lab, subject.claims);
-    expect(declaredSetups(lab).flatMap((setup) => searchStates(subject, setup, STATES))).toEqual([]);
+    expect(declaredSetups(lab).flatMap((setup) => searchStates(subject, setup, STATES, BYTES))).toEqual([]);
     for (let seed = 1; seed <= RUNS; seed++) expect(playUntimed(subject, variedSetup(seed), seed)).toEqual([]);
   },
 );

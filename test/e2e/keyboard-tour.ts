@@ -15,6 +15,7 @@ import {
   scrollText,
   standing,
   type Standing,
+  simulationBeside,
   unfoldDiscussion,
 } from "./panels";
 
@@ -22,14 +23,17 @@ export const addNoteButton = (reader: Frame): Locator =>
   reader.getByRole("button", { name: "Add note on point l1.oil.1" });
 export const noteField = (reader: Frame): Locator => reader.getByRole("textbox", { name: "Note on this point" });
 
+/** The Continue row may have the title too. */
+export const sessionRowName = new RegExp(`^Session \\d+: ${title}`);
+
 /** Opens the session from the sidebar with the standard tree keys. */
 export async function openByTree(page: Page): Promise<Frame> {
   await runById(page, "idsrg.sessions.focus");
-  await row(page, title).waitFor();
+  await row(page, sessionRowName).waitFor();
   await page.locator(".part.sidebar [role=tree]:focus-within").waitFor();
   const focused = page.locator(".part.sidebar .monaco-list-row.focused");
   await page.keyboard.press("Home");
-  while (!(await focused.getAttribute("aria-label"))?.includes(title)) await page.keyboard.press("ArrowDown");
+  while (!sessionRowName.test((await focused.getAttribute("aria-label")) ?? "")) await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   const reader = await readerFrame(page, title);
   await keyboardIn(reader);
@@ -44,18 +48,15 @@ export async function openByName(page: Page): Promise<Frame> {
   return reader;
 }
 
-/** Opens a run by its link, in a new editor group, and steps back and forth. Returns one step past the link's. */
+/** Opens a run by its link, beside the session, and steps back and forth. Returns one step past the link's. */
 export async function stepThroughRun(page: Page): Promise<number> {
-  const groups = page.locator(".editor-group-container");
-  await runById(page, "workbench.action.newGroupRight");
-  await groups.nth(1).and(page.locator(".active")).waitFor();
   await runById(page, "idsrg.openLink");
   const input = page.locator(".quick-input-box input:focus");
   await input.fill("vscode://idsrg.reading-group/run?lab=paxos&scenario=two-presidents&step=4");
   await input.press("Enter");
   const lab = await labFrame(page);
   await keyboardIn(lab);
-  expect(await groups.count(), "a simulation opens in the active group, and splits none").toBe(2);
+  expect(await page.locator(".tabs-container .tab").count(), "the session's tab is the only one").toBe(1);
   const linked = await cursor(lab);
   for (const [key, offset] of [
     ["ArrowLeft", -1],
@@ -71,7 +72,8 @@ export async function stepThroughRun(page: Page): Promise<number> {
 /** Adds a note to a point. The focus moves into the editor, and to the note once it is saved. */
 export async function writeNote(page: Page, reader: Frame, file: string): Promise<void> {
   const text = "Concurrent is what no message links.";
-  await runById(page, "workbench.action.focusFirstEditorGroup");
+  await page.keyboard.press("Escape");
+  await simulationBeside(reader).waitFor({ state: "detached" });
   await keyboardIn(reader);
   await unfoldDiscussion(reader);
   await keysTo(page, addNoteButton(reader));

@@ -293,7 +293,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
   const { page, shot } = session();
   const done = row(page, new RegExp(`${title}.*\\bdone\\b`));
   await openSidebar(page);
-  await chooseFromMenu(row(page, title), "Mark as Read", () => done.isVisible());
+  await chooseFromMenu(row(page, tour.sessionRowName), "Mark as Read", () => done.isVisible());
   const reader = await tour.openByName(page);
   const position = await tour.stepThroughRun(page);
   await unfoldDiscussion(reader);
@@ -306,12 +306,13 @@ test("drafts, progress and open panels survive an update and its reload", async 
       .map((path) => readFileSync(join(dataOf(folder), path), "utf8"))
       .join();
   await eventually(storedDrafts).toContain("Half a thought");
-  await eventually(async () => (await memoryOf(page)).join(), "the finished steps are stored").toContain("check:");
+  const progressFile = join(session().home, "reading-progress.json");
+  await eventually(() => readFileSync(progressFile, "utf8"), "the finished steps are stored").toContain("check:");
 
   const later = join(folder, "later.vsix");
   packageAs("99.0.0", later);
   await installVsix(installTestEditor(), testProfile(dataOf(folder), join(folder, "extensions")), later);
-  await session().reload("idsrg.lab");
+  await session().reload(`"cursor":${position}`);
 
   await webviewFrame(page, ".session-notes", { timeout: START_MS });
   const again = await readerFrame(page, title);

@@ -96,7 +96,7 @@ test("a guide's protocol stays calm while it is watched, crossed out, played and
     const { id, title } = sampleRule(lab) ?? {};
     return id ? [{ lab: lab.id, id, title: `${lab.id}: ${title}`, statement: "", phrase: "not in this paper" }] : [];
   });
-  const { page, call } = await openReadIt(session, printed, {
+  const { page } = await openReadIt(session, printed, {
     ...stating({ title: "The Lock Service of a Small Island", rules }),
     viewport: sizes[0],
   });

@@ -166,7 +166,7 @@ test("a rule's failure leads on to the proposals that would change the rule, wit
 
 test("a rule's switch strikes its sentence through and plays the failure, and a step lights the rule it applies", async () => {
   const rule = { lab: "raft", id: "oneVote", title: "One vote per term", statement: "", phrase: "an entry of its own" };
-  const { page, call } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [rule] }));
+  const { page } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [rule] }));
   const toggle = page.getByRole("switch", { name: "Rule: One vote per term" });
   const player = page.locator(".beside-player");
   const sentence = [

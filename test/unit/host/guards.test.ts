@@ -76,6 +76,7 @@ describe.each([true, false])("in a workspace that is trusted: %s", (isTrusted) =
         () => false,
       ),
     ).toBe(isTrusted);
+    for (const tab of screen.tabs) tab.dispose();
     await services.labs.open({ lab: "mine" });
     expect(screen.tabs.at(-1)?.webview.html.includes("lab.js")).toBe(isTrusted);
   });

@@ -138,7 +138,10 @@ export function withoutNote(file: NotesFile, id: string, marks = ""): NotesFile 
   const kept = block.opening + gap + marks;
   if (kept === "" && isAnnotationsHeading(above) && next?.kind !== "note")
     return keptApart({ eol, parts: parts.toSpliced(at - 1, 2) }, at - 1);
-  if (next?.kind === "text") return keptApart({ eol, parts: parts.toSpliced(at, 2, ...textPart(kept + next.raw)) }, at);
+  if (next?.kind === "text") {
+    const joined = { eol, parts: parts.toSpliced(at, 2, ...textPart(kept + next.raw)) };
+    return next.owner === undefined ? keptApart(joined, at) : joined;
+  }
   const removed = { eol, parts: parts.toSpliced(at, 1, ...textPart(kept)) };
   return block.opening === "" || continuesContainer(block, next) ? removed : keptApart(removed, at);
 }

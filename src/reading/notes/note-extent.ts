@@ -94,9 +94,12 @@ export function nestedLines({ margin, bullet }: Lead, below: readonly string[]):
   // A task in a callout is usually followed by its note's other lines, rather than holding them.
   const firstText = quoted.find((line) => /^\s*>/.test(line)) ?? quoted.findLast((line) => !isBlank(line)) ?? "";
   const isFlush = quoteMarks !== "" && indentation === "" && (bullet === "" || indentOf(firstText) === 0);
+  // A note whose text starts inside its item ends with that item. Any other may go on at the level of its label.
+  const opening = quoted.find((line) => !isBlank(line)) ?? "";
+  const startsInItem = bullet !== "" && indentOf(opening) > indentOf(indentation) && splitLead(opening).bullet === "";
+  const leastIndent = Math.max(indentOf(indentation) + Number(startsInItem), 1);
   const isOutside = (line: string): boolean =>
-    !isBlank(line) &&
-    (indentOf(line) < Math.max(indentOf(indentation), 1) || (bullet !== "" && isSiblingItem(line, indentation)));
+    !isBlank(line) && (indentOf(line) < leastIndent || (bullet !== "" && isSiblingItem(line, indentation)));
   const end = isFlush ? -1 : quoted.findIndex(isOutside);
   const inside = end < 0 ? quoted : quoted.slice(0, end);
   if (inside.every(isBlank)) return undefined;

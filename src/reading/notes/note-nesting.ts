@@ -1,6 +1,7 @@
 // Notes that are list items, and what the reader has nested in them: other notes, and lines of their own between those.
 import { indentOf } from "../../base/text";
-import { hasPrivateMarks } from "../publishing/privacy";
+import { commentMarks } from "../markdown/comments-plugin";
+import { hasPrivateTag } from "../publishing/privacy";
 import { trimBlankLines } from "./note-body";
 import { dedent, isBlank, withoutSharedIndent } from "./note-extent";
 import { splitLead } from "./note-line";
@@ -26,7 +27,7 @@ interface OpenItem {
 
 /**
  * Gives each note the lines of its list item that follow a nested note. Lines that may continue private text are left
- * to the summary, which is then withheld.
+ * to the summary, which is then withheld, unless a tag of their own makes the note private.
  */
 export function withItemTextAssigned(parts: readonly Part[]): readonly Part[] {
   const assigned: Part[] = [];
@@ -36,8 +37,8 @@ export function withItemTextAssigned(parts: readonly Part[]): readonly Part[] {
     const owner = item && assigned[item.at];
     const inside = item ? lines.slice(0, countLinesInItem(lines, item.indent)) : [];
     const nested = item ? assigned.slice(item.at + 1) : [];
-    const mayBePrivate = hasPrivateMarks([...nested.map(rawTextOf), ...inside].join(""));
-    if (!item || owner?.kind !== "note" || !nested.some(({ kind }) => kind === "note") || mayBePrivate) {
+    const followsNote = nested.some(({ kind }) => kind === "note");
+    if (!item || owner?.kind !== "note" || !followsNote || mayExpose(owner, nested, inside.join(""))) {
       if (lines.some(hasText)) open = [];
       if (lines.length > 0) assigned.push({ kind: "text", raw: lines.join("") });
       return;
@@ -66,6 +67,45 @@ export function withItemTextAssigned(parts: readonly Part[]): readonly Part[] {
 }
 
 const hasText = (line: string): boolean => !isBlank(line);
+
+/** Whether adding `text` to a note's body could publish the continuation of a comment or of a private nested note. */
+function mayExpose(owner: NoteBlock, nested: readonly Part[], text: string): boolean {
+  const whole = nested.map(rawTextOf).join("") + text;
+  if ([...commentMarks.keys()].some((mark) => whole.includes(mark))) return true;
+  return hasPrivateTag(whole) && !hasPrivateTag(owner.later + text);
+}
+
+/**
+ * Returns the indexes of the list notes whose item has a tag below a nested note, and of the notes in them.
+ * Indentation alone decides, whichever part has been given the tagged line.
+ */
+export function notesInTaggedItems(parts: readonly Part[]): ReadonlySet<number> {
+  const taggedItems = new Set<OpenItem>();
+  let open: readonly OpenItem[] = [];
+  let lastNote = -1;
+  const findTag = (line: string): void => {
+    const item = open.findLast(({ indent }) => indent < indentOf(line));
+    if (item && item.at < lastNote && hasPrivateTag(line)) taggedItems.add(item);
+  };
+  const closeItemsAt = (line: string): void => {
+    if (hasText(line)) open = open.filter(({ indent }) => indent < indentOf(line));
+  };
+  const enclosing = parts.map((part, at) => {
+    for (const line of splitLines(part.kind === "text" ? part.raw : part.opening)) {
+      findTag(line);
+      closeItemsAt(line);
+    }
+    if (part.kind === "text") return [];
+    closeItemsAt(part.title);
+    lastNote = at;
+    const indent = itemIndentOf(part);
+    if (indent === undefined) return open;
+    open = [...open, { at, indent }];
+    for (const line of splitLines(rawTextOf(part).slice(part.opening.length + part.title.length))) findTag(line);
+    return open;
+  });
+  return new Set(enclosing.flatMap((items, at) => (items.some((item) => taggedItems.has(item)) ? at : [])));
+}
 
 export const withoutItemText = (parts: readonly Part[], id: string): readonly Part[] =>
   parts.flatMap((part, at): readonly Part[] => {

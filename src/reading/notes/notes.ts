@@ -222,13 +222,15 @@ function withLostTagsRestored(texts: NoteFileContents, session: Session): NoteFi
   const { notes } = readNotes(texts.markdown, texts.anchors, session);
   const taggedIds = new Set(notes.flatMap(({ id, body }) => (hasPrivateTag(body) ? id : [])));
   const file = parseFiles(texts, session);
-  const lost = noteBlocks(file).filter((block) => taggedIds.delete(block.id) && !hasPrivateTag(rawTextOf(block)));
+  const lost = noteBlocks(file).filter(
+    (block) => taggedIds.delete(block.id) && !hasPrivateTag(rawTextOf(block) + block.later),
+  );
   if (lost.length === 0) return texts;
   const restored = lost.reduce<NotesFile>((edited, block) => withBody(edited, block.id, tagged(bodyOf(block))), file);
   return { ...texts, markdown: serializeNotesFile(restored) };
 }
 
-/** Tags the notes whose place no longer makes them private, after the summary was edited or another note deleted. */
+/** Tags the notes whose place no longer makes them private, after a change to the summary or to another note. */
 function withPrivacyKept(before: NoteFileContents, markdown: string, session: Session): string {
   const covered = readNotes(before.markdown, before.anchors, session).notes.filter((note) =>
     ["section", "text below"].includes(privacyOf(note) ?? ""),
@@ -371,11 +373,11 @@ export function editNote(found: NoteFileContents, session: Session, requested: N
     isPrivate: hasPrivateTag(after.body),
   };
   const anchored = withAnchors(anchorsFile, [{ id: edit.id, anchor }]);
-  return changeResult(
-    { markdown: serializeNotesFile(bodied), anchors: serializeAnchorsFile(anchored) },
-    session,
-    edit.id,
-  );
+  const written = serializeNotesFile(bodied);
+  // Rewriting a nested note may move its tag out of the outer note's item.
+  const keepsTag = block?.nesting && hasPrivateTag(before.body) && hasPrivateTag(after.body);
+  const markdown = keepsTag ? withPrivacyKept(texts, written, session) : written;
+  return changeResult({ markdown, anchors: serializeAnchorsFile(anchored) }, session, edit.id);
 }
 
 /**

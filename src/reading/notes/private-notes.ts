@@ -9,6 +9,7 @@ import { withParagraphsJoined } from "../publishing/private-blocks";
 import { isPrivateFile, withheldLines } from "../publishing/private-text";
 import type { Note } from "./note";
 import { splitLead } from "./note-line";
+import { notesInTaggedItems } from "./note-nesting";
 import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
 
 /** What is open between two parts. */
@@ -79,6 +80,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   if (!isFilePrivate && scopes.length === 0) return { notes: new Map(), summary: undefined };
   const notes = new Map<string, Note["coveredBy"]>();
   let summary: Note["coveredBy"] = isFilePrivate ? "file" : undefined;
+  const inTaggedItems = notesInTaggedItems(parts);
   let isInPrivateItem = false;
   let isIntroduced = false;
   for (const [at, part] of parts.entries()) {
@@ -92,11 +94,11 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
       if (part.owner !== undefined) continue;
       if (comment) summary ??= "comment";
       // A heading ends a note, though its author may have meant to go on with it.
-      else if (above?.kind === "note" && (isBelowTag || continuesItem || section)) summary ??= "note above";
+      else if (above && isNoteText(above) && (isBelowTag || continuesItem || section)) summary ??= "note above";
     } else if (notes.has(part.id)) continue;
     else if (isFilePrivate) notes.set(part.id, "file");
     else if (comment) notes.set(part.id, "comment");
-    else if (section || isInPrivateItem || isIntroduced) notes.set(part.id, "section");
+    else if (section || isInPrivateItem || isIntroduced || inTaggedItems.has(at)) notes.set(part.id, "section");
     else notes.set(part.id, scopes.length > 0 && mayTagNote(parts[at + 1], part) ? "text below" : undefined);
   }
   return { notes, summary };
@@ -119,12 +121,15 @@ export function notesCutOffFromTag({ parts }: NotesFile): ReadonlySet<string> {
 const runsIntoNextLine = (note: NoteBlock): boolean =>
   !note.nesting && note.rest + note.cited + note.passage !== "" && !/\n[ \t]*\r?\n$/.test(rawTextOf(note));
 
+const isNoteText = (part: Part): boolean => part.kind === "note" || part.owner !== undefined;
+
 const listedPattern = /^\s*(?:[-*+] |\d+[.)] |>)/;
 
 /** Whether the text between notes ends in something private that would cover a list below it. */
 function introducesList(part: Part): boolean {
-  if (part.kind !== "text" || listedPattern.test(splitIntoLines(part.raw.trimEnd()).at(-1) ?? "")) return false;
-  return withheldLines(`${part.raw}\n- item`).whole.has(splitIntoLines(part.raw).length);
+  const raw = rawTextOf(part);
+  if (isNoteText(part) || listedPattern.test(splitIntoLines(raw.trimEnd()).at(-1) ?? "")) return false;
+  return withheldLines(`${raw}\n- item`).whole.has(splitIntoLines(raw).length);
 }
 
 /** Whether the list item or callout around a label is tagged. */

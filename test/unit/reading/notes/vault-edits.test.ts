@@ -243,6 +243,58 @@ describe.each([
     const texts = nest("Three #private");
     expect([bodies(texts)[1], privacyOf(summaryIn(texts, session, "")!)]).toEqual(["Two", "note above"]);
   });
+
+  it("keeps that item when the child links to a note", () => {
+    const texts = nest(`See [[#^${first}]]`);
+    expect([bodies(texts)[1], summary(texts)]).toEqual(["Two\n\n- Mine", "A summary."]);
+  });
+});
+
+describe("a tag in a note's list item, below a nested note,", () => {
+  const idOf = (name: string): string => `n-${name.padEnd(10, "0")}`;
+  const item = (name: string, margin = "", text = name): string =>
+    `${margin}- **Note** ^${idOf(name)}\n${margin}  ${text}\n\n`;
+  const tag = "  more on a #private\n\n";
+  const fileOf = (inside: string) => ({ markdown: item("before") + item("a") + inside, anchors: "" });
+  const published = (texts: NoteFileContents) => publicNotes(read(texts)).map(({ body }) => body);
+
+  it.each([
+    ["one child", item("b", "  ") + tag],
+    ["no blank line", item("b", "  ").slice(0, -1) + tag],
+    ["a tab", item("b", "\t") + tag],
+    ["a tagged item", `${item("b", "  ")}  - more #private\n`],
+    ["a child that starts with a list", item("b", "  ", "- b") + tag],
+    ["children on both sides", item("b", "  ") + item("c", "    ") + item("d", "  ") + tag + item("e", "  ")],
+    ["a private child", item("b", "  ", "b #private") + tag],
+    ["a comment", item("b", "  ", "b %%aside%%") + item("c", "  ") + tag],
+    ["a line after a private child", `${item("b", "  ", "b #private")}\n  mine\n\n${item("c", "  ")}${tag}`],
+    ["a line of the child's", `${item("b", "  ")}${item("c", "    ", "c #private")}\n    mine\n${tag}`],
+  ])("covers the note and its children, with %s", (_, inside) => {
+    const file = fileOf(inside);
+    expect(published(file)).toEqual(["before"]);
+    expect(published(byHand(file, (text) => text.replaceAll("\n", "\r\n")))).toEqual(["before"]);
+    expect(published(remove(file, idOf("a")))).toEqual(["before"]);
+  });
+
+  it("is the note's own text, and leaves the next item public", () => {
+    const file = fileOf(item("b", "  ") + tag + item("after"));
+    expect([bodies(file)[1], summary(file)]).toEqual(["a\n\nmore on a #private", undefined]);
+    expect(published(file)).toEqual(["before", "after"]);
+    expect(bodies(remove(file, idOf("b")))[1]).toMatch(/^a\s+more on a #private$/);
+  });
+
+  it("outlasts an edit to a child that has taken the line for its own", () => {
+    const file = fileOf(item("b", "  ", "- b") + tag);
+    expect(published(edit(file, idOf("b"), { body: `New\n\n${bodies(file)[2]}` }))).toEqual(["before"]);
+  });
+
+  it("leaves the outer note public", () =>
+    expect(published(fileOf(`${item("b", "  ")}${item("c", "    ")}\n    b #private\n`))).toEqual(["before", "a"]));
+
+  it("still covers the text below it, if it is in a heading", () => {
+    const file = fileOf(`${item("b", "  ")}\n  ## Bo #private\n\nOn Bo.\n`);
+    expect(privacyOf(summaryIn(file, session, "")!)).toBeDefined();
+  });
 });
 
 describe("a label", () => {

@@ -50,16 +50,24 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
   const profile = withMigratedUris(context.globalState, extensionUri.toString());
   const memory = hasWorkspace ? withMigratedUris(context.workspaceState, extensionUri.toString()) : profile;
   const folderId = hasWorkspace ? String(context.storageUri) : "";
+  const warn = (error: unknown): void => void vscode.window.showWarningMessage(errorMessage(error));
+  // The progress file is read whenever the window gains focus, so each cause is reported only once.
+  const reported = new Set<string>();
+  const reportProgress = (cause: string): void => {
+    log.warn(cause);
+    if (!reported.has(cause)) warn(vscode.l10n.t("Some of your progress could not be loaded or saved: {0}", cause));
+    reported.add(cause);
+  };
   const person: ProgressFile = new ProgressFile({
     folders: noteFolders,
     storage: context.globalStorageUri,
     state: context.globalState,
     onChange: () => paperProgress.refresh(),
+    onUnreadable: reportProgress,
   });
   const paperProgress = new PaperProgress({ person, folder: memory, profile, folderId });
-  // The user is told when a change of theirs cannot be saved.
-  const syncProgress = (): Promise<void> => person.sync().catch((error: unknown) => log.warn(errorMessage(error)));
-  const warn = (error: unknown): void => void vscode.window.showWarningMessage(errorMessage(error));
+  const syncProgress = (): Promise<void> =>
+    person.sync().catch((error: unknown) => reportProgress(errorMessage(error)));
   let indexReport: Promise<void> | undefined;
   const checkIndex = (): void => {
     indexReport ??= reportMissingIndex(paperIndexes, noteFolders.home)

@@ -1,23 +1,24 @@
 // Stores the reader's progress in one file beside their personal notes. Reads come from memory, and writes are patches
 // to the file's latest content, under its lock. A patch that cannot be written is sent again with the next one.
 import * as vscode from "vscode";
+import { errorMessage } from "../../base/errors";
 import { progressInState } from "../../migrations/state-progress";
-import { exists, isSameFolder, listFolder, parentOf, userHome } from "../platform/files";
-import { isInGroupFolder } from "../platform/group-gate";
+import { exists, isSameFolder, parentOf, userHome } from "../platform/files";
+import { hasSessions } from "../platform/group-gate";
 import { SharedTextFiles } from "../platform/shared-text-file";
 import type { NoteFolders } from "./note-folders";
 import type { ListableStore } from "./progress";
 import {
   applyPatch,
-  emptyDocument,
   formatDocument,
   importDocument,
   isSameJson,
+  moveDocument,
   parseDocument,
   patchBetween,
   type ProgressDocument,
-  type RecordPatch,
 } from "./progress-document";
+import { PendingPatches } from "./progress-patches";
 
 export const progressFileName = "reading-progress.json";
 
@@ -29,6 +30,8 @@ interface Dependencies {
   readonly state: ListableStore;
   /** Called when the file turns out to hold progress that this window had not seen. */
   readonly onChange: () => void;
+  /** Called whenever the file in a former personal folder cannot be read. */
+  readonly onUnreadable: (message: string) => void;
 }
 
 export class ProgressFile implements ListableStore {
@@ -36,13 +39,14 @@ export class ProgressFile implements ListableStore {
   readonly #files = new SharedTextFiles();
   /** The file's content when it was last read, with every later patch applied. */
   #document: ProgressDocument;
-  readonly #unsaved: RecordPatch[] = [];
+  readonly #pending: PendingPatches;
   #queue: Promise<unknown> = Promise.resolve();
   /** A sync that is queued and has not started, which further callers share. */
   #nextSync: Promise<void> | undefined;
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies;
+    this.#pending = new PendingPatches(dependencies.state);
     this.#document = this.#inState();
   }
 
@@ -56,7 +60,7 @@ export class ProgressFile implements ListableStore {
 
   update(key: string, value: unknown): Promise<void> {
     const patch = patchBetween(key, this.get(key), value);
-    this.#unsaved.push(patch);
+    this.#pending.add(patch);
     this.#document = applyPatch(this.#document, patch);
     return this.sync();
   }
@@ -72,26 +76,38 @@ export class ProgressFile implements ListableStore {
   }
 
   async #sync(): Promise<void> {
+    try {
+      await this.#write();
+    } catch (error) {
+      this.#show(this.#document);
+      await this.#pending.persist().catch(() => {}); // They stay in memory, and the file's error is the one to report.
+      throw error;
+    }
+  }
+
+  async #write(): Promise<void> {
     const { folders, storage, state } = this.#dependencies;
     const { home } = folders;
     const file = vscode.Uri.joinPath((await isReadByGroup(home)) ? storage : home, progressFileName);
-    const lastFile = state.get(lastFileKey());
-    const hasMoved = lastFile !== file.toString();
-    const former = hasMoved && typeof lastFile === "string" ? await this.#readFormer(lastFile) : emptyDocument;
-    const patches = [...this.#unsaved];
+    const known = [state.get(filesKey())].flat().filter((uri) => typeof uri === "string");
+    const formerUris = known.filter((uri) => uri !== file.toString());
+    const formers = await Promise.all(formerUris.map((uri) => this.#readFormer(vscode.Uri.parse(uri))));
+    const pending = this.#pending.all;
     await this.#files.change(file, (text) => {
-      const stored = parseDocument(text);
-      if (!stored) throw new Error(vscode.l10n.t("{0} is damaged. Repair it, or move it to start again.", file.fsPath));
-      const merged = [former, this.#inState()].reduce(importDocument, stored);
-      this.#show(this.#unsaved.reduce(applyPatch, merged));
-      const after = patches.reduce(applyPatch, merged);
+      const stored = parseOrThrow(text, file);
+      const moved = formers.filter((former) => former !== undefined).reduce(moveDocument, stored);
+      const merged = importDocument(moved, this.#inState());
+      this.#show(merged);
+      const after = pending.map(({ patch }) => patch).reduce(applyPatch, merged);
       return isSameJson(after, stored) ? text : formatDocument(after);
     });
-    this.#unsaved.splice(0, patches.length);
-    if (hasMoved) await state.update(lastFileKey(), file.toString());
+    await this.#pending.remove(pending);
+    const remaining = [...formerUris.filter((_, at) => !formers[at]), file.toString()];
+    if (!isSameJson(remaining, known)) await state.update(filesKey(), remaining);
   }
 
-  #show(document: ProgressDocument): void {
+  #show(stored: ProgressDocument): void {
+    const document = this.#pending.all.map(({ patch }) => patch).reduce(applyPatch, stored);
     const hasChanged = !isSameJson(document.records, this.#document.records);
     this.#document = document;
     if (hasChanged) this.#dependencies.onChange();
@@ -101,30 +117,38 @@ export class ProgressFile implements ListableStore {
     return { records: progressInState(this.#dependencies.state), imported: [] };
   }
 
-  /** Reads the file in the previous personal folder. If that fails, the file is merely left behind. */
-  async #readFormer(uri: string): Promise<ProgressDocument> {
-    const text = await this.#files.read(vscode.Uri.parse(uri)).catch(() => "");
-    return parseDocument(text) ?? emptyDocument;
+  /** Returns undefined if the file has to be tried again later. A missing folder may be on a drive that is away. */
+  async #readFormer(file: vscode.Uri): Promise<ProgressDocument | undefined> {
+    try {
+      const text = await this.#files.read(file);
+      return text === "" && !(await exists(parentOf(file))) ? undefined : parseOrThrow(text, file);
+    } catch (error) {
+      this.#dependencies.onUnreadable(errorMessage(error));
+      return undefined;
+    }
   }
 }
 
-/** The global state is shared by all remote hosts, whose paths mean different things. */
-const lastFileKey = (): string => `idsrg.progressFile ${vscode.env.remoteName ?? "local"}`;
+function parseOrThrow(text: string, file: vscode.Uri): ProgressDocument {
+  const document = parseDocument(text);
+  if (!document) throw new Error(vscode.l10n.t("{0} is damaged. Repair it, or move it to start again.", file.fsPath));
+  return document;
+}
 
-/** Also finds a group whose folder is not open in this window. As in the gate, a home directory does not count. */
+/**
+ * Lists the former files that have not been merged in yet, and then the one in use. The global state is shared by all
+ * remote hosts, whose paths mean different things.
+ */
+const filesKey = (): string => `idsrg.progressFile ${vscode.env.remoteName ?? "local"}`;
+
+/** Ignores which folders are open, so that all windows agree. As in the gate, a home directory does not count. */
 async function isReadByGroup(folder: vscode.Uri): Promise<boolean> {
   const home = userHome();
   const candidates = withAncestors(folder).filter((each) => !home || !isSameFolder(each, home));
-  return (await Promise.all([isInGroupFolder(folder), ...candidates.map(hasSeason)])).includes(true);
+  return (await Promise.all(candidates.map(hasSessions))).includes(true);
 }
 
 function withAncestors(folder: vscode.Uri): readonly vscode.Uri[] {
   const parent = parentOf(folder);
   return parent.path === folder.path ? [folder] : [folder, ...withAncestors(parent)];
-}
-
-async function hasSeason(folder: vscode.Uri): Promise<boolean> {
-  const sessions = vscode.Uri.joinPath(folder, "sessions");
-  const found = (await listFolder(sessions)).map((name) => exists(vscode.Uri.joinPath(sessions, name, "season.md")));
-  return (await Promise.all(found)).includes(true);
 }

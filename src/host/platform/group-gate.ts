@@ -41,6 +41,11 @@ export async function isInGroupFolder(uri: vscode.Uri): Promise<boolean> {
   const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri;
   const home = userHome();
   if (!folder || (home && isSameFolder(folder, home))) return false;
+  return hasSessions(folder);
+}
+
+/** Whether a folder has a season, with or without a season.md. */
+export async function hasSessions(folder: vscode.Uri): Promise<boolean> {
   const sessions = vscode.Uri.joinPath(folder, "sessions");
   const seasons = (await listFolder(sessions)).map((name) => listFolder(vscode.Uri.joinPath(sessions, name)));
   return (await Promise.all(seasons)).flat().some((name) => /\.md$/i.test(name));

@@ -4,7 +4,8 @@ import type { Services } from "../../../src/host/commands/services";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { PaperProgress } from "../../../src/host/library/paper-progress";
 import type { ProgressChange } from "../../../src/reading/path/progress-changes";
-import { events } from "../../stand-in/vscode";
+import { FileSystemError, Uri } from "../../stand-in/basics";
+import { events, world } from "../../stand-in/vscode";
 import { home, Machine, pause, storage } from "../../stand-in/window";
 import { clubFiles } from "./club";
 import { MemoryStore } from "./memory-store";
@@ -117,6 +118,88 @@ describe("progress", () => {
     await machine.open();
     machine.disk.remove(file);
     expect(await doneIn(await openInAnotherBrowser())).toEqual(["b"]);
+  });
+
+  it("reads both sides of a Git conflict, and resolves it with the next change", async () => {
+    await change(await machine.open(), tick("a"), tick("b"));
+    const sides = (line: string): string => `<<<<<<< HEAD\n${line}=======\n${line.replace(" a", " c")}>>>>>>> laptop\n`;
+    machine.disk.put(
+      file,
+      stored()
+        .replace(/.*"done a".*\n/, sides)
+        .replaceAll("\n", "\r\n"),
+    );
+    const services = await machine.open();
+    expect(await doneIn(services)).toEqual(["a", "b", "c"]);
+    await change(services, untick("b"));
+    expect([await doneIn(await machine.open()), stored().includes("<<<")]).toEqual([["a", "c"], false]);
+  });
+
+  it("warns once of a damaged file", async () => {
+    machine.disk.put(file, "{");
+    await machine.open();
+    events.focus.fire({ focused: true });
+    await pause(1000);
+    expect(world.messages.filter((each) => JSON.stringify(each).includes("is damaged"))).toHaveLength(1);
+  });
+
+  it("keeps unsaved changes for a later window, which writes them once", async () => {
+    const first = await machine.open();
+    await change(first, tick("a"), tick("b"));
+    const whole = stored();
+    machine.disk.put(file, "{");
+    await expect(change(first, untick("a"), tick("c"))).rejects.toThrow("is damaged");
+    expect(await doneIn(await machine.open())).toEqual(["c"]);
+    machine.disk.put(file, whole);
+    const repaired = await machine.open();
+    expect(await doneIn(repaired)).toEqual(["b", "c"]);
+    await change(repaired, untick("c"));
+    expect(await doneIn(await machine.open())).toEqual(["b"]);
+  });
+
+  it.each(["damaged", "NoPermissions", "FileNotFound"])("follows later from a former folder: %s", async (fault) => {
+    await change(await machine.open(), tick("a"));
+    const whole = stored();
+    if (fault === "damaged") machine.disk.put(file, "{");
+    else
+      machine.disk.beforeRequest = (request) => {
+        if (request.includes(home)) throw new FileSystemError(fault, Uri.file(home));
+      };
+    machine.settings["idsrg.notes.home"] = "/reader/Vault";
+    await change(await machine.open(), tick("b"));
+    machine.disk.beforeRequest = () => {};
+    machine.disk.put(file, whole);
+    expect(await doneIn(await machine.open())).toEqual(["a", "b"]);
+  });
+
+  it("brings the latest ticks and ideas to a folder that it has been in before", async () => {
+    for (const [round, isSet] of [true, false, true, false].entries()) {
+      const services = await machine.open();
+      await change(services, tick("b"), isSet ? tick("a") : untick("a"));
+      await services.paperProgress.knowIdea("lease", isSet);
+      machine.settings["idsrg.notes.home"] = round % 2 === 0 ? "/reader/Vault" : home;
+      const moved = await machine.open();
+      const expected = isSet ? [["a", "b"], ["lease"]] : [["b"], []];
+      expect([await doneIn(moved), moved.paperProgress.knownIdeas()]).toEqual(expected);
+    }
+  });
+
+  it("joins the progress that a new folder has, and wins where they disagree", async () => {
+    const withEntries = (records: object): string => JSON.stringify({ records: { paper: records }, imported: [] });
+    machine.disk.put(file, withEntries({ ours: 1, both: "ours" }));
+    machine.disk.put(`/reader/Vault/${name}`, withEntries({ theirs: 1, both: "theirs" }));
+    await machine.open();
+    machine.settings["idsrg.notes.home"] = "/reader/Vault";
+    await machine.open();
+    const { records } = JSON.parse(machine.disk.textsUnder("/reader/Vault")[name]!);
+    expect(records.paper).toEqual({ ours: 1, theirs: 1, both: "ours" });
+  });
+
+  it("is in one file, whether or not a window has the folder around it open", async () => {
+    machine.disk.put("/vault/sessions/spring/1-tides.md", "# Tides");
+    machine.settings["idsrg.notes.home"] = "/vault/notes";
+    for (const folder of ["/vault", undefined]) await change(await machine.open(folder), tick(folder ?? "none"));
+    expect(progressFiles()).toEqual([`${storage}/${name}`]);
   });
 
   it.each([["/club"], [undefined]])("stays out of a group's folder, in a window on %s", async (folder) => {

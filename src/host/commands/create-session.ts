@@ -1,5 +1,6 @@
 // Turns a standalone paper into a session in the workspace, together with its PDF and its notes.
 import * as vscode from "vscode";
+import { errorMessage } from "../../base/errors";
 import { newSeasonText } from "../../reading/session/season-file";
 import { listFolder } from "../platform/files";
 import { draftSessionSource, uniquePaperId } from "../../reading/papers/paper-session";
@@ -47,7 +48,10 @@ export async function createSession(services: FeatureServices, paper: SessionEnt
   if (!entry) throw new Error(vscode.l10n.t("Session “{0}” not found.", vscode.workspace.asRelativePath(uri)));
   await services.drafts.move(paper.uri, entry.uri);
   await paperFiles.attach(entry, reading.id, await paperFiles.find(paper, reading.id));
-  await services.paperProgress.change(entry, progressEntries({ ...path, isOpen: false }));
+  // The session exists by now, so it must get its notes. Unsaved progress is written later.
+  await services.paperProgress
+    .change(entry, progressEntries({ ...path, isOpen: false }))
+    .catch((error: unknown) => void vscode.window.showWarningMessage(errorMessage(error)));
   services.sessions.close(paper);
   await handOverNotes(services, paper, entry);
   if (paper.pdf) await services.standalonePapers.remove(paper.pdf, (await notes.filesOf(paper)).length > 0);

@@ -2,6 +2,7 @@
 // picture that was pasted into a note is named "OTHER-ID.pasted.png".
 import * as vscode from "vscode";
 import type { Note } from "../../reading/notes/note";
+import type { NoteChange } from "../../reading/notes/note-change";
 import { folderAt } from "../platform/editor-file";
 import { baseName, exists, parentOf } from "../platform/files";
 import { writeFile } from "../platform/group-gate";
@@ -19,8 +20,13 @@ export async function savePicture(
 ): Promise<string> {
   const name = version === undefined ? `${id}.png` : `${id}.${version}.png`;
   await writeFile(vscode.Uri.joinPath(folder, name), bytes);
+  return `${pathToPictures(folder, notesFile)}/${name}`;
+}
+
+/** Returns the relative path from a notes file to its folder of pictures. */
+export function pathToPictures(folder: vscode.Uri, notesFile: vscode.Uri): string {
   const depthOf = (uri: vscode.Uri): number => parentOf(uri).path.split("/").filter(Boolean).length;
-  return `${"../".repeat(depthOf(notesFile) - depthOf(folder))}${baseName(folder)}/${name}`;
+  return "../".repeat(Math.max(0, depthOf(notesFile) - depthOf(folder))) + baseName(folder);
 }
 
 /** Returns undefined if the image is missing. A path comes from a notes file, so only its name is used. */
@@ -39,6 +45,27 @@ export const pastedPictureName = (): { readonly id: string; readonly version: st
 });
 
 const pastedIn = (body: string): readonly string[] => body.match(/\bn-[\w-]+\.pasted\.png/g) ?? [];
+
+/** The paths to the folder of pictures from the files that a text was written for, and from the one that it goes to. */
+export interface Relinking {
+  readonly from: readonly string[];
+  readonly to: string;
+}
+
+/** Makes the links to a note's pasted pictures work in another file. */
+export const withPastedLinks = <N extends { readonly body?: string | undefined }>(note: N, paths: Relinking): N => {
+  const body = note.body?.replaceAll(/(?<=\]\()[^\s()]+(?=\/n-[\w-]+\.pasted\.png\))/g, (path) =>
+    paths.from.includes(path) ? paths.to : path,
+  );
+  return body === note.body ? note : { ...note, body };
+};
+
+export function changeWithPastedLinks(change: NoteChange, paths: Relinking): NoteChange {
+  if (change.kind === "delete") return change;
+  if (change.kind === "add") return { ...change, note: withPastedLinks(change.note, paths) };
+  const base = change.base && withPastedLinks(change.base, paths);
+  return { ...change, fields: withPastedLinks(change.fields, paths), base };
+}
 
 /** Moves a note's pasted pictures and the images of its area. An image that the user linked by hand stays. */
 export async function movePictures(

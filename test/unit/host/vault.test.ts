@@ -1,4 +1,5 @@
 // Notes files that are renamed, moved, copied and deleted in a vault, and whose properties its editor rewrites.
+import { posix } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { parse as parseYaml, stringify } from "yaml";
 import type { Services } from "../../../src/host/commands/services";
@@ -574,4 +575,68 @@ it("a pasted picture is in a group's folder only while its note is", async () =>
   expect(holders()).toEqual([`${home}/pictures`, "/club/notes/pictures"]);
   await call("changeNote", { change: { kind: "edit", id: "n-1", fields: { body: `${body} #private` } }, records: [] });
   expect(holders()).toEqual([`${home}/pictures`]);
+});
+
+it("a pasted picture's link leads to it from whichever file holds its note", async () => {
+  const machine = new Machine({ "/club/sessions/spring/9-test.md": sessionText() }, { "idsrg.notes.name": "ada" });
+  const { disk } = machine;
+  const open = async () => {
+    const services = await machine.open("/club");
+    return (await openSession(services, (await services.library.session("s9"))!)).call;
+  };
+  const note = highlight("n-0", "one", "words", "#private");
+  await (
+    await open()
+  )("changeNote", { change: { kind: "add", note }, records: [] });
+  for (const [path, text] of Object.entries(disk.textsUnder(home))) {
+    disk.put(`${home}/${path.split("/").at(-1)}`, text);
+    disk.remove(`${home}/${path}`);
+  }
+  const call = await open();
+  const links = () =>
+    ["/club", home].flatMap((root) =>
+      Object.entries(disk.textsUnder(root)).flatMap(([file, text]) =>
+        [...text.matchAll(/!\[Picture\]\((.*?)\)/g)].map(([, link]) => posix.join(root, file, "..", link!)),
+      ),
+    );
+  const { path } = await call("pastePicture", { bytes: new Uint8Array([1]) });
+  const added = highlight("n-1", "one", "words", `![Picture](${path})`);
+  const { body } = (await call("changeNote", { change: { kind: "add", note: added }, records: [] })).note!;
+  expect(links()).toEqual([`/club/notes/${path}`]);
+  const fields = { body: `${body} #private` };
+  await call("changeNote", {
+    change: { kind: "edit", id: "n-1", fields, base: { kind: "highlight", body } },
+    records: [],
+  });
+  expect(links()).toEqual([`${home}/${path}`]);
+});
+
+it("a session made from the paper gets its notes even if progress cannot be saved", async () => {
+  const { disk, services } = await start({ "/club/README.md": "Our club" }, "/club");
+  const [paper] = await services().library.standalone();
+  await services().paperProgress.change(paper!, [{ field: "done", key: "a", value: true }]);
+  disk.put(`${home}/reading-progress.json`, "{");
+  world.answer = choosing(["My papers"]);
+  await services().run("idsrg.createSessionFromPaper", undefined);
+  const { library, notes } = services();
+  expect(await notes.notesOf((await library.session("my-papers/tides"))!)).toMatchObject([{ body: "First" }]);
+  expect(await library.standalone()).toEqual([]);
+  expect(JSON.stringify(world.messages)).toContain("Your progress was not saved");
+});
+
+it.each([
+  ["a paragraph", "\n", "    Child\n\n  More #private\n"],
+  ["an item", "", "    Child\n  - More #private\n"],
+  ["a line that the child takes", "\n", "    - Child\n\n  More #private\n"],
+])("a shared note leaves the group's folder with its child, when %s below that has the tag", async (_, gap, lines) => {
+  const machine = new Machine({ "/club/sessions/spring/9-test.md": sessionText() }, { "idsrg.notes.name": "ada" });
+  const text = `- **Note** ^n-aaaaaaaaa1\n  Parent\n${gap}  - **Note** ^n-aaaaaaaaa2\n${lines}`;
+  machine.disk.put("/club/notes/spring/9-test.ada.md", text);
+  const { library, notes } = await machine.open("/club");
+  const entry = (await library.session("s9"))!;
+  const [shared] = (await notes.filesOf(entry)).filter((each) => each.notes.length > 0);
+  await notes.moveToPersonalFolder(entry, shared!, shared!.notes.filter(isPrivateNote));
+  expect(JSON.stringify(machine.disk.textsUnder("/club/notes"))).not.toMatch(/Parent|Child|More/);
+  expect(JSON.stringify(machine.disk.textsUnder(home))).toMatch(/Parent.*Child/);
+  expect((await notes.notesOf(entry)).map(isPrivateNote)).toEqual([true, true]);
 });

@@ -55,6 +55,8 @@ export async function serveEditor(request: EditorRequest): Promise<Server> {
   const profile = readerProfile(dataFolder, process.env);
   await installVsix(editor, profile, vsix);
   const port = await freePortFrom(USUAL_PORT);
+  if (port !== USUAL_PORT)
+    console.warn(`Port ${USUAL_PORT} is in use. Your tabs and layout will be back when it is free again.`);
   const flags = ["--connection-token-file", tokenFileIn(dataFolder), "--default-folder", folder];
   const server = await startServer({ editor, profile, port, flags });
   writeFileSync(runningFileIn(dataFolder), JSON.stringify({ pid: process.pid, port }));

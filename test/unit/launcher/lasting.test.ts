@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { dirname, join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { locateEditor } from "../../../scripts/launcher/installation";
 import { isBuildCurrent } from "../../../scripts/launcher/last-build";
 import { freePortFrom, LOOPBACK } from "../../../scripts/launcher/ports";
@@ -109,4 +109,9 @@ it.runIf(process.platform === "linux")("a served editor keeps its address, its d
   expect(await findRunningEditor(dataFolder)).toBeUndefined();
   expect((await serve()).url).toBe(first.url);
   expect(readFileSync(settings, "utf8")).toBe("// mine");
+
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  expect((await serve()).url).not.toBe(first.url);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("Port 4370 is in use"));
 });

@@ -6,7 +6,8 @@ import { readCorrections } from "../importer/corrections";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { findComments } from "../reading/publishing/comments";
-import { privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
+import { headingKeys } from "../reading/publishing/heading-links";
+import { hasPrivateTag, privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
 import { isPrivateFile, withoutNames, withoutPrivateText } from "../reading/publishing/private-text";
 import { nothingWithheld, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
@@ -71,8 +72,9 @@ export function redactSeason(
   const minutes = !mayPublish(written, "minutes");
   const early = minutes ? [] : written.sessions.filter((session) => !hasBegun(session, now) && holdsMinutes(session));
   const withholdsMinutes = (fileName: string): boolean => minutes || early.some((each) => each.fileName === fileName);
+  const headings = privateHeadings(source);
   const redact = (text: string, isKept = isPublic, also = { points, minutes }): string => {
-    const signed = filterKeptLines(withoutPrivateParts(text, also), isKept);
+    const signed = filterKeptLines(withoutPrivateParts(text, { ...also, headings }), isKept);
     return mayPublish(written, "names") ? signed : withoutNames(signed);
   };
   const isAbout = (line: string): boolean => dayOffWithoutReason(line) === undefined && isPublic(line);
@@ -127,6 +129,16 @@ export function redactSeason(
       return notes.flatMap((note) => (note.coveredBy === "passage" ? note.id : []));
     },
   };
+}
+
+/** Returns the keys of the headings that are withheld from one of the season's files, and published in none. */
+function privateHeadings({ source = "", files, pages }: SeasonFolder): readonly string[] {
+  const texts = [source, ...files.map((file) => file.source), ...Object.values(pages)];
+  const keysIn = (text: string): readonly string[] => headingKeys(withoutFrontMatter(text));
+  const marked = texts.filter((text) => hasPrivateTag(text) || isPrivateFile(text));
+  if (marked.length === 0) return [];
+  const shown = new Set(texts.flatMap((text) => keysIn(withoutPrivateParts(text))));
+  return marked.flatMap(keysIn).filter((key) => !shown.has(key));
 }
 
 function describeOmissions({ source = "", files, pages }: SeasonFolder, season: Season): readonly string[] {

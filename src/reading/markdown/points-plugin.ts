@@ -13,6 +13,11 @@ function creditHtml({ label, url }: Credit): string {
   return ` <span class="whose">${url === undefined ? text : `<a${htmlAttributes({ href: url })}>${text}</a>`}</span>`;
 }
 
+const pointsOf = (group: string, tokens: readonly Token[]): readonly Token[] =>
+  tokens.filter(
+    ({ type, meta }) => type === "point_open" && parsePointId(pointHeaderOf(meta)?.id ?? "")?.group === group,
+  );
+
 export function discussionPointsPlugin(md: MarkdownIt): void {
   md.block.ruler.before("fence", "point", parsePoint, { alt: ["paragraph", "reference", "blockquote", "list"] });
   md.core.ruler.push("point-claims", markClaims);
@@ -24,7 +29,7 @@ export function discussionPointsPlugin(md: MarkdownIt): void {
     const group =
       token?.meta?.["place"] === 1 ? contextFromEnv(env).groups.find(({ id }) => id === parts.group) : undefined;
     const heading = group
-      ? `<h3 class="group" id="group-${escapeHtml(group.id)}">${escapeHtml(group.title)}${group.credit ? creditHtml(group.credit) : ""}</h3>\n`
+      ? `<h3 class="group" id="group-${escapeHtml(group.id)}"${htmlAttributes(shadingIf(pointsOf(group.id, tokens).every(isShaded)))}>${escapeHtml(group.title)}${group.credit ? creditHtml(group.credit) : ""}</h3>\n`
       : "";
     const names = header.under === undefined ? "point" : "point under";
     return (

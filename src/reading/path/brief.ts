@@ -112,9 +112,11 @@ function inReadingOrder({ readings }: Path): (one: Note, other: Note) => number 
   return (one, other) => rank(one) - rank(other) || byPosition(one, other);
 }
 
+export const placeInGuide = "in the guide";
+
 /** Returns where a note's passage is, such as "Spanner, p. 3". Empty for a note that has no passage. */
 export function placeOf(note: Note | undefined, path: Path, section?: string): string {
-  if (!note?.citation) return note?.target.quote ? "in the guide" : "";
+  if (!note?.citation) return note?.target.quote ? placeInGuide : "";
   const { reading, page } = note.citation;
   const paper = path.readings.find(({ id }) => id === reading);
   const name = paper?.isOption ? paper.name : paper ? readingLabel(path, reading) : reading;

@@ -5,6 +5,7 @@ import { findFrontMatter } from "../markdown/front-matter";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
+import { withoutHeadingNames } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, privatePoints, type Public } from "./privacy";
 import { type AlsoWithheld, isPrivateFile, withoutPrivateText } from "./private-text";
 
@@ -12,7 +13,20 @@ import { type AlsoWithheld, isPrivateFile, withoutPrivateText } from "./private-
 export function withoutPrivateParts(source: string, also?: AlsoWithheld): string {
   if (isPrivateFile(source)) return "";
   const { opening = "", yaml = "", closing = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
-  return opening + withoutPrivateFields(yaml) + closing + withoutPrivateText(source.slice(bodyOffset), also);
+  const readings = privateReadingIds(yaml);
+  const fields = withoutHeadingNames(withoutPrivateFields(yaml, readings), also?.headings);
+  return opening + fields + closing + withoutPrivateText(source.slice(bodyOffset), { ...also, readings });
+}
+
+function privateReadingIds(yaml: string): readonly string[] {
+  if (!hasPrivateTag(yaml)) return [];
+  const shown = readingIds(withoutPrivateFields(yaml));
+  return readingIds(yaml).filter((id) => !shown.includes(id));
+}
+
+function readingIds(yaml: string): readonly string[] {
+  const readings = parseDocument(yaml, { schema: "failsafe" }).get("readings");
+  return isSeq(readings) ? readings.items.flatMap((entry) => (isMap(entry) ? String(entry.get("id")) : [])) : [];
 }
 
 /** Omits the problems on lines that are not wholly public, because a message may quote its line. */
@@ -28,10 +42,13 @@ export function publicProblems(
   ) as Public<Problem>[];
 }
 
-/** Removes each field or list entry that is tagged #private, with its nested lines, and the comments in the others. */
-export function withoutPrivateFields(yaml: string): string {
+/**
+ * Removes each field or list entry that is tagged #private or belongs to one of `readings`, with its nested lines, and
+ * the comments in the others.
+ */
+export function withoutPrivateFields(yaml: string, readings: readonly string[] = []): string {
   if (!hasPrivateMarks(yaml)) return yaml;
-  const openings = openingsOfTaggedValues(yaml);
+  const openings = openingsOfPrivateValues(yaml, readings);
   // YAML allows a list to start in the same column as its field.
   const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(line) ? 0.5 : 0);
   let indent = Infinity;
@@ -51,19 +68,21 @@ export function withoutPrivateFields(yaml: string): string {
 /** The fields that name an entry of a list, as a heading names its section. */
 const namingKeys = ["id", "title", "ask"];
 
-/** Returns the 0-based first line of each tagged field, and the lines of its entry if it is a name. */
-function openingsOfTaggedValues(yaml: string): ReadonlySet<number> {
+/** Returns the 0-based first line of each tagged field, and the lines of each entry that is private as a whole. */
+function openingsOfPrivateValues(yaml: string, readings: readonly string[]): ReadonlySet<number> {
   const lineCounter = new LineCounter();
   const lineAt = (offset: number): number => lineCounter.linePos(offset).line - 1;
   const openings = new Set<number>();
   visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
-    Scalar(_, { range }, path) {
+    Scalar(_, { range, value }, path) {
       const [start = 0, , end = 0] = range ?? [];
-      if (!hasPrivateTag(yaml.slice(start, end))) return;
       const [parent, entry, list] = path.toReversed();
       const key = isPair(parent) && isNode(parent.key) ? parent.key : undefined;
+      const namesPrivateReading = String(key) === "reading" && readings.includes(String(value));
+      if (!namesPrivateReading && !hasPrivateTag(yaml.slice(start, end))) return;
       openings.add(lineAt(key?.range?.[0] ?? start));
-      if (!isMap(entry) || !entry.range || !isSeq(list) || !namingKeys.includes(String(key))) return;
+      const coversEntry = namesPrivateReading || namingKeys.includes(String(key));
+      if (!isMap(entry) || !entry.range || !isSeq(list) || !coversEntry) return;
       const last = lineAt(yaml.slice(0, entry.range[1]).trimEnd().length);
       for (let line = lineAt(entry.range[0]); line <= last; line++) openings.add(line);
     },

@@ -2,6 +2,7 @@
 import { lettersAndDigits } from "../../base/text";
 import { allBlocks, type Block, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
+import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import type { DiscussionPoint } from "../session/session";
 import { onlyPictures, opensWithTags, pointComment } from "./block-roles";
@@ -15,6 +16,7 @@ import {
   withoutComments,
   withoutSyntaxComments,
 } from "./comments";
+import { hasHeadingLink, headingKeys, withoutHeadingNames } from "./heading-links";
 import { hasNoteLink, withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
 import { coveredRanges, withParagraphsJoined } from "./private-blocks";
@@ -23,6 +25,10 @@ export interface AlsoWithheld {
   readonly minutes?: boolean;
   /** Private points. Their minutes go too, whether a comment or only their heading links them. */
   readonly points?: readonly Pick<DiscussionPoint, "id" | "text">[];
+  /** The ids of private readings, whose sections go. */
+  readonly readings?: readonly string[];
+  /** The keys of the private headings in other files, which links must not name. */
+  readonly headings?: readonly string[];
 }
 
 interface Rules extends AlsoWithheld {
@@ -40,17 +46,21 @@ interface Remainder {
 
 const withLineFeeds = (markdown: string): string => markdown.replace(/\r\n?/g, "\n");
 
-const mayWithhold = (markdown: string, { minutes, points = [] }: AlsoWithheld): boolean =>
+const mayWithhold = (markdown: string, { minutes, points = [], readings = [] }: AlsoWithheld): boolean =>
   hasPrivateTag(markdown) ||
   mayHaveComment(withoutSyntaxComments(markdown)) ||
   (minutes === true && /minutes/i.test(markdown)) ||
-  points.length > 0;
+  points.length > 0 ||
+  readings.length > 0;
 
 /** Returns a text that has nothing private unchanged. Otherwise, the result's lines end in "\n". */
 export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): string {
-  if (!mayWithhold(markdown, also) && !hasNoteLink(markdown)) return markdown;
+  const { headings = [] } = also;
+  const hasLinks = hasNoteLink(markdown) || hasHeadingLink(markdown) || headings.length > 0;
+  if (!mayWithhold(markdown, also) && !hasLinks) return markdown;
   const text = withLineFeeds(markdown);
-  const result = withoutCopiedLabels(remainderOf(text, also).text);
+  const rest = withoutCopiedLabels(remainderOf(text, also).text);
+  const result = withoutHeadingNames(rest, rest === text ? headings : [...headings, ...headingKeys(text)]);
   return result === text ? markdown : result;
 }
 
@@ -180,7 +190,7 @@ function coveredLines(lines: readonly string[], blocks: readonly Block[], rules:
 function markedLines(
   lines: readonly string[],
   blocks: readonly Block[],
-  { known = "", minutes = false, points = [] }: Rules,
+  { known = "", minutes = false, points = [], readings = [] }: Rules,
 ): readonly number[] {
   const isTagged = newPrivateLineTest(known);
   const questions = new Set(points.map(({ text }) => lettersAndDigits(withoutPrivateTags(text))));
@@ -195,7 +205,24 @@ function markedLines(
   return [
     ...lines.flatMap((line, at) => (isTagged(line) ? at : [])),
     ...allBlocks(blocks).flatMap((block) => (opensWithheldPart(block) ? block.start : [])),
+    ...headingsOfReadings(readings, lines, blocks),
   ];
+}
+
+/** Returns the lines of the main headings that `<!-- reading: ID -->` assigns to one of `readings`. */
+function headingsOfReadings(readings: readonly string[], lines: readonly string[], blocks: readonly Block[]): number[] {
+  let reading = "";
+  let named: string | undefined;
+  return blocks.flatMap((block) => {
+    if (block.kind === "comment") {
+      named = /^\s*<!--\s*reading:(.*?)-->/.exec(lines[block.start] ?? "")?.[1]?.trim() ?? named;
+      return [];
+    }
+    const isMain = block.kind === "heading" && block.level <= 2;
+    if (isMain) reading = named ?? (isInArticle({ title: block.text }) ? reading : "");
+    named = undefined;
+    return isMain && readings.includes(reading) ? block.start : [];
+  });
 }
 
 /** Adds the definitions of the footnotes and links that only withheld text refers to. */

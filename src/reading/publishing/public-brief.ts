@@ -2,11 +2,13 @@
 // private, and has no parser to find comments with.
 import { lettersAndDigits } from "../../base/text";
 import type { ExportedBrief } from "../export/export-brief";
+import { placeInGuide } from "../path/brief";
 import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
+import { withoutHeadingNames } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
-import { hasPrivateTag, type Public } from "./privacy";
-import { shownTextOf } from "./withheld-passages";
+import { hasPrivateTag, type Public, publicSession } from "./privacy";
+import { shownTextOf, withheldIn } from "./withheld-passages";
 
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
@@ -14,11 +16,35 @@ const quotationLengthMin = 12;
 const readingNames = (session: Session | undefined): string | undefined =>
   session?.readings.map(({ title }) => title).join("\n");
 
+type Item = ExportedBrief["lists"][number]["items"][number];
+
+/** A brief quotes a link's text without its destination, so both forms are searched. */
+function searchedTextOf(session: Session): string {
+  const text = shownTextOf(session);
+  return lettersAndDigits(text + text.replace(/\]\([^)]*\)/g, ""));
+}
+
+const answersIn = ({ scenes }: Session): readonly { readonly question: string; readonly text: string }[] =>
+  scenes.flatMap(
+    ({ prediction }) => prediction?.answers.map(({ text }) => ({ question: prediction.question, text })) ?? [],
+  );
+
+/** A guess has its prediction's question as its context, and quotes the answers. */
+function isPrivateGuess({ context, text }: Item, session: Session): boolean {
+  const quoted = (each: Session): number =>
+    answersIn(each).filter((answer) => answer.question === context && text.includes(`“${answer.text}`)).length;
+  return quoted(session) > quoted(publicSession(session));
+}
+
+/** A quotation of the page skips what the page hides, such as a scene's headline, so it is compared piece by piece. */
+function quotesPrivateText({ context }: Item, session: Session): boolean {
+  const passage = context.split(" · ").includes(placeInGuide) ? /“([^]*)”/.exec(context)?.[1] : undefined;
+  return passage !== undefined && withheldIn(session)(passage);
+}
+
 /** A website's sessions have nothing private, so it passes none. */
 export function publicBrief(brief: ExportedBrief, session?: Session): Public<ExportedBrief> {
-  const [written = "", shown = ""] = session?.publicVersion
-    ? [session, session.publicVersion].map((each) => lettersAndDigits(shownTextOf(each)))
-    : [];
+  const [written = "", shown = ""] = session?.publicVersion ? [session, session.publicVersion].map(searchedTextOf) : [];
   const questions = new Set(session?.points.map(({ text }) => lettersAndDigits(text)));
   const isPrivate = (text: string): boolean => {
     const letters = lettersAndDigits(text);
@@ -29,10 +55,11 @@ export function publicBrief(brief: ExportedBrief, session?: Session): Public<Exp
     title,
     items: items
       .filter(({ context, text }) => ![text, ...context.split(" · ")].some(isPrivate))
+      .filter((item) => !session || !(isPrivateGuess(item, session) || quotesPrivateText(item, session)))
       .map((item) => ({
         ...item,
         context: withoutComments(item.context),
-        text: withoutCopiedLabels(withoutComments(item.text)).trimEnd(),
+        text: withoutHeadingNames(withoutCopiedLabels(withoutComments(item.text))).trimEnd(),
       }))
       .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
   }));

@@ -2,6 +2,7 @@
 import { linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
+import { withoutHeadingNames } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
 import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
@@ -16,7 +17,7 @@ export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld
     return wasOnlyComment ? [] : [shown];
   });
   const ids = new Set(kept.map(({ id }) => id));
-  const relabelled = kept.map((note) => ({ ...note, body: withoutCopiedLabels(note.body, ids) }));
+  const relabelled = kept.map((note) => ({ ...note, body: withoutHeadingNames(withoutCopiedLabels(note.body, ids)) }));
   return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }
 

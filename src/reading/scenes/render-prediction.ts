@@ -9,6 +9,8 @@ type AnswerHtml = readonly [string, string];
 interface Options {
   readonly block?: string | number | undefined;
   readonly isPrivate?: boolean;
+  /** Whether each answer is withheld. */
+  readonly privateAnswers?: readonly boolean[];
   /** An export has no buttons, and gives the right answer below the list. */
   readonly isExport?: boolean;
   /** The label of the button that goes on without an answer. */
@@ -22,17 +24,22 @@ const withoutLinks = (html: string): string => html.replaceAll(/<\/?a\b[^>]*>/g,
 export function renderAnswers(
   answers: readonly Pick<Answer, "choice" | "isRight">[],
   texts: readonly AnswerHtml[],
+  privateAnswers: readonly boolean[] = [],
 ): string {
   const items = answers.map(({ choice, isRight }, at) => {
     const [html = "", feedback = ""] = texts[at] ?? [];
-    const attributes = htmlAttributes({ "data-choice": choice, "data-right": isRight ? "" : undefined });
+    const attributes = htmlAttributes({
+      "data-choice": choice,
+      "data-right": isRight ? "" : undefined,
+      ...shadingIf(privateAnswers[at] === true),
+    });
     return `<li${attributes}><button type="button"><i></i><span>${withoutLinks(html)}</span></button><p hidden><b></b> ${feedback}</p></li>`;
   });
   return items.join("");
 }
 
 export function renderPrediction(prediction: Prediction, texts: readonly AnswerHtml[], options: Options): string {
-  const { block, isPrivate = false, isExport, skip = "Just show me" } = options;
+  const { block, isPrivate = false, privateAnswers, isExport, skip = "Just show me" } = options;
   const open = htmlAttributes({ class: "prediction article-aid", "data-block": block, ...shadingIf(isPrivate) });
   if (isExport) {
     const right = texts[prediction.answers.findIndex(({ isRight }) => isRight)] ?? [];
@@ -41,6 +48,6 @@ export function renderPrediction(prediction: Prediction, texts: readonly AnswerH
   }
   const group = htmlAttributes({ role: "group", "aria-label": prediction.question, "data-prediction": prediction.id });
   const button = htmlAttributes({ type: "button", class: options.skip ? "secondary" : "link" });
-  const list = `<ul aria-live="polite">${renderAnswers(prediction.answers, texts)}</ul>`;
+  const list = `<ul aria-live="polite">${renderAnswers(prediction.answers, texts, privateAnswers)}</ul>`;
   return `<div${open}${group}>${list}<button${button}>${escapeHtml(skip)}</button></div>\n`;
 }

@@ -280,3 +280,36 @@ It can vote twice.
     await side.locator("svg.scene").waitFor();
   });
 });
+
+test("private questions are shaded", async () => {
+  const session = sessionFrom(`---
+id: own
+number: 1
+title: Locks
+when: soon
+groups: [{ id: g, title: Ours }]
+readings: [{ id: locks, role: primary, kind: paper, title: Locks, authors: [Nobody] }]
+check: [{ id: "mine #private", ask: "Is it sound?", answer: Hardly. }]
+---
+
+::: point own.g.1
+Who holds the lock?
+:::
+
+::: point own.g.2
+Who is leaving? #private
+:::
+
+::: point own.g.3 under=own.g.2
+And when?
+:::
+`);
+  const { page } = await openAt(session, "check", { guides: "none" });
+  const hatched = (selector: string) =>
+    page
+      .locator(selector)
+      .evaluateAll((all) => all.map((each) => getComputedStyle(each).backgroundImage.includes("gradient")));
+  await eventually(() => hatched("#think-question")).toEqual([true]);
+  await page.locator("#path").getByRole("button", { name: /^Skip/ }).first().click();
+  await eventually(() => hatched(".think-point")).toEqual([false, true, true]);
+});

@@ -72,6 +72,13 @@ it("withholds the notes on a private question, on its follow-up and on a private
   expect(words).toEqual(["PLAIN1"]);
 });
 
+it("withholds a private heading's words from the links in other files", async () => {
+  const { words } = await publish("[PLAIN1](page.md)\n\n## SECRET #private", {
+    "page.md": "[[1-a#SECRET]] [PLAIN2](session:s1#SECRET) [SECRET](session:s1#secret-private)",
+  });
+  expect(words).toEqual(["PLAIN1", "PLAIN2"]);
+});
+
 it("warns of each title that says Private without a tag, and of text that only its layout withholds", async () => {
   const titles = ["## Private notes", "> [!note] Private\n> a", "**Private:** a", "::: more Confidential\na\n:::"];
   const others = ["## Private keys", "A private matter.", "x #private\n```\ny\n```\nz", "## Private too #private"];

@@ -1,7 +1,9 @@
 // The stage beside a question: its run, table or figure, or an extract from the paper.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import type { CheckStep } from "../../../reading/path/path";
+import { hasPrivateTag } from "../../../reading/publishing/privacy";
 import { sceneOfRun } from "../../../reading/scenes/scene";
 import type { Evidence } from "../../../reading/session/session";
 import { Caption } from "../../stage/frame";
@@ -16,7 +18,7 @@ export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
   if (!evidence) return <StandardExtracts {...props} reading={reading} fallback={opening} />;
   if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} fallback={opening} />;
   return (
-    <div class="think-exhibit" tabIndex={0}>
+    <div class="think-exhibit" tabIndex={0} {...shadingIf(props.step.isPrivate === true)}>
       {evidence.kind === "table" ? (
         <EvidenceTable {...evidence} />
       ) : (
@@ -24,7 +26,7 @@ export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
       )}
       {evidence.caption && (
         <Caption>
-          <span {...rendered(evidence.caption)} />
+          <span {...shadingIf(hasPrivateTag(evidence.caption))} {...rendered(evidence.caption)} />
         </Caption>
       )}
     </div>
@@ -39,7 +41,7 @@ const EvidenceTable = ({ header, rows }: Extract<Evidence, { kind: "table" }>): 
       </thead>
       <tbody>
         {rows.map((row) => (
-          <tr>
+          <tr {...shadingIf(row.some(hasPrivateTag))}>
             {row.map((cell) => (
               <td {...rendered(cell)} />
             ))}

@@ -1,6 +1,7 @@
 // One question of "Think it over". The reader answers it unaided, and only then sees the guide's answer.
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { readingLabel } from "../../../reading/path/brief";
 import type { CheckStep } from "../../../reading/path/path";
 import { withStepDone, withStepOpen } from "../../../reading/path/progress";
@@ -40,14 +41,16 @@ export function Check(props: StepProps<CheckStep>): JSX.Element {
   const { situation, question } = splitQuestion(step.askHtml);
   // The standard questions are the same for every paper, so they name theirs if there are several.
   const paper = step.standard && readingLabel(path, step.reading);
+  const shading = shadingIf(step.isPrivate === true);
   return (
     <Split class="think" textRef={text} stage={(step.evidence ?? step.standard) && <CheckStage {...props} />}>
       <p class="eyebrow">{[questionNumber(props), paper].filter(Boolean).join(" · ")}</p>
-      {situation && <p id="think-situation" {...rendered(situation)} />}
+      {situation && <p id="think-situation" {...shading} {...rendered(situation)} />}
       <h1
         id="think-question"
         class={plainText(question).length > LONG_QUESTION ? "is-long" : undefined}
         tabIndex={-1}
+        {...shading}
         {...rendered(question)}
       />
       <AnswerCard
@@ -58,7 +61,7 @@ export function Check(props: StepProps<CheckStep>): JSX.Element {
         reveal={isHidden ? reveal : undefined}
       />
       {!isDone && <p class="path-meta">Nobody marks this. It goes into your brief.</p>}
-      <div aria-live="polite">
+      <div aria-live="polite" {...(isDone && shading)}>
         {isDone && step.answerHtml && <GuideAnswer html={step.answerHtml} more={step.more} />}
       </div>
     </Split>

@@ -4,6 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { upperFirst } from "../../../base/text";
 import { CreditNote } from "../../../overview/credit-note";
 import { escapeProse, withCurlyQuotes } from "../../../reading/markdown/escape";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { renderRelated } from "../../../reading/page/related";
 import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
 import type { DiscussStep, GroupQuestion, Path, Topic } from "../../../reading/path/path";
@@ -26,6 +27,9 @@ type Props = StepProps<DiscussStep>;
 const READING_LINE = 0.45;
 
 const pointsIn = (text: Element): readonly HTMLElement[] => [...text.querySelectorAll<HTMLElement>(".think-point")];
+
+/** The session's page has already shaded the points that are withheld. */
+const isPrivate = ({ id }: GroupQuestion): boolean => Boolean(document.getElementById(id)?.closest("[data-private]"));
 
 function pointAtReadingLine(text: Element): string | undefined {
   const { top, height } = text.getBoundingClientRect();
@@ -84,7 +88,7 @@ export function Discussion(props: Props): JSX.Element {
       {group && <NewQuestion {...props} group={group} isOffered={group.name !== undefined && !original} />}
       {path.topics.map((topic) => (
         <section key={`${topic.source} ${topic.questions[0]?.id}`} class="think-topic">
-          <h2 class="eyebrow">
+          <h2 class="eyebrow" {...shadingIf(topic.questions.every(isPrivate))}>
             {withCurlyQuotes(topic.title)}
             {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
           </h2>
@@ -143,6 +147,7 @@ function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointPro
       ref={point}
       data-question={question.id}
       aria-current={isCurrent || undefined}
+      {...shadingIf(isPrivate(question))}
       onClick={enter}
       onFocusIn={enter}
     >

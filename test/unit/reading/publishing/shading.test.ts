@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
 import { renderPage } from "../../../../src/reading/page/page";
+import { renderPath } from "../../../../src/reading/path/render-path";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { isSecret, wordsIn } from "../../../random-markdown";
 
@@ -49,6 +50,20 @@ qq21qq #private
 
 [^a]: qq22qq #private
 
+## zz26zz
+
+- [ ] zz27zz
+  zz28zz
+- [ ] qq29qq #private
+  qq30qq
+- [x] zz31zz
+  zz32zz
+
+<!-- reading: qq5qq -->
+## qq33qq
+
+qq34qq
+
 ## Discussion
 
 ::: point s1.g.1
@@ -91,8 +106,22 @@ it.each(["\n", "\r\n"])("shades exactly the private words of a file whose lines 
   expect(plain).toEqual(wordsIn(source).filter((word) => !isSecret(word)));
 });
 
+it("shades the title of a group that has no public question", () =>
+  expect(wordsOn(source.replace("title: Ours", "title: qq35qq")).shaded).toContain("qq35qq"));
+
 it("shades all of a private file", () =>
   expect(wordsOn(source.replace("number: 1", "number: 1\ntags: [private]")).plain).toEqual([]));
+
+it("marks the questions to think over that are withheld", () => {
+  const check = [
+    "{ ask: a %%b%%, answer: c }",
+    '{ ask: "d #private", answer: e }',
+    "{ ask: f, answer: g, reading: qq5qq }",
+  ].map((each) => `  - ${each}\n`);
+  const { season, session } = seasonOf(source.replace("readings:", `check:\n${check.join("")}readings:`));
+  const steps = renderPath(season, session, registry, "en").steps.filter((step) => step.part === "check");
+  expect(steps.map(({ isPrivate }) => isPrivate === true)).toEqual([false, true, true]);
+});
 
 it("the guide check does not name a private reading", () => {
   const papers = new Map([["other", undefined as never]]);

@@ -1,0 +1,59 @@
+// A link to a heading spells out the heading's words, which may be private.
+import { lettersAndDigits } from "../../base/text";
+import { allBlocks, fencedLines, readBlocks, readIntendedBlocks } from "../markdown/block-model";
+import { safeDecodeUri } from "../page/anchor";
+import { withoutPrivateTags } from "./privacy";
+
+/** Captures the file, the headings, the bar and the label. A block's id and a PDF's page are not headings. */
+const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
+
+/** Captures the label, the file or session, and the fragment. */
+const markdownLink = /\[([^[\]]*)\]\(<?(?!https?:|lab:|reading:)([^\s()<>#]*)#([^()<>"]+?)>?(?:\s+"[^"]*")?\)/g;
+
+const plainLabel = "section";
+
+export const hasHeadingLink = (text: string): boolean => text.includes("[[") && text.search(wikiLink) >= 0;
+
+/** Returns the letters and digits of each heading, with and without its tag, because a link may spell either. */
+export const headingKeys = (markdown: string): readonly string[] =>
+  allBlocks(readIntendedBlocks(markdown)).flatMap((block) =>
+    block.kind === "heading" ? [block.text, withoutPrivateTags(block.text)].map(lettersAndDigits) : [],
+  );
+
+/**
+ * Removes the heading from each link to one of `withheld`, which are keys. A `[[` link may lead anywhere in a vault, so
+ * it keeps only a heading of `published` itself.
+ */
+export function withoutHeadingNames(published: string, withheld: readonly string[] = []): string {
+  if (!hasHeadingLink(published) && (withheld.length === 0 || published.search(markdownLink) < 0)) return published;
+  const shown = new Set(headingKeys(published));
+  const isShown = (heading: string): boolean => shown.has(lettersAndDigits(heading));
+  const withoutWikiNames = replaceInProse(published, wikiLink, ([link, file = "", path = "", bar = "", label = ""]) => {
+    const headings = path.split("#");
+    if (headings.every(isShown)) return link;
+    const repeats = headings.some((each) => lettersAndDigits(label).includes(lettersAndDigits(each)));
+    return `[[${[file, repeats ? "" : label].filter(Boolean).join(bar) || plainLabel}]]`;
+  });
+  return replaceInProse(withoutWikiNames, markdownLink, ([link, label = "", file = "", fragment = ""]) => {
+    const heading = safeDecodeUri(fragment).replace(/^section-/, "");
+    if (isShown(heading) || !withheld.includes(lettersAndDigits(heading))) return link;
+    const words = withheld.includes(lettersAndDigits(label)) ? plainLabel : label;
+    return file === "" ? words : `[${words}](${file})`;
+  });
+}
+
+/** Leaves fences and code spans alone. `pattern` must be global. */
+function replaceInProse(text: string, pattern: RegExp, replace: (match: RegExpExecArray) => string): string {
+  const fenced = fencedLines(readBlocks(text));
+  let result = "";
+  let at = 0;
+  for (const match of text.matchAll(pattern)) {
+    const above = text.slice(0, match.index).split("\n");
+    const [rest = ""] = text.slice(match.index).split("\n", 1);
+    const isInSpan = (above.at(-1) ?? "").split(/`+/).length % 2 === 0 && rest.includes("`");
+    if (isInSpan || fenced.has(above.length - 1)) continue;
+    result += text.slice(at, match.index) + replace(match);
+    at = match.index + match[0].length;
+  }
+  return result + text.slice(at);
+}

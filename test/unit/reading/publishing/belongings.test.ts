@@ -1,0 +1,116 @@
+// What names or serves something private is withheld with it. Words that start with "qq" are private.
+import { describe, expect, it } from "vitest";
+import { publicSession } from "../../../../src/reading/publishing/privacy";
+import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
+import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { publicBrief } from "../../../../src/reading/publishing/public-brief";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { parseSession } from "../../../../src/reading/session/parse-session";
+
+const registry = { lab: () => undefined, ids: [] };
+const sessionOf = (body: string, fields = "") =>
+  parseSession(`---\nid: s1\nnumber: 1\ntitle: Boats\nwhen: soon\n${fields}---\n\n${body}`, "1-a.md", registry).session;
+
+describe("a link to a heading", () => {
+  const sections = "\n\n## Open sea\n\n## qq plans #private\n\n### qq more\n";
+
+  it.each([
+    ["[[#qq plans]]", "[[section]]"],
+    ["![[#qq plans private]]", "![[section]]"],
+    ["[[#Open sea#qq more]]", "[[section]]"],
+    ["[[#qq plans|later]]", "[[later]]"],
+    ["[[#qq plans|QQ plans]]", "[[section]]"],
+    ["[[Diary#qq elsewhere]]", "[[Diary]]"],
+    [String.raw`[[Diary#qq elsewhere\|there]]`, String.raw`[[Diary\|there]]`],
+    ["[later](#qq-plans-private)", "later"],
+    ['[later](#qq%20plans "a title")', "later"],
+    ["[qq more](#qq-more)", "section"],
+    ["[later](session:s1#qq-plans)", "[later](session:s1)"],
+  ])("%s is published as %s", (link, shown) =>
+    expect(withoutPrivateText(`See ${link}.${sections}`).split("\n")[0]).toBe(`See ${shown}.`),
+  );
+
+  it.each([
+    "[[#Open sea]] [here](#open-sea) [[#^block]] [[paper.pdf#page=3]] [web](https://example.org/#qq-more)",
+    "`list[[#x]]` and [[ $# -gt 0 ]]",
+    "```\nlist[[#x]]\n```",
+  ])("%j stays", (text) => expect(withoutPrivateText(text + sections)).toContain(text));
+
+  it("loses the heading in a file without tags, in a field and in a note", () => {
+    const body = "See [[Diary#qq]].";
+    expect(withoutPrivateParts(`---\nrecap: ["${body}"]\n---\n${body}`)).not.toContain("qq");
+    const note = {
+      id: "n-a",
+      kind: "note",
+      done: false,
+      target: { session: "s1" },
+      created: "",
+      modified: "",
+    } as const;
+    expect(publicNotes([{ ...note, body }])).toMatchObject([{ body: "See [[Diary]]." }]);
+  });
+});
+
+it("a private reading takes its sections, questions and groups with it", () => {
+  const fields = `readings:
+  - { id: open, role: primary, kind: paper, title: Tides, authors: [] }
+  - { id: draft, role: primary, kind: paper, title: "qq #private", authors: [] }
+groups:
+  - { id: g, title: qq, reading: draft }
+check:
+  - ask: qq?
+    answer: qq
+    reading: draft
+  - { ask: zz1?, answer: Yes, reading: open }
+`;
+  const body = [
+    "<!-- reading: draft -->\n## qq #private\n\nqq\n\n## qq too\n\nqq",
+    "<!-- reading: all -->\n\n## zz2",
+    "<!-- reading: draft -->\n\n## qq again\n\nqq",
+    "## Discussion\n\nzz3\n\n::: point s1.g.1\nqq?\n:::",
+  ].join("\n\n");
+  const shown = JSON.stringify(publicSession(sessionOf(body, fields)));
+  expect([...new Set(shown.match(/qq|zz\d/g))].toSorted()).toEqual(["zz1", "zz2", "zz3"]);
+});
+
+describe("the brief", () => {
+  const session = sessionOf(`## Open
+
+Is the tide *high* today?
+
+- [ ] Low.
+  It is not.
+- [x] High.
+  It is.
+- [ ] Neap. #private
+  The moon says no.
+
+## Mine #private
+
+Would [Bo](https://example.org/bo) *quit*?
+
+- [ ] No.
+  Think again.
+- [x] Yes.
+  Soon.
+
+The harbour master is leaving us.
+
+> [A hidden headline](map.svg "alt: A map")
+
+His deputy knows nothing yet.
+`);
+  const keeps = (context: string, text: string): boolean =>
+    publicBrief({ title: "", subtitle: "", lists: [{ title: "", items: [{ context, text }] }] }, session).lists[0]!
+      .items.length > 0;
+
+  it("omits a wrong guess at a private prediction", () => {
+    expect(keeps("Would Bo quit?", "I said “No.” The answer is “Yes.” Think again.")).toBe(false);
+    expect(keeps("Is the tide high today?", "I said “Low.” The answer is “High.” It is not.")).toBe(true);
+  });
+
+  it("omits a quotation of private text that skips a headline, but not a paper's similar words", () => {
+    expect(keeps("“master is leaving us. His deputy knows” · in the guide", "Oh")).toBe(false);
+    expect(keeps("“The harbour master rings a bell” · p. 3", "Oh")).toBe(true);
+  });
+});

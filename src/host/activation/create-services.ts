@@ -23,6 +23,7 @@ import { paperCommands } from "../commands/paper-commands";
 import { registerPapers } from "./register-papers";
 import type { FeatureServices, Services } from "../commands/services";
 import { copyCommands } from "../commands/copy-commands";
+import { restoreSettings } from "../panels/session/zen-mode";
 import type { ReaderPanelDependencies } from "../panels/session/reader-panel";
 import { registerSessions } from "./register-sessions";
 import { sessionCommands } from "../commands/session-commands";
@@ -34,6 +35,7 @@ export async function createServices(
   context: vscode.ExtensionContext,
   notesView: vscode.TreeView<NotesNode>,
 ): Promise<Services> {
+  void restoreSettings(context.globalState);
   const [coversText = "{}", core] = await Promise.all([
     readPrerendered(context.extensionUri, "covers.json"),
     createCoreServices(context),

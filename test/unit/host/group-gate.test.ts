@@ -456,6 +456,19 @@ it("a meeting hides the editor's tabs, and restores the user's setting", async (
   expect(world.settings["zenMode.showTabs"]).toBe("single");
 });
 
+it.each([
+  ["single", "none", "single"],
+  [undefined, "none", undefined],
+  ["single", "multiple", "multiple"],
+])("after a crash in a meeting, the tabs' setting %s, now %s, becomes %s", async (before, now, after) => {
+  const { services, machine, settle } = await openClub({ settings: { "zenMode.showTabs": before } });
+  await (await openBoats(services)).call("fillWindow", { isOn: true });
+  world.settings["zenMode.showTabs"] = now;
+  await machine.open("/club");
+  await settle();
+  expect(world.settings["zenMode.showTabs"]).toBe(after);
+});
+
 it("a session without a number is not announced as session 0", async () => {
   const { services } = await openClub({
     files: { [sessionFile]: clubFiles[sessionFile].replace("number: 1", "number: 0") },

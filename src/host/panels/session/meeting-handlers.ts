@@ -9,18 +9,18 @@ import type { RpcHandlers } from "../../../wire/rpc";
 import { executeCommand } from "../../platform/commands";
 import { lazy } from "../../platform/lazy";
 import type { SessionEntry } from "../../library/catalogue";
-import type { SessionLibrary } from "../../library/library";
+import type { CoreServices } from "../../library/core";
 import { addQuestionsTo, changeSession } from "../../library/session-file";
 import { fillWindow, restoreWindow } from "./zen-mode";
 
 export function meetingHandlers(
-  library: SessionLibrary,
+  { library, context }: Pick<CoreServices, "library" | "context">,
   entry: () => SessionEntry,
   panel: vscode.WebviewPanel,
 ): RpcHandlers<typeof meetingEditorContract> {
-  panel.onDidDispose(() => void restoreWindow(panel));
+  panel.onDidDispose(() => void restoreWindow(panel, context.globalState));
   return {
-    fillWindow: ({ isOn }) => (isOn ? fillWindow(panel) : restoreWindow(panel)),
+    fillWindow: ({ isOn }) => (isOn ? fillWindow : restoreWindow)(panel, context.globalState),
     syncMinutes: async ({ changes }) => {
       const { body } = await changeSession(library, entry(), (source) => changes.reduce(writeMinutes, source));
       const questions = [...agendaQuestions(entry().session), ...minutedQuestions(body)];

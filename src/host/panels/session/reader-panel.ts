@@ -49,6 +49,7 @@ export const opensOnPages = ({ origin, session }: SessionEntry): boolean =>
 export interface ReaderPanelDependencies extends AskDependencies, PaperDependencies, NoteLinkDependencies {
   /** Returns the notes, from any session, that link to this one. */
   mentionsOf(entry: SessionEntry): Promise<NoteBacklink[]>;
+  readonly context: vscode.ExtensionContext;
   readonly covers: Covers;
   readonly userLabs: UserLabs;
   readonly room: RoomMaker;
@@ -392,7 +393,7 @@ export class ReaderPanel {
         this.#hasSimulation = isOpen;
         this.tab.onShownChanged();
       },
-      ...meetingHandlers(this.#dependencies.library, () => this.#entry, this.panel),
+      ...meetingHandlers(this.#dependencies, () => this.#entry, this.panel),
       ...askHandlers(this.#dependencies, () => this.#entry),
       ...localFileHandlers(this.#dependencies.library, () => this.#entry),
       ready: () => this.#ready(),

@@ -1,5 +1,6 @@
 // Gives a meeting the whole window. Zen Mode does most of that, and restores the layout when it ends.
 import * as vscode from "vscode";
+import type { StateStore } from "../../library/progress";
 
 interface Filled {
   readonly panel: vscode.WebviewPanel;
@@ -10,8 +11,8 @@ interface Filled {
 let filled: Filled | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
-/** The user's own value of `zenMode.showTabs`, while ours replaces it. */
-let replacedTabs: { readonly value: unknown } | undefined;
+/** Holds the user's own value of `zenMode.showTabs` while ours replaces it, or null if they have none. */
+const replacedTabsKey = "meeting.replacedTabs";
 
 /** Runs commands and functions in order. Most of the commands are toggles, so two sequences must not interleave. */
 async function run(...steps: readonly (string | (() => Promise<void>) | false)[]): Promise<void> {
@@ -24,28 +25,36 @@ async function run(...steps: readonly (string | (() => Promise<void>) | false)[]
 }
 
 const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration("zenMode");
+const ownTabs = (): unknown => settings().inspect("showTabs")?.globalValue;
 
 /** The tabs name the presenter's other papers, and only a setting hides them. */
-async function hideTabs(): Promise<void> {
+async function hideTabs(profile: StateStore): Promise<void> {
   if (settings().get("showTabs") === "none") return;
-  replacedTabs ??= { value: settings().inspect("showTabs")?.globalValue };
+  if (ownTabs() !== "none") await profile.update(replacedTabsKey, ownTabs() ?? null);
   await settings().update("showTabs", "none", vscode.ConfigurationTarget.Global);
 }
 
-async function restoreTabs(): Promise<void> {
-  if (replacedTabs) await settings().update("showTabs", replacedTabs.value, vscode.ConfigurationTarget.Global);
-  replacedTabs = undefined;
+/** Keeps a value that the user has chosen in the meantime. */
+async function restoreTabs(profile: StateStore): Promise<void> {
+  const replaced = profile.get(replacedTabsKey);
+  if (replaced === undefined) return;
+  if (ownTabs() === "none")
+    await settings().update("showTabs", replaced ?? undefined, vscode.ConfigurationTarget.Global);
+  await profile.update(replacedTabsKey, undefined);
 }
+
+/** Undoes the change to the user's settings, if a crash or a reload has cut a meeting short. */
+export const restoreSettings = (profile: StateStore): Promise<void> => run(() => restoreTabs(profile));
 
 const isSet = (name: string): boolean => settings().get(name) === true;
 const hasSeveralGroups = (): boolean => vscode.window.tabGroups.all.length > 1;
 
-export async function fillWindow(panel: vscode.WebviewPanel): Promise<void> {
+export async function fillWindow(panel: vscode.WebviewPanel, profile: StateStore): Promise<void> {
   if (filled?.panel === panel || !panel.visible) return;
   filled = { panel, isMaximised: hasSeveralGroups() };
   panel.reveal();
   await run(
-    hideTabs,
+    () => hideTabs(profile),
     // An extension cannot ask whether Zen Mode is on, as it is after a reload.
     "workbench.action.exitZenMode",
     "workbench.action.toggleZenMode",
@@ -54,13 +63,13 @@ export async function fillWindow(panel: vscode.WebviewPanel): Promise<void> {
   );
 }
 
-export async function restoreWindow(panel: vscode.WebviewPanel): Promise<void> {
+export async function restoreWindow(panel: vscode.WebviewPanel, profile: StateStore): Promise<void> {
   if (filled?.panel !== panel) return;
   const { isMaximised } = filled;
   filled = undefined;
   await run(
     isMaximised && hasSeveralGroups() && "workbench.action.toggleMaximizeEditorGroup",
     "workbench.action.exitZenMode",
-    restoreTabs,
+    () => restoreTabs(profile),
   );
 }

@@ -7,6 +7,7 @@ export interface Part {
   readonly anchor?: string;
   readonly title?: string;
   readonly isClosing?: boolean;
+  readonly isPrivate?: boolean;
   /** The ids of the readings that it is about; absent if it serves them all. */
   readonly readings?: readonly string[] | undefined;
 }

@@ -8,7 +8,7 @@ import { withoutPrivateTags } from "./privacy";
 const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
 
 /** Captures the label, the file or session, and the fragment. */
-const markdownLink = /\[([^[\]]*)\]\(<?(?!https?:|lab:|reading:)([^\s()<>#]*)#([^()<>"]+?)>?(?:\s+"[^"]*")?\)/g;
+const markdownLink = /\[([^[\]]*)\]\(<?(?!https?:|lab:|reading:)([^\s()<>#]*)#(?!\^)([^()<>"]+?)>?(?:\s+"[^"]*")?\)/g;
 
 const plainLabel = "section";
 
@@ -20,24 +20,32 @@ export const headingKeys = (markdown: string): readonly string[] =>
     block.kind === "heading" ? [block.text, withoutPrivateTags(block.text)].map(lettersAndDigits) : [],
   );
 
+/** A heading's link may end in its tag, which the label lacks. */
+const repeatsHeading = (label: string, heading: string): boolean =>
+  lettersAndDigits(label).includes(lettersAndDigits(heading).replace(/(?<=.)private$/, ""));
+
+/** Takes a heading's key, and the file or session that a link names. */
+type HeadingTest = (key: string, file: string) => boolean;
+
 /**
- * Removes the heading from each link to one of `withheld`, which are keys. A `[[` link may lead anywhere in a vault, so
- * it keeps only a heading of `published` itself.
+ * Removes the heading from each link to one that is withheld. A `[[` link may lead anywhere in a vault, so it keeps
+ * only a heading of `published` itself.
  */
-export function withoutHeadingNames(published: string, withheld: readonly string[] = []): string {
-  if (!hasHeadingLink(published) && (withheld.length === 0 || published.search(markdownLink) < 0)) return published;
+export function withoutHeadingNames(published: string, isWithheld: HeadingTest = () => false): string {
+  if (!hasHeadingLink(published) && !(published.includes("](") && published.search(markdownLink) >= 0))
+    return published;
   const shown = new Set(headingKeys(published));
   const isShown = (heading: string): boolean => shown.has(lettersAndDigits(heading));
   const withoutWikiNames = replaceInProse(published, wikiLink, ([link, file = "", path = "", bar = "", label = ""]) => {
     const headings = path.split("#");
     if (headings.every(isShown)) return link;
-    const repeats = headings.some((each) => lettersAndDigits(label).includes(lettersAndDigits(each)));
+    const repeats = headings.some((each) => repeatsHeading(label, each));
     return `[[${[file, repeats ? "" : label].filter(Boolean).join(bar) || plainLabel}]]`;
   });
   return replaceInProse(withoutWikiNames, markdownLink, ([link, label = "", file = "", fragment = ""]) => {
     const heading = safeDecodeUri(fragment).replace(/^section-/, "");
-    if (isShown(heading) || !withheld.includes(lettersAndDigits(heading))) return link;
-    const words = withheld.includes(lettersAndDigits(label)) ? plainLabel : label;
+    if (isShown(heading) || !isWithheld(lettersAndDigits(heading), file)) return link;
+    const words = repeatsHeading(label, heading) ? plainLabel : label;
     return file === "" ? words : `[${words}](${file})`;
   });
 }

@@ -14,7 +14,10 @@ export function withoutPrivateParts(source: string, also?: AlsoWithheld): string
   if (isPrivateFile(source)) return "";
   const { opening = "", yaml = "", closing = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const readings = privateReadingIds(yaml);
-  const fields = withoutHeadingNames(withoutPrivateFields(yaml, readings), also?.headings);
+  const fields = withoutHeadingNames(
+    withoutPrivateFields(yaml, readings),
+    (key) => also?.headings?.includes(key) === true,
+  );
   return opening + fields + closing + withoutPrivateText(source.slice(bodyOffset), { ...also, readings });
 }
 

@@ -60,7 +60,10 @@ export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): s
   if (!mayWithhold(markdown, also) && !hasLinks) return markdown;
   const text = withLineFeeds(markdown);
   const rest = withoutCopiedLabels(remainderOf(text, also).text);
-  const result = withoutHeadingNames(rest, rest === text ? headings : [...headings, ...headingKeys(text)]);
+  const result = withoutHeadingNames(
+    rest,
+    (key) => headings.includes(key) || (rest !== text && headingKeys(text).includes(key)),
+  );
   return result === text ? markdown : result;
 }
 

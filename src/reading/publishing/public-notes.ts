@@ -17,7 +17,12 @@ export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld
     return wasOnlyComment ? [] : [shown];
   });
   const ids = new Set(kept.map(({ id }) => id));
-  const relabelled = kept.map((note) => ({ ...note, body: withoutHeadingNames(withoutCopiedLabels(note.body, ids)) }));
+  // The headings of a notes file, and of the vault around it, are never published.
+  const isPrivateHeading = (key: string, file: string): boolean => /^$|\.md$/i.test(file) || isWithheld(key);
+  const relabelled = kept.map((note) => ({
+    ...note,
+    body: withoutHeadingNames(withoutCopiedLabels(note.body, ids), isPrivateHeading),
+  }));
   return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }
 

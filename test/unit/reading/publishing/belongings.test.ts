@@ -48,6 +48,10 @@ describe("a link to a heading", () => {
       modified: "",
     } as const;
     expect(publicNotes([{ ...note, body }])).toMatchObject([{ body: "See [[Diary]]." }]);
+    const links = "[a](#qq) [b](Diary.md#qq) [c](session:s1#qq) [d](session:s1#open) [e](#^n-a)";
+    expect(publicNotes([{ ...note, body: links }], (text) => text === "qq")).toMatchObject([
+      { body: "a [b](Diary.md) [c](session:s1) [d](session:s1#open) [e](#^n-a)" },
+    ]);
   });
 });
 

@@ -109,6 +109,12 @@ it.each(["\n", "\r\n"])("shades exactly the private words of a file whose lines 
 it("shades the title of a group that has no public question", () =>
   expect(wordsOn(source.replace("title: Ours", "title: qq35qq")).shaded).toContain("qq35qq"));
 
+it("shades the private sections in the contents", () => {
+  const { season, session } = seasonOf(source);
+  const [contents = ""] = /<nav class="outline".*?<\/nav>/s.exec(renderPage(season, session, [], registry)) ?? [];
+  expect(wordsIn(contents.match(/<li[^>]* data-private=.*?<\/li>/g)?.join("") ?? "")).toEqual(["qq33qq"]);
+});
+
 it("shades all of a private file", () =>
   expect(wordsOn(source.replace("number: 1", "number: 1\ntags: [private]")).plain).toEqual([]));
 

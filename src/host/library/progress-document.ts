@@ -15,7 +15,7 @@ export type ProgressDocument = Readonly<z.infer<typeof documentSchema>>;
 
 export const emptyDocument: ProgressDocument = { records: {}, imported: [] };
 
-/** Returns undefined if the text is damaged, or is some other file's. A Git conflict yields the progress of both sides. */
+/** Returns undefined if the text is damaged, or is some other file's. A Git conflict yields both sides' progress. */
 export function parseDocument(text: string): ProgressDocument | undefined {
   if (text.trim() === "") return emptyDocument;
   const sides = sidesOf(text);

@@ -32,6 +32,8 @@ async function measureAll(inWindow: InWindow): Promise<readonly Row[]> {
     for (let run = 0; run < WARM; run++) {
       await runCommand(page, "View: Close All Editors");
       sessions.push(await session(page));
+      // With a session showing, the simulation would not get a page of its own to time.
+      await runCommand(page, "View: Close All Editors");
       labs.push(await lab(page));
       await runCommand(page, "View: Close All Editors");
       previews.push(await markdownPreview(page));

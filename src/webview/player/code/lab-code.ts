@@ -154,7 +154,7 @@ async function protocolFiles(id: string): Promise<readonly [EngineFile, LabFile]
   return await Promise.all([importWithRetry<EngineFile>("engine.js"), importWithRetry<LabFile>(`labs/${id}.js`)]);
 }
 
-/** Loads a simulation for the simulator. A user's gets no cast, because each new version of it would drop that again. */
+/** Loads a simulation for the simulator. A user's gets no cast, because each new version would drop it again. */
 export async function loadLabWithCast(id: string, casts: Casts | undefined): Promise<Lab | Study> {
   const lab = await loadLab(id);
   return casts && lab.kind !== "study" && Object.hasOwn(scenarioIds, id) ? guideLab(lab, casts) : lab;

@@ -46,13 +46,12 @@ export function renderWebviewDocument(page: WebviewDocument): string {
 <meta http-equiv="Content-Security-Policy" content="${originPolicy(page.source)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeText(page.title)}</title>
-<script nonce="${nonce}">${retryScript}</script>
+<script nonce="${nonce}">${retryScript}${removeAddressTitlesScript}</script>
 ${page.styles.map((href) => `<link rel="stylesheet" href="${escapeText(href)}">`).join("\n")}
 <style nonce="${nonce}">${hideUntilStyledCss}${fontCssRule(page.font ?? {})}</style>
 </head>
 <body${page.text === undefined ? "" : ` data-text="${escapeText(page.text)}"`}>
 <main id="page">${page.page}</main>
-<script nonce="${nonce}">${removeAddressTitlesScript}</script>
 ${page.firstPaint ? `<div id="first-paint">${page.firstPaint}</div><script nonce="${nonce}">${holdClicksScript}</script>` : ""}
 ${script === undefined ? "" : scriptElements(script, page.modules ?? [], nonce)}
 </body>
@@ -89,8 +88,10 @@ const retryScript = `addEventListener("error", ({ target: old }) => {
 }, true);`;
 
 /** The editor gives each link its address as a tooltip, which helps nobody unless the link leads to the web. */
-const removeAddressTitlesScript = `for (const link of document.querySelectorAll("a[title]:not([href^=http])"))
-  if (link.title === link.getAttribute("href")) link.removeAttribute("title");`;
+const removeAddressTitlesScript = `addEventListener("DOMContentLoaded", () => {
+  for (const link of document.querySelectorAll("a[title]:not([href^=http])"))
+    if (link.title === link.getAttribute("href")) link.removeAttribute("title");
+});`;
 
 /** Holds back clicks, and the forward button's shortcut, until webview/platform/first-paint.ts repeats them. */
 const holdClicksScript = `{

@@ -8,6 +8,7 @@ import { partTitle } from "../../reading/path/path";
 import type { PathProgress } from "../../reading/path/progress";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { formatMeetingDay, hasMet } from "../../reading/schedule/meeting-day";
+import { isInGuide } from "../../reading/path/steps";
 import type { Reading } from "../../reading/session/session";
 import type { SeasonEntry, SessionEntry } from "../library/catalogue";
 import { isOption, readingStatus, withOptionChosen } from "../library/reading-state";
@@ -165,7 +166,9 @@ function partRow(part: ListedPart, { session }: SessionEntry, path: PathProgress
     return { label: vscode.l10n.t("Discussion"), icon: new vscode.ThemeIcon("comment-discussion") };
   const label = partTitle(part);
   if (part === "ready") return { label, icon: new vscode.ThemeIcon("note") };
-  const { status = "new" } = summariseSteps(stepsOfPart(session, path, part), path) ?? {};
+  const { status: ofSteps = "new" } = summariseSteps(stepsOfPart(session, path, part), path) ?? {};
+  // The guide is ticked only at its end.
+  const status = ofSteps === "new" && part === "guide" && isInGuide(path.at) ? "started" : ofSteps;
   return { label, icon: statusIcon(status), spoken: [label, statusLabel(status)] };
 }
 

@@ -17,7 +17,9 @@ test("New Note writes on the screen that is showing", async () => {
     await call("compose", { kind: "note" });
     await page.keyboard.type("Fields have numbers.");
     await takePicture(page, "plan-note");
-    await page.keyboard.press("Tab");
+    // Leaving for the palette or another window keeps a draft, and says so.
+    await page.locator("textarea:focus").blur();
+    await page.getByRole("button", { name: "Save this draft" }).click();
     await editor.settled();
     expect(await storedNotes()).toMatchObject([
       { body: expect.stringMatching(/Protocol Buffers[^]*Fields have numbers/) },

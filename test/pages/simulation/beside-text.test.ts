@@ -45,6 +45,12 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
     await takePicture(page, "beside-rules");
     expect(await runAxe(page)).toEqual([]);
   });
+  await step("the header says that a rule is off", async () => {
+    const rule = pane.getByRole("switch").first();
+    await rule.uncheck();
+    await pane.getByRole("button", { name: "1 rule off" }).waitFor();
+    await rule.check();
+  });
   await step("Escape closes the rules first, and scrolling closes nothing", async () => {
     await page.keyboard.press("Escape");
     await pane.getByRole("list", { name: "Goals" }).waitFor({ state: "detached" });
@@ -88,6 +94,18 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
     await stageOf(window.page).locator(".shows-pair").waitFor();
     expect(await simulationBeside(window.page).count()).toBe(0);
   });
+});
+
+test("the way on from a win is in view", async () => {
+  const { page, window } = await openSession(shipped(2), { viewport });
+  await window.inHost(() => window.execute("idsrg.runSimulation.f4"));
+  const pane = simulationBeside(page);
+  await pane.getByRole("button", { name: "Hint" }).click();
+  await pane.getByRole("button", { name: "Show me" }).click();
+  await pane.locator(".win-moves").waitFor();
+  await takePicture(page, "beside-win");
+  const offers = (await pane.locator(".outcome-offers").boundingBox())!;
+  expect(offers.y + offers.height).toBeLessThanOrEqual((await pane.locator(".controls").boundingBox())!.y + 1);
 });
 
 test("it stays beside each part of the session, and above the text in a narrow window", async () => {

@@ -12,6 +12,8 @@ it("opens without searching the workspace for a missing PDF", async () => {
   disk.remove(offer);
   const search = vi.spyOn(workspace, "findFiles").mockRejectedValue(new Error("spawn rg ENOENT"));
   onTestFinished(() => search.mockRestore());
+  // The quick build draws no posters.
+  vi.spyOn(services.resources, "posters").mockResolvedValue({});
   await services.run("idsrg.startHere", undefined);
   expect([screen.tabs.map(({ title }) => title), search.mock.calls]).toEqual([["Start here"], []]);
 });

@@ -4,6 +4,7 @@ import type { ReadStep } from "../../../reading/path/path";
 import { hasPrivateMarks } from "../../../reading/publishing/privacy";
 import { loadPrivacyFilter } from "../../platform/load-privacy-filter";
 import { Alert } from "../../ui/alert";
+import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import { AnswerField } from "../answer-field";
@@ -22,6 +23,11 @@ export function SectionNotes(props: StepProps<ReadStep> & { readonly placeholder
   return (
     <div class="writing-card read-own">
       <AnswerField state={state} aria-label={label} placeholder={placeholder} />
+      {answer.isDraft && (
+        <Button variant="link" class="save-draft" onClick={() => void state.track(answer.save())}>
+          Save this draft
+        </Button>
+      )}
       <AskAboutSection {...props} answer={answer} />
       <Alert kind="problem" text={error} />
     </div>

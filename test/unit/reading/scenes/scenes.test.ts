@@ -39,7 +39,7 @@ describe("a guide with cues", () => {
     expect(scenes).toMatchObject([
       { cue: { kind: "figure", name: "island" }, headline: "An island" },
       { cue: { kind: "run", target: { lab: "paxos", scenario: "one-leader", moment: "promised" } } },
-      { hide: ["Lima"], prediction: { id: "predict:paxos/b3-bites", question: "What does Rome propose?" } },
+      { hide: ["Lima"], prediction: { id: "predict:paxos/b3-bites", question: "What does it propose?" } },
       {
         switches: [
           { id: "B3", decisions: ["Rome proposes tea", "Rome proposes coffee"], cause: "Tea was chosen already." },

@@ -5,7 +5,7 @@ import { findFrontMatter } from "../markdown/front-matter";
 import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import type { DiscussionPoint } from "../session/session";
-import { onlyPictures, opensWithTags, pointComment } from "./block-roles";
+import { isInvisible, isLoneTag, isOnlyTags, onlyPictures, opensWithTags, pointComment } from "./block-roles";
 import {
   findComments,
   firstOverrunningComment,
@@ -263,7 +263,16 @@ const headLines = 40;
 const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
 
-/** Whether a whole file is private: by its properties, by a tag in its title, or by a line of tags at its top. */
+/** Whether a text ends with a rule and a line of tags, as many vaults' notes do. Only footnotes may follow. */
+function hasPrivateFooter(body: string): boolean {
+  if (!hasPrivateTag(body)) return false;
+  const lines = splitIntoLines(body);
+  if (!lines.some(isOnlyTags)) return false;
+  const blocks = readIntendedBlocks(body).filter((block) => !isInvisible(block, lines));
+  return blocks.at(-2)?.kind === "rule" && isLoneTag(blocks.at(-1), lines);
+}
+
+/** Whether a whole file is private: by its properties, a tag in its title, or a line of tags at its top or foot. */
 export function isPrivateFile(source: string): boolean {
   if (!/private|publi|share/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
@@ -276,6 +285,7 @@ export function isPrivateFile(source: string): boolean {
   // The switches of Obsidian Publish, and of the plugins that replace it.
   if (["publish", "dg-publish", "public", "share"].some((name) => /:\s*["']?(?:false|no)\b/i.test(fieldText(name))))
     return true;
+  if (hasPrivateFooter(source.slice(bodyOffset))) return true;
   const lines = source
     .slice(bodyOffset)
     .trimStart()

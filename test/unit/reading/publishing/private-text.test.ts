@@ -204,6 +204,11 @@ it.each([
   ["%% a %%||#private||y", true],
   ["![[banner]]||# x||![](b.png)||#private||y", true],
   ["a||#private||y", false],
+  ["a||b||---|#private", true],
+  ["a||b||***||Tags: #x #private||[^1]: c|", true],
+  ["a||b||#private", false],
+  ["a||---||#private||b", false],
+  ["a||---||b #private", false],
   ["---|tags: [non-private]|title: Private keys|note: private|---|# a|## x #private", false],
 ])("whether %j is private as a whole: %s", (source, isPrivate) => expect(isPrivateFile(lines(source))).toBe(isPrivate));
 

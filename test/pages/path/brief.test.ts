@@ -12,7 +12,7 @@ import { complaints, runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { ledger } from "../../papers/ledger";
 import { wear } from "../../player/colours";
-import { storySource } from "../../unit/reading/scenes/scene-sources";
+import { sourceWith, storySource } from "../../unit/reading/scenes/scene-sources";
 import { select, textIsRead } from "../paper-parts";
 import {
   openPdf,
@@ -156,4 +156,45 @@ test("an empty brief says what it will keep, and leads back to the guide", async
   await page.getByRole("heading", { name: /^What has happened since/ }).waitFor();
   await page.getByRole("button", { name: "Back to the session" }).click();
   await page.locator(".to-guide[aria-current]").waitFor();
+});
+
+test("the brief shades the recap lines, guesses and notes that its export omits", async () => {
+  const scene = (name: string, tag: string): string =>
+    `## ${name} ${tag}\n\n> [An island](figure:island)\n\n**Who keeps ${name}?**\n\n` +
+    `<!-- id: predict:${name} -->\n- [ ] Oslo.\n  No.\n- [x] Rome.\n  Yes.\n\n`;
+  // To YAML, the tag after an unquoted text is a comment, so the line is shown without it.
+  const recap = 'recap:\n  - Leases expire. %% mostly %%\n  - "Ours never do. #private"\n  - Bob lies. #private';
+  const notes = ["For all.", "For me. #private"].map(
+    (body, at) =>
+      ({
+        id: `n-${at}`,
+        kind: "note",
+        body,
+        done: false,
+        target: { session: "own" },
+        created: "",
+        modified: "",
+      }) as const,
+  );
+  const exported: ExportedBrief[] = [];
+  const { page } = await open(
+    sessionFrom(sourceWith(recap, scene("locks", "") + scene("salaries", "#private"))),
+    { ...atBrief, choices: { "predict:locks": 0, "predict:salaries": 0 } },
+    { notes, intercept: { exportBrief: (brief) => exported.push(brief) } },
+  );
+  await eventually(() => page.locator(".brief-mishap").count()).toBe(2);
+  await eventually(() => page.locator(".brief-entry").count()).toBe(2);
+  const hatched = await page
+    .locator(".brief *")
+    .evaluateAll((all) =>
+      all
+        .filter((each) => getComputedStyle(each).backgroundImage.includes("repeating"))
+        .map(({ textContent }) => textContent),
+    );
+  expect(hatched).toEqual(
+    ["salaries", "For me", "Ours never", "Bob lies"].map((each) => expect.stringContaining(each)),
+  );
+  await page.getByRole("button", { name: "Export my brief" }).click();
+  await eventually(() => exported.length).toBe(1);
+  expect(exported[0]!.lists.at(-1)!.items.map(({ text }) => text.trim())).toEqual(["Leases expire."]);
 });

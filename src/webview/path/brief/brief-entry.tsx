@@ -1,6 +1,7 @@
 // One answer, note or question in the brief, with its passage and what the reader can do with it.
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { colourOf } from "../../../reading/notes/annotation-list";
 import { isUnresolved } from "../../../reading/notes/note";
 import { type BriefItem, isPrivate, questionOf } from "../../../reading/path/brief";
@@ -32,7 +33,7 @@ export function BriefEntry(props: Props): JSX.Element {
   const colour = note && colourOf(note);
   const paper = note?.citation?.area && host.papers.loads.state.get(note.citation.reading)?.paper;
   return (
-    <li class={isPrivate(item) ? "brief-entry private" : "brief-entry"}>
+    <li class="brief-entry" {...shadingIf(isPrivate(item))}>
       {heading && <p class="path-meta">{heading}</p>}
       {note && paper && <AreaPicture {...{ paper, note }} />}
       {note && place && (

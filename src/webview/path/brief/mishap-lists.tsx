@@ -1,6 +1,7 @@
 // The brief's lists of the rules that the reader crossed out and of their wrong guesses, each with a way to replay it.
 import type { ComponentChildren, JSX } from "preact";
 import { withFullStop } from "../../../base/text";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import type { Playing } from "../../player/playing";
 import { Button } from "../../ui/button";
 import type { CrossedOut, Mishaps } from "./mishaps";
@@ -31,10 +32,11 @@ export function MishapLists({ crossedOut, wrongGuesses, play, openStep }: Props)
         <section>
           <h2>{mishapTitles.wrongGuesses}</h2>
           <ul>
-            {wrongGuesses.map(({ key, place, asked, said, run, proposal }) => (
+            {wrongGuesses.map(({ key, place, asked, said, run, proposal, isPrivate = false }) => (
               <Entry
                 key={key}
                 place={place}
+                isPrivate={isPrivate}
                 quotation={<q>{asked}</q>}
                 action="See why"
                 act={() =>
@@ -66,6 +68,7 @@ function CrossedOutEntry({ entry, play }: Pick<Props, "play"> & { readonly entry
 
 interface EntryProps {
   readonly place: string;
+  readonly isPrivate?: boolean;
   readonly quotation: JSX.Element;
   readonly action: string;
   readonly act: () => void;
@@ -75,10 +78,10 @@ interface EntryProps {
 /** A place that is longer than this goes above the quotation, instead of beside it. */
 const PLACE_LENGTH_MAX = 6;
 
-function Entry({ place, quotation, action, act, children }: EntryProps): JSX.Element {
+function Entry({ place, isPrivate = false, quotation, action, act, children }: EntryProps): JSX.Element {
   const id = useUniqueId();
   return (
-    <li class="brief-mishap">
+    <li class="brief-mishap" {...shadingIf(isPrivate)}>
       {place && <p class={place.length > PLACE_LENGTH_MAX ? "path-meta" : "path-meta short"}>{place}</p>}
       <p id={id}>{quotation}</p>
       <p class="path-meta">

@@ -48,6 +48,7 @@ interface WrongGuess {
   readonly run: LabTarget | undefined;
   /** Absent for a prediction, whose `key` is its id. */
   readonly proposal?: string;
+  readonly isPrivate?: boolean;
 }
 
 export interface Mishaps {
@@ -118,7 +119,13 @@ function wrongAnswer({ prediction, cue }: Scene, { choices }: PathProgress): rea
   const run = cue.kind === "run" ? cue.target : undefined;
   const right = prediction.answers.find(({ isRight }) => isRight);
   const said = `I said “${withFullStop(answer.text)}”${right ? ` The answer is “${withFullStop(right.text)}”` : ""}`;
-  return [{ key, place: "", asked, said, why: answer.feedback, run }];
+  return [{ key, place: "", asked, said, why: answer.feedback, run, isPrivate: isPrivateGuess(key, answer.choice) }];
+}
+
+/** A guess quotes the chosen answer and the right one. The session's page has already shaded what is withheld. */
+function isPrivateGuess(id: string, choice: number): boolean {
+  const quoted = `[data-prediction="${CSS.escape(id)}"] :is([data-choice="${choice}"], [data-right])`;
+  return [...document.querySelectorAll(quoted)].some((answer) => answer.closest("[data-private]"));
 }
 
 const inWords = (guess: Guess): string => guesses.find(({ verdict }) => verdict === guess)?.title.toLowerCase() ?? "";

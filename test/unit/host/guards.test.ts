@@ -69,6 +69,9 @@ describe.each([true, false])("in a workspace that is trusted: %s", (isTrusted) =
 
   it("a page gets the workspace's code only with trust", async () => {
     const { services, screen } = await openClub({ files, isTrusted });
+    await services.library.catalogue();
+    await services.labs.open({ lab: "mine" });
+    expect(screen.tabs.at(-1)?.webview.html.includes("lab.js")).toBe(isTrusted);
     const code = (await openBoats(services)).call("codeOf", { lab: "mine" });
     expect(
       await code.then(
@@ -76,9 +79,6 @@ describe.each([true, false])("in a workspace that is trusted: %s", (isTrusted) =
         () => false,
       ),
     ).toBe(isTrusted);
-    for (const tab of screen.tabs) tab.dispose();
-    await services.labs.open({ lab: "mine" });
-    expect(screen.tabs.at(-1)?.webview.html.includes("lab.js")).toBe(isTrusted);
   });
 
   it("programs and the MCP server are offered only with trust", async () => {

@@ -46,8 +46,8 @@ describe("a workspace simulation", () => {
     await editor.document.save();
     await problemsOf(uri, (problems) => (problems.some(({ source }) => source === "IDSRG") ? undefined : true));
     // The panel must be notified of the recovery, even though the source equals the last version that compiled.
-    await eventually("word that it runs again", () => events.at(-1) === "ring runs" || undefined);
-    assertEqual(events[0], "ring fails", "the first event");
+    // On a busy machine, the watcher's report of the new file may come first.
+    await eventually("word that it runs again", () => /ring fails(,ring runs)+$/.test(events.join()) || undefined);
     listening.dispose();
   });
 });

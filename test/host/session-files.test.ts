@@ -125,11 +125,11 @@ describe("a workspace session", () => {
 
     await labs.open({ lab: "paxos", scenario: "two-presidents", moment: "second-ballot" });
     await eventually("the page to report its run", () => progress.lab?.scenario === "two-presidents" || undefined);
-    await eventually("the simulation to be in front", () => panels("idsrg.lab")[0]?.isActive || undefined);
+    assert(sessions.currentPanel?.hasSimulation === true, "the simulation is beside the text");
     // Neither a simulation nor the next session splits the editor.
     sessions.open(rows[1]!.entry);
     await eventually("the second session", () => panels("idsrg.reader")[1]);
     const columns = [...panels("idsrg.reader"), ...panels("idsrg.lab")].map(({ group }) => group.viewColumn);
-    assertEqual(columns, [1, 1, 1], "the columns");
+    assertEqual(columns, [1, 1], "the columns");
   });
 });

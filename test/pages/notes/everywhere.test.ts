@@ -26,6 +26,12 @@ test("New Note writes on the screen that is showing", async () => {
     ]);
     expect(await currentPart(page).textContent()).toContain("The paper");
   });
+  await step("Ctrl+Enter saves such a note, and does not finish the reading", async () => {
+    await page.locator(".plan-notes textarea").first().fill("A stub hides the network.");
+    await page.keyboard.press("Control+Enter");
+    await editor.settled();
+    expect([(await storedNotes()).length, await page.locator(".paper-plan").count()]).toEqual([2, 1]);
+  });
   await step("any other step gets a form", async () => {
     await openStep(page, /^Think it over: question 1/);
     await call("compose", { kind: "todo" });

@@ -96,6 +96,21 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
   });
 });
 
+test("a link stays where it was clicked, and an answer brings the guide's picture back", async () => {
+  const path = { isOpen: true, done: [], at: "discuss" };
+  const { page, window } = await openSession(shipped(3), { viewport, path });
+  for (let count = 0; count < 4; count++) await page.getByRole("button", { name: "Show the answer" }).first().click();
+  const link = page.locator(".think-record").getByRole("link", { name: /cools slowly/ });
+  await link.scrollIntoViewIfNeeded();
+  const before = (await link.boundingBox())!.y;
+  await link.click();
+  await simulationBeside(page).locator(".study").waitFor();
+  expect(Math.abs((await link.boundingBox())!.y - before)).toBeLessThan(3);
+  await window.inHost(() => window.execute("idsrg.openGuide"));
+  await page.locator(".prediction [data-choice] button").first().click();
+  await simulationBeside(page).waitFor({ state: "detached" });
+});
+
 test("the way on from a win is in view", async () => {
   const { page, window } = await openSession(shipped(2), { viewport });
   await window.inHost(() => window.execute("idsrg.runSimulation.f4"));

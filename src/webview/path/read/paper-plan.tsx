@@ -36,7 +36,7 @@ export function PaperPlan(props: Props): JSX.Element {
       {why && <p>{withCurlyQuotes(why)}</p>}
       <GetPaper {...{ reading, host }} />
       {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
-      {!hasNotes && !path.isBarePaper && <SectionNotes {...props} placeholder="Write a note…" />}
+      {!hasNotes && !path.isBarePaper && <SectionNotes {...props} isInPlan />}
       {hasNotes && (
         <section class="plan-notes">
           <h2 class="eyebrow">Reading it elsewhere? Our notes, section by section</h2>
@@ -45,7 +45,7 @@ export function PaperPlan(props: Props): JSX.Element {
               <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
                 <h3>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
                 <p {...rendered(step.html)} />
-                <SectionNotes {...props} step={step} placeholder="Write a note…" />
+                <SectionNotes {...props} step={step} isInPlan />
               </li>
             ))}
           </ol>

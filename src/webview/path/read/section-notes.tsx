@@ -15,13 +15,20 @@ import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-facts";
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
-export function SectionNotes(props: StepProps<ReadStep> & { readonly placeholder?: string }): JSX.Element {
-  const { step, placeholder = "Write a note, or select text in the paper…" } = props;
+export function SectionNotes(props: StepProps<ReadStep> & { readonly isInPlan?: boolean }): JSX.Element {
+  const { step, isInPlan = false } = props;
+  const placeholder = isInPlan ? "Write a note…" : "Write a note, or select text in the paper…";
   const state = useAnswer(props, `On ${step.name}:`);
   const { answer, error } = state;
   const label = `My notes on ${sectionName(step) ?? "this reading"}`;
+  // Beside a PDF the shortcut finishes the section. In a plan it would finish the whole reading.
+  const saveOnShortcut = (event: KeyboardEvent): void => {
+    if (!isInPlan || event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.isComposing) return;
+    event.preventDefault();
+    void state.track(answer.save());
+  };
   return (
-    <div class="writing-card read-own">
+    <div class="writing-card read-own" onKeyDown={saveOnShortcut}>
       <AnswerField state={state} aria-label={label} placeholder={placeholder} />
       {answer.isDraft && (
         <Button variant="link" class="save-draft" onClick={() => void state.track(answer.save())}>

@@ -20,7 +20,8 @@ export function parseDocument(text: string): ProgressDocument | undefined {
   if (text.trim() === "") return emptyDocument;
   const sides = sidesOf(text);
   if (!sides) return parseSide(text);
-  const [ours, theirs] = [sides.ours, sides.theirs].map(parseSide);
+  const ours = parseSide(sides.ours);
+  const theirs = parseSide(sides.theirs);
   if (!ours || !theirs) return undefined;
   const records = keysOfBoth(ours, theirs).map((key) => [key, mergeRecords(ours.records[key], theirs.records[key])]);
   const imported = [...new Set([...ours.imported, ...theirs.imported])];
@@ -93,7 +94,8 @@ export function moveDocument(document: ProgressDocument, source: ProgressDocumen
   if (isSameJson(source, emptyDocument) || document.imported.includes(move)) return document;
   const keys = keysOfBoth(document, source);
   const records = keys.map((key) => {
-    const [present, moved] = [document.records[key], source.records[key]];
+    const present = document.records[key];
+    const moved = source.records[key];
     if (source.imported.includes(hashOf(key, present))) return [key, moved];
     return [key, document.imported.includes(hashOf(key, moved)) ? present : mergeRecords(moved, present)];
   });

@@ -87,7 +87,7 @@ const retryScript = `addEventListener("error", ({ target: old }) => {
   old.replaceWith(again);
 }, true);`;
 
-/** The editor gives each link its address as a tooltip, which helps nobody unless the link leads to the web. */
+/** Removes the tooltips that the editor copies from internal links' URLs. Web links keep theirs. */
 const removeAddressTitlesScript = `addEventListener("DOMContentLoaded", () => {
   for (const link of document.querySelectorAll("a[title]:not([href^=http])"))
     if (link.title === link.getAttribute("href")) link.removeAttribute("title");

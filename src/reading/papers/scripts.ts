@@ -61,7 +61,8 @@ export function textWithScripts(passages: PassageFinder, span: TextSpan): string
   for (const { page, piece, from, to } of passages.piecesOf(span)) {
     if (paper.pieceOf({ page, piece })?.text.trim() === "") continue;
     const script = scriptAt(paper, { page, piece });
-    const [start = 0, end = 0] = [from, to].map((offset) => paper.offsetOf({ page, piece, offset }));
+    const start = paper.offsetOf({ page, piece, offset: from });
+    const end = paper.offsetOf({ page, piece, offset: to });
     const last = runs.at(-1);
     if (last && script && script === current) last.end = end;
     else if (script) runs.push({ start, end, script });

@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import {
   bytesSchema,
+  downloadFailureSchema,
   paperFileSchema,
   paperIdentitySchema,
   resourceHostContract,
@@ -120,8 +121,8 @@ export const paperEditorContract = {
   identified: { params: detailsSchema, result: paperDescriptionSchema },
   /** Stores a standalone paper's details as the user has confirmed them. */
   saveDetails: { params: detailsSchema, result: paperDescriptionSchema },
-  /** Downloads the paper at the user's request. Returns an error message, which is empty on success. */
-  download: { params: readingSchema, result: statusSchema },
+  /** Downloads the paper at the user's request. A cancelled download is not a failure. */
+  download: { params: readingSchema, result: z.object({ failure: z.optional(downloadFailureSchema) }) },
   cancelDownload: { params: readingSchema },
   /** The host holds a protected file's password in memory, until the window closes. */
   rememberPassword: { params: z.extend(readingSchema, { password: z.string() }) },

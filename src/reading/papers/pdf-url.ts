@@ -1,16 +1,30 @@
 // Finds the addresses from which a reading's PDF can be downloaded.
-import type { Reading } from "../session/session";
+import type { Reading, Session } from "../session/session";
 
-/** Returns the PDF's address for an arXiv DOI or an arXiv or HAL landing page, and any other link unchanged. */
+/** Returns the PDF's address for an arXiv DOI or a page on arXiv, HAL, GitHub, Dropbox or Google Drive. */
 export const directPdfUrl = (link: string): string =>
   link
     .replace(/^https?:\/\/(?:dx\.|www\.)?doi\.org\/10\.48550(?:\/|%2F)arxiv\./i, "https://arxiv.org/abs/")
     .replace(/^https?:\/\/(?:www\.)?arxiv\.org\/abs\/([^?#]+?)\/?(?:[?#].*)?$/i, "https://arxiv.org/pdf/$1")
-    .replace(/^(https?:\/\/(?:[\w-]+\.)?hal\.science\/[a-z]+-\d+(?:v\d+)?)\/?$/i, "$1/document");
+    .replace(/^(https?:\/\/(?:[\w-]+\.)?hal\.science\/[a-z]+-\d+(?:v\d+)?)\/?$/i, "$1/document")
+    .replace(/^(https?:\/\/github\.com\/[^/]+\/[^/]+)\/blob\/([^?#]+\.pdf)(?:[?#].*)?$/i, "$1/raw/$2")
+    .replace(/^(https?:\/\/(?:www\.)?dropbox\.com\/.*[?&]dl=)0\b/i, (_, start: string) => `${start}1`)
+    .replace(
+      /^(https?:\/\/drive\.google\.com)\/file\/d\/([\w-]+)(?:\/\w*)?(?:\?usp=\w+)?$/i,
+      "$1/uc?export=download&id=$2",
+    );
 
-/** Returns the addresses to try, in order. */
-export const pdfUrls = ({ pdf, link, mirror }: Pick<Reading, "pdf" | "link" | "mirror">): readonly string[] =>
-  [pdf ?? link, mirror].filter((url) => url !== undefined).map(directPdfUrl);
+type Addresses = Pick<Reading, "pdf" | "link" | "mirror">;
+
+/** Returns the addresses to try, in order. The landing page of a known PDF comes last. */
+export function pdfUrls(...sources: readonly Addresses[]): readonly string[] {
+  const urls = sources.flatMap(({ pdf, link, mirror }) => [pdf ?? link, mirror, link]);
+  return [...new Set(urls.filter((url) => url !== undefined).map(directPdfUrl))];
+}
+
+/** Returns a reading's own addresses, followed by those that its guide knows. */
+export const pdfUrlsIn = ({ borrowed }: Pick<Session, "borrowed">, reading: Reading): readonly string[] =>
+  pdfUrls(reading, borrowed?.find((guide) => guide.reading === reading.id)?.listed ?? {});
 
 /** Whether the address belongs to the ACM Digital Library, which serves only browsers. */
 export const needsBrowser = (url: string): boolean =>
@@ -21,4 +35,14 @@ export function citationPdfUrl(html: string): string | undefined {
   const tag = html.match(/<meta\s[^<>]*>/gi)?.find((each) => /\sname\s*=\s*["']?citation_pdf_url\b/i.test(each));
   const [, , quoted, bare] = /\scontent\s*=\s*(?:(["'])(.*?)\1|([^\s>]+))/is.exec(tag ?? "") ?? [];
   return (quoted ?? bare)?.trim().replaceAll("&amp;", "&") || undefined;
+}
+
+/** Returns the address, possibly relative, of the only PDF to which a page links. */
+export function onlyPdfLink(html: string): string | undefined {
+  const links = (html.match(/<a\s[^<>]*>/gi) ?? []).flatMap((tag) => {
+    const [, , quoted, bare] = /\shref\s*=\s*(?:(["'])(.*?)\1|([^\s>]+))/is.exec(tag) ?? [];
+    const link = (quoted ?? bare ?? "").trim().replaceAll("&amp;", "&").replace(/#.*/s, "");
+    return /^[^?]*\.pdf(?:\?|$)/i.test(link) ? [link] : [];
+  });
+  return new Set(links).size === 1 ? links[0] : undefined;
 }

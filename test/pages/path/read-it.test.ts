@@ -304,7 +304,7 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
 
 test("a paper that the reader lacks has its plan, and once attached has their notes in its margin", async () => {
   const { page, editor, window, entry, storedNotes } = await openReadIt(guided, undefined, {
-    intercept: { download: () => ({ said: "This link leads to a web page." }) },
+    intercept: { download: () => ({ failure: { said: "This link leads to a web page.", remedy: "browse" } }) },
     files: { "/downloads/island.pdf": printed },
     notes: [
       {

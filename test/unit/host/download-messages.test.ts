@@ -5,15 +5,23 @@ import { DownloadError } from "../../../src/host/library/download/fetch-file";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 
+const link = "https://papers.example/island.pdf";
+
 it.each([
-  ["web page", undefined, "leads to a web page"],
-  ["status", 403, "(status 403)"],
-  ["status", 404, "link is dead"],
-  ["status", 429, "Try again in a few minutes"],
-  ["redirect loop", undefined, "only sends the file to a browser"],
-  ["unreachable", undefined, "Could not connect to papers.example"],
-  ["timeout", undefined, "papers.example stopped responding"],
-  ["interrupted", undefined, "connection was lost"],
-] as const)("the failure “%s” with status %s says “%s”", (kind, status, words) => {
-  expect(describeDownloadError(new DownloadError(kind, "https://papers.example/island.pdf", status))).toContain(words);
+  ["web page", undefined, "leads to a web page", "browse"],
+  ["refused", 403, "(status 403)", "browse"],
+  ["gone", 404, "Search the web", "search"],
+  ["busy", 429, "Try again in a few minutes", "retry"],
+  ["server error", 502, "temporary problem (status 502). Try again", "retry"],
+  ["certificate", undefined, "certificate of papers.example", "browse"],
+  ["redirect loop", undefined, "only sends the file to a browser", "browse"],
+  ["unreachable", undefined, "Could not connect to papers.example", "browse"],
+  ["timeout", undefined, "papers.example stopped responding", "browse"],
+  ["interrupted", undefined, "connection was lost", "retry"],
+] as const)("the failure “%s” with status %s says “%s”, and its remedy is to %s", (kind, status, words, remedy) => {
+  expect(describeDownloadError(new DownloadError(kind, link, status))).toEqual({
+    said: expect.stringContaining(words),
+    remedy,
+    ...(remedy === "browse" && { link }),
+  });
 });

@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { CookieJar } from "../../../src/host/library/download/cookie-jar";
 import { downloadPaper } from "../../../src/host/library/download/download";
+import { describeCauses } from "../../../src/host/library/download/fetch-file";
 
 const pdf = `%PDF-1.4\n${"x".repeat(200)}\n%%EOF\n`;
 const landing = (path: string) => `<meta name="citation_pdf_url" content="${path}">`;
@@ -30,6 +31,11 @@ const routes: Record<string, RequestListener> = {
   "/loop": (_, response) => response.writeHead(302, { location: "/loop" }).end(),
   "/to-file": (_, response) => response.writeHead(302, { location: "file:///paper.pdf" }).end(),
   "/forbidden": (_, response) => response.writeHead(403).end(),
+  "/gone": (_, response) => response.writeHead(404).end(),
+  "/gateway": (_, response) => response.writeHead(502).end(),
+  "/paper.pdf": (_, response) => response.end(pdf),
+  "/one-link": (_, response) => response.end('<a href="/paper.pdf">Download</a> <a href=/paper.pdf#page=2>p. 2</a>'),
+  "/two-links": (_, response) => response.end('<a href="/paper.pdf">Paper</a> <a href="/slides.pdf">Slides</a>'),
 };
 
 const server = createServer((request, response) => routes[request.url!]!(request, response));
@@ -47,9 +53,12 @@ const download = async (...paths: string[]) =>
   new TextDecoder().decode(await downloadPaper(paths.map(urlOf), optionsFor(paths[0]!)));
 
 describe("a download", () => {
-  it.each(["/paper", "/cookie", "/negotiates", "/asks-who", "/landing"])("gets the PDF from %s", async (path) => {
-    expect(await download(path)).toBe(pdf);
-  });
+  it.each(["/paper", "/cookie", "/negotiates", "/asks-who", "/landing", "/one-link"])(
+    "gets the PDF from %s",
+    async (path) => {
+      expect(await download(path)).toBe(pdf);
+    },
+  );
 
   it.each([
     ["/silent", "timeout"],
@@ -60,9 +69,26 @@ describe("a download", () => {
     ["/two-landings", "web page"],
     ["/loop", "redirect loop"],
     ["/to-file", "not a URL"],
-    ["/forbidden", "status"],
+    ["/forbidden", "refused"],
+    ["/gateway", "server error"],
+    ["/two-links", "web page"],
   ])("from %s fails as “%s”, even if its mirror fails too", async (path, problem) => {
-    await expect(download(path, "/forbidden")).rejects.toMatchObject({ problem });
+    await expect(download(path, "/gone")).rejects.toMatchObject({ problem });
+  });
+
+  it("reports the address that a browser could open, and every failure to the log", async () => {
+    const onFailure = vi.fn();
+    const result = downloadPaper(["/gone", "/gateway", "/forbidden"].map(urlOf), { ...optionsFor(""), onFailure });
+    await expect(result).rejects.toMatchObject({ problem: "refused", url: urlOf("/forbidden") });
+    expect(onFailure).toHaveBeenCalledTimes(3);
+  });
+
+  it("names a certificate that cannot be verified, with its cause", async () => {
+    const cause = Object.assign(new Error("self-signed certificate"), { code: "DEPTH_ZERO_SELF_SIGNED_CERT" });
+    const fetch = vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("fetch failed", { cause }));
+    const error = await downloadPaper(["https://author.example/a.pdf"], optionsFor("")).catch(describeCauses);
+    fetch.mockRestore();
+    expect(error).toMatch(/a\.pdf: certificate: fetch failed: self-signed/);
   });
 
   it("falls back on the mirror, and reports its progress", async () => {

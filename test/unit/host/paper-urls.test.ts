@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { relativePath } from "../../../src/base/relative-path";
-import { citationPdfUrl, directPdfUrl, needsBrowser, pdfUrls } from "../../../src/reading/papers/pdf-url";
+import { citationPdfUrl, directPdfUrl, needsBrowser, pdfUrlsIn } from "../../../src/reading/papers/pdf-url";
+import type { BorrowedGuide, Reading } from "../../../src/reading/session/session";
 
 it.each([
   ["/c:/group/notes/papers.json", "/C:/group/pdfs/raft.pdf", "../pdfs/raft.pdf"],
@@ -15,13 +16,23 @@ it.each([
   ["http://dx.doi.org/10.48550/ARXIV.cs/0408036", "https://arxiv.org/pdf/cs/0408036"],
   ["https://inria.hal.science/inria-00555588", "https://inria.hal.science/inria-00555588/document"],
   ["https://hal.science/hal-01/file/a.pdf", "https://hal.science/hal-01/file/a.pdf"],
+  ["https://github.com/a/b/blob/main/c/d.pdf?raw=1", "https://github.com/a/b/raw/main/c/d.pdf"],
+  ["https://github.com/a/b/blob/main/README.md", "https://github.com/a/b/blob/main/README.md"],
+  ["https://www.dropbox.com/scl/fi/x/a.pdf?rlkey=k&dl=0", "https://www.dropbox.com/scl/fi/x/a.pdf?rlkey=k&dl=1"],
+  ["https://drive.google.com/file/d/1a-B/view?usp=sharing", "https://drive.google.com/uc?export=download&id=1a-B"],
   ["https://example.org/arxiv.org/abs/1", "https://example.org/arxiv.org/abs/1"],
 ])("directPdfUrl maps %s to %s", (link, address) => expect(directPdfUrl(link)).toBe(address));
 
-it("tries a reading's PDF before its mirror, and not its landing page", () => {
-  expect(
-    pdfUrls({ link: "https://a.example", pdf: "https://a.example/a.pdf", mirror: "https://arxiv.org/abs/1" }),
-  ).toEqual(["https://a.example/a.pdf", "https://arxiv.org/pdf/1"]);
+it("tries a reading's PDF, its mirror and its landing page, and then its guide's addresses", () => {
+  const own = { link: "https://a.example", pdf: "https://a.example/a.pdf", mirror: "https://arxiv.org/abs/1" };
+  const listed = { link: own.link, mirror: "https://b.example/a.pdf" };
+  const borrowed = [{ reading: "a", listed } as BorrowedGuide];
+  expect(pdfUrlsIn({ borrowed }, { ...own, id: "a" } as Reading)).toEqual([
+    own.pdf,
+    "https://arxiv.org/pdf/1",
+    own.link,
+    listed.mirror,
+  ]);
 });
 
 it.each([

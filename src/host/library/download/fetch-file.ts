@@ -23,7 +23,11 @@ type DownloadProblem =
   | "unreachable"
   | "timeout"
   | "redirect loop"
-  | "status"
+  | "certificate"
+  | "refused"
+  | "gone"
+  | "busy"
+  | "server error"
   | "interrupted"
   | "too large"
   | "web page";
@@ -51,7 +55,7 @@ export async function fetchFile(url: string, cookies: CookieJar, options: Downlo
   let response: FetchResponse | undefined;
   try {
     response = await request(url, cookies, AbortSignal.any([signal, idle.signal]), restartTimer);
-    if (!response.ok) throw new DownloadError("status", url, response.status);
+    if (!response.ok) throw new DownloadError(problemOfStatus(response.status), url, response.status);
     const totalBytes = lengthOf(response);
     const bytes = await receive(response, (receivedBytes) => {
       restartTimer();
@@ -61,13 +65,29 @@ export async function fetchFile(url: string, cookies: CookieJar, options: Downlo
     return { bytes, url: response.url, hasLength: totalBytes !== undefined };
   } catch (error) {
     if (signal.aborted || error instanceof DownloadError) throw error;
-    const problem = idle.signal.aborted ? "timeout" : response ? "interrupted" : "unreachable";
+    const problem = idle.signal.aborted ? "timeout" : response ? "interrupted" : problemOfConnection(error);
     throw Object.assign(new DownloadError(problem, url), { cause: error });
   } finally {
     clearTimeout(timer);
     // Releases the connections whose bodies were not read.
     idle.abort();
   }
+}
+
+function problemOfStatus(status: number): DownloadProblem {
+  if (status === 404 || status === 410) return "gone";
+  if (status === 429 || status === 503) return "busy";
+  return status >= 500 ? "server error" : "refused";
+}
+
+const problemOfConnection = (error: unknown): DownloadProblem =>
+  /\(\w*(?:CERT|UNABLE_TO_VERIFY)\w*\)/.test(describeCauses(error)) ? "certificate" : "unreachable";
+
+/** Lists an error and its causes, with their codes. Node's `fetch` itself reports only "fetch failed". */
+export function describeCauses(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const own = "code" in error ? `${error.message} (${String(error.code)})` : error.message;
+  return error.cause === undefined ? own : `${own}: ${describeCauses(error.cause)}`;
 }
 
 /** Follows redirects itself in Node, whose `fetch` drops cookies. A browser allows neither that nor a user agent. */

@@ -22,7 +22,7 @@ export async function readPaperFile(uri: vscode.Uri | undefined): Promise<PaperF
   return readPdf(uri).catch(() =>
     problem(
       vscode.l10n.t(
-        "Could not open your PDF at {0}. If you moved it, attach it again.",
+        "Could not open your PDF at {0}. If you moved it, choose it again.",
         vscode.workspace.asRelativePath(uri),
       ),
     ),

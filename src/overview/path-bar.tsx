@@ -56,7 +56,8 @@ export function PathBar({
 /** The label of the forward button while there is more of the guide to read. */
 export const readOnLabel = "Read on";
 
-export const nextPartLabel = (step: StepOutline): string => `Next: ${partTitle(partOf(step)).toLowerCase()}`;
+export const nextPartLabel = (step: StepOutline, path: Path): string =>
+  `Next: ${partTitle(partOf(step), path).toLowerCase()}`;
 
 export const firstPartTitle = (path: Path): string => (hasGuide(path) ? partTitle("guide") : "The session");
 
@@ -80,7 +81,7 @@ export function PartButtons({ path, progress, step, isListOpen = false, press }:
   return (
     <>
       {[...first, ...parts].map(({ part, status, step: opening }) => {
-        const title = part === "guide" ? firstPartTitle(path) : partTitle(part);
+        const title = part === "guide" ? firstPartTitle(path) : partTitle(part, path);
         const shared = { type: "button", class: `to-${part}`, onClick: () => press?.(part, opening) } as const;
         return part === current ? (
           <button key={part} {...shared} aria-current="step" aria-expanded={isListOpen} title="All steps">

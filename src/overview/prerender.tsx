@@ -35,7 +35,7 @@ export function prerenderBar(session: Session, progress: PathProgress): string {
   const [first] = path.steps;
   if (!first) return "";
   const { isOpen } = progress;
-  const onward = hasGuide(path) ? { label: readOnLabel, scrolls: true } : { label: nextPartLabel(first) };
+  const onward = hasGuide(path) ? { label: readOnLabel, scrolls: true } : { label: nextPartLabel(first, path) };
   return renderToString(
     <div class={isOpen ? "path open" : "path"}>
       {isOpen && <div class="path-body" />}

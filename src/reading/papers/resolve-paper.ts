@@ -65,7 +65,7 @@ function resolve(reading: Citation): ResolvedPaper {
   if (known) return { id: known.id, known, closest: known };
   // The placeholder is the one that earlier releases wrote into a new session.
   const isIdentifiable =
-    kind === "paper" &&
+    (kind === "paper" || kind === "article") &&
     withoutRemarks(title).trim().split(/\s+/).length >= TITLE_WORDS_MIN &&
     title !== "The title of the paper";
   return { id: isIdentifiable ? `title:${titleKey(title)}` : undefined, known, closest: findSimilar(reading) };

@@ -116,7 +116,7 @@ describe("front matter errors", () => {
     );
     expect(told(parsed)).toEqual([
       '7: "role" must be one of primary, choose-one, related.',
-      '7: "kind" must be one of paper, podcast, lecture, documentation.',
+      '7: "kind" must be one of paper, article, podcast, lecture, documentation.',
       '7: "authors" must be a list.',
       "7: A reading's link must be a web address that begins with http:// or https://.",
       '8: Each entry of "readings" must be a set of fields.',

@@ -30,6 +30,7 @@ export function labelLines(position: RunPosition, live: boolean): readonly strin
     ...spans,
     ...present(board.arrows),
     ...present(board.dividers),
+    ...present(board.comparisons),
     { id: "callout", ...callout },
   ];
   return items.flatMap((item) => {

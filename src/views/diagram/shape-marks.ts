@@ -17,6 +17,7 @@ const PAINTS: Readonly<Record<Paint, (tint: Hue) => MarkStyle>> = {
   slot: () => ({ fill: "paper", stroke: pale("ink", 0.26) }),
   bright: () => ({ fill: "bright" }),
   alarm: () => ({ fill: "red" }),
+  assent: () => ({ fill: "green" }),
   wrong: () => ({ fill: pale("red", 0.14), stroke: "red" }),
   inverse: () => ({ stroke: "paper" }),
   paper: () => ({ fill: "paper" }),

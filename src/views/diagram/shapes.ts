@@ -19,6 +19,7 @@ export type Paint =
   | "slot" // an empty cell
   | "bright" // filled at the highest contrast: a callout
   | "alarm" // filled with red: a violation's callout
+  | "assent" // filled with green: a test that passed
   | "wrong" // light red fill, red outline
   | "inverse" // a stroke in the background colour
   | "paper" // the background colour, to mask what lies beneath

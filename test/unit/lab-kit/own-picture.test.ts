@@ -43,6 +43,8 @@ it("draws the picture of the current state", () => {
 
 const withParts = (parts: string): string => `({ parts: [${parts}] })`;
 
+const comparing = (fields: string): string =>
+  `draw.board(draw.row(["A", "B", "C"].map((id) => draw.server(id))), { description: "", comparisons: [{ id: "c", ${fields} }] })`;
 const withMarks = (marks: string): string =>
   `draw.board(draw.row([draw.server("A"), draw.server("B"), ${marks}]), { description: "" })`;
 
@@ -114,6 +116,10 @@ it.each([
   [withMarks('draw.quorum("q", { needs: 1e9, votes: [] })'), "“q” must need between 0 and 100 votes"],
   [withMarks('draw.plot("p", [draw.pin(0 / 0, 0, draw.cell("c"))])'), "In “p”, a position or size is NaN"],
   [withMarks('draw.callout({ on: ["x"], title: "" })'), "The board refers to “x”, but no mark has that id."],
+  [withMarks('draw.cell("c", { replaced: 3 })'), "In “c”, “replaced” must be a string or { text, tint }, but it is 3."],
+  [comparing('between: ["A"], sign: "agrees"'), "In “c”, “between” must list the ids of two different marks."],
+  [comparing('between: ["A", "B"]'), "In “c”, “sign” must be one of agrees, disagrees, success, failure"],
+  [comparing('between: ["A", "x"], sign: "agrees"'), "The board refers to “x”, but no mark has that id."],
   ['draw.board(draw.server("A"), { description: "" })', "needs a person, a server or a store for the node “B”"],
 ])("reports %s, and falls back to the default cluster", (picture, message) => {
   const lab = labWith(picture);

@@ -1,8 +1,10 @@
 // The components of a board (a declarative diagram), and the ready-made components built from them.
 import { expect, it } from "vitest";
 import type { Presenter } from "../../../src/views/presenter";
-import type { Board } from "../../../src/views/diagram/board/contract";
+import type { Board, CellMark } from "../../../src/views/diagram/board/contract";
 import { draw } from "../../../src/views/diagram/board/draw";
+import { masked } from "../../../src/views/diagram/board/masking";
+import { overlap } from "../../../src/views/diagram/board/rects";
 import { rectContains, type Size } from "../../../src/views/draw/geometry";
 import { layOutDiagram } from "../../../src/views/diagram/lay-out-diagram";
 import { adaptParts } from "../../../src/views/compat/adapt-parts";
@@ -140,4 +142,47 @@ it("keeps the shapes of a drawing around its nodes, and its buttons", () => {
   const [node] = boxesOf(keyframe, /^B body/);
   expect([rack?.paint, rack?.x, rack?.y]).toEqual(["wash", expect.closeTo(node!.x), expect.closeTo(node!.y)]);
   expect(keyframe.targets.map(({ key }) => key)).toEqual(["rack"]);
+});
+
+const registers = (replaced?: CellMark["replaced"], comparisons: Board["comparisons"] = []): Board => {
+  const cards = nodes.map((node) =>
+    server(node, {
+      holds: row([cell(`${node} value`, { text: "tea", replaced: node === "B" ? replaced : undefined })]),
+    }),
+  );
+  return board(draw.column(cards), { description: "", comparisons });
+};
+
+it.each([NARROW, WIDE])("strikes out a replaced value at the edge of its cell, and moves nothing (%o)", (size) => {
+  const before = keyframeOf(registers(), size);
+  const after = keyframeOf(registers({ text: "coffee", tint: "coffee" }), size);
+  expect(defectsOf(after, before)).toEqual([]);
+  expect(boxesOf(after, /value box$/)).toEqual(boxesOf(before, /value box$/));
+  expect(textsOf(after)).toContain("coffee");
+  const [own, tag] = [/^B value box/, /^B value replaced box/].map((key) => boxesOf(after, key)[0]!);
+  expect(overlap(own!, tag!)).toBeGreaterThan(0);
+  expect(diagramShapes(after).map(({ key }) => key)).toContain("B value replaced strike");
+});
+
+it.each([
+  ["agrees", "B", "success"],
+  ["disagrees", "C", "failed"],
+] as const)("outlines two compared marks, with the sign “%s” between them", (sign, other, paint) => {
+  for (const size of [NARROW, WIDE]) {
+    const comparison = { id: "check", between: ["A value", `${other} value`], sign, text: "the same drink" } as const;
+    const keyframe = keyframeOf(registers(undefined, [comparison]), size);
+    expect(defectsOf(keyframe, keyframeOf(registers(), size))).toEqual([]);
+    const values = boxesOf(keyframe, new RegExp(`^[A${other}] value box`));
+    expect(boxesOf(keyframe, /^check outline/)).toMatchObject(values.map(({ x, y }) => ({ x, y, paint })));
+    const [badge] = boxesOf(keyframe, /^check disc/);
+    expect(values.map(({ y }) => Math.sign(y - badge!.y))).toEqual([-1, 1]);
+    expect(textsOf(keyframe)).toContain("the same drink");
+  }
+});
+
+it("hides comparisons, and a replaced value that is asked about, while a question is open", () => {
+  const whole = registers("coffee", [{ id: "check", between: ["A value", "B value"], sign: "agrees", text: "same" }]);
+  const evidence = (picture: Board) => textsOf(keyframeOf(picture)).filter((text) => /coffee|same/.test(text));
+  const hiding = (word: string) => masked(whole, { hidesId: () => false, hidesText: (text) => text === word });
+  expect([whole, hiding("milk"), hiding("coffee")].map(evidence)).toEqual([["coffee", "same"], ["coffee"], []]);
 });

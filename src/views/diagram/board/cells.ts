@@ -17,6 +17,7 @@ import {
   type Surroundings,
   TEXT_COST,
 } from "./canvas";
+import { drawReplaced } from "./comparisons";
 import type { CellMark, CellState, TimeBarMark } from "./contract";
 import { iconShapes, iconWidth, isPicture } from "./icons";
 import type { Placed } from "./layout";
@@ -196,6 +197,9 @@ export function drawCell({ mark, rect, use }: Placed<CellMark>, canvas: Canvas, 
   drawValue(mark, rect, canvas, around, use === "span");
   canvas.obstacles.push({ rect: canvas.subjects.get(mark.id)?.rect ?? rect, cost: TEXT_COST });
   drawHeading(mark, rect, canvas, around);
+  // The tag goes before any pinned label, because the label can move further.
+  const bounds = canvas.subjects.get(mark.id)?.rect ?? rect;
+  if (mark.replaced !== undefined) canvas.deferred.unshift(() => drawReplaced(mark, bounds, canvas));
 }
 
 /** Draws a cell's heading. One that does not fit is reduced to its last word: “offset 3” becomes “3”. */

@@ -4,11 +4,12 @@ import { clamp } from "../../../base/numbers";
 import { measureText } from "../../draw/text-metrics";
 import { type Callout, calloutShapes, nearestPoint, type Pointer } from "../callout";
 import { distance, inflateRect, type Point, type Rect, type Size } from "../../draw/geometry";
-import { box, disc, pill, type Shape, text } from "../shapes";
+import { box, pill, type Shape, text } from "../shapes";
 import type { Focus } from "../staging";
 import { styleKey } from "../tween";
 import { findBerth, occupyRoute, routeBetween, routeShape } from "./arrows";
 import { type Canvas, lineBehindText, reserve, TEXT_COST } from "./canvas";
+import { signShapes } from "./comparisons";
 import type { BoardDivider, BoardFocus } from "./contract";
 import { bottom, boundsOf, fromEdges, left, overlap, right, top } from "./rects";
 import { findRoute, lengthOf } from "./router";
@@ -265,12 +266,10 @@ function conflictShapes([first = "", second = ""]: readonly string[], canvas: Ca
   const radius = m.pill * 0.58;
   const { x, y } = findBerth(route, { width: 2 * radius, height: 2 * radius }, canvas, { staysOnRoute: true }).rect;
   const at = { x, y };
-  const sign = { d: "M-10-4h20M-10 5h20M5-11L-5 12", ...at, scale: radius / 20, paint: "inverse", weight: 3 } as const;
   occupyRoute(route, canvas, false);
   canvas.occupied.push({ rect: { ...at, width: 2 * radius, height: 2 * radius }, cost: 2 });
   return [
     routeShape("conflict", route, { paint: "failed", weight: m.stroke * 2 }),
-    disc("conflict disc", at, radius, { paint: "alarm" }),
-    { kind: "path", key: "conflict sign", ...sign },
+    ...signShapes("conflict", "disagrees", at, radius),
   ];
 }

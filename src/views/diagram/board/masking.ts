@@ -79,7 +79,11 @@ export function masked(board: Board, mask: Mask): Board {
     if ("id" in mark && hidesId(mark.id ?? "")) return cover(mark);
     if (isProp(mark)) return mentions(describeProp(mark)) ? cover(mark) : withoutVerdict(mark);
     if (isNode(mark)) return { ...mark, mood: undefined, role: mentions(mark.role) ? undefined : mark.role };
-    if (mark.kind === "cell") return mentions(mark.text, mark.detail) ? cover(mark) : mark;
+    if (mark.kind === "cell") {
+      const replaced = typeof mark.replaced === "object" ? mark.replaced.text : mark.replaced;
+      if (mentions(mark.text, mark.detail)) return cover(mark);
+      return mentions(replaced) || hidesId(`${mark.id} replaced`) ? { ...mark, replaced: undefined } : mark;
+    }
     if (mark.kind !== "label") return mark;
     if (mark.tone === "good" || mark.tone === "bad" || mentions(mark.text)) return cover(mark);
     // A heading's colour may announce its result.
@@ -100,6 +104,8 @@ export function masked(board: Board, mask: Mask): Board {
     ),
     capsules: present(board.capsules).filter(({ id, cells }) => isVisible([id, ...cells])),
     dividers: present(board.dividers).filter(({ id, text }) => !hidesId(id) && !hidesText(text)),
+    // A comparison is a verdict.
+    comparisons: [],
     message: (message, from, to, id) =>
       hidesId(from) || hidesId(to) ? { hidden: true } : board.message?.(message, from, to, id),
   };

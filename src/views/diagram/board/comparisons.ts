@@ -1,0 +1,116 @@
+// Draws the evidence for a decision: two values that were compared, or a value that has been overwritten.
+import { distanceToRect, inflateRect, type Point, type Rect, type Size } from "../../draw/geometry";
+import { measureText } from "../../draw/text-metrics";
+import { box, disc, line, pill, type Shape, text } from "../shapes";
+import { findBerth, occupyRoute, routeBetween, routeShape } from "./arrows";
+import { type Canvas, isClear, reserve } from "./canvas";
+import type { BoardComparison, CellMark } from "./contract";
+import { bottom, boundsOf, left, overlap, right, top } from "./rects";
+import { lengthOf, type Route, segmentsOf } from "./router";
+import { paragraph, textBlock } from "./text";
+
+/** Each sign's strokes, for a disc of radius 10. */
+const SIGNS: Readonly<Record<BoardComparison["sign"], string>> = {
+  agrees: "M-4.5-2.2h9M-4.5 2.2h9",
+  disagrees: "M-5-2h10M-5 2.5h10M2.5-5.5l-5 11.5",
+  success: "M-4.5 0l3.3 3.5 5.5-7",
+  failure: "M-3.5-3.5l7 7m0-7l-7 7",
+};
+/** The pixels between a compared mark and its outline. */
+const OUTLINE_GAP = 2.5;
+
+const isPassed = (sign: BoardComparison["sign"]): boolean => sign === "agrees" || sign === "success";
+
+export const signShapes = (key: string, sign: BoardComparison["sign"], at: Point, radius: number): readonly Shape[] => [
+  disc(`${key} disc`, at, radius, { paint: isPassed(sign) ? "assent" : "alarm" }),
+  { kind: "path", key: `${key} sign`, d: SIGNS[sign], ...at, scale: radius / 10, paint: "inverse", weight: 1.7 },
+];
+
+/** Returns a straight line between two marks, unless they are far apart and it would cross text. */
+function joint([first, second]: BoardComparison["between"], ends: readonly Rect[], canvas: Canvas): Route | undefined {
+  const straight = routeBetween(first, second, canvas, { style: "straight" });
+  if (!straight || lengthOf(straight) < canvas.m.pill * 2) return straight;
+  const swept = segmentsOf(straight).map((points) => boundsOf(points.map((at) => ({ ...at, width: 2, height: 2 }))));
+  const crossesText = canvas.occupied.some(
+    ({ rect, cost }) =>
+      cost >= 1 && ends.every((end) => overlap(end, rect) === 0) && swept.some((one) => overlap(one, rect) > 0),
+  );
+  return crossesText ? routeBetween(first, second, canvas, { style: "around" }) : straight;
+}
+
+/** Returns the places that touch a rectangle on each of its sides. */
+const placesAround = (rect: Rect, { width, height }: Size, gap: number): readonly Rect[] =>
+  [
+    { x: right(rect) + gap + width / 2, y: rect.y },
+    { x: left(rect) - gap - width / 2, y: rect.y },
+    { x: rect.x, y: bottom(rect) + gap + height / 2 },
+    { x: rect.x, y: top(rect) - gap - height / 2 },
+  ].map((at) => ({ ...at, width, height }));
+
+export function drawComparison({ id, between, sign, text: words }: BoardComparison, canvas: Canvas): void {
+  const { m } = canvas;
+  const subjects = between.flatMap((mark) => canvas.subjects.get(mark) ?? []);
+  const outlines = subjects.map(({ rect, outline = rect }) => inflateRect(outline, OUTLINE_GAP));
+  const route = joint(between, outlines, canvas);
+  if (!route) return;
+  const look = { paint: isPassed(sign) ? "success" : "failed", weight: m.stroke * 1.5 } as const;
+  const radius = m.pill * 0.4;
+  const { rect } = findBerth(route, { width: 2 * radius, height: 2 * radius }, canvas, { staysOnRoute: true });
+  canvas.bodies.push(
+    ...outlines.map((outline, at) => {
+      const corner = subjects[at]?.isRound ? outline.height / 2 : Math.min(m.corner, outline.height / 3);
+      return box(`${id} outline ${at}`, outline, corner, look);
+    }),
+    routeShape(`${id} joint`, route, look),
+    ...signShapes(id, sign, { x: rect.x, y: rect.y }, radius),
+  );
+  occupyRoute(route, canvas, false);
+  canvas.occupied.push({ rect, cost: 2 });
+  canvas.subjects.set(id, { rect, node: rect, isRound: true });
+
+  const style = { size: m.small, bold: true, ink: isPassed(sign) ? "good" : "bad" } as const;
+  const label = paragraph(canvas.say(words), style, m.calloutWidth, 2);
+  const [{ width, height, isWhole }] = label;
+  const [place] = [rect, ...outlines, boundsOf(outlines)]
+    .flatMap((near) => placesAround(near, { width, height }, 5))
+    .filter((one) => isClear(one, canvas) && outlines.every((outline) => overlap(outline, one) === 0))
+    .toSorted(
+      (a, b) => cellsUnder(a, canvas) - cellsUnder(b, canvas) || distanceToRect(a, rect) - distanceToRect(b, rect),
+    );
+  if (!place || width === 0 || !isWhole) return;
+  canvas.bodies.push(
+    pill(`${id} backing`, inflateRect(place, 2), { paint: "paper", opacity: 0.85 }),
+    ...textBlock(`${id} text`, place, [label]),
+  );
+  reserve(place, canvas);
+}
+
+const cellsUnder = (place: Rect, { subjects }: Canvas): number =>
+  [...subjects.values()].filter(({ isValue, isOpen, rect }) => isValue && !isOpen && overlap(rect, place) > 0).length;
+
+/** Draws the value that a cell has replaced, on a tag that overlaps the cell's edge. */
+export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">, cell: Rect, canvas: Canvas): void {
+  if (replaced === undefined) return;
+  const { m } = canvas;
+  const { text: value, tint } = typeof replaced === "string" ? { text: replaced, tint: undefined } : replaced;
+  const words = canvas.say(value);
+  const letters = { width: measureText(words, { size: m.small, bold: true }), height: m.small };
+  const size = { width: letters.width + m.small * 0.9, height: m.small * 1.35 };
+  const slack = Math.abs(cell.width - size.width) / 2;
+  const edges = [top(cell) - size.height * 0.3, bottom(cell) + size.height * 0.3];
+  const place = [
+    ...edges.flatMap((y) => [0, -slack, slack].map((dx) => ({ x: cell.x + dx, y, ...size }))),
+    ...placesAround(cell, size, -2),
+  ].find((one) => isClear({ ...one, ...letters }, canvas));
+  if (!place) return;
+  const key = `${id} replaced`;
+  const [dx, dy] = [size.width / 2 - 3, size.height * 0.22];
+  const strike = { paint: "failed", weight: m.stroke } as const;
+  canvas.bodies.push(
+    box(`${key} box`, place, 4, { paint: "hollow", tint, weight: m.stroke * 0.7 }),
+    text(`${key} text`, place, words, { ink: tint ? "tinted" : "ink", tint, size: m.small, bold: true }),
+    line(`${key} strike`, { x: place.x - dx, y: place.y + dy }, { x: place.x + dx, y: place.y - dy }, strike),
+  );
+  canvas.subjects.set(key, { rect: place, node: cell, isValue: true });
+  canvas.occupied.push({ rect: place, cost: 3 });
+}

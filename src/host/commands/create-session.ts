@@ -46,17 +46,30 @@ export async function createSession(services: FeatureServices, paper: SessionEnt
   await library.refresh();
   const entry = await library.session(uri.toString());
   if (!entry) throw new Error(vscode.l10n.t("Session “{0}” not found.", vscode.workspace.asRelativePath(uri)));
-  await services.drafts.move(paper.uri, entry.uri);
-  await paperFiles.attach(entry, reading.id, await paperFiles.find(paper, reading.id));
-  // The session exists by now, so it must get its notes. Unsaved progress is written later.
-  await services.paperProgress
-    .change(entry, progressEntries({ ...path, isOpen: false }))
-    .catch((error: unknown) => void vscode.window.showWarningMessage(errorMessage(error)));
+  // The session exists by now, so it must get its notes whatever else fails. Unsaved progress is written later.
+  const hasDrafts = await succeeds(services.drafts.move(paper.uri, entry.uri));
+  const hasPdf = await succeeds(
+    paperFiles.find(paper, reading.id).then((file) => paperFiles.attach(entry, reading.id, file)),
+  );
+  await succeeds(services.paperProgress.change(entry, progressEntries({ ...path, isOpen: false })));
   services.sessions.close(paper);
   await handOverNotes(services, paper, entry);
-  if (paper.pdf) await services.standalonePapers.remove(paper.pdf, (await notes.filesOf(paper)).length > 0);
+  // The paper stays in the list while it is the only way to its PDF or its drafts.
+  if (paper.pdf && hasDrafts && hasPdf)
+    await services.standalonePapers.remove(paper.pdf, (await notes.filesOf(paper)).length > 0);
   await library.refreshPapers();
   services.sessions.open(entry);
+}
+
+/** Shows a failure as a warning. */
+async function succeeds(step: Promise<unknown>): Promise<boolean> {
+  try {
+    await step;
+    return true;
+  } catch (error) {
+    void vscode.window.showWarningMessage(errorMessage(error));
+    return false;
+  }
 }
 
 async function askToIncludeNotes(): Promise<boolean | undefined> {

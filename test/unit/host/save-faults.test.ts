@@ -251,6 +251,26 @@ describe.each(Object.entries(moves))("%s", (_, move) => {
     }
   });
 
+  it.runIf(move === moves["creating a session"]).each(["drafts", "PDF"])(
+    "hands the notes over although moving the %s fails",
+    async (part) => {
+      const machine = machineWith(files, move);
+      const services = await machine.open("/club");
+      world.answer = answer;
+      const page = await openPage(services, move);
+      const step = part === "drafts" ? vi.spyOn(services.drafts, "move") : vi.spyOn(services.paperFiles, "attach");
+      step.mockRejectedValue(new Error("EIO"));
+      await move.run?.(services, page);
+      await pause(30_000);
+      const holders = Object.entries(filesOf(machine)).filter(
+        ([path, text]) => path.startsWith(move.target) && text.includes("FIRST"),
+      );
+      machine.close();
+      expect(step).toHaveBeenCalled();
+      expect(holders).not.toEqual([]);
+    },
+  );
+
   it("completes although each file is busy for a moment", async () => {
     const refused = new Set<string>();
     const machine = await carryOut(({ disk }) => {

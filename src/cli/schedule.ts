@@ -6,6 +6,9 @@ import { decodeText } from "../reading/decode-text";
 import { parseSchedule, pageToSchedule } from "../importer/formats/schedule-json";
 import type { ScheduleReading } from "../importer/formats/schedule-schema";
 import { resolvePaper } from "../reading/papers/resolve-paper";
+import { withoutComments } from "../reading/publishing/comments";
+import { hasPrivateTag } from "../reading/publishing/privacy";
+import { withheldLines } from "../reading/publishing/private-text";
 import { bytesMax, fileTooLarge } from "../importer/limits";
 import { describeAssumptions, describeMissingPapers, type GroupPage } from "../importer/page";
 import { extraColumnLabel, extraColumns } from "../importer/public-lines";
@@ -16,7 +19,7 @@ import { UsageError } from "./arguments";
 import { commandUsage } from "./help";
 import { localFiles } from "./local-files";
 import type { OptionValues } from "./options";
-import { writeSeason } from "./write-season";
+import { privatePlaceholder, writeSeason } from "./write-season";
 
 const previewNotice = "This is a preview, and no files were written. To create the season, add --out FOLDER.";
 
@@ -47,7 +50,18 @@ function readInput(file: string): string {
 }
 
 const formatJson = (page: GroupPage): string =>
-  JSON.stringify({ ...pageToSchedule(page), check: findingsOf(page) }, undefined, 2);
+  JSON.stringify({ ...pageToSchedule(page), check: publicFindings(page) }, undefined, 2);
+
+/** A finding quotes its line, and a terminal may be on a shared screen or in a public log. */
+function publicFindings(page: GroupPage): ReturnType<typeof findingsOf> {
+  const { whole } = withheldLines(page.text);
+  const prose = new Set(page.importReport.filter(({ isProse }) => isProse).map(({ source }) => source));
+  return findingsOf(page).map(({ line, text, remark }) =>
+    hasPrivateTag(text) || (prose.has(line - 1) && whole.has(line - 1))
+      ? { line, text: "", remark: privatePlaceholder }
+      : { line, text: withoutComments(text), remark: withoutComments(remark) },
+  );
+}
 
 function guideLabel(reading: ScheduleReading): string {
   const { known, closest } = resolvePaper(reading);
@@ -58,15 +72,19 @@ function guideLabel(reading: ScheduleReading): string {
 function formatText(page: GroupPage): string {
   const rows = pageToSchedule(page).sessions.map(
     ({ title = "", meeting = "no date", presenter, cancelled, readings = [] }) =>
-      [
-        `${meeting}  ${cancelled === true ? `no meeting${title === "" ? "" : ` (${title})`}` : title}${presenter === undefined ? "" : `, ${presenter}`}`,
-        ...readings.map(
-          ({ title: name, link, role, ...details }) =>
-            `    ${name}${role === "related" ? " (optional)" : ""}${link === undefined ? "" : `  ${link}`}${role === "related" ? "" : guideLabel({ title: name, link, ...details })}`,
-        ),
-      ].join("\n"),
+      hasPrivateTag(title)
+        ? `${meeting}  ${privatePlaceholder}`
+        : [
+            `${meeting}  ${cancelled === true ? `no meeting${title === "" ? "" : ` (${title})`}` : title}${presenter === undefined ? "" : `, ${presenter}`}`,
+            ...readings.map(
+              ({ title: name, link, role, ...details }) =>
+                `    ${name}${role === "related" ? " (optional)" : ""}${link === undefined ? "" : `  ${link}`}${role === "related" ? "" : guideLabel({ title: name, link, ...details })}`,
+            ),
+          ]
+            .map((line) => (hasPrivateTag(line) ? `    ${privatePlaceholder}` : withoutComments(line)))
+            .join("\n"),
   );
-  const findings = findingsOf(page).map(({ line, remark }) => `  line ${line}: ${remark}`);
+  const findings = publicFindings(page).map(({ line, remark }) => `  line ${line}: ${remark}`);
   const missing = describeMissingPapers(
     page.sessions.filter((each) => each.readings.length === 0 && !each.isOpenSlot).length,
   );

@@ -12,7 +12,10 @@ import { readGroupPage } from "../importer/read-page";
 import { seasonFolderName } from "../importer/session-files";
 import { findDifferences, followSheet } from "../reading/planner/differences";
 import { describeDoubleBookings } from "../reading/planner/review-plan";
-import { hasPrivateTag } from "../reading/publishing/privacy";
+import { withoutSyntaxComments } from "../reading/publishing/comments";
+import { hasPrivateMarks, hasPrivateTag, publicSession } from "../reading/publishing/privacy";
+import { withoutPrivateParts } from "../reading/publishing/private-fields";
+import { withheldTest } from "../reading/publishing/withheld-passages";
 import { readSeason } from "../reading/session/read-season";
 import type { Season } from "../reading/session/session";
 import { isSessionFile } from "../reading/session/session-file";
@@ -27,6 +30,16 @@ interface ImportResult {
   readonly page: GroupPage;
   /** What was written and what was kept. Empty if the page has no sessions, in which case nothing is written. */
   readonly report: string;
+}
+
+export const privatePlaceholder = "(private text)";
+
+/** Returns a function that replaces a text which quotes a private part of `files`. */
+function concealer(files: readonly string[]): (text: string) => string {
+  const isWithheld = withheldTest(files.join("\n"), files.map((file) => withoutPrivateParts(file)).join("\n"));
+  // A report sets a short value, such as a name, among words of its own.
+  const quotes = (text: string): boolean => [text, ...text.split(/\s+/)].some(isWithheld);
+  return (text) => (hasPrivateMarks(text) || quotes(text) ? privatePlaceholder : text);
 }
 
 /** `columns` are added to those that may appear on the website. With `usesSheet`, the page wins every difference. */
@@ -59,9 +72,11 @@ export async function writeSeason(
   const plan = usesSheet ? followSheet(table.plan, sheet) : table.plan;
   const texts = table.filesWith(plan, usesSheet ? table.conflicts : []);
   const written = new Map([...texts].filter(([name, text]) => text !== merge.stored.get(name)));
+  const own = [...merge.stored, ...texts].filter(([name]) => /^(?!group-page\.).*\.md$/i.test(name));
+  const conceal = concealer(own.map(([, text]) => text));
   const differences = [
-    ...findDifferences(plan, sheet).map(({ text }) => `  ${text.replaceAll("\n", "; ")}`),
-    ...(usesSheet ? [] : describeConflicts(table.conflicts)),
+    ...findDifferences(plan, sheet).map(({ text }) => `  ${text.replaceAll("\n", "; ").replace(clause, conceal)}`),
+    ...(usesSheet ? [] : describeConflicts(table.conflicts, conceal)),
   ];
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of written) writeFileSync(join(folder, name), text);
@@ -72,12 +87,15 @@ export async function writeSeason(
     ...(season ? describeChanges([...written.keys()], season, await readSeasonIn(folder)) : []),
     ...merge.cancellations.map(describeCancellation),
     ...(differences.length === 0 ? [] : [differencesHeading, ...differences]),
-    ...describeDoubleBookings(plan).map((sentence) => `Warning: ${sentence}`),
+    ...describeDoubleBookings(plan).map((sentence) => `Warning: ${sentence.replace(/“[^”]*”/g, conceal)}`),
     ...(hasPrivateTag(source.text) ? [`Warning: text tagged #private was copied to ${folder}. Do not share it.`] : []),
     `To preview the website, run: idsrg site ${/\s/.test(folder) ? `"${folder}"` : folder} --out site --serve`,
   ];
   return { page, report: report.join("\n") };
 }
+
+/** Matches the session's title and each side in "TITLE: OURS here, but THEIRS in the sheet". */
+const clause = /^.*?(?=: )|(?<=: ).*(?= here, but )|(?<= here, but ).*(?= in the sheet)/g;
 
 const differencesHeading = "The season differs from the sheet, and was left so. To use the sheet’s, add --use-sheet:";
 
@@ -106,10 +124,11 @@ function parseSeason(folder: string, texts: FileTexts): Season {
 function describeChanges(names: readonly string[], before: Season, after: Season | undefined): readonly string[] {
   return names.map((name) => {
     const session = after?.sessions.find(({ fileName }) => fileName === name);
-    if (session === undefined) return `  Updated ${name}`;
-    const was = before.sessions.find(({ fileName }) => fileName === name);
+    if (session === undefined || session.isPrivate) return `  Updated ${name}`;
+    const earlier = before.sessions.find(({ fileName }) => fileName === name);
+    const was = earlier && publicSession(earlier);
     const old = (["meeting", "title", "presenter"] as const).flatMap((field) =>
-      was?.[field] && was[field] !== session[field] ? was[field] : [],
+      was?.[field] && was[field] !== publicSession(session)[field] ? was[field] : [],
     );
     const replaced = old.length === 0 ? "" : `: was ${old.join(", ")}`;
     return `  ${was ? "Changed" : "Added"} session ${session.number}, “${session.title}” (${name})${replaced}`;
@@ -117,14 +136,14 @@ function describeChanges(names: readonly string[], before: Season, after: Season
 }
 
 /** Lists the parts that both the page and the group have changed since the last import. */
-function describeConflicts(conflicts: readonly Conflict[]): readonly string[] {
+function describeConflicts(conflicts: readonly Conflict[], conceal: (text: string) => string): readonly string[] {
   const oneLine = (text: string): string =>
-    text
+    conceal(withoutSyntaxComments(text))
       .replace(/^:::.*$/gm, "")
       .replace(/\s+/g, " ")
       .trim();
   return conflicts.flatMap(({ name, key, here, page }) => [
-    `  ${name}: ${key}`,
+    `  ${name}: ${/^\w+$/.test(key) ? key : conceal(key)}`,
     `    Yours: ${oneLine(here)}`,
     `    Page:  ${oneLine(page)}`,
   ]);

@@ -147,3 +147,23 @@ it("prints only JSON on standard output with --json", async () => {
   await importPage(table("Club", leases), "--json");
   expect(vi.mocked(console.log).mock.calls.map(([text]) => JSON.parse(String(text)) as unknown)).toHaveLength(1);
 });
+
+it("prints none of the page's private text", async () => {
+  const first = "## 2027-01-05: Leases\n\nSECRET is ill. #private\n\n- SECRET too\n\nPlain %% SECRET %% words";
+  const { output } = await importPage(
+    `# Club\n\n${first}\n\n## 2027-01-12: SECRET #private\n\n[SECRET](https://papers.example/o)\n`,
+  );
+  expect(output).toMatch(/2027-01-12  \(private text\)[^]*line 5: \(private text\)[^]*Plain +words/);
+  expect(output).not.toContain("SECRET");
+});
+
+it("prints none of a session's private fields where they differ from the page", async () => {
+  const page = (name: string): string =>
+    `# Club\n\n| Date | Paper | Presenter | Room |\n|-|-|-|-|\n| 2094-01-05 | Leases | ${name} | ${name} Hall |\n`;
+  await importPage(page("Ada"));
+  edit("1-leases.md", (text) => text.replace(/^(presenter|where):.*/gm, "$1: SECRET #private"));
+  const { output } = await importPage(page("Grace"));
+  expect(output).toContain("Leases: (private text) here, but");
+  expect(output).toContain("1-leases.md: where\n    Yours: (private text)");
+  expect(output).not.toContain("SECRET");
+});

@@ -2,7 +2,8 @@
 import { allBlocks, type Block, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
 import { findFrontMatter } from "../reading/markdown/front-matter";
 import { isLeadIn } from "../reading/publishing/block-roles";
-import { firstLineWithheldByLayout, isPrivateFile } from "../reading/publishing/private-text";
+import { firstLineWithMixedEntries } from "../reading/publishing/private-fields";
+import { firstLineWithheldByLayout, isDeclaredPrivate, outlyingTagLine } from "../reading/publishing/private-text";
 
 /** The subjects of papers, such as private keys and confidential computing, are exempt. */
 const saysPrivate =
@@ -27,13 +28,29 @@ export function titleWarnings(place: string, markdown: string, titles: readonly 
     .map((title) => `${place} publishes “${title}”. To withhold it, add #private to that title.`);
 }
 
-/** Takes a file as it was written. */
-export function layoutWarning(path: string, source: string): readonly string[] {
-  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
-  const line = isPrivateFile(source) ? undefined : firstLineWithheldByLayout(source.slice(bodyOffset));
-  return line === undefined
-    ? []
-    : [
-        `${path}:${bodyLine + line + 1}: This is withheld only because it adjoins private text, which a formatter may change. Add #private to it, or set it apart with a blank line.`,
-      ];
+/** Warns where a tag withholds more than its author may expect. Takes a file as it was written. */
+export function reachWarnings(path: string, source: string): readonly string[] {
+  if (isDeclaredPrivate(source)) return [];
+  const warning = (line: number | undefined, offset: number, message: string): readonly string[] =>
+    line === undefined ? [] : [`${path}:${offset + line + 1}: ${message}`];
+  const outlying = outlyingTagLine(source);
+  if (outlying !== undefined)
+    return warning(
+      outlying,
+      0,
+      "The tag here applies to the whole file, so none of its text is published. To withhold only a part, move #private to that paragraph or heading.",
+    );
+  const { opening = "", yaml = "", bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
+  return [
+    ...warning(
+      firstLineWithMixedEntries(yaml),
+      splitIntoLines(opening).length - 1,
+      "Every entry on this line is withheld, with whatever belongs to it, because one is tagged #private. To publish the others, put each entry on its own line.",
+    ),
+    ...warning(
+      firstLineWithheldByLayout(source.slice(bodyOffset)),
+      bodyLine,
+      "This is withheld only because it adjoins private text, which a formatter may change. Add #private to it, or set it apart with a blank line.",
+    ),
+  ];
 }

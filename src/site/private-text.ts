@@ -9,7 +9,12 @@ import { findComments } from "../reading/publishing/comments";
 import { headingKeys } from "../reading/publishing/heading-links";
 import { hasPrivateTag, privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
-import { isPrivateFile, withoutNames, withoutPrivateText } from "../reading/publishing/private-text";
+import {
+  isPrivateFile,
+  withoutNames,
+  withoutPrivateText,
+  withoutTaggedSeasonText,
+} from "../reading/publishing/private-text";
 import { nothingWithheld, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import { extractKeptLines, filterKeptLines } from "../reading/session/kept-lines";
 import type { GroupPage } from "../importer/page";
@@ -24,7 +29,7 @@ import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
 import { hasBegun, holdsMinutes } from "./minutes";
-import { layoutWarning } from "./privacy-warnings";
+import { reachWarnings } from "./privacy-warnings";
 import { folderName, type SeasonFolder } from "./read-season-folder";
 
 /** It has no sources, so nothing that is derived from it can get around the filter. */
@@ -62,7 +67,8 @@ export function redactSeason(
   now: number,
 ): RedactedFolder {
   const { folder, warnings } = source;
-  if (isPrivateFile(source.source ?? ""))
+  const settings = source.source && withoutTaggedSeasonText(source.source);
+  if (isPrivateFile(settings ?? ""))
     throw new Error(`${join(folder, "season.md")} is tagged as private. To publish this season, remove the tag.`);
   const written = { ...source.season, ...(audience && { audience }) };
   const { page: pageText = "", corrections = "" } = source.imported;
@@ -86,7 +92,7 @@ export function redactSeason(
   const files = texts.map(({ file, published }) =>
     published === file.source || published === withoutPrivateParts(file.source) ? file : { ...file, source: published },
   );
-  const own = source.source && redact(source.source, isAbout);
+  const own = settings && redact(settings, isAbout);
   const season = publicSeason(readSeason(own, folderName(folder), files, registry, source.parsed).season);
   const minuted = season.sessions.find((session) => withholdsMinutes(session.fileName) && holdsMinutes(session));
   if (minuted)
@@ -94,7 +100,8 @@ export function redactSeason(
       `${join(folder, minuted.fileName)} has minutes that could not be withheld. Put them under the heading “## Minutes”.`,
     );
   const pages = Object.entries(source.pages).map(([name, text]) => ({ name, text, published: redact(text) }));
-  const daysOff = extractKeptLines(withoutPrivateText(written.body)).flatMap((line) => dayOffWithoutReason(line) ?? []);
+  const publicBody = settings === source.source ? withoutPrivateText(written.body) : "";
+  const daysOff = extractKeptLines(publicBody).flatMap((line) => dayOffWithoutReason(line) ?? []);
   const unplaced = [
     ...written.sessions.flatMap(({ body }) => extractKeptLines(body).filter((line) => !isPublic(line))),
     ...extractKeptLines(written.body).filter((line) => !isAbout(line)),
@@ -106,7 +113,7 @@ export function redactSeason(
   ];
   return {
     folder,
-    warnings: [...warnings, ...filtered.flatMap((text) => layoutWarning(text.source, text.written))],
+    warnings: [...warnings, ...filtered.flatMap((text) => reachWarnings(text.source, text.written))],
     filtered,
     season: { ...season, ...(audience && { audience }), body: [season.body, ...daysOff].join("\n\n") },
     pages: Object.fromEntries(
@@ -158,9 +165,10 @@ function describeOmissions({ source = "", files, pages }: SeasonFolder, season: 
 
 /** The count of lines shows how far a mark has reached. */
 function describePrivateText(name: string, text: string): readonly string[] {
-  const published = withoutPrivateParts(text);
+  const rest = name === "season.md" ? withoutTaggedSeasonText(text) : text;
+  const published = withoutPrivateParts(rest);
   if (published === text) return [];
-  if (isPrivateFile(text)) return [`All of ${name}, which is tagged as private`];
+  if (isPrivateFile(rest)) return [`All of ${name}, which is tagged as private`];
   const kept = new Set(published.split(/\r?\n/));
   const lines = text.split(/\r?\n/).filter((line) => line.trim() !== "" && !kept.has(line));
   const open = findComments(withoutFrontMatter(text).replace(/\r\n?/g, "\n")).find(({ isClosed }) => !isClosed);

@@ -5,6 +5,7 @@ import { decodeText } from "../reading/decode-text";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
 import { hasPrivateTag } from "../reading/publishing/privacy";
+import { isPrivateFile } from "../reading/publishing/private-text";
 import { isDrawingPath } from "../reading/scenes/drawing-steps";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";
@@ -99,9 +100,11 @@ export class SeasonFiles {
 
   #refusal(file: string): string | undefined {
     const { folder, season } = this.#source;
-    if (/\.(?:md|x?html?|m?js)$/i.test(file)) return "web pages, scripts and Markdown sources are never copied.";
     const stats = statSync(file);
     if (!stats.isFile()) return "it is not a file.";
+    if (/\.md$/i.test(file) && isPrivateFile(decodeText(readFileSync(file))))
+      return "it is marked as private, but published text links to it. The link's label is still published.";
+    if (/\.(?:md|x?html?|m?js)$/i.test(file)) return "web pages, scripts and Markdown sources are never copied.";
     // A page shows a drawing as an image, which runs nothing, but a visitor could also open it by itself.
     const drawing = isDrawingPath(file) ? publishedDrawing(file) : "";
     if (drawing.includes("\0")) return "it is saved as UTF-16. Save it as UTF-8.";

@@ -2,7 +2,7 @@
 // note's broken Markdown cannot hide a mark in another, and so that most parts need no parse.
 import { readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
-import { isDashedHeading, opensWithTags } from "../publishing/block-roles";
+import { isDashedHeading, isOnlyTags, opensWithTags } from "../publishing/block-roles";
 import { findComments } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 import { withParagraphsJoined } from "../publishing/private-blocks";
@@ -106,16 +106,24 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
 
 /**
  * Returns the ids of the notes whose tag Git may have dropped. Git writes the lines that end both sides of a conflict
- * only once, so the first side's last note loses them, and runs straight into the next label.
+ * only once, so the first side's last note loses them, and runs straight into the next label. Two notes
+ * end alike if the tag has a line of its own. A file whose notes mostly run into one another was simply typed that way.
  */
 export function notesCutOffFromTag({ parts }: NotesFile): ReadonlySet<string> {
-  const lastTagged = parts.findLastIndex((part) => part.kind === "note" && hasPrivateTag(part.rest));
-  const cutOff = parts.slice(0, Math.max(0, lastTagged)).flatMap((part, at) => {
-    const isCutOff = part.kind === "note" && runsIntoNextLine(part) && parts[at + 1]?.kind === "note";
-    return isCutOff ? part.id : [];
-  });
-  return new Set(cutOff);
+  const lastTagged = parts.findLastIndex(
+    (part) => part.kind === "note" && hasPrivateTag(part.rest) && splitIntoLines(part.rest).some(isOnlyTags),
+  );
+  if (lastTagged < 0) return new Set();
+  const followed = parts.flatMap((part, at) =>
+    part.kind === "note" && parts[at + 1]?.kind === "note" ? { note: part, at } : [],
+  );
+  const runOn = followed.filter(({ note }) => runsIntoNextLine(note));
+  const isHabit = runOn.length > Math.max(cutOffsByChance, followed.length / 2);
+  return new Set(isHabit ? [] : runOn.filter(({ at }) => at < lastTagged).map(({ note }) => note.id));
 }
+
+/** Merging the notes of three devices cuts off two. */
+const cutOffsByChance = 2;
 
 /** Whether a note lacks the blank line that we write after it. The notes in a list or a callout need none. */
 const runsIntoNextLine = (note: NoteBlock): boolean =>

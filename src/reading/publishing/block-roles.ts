@@ -26,9 +26,23 @@ export const isOnlyTags = (text: string): boolean =>
 export const isLoneTag = (block: Block | undefined, lines: readonly string[]): boolean =>
   (block?.kind === "paragraph" || block?.kind === "comment") && isOnlyTags(textOf(block, lines));
 
-/** Whether a block tags the heading or the file that it opens. Text may follow directly below the line of tags. */
-export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
+/** Text may follow directly below the line of tags. */
+export const startsWithTagLine = (block: Block | undefined, lines: readonly string[]): boolean =>
   isLoneTag(block, lines) || (block?.kind === "paragraph" && isOnlyTags(lines[block.start] ?? ""));
+
+const field = /^[\s*_>+-]*(?:[\p{L} ]{1,24}[*_]*:|[\d :./-]+$)/u;
+const tagsField = /^[\s*_>+-]*(?:tags?|status)[*_]*:/i;
+
+/** Whether a block lists properties, as a vault's templates do ("Created: …", "Tags: …"), and tags them as private. */
+export function isTaggedProperties(block: Block | undefined, lines: readonly string[]): boolean {
+  if (block?.kind !== "paragraph" && block?.kind !== "list") return false;
+  const own = lines.slice(block.start, block.end).filter((line) => line.trim() !== "");
+  return own.some((line) => tagsField.test(line) && hasPrivateTag(line)) && own.every((line) => field.test(line));
+}
+
+/** Whether a block tags the heading that it follows. */
+export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
+  startsWithTagLine(block, lines) || isTaggedProperties(block, lines);
 
 /** Whether a block has no words of its own at its place: a comment, a definition, or the id of the block above. */
 export const isInvisible = (block: Block, lines: readonly string[]): boolean =>

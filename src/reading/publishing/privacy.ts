@@ -15,9 +15,10 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 
 /**
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
- * does any level of a nested tag, as in "#work/private", the mark of a callout, "[!private]", and Dataview's field.
+ * does any level of a nested tag, as in "#work/private", a callout's or an admonition's type, and Dataview's fields.
  */
-const privateTag = /#(?:[\p{L}\p{M}\p{N}_/-]*\/)?private(?![a-z\d])|\[!private[\]|]|\bprivate::[ \t]*(?:true|yes)\b/iu;
+const privateTag =
+  /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?![a-z\d])|\[!private(?:[_/-][\w/-]*)?[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
 
 export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
 

@@ -274,7 +274,7 @@ function sectionOpenedAt(position: Position, text: MarkedText): LineRange | unde
   const block = blocks[at];
   if (!block) return undefined;
   if (block.kind === "heading") return sectionFrom(position, block.level, text);
-  if (block.kind === "list") {
+  if (block.kind === "list" && !opensWithTags(block, text.lines)) {
     const heading = allBlocks(block.children).find((each) => each.kind === "heading" && holdsMark(each, text));
     return heading?.kind === "heading"
       ? { start: heading.start, end: sectionFrom(position, heading.level, text).end }

@@ -22,7 +22,7 @@ export function withoutPrivateParts(source: string, also?: AlsoWithheld): string
 }
 
 function privateReadingIds(yaml: string): readonly string[] {
-  if (!hasPrivateTag(yaml)) return [];
+  if (!/private/i.test(yaml)) return [];
   const shown = readingIds(withoutPrivateFields(yaml));
   return readingIds(yaml).filter((id) => !shown.includes(id));
 }
@@ -50,7 +50,7 @@ export function publicProblems(
  * the comments in the others.
  */
 export function withoutPrivateFields(yaml: string, readings: readonly string[] = []): string {
-  if (!hasPrivateMarks(yaml)) return yaml;
+  if (!hasPrivateMarks(yaml) && !/private/i.test(yaml)) return yaml;
   const openings = openingsOfPrivateValues(yaml, readings);
   // YAML allows a list to start in the same column as its field.
   const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(line) ? 0.5 : 0);
@@ -82,15 +82,34 @@ function openingsOfPrivateValues(yaml: string, readings: readonly string[]): Rea
       const [parent, entry, list] = path.toReversed();
       const key = isPair(parent) && isNode(parent.key) ? parent.key : undefined;
       const namesPrivateReading = String(key) === "reading" && readings.includes(String(value));
-      if (!namesPrivateReading && !hasPrivateTag(yaml.slice(start, end))) return;
+      const isSwitch = isSeq(list) && /^private: (?:true|yes)$/i.test(`${String(key)}: ${String(value)}`);
+      if (!namesPrivateReading && !isSwitch && !hasPrivateTag(yaml.slice(start, end))) return;
       openings.add(lineAt(key?.range?.[0] ?? start));
-      const coversEntry = namesPrivateReading || namingKeys.includes(String(key));
+      const coversEntry = namesPrivateReading || isSwitch || namingKeys.includes(String(key));
       if (!isMap(entry) || !entry.range || !isSeq(list) || !coversEntry) return;
       const last = lineAt(yaml.slice(0, entry.range[1]).trimEnd().length);
       for (let line = lineAt(entry.range[0]); line <= last; line++) openings.add(line);
     },
   });
   return openings;
+}
+
+/** Returns the first 0-based line on which a list has both a tagged entry and another, which is withheld with it. */
+export function firstLineWithMixedEntries(yaml: string): number | undefined {
+  if (!hasPrivateTag(yaml)) return undefined;
+  const lineCounter = new LineCounter();
+  const lines: number[] = [];
+  visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
+    Seq(_, { items }) {
+      const entries = items.filter(isNode).map(({ range }) => {
+        const [start = 0, end = 0] = range ?? [];
+        return { line: lineCounter.linePos(start).line - 1, isTagged: hasPrivateTag(yaml.slice(start, end)) };
+      });
+      const tagged = new Set(entries.filter(({ isTagged }) => isTagged).map(({ line }) => line));
+      lines.push(...entries.filter(({ line, isTagged }) => !isTagged && tagged.has(line)).map(({ line }) => line));
+    },
+  });
+  return lines[0];
 }
 
 function withoutCommentsInValues(yaml: string): string {

@@ -5,7 +5,16 @@ import { findFrontMatter } from "../markdown/front-matter";
 import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import type { DiscussionPoint } from "../session/session";
-import { isInvisible, isLoneTag, isOnlyTags, onlyPictures, opensWithTags, pointComment } from "./block-roles";
+import {
+  isInvisible,
+  isLoneTag,
+  isOnlyTags,
+  isPicture,
+  isTaggedProperties,
+  onlyPictures,
+  pointComment,
+  startsWithTagLine,
+} from "./block-roles";
 import {
   findComments,
   firstOverrunningComment,
@@ -263,17 +272,41 @@ const headLines = 40;
 const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
 
-/** Whether a text ends with a rule and a line of tags, as many vaults' notes do. Only footnotes may follow. */
-function hasPrivateFooter(body: string): boolean {
-  if (!hasPrivateTag(body)) return false;
-  const lines = splitIntoLines(body);
-  if (!lines.some(isOnlyTags)) return false;
-  const blocks = readIntendedBlocks(body).filter((block) => !isInvisible(block, lines));
-  return blocks.at(-2)?.kind === "rule" && isLoneTag(blocks.at(-1), lines);
+/** Returns the block that tags a text from below a final rule, as in many vaults. Only footnotes may follow. */
+function taggedFooter(blocks: readonly Block[], lines: readonly string[]): Block | undefined {
+  const shown = blocks.filter((block) => !isInvisible(block, lines));
+  const [rule, last] = (shown.at(-1)?.kind === "rule" ? shown.slice(0, -1) : shown).slice(-2);
+  return rule?.kind === "rule" && (isLoneTag(last, lines) || isTaggedProperties(last, lines)) ? last : undefined;
 }
 
-/** Whether a whole file is private: by its properties, a tag in its title, or a line of tags at its top or foot. */
-export function isPrivateFile(source: string): boolean {
+/**
+ * Returns the 0-based line of the footer, or of the properties around the title, whose tag makes a whole file private.
+ * Its author may have meant less, so publishing points it out.
+ */
+export function outlyingTagLine(source: string): number | undefined {
+  if (!hasPrivateTag(source)) return undefined;
+  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const body = source.slice(bodyOffset);
+  const lines = splitIntoLines(body);
+  if (!lines.some((line) => isOnlyTags(line) || (/tag|status/i.test(line) && hasPrivateTag(line)))) return undefined;
+  const blocks = readIntendedBlocks(body);
+  const [first, second] = blocks.filter((block) => !isInvisible(block, lines) && !isPicture(block, lines));
+  const top = first?.kind === "heading" && first.level === 1 ? second : first;
+  const block = isTaggedProperties(top, lines) ? top : taggedFooter(blocks, lines);
+  return block && bodyLine + block.start;
+}
+
+export const isPrivateFile = (source: string): boolean =>
+  isDeclaredPrivate(source) || outlyingTagLine(source) !== undefined;
+
+/** A season cannot do without its settings, so an outlying tag in its file covers only the text below them. */
+export const withoutTaggedSeasonText = (source: string): string =>
+  isDeclaredPrivate(source) || outlyingTagLine(source) === undefined
+    ? source
+    : source.slice(0, findFrontMatter(source)?.bodyOffset ?? 0);
+
+/** Whether a whole file is private: by its properties, a tag in its title, or a line of tags at its top. */
+export function isDeclaredPrivate(source: string): boolean {
   if (!/private|publi|share/i.test(source)) return false;
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const fieldText = (name: string): string =>
@@ -285,7 +318,6 @@ export function isPrivateFile(source: string): boolean {
   // The switches of Obsidian Publish, and of the plugins that replace it.
   if (["publish", "dg-publish", "public", "share"].some((name) => /:\s*["']?(?:false|no)\b/i.test(fieldText(name))))
     return true;
-  if (hasPrivateFooter(source.slice(bodyOffset))) return true;
   const lines = source
     .slice(bodyOffset)
     .trimStart()
@@ -298,7 +330,7 @@ export function isPrivateFile(source: string): boolean {
   const blocks = readIntendedBlocks(lines.join("\n")).filter((block) => !isDecoration(block));
   const [first, second] = withParagraphsJoined(blocks, lines);
   const isTitle = first?.kind === "heading" && first.level === 1;
-  return isTitle ? hasPrivateTag(first.text) || opensWithTags(second, lines) : opensWithTags(first, lines);
+  return isTitle ? hasPrivateTag(first.text) || startsWithTagLine(second, lines) : startsWithTagLine(first, lines);
 }
 
 /** Removes the names from questions. The guide's own label stays. */

@@ -5,6 +5,7 @@ import type { MarkdownContext } from "../markdown/markdown-context";
 import { isQuestionFile } from "../meeting/question-files";
 import { guideNames } from "../papers/known-papers";
 import { withoutPrivateParts } from "../publishing/private-fields";
+import { withoutTaggedSeasonText } from "../publishing/private-text";
 import { YamlFields } from "./fields";
 import { withFiledQuestions } from "./filed-questions";
 import { isGuideFolder } from "./guide-folder";
@@ -133,7 +134,7 @@ const withoutSessions: MarkdownContext = {
 type OwnSeason = Omit<Season, "sessions"> & { readonly problems: readonly Problem[] };
 
 function publicFieldsOf(source: string | undefined, folderName: string): Pick<Season, "publicVersion"> {
-  const redacted = source && withoutPrivateParts(source);
+  const redacted = source && withoutPrivateParts(withoutTaggedSeasonText(source));
   if (redacted === source) return {};
   const { problems: _, ...publicVersion } = parseSeason(redacted, folderName);
   return { publicVersion };

@@ -91,3 +91,27 @@ it("warns of each title that says Private without a tag, and of text that only i
   ]);
   expect(warnings).toMatch(/1-a\.md:31: This is withheld only because/);
 });
+
+it("says why a private page that is linked to is left out, and warns that a footer's tag covers its file", async () => {
+  const { words, warnings } = await publish("[PLAIN1](page.md)", { "page.md": "SECRET\n\nSECRET\n\n---\n#private\n" });
+  expect(words).toEqual(["PLAIN1"]);
+  expect(warnings).toContain("page.md is left out: it is marked as private");
+  expect(warnings).toContain("page.md:6: The tag here applies to the whole file");
+});
+
+it("publishes a season whose own file has a tagged footer, without that file's text", async () => {
+  const season = "---\nid: club\ntitle: PLAIN1\naudience: public\n---\nSECRET\n\n---\n#private\n";
+  const { words, warnings } = await publish("PLAIN2", { "season.md": season });
+  expect(words).toEqual(["PLAIN1", "PLAIN2"]);
+  expect(warnings).toContain("season.md:9: The tag here applies to the whole file");
+});
+
+it.each([
+  [" ", ["1-a.md:6: Every entry on this line"]],
+  ["\n  ", null],
+])("warns if a tagged entry shares its line with another: %j", async (gap, expected) => {
+  const groups = head.replace("Ours }", `Ours },${gap}{ id: h, title: "SECRET #private" }${gap}`);
+  const { words, warnings } = await publish("", { "1-a.md": `${groups}PLAIN1` });
+  expect(words).toEqual(["PLAIN1"]);
+  expect(warnings.match(/1-a.md:\d+: Every entry on this line/g)).toEqual(expected);
+});

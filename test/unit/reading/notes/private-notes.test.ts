@@ -76,3 +76,11 @@ it("the heading of the notes is no summary once the last of them has been delete
   expect(readSummary(parseNotesFile(file("# T|## Annotations"))).text).toBe("");
   expect(withSummary(parseNotesFile(file("# T|## Annotations")), "a", "T")).toBe(file("# T|a|## Annotations"));
 });
+
+it.each([
+  ["a later tag has a line of its own", "@1|a\n@2|b|#private", ["tag", "tag"]],
+  ["the later tag ends a sentence", "@1|a\n@2|b #private", [undefined, "tag"]],
+  ["all the notes do", "@1|a\n@2|b\n@3|c\n@4|d|#private", [undefined, undefined, undefined, "tag"]],
+])("whether a note that runs into the next has lost its tag, if %s", (_, text, expected) =>
+  expect(causes(file(text))).toEqual(expected),
+);

@@ -206,6 +206,14 @@ it.each([
   ["a||#private||y", false],
   ["a||b||---|#private", true],
   ["a||b||***||Tags: #x #private||[^1]: c|", true],
+  ["a||b||---|#private||---", true],
+  ["a||b||---|Related: [[c]]|Tags: #private", true],
+  ["202701011200|Status: #draft|Tags: #private||# a||b", true],
+  ["# a|Created: 2027-01-01|**Tags:** #private||b", true],
+  ["# a||- Up: [[c]]|- Status: #private||b", true],
+  ["# a||tags:: work, [[private]]||b", true],
+  ["# a||tags:: private keys, private-set-intersection||b", false],
+  ["# a||Room: 4|Code: 12 #private||b", false],
   ["a||b||#private", false],
   ["a||---||#private||b", false],
   ["a||---||b #private", false],
@@ -260,6 +268,7 @@ it.each([
   ["nothing else, while comments in a text go", "a: >|  b %%x%% c|d: 1|x: 2 #private|", 'a: "b c"|d: 1|'],
   ["one entry of a list", "a:|- x: 1 #private|  y: 2|- b: 3", "a:|- b: 3"],
   ["the entry that a title names", "a:|- id: x|  title: y #private|  link: z|- id: b", "a:|- id: b"],
+  ["an entry whose switch is on", "a:|- id: x|  private: true|- id: b|  private: false", "a:|- id: b|  private: false"],
   ["only a field that names nothing", "a:|- id: b|  why: x #private|  link: c", "a:|- id: b|  link: c"],
   ["the last field, but not the closing line", "---|x: 1 #private|---|", "---|---|"],
 ])("in front matter, #private removes %s", (_, yaml, kept) =>
@@ -322,3 +331,10 @@ it("the audience is recorded in a season that has no front matter, and its text 
 it("withholds a private callout that has metadata", () => {
   expect(withoutPrivateText("> [!private|red] Mine\n\nOurs\n")).toBe("\nOurs\n");
 });
+
+it.each([
+  "## x|Created: today|Tags: #private||y||z",
+  "## x||- Up: [[y]]|- tags:: private||y||z",
+  "```ad-private|x|```",
+  "> [!private-note] x",
+])("withholds all of %j", (text) => expect(withoutPrivateText(lines(`a||${text}||## b`))).toMatch(/^a\s+## b$/));

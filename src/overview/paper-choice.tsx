@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { firstSentence, spellNumber } from "../base/text";
 import { withCurlyQuotes } from "../reading/markdown/escape";
+import { shadingIf } from "../reading/markdown/shading-plugin";
 import { formatMinutes, type FullPath, type Path, type PathReading } from "../reading/path/path";
 
 export interface ChoiceProps {
@@ -32,7 +33,7 @@ function Option(
   const chosen = path.readings.filter(({ isOption }) => isOption);
   const only = readings.length === 1 ? readings[0] : undefined;
   return (
-    <label class="card paper-option">
+    <label class="card paper-option" {...shadingIf(only?.isPrivate)}>
       <input
         type="radio"
         name="paper"

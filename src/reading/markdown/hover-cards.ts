@@ -5,6 +5,7 @@ import { glossaryCardName } from "./glossary-plugin";
 import { linkAttributes } from "./link-attributes";
 import type { UrlFor } from "./markdown-context";
 import { hoverCardName } from "./links-plugin";
+import { shadingIf } from "./shading-plugin";
 import { shortAuthors } from "../page/citation";
 import { papersOfGuide } from "../papers/known-papers";
 import { sessionIdLookup } from "../session/read-season";
@@ -93,10 +94,18 @@ function link(reading: Reading, targetSession: Session, urlFor?: UrlFor): string
   return `<p class="card-link"><a${htmlAttributes({ class: "external", href: reading.link, title: reading.link })}>Open the ${reading.kind}</a></p>`;
 }
 
-/** Renders authors, year and venue as spans, which the stylesheet separates. */
-export function renderReadingDetails({ authors, year, venue, kind }: Reading): string {
-  return [authors.join(", "), year, venue, kind === "paper" ? undefined : kind]
+/** Renders authors, year and venue as spans, which the stylesheet separates. Shades those that `shown` lacks. */
+export function renderReadingDetails(reading: Reading, shown = reading): string {
+  const factsOf = ({ authors, year, venue, kind }: Reading) => [
+    authors.join(", "),
+    year,
+    venue,
+    kind === "paper" ? undefined : kind,
+  ];
+  return factsOf(reading)
     .filter((fact) => fact !== undefined && fact !== "")
-    .map((fact) => `<span>${escapeHtml(String(fact))}</span>`)
+    .map(
+      (fact) => `<span${htmlAttributes(shadingIf(!factsOf(shown).includes(fact)))}>${escapeHtml(String(fact))}</span>`,
+    )
     .join(" ");
 }

@@ -3,12 +3,13 @@ import { upperFirst } from "../../base/text";
 import { escapeProse, htmlAttributes } from "../markdown/escape";
 import { linkAttributes } from "../markdown/link-attributes";
 import type { UrlFor } from "../markdown/markdown-context";
+import { shadingIf } from "../markdown/shading-plugin";
 import type { RelatedReading } from "../path/path";
 
-function renderItem({ id, kind, title, link }: RelatedReading, urlFor: UrlFor | undefined): string {
+function renderItem({ id, kind, title, link, isPrivate }: RelatedReading, urlFor: UrlFor | undefined): string {
   const opens = kind === "paper" ? linkAttributes({ kind: "paper", reading: id }, urlFor) : link && { href: link };
   const name = opens ? `<a${htmlAttributes(opens)}>${escapeProse(title)}</a>` : escapeProse(title);
-  return `<li>${upperFirst(kind)}: ${name}</li>`;
+  return `<li${htmlAttributes(shadingIf(isPrivate))}>${upperFirst(kind)}: ${name}</li>`;
 }
 
 export const renderRelated = (related: readonly RelatedReading[], urlFor?: UrlFor): string =>

@@ -123,8 +123,8 @@ export function placeOf(note: Note | undefined, path: Path, section?: string): s
   return [name, section, `p. ${page}`].filter(Boolean).join(", ");
 }
 
-export const isPrivate = ({ text, note }: BriefItem): boolean =>
-  hasPrivateTag(text) || (note !== undefined && isPrivateNote(note));
+export const isPrivate = ({ text, note, prompt }: BriefItem): boolean =>
+  hasPrivateTag(text) || prompt?.isPrivate === true || (note !== undefined && isPrivateNote(note));
 
 /** Leaves out private notes, and names the origin of whatever was written elsewhere. */
 export const exportedItems = (

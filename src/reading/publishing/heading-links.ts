@@ -1,6 +1,7 @@
 // A link to a heading spells out the heading's words, which may be private.
 import { lettersAndDigits } from "../../base/text";
 import { allBlocks, fencedLines, readBlocks, readIntendedBlocks } from "../markdown/block-model";
+import type { WithheldLink } from "../markdown/shading-plugin";
 import { safeDecodeUri } from "../page/anchor";
 import { withoutPrivateTags } from "./privacy";
 
@@ -48,6 +49,19 @@ export function withoutHeadingNames(published: string, isWithheld: HeadingTest =
     const words = repeatsHeading(label, heading) ? plainLabel : label;
     return file === "" ? words : `[${words}](${file})`;
   });
+}
+
+/** Returns the links of a text whose heading, or whose label that repeats it, is missing from its public version. */
+export function withheldLinks(written: string, published: string): readonly WithheldLink[] {
+  const wiki = [...written.matchAll(wikiLink)].map(([link, file = "", path = "", , label = ""]) => {
+    const from = `[[${file}`.length;
+    const repeats = path.split("#").some((each) => repeatsHeading(label, each));
+    return { link, from, to: repeats ? link.length - "]]".length : from + `#${path}`.length };
+  });
+  const labelled = [...written.matchAll(markdownLink)].flatMap(([link, label = "", , fragment = ""]) =>
+    repeatsHeading(label, safeDecodeUri(fragment).replace(/^section-/, "")) ? { link, from: 0, to: link.length } : [],
+  );
+  return [...wiki, ...labelled].filter(({ link }) => !published.includes(link));
 }
 
 /** Leaves fences and code spans alone. `pattern` must be global. */

@@ -198,3 +198,22 @@ test("the brief shades the recap lines, guesses and notes that its export omits"
   await eventually(() => exported.length).toBe(1);
   expect(exported[0]!.lists.at(-1)!.items.map(({ text }) => text.trim())).toEqual(["Leases expire."]);
 });
+
+test("a private scene is shaded on the stage, and its crossed-out sentence in the brief, which does not export it", async () => {
+  const sentence = "Our ledger needs overlapping quorums.";
+  const session = sessionFrom(
+    sourceWith("", `## Ours #private\n\n> [An island](figure:island)\n\n[${sentence}](rule:dynamo/overlap)\n`),
+  );
+  const seen = { sentence, harm: "A stale read", run: { lab: "dynamo", off: ["overlap"] } };
+  const exported: ExportedBrief[] = [];
+  const { page } = await open(session, withBrokenRule(atBrief, { lab: "dynamo", id: "overlap", seen }), {
+    intercept: { exportBrief: (brief) => exported.push(brief) },
+  });
+  await eventually(() => page.locator(".brief-mishap[data-private]").count()).toBe(1);
+  await page.getByRole("button", { name: "Export my brief" }).click();
+  await eventually(() => exported.length).toBe(1);
+  expect(JSON.stringify(exported)).not.toContain("ledger");
+  const guide = await open(session, { isOpen: false, done: [] });
+  await eventually(() => guide.page.locator("#stage[data-private]").count()).toBe(1);
+  await takePicture(guide.page, "private-scene");
+});

@@ -6,11 +6,13 @@ import { byHand, mishapTitles } from "./mishap-lists";
 import type { Mishaps } from "./mishaps";
 
 export async function exportedMishaps({ crossedOut, wrongGuesses }: Mishaps): Promise<ExportedBrief["lists"]> {
-  const broken = crossedOut.map(async ({ lab, rule, statement, ownRun, failure }) => ({
-    context: [rule.section, `Without “${statement}”`].filter(Boolean).join(" · "),
-    text: [failure && withFullStop(failure.harm), ownRun && byHand].filter(Boolean).join(" "),
-    link: await writeRunLink("", failure?.run ?? { lab: lab.id, off: [rule.id] }),
-  }));
+  const broken = crossedOut
+    .filter(({ isPrivate }) => !isPrivate)
+    .map(async ({ lab, rule, statement, ownRun, failure }) => ({
+      context: [rule.section, `Without “${statement}”`].filter(Boolean).join(" · "),
+      text: [failure && withFullStop(failure.harm), ownRun && byHand].filter(Boolean).join(" "),
+      link: await writeRunLink("", failure?.run ?? { lab: lab.id, off: [rule.id] }),
+    }));
   const wrong = wrongGuesses.map(async ({ asked, said, why, run }) => ({
     context: asked,
     text: `${said} ${why}`,

@@ -54,13 +54,19 @@ export function MishapLists({ crossedOut, wrongGuesses, play, openStep }: Props)
 }
 
 function CrossedOutEntry({ entry, play }: Pick<Props, "play"> & { readonly entry: CrossedOut }): JSX.Element {
-  const { lab, rule, statement, ownRun, failure } = entry;
+  const { lab, rule, statement, isPrivate, ownRun, failure } = entry;
   // The reader's run is watched from its start, and must not resume as a turn.
   const playing: Playing = ownRun
     ? { target: { ...ownRun, step: 0, turn: undefined } }
     : { target: { lab: lab.id }, breaks: rule.id, seen: failure };
   return (
-    <Entry place={rule.section} quotation={<del>{statement}</del>} action="Replay" act={() => play({ ...playing })}>
+    <Entry
+      place={rule.section}
+      isPrivate={isPrivate}
+      quotation={<del>{statement}</del>}
+      action="Replay"
+      act={() => play({ ...playing })}
+    >
       {failure && withFullStop(failure.harm)} {ownRun && <b>{byHand}</b>}
     </Entry>
   );

@@ -31,6 +31,8 @@ export interface CrossedOut {
   readonly presenter: Presenter;
   /** The sentence that the reader crossed out, or else the rule in the simulation's words. */
   readonly statement: string;
+  /** Set if the statement is a sentence that the session withholds. */
+  readonly isPrivate: boolean;
   /** Set if the reader made it fail by hand. */
   readonly ownRun: LabTarget | undefined;
   /** What went wrong, in the reader's own run if there is one. Absent if no failing run is known. */
@@ -83,7 +85,10 @@ export async function loadMishaps({ scenes, casts }: Path, progress: PathProgres
       const own = applyVocabulary(rule.statement || rule.title, presenter);
       const statement = seen?.sentence ?? (placed?.rule.decisions ? placed.rule.sentence : own);
       const failure = run ? failureIn(lab, run, presenter) : (seen ?? failureOfPair(guidePair(lab, scenes, placed)));
-      return { key: `${lab.id}/${id}`, lab, rule, presenter, statement, ownRun: run, failure };
+      const isPrivate = scenes.some(({ switches }) =>
+        switches.some((each) => each.isPrivate && each.sentence === statement),
+      );
+      return { key: `${lab.id}/${id}`, lab, rule, presenter, statement, isPrivate, ownRun: run, failure };
     }),
     wrongGuesses: [
       ...scenes.flatMap((scene) => wrongAnswer(scene, progress)),

@@ -28,9 +28,6 @@ const READING_LINE = 0.45;
 
 const pointsIn = (text: Element): readonly HTMLElement[] => [...text.querySelectorAll<HTMLElement>(".think-point")];
 
-/** The session's page has already shaded the points that are withheld. */
-const isPrivate = ({ id }: GroupQuestion): boolean => Boolean(document.getElementById(id)?.closest("[data-private]"));
-
 function pointAtReadingLine(text: Element): string | undefined {
   const { top, height } = text.getBoundingClientRect();
   const points = pointsIn(text);
@@ -88,7 +85,7 @@ export function Discussion(props: Props): JSX.Element {
       {group && <NewQuestion {...props} group={group} isOffered={group.name !== undefined && !original} />}
       {path.topics.map((topic) => (
         <section key={`${topic.source} ${topic.questions[0]?.id}`} class="think-topic">
-          <h2 class="eyebrow" {...shadingIf(topic.questions.every(isPrivate))}>
+          <h2 class="eyebrow" {...shadingIf(topic.questions.every(({ isPrivate }) => isPrivate))}>
             {withCurlyQuotes(topic.title)}
             {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
           </h2>
@@ -147,7 +144,7 @@ function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointPro
       ref={point}
       data-question={question.id}
       aria-current={isCurrent || undefined}
-      {...shadingIf(isPrivate(question))}
+      {...shadingIf(question.isPrivate)}
       onClick={enter}
       onFocusIn={enter}
     >

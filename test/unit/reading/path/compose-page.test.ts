@@ -189,7 +189,6 @@ it("announces once an article that several readings share", () => {
     banner: "",
     date: undefined,
     hasDetails: false,
-    isPrivate: () => false,
     urlFor: undefined,
   });
   const leads = [...html.matchAll(/class="overview-reading">(\w+)/g)].map(([, word]) => word);

@@ -2,6 +2,9 @@
 import { expect, it } from "vitest";
 import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
 import { renderPage } from "../../../../src/reading/page/page";
+import { viewKey } from "../../../../src/reading/path/answer-notes";
+import { composeBrief, isPrivate as isPrivateItem } from "../../../../src/reading/path/brief";
+import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { isSecret, wordsIn } from "../../../random-markdown";
@@ -94,7 +97,7 @@ function wordsOn(text: string): Record<"shaded" | "plain", readonly string[]> {
   const texts = { shaded: "", plain: "" };
   for (const [, tag = "", words = ""] of html.matchAll(/(<[^>]*>)([^<]*)/g)) {
     if (tag.startsWith("</")) open.pop();
-    else if (!/^<(?:br|hr|img|input)\b|\/>$/.test(tag)) open.push(tag.includes(" data-private="));
+    else if (!/^<(?:br|hr|img|input)\b|\/>$/.test(tag)) open.push(tag.includes(' data-private=""'));
     texts[open.includes(true) ? "shaded" : "plain"] += words;
   }
   return { shaded: wordsIn(texts.shaded), plain: wordsIn(texts.plain) };
@@ -134,4 +137,33 @@ it("the guide check does not name a private reading", () => {
   expect(checkGuide("", { ...seasonOf(source).session, body: "" }, papers, registry).scope).toContain(
     "Not compared with open or a private reading.",
   );
+});
+
+it.each([
+  ["a related reading", "role: primary\n    title: qq6qq", "role: related\n    title: qq6qq"],
+  ["a reading's plan", "qq6qq #private", "$&\n    plan: [{ read: §1 qq40qq, minutes: 5, text: qq41qq }]"],
+  ["a reading's venue", "  - id: qq5qq", "  - id: b\n    title: zz40zz\n    venue: qq41qq #private\n$&"],
+  ["the presenter and the place", "number: 1", "$&\npresenter: qq40qq #private\nwhere: qq41qq #private"],
+  ["a heading in a link", "zz13zz", "$& [[#qq33qq]] [[zz40zz#qq41qq|zz42zz]] [qq33qq](#qq33qq) [[#zz26zz]]"],
+])("shades the private words of %s", (_, before, after) => {
+  const text = source.replace(before, after);
+  const { shaded, plain } = wordsOn(text);
+  expect(plain.filter(isSecret)).toEqual([]);
+  expect(shaded.toSorted()).toEqual(
+    wordsIn(text)
+      .filter((word) => isSecret(word) && word !== "qq5qq")
+      .toSorted(),
+  );
+});
+
+it("takes an unsaved answer to a private question for private", () => {
+  const check = 'check: [{ ask: a, answer: b },\n  { ask: "c #private", answer: d }\n  ]\nreadings:';
+  const { season, session } = seasonOf(source.replace("readings:", check));
+  const path = composePage(renderPath(season, session, registry, "en"), {});
+  const keys = [
+    ...path.steps.filter(({ part }) => part === "check").map(({ id }) => id),
+    viewKey(path.topics[0]!.questions[1]!),
+  ];
+  const { answers } = composeBrief(path, [], { drafts: Object.fromEntries(keys.map((key) => [key, "Mine"])) });
+  expect(answers.map(isPrivateItem)).toEqual([false, true, true]);
 });

@@ -123,3 +123,6 @@ describe("NoteEditor", () => {
     expect(editor({ target: { session: "s2", quote } })).toContain(">Highlight</option>");
   });
 });
+
+it("shades a shared note's comment, which websites and exports leave out", () =>
+  expect(card({ exposedComments: ["Bo is ill"] })).toMatch(/data-private[^>]*>Bo is ill</));

@@ -1,0 +1,53 @@
+// Flags the parts of a path that the session's public version lacks, so that their author's page can shade them.
+import { lettersAndDigits } from "../../base/text";
+import { isPrivateReading, privatePoints } from "../publishing/privacy";
+import { publicText } from "../publishing/private-text";
+import type { Session } from "../session/session";
+import type { FullPath, PathStep } from "./path";
+
+const flagIf = <T>(isPrivate: boolean, part: T): T => (isPrivate ? { ...part, isPrivate } : part);
+
+const headlinesOf = ({ scenes }: Session): readonly string[] => scenes.map(({ headline }) => headline);
+
+const sentencesOf = ({ scenes }: Session): readonly string[] =>
+  scenes.flatMap(({ switches }) => switches.map(({ sentence }) => sentence));
+
+export function withPrivateFlags(path: FullPath, session: Session): FullPath {
+  const shown = session.publicVersion;
+  if (!shown) return path;
+  const isOnPrivate = (reading: string | undefined): boolean => isPrivateReading(session, reading);
+  const lacking = (textsOf: typeof headlinesOf): readonly string[] =>
+    textsOf(session).filter((text) => !textsOf(shown).includes(text));
+  const headlines = lacking(headlinesOf);
+  const sentences = lacking(sentencesOf);
+  const points = privatePoints(session).map(({ id }) => id);
+  return {
+    ...path,
+    steps: path.steps.map((step) => flagIf(isOnPrivate(step.reading) || isPrivateQuestion(step, shown), step)),
+    readings: path.readings.map((reading) =>
+      isOnPrivate(reading.id)
+        ? { ...reading, isPrivate: true, steps: reading.steps.map((step) => flagIf(true, step)) }
+        : reading,
+    ),
+    related: path.related.map((reading) => flagIf(isOnPrivate(reading.id), reading)),
+    topics: path.topics.map((topic) => ({
+      ...topic,
+      questions: topic.questions.map((question) =>
+        flagIf(topic.source === "guide" ? isOnPrivate(topic.reading) : points.includes(question.id), question),
+      ),
+    })),
+    scenes: path.scenes.map((scene) =>
+      flagIf(headlines.includes(scene.headline), {
+        ...scene,
+        switches: scene.switches.map((rule) => flagIf(sentences.includes(rule.sentence), rule)),
+      }),
+    ),
+  };
+}
+
+/** A question that has only lost a comment is still published. */
+function isPrivateQuestion(step: PathStep, shown: Session): boolean {
+  if (step.part !== "check" || step.isBorrowed || step.standard) return false;
+  const words = lettersAndDigits(publicText(step.ask));
+  return !shown.check?.some(({ ask }) => lettersAndDigits(ask) === words);
+}

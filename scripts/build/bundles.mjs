@@ -234,7 +234,7 @@ export const product = [
     loader: { ".woff2": "empty" },
   },
   { entryPoints: ["src/webview/pages/session/export/picture.css"], outfile: "dist/webview/picture.css" },
-  { entryPoints: ["src/webview/pages/start/start.css"], outfile: "dist/webview/start.css" },
+  { entryPoints: ["src/webview/pages/start/start.css"], outfile: "dist/webview/start.css", ...withFonts },
   { entryPoints: ["src/webview/pages/history/history.css"], outfile: "dist/webview/history.css" },
   { entryPoints: ["src/webview/pages/questions/main.tsx"], outfile: "dist/webview/questions.js", ...page },
   { entryPoints: ["src/webview/pages/questions/questions.css"], outfile: "dist/webview/questions.css" },

@@ -7,14 +7,13 @@ import { drawResult, openingTask, pictureDrawing } from "../../lab-kit/charts/st
 import { studyOfFinding } from "../../lab-kit/charts/study-parts";
 import { framesOf } from "../../lab-kit/charts/study-picture";
 import { runStudyTask } from "../../lab-kit/charts/study-task";
-import { beatsOf, type Clip, lineOf } from "../../lab-kit/story/clip";
-import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
-import { beatLeadingTo } from "../../lab-kit/story/story";
+import { beatsOf, type Clip, lineOf, stopAt } from "../../lab-kit/story/clip";
+import { reelOf } from "../../lab-kit/story/reel";
 import { violationAt } from "../../lab-kit/story/subjects";
 import { figureWidth, type StaticFigure } from "../../reading/figures/figure";
+import type { Scene } from "../../reading/scenes/scene";
 import type { LabReference } from "../../reading/session/session";
 import { type Drawing, fitChartLegibly, fitFluidChart } from "../../views/chart/drawing";
-import { diagramShapes } from "../../views/diagram/diagram";
 import { fitDiagram } from "../../views/diagram/scale";
 import { shapeMarks } from "../../views/diagram/shape-marks";
 import type { Size } from "../../views/draw/geometry";
@@ -37,12 +36,20 @@ const lastPictureOf = memoize((clip: Clip): Marks => drawClip(clip, clip.to, pic
 export const clipPicture = (clip: Clip, state = clip.to, space: Size = pictureSize): Marks =>
   state === clip.to && space === pictureSize ? lastPictureOf(clip) : drawClip(clip, state, space);
 
-function drawClip(clip: Clip, state: number, space: Size): Marks {
-  const { presenter } = clip.lab;
+/** Draws a state exactly as the stage does, with the marks named in `lit`. */
+function drawClip(clip: Clip, state: number, space: Size, lit: readonly string[] = []): Marks {
   const { size, scale } = fitDiagram(space);
-  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, state), { presenter, size });
-  return group(shapeMarks(diagramShapes(keyframe), new RunIndex(presenter).extend(clip.run).tints), { scale });
+  const shapes = reelOf(clip, size).frame(stopAt(clip, state), lit);
+  return group(shapeMarks(shapes, new RunIndex(clip.lab.presenter).extend(clip.run).tints), { scale });
 }
+
+/** Returns the frame of each of a scene's phrases, under its words. */
+export const phrasePanels = (clip: Clip, { phrases = [] }: Scene): readonly Panel[] =>
+  (clip.staging.phrases ?? []).flatMap(({ state, marks }, at) =>
+    state === undefined
+      ? []
+      : { label: `“${phrases[at]?.text}”`, marks: drawClip(clip, state, pictureSize, marks), lines: [] },
+  );
 
 /** The last panel has every caption, and an earlier one only its own. */
 export function clipPanels(clip: Clip, label: string, frames: Frames): readonly Panel[] {

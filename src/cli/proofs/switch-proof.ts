@@ -36,8 +36,8 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
   const borrowed = `Switching off “${rule.id}” does not change the outcome of this scene's run, so the scenario “${kept.scenario.id}” is played instead. Check the rule and the scene's cue.`;
   return {
     panels: [
-      ...clipPanels(kept, `With the rule: ${kept.decision}`, shown),
-      ...clipPanels(broken, `Without it: ${broken.decision}`, shown),
+      ...clipPanels(kept, `With the rule: ${kept.line}`, shown),
+      ...clipPanels(broken, `Without it: ${broken.line}`, shown),
     ],
     notes: [
       statement,

@@ -90,16 +90,15 @@ export function posterKeyframe(story: Story, cursor: number, framing: Framing): 
 const LAPSE_BEATS_MAX = 4;
 const LAPSE_BEAT_MS = 900;
 
-/** Animates a beat between the keyframes at its two ends, for as long as its caption takes to read. */
+/** Animates a beat between the keyframes at its two ends, by default for as long as its caption takes to read. */
 export function beatMotion(
   story: Story,
   beat: Beat,
   [from, to]: readonly [Keyframe, Keyframe],
   framing: Framing,
+  readingMs = readingMsOf(captionOf(story, beat, framing.presenter), framing.presenter),
 ): DiagramAnimation {
-  const { presenter } = framing;
   const { events } = story.run;
-  const readingMs = readingMsOf(captionOf(story, beat, presenter), presenter);
   if (beat.summary === undefined) return animateBeat(from, to, events.slice(beat.from, beat.to), readingMs);
   const samples = Array.from({ length: LAPSE_BEATS_MAX }, (_, at) =>
     plainBeatAt(story, beat.from + Math.ceil(((at + 1) * (beat.to - beat.from)) / LAPSE_BEATS_MAX) - 1),

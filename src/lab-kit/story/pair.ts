@@ -7,7 +7,7 @@ import { ScriptRunner } from "../runs/script-runner";
 import { openScenario } from "../settings";
 import { firstDeviation } from "./conclusion";
 import { leftToItself, withReplies } from "./continuations";
-import { type EndedRun, endingOf, type JudgedObservation, untilObserved } from "./ending";
+import { type EndedRun, endingOf, type JudgedObservation, sentenceOf, untilObserved } from "./ending";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
@@ -21,6 +21,10 @@ export interface Side extends Clip {
   readonly decidedAt: number;
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
   readonly decision: string;
+  /** The state at which the picture rests, which shows the harm or its absence. */
+  readonly restsAt: number;
+  /** The side's answer to one question, which the other side answers for the same person and moment. */
+  readonly line: string;
   /** One or two observations. If the simulation has none, a sentence without a name says how the run ends. */
   readonly ending: readonly JudgedObservation[];
 }
@@ -57,7 +61,7 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const isOneSided = decidedAt > 1 && isPrevented(kept, broken, rule.id, decidedAt);
   const mark = isOneSided ? undefined : decidingMark(kept, broken, decidedAt);
   const preventedAt = isOneSided ? broken.run.events[decidedAt - 1]?.node : undefined;
-  const side = (played: EndedRun, words?: string, failure?: Staging["harm"]): Omit<Side, "ending"> => {
+  const side = (played: EndedRun, words?: string, failure?: Staging["harm"]): Omit<Side, "ending" | "line"> => {
     const end = played.to;
     const idle = failure ? undefined : preventedAt;
     const at = Math.min(idle === undefined ? decidedAt : decidedAt - 1, played.run.length);
@@ -69,7 +73,7 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
       harm: failure,
     });
     const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;
-    return { ...clip, decidedAt: at, decision: words ?? (beat ? lineOf(clip, beat) : "") };
+    return { ...clip, decidedAt: at, restsAt: clip.to, decision: words ?? (beat ? lineOf(clip, beat) : "") };
   };
   const isStuck = harm.property === undefined;
   const harmed = isStuck ? { ...broken, to: harm.at } : untilObserved({ ...broken, to: harm.at });
@@ -80,10 +84,11 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const bad = side(harmed, decisions?.[1], { at: harmed.to, isStuck });
   const [keptEnding, brokenEnding] = endingsOf(good, bad, harm);
   const unnamed = good.decision === bad.decision && { decision: "" };
+  const [keptLine, brokenLine] = decisions ?? contrastOf(keptEnding, brokenEnding) ?? promiseAndHarm(good, harm);
   return {
     rule,
-    kept: { ...good, ...unnamed, ending: keptEnding },
-    broken: { ...bad, ...unnamed, ending: brokenEnding },
+    kept: { ...good, ...unnamed, line: keptLine, ending: keptEnding },
+    broken: { ...bad, ...unnamed, line: brokenLine, ending: brokenEnding },
     harm: { ...harm, at: harmed.to, cause: cause ?? harm.cause },
   };
 }
@@ -94,11 +99,20 @@ function endingsOf(kept: EndedRun, broken: EndedRun, harm: Harm): readonly [Side
   const bad = endingOf(broken, harm.property === undefined);
   const isHarmed = (ending: Side["ending"]): boolean => ending.some(({ isWrong }) => isWrong);
   if (good.length > 0 && !isHarmed(good) && isHarmed(bad)) return [good, bad];
-  const promise = kept.run.model.properties.find(({ id }) => id === harm.property)?.title ?? "The work gets done";
-  return [
-    [{ who: "", text: applyVocabulary(promise, kept.lab.presenter) }],
-    [{ who: "", text: harm.headline, isWrong: true }],
-  ];
+  const [promise, breach] = promiseAndHarm(kept, harm);
+  return [[{ who: "", text: promise }], [{ who: "", text: breach, isWrong: true }]];
+}
+
+function promiseAndHarm({ run, lab }: EndedRun, harm: Harm): readonly [string, string] {
+  const promise = run.model.properties.find(({ id }) => id === harm.property)?.title ?? "The work gets done";
+  return [applyVocabulary(promise, lab.presenter), harm.headline];
+}
+
+/** Returns what the harmed person is left with on each side, if both sides say, and say something different. */
+function contrastOf(kept: Side["ending"], broken: Side["ending"]): readonly [string, string] | undefined {
+  const wrong = broken.findLast(({ isWrong }) => isWrong);
+  const right = kept.findLast(({ who }) => who === wrong?.who);
+  return wrong && right && right.text !== wrong.text ? [sentenceOf(right), sentenceOf(wrong)] : undefined;
 }
 
 /** A pair without a decision starts this many beats before its sides behave differently. */

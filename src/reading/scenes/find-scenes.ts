@@ -3,6 +3,7 @@
 //   > [Headline](lab:paxos/tea-or-coffee#chosen)     a cue: what the stage shows beside the text that follows
 //   - [x] Answer                                     a prediction. Each answer's second line is its feedback
 //   [Sentence](rule:paxos/B3 "With it / Without it") a switch
+//   [Lima votes](step:chosen#Lima)                   a phrase, which moves the picture to a step
 //
 // A text without cues gets its scenes from its `lab` and `figure` blocks, and from each section's first link to a run.
 import type { Token } from "markdown-it";
@@ -16,7 +17,7 @@ import { cueProblem, parseDestination, ruleProblem } from "../page/destination";
 import { lessonId } from "../path/steps";
 import { Problems } from "../session/problem";
 import type { LabReference, LabRegistry } from "../session/session";
-import { isStill, type Prediction, type Scene, type SceneOptions, type Switch } from "./scene";
+import { isStill, type Prediction, type Scene, type SceneOptions, type ScenePhrase, type Switch } from "./scene";
 import { parseCue, parseOptionsIfAny, parsePredictionIds, parseSceneOptions, parseSwitchTitle } from "./scene-syntax";
 
 /** The tokens of one top-level block. */
@@ -94,12 +95,14 @@ export function findScenes(
     const question = (list && questionIn(all[all.indexOf(list) - 1])) ?? scene.headline;
     const prediction = list && readPrediction(list, id, question, report);
     const switches = passage.flatMap((block) => switchesIn(block, registry));
+    const phrases = passage.flatMap(phrasesIn);
     return {
       scene: {
         ...scene,
         id,
         ...(prediction && { prediction }),
         switches,
+        ...(phrases.length > 0 && { phrases }),
         ...(reading && { reading }),
         ...(isSummary && { isSummary }),
       },
@@ -244,6 +247,12 @@ const switchesIn = (block: Block, registry: LabRegistry): readonly Switch[] =>
     const to = parseDestination(hrefOf(link));
     if (to.kind !== "rule" || ruleProblem(to, registry) !== undefined) return [];
     return { lab: to.lab, id: to.rule, sentence: text, ...parseSwitchTitle(titleOf(link)) };
+  });
+
+const phrasesIn = (block: Block): readonly ScenePhrase[] =>
+  openLinksIn(block).flatMap(({ link, text }) => {
+    const to = parseDestination(hrefOf(link));
+    return to.kind === "step" ? { text, step: to.step, marks: to.marks } : [];
   });
 
 const checkbox = /^\[([ xX])\] /;

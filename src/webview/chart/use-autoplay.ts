@@ -1,24 +1,39 @@
 // Makes the moves of a picture that the reader would otherwise play, for a text that describes its result.
-import { useEffect, useState } from "preact/hooks";
-import { withMove } from "./picture-moves";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { withMove, withMoves } from "./picture-moves";
 import { hasPlayback, type StudyState } from "./study-state";
 import type { ComputedDrawing } from "./use-drawings";
 
-/** Whether to skip to the last frame, or to show each frame on the way there. */
-type Autoplay = "result" | "playback";
+export interface Autoplay {
+  /** The number of moves after which to stop. Any beyond it are taken back. */
+  readonly moves: number;
+  /** Whether to skip to the last frame, or to show each frame on the way there. */
+  readonly pace: "result" | "playback";
+}
 
 /** How long a frame stays once its animation has ended. */
 const pauseMs = 1200;
 
-/** Returns whether moves remain to be made. The reader's own move ends this. */
+/**
+ * Returns whether moves remain to be made, and a function that stops making them. The reader's own move does so too,
+ * until there is a new `autoplay`.
+ */
 export function useAutoplay(
   autoplay: Autoplay | undefined,
   state: StudyState,
   setState: (change: (now: StudyState) => StudyState) => void,
   picture: ComputedDrawing | undefined,
-): boolean {
-  const [played, setPlayed] = useState(autoplay && hasPlayback(state) ? "" : undefined);
-  const isOn = played === (state.input?.text ?? "");
+): readonly [isOn: boolean, stop: () => void] {
+  const isWanted = autoplay !== undefined && hasPlayback(state);
+  const [played, setPlayed] = useState(isWanted ? "" : undefined);
+  const moves = state.input?.text ?? "";
+  useLayoutEffect(() => {
+    if (!isWanted) return;
+    const kept = moves.slice(0, autoplay.moves);
+    setPlayed(kept);
+    if (kept !== moves) setState((now) => withMoves(now, kept));
+  }, [autoplay]);
+  const isOn = played === moves && moves.length < (autoplay?.moves ?? 0);
   const { drawing, run, motion } = picture ?? {};
   const isDue = isOn && drawing !== undefined && !run?.isStale;
   useEffect(() => {
@@ -29,8 +44,8 @@ export function useAutoplay(
       setPlayed(played + next.move);
       setState((now) => withMove(now, next.move));
     };
-    const timer = setTimeout(advance, autoplay === "result" ? 0 : (motion?.durationMs ?? 0) + pauseMs);
+    const timer = setTimeout(advance, autoplay?.pace === "result" ? 0 : (motion?.durationMs ?? 0) + pauseMs);
     return () => clearTimeout(timer);
   }, [isDue, played]);
-  return isOn;
+  return [isOn, () => setPlayed(undefined)];
 }

@@ -7,10 +7,12 @@ import { setUpOf, clipOf } from "../../lab-kit/story/clip";
 import { type Casts, type QuestionRun, sceneOfRun } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { PlayerView } from "../player/player-view";
-import { isTurn, type PlayerState } from "../player/state/player-state";
+import { openClip } from "../player/state/opening";
+import type { PlayerState } from "../player/state/player-state";
 import { enterTurn, turnFromPicture } from "../player/turn/entering";
 import { ChartScene } from "../stage/chart-scene";
-import { startClip, ClipView } from "../stage/clip-view";
+import { usePlayback } from "../stage/clip-playback";
+import { ClipView } from "../stage/clip-view";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
@@ -74,24 +76,26 @@ function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
     () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden })),
     [played, isRevealed],
   );
-  const [state, setState] = useState<PlayerState>(() => startClip(clip, isRevealed));
   const [wasRevealed] = useState(isRevealed);
-  useLayoutEffect(() => {
-    const started = startClip(clip, isRevealed);
-    setState(isRevealed && !wasRevealed && started.playing ? { ...started, cursor: setUp } : started);
-  }, [clip]);
-  const takeTurn = (): void => setState({ ...enterTurn(state, turnFromPicture(state)), playing: false });
-  return isTurn(state) ? (
+  const [playback, status] = usePlayback(clip, isRevealed && wasRevealed ? 0 : setUp);
+  const [turn, setTurn] = useState<PlayerState>();
+  useLayoutEffect(() => setTurn(undefined), [clip]);
+  const takeTurn = (): void => {
+    const state = { ...openClip(clip), cursor: status.state };
+    playback.jumpTo(clip.to);
+    setTurn({ ...enterTurn(state, turnFromPicture(state)), playing: false });
+  };
+  return turn ? (
     <div class="stage-frame shows-turn">
-      <PlayerView {...{ state, setState }} fit="inline" isSealed>
-        <Button onClick={() => setState(startClip(clip, false))}>Back to the run</Button>
+      <PlayerView state={turn} setState={(change) => setTurn((prev) => prev && change(prev))} fit="inline" isSealed>
+        <Button onClick={() => setTurn(undefined)}>Back to the run</Button>
       </PlayerView>
     </div>
   ) : (
     <div class="stage-frame shows-run">
       <ClipView
-        {...{ clip, state, setState }}
-        problem={played.problems[0] ?? (clip.to === 0 ? "Before the run starts" : undefined)}
+        playback={playback}
+        caption={played.problems[0] ?? (clip.to === 0 ? "Before the run starts" : undefined)}
       >
         <Button onClick={takeTurn}>Your turn</Button>
       </ClipView>

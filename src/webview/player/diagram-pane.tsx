@@ -101,7 +101,7 @@ interface RenderedDiagram {
 }
 
 /** Re-renders on every animation frame, without re-rendering its parents. */
-export function Drawing(
+function Drawing(
   props: AnimationProps & { readonly diagram: Keyframe; readonly options: KeyframeOptions },
 ): JSX.Element {
   const { state, setState, speed, playhead, diagram, options } = props;

@@ -1,4 +1,4 @@
-// Shows what a run leaves people holding, after a switch or a win.
+// Shows what a run leaves people holding, after a win.
 import type { JSX } from "preact";
 import { describeEnding, type JudgedObservation, sentenceOf } from "../../lab-kit/story/ending";
 import { drawPortrait, PORTRAIT_SIZE } from "../../views/diagram/board/props/portrait";
@@ -17,8 +17,9 @@ function verdictOf(ending: readonly JudgedObservation[]): keyof typeof looks {
   return ending.at(-1)?.isMishap ? "mishap" : "success";
 }
 
-/** The last observation is the verdict. The one before it is what that verdict should agree with. */
-export function EndingView({ ending }: { readonly ending: readonly JudgedObservation[] }): JSX.Element {
+/** A wrong observation, or else the last, is the verdict. The other is what that verdict should agree with. */
+export function EndingView({ ending: observations }: { readonly ending: readonly JudgedObservation[] }): JSX.Element {
+  const ending = observations.toSorted((one, other) => Number(one.isWrong ?? 0) - Number(other.isWrong ?? 0));
   const verdict = verdictOf(ending);
   const { mood, sign } = looks[verdict];
   const face = ending.findLast((one) => one.face)?.face;

@@ -1,12 +1,13 @@
 // The picture at the top of "Start here": a run that follows the page's switch, or the reader's last scene.
 import { type JSX, render } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { type Clip, clipOf } from "../../lab-kit/story/clip";
 import type { Pair } from "../../lab-kit/story/pair";
 import type { StagedScene } from "../../reading/page/opening";
 import { labOf } from "../../reading/scenes/scene";
 import { loadGuideLab } from "../player/guide-lab";
-import { captionAt, ClipPicture, isResting, startClip } from "./clip-view";
+import { hasReached, usePlayback } from "./clip-playback";
+import { captionAt, ClipPicture } from "./clip-view";
 import { Caption, Frame } from "./frame";
 import { guidePair } from "./guide-pair";
 import { SceneView } from "./scene-view";
@@ -51,8 +52,8 @@ function shortClip({ kept, broken }: Pair, isOn: boolean): Clip {
 
 function Side({ pair, isOn, headline }: SideProps): JSX.Element {
   const clip = useMemo(() => shortClip(pair, isOn), []);
-  const [state, setState] = useState(() => startClip(clip, true));
-  const hasFailed = !isOn && state.cursor === clip.to && isResting(state);
+  const [playback, status] = usePlayback(clip);
+  const hasFailed = !isOn && hasReached(status, clip.to);
   return (
     <Frame
       kind="run"
@@ -60,8 +61,8 @@ function Side({ pair, isOn, headline }: SideProps): JSX.Element {
       tone={hasFailed ? "failure" : undefined}
       isLive
     >
-      <ClipPicture {...{ clip, state, setState }} />
-      <Caption>{(hasFailed && pair.harm.cause) || captionAt(clip, state.cursor)}</Caption>
+      <ClipPicture playback={playback} />
+      <Caption>{(hasFailed && pair.harm.cause) || captionAt(clip, status.state)}</Caption>
     </Frame>
   );
 }

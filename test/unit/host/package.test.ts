@@ -30,7 +30,7 @@ const allowed = [
   /^sessions\/ideas\.yaml$/,
   /^media\/examples\/simulations\/[\w-]+\.lab\.ts$/,
   /^dist\/(lab-kit\.d\.ts|(parsed-guides|simulation-sources)\.json)$/,
-  /^dist\/webview\/noto-sans-\w+\.woff2$/,
+  /^dist\/webview\/(noto-sans-\w+|source-(serif-4|sans-3)-latin-wght-(normal|italic))\.woff2$/,
   /^dist\/webview\/(package\.json|pdf-thread\.js)$/,
   /^dist\/(ThirdPartyNotices\.txt|resvg\.wasm)$/,
   /^dist\/first-paint\/(covers\.json|[\w-]+\.html)$/,

@@ -258,7 +258,10 @@ function settle(journey: Journey, naming: Naming, wanted: number, { canvas }: Tr
 }
 
 const journeysOf = (dots: readonly MessageDot[], traffic: Traffic): readonly Journey[] =>
-  dots.flatMap(({ packet, inInbox }) => (inInbox ? [] : (journeyOf(packet, traffic) ?? [])));
+  dots.flatMap(({ packet, inInbox, carriesValue }) => {
+    const journey = inInbox ? undefined : journeyOf(packet, traffic);
+    return journey ? { ...journey, carriesValue } : [];
+  });
 
 /** Reserves the routes of the messages that will be drawn, so that the callout and the pills avoid them. */
 export function occupyRoutes({ wave, strays }: Cues, traffic: Traffic): void {

@@ -3,15 +3,14 @@ import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { ProposalResult } from "../../../lab-kit/check-results";
 import type { Lab, LabProposal } from "../../../lab-kit/lab";
-import { type Clip, clipOf, lineOf } from "../../../lab-kit/story/clip";
+import { type Clip, clipOf, lineOf, violationLine } from "../../../lab-kit/story/clip";
 import { beatLeadingTo } from "../../../lab-kit/story/story";
 import { proposalClips } from "../../../lab-kit/story/proposal-clips";
-import { violationAt } from "../../../lab-kit/story/subjects";
-import { formatPhrase } from "../../../views/presenter";
 import { PlayerView } from "../../player/player-view";
 import { trialRun } from "../../player/proposals/proposal-runs";
 import { turnWithout } from "../../player/turn/entering";
-import { ClipPicture, ClipView, isResting, startClip } from "../../stage/clip-view";
+import { hasReached, usePlayback } from "../../stage/clip-playback";
+import { ClipPicture, ClipView } from "../../stage/clip-view";
 import { Caption, Frame } from "../../stage/frame";
 
 interface Subject {
@@ -39,29 +38,22 @@ export function ProposalRun({
     const opening = turnWithout(lab, [proposal.id]);
     return clipOf(opening, opening.cursor, opening.cursor);
   }, []);
-  const [state, setState] = useState(() => startClip(clip, true));
+  const [playback, status] = usePlayback(clip);
   if (!result || clip.from === clip.to)
     return (
       <Frame kind="run" headline="With the new rule">
-        <ClipPicture {...{ clip, state, setState }} />
+        <ClipPicture playback={playback} />
         <Caption>{!result && (storyLine(clip) || "The run waits for your answer.")}</Caption>
         <div class="stage-controls" />
       </Frame>
     );
-  const isOver = state.cursor === clip.to && isResting(state);
+  const isOver = hasReached(status, clip.to);
   const tone = isOver && result.run ? "failure" : undefined;
   return (
     <Frame kind="run" headline={isOver ? endings[result.verdict] : "What happens next"} tone={tone}>
-      <ClipView {...{ clip, state, setState }} problem={isOver ? violationLine(clip) : undefined} />
+      <ClipView playback={playback} caption={isOver ? violationLine(clip) : undefined} />
     </Frame>
   );
-}
-
-/** Names the guarantee that a clip ends by violating, if there is one. */
-function violationLine(clip: Clip): string | undefined {
-  const { presenter } = clip.lab;
-  const report = violationAt(clip, clip.to, presenter);
-  return report && formatPhrase(report.violation, presenter);
 }
 
 /** Returns the caption of the step that led to a clip's last state. */

@@ -12,7 +12,6 @@ import { rulesInPlay } from "../../player/rules-in-play";
 import { TitleMenu } from "../../player/run-menu";
 import { runForLink } from "../../player/share/share";
 import { openClip } from "../../player/state/opening";
-import type { PlayerState } from "../../player/state/player-state";
 import { yourTurn } from "../../player/turn/entering";
 import { guidePair, switchFor } from "../../stage/guide-pair";
 import { linkToClip } from "../../stage/clip-link";
@@ -51,8 +50,10 @@ export function BesidePair({ pair, playing, play, items, guesses, update, report
     const seen = { harm: harm.headline, run: linkToClip(broken) };
     update((before) => withBrokenRule(before, { lab: lab.id, id: rule.id, seen }));
   }, []);
-  const onMove = (state: PlayerState): void =>
-    report?.({ rules: rulesInPlay(state), isFree: true, hasProposal: false, isIdle: false, ownTurn: undefined });
+  const onMove = (cursor: number): void => {
+    const rules = rulesInPlay({ ...openClip(broken), cursor });
+    report?.({ rules, isFree: true, hasProposal: false, isIdle: false, ownTurn: undefined });
+  };
   const takeTurn = (): void => {
     const opened = openClip(broken);
     // Under a title of its own, the run counts as a counterexample, which the reader is challenged to cause.

@@ -94,7 +94,7 @@ export const openRun = (lab: Lab, target: LabTarget): PlayerState => prepared(op
 /** Opens a player on a stretch of a run, paused at its start. */
 export function openClip(clip: Clip): PlayerState {
   const { lab, scenario, setup, run, from, to } = clip;
-  const mode = { kind: "clip", start: from, end: to, conceals: false, story: clip } as const;
+  const mode = { kind: "clip", start: from, end: to, conceals: false } as const;
   return { ...atStart(lab, scenario, setup, run, undefined), mode, cursor: from };
 }
 

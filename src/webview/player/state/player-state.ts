@@ -7,7 +7,6 @@ import type { UnknownFields } from "../../../lab-kit/runs/run";
 import type { AxisId } from "../../../views/space-time/time-axis";
 import type { Beat } from "../../../views/diagram/beats";
 import type { SelectionTarget } from "../../../views/selection";
-import type { Story } from "../../../lab-kit/story/story";
 import type { Turn } from "../../../lab-kit/play/turn";
 
 export interface Branch {
@@ -96,8 +95,6 @@ interface ClipMode {
   readonly end: number;
   /** Hides the callouts and explanations that might give away what follows `end`. */
   readonly conceals: boolean;
-  /** The run's narration, if the page supplies it. */
-  readonly story?: Story;
 }
 
 /** “Your turn”: the system runs by itself and responds to the user. */

@@ -26,8 +26,6 @@ import type { Outlook } from "../../../lab-kit/public/contract";
 
 export const storyOf = memoize((state: PlayerState): Story => {
   const { lab, scenario, setup } = state;
-  const supplied = clipIn(state)?.story;
-  if (supplied) return supplied;
   const run = recordingOf(state);
   const scripted = scriptedSteps(state);
   const story = tellRun(

@@ -1,0 +1,45 @@
+// Checks that a scene's phrases name steps of its run, and marks of those steps' pictures.
+import { movesOfStep } from "../../lab-kit/charts/phrase-moves";
+import { type Clip, stopAt } from "../../lab-kit/story/clip";
+import { findMarks } from "../../lab-kit/story/lit-marks";
+import { narrationAt } from "../../lab-kit/story/phrases";
+import { reelOf } from "../../lab-kit/story/reel";
+import type { Scene } from "../../reading/scenes/scene";
+import { fitDiagram } from "../../views/diagram/scale";
+import { pictureSize } from "./panels";
+import { error, type Fault, warning } from "./proof";
+
+function describeSteps(clip: Clip): string {
+  const states = Array.from({ length: clip.to - clip.from }, (_, at) => clip.from + at + 1);
+  return states.map((state) => `${state}: ${narrationAt(clip, state)}`).join(" ") || "none.";
+}
+
+/** `frames` counts the chart's first frame, and one for each move. */
+export const chartPhraseFaults = ({ phrases = [] }: Scene, frames: number): readonly Fault[] =>
+  phrases.flatMap(({ step, marks }) => {
+    const moves = movesOfStep(step);
+    if (frames < 2) return error(`This picture has no steps, so it has no step “${step}”.`);
+    if (moves === undefined || (moves >= frames && step !== "end"))
+      return error(`This chart has no step “${step}”. Write “start”, “end” or a number of moves up to ${frames - 1}.`);
+    return marks.map((mark) => error(`A chart cannot light “${mark}”.`));
+  });
+
+export function phraseFaults(clip: Clip): readonly Fault[] {
+  const { phrases } = clip.staging;
+  if (!phrases) return [];
+  const reel = reelOf(clip, fitDiagram(pictureSize).size);
+  const faults = phrases.flatMap(({ step, marks, state }) => {
+    if (state === undefined) return error(`This scene has no step “${step}”. Its steps are ${describeSteps(clip)}`);
+    const keyframe = reel.keyframe(stopAt(clip, state));
+    const ids = [...keyframe.subjects.keys()].map((id) => id.replaceAll(" ", "-")).join(", ");
+    return marks
+      .filter((mark) => findMarks(keyframe, mark, clip.lab.presenter).length === 0)
+      .map((mark) =>
+        error(`The picture at “${step}” has no mark “${mark}”. Name a label, a message or one of ${ids}.`),
+      );
+  });
+  // A question's situation is shown as soon as its answers are.
+  const isEndShown = clip.staging.askedAt !== undefined || phrases.some(({ state }) => state === clip.to);
+  const unseen = warning("No phrase names the scene's last step, so a reader may scroll on without seeing it.");
+  return faults.length > 0 || isEndShown ? faults : [unseen];
+}

@@ -1,0 +1,33 @@
+// Lights the marks that a guide's text names.
+import { diagramShapes } from "../../views/diagram/diagram";
+import type { Keyframe } from "../../views/diagram/keyframe";
+import { box, type Shape, textBounds } from "../../views/diagram/shapes";
+import { distanceToRect, inflateRect, type Rect } from "../../views/draw/geometry";
+import type { Presenter } from "../../views/presenter";
+import { isSameName } from "./phrases";
+
+/** Returns the marks or nodes with this id, or else the messages of this type, or else the labels with this text. */
+export function findMarks(keyframe: Keyframe, name: string, presenter: Presenter): readonly Rect[] {
+  const subjects = [...keyframe.subjects];
+  const byId = subjects.filter(([id]) => isSameName(id, name) || isSameName(presenter.word(id), name));
+  if (byId.length > 0) return byId.map(([, { icon, outline, rect }]) => outline ?? icon ?? rect);
+  const messages = [...keyframe.wave.travellers, ...keyframe.dots.filter(({ opacity }) => opacity !== 0)]
+    .filter(
+      ({ packet, inInbox }) => !inInbox && isSameName(presenter.word(presenter.message(packet.message).term), name),
+    )
+    .map(({ rect }) => rect);
+  if (messages.length > 0) return messages;
+  const cells = subjects.flatMap(([, { isValue, rect }]) => (isValue ? [rect] : []));
+  const labels = diagramShapes(keyframe).flatMap((shape) =>
+    shape.kind === "text" && shape.opacity !== 0 && isSameName(shape.text, name) ? [shape] : [],
+  );
+  return labels.map((label) => {
+    const holders = cells.filter((rect) => distanceToRect(rect, label) === 0);
+    return holders.toSorted((a, b) => a.width - b.width)[0] ?? textBounds(label);
+  });
+}
+
+export const haloShapes = (keyframe: Keyframe, names: readonly string[], presenter: Presenter): readonly Shape[] =>
+  [...new Set(names.flatMap((name) => findMarks(keyframe, name, presenter)))].map((rect, at) =>
+    box(`halo ${at}`, inflateRect(rect, 4), 9, { paint: "decision", weight: 4.5, opacity: 0.8 }),
+  );

@@ -1,0 +1,42 @@
+// The names in a guide's prose that stand for marks in its pictures. They are coloured with highlights, which leave
+// alone the text that notes are anchored to.
+import { escapeRegExp } from "../../base/text";
+import type { Cast } from "../../reading/scenes/scene";
+import { tintHues } from "../../views/draw/colours";
+
+const WORD = /[\p{L}\p{N}]+(?:[=+][\p{L}\p{N}]+)*/gu;
+
+/** Colours each name as its cast does. `coloursOf` returns the hues of the names in one paragraph. */
+export function colourNames(page: Element, coloursOf: (block: Element) => Cast | undefined): void {
+  if (!("highlights" in CSS)) return;
+  const byHue = new Map<string, Highlight>(tintHues.map((hue) => [hue, new Highlight()]));
+  for (const block of page.querySelectorAll(".body p[data-block]:not(:is(.closing, .point, .folded) *)")) {
+    const colours = coloursOf(block);
+    if (!colours) continue;
+    const names = Object.keys(colours).map(escapeRegExp).join("|");
+    const pattern = new RegExp(`(?<![\\p{L}\\p{N}])(?:${names})(?![\\p{L}\\p{N}])`, "gu");
+    const walker = document.createTreeWalker(block, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node; node = walker.nextNode())
+      for (const { 0: name, index } of node.textContent?.matchAll(pattern) ?? []) {
+        const range = { startContainer: node, startOffset: index, endContainer: node, endOffset: index + name.length };
+        byHue.get(colours[name] ?? "")?.add(new StaticRange(range));
+      }
+  }
+  for (const [hue, highlight] of byHue) CSS.highlights.set(`name-${hue}`, highlight);
+}
+
+/** Returns the word under the pointer. */
+export function wordAt({ clientX: x, clientY: y }: PointerEvent): string | undefined {
+  const { offsetNode: node, offset = 0 } = document.caretPositionFromPoint?.(x, y) ?? {};
+  if (!(node instanceof Text)) return undefined;
+  const word = [...node.data.matchAll(WORD)].find(
+    ({ 0: text, index }) => index <= offset && offset <= index + text.length,
+  );
+  if (!word) return undefined;
+  const range = new Range();
+  range.setStart(node, word.index);
+  range.setEnd(node, word.index + word[0].length);
+  // The caret goes to the nearest word, however far away that is.
+  const { left, right, top, bottom } = range.getBoundingClientRect();
+  return x >= left && x <= right && y >= top && y <= bottom ? word[0] : undefined;
+}

@@ -1,0 +1,116 @@
+// Moves through a clip, for whoever sets the pace: the text, the slider, or the clip's own captions.
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import { clamp, sum } from "../../base/numbers";
+import { captionOf, readingMsOf } from "../../lab-kit/story/caption";
+import { beatsOf, type Clip, stopAt, stopsOf } from "../../lab-kit/story/clip";
+import { lerp } from "../../views/draw/geometry";
+import { createStore, useStore } from "../platform/store";
+import { prefersReducedMotion } from "../player/story/use-playback";
+
+export interface PlaybackStatus {
+  /** The state that the picture shows, or is moving to. */
+  readonly state: number;
+  readonly isMoving: boolean;
+  readonly isPlaying: boolean;
+}
+
+/** However far the text has gone on, the picture catches up in this time. It animates only the last few beats. */
+const FORWARD_MS = 850;
+const BACK_MS = 300;
+const ANIMATED_BEATS_MAX = 2;
+
+/** The player allows time for a reason under each caption, which the stage omits. A long clip is faster still. */
+const SPEED_MIN = 1.3;
+const SPEED_MAX = 2.2;
+const CLIP_MS = 14_000;
+/** While playing, a beat moves for this long at normal speed, and then rests until its caption has been read. */
+const MOTION_MS = 1900;
+
+export class ClipPlayback {
+  readonly clip: Clip;
+  readonly stops: readonly number[];
+  /** The position on the clip's reel, which changes on every frame. */
+  readonly position;
+  readonly status;
+  #frame = 0;
+
+  constructor(clip: Clip, state: number) {
+    this.clip = clip;
+    this.stops = stopsOf(clip);
+    const stop = stopAt(this.clip, state);
+    this.position = createStore<number, number>(stop, (_, next) => next);
+    this.status = createStore<PlaybackStatus, PlaybackStatus>(this.#statusAt(stop), (_, next) => next);
+  }
+
+  /** Shows a state at once. */
+  jumpTo(state: number): void {
+    this.cancel();
+    this.#rest(stopAt(this.clip, state));
+  }
+
+  /** Moves to a state within a second. */
+  windTo(state: number): void {
+    const goal = stopAt(this.clip, state);
+    const from = clamp(this.position.state, goal - ANIMATED_BEATS_MAX, goal + 1);
+    if (from === goal || prefersReducedMotion()) return this.jumpTo(state);
+    this.status.dispatch({ ...this.#statusAt(goal), isMoving: true });
+    const place = (share: number): void => this.position.dispatch(lerp(from, goal, share));
+    this.#animate(from < goal ? FORWARD_MS : BACK_MS, place, () => this.#rest(goal));
+  }
+
+  /** Plays on to a state, leaving time to read each caption. */
+  play(until = this.clip.to): void {
+    const { presenter } = this.clip.lab;
+    const times = beatsOf(this.clip).map((beat) => readingMsOf(captionOf(this.clip, beat, presenter), presenter));
+    const speed = clamp(sum(times) / CLIP_MS, SPEED_MIN, SPEED_MAX);
+    const last = stopAt(this.clip, until);
+    const playFrom = (stop: number): void => {
+      if (stop >= last) return this.#rest(stop);
+      const ms = stop + 1 === last ? MOTION_MS : Math.max(times[stop] ?? 0, MOTION_MS);
+      const isStill = prefersReducedMotion();
+      const place = (share: number): void =>
+        this.position.dispatch(stop + (isStill ? 1 : Math.min((share * ms) / MOTION_MS, 1)));
+      this.status.dispatch({ ...this.#statusAt(stop + 1), isMoving: true, isPlaying: true });
+      this.#animate(ms / speed, place, () => playFrom(stop + 1));
+    };
+    this.cancel();
+    playFrom(Math.floor(this.position.state));
+  }
+
+  cancel(): void {
+    cancelAnimationFrame(this.#frame);
+  }
+
+  #statusAt(stop: number): PlaybackStatus {
+    return { state: this.stops[stop] ?? this.clip.to, isMoving: false, isPlaying: false };
+  }
+
+  #rest(stop: number): void {
+    this.position.dispatch(stop);
+    this.status.dispatch(this.#statusAt(stop));
+  }
+
+  #animate(ms: number, place: (share: number) => void, done: () => void): void {
+    this.cancel();
+    const began = performance.now();
+    const tick = (now: number): void => {
+      if (now - began >= ms) return done();
+      place(Math.max(now - began, 0) / ms);
+      this.#frame = requestAnimationFrame(tick);
+    };
+    this.#frame = requestAnimationFrame(tick);
+  }
+}
+
+/** A clip opens in state `from`, and plays until state `to`. With reduced motion, it opens there instead. */
+export function usePlayback(clip: Clip, from = clip.from, to = clip.to): readonly [ClipPlayback, PlaybackStatus] {
+  const playback = useMemo(() => new ClipPlayback(clip, prefersReducedMotion() ? to : from), [clip]);
+  useLayoutEffect(() => {
+    playback.play(to);
+    return () => playback.cancel();
+  }, [playback]);
+  return [playback, useStore(playback.status)];
+}
+
+export const hasReached = ({ state, isMoving }: PlaybackStatus, goal: number): boolean =>
+  state > goal || (state === goal && !isMoving);

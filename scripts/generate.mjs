@@ -4,12 +4,14 @@ import { join } from "node:path";
 import { writeSimulationCommands } from "./build/commands.mjs";
 import { writeGuidePapers } from "./build/guide-papers.mjs";
 import { writeIndex } from "./build/simulations.mjs";
+import { writeTitleIdeas } from "./build/title-ideas.mjs";
 import { compileWasm } from "./build/wasm.mjs";
 import { importTypeScript } from "./import-typescript.mjs";
 import { root } from "./project.mjs";
 
 await compileWasm();
 writeGuidePapers();
+writeTitleIdeas();
 writeIndex();
 const { labDescriptions } = await importTypeScript("src/labs/descriptions.ts");
 writeSimulationCommands(labDescriptions);

@@ -481,6 +481,7 @@ ideas:
       fencing: [leader, primary, lease, lock, epoch, writer]
       epoch number: [leader, primary, master, stale, reject]
     unless: [memory fence, training, reclamation]
+    titles: [distributed lock, distributed locking]
     text: >-
       A server that has lost its lock or leadership may not know it, and its delayed writes can still arrive. *Fencing*
       gives each new holder a higher number, or *epoch*, and storage rejects any number below the highest it has seen.
@@ -546,6 +547,7 @@ ideas:
           message,
           RPC,
         ]
+    titles: [retry]
     text: >-
       After a timeout, a client cannot tell whether its request took effect, so a retry may execute it twice. An
       operation is *idempotent* if repeating it has no further effect, often because the server recognises a request ID.
@@ -618,6 +620,7 @@ ideas:
         hot standby,
       ]
     hints: [failover, standby, the backup, the primary]
+    titles: [replication]
     text: >-
       To survive a crash, data must already be on another server. One *primary* orders all writes, and in the
       synchronous form acknowledges each once its backups have it, so f + 1 replicas survive f crashes. A slow backup
@@ -937,6 +940,7 @@ ideas:
       happens-before order: [message, process, event]
       happens-before relationship: [message, process, event]
     unless: [hybrid logical]
+    titles: [logical time]
     text: >-
       Clocks on different machines disagree, so they cannot reliably order events. Event A *happened before* event B
       if A could have influenced B, and a logical clock respects that order by counting events and jumping past the
@@ -1020,6 +1024,7 @@ ideas:
     names: [two-phase commit, 2-phase commit, =2PC, atomic commitment, atomic commit protocol]
     unless: [two-party, secure computation]
     hints: [transaction coordinator, prepare phase, prepare message, distributed transaction, commit protocol]
+    titles: [distributed transaction]
     text: >-
       A transaction that spans servers must commit on all of them or on none. A coordinator first asks each to
       *prepare*, a durable promise that it can commit, and announces a commit only if all agree. That takes two rounds,
@@ -1039,6 +1044,7 @@ ideas:
     near:
       serializable: [transaction, isolation, schedule, history, execution, concurrency]
     unless: [strict serializability, strictly serializable, Java, JSON]
+    titles: [transaction, isolation level, transaction isolation]
     text: >-
       Interleaved transactions can corrupt data even if each is correct on its own. An execution is *serializable* if it
       has the same effect as running them one at a time in some order, not necessarily the order in which they arrived.
@@ -1184,6 +1190,7 @@ ideas:
       RocksDB: [compaction, level, LSM, memtable, SSTable, flush, storage engine]
       LevelDB: [compaction, level, LSM, memtable, SSTable, flush, storage engine]
     unless: [Linux Security Module]
+    titles: [storage engine]
     text: >-
       Updating data in place causes slow random writes. A *log-structured merge tree*, as in RocksDB, collects writes in
       memory, flushes them as immutable sorted files, and merges those in the background (*compaction*). Writes become
@@ -1311,6 +1318,7 @@ ideas:
     names: [sharding, sharded, shard, range partitioning, hash partitioning, horizontal partitioning, shared-nothing]
     unless: [GPU, optimizer state, gradient, tensor, model state, parameter]
     common: true
+    titles: [partitioning]
     text: >-
       One server cannot hold all the data or serve all the requests. *Sharding* divides the keys among servers, by hash
       for an even spread or by range for efficient scans. Operations within a shard scale well, but those that span
@@ -1364,6 +1372,7 @@ ideas:
     names: [look-aside cache, look-aside caching, cache-aside, memcache, thundering herd, cache stampede]
     unless: [translation look-aside, TLB, cache line, cache coherence]
     common: true
+    titles: [caching]
     text: >-
       A busy site's database cannot serve every read. The application checks a cache first, fills it from the database
       on a miss, and deletes the entry after a write. A fill that races with a write can leave stale data behind, and a

@@ -7,6 +7,7 @@ import { type ChoiceProps, PaperChoice } from "./paper-choice";
 
 export interface OverviewActions {
   readonly run: (command: "addToCalendar" | "moveSeason") => void;
+  readonly declineSimulation: () => void;
   readonly discuss: () => void;
   readonly askGroup: () => void;
   readonly updateProgress: (change: (before: PathProgress) => PathProgress) => void;
@@ -36,6 +37,7 @@ export function overviewSlots({ actions, hasDate, ...props }: SlotProps): Readon
     choice: <PaperChoice {...props} choose={choose} />,
     start: <>{`${isStarted(props.progress) ? "Continue" : "Start"} the session`}</>,
     ask: link("Ask the group", () => actions?.askGroup()),
+    decline: link("Remove it", () => actions?.declineSimulation()),
     actions: (
       <>
         {hasDate && link("Add to calendar", () => actions?.run("addToCalendar"))}

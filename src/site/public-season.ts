@@ -8,6 +8,7 @@ import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { publicNotes } from "../reading/publishing/public-notes";
 import { withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
+import { withSuggestedSimulation } from "../reading/ideas/suggest-simulation";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
 import type { Note } from "../wire/reader";
 import { seasonPath, sessionPath } from "../wire/site-links";
@@ -46,7 +47,12 @@ export async function publishableSeason(
   const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
   const isShipped = builtIn.includes(source.season);
   const season = publicSeason(
-    isShipped ? own : { ...own, sessions: own.sessions.map((each) => borrowGuides(each, [...builtIn, ...ownGuides])) },
+    isShipped
+      ? own
+      : {
+          ...own,
+          sessions: own.sessions.map((each) => withSuggestedSimulation(borrowGuides(each, [...builtIn, ...ownGuides]))),
+        },
   );
   const calls: Disclosure = mayPublish(written, "call-links")
     ? { published: ["Call links and their passcodes"], withheld: [] }

@@ -22,6 +22,8 @@ const minutesChangeSchema = z.extend(minutesEntrySchema, {
 });
 
 export const meetingEditorContract = {
+  /** Removes the suggested simulation from the session and its meeting, for the whole group. */
+  declineSimulation: { params: z.object({}) },
   /** Merges any changes into the session's file, and returns the resulting minutes. */
   syncMinutes: {
     params: z.object({ changes: z.array(minutesChangeSchema) }),

@@ -48,7 +48,11 @@ export type PaperRule = z.infer<typeof paperRule>;
 /** The built-in guide to a paper, and the guide's first simulation. `note` says which edition the guide follows. */
 const paperGuide = z.object({ session: z.string(), lab: z.optional(z.string()), note: z.optional(z.string()) });
 
+const numberRange = z.object({ first: z.int(), last: z.int() });
+
 export const paperDescriptionSchema = z.object({
+  /** Set if the reading is a chapter of the book in the file. */
+  chapter: z.optional(z.extend(numberRange, { book: z.string(), name: z.string(), pages: z.optional(numberRange) })),
   /** Appended to text that is copied with its citation. */
   citation: z.string(),
   mentions: z.array(mention),
@@ -102,6 +106,8 @@ export const paperCoreContract = {
   ...backgroundCoreContract,
   /** Prompts the user for a PDF to attach. */
   choosePaper: { params: readingSchema },
+  /** Gives the PDF that the user chose for one reading to another. Does nothing if they chose none. */
+  movePaper: { params: z.extend(readingSchema, { to: z.string() }), result: z.object({ isMoved: z.boolean() }) },
   /** Reports the reading position. */
   paperView: { params: z.extend(readingSchema, { view: paperViewportSchema }) },
   /** Saves an annotated copy. Returns a status message, which is empty if the user cancelled. */

@@ -31,6 +31,8 @@ const sessionData = z.object({
   season: z.string(),
   readings: z.array(z.object({ id: z.string(), link: z.optional(z.string()) })),
   papers: z.array(citablePaperSchema),
+  /** For each chapter, by reading id: the paper ids of the other chapters of its book. */
+  otherChapters: z.optional(z.record(z.string(), z.readonly(z.array(z.string())))),
   /** The URLs of the readings that the page can open, by "SESSION/READING". */
   paperUrls: urls,
   /** The folder of each season (a series of meetings), by id. */

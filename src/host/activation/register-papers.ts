@@ -8,7 +8,7 @@ import { PaperTexts } from "../library/papers/paper-texts";
 import { PaperFiles } from "../library/papers/paper-files";
 import type { PaperDetails } from "../panels/paper/served-paper";
 import { PaperPanels } from "../panels/paper/paper-panels";
-import { otherReadingsOf } from "../library/papers/same-paper";
+import { readingsSharingFile } from "../library/papers/same-paper";
 import { loadAuthoring } from "../commands/authoring/authoring-commands";
 
 type Dependencies = Pick<
@@ -25,7 +25,7 @@ export function registerPapers(
     paperIndexes,
     library.noteFolders,
     vscode.Uri.joinPath(context.globalStorageUri, "papers"),
-    async (paper) => otherReadingsOf(paper, await library.everywhere()),
+    async (paper) => readingsSharingFile(paper, await library.everywhere()),
   );
   paperFiles.onDidChange(() => notes.notify());
   const paperTexts = new PaperTexts(vscode.Uri.joinPath(context.globalStorageUri, "paper-texts"), async () =>

@@ -28,10 +28,11 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
   const { folder, name, origin, uriOf } = location;
   const { guides, labIndex, typesetting } = context;
   const lenders = isGuideFolder(parsed.season) ? guides.filter((each) => !isGuideFolder(each)) : guides;
-  const sessions = parsed.sessions.map(({ session, ...rest }) => ({
-    session: origin === "built-in" ? session : typesetting.borrowGuides(session, lenders),
-    ...rest,
-  }));
+  const sessions = parsed.sessions.map(({ session: written, ...rest }) => {
+    const session = origin === "built-in" ? written : typesetting.borrowGuides(written, lenders);
+    const isGroups = isGroupSeason({ origin, season: parsed.season });
+    return { session: isGroups ? typesetting.withSuggestedSimulation(session) : session, ...rest };
+  });
   const season = { ...parsed.season, sessions: sessions.map(({ session }) => session) };
   const rendererOf = memoize((session: Session) => typesetting.createNoteRenderer(season, session, labIndex));
   return {

@@ -4,6 +4,7 @@ import { labSummaries } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
 import { type ListedPart, stepsOfPart, stepsOfReading } from "../../reading/path/outline";
 import { type ReadingStatus, summariseSteps } from "../../reading/path/parts";
+import { readingNoun } from "../../reading/session/reading-kind";
 import { partTitle } from "../../reading/path/path";
 import type { PathProgress } from "../../reading/path/progress";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
@@ -177,7 +178,7 @@ function readingRow(reading: Reading, { session }: SessionEntry, path: PathProgr
   const { id, kind, role, title: label, why } = reading;
   const steps = stepsOfReading(session, withOptionChosen(session, path, id), id);
   const status = summariseSteps(steps, path)?.status;
-  const description = role === "related" ? vscode.l10n.t("related {0}", kind) : undefined;
+  const description = role === "related" ? vscode.l10n.t("related {0}", readingNoun(kind, label)) : undefined;
   return {
     label,
     icon: status ? statusIcon(status) : new vscode.ThemeIcon(kind === "paper" ? "file" : "link-external"),

@@ -10,7 +10,9 @@ const symbols = new Map([
   ...Object.entries({ ...unicode.commands, ...unicode.mathCommands }),
   ...pairs("aa:å AA:Å S:§ P:¶ dots:… ldots:… cdots:⋯ slash:/ TeX:TeX LaTeX:LaTeX BibTeX:BibTeX pounds:£"),
   ...pairs("Diamond:◇ diamond:⋄ lozenge:◊ Box:□ times:× cdot:· pm:± sim:~ approx:≈ infty:∞ ell:ℓ ast:* star:⋆"),
-  ...pairs("le:≤ leq:≤ ge:≥ geq:≥ ne:≠ neq:≠ lt:< gt:> to:→ rightarrow:→ Rightarrow:⇒ leftarrow:← sqrt:√ neg:¬"),
+  ...pairs(
+    "le:≤ leq:≤ ge:≥ geq:≥ ne:≠ neq:≠ lt:< less:< gt:> greater:> to:→ rightarrow:→ Rightarrow:⇒ leftarrow:← sqrt:√ neg:¬",
+  ),
   ...pairs("forall:∀ exists:∃ in:∈ cup:∪ cap:∩ wedge:∧ vee:∨ circ:∘ sharp:♯ langle:⟨ rangle:⟩ prime:′ bot:⊥ top:⊤"),
   ...pairs("-: /: @: !: relax: protect: xspace: unskip: ignorespaces:"),
   ...[..."&%$#_{}"].map((sign) => [sign, sign] as const),
@@ -38,6 +40,8 @@ const accented = /\\([`'^~=."]|[urHvckbdt](?=[\s{]))\s*(?:\{\s*\\?(\p{L})\s*\}|\
 const textScript = /\\text(super|sub)script\s*\{([^{}]*)\}/g;
 /** Google Scholar escapes the braces that protect capitals, and so writes "{OSDI}" as `$\{$OSDI$\}$`. */
 const scholarBrace = /\$\\[{}]\$/g;
+/** Crossref's older BibTeX spells out a title's markup, and so writes "<i>" as `$\less$i$\greater$`. */
+const crossrefTag = /\$\\less\$\/?(?:[biu]|em|su[bp]|scp?|tt)\$\\greater\$/g;
 /** A formula between dollar signs, or between `\(` and `\)`. */
 const formula = /(?<!\\)\$([^$]*)\$|\\\((.*?)\\\)/g;
 /** A command with the space that ends it and any simple argument, or else a brace or a tie. */
@@ -58,6 +62,7 @@ export function latexToText(latex: string): string {
   };
   return latex
     .replace(scholarBrace, "")
+    .replace(crossrefTag, "")
     .replace(accented, (_, accent: string, a = "", b = "", c = "") => `${a}${b}${c}${accents.get(accent)}`)
     .replace(textScript, (_, kind, text: string) => script(kind === "sub" ? "_" : "^", text, false))
     .replace(formula, inFormula)

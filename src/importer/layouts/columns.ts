@@ -1,13 +1,14 @@
 // Decides what each column of a table holds, from its name or, failing that, from its contents.
 import { containsOneDate, isOnlyDate } from "../../reading/dates/dated-text";
 import { noMeetingPattern } from "../../reading/dates/no-meeting";
+import { chapterOf } from "../../reading/papers/chapter";
 import { isAuthorList } from "../citations/author-names";
 import { classifyText } from "../citations/entries";
 import type { Corrections } from "../corrections";
 import { columnKindOf, normaliseColumnName, descriptionColumnPattern, isAsideColumn } from "../text/column-names";
 import type { ColumnKind } from "../text/column-names";
 import { isPdfPath } from "./amendments";
-import { isWebUrl } from "../text/links";
+import { findLinks, isWebUrl, profileTarget } from "../text/links";
 import { isPlaceholder, stripMarkup } from "../text/plain";
 
 export interface TableRow {
@@ -41,6 +42,10 @@ const hasTitledLink = (text: string): boolean => classifyText(text, "none").read
 const isSubject = (text: string): boolean =>
   /\p{L}{3}/u.test(text) && !numberCellPattern.test(stripMarkup(text)) && !containsOneDate(text);
 
+const isChapter = (text: string): boolean => chapterOf({ title: stripMarkup(text) }) !== undefined;
+const isLinkedProfile = (text: string): boolean =>
+  findLinks(text).some(({ label, target }) => label !== "" && profileTarget.test(target));
+
 export function inferColumns(
   { names, rows, isCopied }: SourceTable,
   { columns: chosen }: Corrections,
@@ -70,6 +75,10 @@ export function inferColumns(
     // A column called "Required" may hold readings, or only say yes or no.
     if (/^(?:required|mandatory)$/i.test(name) && mostly(at, (text) => /\S\s+\S|\]\(/.test(text)))
       columns[at] = "paper";
+    // Whatever their columns are called, "Chapter 3" is a reading, and a link to somebody's profile is a presenter.
+    if (columns[at] === "other" && !isAsideColumn(name) && !has("paper") && mostly(at, isChapter))
+      columns[at] = "paper";
+    if (columns[at] === "other" && !has("presenter") && mostly(at, isLinkedProfile)) columns[at] = "presenter";
     const isList = (other: string, index: number): boolean =>
       index !== at && /readings?|papers/i.test(other) && columns[index] === "paper";
     if (/^(?:lecture )?title$/i.test(normaliseColumnName(name)) && names.some(isList)) columns[at] = "topic";

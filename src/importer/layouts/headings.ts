@@ -32,7 +32,10 @@ const isField = (line: string): boolean =>
 
 /** Drops bracketed links at the end of a heading, and reduces other links to their labels. */
 export function headingText(text: string): string {
-  const bare = text.replace(/!\[[^\]]*\]\([^)]*\)|(?:\s*[([]\[[^[\]]+\]\(\S+\)[)\]])+$/g, "");
+  // GitHub shows a leading ":star:" as an emoji.
+  const bare = text
+    .replace(/^(?:\s*:[a-z][\w+-]*:)+\s+(?=\S)/, "")
+    .replace(/!\[[^\]]*\]\([^)]*\)|(?:\s*[([]\[[^[\]]+\]\(\S+\)[)\]])+$/g, "");
   return withoutEmphasis(
     findLinks(bare).reduce((rest, link) => rest.replace(link.text, () => link.label), bare),
   ).trim();

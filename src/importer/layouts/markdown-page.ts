@@ -14,7 +14,7 @@ import { type ListItem, undatedItems } from "./lists";
 import { type ScheduleCell, readCells } from "./row-cells";
 import { inferAndRecordColumns, pipeTableAt, readTable } from "./rows";
 import { SessionBodyReader } from "./session-body";
-import { hasDatedParagraphs } from "./talk-line";
+import { hasDatedParagraphs, splitSpeakerOnPaper } from "./talk-line";
 
 /** One way to interpret a page. */
 export interface PageLayout {
@@ -144,6 +144,13 @@ function readSession(page: PageDraft, from: number, head: SessionHeading, heads:
   const [inner = ""] = seeksDate ? findDates(stripMarkup(page.line(from))) : [];
   session.headingDate = head.when || session.headingDate || inner;
   session.set("presenter", namesPresenter ? head.title : (head.presenter ?? ""));
+  const talk = namesPresenter ? undefined : splitSpeakerOnPaper(head.title);
+  if (talk) {
+    const entries = classifyText(talk.rest, "column");
+    session.title = entries.readings[0]?.title ?? head.title;
+    session.set("presenter", talk.presenter);
+    session.add(entries);
+  }
   const body = new SessionBodyReader(page, session);
   const lastLevel = head.number === undefined || head.level >= 6 ? head.level : Math.min(head.level, 2);
   let at = from + 1;

@@ -1,11 +1,12 @@
 // Fills a session from the cells of one row. Tables, spreadsheets, YAML entries and list items all come through here.
 import { isOnlyDate } from "../../reading/dates/dated-text";
+import type { ReadingKind } from "../../reading/session/session";
 import { isAuthorList, parseAuthors } from "../citations/author-names";
 import { buildCitation, lastYearInText, parseCitation, roundTripSafeCitation } from "../citations/citation";
 import { type ClassifiedText, classifyText } from "../citations/entries";
 import type { SessionDraft } from "../draft";
 import type { PageReading } from "../page";
-import { type ColumnKind, normaliseColumnName } from "../text/column-names";
+import { type ColumnKind, isTypeColumn, normaliseColumnName } from "../text/column-names";
 import { fieldForLabel, isOptionalReadingLabel, parseKnownLabel } from "../text/labels";
 import {
   callTarget,
@@ -61,6 +62,7 @@ export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): 
       .replace(/^\d+(?:\.0+)?$/, "$& minutes"),
   );
   const hasPaperColumn = row.some(({ column }) => column === "paper");
+  const type = cells.find(({ column, name }) => column === "other" && isTypeColumn(name));
   for (const cell of cells) {
     const plain = stripMarkup(cell.text);
     const number = cell.column === "number" ? numberCellPattern.exec(plain)?.[1] : undefined;
@@ -70,20 +72,41 @@ export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): 
     else if (cell.column === "where") session.set("where", cell.text.replace(/<br>/g, " "));
     else if (cell.column === "other" || (cell.column === "number" && number !== plain)) keepCell(session, cell);
   }
+  const earlier = session.readings.length;
   readPapers(session, cells);
+  const kind = kindNamed(stripMarkup(type?.text ?? ""));
+  const from = hasPaperColumn ? earlier : 0;
+  if (kind)
+    session.readings = session.readings.map((each, at) =>
+      at >= from && each.role !== "related" ? { ...each, kind } : each,
+    );
   for (const cell of row) if (cell.written !== undefined) keepCell(session, { ...cell, text: cell.written });
 }
+
+const kindNames: readonly (readonly [ReadingKind, RegExp])[] = [
+  ["paper", /^(?:(?:research |white ?)?paper|book|(?:book )?chapter)s?$/i],
+  ["article", /^(?:(?:web )?article|blog(?: ?post)?|post|essay)s?$/i],
+  ["lecture", /^(?:(?:conference )?talk|video|keynote|recorded lecture)s?$/i],
+  ["podcast", /^podcasts?$/i],
+  ["documentation", /^(?:docs?|documentation)$/i],
+];
+
+/** "Lecture" is missing, because in a course it describes the meeting and not its reading. */
+const kindNamed = (type: string): ReadingKind | undefined => kindNames.find(([, names]) => names.test(type))?.[0];
 
 function keepCell(session: SessionDraft, { name, text }: ScheduleCell): void {
   session.keep(`${name}: ${splitCellLines(text).join("; ").trim()}`);
 }
+
+const vacancyPattern =
+  /^\W*(?:(?:we |still )?(?:needs?|looking for|seeking) (?:an? )?(?:volunteer|presenter|speaker|lead(?:er)?)s?|(?:volunteer|presenter|speaker)s?(?: (?:needed|wanted|welcome)|\?)|unassigned|vacant|up for grabs|your name here)\W*$/i;
 
 /** A link to slides beside a name is not part of it. */
 function readPresenters(session: SessionDraft, { text }: ScheduleCell): void {
   const material = findLinks(text).filter(({ label }) => isCourseMaterial(label));
   const names = material.reduce((rest, link) => rest.replace(link.text, ""), text);
   for (const name of splitCellLines(material.length > 0 ? names.replace(/\(\s*\)|\[\s*\]/g, "") : names))
-    session.set("presenter", stripMarkup(withoutBullet(name)));
+    if (!vacancyPattern.test(stripMarkup(name))) session.set("presenter", stripMarkup(withoutBullet(name)));
   for (const { label, target } of material)
     session.keep(formatMarkdownLink({ label: label.replace(/[[\]]/g, ""), target }));
 }

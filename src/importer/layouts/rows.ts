@@ -9,6 +9,7 @@ import { findLinks } from "../text/links";
 import { splitPipeRow, pipeTableEnd } from "../text/pipe-table";
 import { isPlaceholder, splitCellLines, stripMarkup } from "../text/plain";
 import { currentValue, withPlainValues } from "./amendments";
+import { withChapterNamed } from "./chapter-cells";
 import { inferColumns, isScheduleTable, type TableRow, type SourceTable } from "./columns";
 import { type ScheduleCell, hasCellContent, readCells } from "./row-cells";
 import { applyLineRole, SessionBodyReader } from "./session-body";
@@ -56,14 +57,14 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
   const written = rows.map(({ cells }) =>
     kinds.map((kind, at): ScheduleCell => ({ ...kind, text: withPlainValues(cells[at] ?? "", kind.column) })),
   );
-  const cellRows = written.map((cells) => cells.map(amended));
+  const cellRows = written.map((cells) => withChapterNamed(cells.map(amended)));
   rows.forEach(({ from, to }, index) => {
     // A data file may have several rows on one line.
     const earlier = rows[index - 1]?.from === from ? (page.cells.get(from) ?? []) : [];
     for (let at = from; at < to; at++) page.cells.set(at, at === from ? [...earlier, ...(cellRows[index] ?? [])] : []);
   });
   const continues = continuations(cellRows);
-  const lastDated = cellRows.findLastIndex((cells) => textOf(cells, "date") !== "");
+  const lastDated = cellRows.findLastIndex((cells) => !isUndecided(textOf(cells, "date") || "?"));
   let previous: SessionDraft | undefined;
   rows.forEach((row, index) => {
     const cells = cellRows[index] ?? [];
@@ -79,13 +80,19 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
       session.dateColumn = `${table.line} ${meeting.find(({ column }) => column === "date")?.name}`;
       if (role !== "session" && isOff(meeting)) readDayOff(session, meeting);
       else readCells(session, meeting);
-      if (session.when === "" && index < lastDated && !session.isOff) session.set("date", previous?.when ?? "");
+      const isDateBlank = textOf(meeting, "date") === "" || isDittoMark(textOf(meeting, "date"));
+      if (session.when === "" && isDateBlank && index < lastDated && !session.isOff)
+        session.set("date", previous?.when ?? "");
       if (role !== undefined) applyLineRole(page, session, row.from, role);
       previous = session;
     }
   });
   return true;
 }
+
+/** Under a date, a dash may stand for the same day. "TBD" and "?" never do. */
+const isDittoMark = (text: string): boolean => /^[-–—]+$/.test(stripMarkup(text));
+const isUndecided = (date: string): boolean => isPlaceholder(date) && !isDittoMark(date);
 
 function amended(cell: ScheduleCell): ScheduleCell {
   const text = currentValue(cell.text, cell.column);
@@ -106,7 +113,10 @@ function continuations(rows: readonly (readonly ScheduleCell[])[]): readonly boo
     const repeats = (kind: ColumnKind): boolean => ["", textOf(first, kind)].includes(textOf(row, kind));
     const isAnchored = textOf(first, "date", "number") !== "" && textOf(first, "paper", "topic") !== "";
     const isCopy = containsOneDate(textOf(row, "date")) && row.every(({ text }, at) => text === first[at]?.text);
-    const addsPaper = textOf(row, "paper") !== "" && (["date", "time", "number", "topic"] as const).every(repeats);
+    const addsPaper =
+      textOf(row, "paper") !== "" &&
+      !isUndecided(textOf(row, "date")) &&
+      (["date", "time", "number", "topic"] as const).every(repeats);
     if (isCopy || (isAnchored && addsPaper)) groups.at(-1)?.push(row);
     else groups.push([row]);
   }

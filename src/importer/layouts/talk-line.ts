@@ -45,6 +45,12 @@ export function readTalkLine(text: string): TalkLine {
   return { ...unsplit, rest: bare, more: talk.replace(bare, "").trim() };
 }
 
+/** Splits 'Ada Holm on "Old Logs" by Bo Lind' into the speaker and the citation. */
+export function splitSpeakerOnPaper(text: string): Pick<TalkLine, "presenter" | "rest"> | undefined {
+  const [, presenter = "", rest] = /^(\S+(?: \S+){1,4}?) (?:on|presents) (["“][^"“”]+["”] by .+)$/.exec(text) ?? [];
+  return rest !== undefined && isSpeakerList(presenter) ? { presenter, rest } : undefined;
+}
+
 const withoutAsides = (text: string): string =>
   text
     .replace(/\s*\((?:\[[^[\]]+\]\([^()]*\)[,\s]*)+\)/g, "")

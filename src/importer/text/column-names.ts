@@ -20,9 +20,12 @@ const aside =
 
 export const isAsideColumn = (header: string): boolean => aside.test(normaliseColumnName(header));
 
+const chapterName = /^(?:chapters?|chap\.?|chs?\.?|kapitel|chapitres?|capitulos?)(?: ?(?:\(s\)|#|no\.?|numbers?))?$/i;
+
 /** Patterns for names without accents. The first match wins. */
 const names: readonly (readonly [ColumnKind, RegExp])[] = [
   ["other", aside],
+  ["paper", chapterName],
   ["link", /^(?:(?:papers?|readings?|articles?)\s+)?(?:links?|urls?|pdfs?|doi|liens?|enlaces?)(?:\s*\d)?$/i],
   ["link", /^links? to (?:the )?(?:papers?|readings?|articles?)$/i],
   [
@@ -70,3 +73,14 @@ export function columnKindOf(header: string): ColumnKind {
   const bare = normaliseColumnName(header);
   return names.find(([, shape]) => shape.test(bare))?.[0] ?? "other";
 }
+
+const isNamed =
+  (pattern: RegExp) =>
+  (header: string): boolean =>
+    pattern.test(normaliseColumnName(header));
+
+export const isChapterColumn = isNamed(chapterName);
+export const isBookColumn = isNamed(/^(?:book(?: title)?|buch|livre|li[bv]ro)$/i);
+export const isTitleColumn = isNamed(/^(?:(?:chapter )?(?:title|name)|titel|titre|titulo)$/i);
+/** Whether a column may say what kind of reading each row has. */
+export const isTypeColumn = isNamed(/^(?:(?:reading|content|media) )?(?:type|kind|format|medium|typ|art|tipo)$/i);

@@ -21,7 +21,12 @@ const wholeTarget = new RegExp(`^${readingTargetPattern}$`, "i");
 export const callTarget =
   /[/.](?:(?:teams\.(?:microsoft|live)|meet\.google|webex|whereby)\.com|zoom\.us|jit\.si)\/|\/\/[^/]*zoom[^/]*\/j\//i;
 
-export const isReadingTarget = (target: string): boolean => wholeTarget.test(target) && !callTarget.test(target);
+export const profileTarget =
+  /^https?:\/\/(?:www\.)?(?:(?:github|gitlab|twitter|x)\.com|linkedin\.com\/in|bsky\.app\/profile)\/[\w.-]+\/?$/i;
+const eventTarget = /^https?:\/\/(?:www\.)?(?:meetup\.com|eventbrite\.[a-z.]+|lu\.ma|luma\.com)\//i;
+
+export const isReadingTarget = (target: string): boolean =>
+  wholeTarget.test(target) && ![callTarget, profileTarget, eventTarget].some((pattern) => pattern.test(target));
 /** Whether a target such as "{{site.data.raft}}" is filled in only when the site is built. */
 export const isTemplateTarget = (target = ""): boolean => /^\{|\{[{%]/.test(target);
 export const isWebUrl = (target: string): boolean => /^https?:\/\/\S+$/i.test(target);

@@ -26,6 +26,7 @@ const ideaFormat = [
   field("near", "fields", "For an ambiguous name, words of which one must be nearby."),
   field("unless", "texts", "Phrases that disqualify a sentence."),
   field("hints", "texts", "Phrases that suggest the idea without naming it."),
+  field("titles", "texts", "For a built-in idea: further subjects that suggest its clip in a reading's title."),
   field("common", "flag", "Lowers the rank of an idea that most readers know."),
   field("clip", "text", "A scenario that shows it, as simulation/scenario#start."),
   field("until", "text", "The key step at which the clip ends."),

@@ -86,6 +86,10 @@ export interface Agenda {
   readonly day: string;
   /** The session's papers, with the main one first. */
   readonly papers: readonly AgendaPaper[];
+  /** What its main reading is called: "paper", "chapter", "talk" and so on. */
+  readonly noun?: string | undefined;
+  /** For a session without a guide: its simulation, which is a stop of its own. */
+  readonly simulation?: { readonly title: string; readonly isRelated: boolean; readonly run: QuestionRun } | undefined;
   /** The session's own simulations. */
   readonly labs: readonly { readonly id: string; readonly title: string }[];
   /** The ids of the simulations, here and in the questions, that draw a chart instead of playing a run. */

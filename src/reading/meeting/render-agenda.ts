@@ -7,6 +7,8 @@ import { renderInlineMarkdown, renderMarkdown } from "../markdown/markdown";
 import { findLocationMentions } from "../papers/location";
 import { canonicalFloatName } from "../papers/reference";
 import { outlineOf } from "../path/outline";
+import { hasGuide } from "../path/path";
+import { readingNoun } from "../session/reading-kind";
 import { mainReadings } from "../path/steps";
 import { withoutComments } from "../publishing/comments";
 import { type Public, type PublicSeason } from "../publishing/privacy";
@@ -58,6 +60,8 @@ export function agendaOf(
       const note = borrowed.find((guide) => guide.reading === id)?.listed?.note ?? own;
       return kind === "paper" ? { id, title, note, guide: guideOf(session, reading, registry) } : [];
     }),
+    noun: readingNoun(papers[0]?.kind, papers[0]?.title),
+    simulation: simulationOf(session, registry),
     labs: labs.flatMap((id) => {
       const title = registry.lab(id)?.title;
       return title === undefined ? [] : [{ id, title }];
@@ -72,6 +76,14 @@ export function agendaOf(
     logo: season.logo,
     ...(isEditable && { file: { slides, recording, pointPrefix: pointIdPrefix(session) } }),
   };
+}
+
+function simulationOf(session: Session, registry: LabRegistry): Agenda["simulation"] {
+  const { relatedIdea, listsLabs, labs, picture } = session;
+  const target = picture ?? (listsLabs && labs[0] !== undefined ? { lab: labs[0] } : undefined);
+  const title = relatedIdea ?? (target && registry.lab(target.lab)?.title);
+  if (!target || title === undefined || hasGuide(outlineOf(session))) return undefined;
+  return { title, isRelated: relatedIdea !== undefined, run: { target } };
 }
 
 function leftOverBefore({ sessions }: PublicSeason, session: Session): Agenda["leftOver"] {

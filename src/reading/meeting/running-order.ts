@@ -3,10 +3,12 @@
 import { isFromMember } from "../session/point-header";
 import { ellipsise } from "../../base/text";
 import { firstLook, type PaperFigure } from "../papers/first-look";
+import { pagesRead } from "../papers/paper-text";
 import { findSections } from "../papers/plan-anchors";
 import { sentencesOf } from "../papers/prose";
 import { canonicalFloatName } from "../papers/reference";
 import { isEvaluation } from "../papers/suggested-plan";
+import { askedOf } from "../path/steps";
 import type { QuestionRun, Scene } from "../scenes/scene";
 import type { LabReference } from "../session/session";
 import { type Agenda, type AgendaGuide, type AgendaQuestion } from "./agenda";
@@ -38,7 +40,7 @@ export interface Stop extends MinutedQuestion {
   readonly design?: AgendaGuide["design"];
 }
 
-export interface Material extends Pick<Agenda, "leftOver"> {
+export interface Material extends Pick<Agenda, "leftOver" | "noun" | "simulation"> {
   readonly questions: readonly AgendaQuestion[];
   /** The id of the paper that is shown, and its text once that has been read. */
   readonly reading: string;
@@ -105,10 +107,12 @@ function paperStops(material: Material, paper: ReadPaper, hasGuide: boolean): re
         return spot ? paperStop(material, printedNumber ? `§${printedNumber}` : title, title, spot) : [];
       }),
     ];
-  return text.pages.slice(1, pageStopsMax).map((_, at) => {
-    const label = `Page ${paper.labels.labelOf(at + 2)}`;
-    return paperStop(material, label, label, pageSpot(paper, at + 2));
-  });
+  return pagesRead(text)
+    .slice(1, pageStopsMax)
+    .map((page) => {
+      const label = `Page ${paper.labels.labelOf(page)}`;
+      return paperStop(material, label, label, pageSpot(paper, page));
+    });
 }
 
 /** Returns the figures that no stop shows. */
@@ -160,13 +164,18 @@ function questionStop(material: Material, question: AgendaQuestion): Stop {
   };
 }
 
-function standardStops(paper: ReadPaper | undefined): readonly [Stop, Stop, ...Stop[]] {
+function standardStops({ paper, noun = "paper" }: Material): readonly [Stop, Stop, ...Stop[]] {
   const sections = paper ? findSections(paper.passages.paper.lines) : [];
   const evidence =
     sections.find((section) => isEvaluation(section, sections)) ??
     sections.findLast(({ title }) => /conclu/i.test(title));
+  const problem = { ...fixedTopics.problem, text: askedOf(fixedTopics.problem.text, noun) };
   return [
-    standardStop(fixedTopics.problem, "To begin", paper && (abstractSpot(paper) ?? pageSpot(paper, 1))),
+    standardStop(
+      problem,
+      "To begin",
+      paper && (abstractSpot(paper) ?? pageSpot(paper, paper.passages.paper.chapter?.first ?? 1)),
+    ),
     standardStop(fixedTopics.idea, "The idea"),
     standardStop(fixedTopics.assumptions, "The price"),
     standardStop(fixedTopics.evidence, "The evidence", paper && evidence && linesSpot(paper, evidence.start)),
@@ -185,6 +194,12 @@ const standardStop = (topic: MinutedQuestion, label: string, spot?: Spot): Stop 
 const leftOverStop = (title: string): Stop => ({
   ...standardStop(fixedTopics.leftOver, "From last time"),
   heading: `Left over from ${title}`,
+});
+
+const simulationStop = ({ title, isRelated, run }: NonNullable<Material["simulation"]>): Stop => ({
+  ...standardStop(fixedTopics.simulation, isRelated ? "A related simulation" : "The simulation"),
+  heading: title,
+  run,
 });
 
 const runOfScene = ({ cue, fault, until }: Scene): QuestionRun | undefined =>
@@ -213,12 +228,13 @@ export function runningOrder(material: Material): readonly Stop[] {
   const unasked = [...chosen, ...added].filter(
     ({ spot }) => !spot?.figure || ![...members, ...guide].some((stop) => stop.spot?.figure === spot.figure),
   );
-  const [opening, idea, ...closing] = standardStops(paper);
+  const [opening, idea, ...closing] = standardStops(material);
   const order = [
     ...(material.leftOver ? [leftOverStop(material.leftOver.title)] : []),
     material.guide?.design ? designStop(material.guide.design) : opening,
     ...(hasAnswers ? [] : [idea]),
     ...[...unasked, ...members].toSorted((one, other) => positionOf(one) - positionOf(other)),
+    ...(material.simulation ? [simulationStop(material.simulation)] : []),
     ...guide,
     ...(hasAnswers ? [] : closing),
   ];
@@ -240,8 +256,8 @@ export interface View {
 }
 
 /** `charts` lists the simulations that have no set-up to wait at. */
-export function viewsOf({ question, spot, run, design }: Stop, charts: readonly string[]): readonly View[] {
-  if (design) return [{ shows: run ? "run" : "subject", isRevealed: true }];
+export function viewsOf({ id, question, spot, run, design }: Stop, charts: readonly string[]): readonly View[] {
+  if (design ?? id === fixedTopics.simulation.id) return [{ shows: run ? "run" : "subject", isRevealed: true }];
   const subject = { shows: "subject", isRevealed: false } as const;
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];
   // The run of a written answer would give it away. Any other run can wait at its set-up.

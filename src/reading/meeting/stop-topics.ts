@@ -11,6 +11,7 @@ export const fixedTopics = {
   idea: topic("idea", standardQuestions[1]),
   assumptions: topic("assumptions", "What does it assume, and what happens when an assumption fails?"),
   evidence: topic("evidence", standardQuestions[2]),
+  simulation: topic("simulation", "The simulation"),
   use: topic("use", "What would you use in your own work, and what would you do differently?"),
   general: topic("general", "General discussion"),
 } as const;

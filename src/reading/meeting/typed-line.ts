@@ -21,7 +21,7 @@ const placeNames = {
   "§": "§",
   p: "p. ",
 };
-const number = String.raw`\s*(\d{1,4}(?:\.\d{1,2}){0,3}|(?<=[\s§])[IVX]{1,6}\b)`;
+const number = String.raw`\s*((?<=(?:fig(?:ure)?\.?|tab(?:le)?|listing|^[ft])\s*)\d{1,2}-\d{1,2}\b|\d{1,4}(?:\.\d{1,2}){0,3}|(?<=[\s§])[IVX]{1,6}\b)`;
 const words = String.raw`fig(?:ure)?s?\.?|tables?|alg(?:orithm|\.)|listing|theorem|lemma|section|sec\.|§|page|p\.`;
 /** "Figure 3 of [12]" and "Figure 3 in the Paxos paper" are in other works. */
 const placeInText = new RegExp(

@@ -142,10 +142,24 @@ const skipPenalty = 2;
 /** The minimum score of a heading. It is low enough to accept a doubtful line that fills a gap in the numbering. */
 const scoreMin = -1;
 
+/** Returns the number of the first heading, if the text starts with a chapter or in the middle of a book. */
+function firstChapterNumber(
+  first: Candidate | undefined,
+  [opening]: readonly PaperLine[],
+): readonly number[] | undefined {
+  const isExcerpt =
+    first && opening && (opening.page > 1 || (first.line.page === 1 && /^chapter/i.test(first.line.text)));
+  return isExcerpt ? possibleSectionNumbers(first.line.text, [])[0] : undefined;
+}
+
 function numberedHeadings(lines: readonly PaperLine[]): readonly PaperHeading[] {
   // Dynamic programming: the best sequence so far that ends in each section number.
   const best = new Map<string, Sequence>([["", { number: [], score: 0 }]]);
-  for (const { line, title, score } of headingCandidates(lines).filter((each) => each.score > scoreMin)) {
+  const candidates = headingCandidates(lines).filter((each) => each.score > scoreMin);
+  // A chapter's numbers go on from those of the chapter before it, which is not in the text.
+  const [chapter = 1] = firstChapterNumber(candidates[0], lines) ?? [];
+  if (chapter > 1) best.set(String(chapter - 1), { number: [chapter - 1], score: 0 });
+  for (const { line, title, score } of candidates) {
     for (const before of Array.from(best.values())) {
       for (const number of possibleSectionNumbers(line.text, before.number)) {
         const skipped = sectionsSkipped(before.number, number);

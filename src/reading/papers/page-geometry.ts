@@ -1,7 +1,7 @@
 // Measures where a paper's text lies on its pages, so that a viewer can crop the margins and follow the columns.
 // All lengths are in PDF units, with y increasing upwards.
 import { dominantTextStyle, linesByPage, type PaperLine } from "./lines";
-import type { PaperText } from "./paper-text";
+import { pagesRead, type PaperText } from "./paper-text";
 
 export interface PaperGeometry {
   /** The font size of the running text. */
@@ -40,7 +40,7 @@ export function measurePaper(paper: PaperText): PaperGeometry | undefined {
   const extents = [...linesByPage(body)]
     .filter(([, own]) => own.length >= linesMin)
     .map(([page, own]) => ({ page, ...extentOf(own) }));
-  if (extents.length === 0 || extents.length < paper.pages.length / 3) return undefined;
+  if (extents.length === 0 || extents.length < pagesRead(paper).length / 3) return undefined;
   const textWidth = quantile(
     extents.map(({ width }) => width),
     0.7,

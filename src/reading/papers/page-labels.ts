@@ -1,6 +1,6 @@
 // Names a paper's pages by their printed numbers, else by the file's page labels, else by counting.
 import { linesByPage, type PaperLine } from "./lines";
-import type { PaperText } from "./paper-text";
+import { pagesRead, type PaperText } from "./paper-text";
 
 export interface PageLabels {
   /** `page` is 1-based. */
@@ -11,10 +11,10 @@ export interface PageLabels {
 
 /** Empty strings in `labels` count as missing. */
 export function inferPageLabels(
-  { lines, pages }: Pick<PaperText, "lines" | "pages">,
+  { lines, pages, chapter }: Pick<PaperText, "lines" | "pages" | "chapter">,
   labels: readonly string[] | undefined,
 ): PageLabels {
-  const offset = printedPageOffset(lines, pages.length);
+  const offset = printedPageOffset(lines, pagesRead({ pages, chapter }).length);
   const nameOf = (page: number): string => {
     if (offset === undefined) return labels?.[page - 1]?.trim() || String(page);
     // Cover pages before page 1 get Roman numerals.

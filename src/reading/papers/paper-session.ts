@@ -104,8 +104,7 @@ readings:
     kind: paper
     title: ${JSON.stringify(title)}
     authors: ${list(authors)}
-${optional.join("")}labs: ${list(labs)}
-`;
+${optional.join("")}${labs.length > 0 ? `labs: ${list(labs)}\n` : ""}`;
 }
 
 const idLengthMax = 48;

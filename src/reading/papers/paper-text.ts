@@ -2,6 +2,7 @@
 // at a line break are rejoined, so that a sentence reads the same in every edition.
 import { bisect } from "../../base/binary-search";
 import { unspacedScriptPattern } from "../notes/match-ignoring-spacing";
+import type { NumberRange } from "./chapter";
 import { letterSpacingRepair } from "./letter-spacing";
 import { groupIntoLines, type PaperLine } from "./lines";
 import { lostGlyphRepair } from "./lost-glyphs";
@@ -36,6 +37,8 @@ export interface PaperText {
   readonly repair: (text: string) => string;
   /** The offset in `text` at which each page starts. */
   readonly pages: readonly number[];
+  /** Set if only these pages of a book were read. The others are empty. */
+  readonly chapter?: NumberRange | undefined;
   /** Returns a character's offset in `text`. */
   offsetOf(position: CharacterPosition): number;
   /** Returns the character at an offset in `text`; undefined if the paper has no text. */
@@ -43,6 +46,10 @@ export interface PaperText {
   /** Returns the piece that holds a character. Pieces in the page margins have empty text. */
   pieceOf(letter: Omit<CharacterPosition, "offset">): TextPiece | undefined;
 }
+
+/** Returns the pages that were read: a chapter's, or else all. */
+export const pagesRead = ({ pages, chapter }: Pick<PaperText, "pages" | "chapter">): readonly number[] =>
+  pages.map((_, index) => index + 1).slice((chapter?.first ?? 1) - 1, chapter?.last);
 
 interface PlacedPiece {
   readonly page: number;
@@ -52,7 +59,11 @@ interface PlacedPiece {
   readonly source: TextPiece;
 }
 
-export function buildPaperText(pages: readonly (readonly TextPiece[])[], links: readonly PdfLink[] = []): PaperText {
+export function buildPaperText(
+  pages: readonly (readonly TextPiece[])[],
+  links: readonly PdfLink[] = [],
+  chapter?: NumberRange,
+): PaperText {
   const placed: PlacedPiece[] = [];
   /** For each page, the index of its first piece in `placed`. */
   const firstPieces: number[] = [];
@@ -64,7 +75,11 @@ export function buildPaperText(pages: readonly (readonly TextPiece[])[], links: 
     parts.push(part);
     length += part.length;
   };
-  const margins = findMarginPieces(pages);
+  const { first = 1, last } = chapter ?? {};
+  const margins = [
+    ...pages.slice(0, first - 1).map(() => undefined),
+    ...findMarginPieces(pages.slice(first - 1, last)),
+  ];
   const printed = pages.flatMap((pieces, index) =>
     groupIntoLines(pieces, index + 1).map((line) => withMarginFlag(line, pieces, margins[index])),
   );
@@ -103,6 +118,7 @@ export function buildPaperText(pages: readonly (readonly TextPiece[])[], links: 
     isCompound,
     repair,
     pages: starts,
+    chapter,
     pieceOf: (letter) => find(letter)?.source,
     offsetOf: (position) => {
       const found = find(position);

@@ -3,6 +3,7 @@
 import { foldedWords } from "../../base/text";
 import { getOrInsert, memoize } from "../../base/maps";
 import type { Reading } from "../session/session";
+import { chapterOf } from "./chapter";
 import type { KnownPaper } from "./known-paper";
 import { knownPapers } from "./known-papers";
 
@@ -117,5 +118,7 @@ export function isSamePaper(one: Citation, other: Citation): boolean {
   const { id } = resolvePaper(one);
   const { id: otherId } = resolvePaper(other);
   if (id === undefined || otherId === undefined || (one.note === guessNote && other.note === guessNote)) return false;
-  return id === otherId || id === mainId(other) || otherId === mainId(one);
+  const isSame = id === otherId || id === mainId(other) || otherId === mainId(one);
+  // Many books have a "Chapter 1: Introduction".
+  return isSame && (one === other || chapterOf(one)?.book !== "");
 }

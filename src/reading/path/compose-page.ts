@@ -1,8 +1,8 @@
 // Composes the path that one reader sees. The editor, its sidebar and the website all show the result.
 import { uniqueBy } from "../../base/maps";
 import { escapeHtml } from "../markdown/escape";
-import { isPlanHead, renderReadSteps } from "./derived-plans";
-import type { CheckStep, FullPath, Path, PathReading, PathStep } from "./path";
+import { isPlanHead, isTopicPlan, renderReadSteps, withTopics } from "./derived-plans";
+import type { Alternative, CheckStep, FullPath, Path, PathReading, PathStep } from "./path";
 import type { PathProgress } from "./progress";
 import { discussStep, readyStep } from "./steps";
 
@@ -44,6 +44,7 @@ export function composePage(full: FullPath, record: ReaderRecord): Path {
     scenes: withoutRepeats(full.scenes.filter(isChosen)),
     topics,
     readings,
+    alternatives: full.readings.filter(({ isOption }) => isOption).map((each) => asAlternative(each, record)),
     steps: [...shown.filter(({ part }) => part !== "check"), ...checks, ...discussion, readyStep],
     picture: omitted.size === 0 ? full.picture : readings.find(({ picture }) => picture)?.picture,
     recapHtml: chosenHtml(recap),
@@ -51,6 +52,11 @@ export function composePage(full: FullPath, record: ReaderRecord): Path {
     suggestions: withoutRepeats(full.suggestions.filter(isChosen)),
     exercises: withoutRepeats(full.exercises.filter(isChosen)),
   };
+}
+
+function asAlternative(reading: PathReading, record: ReaderRecord): Alternative {
+  const { id, title, name, steps } = withReadersPlan(reading, record);
+  return { id, title, name, step: steps.find(({ depth }) => depth !== "skip")?.id ?? "" };
 }
 
 function stepsToRead({ steps, article }: PathReading, { done = [] }: ReaderRecord): readonly PathStep[] {
@@ -93,9 +99,10 @@ const withoutRepeats = <T extends { readonly id: string }>(items: readonly T[]):
 function withReadersPlan(reading: PathReading, record: ReaderRecord): PathReading {
   const { id, title, hasWrittenPlan, steps } = reading;
   const plan = record.plans?.[id];
-  if (hasWrittenPlan && !steps[0]?.isBorrowed) return reading;
+  if (hasWrittenPlan && !steps[0]?.isBorrowed && !isTopicPlan(steps)) return reading;
   const all = renderReadSteps({ id, title, ...(plan && { plan }) }, escapeHtml);
   const derived = all.length > 1 ? all.filter((step) => !isPlanHead(step)) : all;
+  if (isTopicPlan(steps)) return derived.length > 1 ? { ...reading, steps: withTopics(derived, steps) } : reading;
   const isLacking = (step: { readonly id: string }): boolean => !steps.some((each) => each.id === step.id);
   const beganWithoutGuide =
     all.some((step) => isLacking(step) && isBegun(step.id, { ...record, at: undefined })) ||

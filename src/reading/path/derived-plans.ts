@@ -19,6 +19,26 @@ export const renderReadSteps = (
 /** A stored plan opens with a step for the whole reading, which is not shown. Step ids depend on it. */
 export const isPlanHead = ({ id, minutes }: StepOutline): boolean => minutes === 0 && id.endsWith("/");
 
+/** Whether a plan was written without knowing the paper's sections, and so follows those of the reader's PDF. */
+export const isTopicPlan = (steps: readonly ReadStep[]): boolean => steps.some(({ headings }) => headings);
+
+/**
+ * Puts each topic's note and picture beside the first section whose heading has one of its words. That section takes
+ * the topic's id, and with it the reader's tick and note. A topic without a section comes last.
+ */
+export function withTopics(sections: readonly ReadStep[], topics: readonly ReadStep[]): readonly ReadStep[] {
+  const unplaced = new Set(topics);
+  const steps = sections.map((section) => {
+    const heading = section.title?.toLowerCase() ?? "";
+    const topic = [...unplaced].find(({ headings }) => headings?.some((word) => heading.includes(word.toLowerCase())));
+    if (!topic) return section;
+    unplaced.delete(topic);
+    const { number, title, name, minutes } = section;
+    return { ...topic, number, title, name, minutes: minutes || topic.minutes };
+  });
+  return [...steps, ...unplaced];
+}
+
 /** Stores a reading's derived plan. */
 export function withDerivedPlan(
   progress: PathProgress,

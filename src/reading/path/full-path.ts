@@ -21,7 +21,8 @@ import { renderCheckStep } from "./lesson-steps";
 import type { CheckStep, FullPath, GuideStep, PathReading } from "./path";
 import { withGuidePassages } from "./guide-passages";
 import { standardChecks } from "./standard-checks";
-import { guideStep, mainReadings, readyStep } from "./steps";
+import { readingNoun } from "../session/reading-kind";
+import { askedOf, guideStep, mainReadings, readyStep } from "./steps";
 import { topicsOf } from "./topics";
 
 /** Renders a guide's Markdown in the context of its own file. */
@@ -84,6 +85,7 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
         ...(link && { link }),
       })),
     picture: session.picture ?? readings.find(({ picture }) => picture)?.picture,
+    relatedIdea: session.relatedIdea,
     words: groupSynonyms([
       ...session.key,
       ...guides.flatMap(({ source, lent }) => (lent && source?.session.key) ?? []),
@@ -210,9 +212,11 @@ function renderTeaching(
 const standardSteps = (session: Session, renderer: GuideRenderer): readonly CheckStep[] =>
   readingsWithoutChecks(session)
     .filter(({ kind, role }, at) => at === 0 || kind === "paper" || role === "choose-one")
-    .flatMap(({ id: reading }) =>
+    .flatMap(({ id: reading, kind, title }) =>
       standardChecks.map((step, at) => ({
-        ...renderCheckStep(step, (text) => renderer.inline(text, undefined)),
+        ...renderCheckStep({ ...step, ask: askedOf(step.ask, readingNoun(kind, title)) }, (text) =>
+          renderer.inline(text, undefined),
+        ),
         id: step.id + checkSuffixIn(session, reading),
         reading,
         standard: (["problem", "idea", "evidence"] as const)[at],

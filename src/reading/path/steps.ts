@@ -17,6 +17,10 @@ export const standardQuestions = [
   "What is the evidence that it works, and what does that evidence leave open?",
 ] as const;
 
+/** Words a standard question for a chapter, an article or a talk. Ids derive from the wording for a paper. */
+export const askedOf = (question: string, noun: string): string =>
+  noun === "paper" ? question : question.replace("the paper solve", `the ${noun} address`);
+
 /** Divides a part's minutes equally among the steps on one paper or, if some serve every paper, among them all. */
 function shareOfMinutes<T extends { readonly reading?: string | undefined }>(step: T, all: readonly T[]): number {
   const isDivided = all.every(({ reading }) => reading !== undefined);

@@ -19,10 +19,16 @@ export const sceneIdOnPage = (id: string, guide: string | undefined): string => 
  * Returns the scenes for the stage. A session that has none shows its picture, as a scene without a passage, and one
  * that has only titles shows it in their place.
  */
-export function stagedScenes({ scenes, picture, title }: Pick<Path, "scenes" | "picture" | "title">): readonly Scene[] {
+export function stagedScenes({
+  scenes,
+  picture,
+  title,
+  relatedIdea,
+}: Pick<Path, "scenes" | "picture" | "title" | "relatedIdea">): readonly Scene[] {
   if (!picture || scenes.some(({ cue }) => cue.kind !== "title")) return scenes;
   const cue = { kind: "run", target: picture } as const;
-  if (scenes.length === 0) return [{ id: "picture", cue, headline: title, switches: [] }];
+  if (scenes.length === 0)
+    return [{ id: "picture", cue, headline: relatedIdea ? relatedHeadline(relatedIdea) : title, switches: [] }];
   return scenes.map((scene) => ({ ...scene, cue, headline: title }));
 }
 
@@ -39,3 +45,6 @@ export function sceneNearLesson(scenes: readonly Scene[], anchor: string): Scene
     scenes.find(({ cue }) => isAbout(labOf(cue)))
   );
 }
+
+/** Labels a simulation that a session's title has suggested. */
+export const relatedHeadline = (idea: string): string => `A related simulation: ${idea}`;

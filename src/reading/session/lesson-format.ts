@@ -81,6 +81,14 @@ export const planFormat = [
   textField("lab", "paxos/one-president", "A simulation that plays beside the section."),
   { ...textField("link", '"https://example.org/page#heading"', "The section's own web page."), form: "address" },
   idField("the section's number, or else its title"),
+  {
+    ...textField(
+      "headings",
+      "[evaluation, results]",
+      "For a step that names a topic: words in its section's heading. The plan then follows the PDF's own sections.",
+    ),
+    form: "texts",
+  },
 ] as const satisfies Format;
 
 export const checkFormat = [

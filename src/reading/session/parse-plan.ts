@@ -30,6 +30,7 @@ function parseStep(fields: YamlFields<typeof planFormat>, registry: LabRegistry)
   const lab = parseLabReferenceField(fields, "lab", registry);
   const link = fields.leniently(() => fields.address("link"));
   const id = fields.text("id");
+  const headings = fields.texts("headings");
   return {
     ...(id !== undefined && { id }),
     depth,
@@ -37,6 +38,7 @@ function parseStep(fields: YamlFields<typeof planFormat>, registry: LabRegistry)
     ...(minutes !== undefined && { minutes }),
     ...(text !== undefined && { text }),
     ...(lab && { lab }),
+    ...(headings.length > 0 && { headings }),
     ...(link !== undefined && { link }),
   };
 }

@@ -1,4 +1,5 @@
 // Locates sessions, guides and papers on a website.
+import { areInSameBook } from "../../reading/papers/chapter";
 import { resolvePaper } from "../../reading/papers/resolve-paper";
 import { outlineOf } from "../../reading/typesetting";
 import { referencedLabIds } from "../../reading/session/referenced-labs";
@@ -44,17 +45,29 @@ export function guideAndLabOf(
   };
 }
 
+/** Returns the season's other chapters of the book that a reading is from. */
+export const otherChapters = ({ season }: SiteSeason, reading: Reading) =>
+  season.sessions.flatMap((session) =>
+    session.readings
+      .filter((chapter) => chapter !== reading && areInSameBook(reading, chapter, true))
+      .map((chapter) => ({ session, chapter })),
+  );
+
+/** Returns the reading under which the site has this one's PDF. One copy of a book serves all of its chapters. */
+const withPublishedCopy = (source: SiteSeason, reading: Reading): Reading | undefined =>
+  [reading, ...otherChapters(source, reading).map(({ chapter }) => chapter)].find((each) => source.pdfs.has(each));
+
 /** Falls back to a guide's link for a paper that the group lists without one. */
 export function paperUrl(site: SiteContent, source: SiteSeason, reading: Reading, root: string): string | undefined {
   const { known } = resolvePaper(reading);
   const guide = known && guideNamed(site, `${known.guide.season}/${known.guide.session}`);
   const listed = guide?.session.readings.find(({ id }) => id === known?.id);
-  return readingUrl(source, reading, root) ?? listed?.pdf ?? listed?.link;
+  return readingUrl(source, withPublishedCopy(source, reading) ?? reading, root) ?? listed?.pdf ?? listed?.link;
 }
 
 /** Leads to the site's own reader if the site has the PDF, and otherwise to wherever the paper is. */
 export const readerUrl = (site: SiteContent, entry: Entry, reading: Reading, root: string): string | undefined =>
-  reading.kind === "paper" && entry.source.pdfs.has(reading)
+  reading.kind === "paper" && withPublishedCopy(entry.source, reading)
     ? `${root}${entryPath(entry)}#${paperFragmentPrefix}${reading.id}`
     : paperUrl(site, entry.source, reading, root);
 

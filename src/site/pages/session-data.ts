@@ -1,9 +1,11 @@
 // The data that the browser's host needs for a session's page.
 import { hasMinutes, minutesAnchorOf } from "../../reading/meeting/minutes-section";
 import { formatPlainCitation } from "../../reading/page/citation";
+import { chapterOf } from "../../reading/papers/chapter";
 import { routeFactsOf } from "../../migrations/route-facts";
 import { guideName } from "../../reading/path/guide";
-import type { Session } from "../../reading/session/session";
+import { paperIdOf } from "../../reading/papers/resolve-paper";
+import type { Reading, Session } from "../../reading/session/session";
 import { outlineSteps } from "../../reading/typesetting";
 import type { Background } from "../../wire/background";
 import type { PaperDescription } from "../../wire/paper";
@@ -13,7 +15,7 @@ import { userLabModules, type SiteContent, type SiteSeason } from "../content";
 import { describeBackground } from "../paper-background";
 import { mentionsOf, rulesStatedIn } from "../paper-mentions";
 import { labsUsedBy } from "../used-library";
-import { paperUrl } from "./guides";
+import { otherChapters, paperUrl } from "./guides";
 import { seasonFolders } from "./link-urls";
 import { progressScope, sharedPapers } from "../../reading/papers/session-papers";
 
@@ -46,6 +48,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     title,
     season: season.season.id,
     readings: readings.map((reading) => ({ id: reading.id, link: reading.link })),
+    otherChapters: Object.fromEntries(readings.filter(chapterOf).map((each) => [each.id, chapterIds(season, each)])),
     // The paper that "§2" refers to comes first, as in the editor.
     papers: readings
       .filter(({ kind }) => kind === "paper")
@@ -63,6 +66,12 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     migration: routeFactsOf(session, outlineSteps(session)),
   };
 }
+
+/** Returns the ids under which a browser stores the PDFs of the book's other chapters. */
+const chapterIds = (season: SiteSeason, reading: Reading): readonly string[] =>
+  otherChapters(season, reading).map(({ session, chapter }) =>
+    paperIdOf(chapter, sessionPath(season.path, session.id)),
+  );
 
 function pagesOnSamePaper(site: SiteContent, ownSeason: SiteSeason, session: Session): SessionData["samePaper"] {
   return site.seasons.flatMap((season) =>
@@ -95,7 +104,13 @@ export const paperDescriptions = ({ labs }: SiteContent, session: Session): Reco
       const words = [...(guide?.session.key ?? []), ...session.key];
       return [
         reading.id,
-        { citation: formatPlainCitation(reading), mentions, words, ...rulesStatedIn(reading, session, labs) },
+        {
+          citation: formatPlainCitation(reading),
+          chapter: chapterOf(reading),
+          mentions,
+          words,
+          ...rulesStatedIn(reading, session, labs),
+        },
       ];
     }),
   );

@@ -6,6 +6,8 @@ import { leftOverLists } from "../../reading/meeting/recap";
 import { publicSession } from "../../reading/publishing/privacy";
 import { leftOverFrom, outlineOf } from "../../reading/typesetting";
 import type { Reading } from "../../reading/session/session";
+import { partTitle } from "../../reading/path/path";
+import { isRecording, openLabel, readingNoun } from "../../reading/session/reading-kind";
 import { paperFragmentPrefix, pathFragment, simulationPath } from "../../wire/site-links";
 import { Icon, type IconName } from "../../views/icon";
 import { assignedReadings, type Entry, entryPath, guideAndLabOf, guideNamed, paperUrl, readerUrl } from "./guides";
@@ -56,7 +58,13 @@ export function Readings(props: SessionProps): JSX.Element | null {
   if (session.readings.length === 0) return null;
   return (
     <section class="site-stack" data-native>
-      <h2>{isChoice ? "Read one of these" : "Read"}</h2>
+      <h2>
+        {isChoice
+          ? "Read one of these"
+          : assigned.length > 0 && assigned.every(({ kind }) => kind === "lecture")
+            ? "Watch"
+            : "Read"}
+      </h2>
       {assigned.length > 0 && (
         <div class="site-pair">
           {assigned.map((reading) => (
@@ -97,20 +105,23 @@ function ReadingCard(props: SessionProps & { readonly reading: Reading; readonly
           class={`${hasLesson(props) ? "secondary" : "primary"} large`}
           href={reader === url ? undefined : reader}
         >
-          Read the paper
+          Read the {readingNoun(reading.kind, reading.title)}
         </IconLink>
         <IconLink icon="paper" href={url}>
-          {reader === url ? `Open the ${reading.kind}` : "PDF"}
+          {reader === url ? openLabel(reading.kind, reading.title) : "PDF"}
         </IconLink>
         <IconLink
           icon="notes"
           href={
-            reading.kind === "paper" && !hasLesson(props) && reader === url
+            reading.kind === "paper" && !guideAndLabOf(site, props).guide && reader === url
               ? `#${paperFragmentPrefix}${reading.id}`
               : undefined
           }
         >
           Read your copy here
+        </IconLink>
+        <IconLink icon="notes" href={isRecording(reading.kind) ? `#${paperFragmentPrefix}${reading.id}` : undefined}>
+          Take notes
         </IconLink>
         <IconLink icon="guide" href={guide && !isMainGuide ? root + entryPath(guide) : undefined}>
           Guide to {composed?.guide?.isRelated ? "a related" : "this"} paper
@@ -156,7 +167,7 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
   if (!hasLesson(props)) return null;
   return (
     <section class="site-stack" data-native>
-      <h2>{simulation ? "See it run" : "Prepare"}</h2>
+      <h2>{session.relatedIdea ? "A related simulation" : simulation ? "See it run" : "Prepare"}</h2>
       <div class="card site-preview">
         {simulation && (
           <figure class="site-pad">
@@ -167,6 +178,7 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
               <a href={root + simulationPath(simulation.id)}>{simulation.title}</a>.{" "}
               {withCurlyQuotes(simulation.summary)}
               {related && ` It comes from the guide to a related paper, “${related.title}”.`}
+              {session.relatedIdea && ` It was suggested by the title, for the general idea: ${session.relatedIdea}.`}
             </figcaption>
           </figure>
         )}
@@ -179,7 +191,8 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
                 </li>
               )}
               <li>
-                <b>The paper</b> {guide ? "With a note beside each section" : "Take notes as you go"}
+                <b>{partTitle("read", { readings })}</b>{" "}
+                {guide ? "With a note beside each section" : "Take notes as you go"}
               </li>
               <li>
                 <b>Think it over</b> Answer in your own words

@@ -126,6 +126,7 @@ function Card({ meeting, stop, isSpare }: CardProps): JSX.Element {
 
 function PaperChoice({ meeting: { agenda, source, choosePaper } }: { readonly meeting: Meeting }): JSX.Element {
   const { file, reading, download } = source;
+  const what = agenda.noun === "chapter" ? "book" : "paper";
   return (
     <>
       {agenda.papers.length > 1 && (
@@ -134,14 +135,18 @@ function PaperChoice({ meeting: { agenda, source, choosePaper } }: { readonly me
       {file.kind === "locked" ? (
         <FileStatus file={file} cancel={() => {}} />
       ) : file.kind !== "missing" ? (
-        !source.paper && <span role="status">{file.kind === "downloading" ? "Downloading" : "Opening"} the paper…</span>
+        !source.paper && (
+          <span role="status">
+            {file.kind === "downloading" ? "Downloading" : "Opening"} the {what}…
+          </span>
+        )
       ) : (
         reading !== "" && (
           <>
             <Button data-wants-pdf={reading} onClick={() => choosePaper(reading)}>
-              <Icon name="paper" /> Show your copy of the paper…
+              <Icon name="paper" /> Show your copy of the {what}…
             </Button>
-            {download && <Button onClick={download}>Download the paper</Button>}
+            {download && <Button onClick={download}>Download the {what}</Button>}
             <span role="alert">{file.sentence}</span>
           </>
         )

@@ -69,8 +69,9 @@ export function useMeeting(props: ScreenProps) {
   const source = usePaper(props);
   const questions = allQuestions(agenda, actions.drafts);
   const { added } = arrangement;
+  const { leftOver, noun, simulation } = agenda;
   const allStops = useMemo(
-    () => runningOrder({ ...source, questions, askedAt, added, leftOver: agenda.leftOver }),
+    () => runningOrder({ ...source, questions, askedAt, added, leftOver, noun, simulation }),
     [agenda, questions.length, askedAt, added, source.paper, source.runs, source.reading],
   );
   const stops = useMemo(() => arranged(allStops, arrangement), [allStops, arrangement]);

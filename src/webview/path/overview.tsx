@@ -7,13 +7,17 @@ import type { StepProps } from "./step-props";
 
 interface OverviewProps extends Pick<StepProps<never>, "path" | "progress" | "host"> {
   readonly full: FullPath;
-  readonly actions: Omit<OverviewActions, "run">;
+  readonly actions: Omit<OverviewActions, "run" | "declineSimulation">;
 }
 
 export function showOverview(page: Element, { host, ...props }: OverviewProps): void {
   const slots = overviewSlots({
     ...props,
-    actions: { ...props.actions, run: (command) => announceFailure(host.editor?.("run", { command })) },
+    actions: {
+      ...props.actions,
+      run: (command) => announceFailure(host.editor?.("run", { command })),
+      declineSimulation: () => announceFailure(host.editor?.("declineSimulation", {})),
+    },
     hasDate: page.querySelector(".overview-meeting[data-date]") !== null,
   });
   for (const [name, content] of Object.entries(slots)) {

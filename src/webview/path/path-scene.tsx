@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Path } from "../../reading/path/path";
+import { relatedHeadline } from "../../reading/scenes/guide-scenes";
 import { castsFor, type Scene, sceneOfRun, standsAlone } from "../../reading/scenes/scene";
 import { SceneView } from "../stage/scene-view";
 import type { PathHost } from "./step-props";
@@ -43,7 +44,8 @@ export function OpeningScene({
   const { path } = props;
   const scene = useMemo(() => {
     const { picture } = path.readings.find(({ id }) => id === reading) ?? path;
-    return openingSceneOf(path.scenes, reading) ?? (picture && sceneOfRun({ target: picture }, path.title));
+    const headline = path.relatedIdea ? relatedHeadline(path.relatedIdea) : path.title;
+    return openingSceneOf(path.scenes, reading) ?? (picture && sceneOfRun({ target: picture }, headline));
   }, [reading]);
   return scene ? <PathScene {...props} scene={scene} isStill /> : null;
 }

@@ -1,4 +1,5 @@
 // The outline that is embedded in a PDF.
+import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 
 export interface OutlineNode {
   readonly title: string;
@@ -6,8 +7,12 @@ export interface OutlineNode {
   readonly children: readonly OutlineNode[];
 }
 
+/** Returns no bookmarks if the outline is damaged. */
+export const readOutline = async (pdf: PDFDocumentProxy): Promise<readonly OutlineNode[]> =>
+  outlineFromPdf((await pdf.getOutline().catch(() => null)) as readonly PdfOutlineItem[] | null);
+
 /** Converts the embedded outline, omitting entries without a destination and very deep levels. */
-export function outlineFromPdf(items: readonly PdfOutlineItem[] | null, depth = 0): readonly OutlineNode[] {
+function outlineFromPdf(items: readonly PdfOutlineItem[] | null, depth = 0): readonly OutlineNode[] {
   if (items === null || depth > 5) return [];
   return items.flatMap(({ title, dest, items: inside }) => {
     const children = outlineFromPdf(inside, depth + 1);
@@ -15,7 +20,7 @@ export function outlineFromPdf(items: readonly PdfOutlineItem[] | null, depth = 
   });
 }
 
-export interface PdfOutlineItem {
+interface PdfOutlineItem {
   readonly title: string;
   readonly dest: string | unknown[] | null;
   readonly items: readonly PdfOutlineItem[];

@@ -1,5 +1,6 @@
 // Resolves references such as "§2.3" to positions in the open PDF. Its text is read once, on first use.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { NumberRange } from "../../reading/papers/chapter";
 import { findPaperLocation } from "../../reading/papers/find-location";
 import { parsePaperLocation } from "../../reading/papers/location";
 import { textAtDestination } from "../../reading/papers/bibliography";
@@ -20,15 +21,18 @@ export interface PageLocation {
 export class LocationResolver {
   readonly #document: PDFDocumentProxy;
   readonly #outline: readonly OutlineNode[];
+  readonly #chapter: NumberRange | undefined;
   #text: Promise<ExtractedText> | undefined;
 
-  constructor(document: PDFDocumentProxy, outline: readonly OutlineNode[]) {
+  /** With `chapter`, only the text of those pages is read. */
+  constructor(document: PDFDocumentProxy, outline: readonly OutlineNode[], chapter?: NumberRange) {
+    this.#chapter = chapter;
     this.#document = document;
     this.#outline = flattenOutline(outline);
   }
 
   text(): Promise<ExtractedText> {
-    return (this.#text ??= extractPaperText(this.#document));
+    return (this.#text ??= extractPaperText(this.#document, this.#chapter));
   }
 
   /** Returns the position of a reference, or undefined if this file does not contain it. */

@@ -6,11 +6,14 @@ import { PassageFinder } from "../../reading/papers/passages";
 import { locateMentions } from "./mention-marks";
 import { readEmbeddedAnnotations } from "./notes/embedded-annotations";
 import { TextLayerMap } from "./notes/text-layer-map";
-import { outlineFromPdf, type PdfOutlineItem } from "./bookmarks";
+import { readOutline } from "./bookmarks";
+import { locateChapter } from "./open-chapter";
+import { isInNumberRange } from "../../reading/papers/chapter";
+import { topOfPage } from "../../wire/paper-viewport";
 import { findAssumedIdeas } from "./paper-ideas";
 import { openPdf } from "./pdf";
 import { LocationResolver } from "./location-resolver";
-import { extractPaperIdentity, shownSearchablePages } from "./extract-text";
+import { extractPaperIdentity, extractPaperText, shownSearchablePages } from "./extract-text";
 import { measurePaper } from "../../reading/papers/page-geometry";
 import { locateRules } from "./rules/located-rules";
 import type { OpenPaper } from "./paper-actions";
@@ -53,14 +56,19 @@ export async function openPaper(
     file instanceof Uint8Array
       ? await unlessClosed(openPdf(file, { closed, call, password: passwordPrompt(paper) }))
       : file;
+  const wanted = store.state.chapter;
+  const chapter = wanted && (await unlessClosed(locateChapter(pdf, wanted)));
+  const chapterPages = chapter?.pages;
+  const isOutside = chapterPages && !isInNumberRange(viewer.view.page, chapterPages);
   dispatch({ kind: "fileChanged", file: { kind: "shown" } });
   notes.onFileOpened(pdf);
-  await unlessClosed(viewer.show(pdf));
-  const items = await unlessClosed(pdf.getOutline().catch(() => null));
-  const outline = outlineFromPdf(items as readonly PdfOutlineItem[] | null);
-  const resolver = new LocationResolver(pdf, outline);
-  const searchablePages = () => shownSearchablePages(pdf, () => resolver.text(), closed);
-  dispatch({ kind: "extracted", data: { pages: viewer.pages, bookmarks: outline, resolver, searchablePages } });
+  await unlessClosed(viewer.show(pdf, isOutside ? topOfPage(chapterPages.first) : undefined));
+  const bookmarks = chapter?.bookmarks ?? (await unlessClosed(readOutline(pdf)));
+  const resolver = new LocationResolver(pdf, bookmarks, chapterPages);
+  // The search index holds the whole book, because it serves all of its chapters.
+  const searchablePages = () =>
+    shownSearchablePages(pdf, () => (chapterPages ? extractPaperText(pdf) : resolver.text()), closed);
+  dispatch({ kind: "extracted", data: { pages: viewer.pages, chapterPages, bookmarks, resolver, searchablePages } });
   await unlessClosed(navigation.resume());
   // Extracting text competes with rendering for the one worker, and with painting for the main thread.
   if (elements.scroller.isConnected) await unlessClosed(untilPainted(viewer.firstDrawn));
@@ -93,7 +101,7 @@ export async function openPaper(
   const [assumed] = await unlessClosed(Promise.all([findAssumedIdeas(paper, text), paper.ideas.refreshKnown()]));
   dispatch({ kind: "extracted", data: { assumed } });
   const mentioned = await unlessClosed(locateMentions(resolver, store.state.mentions));
-  const embedded = await unlessClosed(readEmbeddedAnnotations(pdf));
+  const embedded = await unlessClosed(readEmbeddedAnnotations(pdf, chapterPages));
   dispatch({ kind: "extracted", data: { mentioned, embedded, importable: notes.notImported(embedded) } });
 }
 

@@ -25,8 +25,15 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
   const viewOf = (reading: string) => storedValue(`${site} ${paperOf(reading)} view`, paperViewportSchema);
   const publishedUrl = (reading: string): string | undefined =>
     [data.paperUrls[`${data.id}/${reading}`]].find((url) => url?.startsWith(data.root));
+  const copyOf = async (reading: string): Promise<Blob | undefined> => {
+    for (const paper of [paperOf(reading), ...(data.otherChapters?.[reading] ?? [])]) {
+      const copy = await copies.get(paper);
+      if (copy) return copy;
+    }
+    return undefined;
+  };
   const hasFile = async (reading: string): Promise<boolean> =>
-    (publishedUrl(reading) ?? (await copies.get(paperOf(reading)))) !== undefined;
+    (publishedUrl(reading) ?? (await copyOf(reading))) !== undefined;
   let revision = 0;
   const attach = async (reading: string, file: File): Promise<void> => {
     const bytes = await readPdfFile(file);
@@ -60,13 +67,21 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
       if (session !== data.id || !(await hasFile(reading))) return { version: "", file: { kind: "none" } };
       const version = `${reading} ${revision}`;
       if (version === cached) return { version };
-      const file = (await copies.get(paperOf(reading))) ?? (await fetchFromSite(publishedUrl(reading) ?? ""));
+      const file = (await copyOf(reading)) ?? (await fetchFromSite(publishedUrl(reading) ?? ""));
       return { version, file: { kind: "bytes", bytes: await bytesOf(file) } };
     },
     resource: async (resource) => ({
       bytes: await bytesOf(await fetchFromSite(new URL(pdfResourcePath(resource), import.meta.url))),
     }),
     choosePaper: ({ reading }) => choosePdf((file) => announceFailure(attach(reading, file))),
+    movePaper: async ({ reading, to }) => {
+      const copy = await copies.get(paperOf(reading));
+      if (!copy) return { isMoved: false };
+      await attach(to, new File([copy], "paper.pdf"));
+      await copies.delete(paperOf(reading));
+      await call("paperChanged", { reading });
+      return { isMoved: true };
+    },
     paperView: ({ reading, view }) => void viewOf(reading).set(view),
     saveExport: ({ reading, bytes }) => ({ said: downloadFile(`${reading} (annotated).pdf`, new Uint8Array(bytes)) }),
   };

@@ -6,6 +6,7 @@ interface PaperCopies {
   get(paper: string): Promise<Blob | undefined>;
   /** Resolves to false if storage is disabled or full. The copy then lasts until the page closes. */
   set(paper: string, bytes: ArrayBuffer): Promise<boolean>;
+  delete(paper: string): Promise<void>;
 }
 
 /** `site` is the site's base path, because all the projects on one github.io host share their storage. */
@@ -27,6 +28,10 @@ export function paperCopies(site: string): PaperCopies {
         () => true,
         () => false,
       );
+    },
+    delete: async (paper) => {
+      loaded.delete(paper);
+      await transact(database, "readwrite", (store) => store.delete(paper)).catch(() => undefined);
     },
   };
 }

@@ -2,6 +2,7 @@
 import { withoutParts } from "../../../lab-kit/charts/study-parts";
 import type { LabDescription } from "../../../labs/descriptions";
 import { formatPlainCitation } from "../../../reading/page/citation";
+import { chapterOf } from "../../../reading/papers/chapter";
 import { guessNote, isSamePaper } from "../../../reading/papers/resolve-paper";
 import { guideName } from "../../../reading/path/guide";
 import { isGuideFolder } from "../../../reading/session/guide-folder";
@@ -22,7 +23,9 @@ export function describePaper(
   const isGuess = reading.note === guessNote;
   const fromReading = {
     citation: formatPlainCitation(reading) + (isGuess ? " [details guessed]" : ""),
-    ...(entry.origin === "pdf" ? { details: { title, authors: [...authors], year, venue, link, isGuess } } : {}),
+    ...(entry.origin === "pdf"
+      ? { details: { title, authors: [...authors], year, venue, link, isGuess } }
+      : { chapter: chapterOf(reading) }),
     mentions: mentionsOf(reading, seasonOf(entry), labs),
     words: [...entry.session.key],
     ...rulesStatedIn(reading, entry.session, labs),

@@ -38,7 +38,7 @@ export class PaperFiles implements vscode.Disposable {
   /** Fires with a reading's id when its file is attached, detached, downloaded or renamed. */
   readonly onDidChange = this.#changed.event;
 
-  /** `downloads` is a folder in the extension's storage. `otherReadings` returns the readings of the same paper. */
+  /** `downloads` is a folder in the extension's storage. `otherReadings` returns the readings that share a file. */
   constructor(
     indexes: PaperIndexes,
     folders: Pick<NoteFolders, "foldersOf">,

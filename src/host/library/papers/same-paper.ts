@@ -1,5 +1,6 @@
 // Finds the readings that are the same paper. Several sessions may list it, and its PDF may also have been opened on
 // its own. All these readings share their file and their notes.
+import { areInSameBook, chapterOf } from "../../../reading/papers/chapter";
 import { isSamePaper } from "../../../reading/papers/resolve-paper";
 import type { Reading } from "../../../reading/session/session";
 import type { SessionEntry } from "../catalogue";
@@ -28,6 +29,24 @@ export function otherReadingsOf(paper: SessionReading, entries: readonly Session
     .flatMap((entry) =>
       entry.session.readings.filter((each) => isSamePaper(each, own)).map(({ id }) => ({ entry, reading: id })),
     );
+}
+
+/** Returns the readings whose PDF serves this one too: those of the same paper, then the other chapters of its book. */
+export function readingsSharingFile(
+  paper: SessionReading,
+  entries: readonly SessionEntry[],
+): readonly SessionReading[] {
+  const own = findReading(paper);
+  const others = otherReadingsOf(paper, entries);
+  if (!own || !chapterOf(own)) return others;
+  const chapters = entries
+    .filter(({ origin }) => origin !== "pdf")
+    .flatMap((entry) =>
+      entry.session.readings
+        .filter((each) => each !== own && areInSameBook(own, each, entry.folder === paper.entry.folder))
+        .map(({ id }) => ({ entry, reading: id })),
+    );
+  return [...others, ...chapters];
 }
 
 /**

@@ -1,6 +1,8 @@
 // Opens papers. Each is shown in its session's page, and a PDF that belongs to no session gets a session of its own.
 import * as vscode from "vscode";
 import { isSummary, type Note } from "../../../reading/notes/note";
+import { pathReadings } from "../../../reading/path/steps";
+import { isRecording } from "../../../reading/session/reading-kind";
 import type { PaperIdentity } from "../../../reading/papers/identity";
 import { mainReadings } from "../../../reading/path/steps";
 import type { PaperRequest } from "../../../wire/paper";
@@ -55,7 +57,8 @@ export class PaperPanels {
       await vscode.commands.executeCommand("vscode.open", file);
       return;
     }
-    if (reading.kind !== "paper" && file === undefined) {
+    const takesNotes = isRecording(reading.kind) && pathReadings(entry.session).includes(reading);
+    if (reading.kind !== "paper" && !takesNotes && file === undefined) {
       if (reading.link === undefined)
         throw new Error(vscode.l10n.t("The session has no link for “{0}”. Attach a PDF instead.", reading.title));
       return openExternal(reading.link);

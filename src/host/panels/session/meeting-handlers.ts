@@ -33,6 +33,15 @@ export function meetingHandlers(
         ),
       };
     },
+    declineSimulation: async () => {
+      const { editField } = await lazy.typesetting();
+      await changeSession(
+        library,
+        entry(),
+        editField("labs", (fields) => fields.set("labs", [])),
+      );
+      await library.refresh();
+    },
     addPoints: ({ questions, now }) => addQuestionsTo(library, entry(), questions, now),
     finishMeeting: async ({ publish, ...fields }) => {
       const { quoted, setField } = await lazy.typesetting();

@@ -1,6 +1,7 @@
 // Says so if the attached PDF is another paper than the reading, and offers the two remedies.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { chapterLabel } from "../../../reading/papers/chapter";
 import { type OtherPaper, otherPaperIn } from "../../../reading/papers/other-paper";
 import { Button } from "../../ui/button";
 import type { PaperProps } from "../step-props";
@@ -9,7 +10,7 @@ import { announceFailure } from "../../ui/status";
 export function useOtherPaper({ paper: { state }, reading }: PaperProps): OtherPaper | undefined {
   const { foundTitle } = state;
   // A paper with details belongs to no session, so its title is whatever the reader calls it.
-  const text = state.details ? undefined : state.content?.passages.paper;
+  const text = (state.details ?? state.chapter) ? undefined : state.content?.passages.paper;
   return useMemo(() => text && otherPaperIn(text, foundTitle, reading.title), [text, foundTitle, reading.title]);
 }
 
@@ -17,6 +18,18 @@ export function OtherPaperNotice(props: PaperProps): JSX.Element | null {
   const { paper, reading, host } = props;
   const { editor } = host;
   const other = useOtherPaper(props);
+  const { chapter, chapterPages, content } = paper.state;
+  const choose = <Button onClick={paper.actions.chooseFile}>Choose another PDF…</Button>;
+  if (chapter && content && !chapterPages)
+    return (
+      <div class="banner read-other-paper" role="status">
+        <p>
+          {chapterLabel(chapter)} could not be found in this PDF, so all of it is shown. If it is the right book, the
+          session can give the <code>pages</code>.
+        </p>
+        <p class="flex-row">{choose}</p>
+      </div>
+    );
   if (!other) return null;
   return (
     <div class="banner read-other-paper" role="status">
@@ -26,7 +39,7 @@ export function OtherPaperNotice(props: PaperProps): JSX.Element | null {
           : `This looks like “${other.title}”, not “${reading.title}”.`}
       </p>
       <p class="flex-row">
-        <Button onClick={paper.actions.chooseFile}>Choose another PDF…</Button>
+        {choose}
         {editor && (
           <Button onClick={() => announceFailure(editor("openOnItsOwn", { reading: reading.id }))}>
             Open it as its own paper

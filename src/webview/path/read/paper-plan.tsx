@@ -9,7 +9,9 @@ import { formatMinutes, type PathReading, type ReadStep } from "../../../reading
 import type { PaperController } from "../../pdf/paper-controller";
 import { Frame } from "../../stage/frame";
 import { Split } from "../../ui/split";
+import { OpeningScene } from "../path-scene";
 import { rendered, type StepProps } from "../step-props";
+import { Alternatives } from "./alternatives";
 import { GetPaper } from "./get-paper";
 import { NoteList } from "./note-list";
 import { SectionNotes } from "./section-notes";
@@ -29,12 +31,16 @@ export function PaperPlan(props: Props): JSX.Element {
     });
   }, [citation]);
   const hasNotes = steps.some(({ html }) => html !== "");
+  const stage = hasNotes
+    ? steps.length > 1 && <PlanChart steps={steps} />
+    : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
   return (
-    <Split class="paper-plan" stage={hasNotes && steps.length > 1 && <PlanChart steps={steps} />}>
+    <Split class="paper-plan" stage={stage}>
       <p class="eyebrow">{[shortAuthors(authors), year].filter(Boolean).join(", ")}</p>
       <h1>{title}</h1>
       {why && <p>{withCurlyQuotes(why)}</p>}
       <GetPaper {...{ reading, host }} />
+      <Alternatives {...props} />
       {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
       {!hasNotes && !path.isBarePaper && <SectionNotes {...props} isInPlan />}
       {hasNotes && (

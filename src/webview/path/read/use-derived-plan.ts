@@ -3,7 +3,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { firstLook } from "../../../reading/papers/first-look";
 import type { PaperText } from "../../../reading/papers/paper-text";
 import { derivePlan } from "../../../reading/papers/suggested-plan";
-import { withDerivedPlan } from "../../../reading/path/derived-plans";
+import { isTopicPlan, withDerivedPlan } from "../../../reading/path/derived-plans";
 import type { PathReading, ReadStep } from "../../../reading/path/path";
 import type { StepProps } from "../step-props";
 
@@ -15,7 +15,8 @@ export function useDerivedPlan(
   useLayoutEffect(() => {
     if (!paper) return;
     // Never replace a stored plan that has sections, because the reader's ticks refer to them.
-    if (!reading.hasWrittenPlan && !progress.plans?.[reading.id]?.some(({ number, title }) => number ?? title))
+    const followsPdf = !reading.hasWrittenPlan || isTopicPlan(reading.steps);
+    if (followsPdf && !progress.plans?.[reading.id]?.some(({ number, title }) => number ?? title))
       update((before) => withDerivedPlan(before, reading, derivePlan(paper.lines)));
     const isNeeded =
       path.readings[0]?.id === reading.id && path.steps.some((step) => step.part === "check" && step.standard);

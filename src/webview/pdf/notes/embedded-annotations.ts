@@ -1,4 +1,5 @@
 // The annotations that are stored in the PDF. pdf.js displays them; this reads them for import as notes.
+import type { NumberRange } from "../../../reading/papers/chapter";
 import { PDFDateString, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { isObject } from "../../../base/json";
 import { stripSpacing } from "../../../reading/notes/match-ignoring-spacing";
@@ -37,11 +38,14 @@ const areaSubtypes: readonly string[] = ["Square", "Circle"];
 /** Excludes links and form fields, which are annotations too. */
 const importableSubtypes: readonly string[] = [...markupSubtypes, ...areaSubtypes, "StrikeOut", "Text", "FreeText"];
 
-export async function readEmbeddedAnnotations(document: PDFDocumentProxy): Promise<readonly EmbeddedAnnotation[]> {
+export async function readEmbeddedAnnotations(
+  document: PDFDocumentProxy,
+  { first, last }: NumberRange = { first: 1, last: document.numPages },
+): Promise<readonly EmbeddedAnnotation[]> {
   const info: unknown = (await document.getMetadata().catch(() => undefined))?.info;
   const records = parseRecords(isObject(info) && isObject(info["Custom"]) ? info["Custom"][recordsKey] : undefined);
   const found: EmbeddedAnnotation[] = [];
-  for (let number = 1; number <= document.numPages; number++) {
+  for (let number = first; number <= last; number++) {
     await waitUntilIdle();
     const page = await document.getPage(number).catch(() => undefined);
     const all = ((await page?.getAnnotations().catch(() => [])) ?? []) as readonly PdfAnnotation[];

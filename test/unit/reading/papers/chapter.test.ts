@@ -1,0 +1,100 @@
+// Recognising a chapter in a title, and finding it in its book.
+import { describe, expect, it } from "vitest";
+import { placeNamedIn } from "../../../../src/reading/meeting/typed-line";
+import { withoutLabel } from "../../../../src/reading/papers/captions";
+import { areInSameBook, chapterOf } from "../../../../src/reading/papers/chapter";
+import { findChapterBookmarks, findLabelledPages } from "../../../../src/reading/papers/find-chapter";
+import { findLocationMentions } from "../../../../src/reading/papers/location";
+import { canonicalFloatName } from "../../../../src/reading/papers/reference";
+import { isSamePaper } from "../../../../src/reading/papers/resolve-paper";
+import { parseSession } from "../../../../src/reading/session/parse-session";
+import { known } from "../session/known-labs";
+
+it.each([
+  ["A Book on Shops, chapter 5: Replication", "A Book on Shops", 5, 5, "Replication"],
+  ["Shops: A Primer (Ch. 3–4)", "Shops: A Primer", 3, 4, ""],
+  ["DDIA ch7 - Transactions (first half)", "DDIA", 7, 7, "Transactions (first half)"],
+  ["Chapter 5 of A Book on Shops", "A Book on Shops", 5, 5, ""],
+  ["Chapters 1, 2 and 3", "", 1, 3, ""],
+  ["Chapter 2: 3 kinds of clock", "", 2, 2, "3 kinds of clock"],
+])("“%s” is a chapter", (title, book, first, last, name) => {
+  expect(chapterOf({ title })).toEqual({ book, first, last, name });
+});
+
+it.each(["Research 5", "Epoch 3", "Shops, chapter 5.2", "A New Chapter for Paxos"])("“%s” is not a chapter", (title) =>
+  expect(chapterOf({ title })).toBeUndefined(),
+);
+
+it("shares a file among the chapters of one book, unless each has its own", () => {
+  const [five, seven] = [{ title: "Shops, chapter 5" }, { title: "shops (Ch. 7)" }];
+  expect(areInSameBook(five, { ...seven, link: "https://a.example/book.pdf" }, false)).toBe(true);
+  expect(areInSameBook({ ...five, link: "https://a.example/5" }, { ...seven, link: "https://a.example/7" }, true)).toBe(
+    false,
+  );
+  expect(areInSameBook(five, { title: "Ships, chapter 7" }, true)).toBe(false);
+  const unnamed = [true, false].map((same) => areInSameBook({ title: "Chapter 1" }, { title: "Chapter 2" }, same));
+  expect(unnamed).toEqual([true, false]);
+  expect(isSamePaper({ title: "Chapter 1: Introduction" }, { title: "Chapter 1: Introduction" })).toBe(false);
+});
+
+it("reads a session's chapter and pages, and warns of a range that is none", () => {
+  const parse = (fields: string) =>
+    parseSession(
+      `---\nid: s\nnumber: 1\ntitle: S\nwhen: soon\nreadings:\n  - { id: b, role: primary, kind: paper, title: Shops, authors: [], ${fields} }\n---\n`,
+      "1-s.md",
+      known,
+    );
+  const { session, problems } = parse("chapter: 5, pages: 151–197");
+  expect(problems).toEqual([]);
+  expect(session.readings[0]).toMatchObject({ title: "Shops, chapter 5", pages: { first: 151, last: 197 } });
+  expect(parse("chapter: 5, pages: 9-2").problems).toMatchObject([{ message: expect.stringContaining("151-197") }]);
+});
+
+describe("a chapter's bookmarks", () => {
+  interface Node {
+    readonly title: string;
+    readonly children: readonly Node[];
+  }
+  const node = (title: string, ...children: readonly Node[]): Node => ({ title, children });
+  const find = (outline: readonly Node[], title: string) => {
+    const found = findChapterBookmarks(outline, chapterOf({ title })!);
+    return found && [found.own.map((each) => each.title).join(), found.next?.title];
+  };
+  const parts = [
+    node("Part I", node("Chapter 1. Basics", node("2 Kinds of Shop")), node("Chapter Two")),
+    node("Part II", node("CHAPTER III"), node("Chapter 4")),
+  ];
+
+  it.each([
+    ["Chapter 1", ["Chapter 1. Basics", "Chapter Two"]],
+    ["Chapter 2", ["Chapter Two", "Part II"]],
+    ["Chapters 2-3", ["Chapter Two,CHAPTER III", "Chapter 4"]],
+    ["Chapter 4", ["Chapter 4", undefined]],
+    ["Chapter 9", undefined],
+  ])("are found for %s in a book with parts", (title, expected) => expect(find(parts, title)).toEqual(expected));
+
+  it("are found by a bare number or by name, and never by a section's number", () => {
+    expect(find([node("4 Queues", node("5.1 Odd")), node("5 Copies"), node("Index")], "Ch. 5")).toEqual([
+      "5 Copies",
+      "Index",
+    ]);
+    const unnumbered = [node("Basics", node("Replication")), node("Replication"), node("Index")];
+    expect(find(unnumbered, "Chapter 2: Replication")).toEqual(["Replication", "Index"]);
+  });
+});
+
+it("takes given pages for printed ones, if the file labels its pages", () => {
+  const pages = { first: 2, last: 3 };
+  expect(findLabelledPages(pages, ["i", "ii", "1", "2", "3", "4"], 6)).toEqual({ first: 4, last: 5 });
+  expect(findLabelledPages(pages, undefined, 6)).toEqual(pages);
+  expect(findLabelledPages(pages, undefined, 1)).toBeUndefined();
+});
+
+it("reads “5-1” as a figure's number, but not in a range of figures", () => {
+  expect(canonicalFloatName(placeNamedIn("why is fig 5-1 so?") ?? "")).toBe("Figure 5.1");
+  expect(withoutLabel("Figure 5-1. An outline")).toBe("An outline");
+  const places = (text: string) => findLocationMentions(text).map(({ place }) => place);
+  expect(places("Figures 5-1 and 5-2")).toEqual(["Figure 5-1", "Figure 5-2"]);
+  expect(places("Figures 3-5")).toEqual(["Figure 3"]);
+  expect(placeNamedIn("see page 10-12")).toBe("p. 10");
+});

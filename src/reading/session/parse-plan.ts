@@ -27,7 +27,8 @@ function parseStep(fields: YamlFields<typeof planFormat>, registry: LabRegistry)
   }
   const minutes = parseStepMinutes(fields);
   const text = fields.text("text");
-  const lab = parseLabReferenceField(fields, "lab", registry);
+  const hasNoPicture = fields.text("lab") === "none";
+  const lab = hasNoPicture ? undefined : parseLabReferenceField(fields, "lab", registry);
   const link = fields.leniently(() => fields.address("link"));
   const id = fields.text("id");
   const headings = fields.texts("headings");
@@ -38,6 +39,7 @@ function parseStep(fields: YamlFields<typeof planFormat>, registry: LabRegistry)
     ...(minutes !== undefined && { minutes }),
     ...(text !== undefined && { text }),
     ...(lab && { lab }),
+    ...(hasNoPicture && { hasNoPicture }),
     ...(headings.length > 0 && { headings }),
     ...(link !== undefined && { link }),
   };

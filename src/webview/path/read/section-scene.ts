@@ -77,6 +77,7 @@ export function useSectionScene({ paper, path: { scenes }, step, reading }: Pape
   return useMemo(() => {
     const ofRule = rule && sceneOfRule(scenes, rule);
     if (ofRule) return { scene: ofRule, rule };
+    if (step.hasNoPicture) return undefined;
     const target = step.lab ?? (related ? { lab: related } : undefined);
     const own = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
     const isFirst = step.html !== "" && step.id === reading.steps[0]?.id;

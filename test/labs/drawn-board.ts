@@ -28,6 +28,7 @@ export function labelLines(position: RunPosition, live: boolean): readonly strin
   const items = [
     ...marks,
     ...spans,
+    ...marks.flatMap((mark) => (mark.kind === "logs" ? present(mark.cards) : [])),
     ...present(board.arrows),
     ...present(board.dividers),
     ...present(board.comparisons),

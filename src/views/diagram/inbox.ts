@@ -12,7 +12,7 @@ export interface Inbox {
 }
 
 const ENVELOPE = { width: 12, height: 9 };
-const HEIGHT = 15;
+export const INBOX_HEIGHT = 15;
 const PADDING = 3;
 
 const labelOf = (count: number): string => (count > 1 ? String(count) : "");
@@ -25,8 +25,8 @@ export function layOutInboxes(dots: readonly MessageDot[], anchors: ReadonlyMap<
     const width = ENVELOPE.width + 2 * PADDING + (count > 1 ? measureText(labelOf(count), { size: 12 }) + PADDING : 0);
     const x = Math.max(anchor.x - anchor.width / 2 + 2, width / 2);
     // On a small disc, the corner is too close to the name.
-    const y = Math.max(anchor.y - Math.max(anchor.height / 2, HEIGHT), HEIGHT / 2);
-    return [{ node, count, rect: { x, y, width, height: HEIGHT } }];
+    const y = Math.max(anchor.y - Math.max(anchor.height / 2, INBOX_HEIGHT), INBOX_HEIGHT / 2);
+    return [{ node, count, rect: { x, y, width, height: INBOX_HEIGHT } }];
   });
 }
 

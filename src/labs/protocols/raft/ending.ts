@@ -2,7 +2,7 @@
 import { type Ending, type Move, type Observation, type Operation, type PlayView, requestMove } from "../lab-kit";
 import { breachOf, isStale } from "./receipts";
 import { clientId, commandName, leadersIn, type RaftTypes, type Request, serversIn } from "./state";
-import { contestIn } from "./tally";
+import { contestIn } from "./elections";
 
 type RaftView = PlayView<RaftTypes>;
 

@@ -38,6 +38,7 @@ export const COVER_MAX = 0.2;
 export function routeStyleOf(a: Subject | undefined, b: Subject | undefined): RouteStyle {
   const styles = [a?.routing, b?.routing];
   if (styles.every((style) => style === "arch")) return "arch";
+  if (styles.every((style) => style === "side")) return "side";
   const shared = (["bow", "straight", "fan"] as const).find((style) => styles.includes(style));
   return shared ?? (styles.includes("arch") ? "flow" : "around");
 }

@@ -26,6 +26,10 @@ export interface Subject {
   readonly routing?: RouteStyle | undefined;
   /** The bounds of the circular layout that contains the mark, if any. */
   readonly orbit?: Rect | undefined;
+  /** The rectangle above whose left end a node's waiting messages are counted, if that is not `node`. */
+  readonly inbox?: Rect;
+  /** The margin through which the messages of a set of logs travel. */
+  readonly gutter?: Rect | undefined;
 }
 
 export interface Canvas {
@@ -68,7 +72,7 @@ export const blankCanvas = (m: Metrics, stage: Size): Canvas => ({
 });
 
 /** What a mark inherits from those around it. */
-export interface Surroundings extends Pick<Subject, "routing" | "orbit"> {
+export interface Surroundings extends Pick<Subject, "routing" | "orbit" | "gutter"> {
   /** The node that holds the mark, if any. */
   readonly owner?: Rect | undefined;
   readonly opacity: number;

@@ -37,6 +37,8 @@ const cellLooks: Readonly<Record<CellState, readonly [Paint | undefined, TextCol
   unused: [undefined, "muted"],
 };
 
+export const cellPaint = (state: CellState): Paint | undefined => cellLooks[state][0];
+
 type Value = Omit<CellMark, "kind">;
 
 /**

@@ -50,19 +50,30 @@ const placesAround = (rect: Rect, { width, height }: Size, gap: number): readonl
 export function drawComparison({ id, between, sign, text: words }: BoardComparison, canvas: Canvas): void {
   const { m } = canvas;
   const subjects = between.flatMap((mark) => canvas.subjects.get(mark) ?? []);
-  const outlines = subjects.map(({ rect, outline = rect }) => inflateRect(outline, OUTLINE_GAP));
+  // A label's bounds have no padding of their own.
+  const outlines = subjects.map(({ rect, outline = rect, isOpen, isValue }) =>
+    inflateRect({ ...outline, width: outline.width + (isOpen && !isValue ? 4 : 0) }, OUTLINE_GAP),
+  );
   const route = joint(between, outlines, canvas);
   if (!route) return;
   const look = { paint: isPassed(sign) ? "success" : "failed", weight: m.stroke * 1.5 } as const;
   const radius = m.pill * 0.4;
-  const { rect } = findBerth(route, { width: 2 * radius, height: 2 * radius }, canvas, { staysOnRoute: true });
+  const size = { width: 2 * radius, height: 2 * radius };
+  const berth = findBerth(route, size, canvas, { staysOnRoute: true });
+  // Between two small marks the sign would cover their text, so it moves to their side or is left out.
+  const both = boundsOf(outlines);
+  const isCramped = !isClear(inflateRect(berth.rect, -radius * 0.4), canvas);
+  const sides = isCramped ? [right(both), left(both)].map((x) => ({ ...berth.rect, x })) : [];
+  const aside = sides.find((side) => isClear(inflateRect(side, -2), canvas));
+  const rect = aside ?? berth.rect;
+  const isLong = lengthOf(route) > m.pill;
   canvas.bodies.push(
     ...outlines.map((outline, at) => {
       const corner = subjects[at]?.isRound ? outline.height / 2 : Math.min(m.corner, outline.height / 3);
       return box(`${id} outline ${at}`, outline, corner, look);
     }),
-    routeShape(`${id} joint`, route, look),
-    ...signShapes(id, sign, { x: rect.x, y: rect.y }, radius),
+    ...(isLong || !aside ? [routeShape(`${id} joint`, route, look)] : []),
+    ...(aside || !isCramped ? signShapes(id, sign, { x: rect.x, y: rect.y }, radius) : []),
   );
   occupyRoute(route, canvas, false);
   canvas.occupied.push({ rect, cost: 2 });
@@ -71,7 +82,7 @@ export function drawComparison({ id, between, sign, text: words }: BoardComparis
   const style = { size: m.small, bold: true, ink: isPassed(sign) ? "good" : "bad" } as const;
   const label = paragraph(canvas.say(words), style, m.calloutWidth, 2);
   const [{ width, height, isWhole }] = label;
-  const [place] = [rect, ...outlines, boundsOf(outlines)]
+  const [place] = [rect, ...outlines, both]
     .flatMap((near) => placesAround(near, { width, height }, 5))
     .filter((one) => isClear(one, canvas) && outlines.every((outline) => overlap(outline, one) === 0))
     .toSorted(
@@ -95,7 +106,7 @@ export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">
   const { text: value, tint } = typeof replaced === "string" ? { text: replaced, tint: undefined } : replaced;
   const words = canvas.say(value);
   const letters = { width: measureText(words, { size: m.small, bold: true }), height: m.small };
-  const size = { width: letters.width + m.small * 0.9, height: m.small * 1.35 };
+  const size = { width: letters.width + m.small * 1.2, height: m.small * 1.35 };
   const slack = Math.abs(cell.width - size.width) / 2;
   const edges = [top(cell) - size.height * 0.3, bottom(cell) + size.height * 0.3];
   const place = [
@@ -104,8 +115,8 @@ export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">
   ].find((one) => isClear({ ...one, ...letters }, canvas));
   if (!place) return;
   const key = `${id} replaced`;
-  const [dx, dy] = [size.width / 2 - 3, size.height * 0.22];
-  const strike = { paint: "failed", weight: m.stroke } as const;
+  const [dx, dy] = [size.width / 2 - 3, size.height * 0.38];
+  const strike = { paint: "failed", weight: m.stroke * 0.85 } as const;
   canvas.bodies.push(
     box(`${key} box`, place, 4, { paint: "hollow", tint, weight: m.stroke * 0.7 }),
     text(`${key} text`, place, words, { ink: tint ? "tinted" : "ink", tint, size: m.small, bold: true }),

@@ -46,6 +46,7 @@ export const draw: Draw = Object.freeze<Draw>({
   row: (marks, options) => ({ ...options, kind: "row", marks: present(requireArray("row", "[a, b]", marks)) }),
   column: (marks, options) => ({ ...options, kind: "column", marks: present(requireArray("column", "[a, b]", marks)) }),
   grid: (rows, options) => ({ ...options, kind: "grid", rows: present(requireArray("grid", "[a, b]", rows)) }),
+  logs: (rows, options) => ({ ...options, kind: "logs", rows: present(requireArray("logs", "[a, b]", rows)) }),
   person: (id, options) => ({ ...options, kind: "person", id }),
   server: (id, options) => ({ ...options, kind: "server", id }),
   store: (id, options) => ({ ...options, kind: "store", id }),

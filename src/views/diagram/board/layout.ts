@@ -4,6 +4,7 @@ import type { Rect, Size } from "../../draw/geometry";
 import type { GridMark, GroupMark, Mark, RouteStyle } from "./contract";
 import { draw } from "./draw";
 import { laneHeadRects, pinRect, type Projection, projectionOf } from "./field-layout";
+import { type LogsFurniture, placeLogs } from "./logs-layout";
 import { gapOf, gridTracks, insetsOf, measure } from "./measure";
 import { type Metrics, narrowMetrics, roomyMetrics, withLegibleText, zoomMetrics } from "./metrics";
 import { bottom, fromEdges, inset, left, right, top } from "./rects";
@@ -21,6 +22,12 @@ export interface Placed<M extends Mark = Mark> {
   readonly card?: { readonly rect: Rect; readonly isLit: boolean } | undefined;
   /** Maps coordinates to pixels, for a plot, a ring or lanes. */
   readonly projection?: Projection;
+  /** Replaces the board's metrics for the mark and its children. */
+  readonly metrics?: Metrics;
+  /** For logs: the parts that are not marks. */
+  readonly furniture?: LogsFurniture;
+  /** For the head of a log, whose `rect` is its whole row: the room for its disc and for its role. */
+  readonly logHead?: { readonly disc: Rect; readonly role: Rect };
 }
 
 export const allPlaced = (placed: Placed): readonly Placed[] => [placed, ...placed.children.flatMap(allPlaced)];
@@ -49,8 +56,8 @@ const LOW_ASPECT = 1.8;
 
 export function layOutBoard(root: Mark, stage: Size, isLive = false): BoardLayout {
   const isNarrow = stage.width < NARROW_WIDTH;
-  // The side margins are for arrows that pass around cards, which a grid, a ring or lanes do not need.
-  const needsGutters = !allMarks(root).some((mark) => isField(mark) || mark.kind === "grid");
+  // The side margins are for arrows that pass around cards, which a grid, logs, a ring or lanes do not need.
+  const needsGutters = !allMarks(root).some((mark) => isField(mark) || mark.kind === "grid" || mark.kind === "logs");
   const gutter = needsGutters ? (isNarrow ? narrowMetrics : roomyMetrics).gutter : isNarrow ? 5 : EDGE;
   // A plot that fills the whole board supplies its own margins.
   const isPlot = root.kind === "plot";
@@ -110,6 +117,7 @@ function withCalloutBelow(root: Mark): Mark {
 function place(mark: Mark, rect: Rect, m: Metrics, endsRow = false): Placed {
   if (mark.kind === "grid") return { mark, rect, children: placeGrid(mark, rect, m) };
   if (isField(mark)) return placeField(mark, rect, m);
+  if (mark.kind === "logs") return placeLogs(mark, rect, m, place);
   const [l, t, r, b] = insetsOf(mark, m);
   const inner = inset(rect, endsRow && mark.kind === "person" ? [r, t, l, b] : [l, t, r, b]);
   if (isGroup(mark)) return { mark, rect, children: placeGroup(mark, inner, m) };

@@ -7,13 +7,15 @@ import type { GroupMark } from "./contract";
 import { drawField } from "./fields";
 import { drawLabel } from "./labels";
 import type { Placed } from "./layout";
+import { drawLogHead, drawLogs } from "./logs";
 import { drawNode } from "./node-marks";
 import { drawProp } from "./props/draw-prop";
 import { drawQuorum } from "./quorums";
 import { boundsOf, inset, left, top } from "./rects";
 import { paragraph, textBlock } from "./text";
 
-export function drawMark(placed: Placed, canvas: Canvas, outer: Surroundings = { opacity: 1 }): void {
+export function drawMark(placed: Placed, parent: Canvas, outer: Surroundings = { opacity: 1 }): void {
+  const canvas = placed.metrics ? { ...parent, m: placed.metrics } : parent;
   const around = { ...outer, routing: placed.routing ?? outer.routing };
   const inner = drawItself(placed, canvas, around) ?? around;
   for (const child of placed.children) drawMark(child, canvas, inner);
@@ -30,7 +32,9 @@ function drawItself(placed: Placed, canvas: Canvas, around: Surroundings): Surro
     case "server":
     case "store":
     case "disc":
-      return drawNode({ ...placed, mark }, canvas, around);
+      return (placed.logHead ? drawLogHead : drawNode)({ ...placed, mark }, canvas, around);
+    case "logs":
+      return drawLogs({ ...placed, mark }, canvas, around);
     case "plot":
     case "ring":
     case "lanes":

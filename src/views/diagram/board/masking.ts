@@ -1,5 +1,5 @@
 // Edits a board for a guide's stage: removes its callout, and covers whatever would answer an open question.
-import type { Board, CellMark, GridMark, Mark } from "./contract";
+import type { Board, CellMark, GridMark, LogsMark, Mark } from "./contract";
 import { draw, present } from "./draw";
 import { describeProp } from "./props/describe-prop";
 import { coveredProp, withoutVerdict } from "./props/mask-prop";
@@ -62,6 +62,17 @@ function coverColumns(grid: GridMark, { hidesId }: Mask): GridMark {
   return { ...grid, rows };
 }
 
+/** Covers the rows of hidden nodes, and removes the cards that are hidden or that such a node sends or receives. */
+function coverRows(logs: LogsMark, { hidesId, hidesText }: Mask): LogsMark {
+  const rows = logs.rows.map((row) =>
+    hidesId(row.head.id) ? { head: row.head, cells: row.cells.map(questionCell) } : row,
+  );
+  const cards = present(logs.cards).filter(
+    ({ id, from, to, text = "" }) => ![id, from, ...to].some(hidesId) && !hidesText(text),
+  );
+  return { ...logs, rows, cards };
+}
+
 const idsOf = (marks: readonly Mark[]): readonly string[] =>
   marks.flatMap((mark) => ("id" in mark && mark.id !== undefined ? [mark.id] : []));
 
@@ -76,6 +87,7 @@ export function masked(board: Board, mask: Mask): Board {
   };
   const root = mapMarks(board.root, (mark) => {
     if (mark.kind === "grid") return coverColumns(mark, mask);
+    if (mark.kind === "logs") return coverRows(mark, mask);
     if ("id" in mark && hidesId(mark.id ?? "")) return cover(mark);
     if (isProp(mark)) return mentions(describeProp(mark)) ? cover(mark) : withoutVerdict(mark);
     if (isNode(mark)) return { ...mark, mood: undefined, role: mentions(mark.role) ? undefined : mark.role };

@@ -168,6 +168,11 @@ export function measure(mark: Mark, m: Metrics): Size {
       const gaps = rowGap * (rows.length + (sky > 0 ? 0.8 : head > 0 ? 0 : -1));
       return { width: margin + count * (column + m.stackGap), height: sky + head + sum(rows) + gaps };
     }
+    case "logs":
+      return {
+        width: 560 * m.across,
+        height: Math.min(mark.rows.length * 110 + (mark.client ? 110 : 70), 420) * m.down,
+      };
     case "row":
     case "column": {
       const sizes = mark.marks.map((child) => measure(child, m));

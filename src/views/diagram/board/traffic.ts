@@ -69,12 +69,17 @@ export function linkRoute(from: string, to: string, traffic: Traffic): Route | u
   });
 }
 
+/** The margin beside a set of logs has no room for labels, and only the middle of a link there is clear of the others. */
+const isInGutter = (ends: readonly string[], { subjects }: Canvas): boolean =>
+  ends.every((end) => subjects.get(end)?.routing === "side");
+
 const CROSS_SHARES = [0.5, 0.7, 0.8, 0.9, 0.3];
 
 /** Returns where a cut link's cross goes: the middle, unless it would hide text or seem to mark a third node there. */
 export function crossShare(from: string, to: string, route: Route, traffic: Traffic): number {
   if (from > to) return 1 - crossShare(to, from, route.toReversed(), traffic);
   const { canvas, source } = traffic;
+  if (isInGutter([from, to], canvas)) return 0.5;
   const gap = (nodes: readonly string[], at: Point): number =>
     Math.min(
       ...nodes
@@ -234,7 +239,8 @@ export function freshDot(packet: Packet<unknown>, traffic: Traffic): MessageDot 
   const journey = journeyOf(packet, traffic);
   if (!journey) return undefined;
   const pill = { ...pointOnRoute(journey.route, 0.5), ...pillSize(journey.look, traffic.canvas.m) };
-  const dot = dotOf(journey, traffic.canvas, { share: 0.5, pill: journey.look.quiet ? undefined : pill });
+  const isBare = journey.look.quiet || isInGutter([journey.look.from, journey.look.to], traffic.canvas);
+  const dot = dotOf(journey, traffic.canvas, { share: 0.5, pill: isBare ? undefined : pill });
   return { ...dot, share: 0, held: false };
 }
 
@@ -246,7 +252,7 @@ function settle(journey: Journey, naming: Naming, wanted: number, { canvas }: Tr
   const { look, route, isBlocked } = journey;
   const range = isBlocked ? { wanted: 0.3, last: BEFORE_CUT } : { wanted };
   const berthAt = (spread: number) => findBerth(route, pillSize(look, canvas.m), canvas, { ...range, spread });
-  let berth = naming === "never" ? undefined : berthAt(1);
+  let berth = naming === "never" || isInGutter([look.from, look.to], canvas) ? undefined : berthAt(1);
   // A wave needs at least one label, even if it has to be placed further from its route.
   for (let spread = 2; naming === "always" && berth?.hidesText && spread <= SPREAD_MAX; spread++)
     berth = berthAt(spread);

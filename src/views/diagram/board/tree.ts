@@ -1,5 +1,6 @@
 // Walks a diagram's tree of elements (*marks*).
 import type { GridRow, GroupMark, LanesMark, Mark, NodeMark, Pin, PlotMark, PropMark, RingMark } from "./contract";
+import type { LogsMark } from "./contract";
 import { present } from "./draw";
 
 /** A mark with a coordinate system of its own, in which other marks are positioned. */
@@ -20,6 +21,14 @@ function childrenOf(mark: Mark): readonly Mark[] {
   if (isGroup(mark)) return mark.marks;
   if (isNode(mark)) return mark.holds ? [mark.holds] : [];
   if (isField(mark)) return [...(mark.kind === "lanes" ? mark.heads : []), ...pinsOf(mark).map((pin) => pin.mark)];
+  if (mark.kind === "logs")
+    return present([
+      ...(mark.client ? [mark.client.head, ...mark.client.marks] : []),
+      ...(mark.heads ?? []),
+      mark.summary,
+      ...mark.rows.flatMap(({ head, note, cells, status }) => [head, note, ...cells, status]),
+      ...present(mark.cards).flatMap(({ cells = [], status, verdict }) => [...cells, status, verdict]),
+    ]);
   if (mark.kind !== "grid") return [];
   return [
     ...(mark.heads ?? []),
@@ -41,6 +50,7 @@ export function mapMarks(mark: Mark, change: (mark: Mark) => Mark): Mark {
     const items = mark.items.map((item) => (item.kind === "pin" ? { ...item, mark: map(item.mark) } : item));
     return change(mark.kind === "lanes" ? { ...mark, items, heads: mark.heads.map(map) } : { ...mark, items });
   }
+  if (mark.kind === "logs") return change(mapLogs(mark, map));
   if (mark.kind !== "grid") return change(mark);
   const rows = mark.rows.map((row) =>
     isGridRow(row)
@@ -48,4 +58,31 @@ export function mapMarks(mark: Mark, change: (mark: Mark) => Mark): Mark {
       : map(row),
   );
   return change({ ...mark, heads: mark.heads?.map(map), rows });
+}
+
+/** Each part of a set of logs has a fixed kind, so a change to another kind is ignored. */
+function mapLogs(logs: LogsMark, change: (mark: Mark) => Mark): LogsMark {
+  const map = <M extends Mark>(mark: M): M => {
+    const changed = change(mark);
+    return changed.kind === mark.kind ? (changed as M) : mark;
+  };
+  const { client, heads, summary, rows, cards } = logs;
+  return {
+    ...logs,
+    client: client && { head: map(client.head), marks: client.marks.map(change) },
+    heads: heads?.map(map),
+    summary: summary && map(summary),
+    rows: rows.map(({ head, note, cells, status }) => ({
+      head: map(head),
+      note: note && map(note),
+      cells: cells.map(map),
+      status: status && change(status),
+    })),
+    cards: present(cards).map((card) => ({
+      ...card,
+      cells: card.cells?.map((cell) => cell && map(cell)),
+      status: card.status && map(card.status),
+      verdict: card.verdict && map(card.verdict),
+    })),
+  };
 }

@@ -1,6 +1,7 @@
 // Draws a message that somebody has received, alone or on a phone's screen.
 import { pale } from "../../../draw/colours";
 import type { Box } from "../../../draw/geometry";
+import type { MarkStyle } from "../../../draw/marks";
 import type { MessageMark, Notice } from "../contract";
 import { LEGIBLE_SIZE } from "../metrics";
 import { drawFace, drawSign, hasSign } from "./art";
@@ -12,9 +13,9 @@ const LINE_HEIGHT = 1.2;
  * Draws a bubble that fills `box`. The text shrinks to fit, on one line if it can, and then loses its detail and its
  * last lines.
  */
-export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box): void {
+export function drawBubble(pen: Pen, key: string, notice: Notice, box: Box, usual: MarkStyle | "soft" = "soft"): void {
   const { text, detail = "", wrong } = notice;
-  const style = wrong ? ({ fill: pale("red", 0.14), stroke: "red", weight: 2 } as const) : "soft";
+  const style = wrong ? ({ fill: pale("red", 0.14), stroke: "red", weight: 2 } as const) : usual;
   pen.box(`${key} bubble`, box, Math.min(10, box.height / 2.5), style);
   const padding = box.width < 130 ? 4 : 8;
   const sign = hasSign(notice) ? Math.min(pen.size * 1.45, box.height - 6, box.width * 0.17) : 0;
@@ -60,6 +61,10 @@ export function drawMessage(pen: Pen, mark: MessageMark, area: Box): Box {
   pen.text(`${id} owner`, { x, y: top + faceSize + nameHeight * 0.55 }, name, font);
   const indent = column > 0 ? column + 8 : 0;
   const bubble = { ...room, x: room.x + indent, width: room.width - indent };
-  drawBubble(pen, id, mark, bubble);
+  // A grey bubble with an outline would look like a button.
+  const fill = mark.sign === "success" ? pale("green", 0.14) : pale("ink", 0.08);
+  const isCrowded = pen.width(mark.text, { size: LEGIBLE_SIZE, bold: true }) > bubble.width * 0.8 - 10;
+  const text = isCrowded ? (mark.short ?? mark.text) : mark.text;
+  drawBubble(pen, id, { ...mark, text }, bubble, mark.tint === undefined ? { fill } : "soft");
   return bubble;
 }

@@ -1,0 +1,43 @@
+// The ids and words that the parts of Raft's picture share. Guides light marks by these ids.
+import type { NodeId } from "../lab-kit";
+import { clientId, commandName, type Entry, isCommand, type RaftWorld, serversIn, termTint } from "./state";
+
+/** The part of the logs that is drawn. */
+export interface Window {
+  /** The number of entries before the first column. */
+  readonly skipped: number;
+  readonly columns: number;
+  /** A tiny cell has room only for its entry's term. */
+  readonly size: "tiny" | "medium";
+}
+
+/** Longer logs show only their latest entries. */
+export const columnsMax = 12;
+/** In longer rows, a cell has room only for its entry's term. */
+export const namedColumnsMax = 5;
+
+export const longestLog = (states: RaftWorld["states"]): number =>
+  Math.max(...serversIn({ states }).map(({ log }) => log.length));
+
+export const tintOf = (term: number): string | undefined => (term > 0 ? termTint(term) : undefined);
+
+export const entryId = (server: NodeId, index: number): string => `${server} entry ${index}`;
+
+export const clientMark = ({ states }: RaftWorld): string => (clientId in states ? clientId : "client");
+
+/** Returns the cell of a log entry if it is sure to be drawn, and otherwise its server. */
+export const entryMark = (server: NodeId, index: number, { states }: RaftWorld): string =>
+  index <= longestLog(states) && index > longestLog(states) - columnsMax ? entryId(server, index) : server;
+
+export function entryName({ command, members }: Entry): string {
+  if (members) return members.length > 1 ? "joint" : "new";
+  return command === "" ? "no-op" : commandName(command);
+}
+
+/** Returns what a cell says about an entry. */
+export const entryContent = (entry: Entry, { size }: Window): { readonly text: string; readonly tint: string } => ({
+  text: size === "tiny" ? `${entry.term}` : entryName(entry),
+  tint: termTint(entry.term),
+});
+
+export const nameOf = (entry: Entry): string => (isCommand(entry) ? `“${commandName(entry.command)}”` : "this entry");

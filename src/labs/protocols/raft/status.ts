@@ -1,0 +1,102 @@
+// The end of a server's row, which shows whatever its next decision rests on: the votes that it has collected or cast,
+// the confirmations of a read, or its state machine.
+import { draw, type Mark, type NodeId, type View } from "../lab-kit";
+import { choicesOf, settledTerm, votersOf } from "./elections";
+import { tintOf, type Window } from "./marks";
+import {
+  commandName,
+  configurationOf,
+  isQuorum,
+  leadersIn,
+  type NamedServer,
+  type RaftTypes,
+  replicatedValue,
+  serverAt,
+  wasExecuted,
+} from "./state";
+
+type RaftView = View<RaftTypes>;
+
+/** Gives each member a place of its own, so that two majorities visibly share a server, or share none. */
+function count(id: string, ids: readonly NodeId[], noun: string, server: NamedServer, view: RaftView): Mark {
+  const sets = configurationOf(server, view);
+  const members = view.nodes.filter((node) => sets.some((set) => set.includes(node)));
+  const [all, next] = sets.map((set) => [set.filter((node) => ids.includes(node)).length, set.length] as const);
+  const isTwice = (node: NodeId): boolean => noun === "votes" && choicesOf(node, server.currentTerm, view).length > 1;
+  const votes = members.map((node) =>
+    ids.includes(node)
+      ? { text: node, ...(isTwice(node) && { state: "wrong" as const }) }
+      : { state: "empty" as const },
+  );
+  const counted = votes.filter((vote) => !("state" in vote)).length;
+  return draw.quorum(id, {
+    votes,
+    needs: Math.min(isQuorum(ids, server, view) ? counted : counted + 1, members.length),
+    tint: tintOf(server.currentTerm),
+    text: next ? `${all?.join("/")} old, ${next.join("/")} new` : `${all?.join(" of ")} ${noun}`,
+  });
+}
+
+function ballot(server: NamedServer, view: RaftView): Mark | undefined {
+  const { id, role, currentTerm: term, votedFor } = server;
+  const isOpen = term > settledTerm(view);
+  const hasRival = leadersIn(view).some((one) => one.id !== id && one.currentTerm === term);
+  if (role === "candidate") return count(`${id} votes`, server.votes, "votes", server, view);
+  if (role === "leader")
+    return isOpen || hasRival ? count(`${id} votes`, votersOf(id, term, view), "votes", server, view) : undefined;
+  const [first, second] = choicesOf(id, term, view);
+  if (second !== undefined)
+    return draw.label(`${id} vote`, "voted twice", {
+      short: "twice",
+      detail: `for ${first}, then ${second}`,
+      tone: "bad",
+    });
+  const crash = view.steps.findLast(({ kind, node }) => kind === "crash" && node === id);
+  const disk = { shape: "cylinder", detail: "on disk" } as const;
+  if (votedFor === null) {
+    const hasForgotten = !view.rules.disk && term === 0 && (serverAt(crash?.previous, id)?.votedFor ?? null) !== null;
+    return hasForgotten ? draw.cell(`${id} vote`, { ...disk, text: "nothing", short: "–", state: "empty" }) : undefined;
+  }
+  if (!isOpen) return undefined;
+  const words = { text: `voted for ${votedFor}`, short: `for ${votedFor}` };
+  // The disk is drawn only for a server whose memory is put to the test.
+  const isTested = view.rules.disk && serverAt(crash?.previous, id)?.currentTerm === term;
+  return isTested
+    ? draw.cell(`${id} vote`, { ...disk, ...words, state: "context", tint: tintOf(term) })
+    : draw.label(`${id} vote`, words.text, { short: words.short, detail: `in term ${term}` });
+}
+
+function stateMachine(server: NamedServer): Mark | undefined {
+  const id = `${server.id} state`;
+  const serials = server.executed.filter(wasExecuted).flatMap(({ serial }) => serial ?? []);
+  const serial = serials.at(-1);
+  if (serial !== undefined) {
+    const { length } = serials.filter((one) => one === serial);
+    const times = ["once", "twice"][length - 1] ?? `${length} times`;
+    return draw.label(id, `ran #${serial} ${times}`, {
+      short: times,
+      detail: "",
+      tone: length > 1 ? "bad" : undefined,
+    });
+  }
+  const value = replicatedValue(server);
+  if (value === null) return undefined;
+  return draw.label(id, commandName(value).replace("=", " is "), { short: commandName(value), detail: "applied" });
+}
+
+/** Returns the latest leader's nextIndex and matchIndex for a follower (Figure 2). */
+function progress({ id }: NamedServer, view: RaftView): Mark | undefined {
+  const [leader] = leadersIn(view).toSorted((a, b) => b.currentTerm - a.currentTerm);
+  const known = leader?.followers.find((follower) => follower.id === id);
+  return known && draw.label(`${id} next`, `next ${known.nextIndex}`, { detail: `match ${known.matchIndex}` });
+}
+
+export function statusOf(server: NamedServer, { size }: Window, view: RaftView): Mark | undefined {
+  const { id, reads, preVotes, active } = server;
+  if (reads[0]) return count(`${id} confirmations`, reads[0].confirmed, "confirm", server, view);
+  if (preVotes) return count(`${id} votes`, preVotes, "pre-votes", server, view);
+  const vote = ballot(server, view);
+  if (vote) return vote;
+  if (active) return count(`${id} confirmations`, active, "heard", server, view);
+  return size === "tiny" ? progress(server, view) : stateMachine(server);
+}

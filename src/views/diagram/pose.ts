@@ -24,6 +24,8 @@ export interface MessageDot {
   readonly tint: string | undefined;
   /** Whether the picture plays the message down, as it does a heartbeat. */
   readonly isQuiet: boolean;
+  /** Whether a card between two logs says what the message is, so that it needs no label. */
+  readonly hasCard: boolean;
   shapes(key: string, pose: Pose): WaveShapes;
 }
 

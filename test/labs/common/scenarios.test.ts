@@ -38,7 +38,7 @@ function frameDefects({ state, headline, keyframe, motion }: FilmFrame): readonl
   const words = formatPhrase(headline.phrase, presenter);
   const plates = diagramShapes(keyframe).filter(isPlate);
   const { travellers } = keyframe.wave;
-  const isNamed = travellers.some((dot) => dot.shapes("", { share: 0.5 }).names.length > 0);
+  const isNamed = travellers.some((dot) => dot.hasCard || dot.shapes("", { share: 0.5 }).names.length > 0);
   const expired = keyframe.nodes.filter(({ up, timer }) => up && timer && timerShare(timer, keyframe.now) === 0);
   const checks = {
     "has no caption": words.trim() === "" || /undefined|NaN|\[object/.test(words),

@@ -6,12 +6,12 @@ import { drawnBoard } from "../drawn-board";
 import { scenarioOf, scenarioRun } from "../scenario-run";
 
 /** Returns the board and its callout at a step, as JSON. */
-function textAt(id: string, name: string, cursor: number): string {
+function textAt(id: string, name: string, cursor: number, live = false): string {
   const lab = findLab(id);
   if (!lab) throw new Error(`There is no lab ${id}.`);
   const scenario = scenarioOf(lab, name);
   const run = scenarioRun(lab, scenario);
-  const { board, callout } = drawnBoard({ lab, setup: setupFor(lab, scenario), run, cursor });
+  const { board, callout } = drawnBoard({ lab, setup: setupFor(lab, scenario), run, cursor }, live);
   return JSON.stringify([board, callout]);
 }
 
@@ -28,7 +28,7 @@ test.each([
 });
 
 test("of two Raft leaders, the client writes first to the one with the later term", () => {
-  const run = textAt("raft", "checked-read", scenarioOf(findLab("raft")!, "checked-read").steps);
+  const run = textAt("raft", "checked-read", scenarioOf(findLab("raft")!, "checked-read").steps, true);
   expect(run).toContain('"prompt":"Write","node":["S2","S1"]');
 });
 

@@ -62,9 +62,11 @@ describe("only the side without the rule harms somebody", () => {
     [grpc, "grpc/status", /“Payment failed”, then “Paid €42”/],
     [grpc, "grpc/number", /Shop −€42.00 and Shop −€42.00/],
     [grpc, "grpc/oneDeadline", /after 330 ms/],
-    [raft, "raft/upToDate", /x=1 saved.{0,3}which is wrong/],
-    [raft, "raft/match", /x=2 saved.{0,3}which is wrong/],
-    [raft, "raft/stillLeads", /x=2 saved”, then “Read: x=1”, which is wrong/],
+    [raft, "raft/upToDate", /x=1 saved: promise broken.{0,3}which is wrong/],
+    [raft, "raft/match", /x=2 saved: promise broken.{0,3}which is wrong/],
+    [raft, "raft/ownTerm", /x=2 committed: promise broken.{0,3}which is wrong/],
+    [raft, "raft/serial", /saved: promise broken.{0,3}which is wrong/],
+    [raft, "raft/stillLeads", /x=2 saved.*“Read x=1: stale, from S1”, which is wrong/],
     [paxos, "paxos/B3", /ordered coffee and tea/],
     [paxos, "paxos/quorumVoted", /Oslo is served tea/],
     [f4, "f4/everyCopy", /Key store 2 holds the moon's key.*Deleted, yet here/],
@@ -78,7 +80,6 @@ describe("only the side without the rule harms somebody", () => {
   });
 });
 
-// An election's picture has no room for the client's phone, so the ending says what the client was told.
 it.each(["raft/oneVote", "raft/disk", "raft/joint"])("%s: only the side without the rule loses the write", (link) => {
   const { kept, broken } = pairIn(raft, link);
   expect(kept.ending.map(({ text }) => text)).toEqual(["is told: x=1 is saved", "then reads x=1"]);
@@ -87,7 +88,10 @@ it.each(["raft/oneVote", "raft/disk", "raft/joint"])("%s: only the side without 
 
 it("raft/oneVote: the client of whom the captions speak is in the picture", () => {
   const marks = allMarks(boardAtEnd(pairIn(raft, "raft/oneVote").broken).root);
-  expect(marks.find((mark) => "id" in mark && mark.id === "client")).toMatchObject({ role: "no value" });
+  expect(marks.find((mark) => "id" in mark && mark.id === "receipt 2")).toMatchObject({
+    text: "Read: no x",
+    wrong: true,
+  });
 });
 
 it("grpc/status: the side with the rule does not hide its charge", () => {
@@ -108,10 +112,9 @@ it.each([
   expect(boardAtEnd(kept).description).not.toContain("Or else");
 });
 
-it("raft/joint: the tally counts the old and the new members apart", () => {
+it("raft/joint: a candidate counts the old and the new members apart", () => {
   const marks = allMarks(boardAtEnd(pairIn(raft, "raft/joint").kept).root);
-  const counts = marks.flatMap((mark) => (mark.kind === "cell" && mark.id.startsWith("count for S3") ? mark : []));
-  expect(counts.map(({ text, detail }) => `${text}: ${detail}`)).toEqual(["1 of 3: too few", "3 of 5: majority"]);
+  expect(marks.find((mark) => "id" in mark && mark.id === "S3 votes")).toMatchObject({ text: "1/3 old, 3/5 new" });
 });
 
 it("zab/whole: the ending names the payment that is lost", () => {
@@ -132,7 +135,7 @@ it.each([
   ["raft/match", "S1 skips it"],
   ["raft/ownTerm", "S5 leads without it"],
   ["raft/serial", "run twice"],
-])("%s: the ending says what the client's phone cannot know", (link, breach) => {
+])("%s: the ending says what the client cannot know", (link, breach) => {
   const { broken } = pairIn(raft, link);
   expect(broken.ending.at(-1)?.text).toContain(breach);
   expect(shownBy(boardAtEnd(broken).root)).not.toContain(breach);

@@ -45,6 +45,8 @@ const withParts = (parts: string): string => `({ parts: [${parts}] })`;
 
 const comparing = (fields: string): string =>
   `draw.board(draw.row(["A", "B", "C"].map((id) => draw.server(id))), { description: "", comparisons: [{ id: "c", ${fields} }] })`;
+const withCard = (fields: string): string =>
+  withMarks(`draw.logs([{ head: draw.disc("d"), cells: [] }], { cards: [{ id: "m", ${fields} }] })`);
 const withMarks = (marks: string): string =>
   `draw.board(draw.row([draw.server("A"), draw.server("B"), ${marks}]), { description: "" })`;
 
@@ -117,6 +119,9 @@ it.each([
   [withMarks('draw.plot("p", [draw.pin(0 / 0, 0, draw.cell("c"))])'), "In “p”, a position or size is NaN"],
   [withMarks('draw.callout({ on: ["x"], title: "" })'), "The board refers to “x”, but no mark has that id."],
   [withMarks('draw.cell("c", { replaced: 3 })'), "In “c”, “replaced” must be a string or { text, tint }, but it is 3."],
+  [withMarks('draw.logs([{ head: draw.cell("c"), cells: [] }])'), "In draw.logs, the head of a row must be a disc"],
+  [withCard('from: "d", to: ["x"], state: "sent"'), "In “m”, “from” must be the head of a row, and “to” a list"],
+  [withCard('from: "d", to: ["d"]'), "In “m”, “state” must be one of sent, blocked, delivered, superseded"],
   [comparing('between: ["A"], sign: "agrees"'), "In “c”, “between” must list the ids of two different marks."],
   [comparing('between: ["A", "B"]'), "In “c”, “sign” must be one of agrees, disagrees, success, failure"],
   [comparing('between: ["A", "x"], sign: "agrees"'), "The board refers to “x”, but no mark has that id."],

@@ -45,6 +45,8 @@ export interface Canvas {
   readonly occupied: Obstacle[];
   /** The routes of the board's own arrows, keyed by `routeKey`. */
   readonly arrowRoutes: Map<string, Route>;
+  /** The pairs of nodes whose messages a card stands for, in both directions, keyed by `routeKey`. */
+  readonly carded: Set<string>;
   /** Functions that draw movable labels, called once every other mark has been positioned. */
   readonly deferred: (() => void)[];
   /** The ids of the marks that are highlighted as part of a violation. */
@@ -64,6 +66,7 @@ export const blankCanvas = (m: Metrics, stage: Size): Canvas => ({
   obstacles: [],
   occupied: [],
   arrowRoutes: new Map(),
+  carded: new Set(),
   deferred: [],
   faulty: [],
   isDown: () => false,

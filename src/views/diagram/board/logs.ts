@@ -5,7 +5,7 @@ import { measureText } from "../../draw/text-metrics";
 import { box, disc, line, pill, type Shape, text } from "../shapes";
 import { INBOX_HEIGHT } from "../inbox";
 import { arrowShapes, occupyRoute } from "./arrows";
-import { type Canvas, CARD_COST, drawCondition, FAINT_OPACITY, reserve, type Surroundings } from "./canvas";
+import { type Canvas, CARD_COST, drawCondition, FAINT_OPACITY, reserve, routeKey, type Surroundings } from "./canvas";
 import { cellPaint } from "./cells";
 import type { LogsMark, NodeMark } from "./contract";
 import { sideRoute } from "./curves";
@@ -132,6 +132,7 @@ function drawCard(placed: PlacedCard, furniture: LogsFurniture, canvas: Canvas):
   }
   canvas.subjects.set(id, { rect, node: rect });
   canvas.occupied.push({ rect, cost: 0.9 });
+  for (const end of card.to) canvas.carded.add(routeKey(card.from, end)).add(routeKey(end, card.from));
 }
 
 /** Draws a card's way to each receiver, and ties the card to the first. A cut link draws itself. */

@@ -69,9 +69,7 @@ export function linkRoute(from: string, to: string, traffic: Traffic): Route | u
   });
 }
 
-/** The margin beside a set of logs has no room for labels, and only the middle of a link there is clear of the others. */
-const isInGutter = (ends: readonly string[], { subjects }: Canvas): boolean =>
-  ends.every((end) => subjects.get(end)?.routing === "side");
+const hasCard = ({ look }: Journey, { carded }: Canvas): boolean => carded.has(routeKey(look.from, look.to));
 
 const CROSS_SHARES = [0.5, 0.7, 0.8, 0.9, 0.3];
 
@@ -79,7 +77,8 @@ const CROSS_SHARES = [0.5, 0.7, 0.8, 0.9, 0.3];
 export function crossShare(from: string, to: string, route: Route, traffic: Traffic): number {
   if (from > to) return 1 - crossShare(to, from, route.toReversed(), traffic);
   const { canvas, source } = traffic;
-  if (isInGutter([from, to], canvas)) return 0.5;
+  // Beside a set of logs, only the middle of a link is clear of the others.
+  if ([from, to].every((end) => canvas.subjects.get(end)?.routing === "side")) return 0.5;
   const gap = (nodes: readonly string[], at: Point): number =>
     Math.min(
       ...nodes
@@ -211,7 +210,8 @@ function travellingPill(key: string, { look, route }: Journey, rest: Rest, share
 }
 
 /** Builds a `MessageDot`, which can be drawn at any position along the route. */
-function dotOf(journey: Journey, { m }: Canvas, rest: Rest): MessageDot {
+function dotOf(journey: Journey, canvas: Canvas, rest: Rest): MessageDot {
+  const { m } = canvas;
   const { packet, route, isBlocked } = journey;
   // An animation changes only the opacity of these arrows, so their paths are computed once.
   const arrows = new Map<string, readonly Shape[]>();
@@ -229,6 +229,7 @@ function dotOf(journey: Journey, { m }: Canvas, rest: Rest): MessageDot {
     route,
     label: journey.look.text ?? "",
     tint: journey.look.tint,
+    hasCard: hasCard(journey, canvas),
     isQuiet: journey.look.quiet === true,
     shapes: (key, pose) => journeyShapes(journey, rest, m, arrowAlong, key, pose),
   };
@@ -239,7 +240,7 @@ export function freshDot(packet: Packet<unknown>, traffic: Traffic): MessageDot 
   const journey = journeyOf(packet, traffic);
   if (!journey) return undefined;
   const pill = { ...pointOnRoute(journey.route, 0.5), ...pillSize(journey.look, traffic.canvas.m) };
-  const isBare = journey.look.quiet || isInGutter([journey.look.from, journey.look.to], traffic.canvas);
+  const isBare = journey.look.quiet || hasCard(journey, traffic.canvas);
   const dot = dotOf(journey, traffic.canvas, { share: 0.5, pill: isBare ? undefined : pill });
   return { ...dot, share: 0, held: false };
 }
@@ -252,7 +253,7 @@ function settle(journey: Journey, naming: Naming, wanted: number, { canvas }: Tr
   const { look, route, isBlocked } = journey;
   const range = isBlocked ? { wanted: 0.3, last: BEFORE_CUT } : { wanted };
   const berthAt = (spread: number) => findBerth(route, pillSize(look, canvas.m), canvas, { ...range, spread });
-  let berth = naming === "never" || isInGutter([look.from, look.to], canvas) ? undefined : berthAt(1);
+  let berth = naming === "never" || hasCard(journey, canvas) ? undefined : berthAt(1);
   // A wave needs at least one label, even if it has to be placed further from its route.
   for (let spread = 2; naming === "always" && berth?.hidesText && spread <= SPREAD_MAX; spread++)
     berth = berthAt(spread);

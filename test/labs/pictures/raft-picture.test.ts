@@ -7,7 +7,11 @@ import { drawnBoard } from "../drawn-board";
 
 function pictureAt(place: string, off: readonly string[] = []) {
   const [scenario = "", at = ""] = place.split("#");
-  const played = playCue(raft, { scenario, off, ...(/^\d+$/.test(at) ? { step: Number(at) } : { moment: at }) }, {});
+  const played = playCue(
+    raft,
+    { lab: "raft", scenario, off, ...(/^\d+$/.test(at) ? { step: Number(at) } : { moment: at }) },
+    {},
+  );
   const { board, marks } = drawnBoard({ ...played, cursor: played.to });
   const cards = marks.flatMap((mark) => (mark.kind === "logs" ? present(mark.cards) : []));
   return {

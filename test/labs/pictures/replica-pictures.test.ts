@@ -29,7 +29,7 @@ test.each([
 
 test("of two Raft leaders, the client writes first to the one with the later term", () => {
   const run = textAt("raft", "checked-read", scenarioOf(findLab("raft")!, "checked-read").steps, true);
-  expect(run).toContain('"prompt":"Write","node":["S2","S1"]');
+  expect(run).toContain('"prompt":"Write","node":["S2","S1","S3"]');
 });
 
 test("each process's queue holds only the requests that have reached it", () => {

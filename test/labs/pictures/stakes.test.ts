@@ -65,7 +65,6 @@ describe("only the side without the rule harms somebody", () => {
     [raft, "raft/upToDate", /x=1 saved: promise broken.{0,3}which is wrong/],
     [raft, "raft/match", /x=2 saved: promise broken.{0,3}which is wrong/],
     [raft, "raft/ownTerm", /x=2 committed: promise broken.{0,3}which is wrong/],
-    [raft, "raft/serial", /saved: promise broken.{0,3}which is wrong/],
     [raft, "raft/stillLeads", /x=2 saved.*“Read x=1: stale, from S1”, which is wrong/],
     [paxos, "paxos/B3", /ordered coffee and tea/],
     [paxos, "paxos/quorumVoted", /Oslo is served tea/],

@@ -6,6 +6,7 @@ import { masked } from "../../../src/views/diagram/board/masking";
 import { overlap } from "../../../src/views/diagram/board/rects";
 import { type Diagram, diagramShapes } from "../../../src/views/diagram/diagram";
 import { layOutDiagram } from "../../../src/views/diagram/lay-out-diagram";
+import { fitDiagram } from "../../../src/views/diagram/scale";
 import type { BoxShape } from "../../../src/views/diagram/shapes";
 import type { Size } from "../../../src/views/draw/geometry";
 import type { Presenter } from "../../../src/views/presenter";
@@ -13,11 +14,7 @@ import { defectsOf } from "./diagram-defects";
 import { nodes, play, presenter } from "./ping-pong";
 
 const { cell, disc, label } = draw;
-const SIZES = [
-  { width: 360, height: 260 },
-  { width: 500, height: 430 },
-  { width: 640, height: 520 },
-];
+const SIZES = [fitDiagram({ width: 360, height: 260 }).size, { width: 500, height: 430 }, { width: 640, height: 520 }];
 
 const card = (id: string, from: string, to: string, state: MessageCard["state"]): MessageCard => ({
   id,

@@ -52,8 +52,8 @@ function deliveries(episode: readonly RaftStep[], view: RaftView): readonly Post
   for (const step of episode.toReversed()) {
     const { envelope: letter, message } = step;
     if (!letter || !message || letter.to === clientId) continue;
-    const isPosthumous = step.down.includes(letter.from);
-    const verdict = verdictOf(step, view) ?? (isPosthumous ? sentBeforeCrash(letter) : undefined);
+    // A crashed server must not seem to have just spoken.
+    const verdict = step.down.includes(letter.from) ? sentBeforeCrash(letter) : verdictOf(step, view);
     // Many logs have no room for a whole wave of entries, and the logs themselves show that they have arrived.
     const isCrowded = view.nodes.length > 3 && message.type === "AppendEntries" && step !== wave.at(-1);
     const isLatest = message.type === view.step?.message?.type && wave.includes(step) && !isCrowded;
@@ -76,6 +76,8 @@ const isRetryOf = (refusal: RaftStep, { index, message, envelope }: RaftStep): b
   envelope !== undefined &&
   refusal.envelope !== undefined &&
   isSameWay(envelope, refusal.envelope);
+
+const blocked = { text: "cannot get through", short: "blocked", tone: "strong" } as const;
 
 const sentBeforeCrash = ({ from }: Letter): Posting["verdict"] => ({
   text: `sent before ${from} crashed`,
@@ -120,20 +122,20 @@ function travellers(episode: readonly RaftStep[], view: RaftView): readonly Post
   const postings: Posting[] = [];
   const newest = view.inFlight.filter(
     (letter) =>
-      (isNews(letter, view) || (!view.live && justSent.has(letter.id) && letter.message.type === "AppendEntries")) &&
+      (isNews(letter, view) || (justSent.has(letter.id) && letter.message.type === "AppendEntries")) &&
       !view.inFlight.some((one) => one.id > letter.id && isRepeatOf(letter, one)),
   );
   for (const letter of newest.toSorted((a, b) => turnOf(a) - turnOf(b) || a.id - b.id)) {
     const { id, from, to } = letter;
     const isCutOff = !view.reaches(from, to) && !view.down.includes(from) && !view.down.includes(to);
     const isAwaited = turnOf(letter) < Infinity;
-    const isFresh = !view.down.includes(to) && (isCutOff ? sentByOpener : view.live ? sentLately : justSent).has(id);
+    const isFresh = !view.down.includes(to) && (isCutOff ? sentByOpener : justSent).has(id);
     if (!isAwaited && !isFresh) continue;
     const state = isCutOff ? "blocked" : "sent";
     const twin = postings.find((one) => one.state === state && isCopyOf(letter, one.letters[0]));
     const late =
       sentLately.has(id) && !hasLostRace(letter, view) ? undefined : { text: "still on its way", short: "delayed" };
-    const verdict = isCutOff ? ({ text: "cannot get through", short: "blocked", tone: "strong" } as const) : late;
+    const verdict = isCutOff ? blocked : view.down.includes(from) ? sentBeforeCrash(letter) : late;
     if (twin) postings[postings.indexOf(twin)] = { ...twin, letters: [...twin.letters, letter] };
     else postings.push({ letters: [letter], state, verdict });
   }
@@ -275,7 +277,8 @@ export function cardsOf(window: Window, view: RaftView): readonly Evidence[] {
   const episode = since(steps, opensEpisode);
   const delivered = deliveries(episode, view);
   const answered = new Set(delivered.map(({ reply }) => reply?.id));
-  const travelling = travellers(episode, view).filter(({ letters: [{ id }] }) => !answered.has(id));
+  // In free play, a message in flight has a label by which the user can hold or drop it.
+  const travelling = (view.live ? [] : travellers(episode, view)).filter(({ letters: [{ id }] }) => !answered.has(id));
   const postings = [...delivered, ...losses(steps, episode), ...travelling];
   // A card keeps its id when it is delivered, so that it moves from the sender's log to the receiver's.
   const names = postings.map(({ letters: [{ from, to, message }] }) => `${titleOf(message)[0]} ${from} to ${to}`);

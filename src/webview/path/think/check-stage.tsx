@@ -6,7 +6,7 @@ import type { CheckStep } from "../../../reading/path/path";
 import { hasPrivateTag } from "../../../reading/publishing/privacy";
 import { sceneOfRun } from "../../../reading/scenes/scene";
 import type { Evidence } from "../../../reading/session/session";
-import { Caption } from "../../stage/frame";
+import { Caption, Frame } from "../../stage/frame";
 import { plainText } from "../guide-excerpt";
 import { OpeningScene, PathScene } from "../path-scene";
 import { rendered, type StepProps } from "../step-props";
@@ -14,9 +14,9 @@ import { NamedFigure, StandardExtracts } from "./paper-exhibit";
 
 export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
   const { evidence, reading = props.path.readings[0]?.id ?? "" } = props.step;
-  const opening = <OpeningScene {...props} reading={reading} />;
-  if (!evidence) return <StandardExtracts {...props} reading={reading} fallback={opening} />;
-  if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} fallback={opening} />;
+  if (!evidence)
+    return <StandardExtracts {...props} reading={reading} fallback={<OpeningScene {...props} reading={reading} />} />;
+  if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} />;
   return (
     <div class="think-exhibit" tabIndex={0} {...shadingIf(props.step.isPrivate === true)}>
       {evidence.kind === "table" ? (
@@ -54,15 +54,18 @@ const EvidenceTable = ({ header, rows }: Extract<Evidence, { kind: "table" }>): 
 
 interface RunProps extends StepProps<CheckStep> {
   readonly run: Extract<Evidence, { kind: "simulation" }>;
-  /** Shown until the answer, if the run does not wait for it. */
-  readonly fallback: JSX.Element;
 }
 
 /** The caption of a run that waits describes only that moment. */
-function QuestionRun({ run, fallback, ...props }: RunProps): JSX.Element {
+function QuestionRun({ run, ...props }: RunProps): JSX.Element {
   const isAsking = !props.progress.done.includes(props.step.id);
   const caption = plainText(run.caption ?? "").replace(/\.$/, "");
   const headline = run.waits && !isAsking ? "What happens next" : caption || "The situation";
   const scene = useMemo(() => sceneOfRun(run, headline), [headline]);
-  return isAsking && !run.waits ? fallback : <PathScene {...props} {...{ scene, isAsking }} />;
+  if (!isAsking || run.waits) return <PathScene {...props} {...{ scene, isAsking }} />;
+  return (
+    <Frame kind="run" headline="">
+      <p class="stage-cover">The picture appears once you have answered.</p>
+    </Frame>
+  );
 }

@@ -85,8 +85,8 @@ async function* article({ page }: Setup): Stops {
   const film = await Film.start(page);
   await film.hold(1500);
   await film.click(rule);
-  await stageOf(reader).locator(".stage-pair").waitFor();
-  await film.rollUntil(stageOf(reader).locator(".run-ending").first());
+  await stageOf(reader).locator(".stage-sides").waitFor();
+  await film.rollUntil(stageOf(reader).locator(".stage-headline.failure"));
   await page.clock.resume();
   // The picture makes room for the endings.
   await page.waitForTimeout(1500);

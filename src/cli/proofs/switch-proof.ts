@@ -11,6 +11,8 @@ import { clipPanels, clipPicture } from "./panels";
 import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "./proof";
 import { allWordsOf, clipTranscript, labelsIn, narrationOf, stemsOf } from "./transcript";
 
+const atRest = (side: Side): Side => ({ ...side, to: side.restsAt });
+
 export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSwitch, frames: Frames): Proof {
   const words = placed.rule;
   const rule = lab.rules.find(({ id }) => id === words.id);
@@ -36,8 +38,8 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
   const borrowed = `Switching off “${rule.id}” does not change the outcome of this scene's run, so the scenario “${kept.scenario.id}” is played instead. Check the rule and the scene's cue.`;
   return {
     panels: [
-      ...clipPanels(kept, `With the rule: ${kept.line}`, shown),
-      ...clipPanels(broken, `Without it: ${broken.line}`, shown),
+      ...clipPanels(atRest(kept), `With the rule: ${kept.line}`, shown),
+      ...clipPanels(atRest(broken), `Without it: ${broken.line}`, shown),
     ],
     notes: [
       statement,
@@ -49,7 +51,7 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
     faults: [
       ...(isOwn ? [...titleFaults(pair, words), ...orderFaults(pair, words)] : [report(borrowed)]),
       ...(failsAnyway ? [error(`The run fails with “${rule.id}” too.`)] : []),
-      ...[kept, broken].flatMap((side) => checkLabels(side, "").faults),
+      ...[kept, broken].flatMap((side) => checkLabels(atRest(side), "").faults),
     ],
     nodes: kept.run.model.nodes.map((node) => lab.presenter.word(node)),
   };

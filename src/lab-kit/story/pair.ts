@@ -21,7 +21,7 @@ export interface Side extends Clip {
   readonly decidedAt: number;
   /** What is decided, in a few words. Empty if the two sides would be described alike. */
   readonly decision: string;
-  /** The state at which the picture rests, which shows the harm or its absence. */
+  /** The state at which the picture rests, which shows the harm or its absence. Play shows any later steps. */
   readonly restsAt: number;
   /** The side's answer to one question, which the other side answers for the same person and moment. */
   readonly line: string;
@@ -49,6 +49,9 @@ interface Outcome {
   readonly keptEnd: number;
 }
 
+/** If it takes more follow-up steps than this for somebody to notice a harm, the picture rests at the harm itself. */
+const NOTICE_STEPS_MAX = 3;
+
 /** Returns undefined if the run goes no worse without the rule. The run may have the rule on or off. */
 export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }: PairWords = {}): Pair | undefined {
   const others = shown.setup.off.filter((id) => id !== rule.id);
@@ -61,7 +64,12 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const isOneSided = decidedAt > 1 && isPrevented(kept, broken, rule.id, decidedAt);
   const mark = isOneSided ? undefined : decidingMark(kept, broken, decidedAt);
   const preventedAt = isOneSided ? broken.run.events[decidedAt - 1]?.node : undefined;
-  const side = (played: EndedRun, words?: string, failure?: Staging["harm"]): Omit<Side, "ending" | "line"> => {
+  const side = (
+    played: EndedRun,
+    rest: number,
+    words?: string,
+    failure?: Staging["harm"],
+  ): Omit<Side, "ending" | "line"> => {
     const end = played.to;
     const idle = failure ? undefined : preventedAt;
     const at = Math.min(idle === undefined ? decidedAt : decidedAt - 1, played.run.length);
@@ -71,17 +79,19 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
     const clip = clipOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
       decision: { at, mark, idle },
       harm: failure,
+      restsAt: Math.max(rest, at),
     });
     const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;
-    return { ...clip, decidedAt: at, restsAt: clip.to, decision: words ?? (beat ? lineOf(clip, beat) : "") };
+    return { ...clip, decidedAt: at, restsAt: Math.max(rest, at), decision: words ?? (beat ? lineOf(clip, beat) : "") };
   };
   const isStuck = harm.property === undefined;
   const harmed = isStuck ? { ...broken, to: harm.at } : untilObserved({ ...broken, to: harm.at });
-  const good = side(
-    untilObserved({ ...kept, to: Math.max(keptEnd, Math.min(decidedAt, kept.run.length)) }),
-    decisions?.[0],
-  );
-  const bad = side(harmed, decisions?.[1], { at: harmed.to, isStuck });
+  const spared = untilObserved({ ...kept, to: Math.max(keptEnd, Math.min(decidedAt, kept.run.length)) });
+  const isEpilogue = harmed.run !== broken.run && harmed.to - harm.at > NOTICE_STEPS_MAX;
+  const brokenRest = isEpilogue ? harm.at : harmed.to;
+  const keptRest = isEpilogue ? Math.min(harm.at, spared.to) : spared.to;
+  const good = side(spared, keptRest, decisions?.[0]);
+  const bad = side(harmed, brokenRest, decisions?.[1], { at: brokenRest, isStuck });
   const [keptEnding, brokenEnding] = endingsOf(good, bad, harm);
   const unnamed = good.decision === bad.decision && { decision: "" };
   const [keptLine, brokenLine] = decisions ?? contrastOf(keptEnding, brokenEnding) ?? promiseAndHarm(good, harm);

@@ -101,23 +101,27 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     await headline.getByText("Rome gives up its coffee").waitFor();
   });
 
-  await step("a switch plays the run without the rule, pauses on its decision, and ends in the harm", async () => {
+  await step("a switch plays the run without the rule in the same picture, and ends in the harm", async () => {
+    const before = await stage.locator(".stage-picture").boundingBox();
     await page.getByRole("switch").click();
-    const shown = stage.locator('.stage-decision[aria-pressed="true"]');
-    await stage.getByRole("slider").waitFor();
-    await headline.getByText("One different decision").waitFor();
-    expect(await shown.textContent()).toContain("Rome proposes coffee");
+    const shown = stage.locator('.stage-sides [aria-pressed="true"]');
+    await headline.getByText("The same run, without the rule").waitFor();
     await headline.getByText(harm).waitFor();
-    expect(await caption.textContent()).toBe("Rome ignored Cairo.");
-    await stage.getByRole("img", { name: /Rome gets coffee chosen.*wrong/ }).waitFor();
-    await stage.getByRole("img", { name: /Rome gets juice chosen/ }).waitFor();
+    expect(await stage.locator(".stage-sides span").allTextContents()).toEqual([
+      "Rome proposes juice",
+      "Rome proposes coffee",
+    ]);
+    expect(await shown.textContent()).toContain("Rome proposes coffee");
+    expect((await stage.locator(".stage-picture").boundingBox())!.height).toBeCloseTo(before!.height, -1);
+    await page.locator('.rule-card[data-cause="Rome ignored Cairo."]').waitFor();
     expect(await smallLabels(stage)).toEqual([]);
     expect(await runAxe(page.mainFrame())).toEqual([]);
-    await shown.click();
+    await stage.getByRole("button", { name: "Replay" }).click();
     await stage.getByRole("button", { name: "Pause" }).waitFor();
     await page.emulateMedia({ reducedMotion: "reduce" });
     await stage.getByRole("button", { name: /^With the rule/ }).press("Enter");
-    await caption.getByText("juice is chosen again").waitFor();
+    await headline.getByText("The same run, with the rule").waitFor();
+    await stage.locator("svg text", { hasText: "two pots" }).waitFor({ state: "detached" });
     await stage.getByRole("button", { name: "In code" }).click();
     const code = await stage.locator(".rule-code", { has: page.locator("pre mark") }).boundingBox();
     const picture = await stage.locator(".stage-picture").first().boundingBox();
@@ -125,13 +129,6 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect(code!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
     await stage.getByRole("button", { name: "Hide code" }).click();
     await stage.locator(".rule-code").waitFor({ state: "detached" });
-  });
-
-  await step("a wide stage shows both sides at once", async () => {
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await eventually(() => stage.locator(".stage-pair.beside svg.scene").count()).toBe(2);
-    expect(await smallLabels(stage)).toEqual([]);
-    await page.setViewportSize({ width: 900, height: 600 });
   });
 
   await step("a chart keeps the size of its labels, and a turn keeps the cast", async () => {
@@ -194,8 +191,6 @@ See [a hurried leader](lab:zab/impatient). ${filler}`);
   await page.emulateMedia({ reducedMotion: "reduce" });
   const stage = page.locator(".guide-stage");
   await stage.getByText("Rule off: The caller passes on the timestamp").waitFor();
-  await stage.getByText("3 settings").click();
-  await stage.getByText("Processes: 2").waitFor();
   await page.getByRole("switch", { checked: false }).waitFor();
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await page.getByRole("switch", { checked: false }).click();

@@ -1,0 +1,137 @@
+// The text drives the picture: scrolling, pointing, focus and Read on, with motion on.
+import { expect, test } from "vitest";
+import { eventually } from "../../e2e/panels";
+import { runAxe } from "../../editor/axe";
+import { step } from "../../editor/step";
+import { wear } from "../../player/colours";
+import { openSession, sessionFrom } from "../session-page";
+import { readAt, stageOf, untilStaged } from "./article-parts";
+
+const talk = "The keepers talk it over until the lamp is lit. ".repeat(3);
+const filler = `${talk.repeat(4)}\n`;
+
+const session = sessionFrom(`---
+id: own
+number: 1
+title: Drinks
+when: soon
+readings: []
+---
+
+\`\`\`cast
+colours: tea = purple
+\`\`\`
+
+## An island
+
+> [The island](figure:island)
+
+${filler}
+## A ballot
+
+> [Tea is chosen](lab:paxos/leader-leaves#chosen)
+
+${talk} Oslo [opens a ballot](step:Oslo-opens). ${talk} Then [Lima promises](step:Lima-promises#Lima). ${talk} At last
+[Lima votes](step:chosen) for tea, unknown to Rome. ${talk}
+
+${filler}
+## A question
+
+> [What will Rome propose?](lab:paxos/leader-leaves#asked "hide: Oslo")
+
+${talk} Oslo [crashes](step:Oslo-crashes).
+
+- [ ] Coffee.
+- [x] Tea.
+
+> [Rome gives up its coffee](lab:paxos/leader-leaves#again)
+
+${filler}
+## A chart
+
+> [A photo cools down](lab:placement/cooling)
+
+${talk} It [starts whole](step:start). ${talk} Then [one move is made](step:1). ${talk}
+
+${filler}`);
+
+test("phrases move the picture both ways, and nothing else does", async () => {
+  const { page } = await openSession(session, { viewport: { width: 1000, height: 640 } });
+  await wear(page, "Dark Modern");
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const stage = stageOf(page);
+  const phrase = (words: string) => page.locator(".step-phrase", { hasText: words });
+  const restsAt = (state: number) => stage.locator(`.stage-picture[data-step="${state}"]:not([data-moving])`).waitFor();
+  const lit = () => page.locator('.step-phrase[aria-current="step"]').allTextContents();
+  const halos = () => stage.locator('svg.scene [stroke*="yellow"]').count();
+
+  await step("a scene waits at its start until a phrase is reached", async () => {
+    await readAt(page.getByRole("heading", { name: "A ballot" }));
+    await untilStaged(page, "Tea is chosen");
+    await page.waitForTimeout(1500);
+    expect(await stage.locator(".stage-picture").getAttribute("data-step")).toBe("0");
+    expect(await lit()).toEqual([]);
+  });
+
+  await step("scrolling goes forward and back, and lights the phrase and its marks", async () => {
+    await readAt(phrase("Lima promises"));
+    await restsAt(2);
+    expect(await lit()).toEqual(["Lima promises"]);
+    expect(await halos()).toBe(1);
+    expect(await stage.locator(".stage-caption").textContent()).toBe("");
+    await readAt(phrase("opens a ballot"));
+    await restsAt(1);
+    expect(await halos()).toBe(0);
+    expect(await runAxe(page.mainFrame())).toEqual([]);
+  });
+
+  await step("Read on, the pointer and the focus need no scrolling", async () => {
+    const top = await page.evaluate(() => scrollY);
+    await page.getByRole("button", { name: "Read on" }).click();
+    await restsAt(2);
+    await phrase("opens a ballot").hover();
+    await restsAt(1);
+    await page.mouse.move(0, 0);
+    await phrase("opens a ballot").press("Tab");
+    await restsAt(2);
+    expect(await page.evaluate(() => scrollY)).toBe(top);
+  });
+
+  await step("the slider overrules the text, and narrates, until the next phrase", async () => {
+    await stage.getByRole("slider").press("ArrowLeft");
+    await restsAt(1);
+    await stage.locator(".stage-caption").getByText("opens ballot 1").waitFor();
+    await readAt(phrase("Lima votes"));
+    await restsAt(4);
+  });
+
+  await step("a name takes its colour, and lights its mark", async () => {
+    const [coloured, rome] = await phrase("Lima votes").evaluate(({ nextSibling }) => {
+      const range = new Range();
+      const start = nextSibling!.textContent!.indexOf("Rome");
+      range.setStart(nextSibling!, start);
+      range.setEnd(nextSibling!, start + 4);
+      return [CSS.highlights.get("name-purple")!.size, range.getBoundingClientRect().toJSON()];
+    });
+    expect(coloured).toBe(1);
+    await page.mouse.move(rome.x + 8, rome.y + 8);
+    await eventually(halos).toBe(1);
+    await page.mouse.move(0, 0);
+  });
+
+  await step("a question's situation is there as soon as its answers are", async () => {
+    await readAt(page.getByRole("heading", { name: "A question" }));
+    await untilStaged(page, "What will Rome propose?");
+    await stage.getByRole("button", { name: "Replay" }).waitFor();
+    await page.getByRole("button", { name: "Tea." }).click();
+  });
+
+  await step("a chart's moves follow its phrases", async () => {
+    const back = stage.getByRole("button", { name: "Step back" });
+    await readAt(phrase("one move is made"));
+    await untilStaged(page, "A photo cools down");
+    await eventually(() => back.isEnabled()).toBe(true);
+    await readAt(phrase("starts whole"));
+    await eventually(() => back.isEnabled()).toBe(false);
+  });
+});

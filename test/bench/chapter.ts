@@ -10,7 +10,7 @@ import { makePdf } from "../papers/make-pdf";
 import { preprint } from "../papers/set-paper";
 
 const paragraphs = 108;
-const chapters = 30;
+const chapters = 43;
 const cases = [
   { title: "A Book on Shops, chapter 15", pdf: bookPdf({ chapters, paragraphs }) },
   { title: "Chapter Fifteen on Its Own", pdf: makePdf(chapterPages(15, paragraphs), preprint) },

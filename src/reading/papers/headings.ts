@@ -47,7 +47,8 @@ export function sectionsSkipped(last: readonly number[], number: readonly number
   return number.slice(level + 1).reduce((sum, part) => sum + part, step - 1);
 }
 
-const standardTitle = /^(abstract|introduction|references|bibliography|conclusions?|acknowledge?ments?|related work)$/i;
+const standardTitle =
+  /^(abstract|introduction|summary|references|bibliography|conclusions?|acknowledge?ments?|related work)$/i;
 export const isBibliographyTitle = (text: string): boolean => /^(\S{1,5}\s)?(references|bibliography)$/i.test(text);
 
 interface Candidate {

@@ -8,12 +8,10 @@ import { readEmbeddedAnnotations } from "./notes/embedded-annotations";
 import { TextLayerMap } from "./notes/text-layer-map";
 import { readOutline } from "./bookmarks";
 import { locateChapter } from "./open-chapter";
-import { isInNumberRange } from "../../reading/papers/chapter";
-import { topOfPage } from "../../wire/paper-viewport";
 import { findAssumedIdeas } from "./paper-ideas";
 import { openPdf } from "./pdf";
 import { LocationResolver } from "./location-resolver";
-import { extractPaperIdentity, extractPaperText, shownSearchablePages } from "./extract-text";
+import { extractPaperIdentity, shownSearchablePages } from "./extract-text";
 import { measurePaper } from "../../reading/papers/page-geometry";
 import { locateRules } from "./rules/located-rules";
 import type { OpenPaper } from "./paper-actions";
@@ -52,22 +50,20 @@ export async function openPaper(
     closed.throwIfAborted();
     return result;
   };
+  const wanted = store.state.chapter;
   const pdf =
     file instanceof Uint8Array
-      ? await unlessClosed(openPdf(file, { closed, call, password: passwordPrompt(paper) }))
+      ? await unlessClosed(openPdf(file, { closed, call, password: passwordPrompt(paper), isLazy: !!wanted }))
       : file;
-  const wanted = store.state.chapter;
   const chapter = wanted && (await unlessClosed(locateChapter(pdf, wanted)));
   const chapterPages = chapter?.pages;
-  const isOutside = chapterPages && !isInNumberRange(viewer.view.page, chapterPages);
   dispatch({ kind: "fileChanged", file: { kind: "shown" } });
   notes.onFileOpened(pdf);
-  await unlessClosed(viewer.show(pdf, isOutside ? topOfPage(chapterPages.first) : undefined));
+  await unlessClosed(viewer.show(pdf, chapterPages));
   const bookmarks = chapter?.bookmarks ?? (await unlessClosed(readOutline(pdf)));
   const resolver = new LocationResolver(pdf, bookmarks, chapterPages);
-  // The search index holds the whole book, because it serves all of its chapters.
-  const searchablePages = () =>
-    shownSearchablePages(pdf, () => (chapterPages ? extractPaperText(pdf) : resolver.text()), closed);
+  // The search index is by file, so one chapter's text must not stand for the book's.
+  const searchablePages = chapter ? undefined : () => shownSearchablePages(pdf, () => resolver.text(), closed);
   dispatch({ kind: "extracted", data: { pages: viewer.pages, chapterPages, bookmarks, resolver, searchablePages } });
   await unlessClosed(navigation.resume());
   // Extracting text competes with rendering for the one worker, and with painting for the main thread.

@@ -23,6 +23,7 @@ export interface PageView {
   readonly textLayer: { readonly highlighter: { readonly textDivs: readonly HTMLElement[] | null } | null } | null;
   /** Whether a sharper canvas covers the visible part of a page that is too large to render in full. */
   enableDetailCanvas: boolean;
+  setPdfPage(page: PDFPageProxy): void;
   reset(keep: Readonly<Record<"keepAnnotationLayer" | "keepTextLayer" | "keepCanvasWrapper", boolean>>): void;
 }
 

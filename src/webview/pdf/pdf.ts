@@ -18,6 +18,8 @@ export interface OpenPdfOptions {
   readonly call: RpcCall<typeof resourceHostContract>;
   /** Prompts for a password; `again` is set after a wrong one. Without it, a protected file is rejected. */
   readonly password?: (isRetry: boolean) => Promise<string>;
+  /** Keeps the viewer from loading every page in order to measure it, as suits a book. */
+  readonly isLazy?: boolean;
   /** Aborting it closes the file and terminates its worker. */
   readonly closed: AbortSignal;
 }
@@ -34,7 +36,7 @@ export async function openPdf(bytes: Uint8Array, options: OpenPdfOptions): Promi
 async function openInWorker(
   { worker, stop }: RunningWorker,
   bytes: Uint8Array,
-  { call, password, closed }: OpenPdfOptions,
+  { call, password, closed, isLazy = false }: OpenPdfOptions,
 ): Promise<PDFDocumentProxy> {
   GlobalWorkerOptions.workerPort = worker;
   class Resources {
@@ -45,6 +47,7 @@ async function openInWorker(
   const task = getDocument({
     data: bytes,
     enableXfa: false,
+    disableAutoFetch: isLazy,
     useWorkerFetch: false,
     BinaryDataFactory: Resources,
     // pdf.js only requests resources if these are set. They are never fetched as URLs.

@@ -1,6 +1,6 @@
-// `npm run bench chapter` opens a chapter of a 600-page book, and a paper that has the same pages, in turns in one
-// browser. It measures the browser's CPU time from the opening of the tab until the text has been read, and
-// until the browser is idle. Linux only.
+// `npm run bench chapter` opens a chapter of a 600-page book, and a paper that has the same pages and file size, in
+// turns in one browser. It measures the browser's CPU time from the opening of the tab until the text has been read,
+// and until the browser is idle. Linux only.
 import { median, RUNS } from "../editor/bench-windows";
 import { launchBrowser } from "../editor/browser";
 import { cpuTime, untilIdle } from "../editor/cpu-time";
@@ -11,9 +11,17 @@ import { preprint } from "../papers/set-paper";
 
 const paragraphs = 108;
 const chapters = 43;
+const book = bookPdf({ chapters, paragraphs });
+
+/** The harness sends a file as base64 through the debugger, which costs far more than in an editor. */
+function paddedToBook(pdf: Buffer): Buffer {
+  const trailer = pdf.subarray(pdf.lastIndexOf("startxref"));
+  return Buffer.concat([pdf, Buffer.alloc(book.length - pdf.length - trailer.length, "%\n"), trailer]);
+}
+
 const cases = [
-  { title: "A Book on Shops, chapter 15", pdf: bookPdf({ chapters, paragraphs }) },
-  { title: "Chapter Fifteen on Its Own", pdf: makePdf(chapterPages(15, paragraphs), preprint) },
+  { title: "A Book on Shops, chapter 15", pdf: book },
+  { title: "Chapter Fifteen on Its Own", pdf: paddedToBook(makePdf(chapterPages(15, paragraphs), preprint)) },
 ].map((each) => ({ ...each, read: [] as number[], idle: [] as number[] }));
 
 const sessionOn = (title: string) =>

@@ -29,5 +29,10 @@ export function findMarks(keyframe: Keyframe, name: string, presenter: Presenter
 
 export const haloShapes = (keyframe: Keyframe, names: readonly string[], presenter: Presenter): readonly Shape[] =>
   [...new Set(names.flatMap((name) => findMarks(keyframe, name, presenter)))].map((rect, at) =>
-    box(`halo ${at}`, inflateRect(rect, 4), 9, { paint: "decision", weight: 4.5, opacity: 0.8 }),
+    box(`halo ${at}`, inflateRect(rect, 4), 9, {
+      paint: "line",
+      style: { stroke: "#ffc21a" },
+      weight: 4.5,
+      opacity: 0.85,
+    }),
   );

@@ -19,6 +19,7 @@ export const layers: Readonly<Record<string, readonly string[]>> = {
   migrations: ["reading", "wire"],
   "host/node/real-programs": ["lab-kit"],
   "host/node/watching": [],
+  "host/node/network": [],
   site: ["migrations", "reading", "importer", "views", "views/draw", "wire", "labs", "lab-kit", "lab-kit/compiler"],
   host: [
     "migrations",
@@ -34,6 +35,7 @@ export const layers: Readonly<Record<string, readonly string[]>> = {
     "kernel",
     "host/node/real-programs",
     "host/node/watching",
+    "host/node/network",
   ],
   webview: [
     "migrations",
@@ -77,6 +79,7 @@ export const folderOrder: Readonly<Record<string, readonly string[]>> = {
   webview: [
     "platform",
     "ui",
+    "article",
     "player",
     "chart",
     "figures",
@@ -119,12 +122,14 @@ export const packages: Readonly<Record<string, readonly RegExp[]>> = {
   wire: [/^zod\/mini$/],
   "host/node/real-programs": [/^node:/, /^@grpc\/grpc-js(\/package\.json)?$/, /^hpack\.js$/],
   "host/node/watching": [/^node:/],
+  "host/node/network": [/^node:/],
   site: [/^node:/, /^preact(-render-to-string)?$/],
   host: [/^vscode$/, /^zod\/mini$/],
   webview: [
     /^preact(\/hooks)?$/,
     /^pdfjs-dist\//,
     /^pdf-lib$/,
+    /^@mozilla\/readability$/,
     /^@floating-ui\/dom$/,
     /^zod\/mini$/,
     /^gpt-tokenizer\//,

@@ -202,6 +202,15 @@ export const product = [
     alias: { "readable-stream": "node:stream" },
   },
   { entryPoints: ["src/host/node/watching/watch-subfolders.ts"], outfile: "dist/watch-subfolders.js", ...node },
+  { entryPoints: ["src/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
+  // Imported when the user gets an article.
+  {
+    entryPoints: ["src/webview/article/article.ts"],
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+    plugins: [withoutFontMetricsPlugin],
+  },
   // The editor's copy of the simulation page is one file, because the workbench relays each request, which is slow.
   {
     entryPoints: ["src/webview/pages/simulation/main.tsx"],

@@ -18,6 +18,7 @@ export const lazyInNode = [
   "src/host/node/real-programs/start-program.ts",
   "src/site/publishing.ts",
   "src/host/node/watching/watch-subfolders.ts",
+  "src/host/node/network/guarded-fetch.ts",
 ];
 
 /** Leaves each `import()` in the host to load a bundle of its own. */

@@ -50,7 +50,7 @@ export const singleEditorImportPlugin = {
 
 /**
  * pdf-lib includes the metrics of fourteen fonts, for setting text, and has no build without them. An exported PDF
- * gains only annotations, so they are left empty.
+ * gains only annotations, and the browser measures an article's text, so they are left empty.
  */
 export const withoutFontMetricsPlugin = {
   name: "without font metrics",

@@ -70,3 +70,5 @@ export const withFullStop = (text: string): string => (/[.?!…][”’")]?$/.te
 
 /** Returns the width of the white space that begins a line. A tab counts as four spaces. */
 export const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
+
+export const withoutFragment = (url: string): string => url.replace(/#.*/s, "");

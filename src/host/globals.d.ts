@@ -50,8 +50,9 @@ declare const URL: {
 interface AbortSignal {
   readonly aborted: boolean;
   addEventListener(type: "abort", listener: () => void): void;
+  throwIfAborted(): void;
 }
-declare const AbortSignal: { any(signals: readonly AbortSignal[]): AbortSignal };
+declare const AbortSignal: { any(signals: readonly AbortSignal[]): AbortSignal; timeout(ms: number): AbortSignal };
 declare class AbortController {
   readonly signal: AbortSignal;
   abort(): void;

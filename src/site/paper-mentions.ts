@@ -8,6 +8,7 @@ import { isSamePaper, resolvePaper } from "../reading/papers/resolve-paper";
 import { referencedLabIds } from "../reading/session/referenced-labs";
 import type { Reading, Session } from "../reading/session/session";
 import type { PaperDescription, PaperMention } from "../wire/paper";
+import { isArticle } from "../reading/session/reading-kind";
 
 interface NamedSession {
   /** The name by which the host opens the session. */
@@ -85,13 +86,16 @@ export function rulesStatedIn(
   const paper = guide?.listed ?? reading;
   const used = [session, guide?.session].flatMap((each) => (each ? referencedLabIds(each) : []));
   const own = labs.flatMap((lab) => (used.includes(lab.id) && lab.statedRules) || []);
+  // Documentation has no identity of its own, because its titles are seldom distinctive.
+  const titled = isArticle(paper.kind) ? citationOf(paper.title) : paper;
   const found = [own, statedRules]
-    .map((all) => all.filter(({ paper: title }) => isSamePaper(citationOf(title), paper)))
+    .map((all) => all.filter(({ paper: title }) => isSamePaper(citationOf(title), titled)))
     .find(({ length }) => length > 0);
   if (!found) return {};
   const vocabulary = found.find((rule) => rule.vocabulary)?.vocabulary;
   const rules = found.map(({ paper: _paper, vocabulary: _vocabulary, ...rule }) => rule);
-  const { title } = resolvePaper(paper).known ?? paper;
+  // One page of an article need not bear the reading's title.
+  const title = isArticle(paper.kind) ? "" : (resolvePaper(paper).known ?? paper).title;
   return { stated: { title, rules, ...(vocabulary !== undefined && { vocabulary }) } };
 }
 

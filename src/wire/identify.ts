@@ -1,8 +1,9 @@
-// The messages of the page that reads titles, authors and text from PDFs.
+// The messages of the page that reads titles, authors and text from PDFs, and typesets articles.
 import * as z from "zod/mini";
 import { paperContentSchema } from "./paper-content";
 import { bytesSchema, resourceHostContract, textPageContract } from "./paper-file";
 import type { RpcContract } from "./rpc";
+import { articlePageContract } from "./article";
 
 export const identifyHostContract = {
   ...resourceHostContract,
@@ -11,6 +12,7 @@ export const identifyHostContract = {
 
 export const identifyPageContract = {
   ...textPageContract,
+  ...articlePageContract,
   /** Rejects if the file is damaged, needs a password or has no text. */
   extractContent: { params: z.object({ bytes: bytesSchema }), result: paperContentSchema },
 } as const satisfies RpcContract;

@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import type { PaperContent } from "../reading/guide-check/source-paper";
 import type { TextPiece } from "../reading/papers/text-piece";
+import { headingDepthOf } from "../reading/articles/marks";
 
 interface PdfTextItem {
   readonly str: string;
@@ -22,18 +23,24 @@ interface PdfDocument {
   getPage(number: number): Promise<{
     getTextContent(
       options: typeof textOptions,
-    ): Promise<{ readonly items: readonly (PdfTextItem | { readonly type: string })[] }>;
+    ): Promise<{ readonly items: readonly (PdfTextItem | { readonly type: string; readonly tag?: string | null })[] }>;
   }>;
 }
 
 export async function readPageText(document: PdfDocument, number: number): Promise<readonly TextPiece[]> {
   const { items } = await (await document.getPage(number)).getTextContent(textOptions);
+  let heading: number | undefined;
   return items.flatMap((item): readonly TextPiece[] => {
-    if (!("str" in item)) return [];
+    if (!("str" in item)) {
+      heading = headingDepthOf(item.tag);
+      return [];
+    }
     const { str: text, hasEOL: endsLine, width, height, fontName: font } = item;
     const [run = 0, rise = 0, , , x = 0, y = 0] = item.transform.map(Number);
     const rotated = Math.abs(rise) > Math.abs(run) / 4;
-    return [{ text, endsLine, x, y, width, height, font, rotated, angle: Math.atan2(rise, run) }];
+    return [
+      { text, endsLine, x, y, width, height, font, rotated, angle: Math.atan2(rise, run), ...(heading && { heading }) },
+    ];
   });
 }
 
@@ -57,6 +64,7 @@ const pieceSchema = z.object({
   font: z.string(),
   rotated: z.exactOptional(z.boolean()),
   angle: z.exactOptional(z.number()),
+  heading: z.exactOptional(z.number()),
 });
 
 export const paperContentSchema = z.object({

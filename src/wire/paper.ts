@@ -15,6 +15,7 @@ import { firstPageContract, paperViewportSchema } from "./paper-viewport";
 import { draftRecordSchema } from "./drafts/draft";
 import type { RpcContract } from "./rpc";
 import { labTarget } from "./run";
+import { articlePageContract } from "./article";
 
 const readingSchema = z.object({ reading: z.string() });
 
@@ -56,7 +57,7 @@ export const paperDescriptionSchema = z.object({
   /** Appended to text that is copied with its citation. */
   citation: z.string(),
   mentions: z.array(mention),
-  /** The rules that the paper states, and its title, by which a wrong PDF can be told. */
+  /** The rules that the paper states, and its title, by which a wrong PDF can be told unless it is empty. */
   stated: z.optional(z.object({ title: z.string(), rules: z.array(paperRule), vocabulary: z.optional(z.string()) })),
   guide: z.optional(paperGuide),
   /** The simulation of a paper that a built-in session lists as related reading. */
@@ -142,6 +143,7 @@ export const paperEditorContract = {
 /** The requests that the page handles. */
 export const paperPageContract = {
   ...textPageContract,
+  ...articlePageContract,
   showPaper: { params: paperRequest },
   /** The file has changed, so the page must request it again. */
   paperChanged: { params: readingSchema },

@@ -1,13 +1,18 @@
 // The extension's main job, on a new installation without PDFs: each session of Summer 2021 opens from the tree, takes
-// a note, and shows a simulation from the palette beside its text. The editor keeps its default layout.
+// a note, and shows a simulation from the palette beside its text. The editor keeps its default layout. The
+// last window then gets each assigned reading from a mock host.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Locator, Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { runCommand, webviewFrame } from "../editor/drive";
 import { UNATTENDED } from "../editor/settings";
 import { useSession } from "./fixture";
 import { eventually, openSidebar, row, simulationBeside, standing } from "./panels";
+import { readingNoun } from "../../src/reading/session/reading-kind";
+import { writeFiles } from "../editor/session";
+import { assignedReadings, mockSeason } from "./mock-season";
+import { openOverview, openStep } from "./path-bar";
 
 const sessions = [
   { number: 1, simulation: "Stochastic Parrots" },
@@ -45,11 +50,16 @@ const medianLabelSize = (picture: Locator) =>
     return sizes[sizes.length >> 1] ?? 0;
   });
 
+const { host, files } = await mockSeason();
+afterAll(host.close);
+
 describe.each([
-  { width: 1280, height: 720 },
-  { width: 1366, height: 768 },
-])("at $width×$height", (viewport) => {
-  const session = useSession({ settings: UNATTENDED, viewport });
+  { width: 1280, height: 720, hasFolder: false },
+  { width: 1366, height: 768, hasFolder: true },
+])("at $width×$height", ({ hasFolder, ...viewport }) => {
+  // A download that strayed from the mock host would end at this proxy, which serves nothing.
+  const settings = { ...UNATTENDED, "http.proxy": host.origin };
+  const session = useSession({ settings, viewport, ...(hasFolder && { files: {} }) });
 
   test.each(sessions)("Session $number takes a note, and has $simulation beside its text", async (each) => {
     const { page, home, shot } = session();
@@ -96,4 +106,60 @@ describe.each([
     await reader.locator(".guide-stage svg:visible").first().waitFor();
     expect(await rowsOf(page), "the sessions' rows hold still").toEqual(rows);
   });
+
+  if (!hasFolder) return;
+  test.each(assignedReadings)(
+    "$title goes from its host to a note beside a simulation",
+    async ({ number, reading }) => {
+      const { page, home, workspace, shot } = session();
+      if (reading === assignedReadings[0]?.reading) writeFiles(workspace, files);
+      await openSidebar(page);
+      await row(page, new RegExp(`^Session ${number}:`)).click();
+      const reader = await webviewFrame(page, `.kicker:has-text("Session ${number}")`);
+      await reader.locator(".session-notes").waitFor({ state: "attached" });
+      if (reading.role === "choose-one") {
+        await openOverview(reader);
+        await reader
+          .locator(".paper-option", { hasText: reading.title.slice(0, 7) })
+          .getByRole("radio")
+          .click();
+      }
+      const noun = readingNoun(reading.kind);
+      const { title, number: section } = reading.plan!.find((step) => step.lab && step.title)!;
+      await openStep(reader, new RegExp(`^The ${noun}`));
+      await reader.getByRole("button", { name: `Get the ${noun}` }).click();
+      await reader.locator(".read-paper[aria-busy=false]").waitFor();
+      await openStep(reader, `The ${noun}: ${section === undefined ? title : `§${section}`}`);
+
+      const heading = reader.locator(".textLayer span", { hasText: title! }).first();
+      await heading.selectText();
+      await reader.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
+      await page.keyboard.type(`On ${reading.id}.`);
+      await page.keyboard.press("ControlOrMeta+Enter");
+      const notes = () =>
+        readdirSync(home, { recursive: true, encoding: "utf8" })
+          .filter((name) => name.endsWith(".md"))
+          .map((name) => readFileSync(join(home, name), "utf8"));
+      await eventually(() => notes().find((text) => text.includes(`On ${reading.id}.`))).toContain(
+        `?id=${reading.id}&`,
+      );
+      const picture = reader.locator(".read-margin svg:has(text)").first();
+      await picture.waitFor();
+      await shot(`reading-${reading.id}`);
+      const [pages, drawn] = [await boxOf(reader.locator(".sheets")), await boxOf(picture)];
+      expect(pages.x + pages.width, "the pages' right edge").toBeLessThanOrEqual(drawn.x);
+      expect(await reader.locator(".read-other-paper").count(), "warnings of another paper").toBe(0);
+      if (noun !== "article") return;
+
+      await openStep(reader, /^The article: .*RPC termination/);
+      await reader.getByRole("switch", { name: "Rule: The first outcome is final" }).click();
+      await reader.locator(".beside-player svg:has(text)").first().waitFor();
+      await shot("article-switch");
+      const original = await session().urlOpenedBy(() =>
+        reader.getByRole("button", { name: "Open the original" }).click(),
+      );
+      // A served editor forwards the mock host's port.
+      expect(original).toMatch(/\/grpc\.io\/docs\/what-is-grpc\/introduction\/$/);
+    },
+  );
 });

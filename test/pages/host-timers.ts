@@ -1,6 +1,7 @@
 // Tells the host's timers from those of the test and of Playwright, which run in the same process, and keeps the
 // host offline.
 import { AsyncLocalStorage } from "node:async_hooks";
+import { lazy } from "../../src/host/platform/lazy";
 
 /** A longer timer is a timeout or removes a notice, so nothing waits for it. */
 export const DEBOUNCE_MAX_MS = 1000;
@@ -33,3 +34,8 @@ Object.assign(globalThis, {
   fetch: (...args: Parameters<typeof fetch>) =>
     currentHost() ? Promise.reject(new TypeError("fetch failed")) : request(...args),
 });
+
+// Downloads do not use the global `fetch`.
+const { network } = lazy;
+const offline = { guardedFetch: () => () => Promise.reject(new Error("offline")) };
+Object.assign(lazy, { network: async () => (currentHost() ? offline : network?.()) });

@@ -14,7 +14,7 @@ export interface Alone<Calls extends RpcContract> {
 }
 
 export interface AloneOptions<Serves extends RpcContract, Calls extends RpcContract> {
-  readonly app: "lab" | "history" | "library" | "planner" | "questions";
+  readonly app: "lab" | "history" | "library" | "planner" | "questions" | "identify";
   readonly document: Pick<WebviewDocument, "title" | "page" | "firstPaint">;
   readonly serves: Serves;
   readonly calls: Calls;

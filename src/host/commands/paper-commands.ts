@@ -5,6 +5,9 @@ import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
 import type { SessionEntry } from "../library/catalogue";
 import { createSession } from "./create-session";
+import { isArticleFile } from "../../wire/article";
+import { readableFiles } from "../library/papers/paper-files";
+import { saveFromWeb } from "../panels/paper/own-articles";
 
 export function paperCommands(services: FeatureServices) {
   const withStandalone = (act: (entry: SessionEntry) => Promise<void>) => async (subject: unknown) => {
@@ -16,6 +19,7 @@ export function paperCommands(services: FeatureServices) {
     findInPaper: () => void services.sessions.findInPaper(),
     splitPaper: () => services.sessions.splitPaper(),
     readPdf: (subject) => openPdf(services, subject),
+    readArticle: (subject) => openArticle(services, subject),
     addPaper: withStandalone(async (entry) => void (await services.notes.prepare(entry))),
     createSessionFromPaper: withStandalone((entry) => createSession(services, entry)),
     removePaper: withStandalone(async (entry) => {
@@ -35,7 +39,32 @@ async function openPaper(services: FeatureServices, subject: unknown): Promise<v
 }
 
 async function openPdf({ papers, paperFiles }: FeatureServices, subject: unknown): Promise<void> {
-  const title = vscode.l10n.t("Select a PDF to read");
-  const file = subject instanceof vscode.Uri ? subject : await paperFiles.browse({ title, filters: { PDF: ["pdf"] } });
+  const title = vscode.l10n.t("Select a file to read");
+  const file = subject instanceof vscode.Uri ? subject : await paperFiles.browse({ title, filters: readableFiles() });
+  if (file) await papers.openAndAdd(isArticleFile(file.path) ? await paperFiles.typeset(file) : file);
+}
+
+async function openArticle({ papers, paperFiles, resources }: FeatureServices, subject: unknown): Promise<void> {
+  const problem = vscode.l10n.t("Enter a web address, such as https://example.org/post.");
+  const typed =
+    typeof subject === "string"
+      ? subject
+      : await vscode.window.showInputBox({
+          title: vscode.l10n.t("Open a Web Article"),
+          prompt: vscode.l10n.t("Its text and pictures are saved, to read here with notes."),
+          placeHolder: "https://",
+          ignoreFocusOut: true,
+          validateInput: (text) => (text === "" || webAddress(text) ? undefined : problem),
+        });
+  if (!typed) return;
+  const url = webAddress(typed);
+  if (url === undefined) throw new Error(problem);
+  const file = await saveFromWeb(url, paperFiles, resources);
   if (file) await papers.openAndAdd(file);
+}
+
+/** Accepts an address without its scheme, as a browser does. */
+function webAddress(typed: string): string | undefined {
+  const url = typed.trim().replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:[/?#]|$))/, "https://");
+  return /^https?:\/\/\S+$/i.test(url) && URL.canParse(url) ? new URL(url).href : undefined;
 }

@@ -11,6 +11,7 @@ import { allSessions, type Catalogue, type SessionEntry } from "./catalogue";
 import { searchKeywordsOf, readingShortName, readingsSummary } from "./session-names";
 import { papersSimulatedBy } from "./simulations/paper-names";
 import { topicTitleOf } from "./topics";
+import { isArticle, isText } from "../../reading/session/reading-kind";
 
 /** The fields of vscode.QuickPickItem in use, plus the value that the row represents. */
 export interface QuickPickRow<T> {
@@ -75,10 +76,10 @@ export function sessionAndPaperRows(
 ): readonly QuickPickRow<SessionOrPaper>[] {
   const papers = allSessions(catalogue).flatMap((entry) =>
     entry.session.readings
-      .filter(({ kind }) => kind === "paper")
+      .filter(({ kind }) => isText(kind))
       .map((reading) => ({
         // Matches in a label rank first, so with its title there a paper would outrank its session.
-        label: "$(file-pdf) Paper",
+        label: isArticle(reading.kind) ? "$(globe) Article" : "$(file-pdf) Paper",
         description: escapeIcons([...new Set([reading.title, readingShortName(reading, entry.session)])].join(" · ")),
         detail: escapeIcons(formatPlainCitation(reading)),
         value: { entry, reading },

@@ -1,5 +1,5 @@
-// Reads titles, authors and text from PDFs. The extension host never parses a PDF itself, so this opens a temporary
-// webview.
+// Reads titles, authors and text from PDFs, and typesets articles. The extension host never parses a PDF or a web page
+// itself, so this opens a temporary webview.
 import * as vscode from "vscode";
 import type { PaperContent } from "../../reading/guide-check/source-paper";
 import { fingerprintOfBytes } from "../../reading/papers/fingerprint";
@@ -11,6 +11,7 @@ import type { PanelResources } from "../platform/panel-resources";
 import { viewTypes } from "../platform/view-types";
 import type { PaperTexts } from "../library/papers/paper-texts";
 import { readPaperFile, resourceHandlers } from "../library/papers/read-files";
+import type { Typesetter } from "../library/download/articles";
 
 interface IdentifiedPdf extends PaperIdentity {
   readonly fingerprint: string;
@@ -83,11 +84,30 @@ export async function readPdfContent(resources: PanelResources, uri: vscode.Uri)
   }
 }
 
-async function openPdfPage(resources: PanelResources): Promise<{
+/** Rejects with a `CancellationError` if the user closes the progress tab. */
+export async function withTypesetter<T>(
+  resources: PanelResources,
+  work: (typesetter: Typesetter) => Promise<T>,
+): Promise<T> {
+  const { panel, link } = await openPdfPage(resources, vscode.l10n.t("Saving the article…"));
+  try {
+    return await work(
+      async (method, params) => link.request(method, params) ?? Promise.reject(new vscode.CancellationError()),
+    );
+  } catch (error) {
+    throw link.listening ? error : new vscode.CancellationError();
+  } finally {
+    panel.dispose();
+  }
+}
+
+async function openPdfPage(
+  resources: PanelResources,
+  title = vscode.l10n.t("Reading PDFs…"),
+): Promise<{
   readonly panel: vscode.WebviewPanel;
   readonly link: PageConnection<typeof identifyHostContract, typeof identifyPageContract>;
 }> {
-  const title = vscode.l10n.t("Reading PDFs…");
   const panel = vscode.window.createWebviewPanel(
     viewTypes.identify,
     title,
@@ -105,7 +125,7 @@ async function openPdfPage(resources: PanelResources): Promise<{
     log: () => {},
   });
   panel.onDidDispose(settle);
-  const html = `<p>${vscode.l10n.t("Reading PDFs. This tab closes by itself, and you can work in another meanwhile.")}</p>`;
+  const html = `<p>${title} ${vscode.l10n.t("This tab closes by itself, and you can work in another meanwhile.")}</p>`;
   resources.fill(panel, "identify", html);
   await started;
   return { panel, link };

@@ -2,6 +2,7 @@
 // `require` a second file, so it uses lazy.web.ts instead.
 import type { startProgram } from "../node/real-programs/start-program";
 import type * as Publishing from "../../site/publishing";
+import type * as Network from "../node/network/guarded-fetch";
 import type * as Watching from "../node/watching/watch-subfolders";
 
 export const lazy = {
@@ -21,4 +22,6 @@ export const lazy = {
   publishing: (() => import("../../site/publishing")) as (() => Promise<typeof Publishing>) | undefined,
   /** Undefined in a web extension host, which has no file system. */
   watching: (() => import("../node/watching/watch-subfolders")) as (() => Promise<typeof Watching>) | undefined,
+  /** Undefined in a web extension host, which has no sockets. */
+  network: (() => import("../node/network/guarded-fetch")) as (() => Promise<typeof Network>) | undefined,
 } as const;

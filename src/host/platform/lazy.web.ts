@@ -15,6 +15,7 @@ export const lazy: typeof inNode = {
   programs: undefined,
   publishing: undefined,
   watching: undefined,
+  network: undefined,
 };
 
 const bundleCache = new Map<string, Promise<unknown>>();

@@ -16,6 +16,7 @@ import { isOption, readingStatus, withOptionChosen } from "../library/reading-st
 import { authorAndYear, tabTitle } from "../library/session-names";
 import type { LibraryTopic, TopicPaper } from "../library/topics";
 import type { SidebarAction, SidebarNode } from "./session-nodes";
+import { isText } from "../../reading/session/reading-kind";
 
 interface Row {
   readonly label: string;
@@ -181,7 +182,7 @@ function readingRow(reading: Reading, { session }: SessionEntry, path: PathProgr
   const description = role === "related" ? vscode.l10n.t("related {0}", readingNoun(kind, label)) : undefined;
   return {
     label,
-    icon: status ? statusIcon(status) : new vscode.ThemeIcon(kind === "paper" ? "file" : "link-external"),
+    icon: status ? statusIcon(status) : new vscode.ThemeIcon(isText(kind) ? "file" : "link-external"),
     description,
     tooltip: paragraphs([formatPlainCitation(reading), why]),
     spoken: [label, description, status && statusLabel(status)],

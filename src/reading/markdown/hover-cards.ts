@@ -10,6 +10,7 @@ import { shortAuthors } from "../page/citation";
 import { papersOfGuide } from "../papers/known-papers";
 import { sessionIdLookup } from "../session/read-season";
 import type { GlossaryEntry, Reading, Season, SeasonLink, Session } from "../session/session";
+import { isText, readingNoun } from "../session/reading-kind";
 
 export function renderHoverCards(season: Season, session: Session, urlFor?: UrlFor): string {
   const findSessionId = sessionIdLookup(season);
@@ -84,11 +85,11 @@ function standfirst(session: Session): string {
 }
 
 function link(reading: Reading, targetSession: Session, urlFor?: UrlFor): string {
-  if (reading.kind === "paper") {
+  if (isText(reading.kind)) {
     const link = htmlAttributes(
       linkAttributes({ kind: "paper", reading: reading.id, session: targetSession.id }, urlFor),
     );
-    return `<p class="card-link"><a${link}>Open the paper</a></p>`;
+    return `<p class="card-link"><a${link}>Open the ${readingNoun(reading.kind, reading.title)}</a></p>`;
   }
   if (reading.link === undefined) return "";
   return `<p class="card-link"><a${htmlAttributes({ class: "external", href: reading.link, title: reading.link })}>Open the ${reading.kind}</a></p>`;

@@ -30,6 +30,7 @@ import { leftOverFrom } from "./left-over";
 import { minutedQuestions, readMinutes } from "./minutes";
 import { meetingAfter, startOf } from "./next-meeting";
 import { questionKey } from "./question-key";
+import { isText } from "../session/reading-kind";
 
 const defaultLengthMinutes = 60;
 
@@ -58,7 +59,7 @@ export function agendaOf(
     papers: uniqueBy(papers, ({ id }) => id).flatMap((reading) => {
       const { id, title, kind, note: own } = reading;
       const note = borrowed.find((guide) => guide.reading === id)?.listed?.note ?? own;
-      return kind === "paper" ? { id, title, note, guide: guideOf(session, reading, registry) } : [];
+      return isText(kind) ? { id, title, note, guide: guideOf(session, reading, registry) } : [];
     }),
     noun: readingNoun(papers[0]?.kind, papers[0]?.title),
     simulation: simulationOf(session, registry),

@@ -104,8 +104,12 @@ export function paperDetailsIn({ json }: PaperIndex): ReadonlyMap<string, PaperD
       const link = /^https?:\/\/\S+$/.test(text("link") ?? "") ? text("link") : undefined;
       const confirmed = details["confirmed"] === true || undefined;
       const citekey = parseCitekey(text("citekey"));
+      const kind = details["kind"] === "article" && ({ kind: "article" } as const);
       return [
-        [id, { title: text("title") ?? id, authors, year, venue: text("venue"), link, citekey, confirmed }] as const,
+        [
+          id,
+          { ...kind, title: text("title") ?? id, authors, year, venue: text("venue"), link, citekey, confirmed },
+        ] as const,
       ];
     }),
   );

@@ -5,9 +5,10 @@ import { linkAttributes } from "../markdown/link-attributes";
 import type { UrlFor } from "../markdown/markdown-context";
 import { shadingIf } from "../markdown/shading-plugin";
 import type { RelatedReading } from "../path/path";
+import { isText } from "../session/reading-kind";
 
 function renderItem({ id, kind, title, link, isPrivate }: RelatedReading, urlFor: UrlFor | undefined): string {
-  const opens = kind === "paper" ? linkAttributes({ kind: "paper", reading: id }, urlFor) : link && { href: link };
+  const opens = isText(kind) ? linkAttributes({ kind: "paper", reading: id }, urlFor) : link && { href: link };
   const name = opens ? `<a${htmlAttributes(opens)}>${escapeProse(title)}</a>` : escapeProse(title);
   return `<li${htmlAttributes(shadingIf(isPrivate))}>${upperFirst(kind)}: ${name}</li>`;
 }

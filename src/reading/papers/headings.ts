@@ -202,8 +202,26 @@ function unnumberedHeadings(lines: readonly PaperLine[]): readonly PaperLine[] {
   return found.length >= headingsMin ? found : [];
 }
 
+/** A saved article marks its headings, so nothing is guessed. */
+function markedHeadings(lines: readonly PaperLine[]): readonly PaperHeading[] {
+  const groups: [PaperLine, ...PaperLine[]][] = [];
+  for (const line of lines.filter(({ heading }) => heading)) {
+    const last = groups.at(-1);
+    if (last && isNextLine(last.at(-1), line)) last.push(line);
+    else groups.push([line]);
+  }
+  return groups.map((group) => {
+    const [line] = group;
+    // A title such as "10 lessons" starts with no section number.
+    const number = line === groups[0]?.[0] ? undefined : printedNumber.exec(line.text)?.[1];
+    return { line, title: joinLines(group), depth: line.heading ?? 1, ...(number && { number }) };
+  });
+}
+
 /** Returns the headings in document order, or none if too few are recognised. */
 export const findHeadings = memoize((lines: readonly PaperLine[]): readonly PaperHeading[] => {
+  const marked = markedHeadings(lines);
+  if (marked.length > 0) return marked;
   // Appendices restart the numbering with letters, which would be mistaken for subsections of the last section.
   const end = lines.findLastIndex(({ text }) => isBibliographyTitle(text));
   const numbered = numberedHeadings(end > lines.length / 2 ? lines.slice(0, end + 1) : lines);

@@ -19,6 +19,8 @@ export interface PaperLine {
   readonly pieces: readonly [first: number, last: number];
   /** Set for a page number, a running header or a footer. */
   readonly isInMargin?: boolean;
+  /** In a saved article, the depth of the heading that holds this line. */
+  readonly heading?: number;
 }
 
 export type TextStyle = Pick<PaperLine, "font" | "height">;
@@ -50,7 +52,7 @@ export function groupIntoLines(pieces: readonly TextPiece[], page: number): read
         nextFont: next.font,
       };
       const line = { page, text, height, font, top: y + height, left, right, pieces: [start, end - 1] as const };
-      lines.push(opening ? { ...line, opening } : line);
+      lines.push({ ...line, ...(opening && { opening }), ...(first.heading && { heading: first.heading }) });
     }
     start = end;
     previous = undefined;

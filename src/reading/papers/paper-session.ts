@@ -5,7 +5,8 @@ import type { Reading, Session } from "../session/session";
 import type { Publication } from "./publication";
 import { resolvePaper } from "./resolve-paper";
 
-interface PaperSession extends Publication {
+interface PaperSession extends Omit<Publication, "kind"> {
+  readonly kind?: Reading["kind"] | undefined;
   readonly note?: string | undefined;
   readonly id: string;
   readonly number: number;
@@ -53,7 +54,7 @@ export function undatedSession(id: string, number: number, details: PaperDetails
   const reading: Reading = {
     id,
     role: "primary",
-    kind: "paper",
+    kind: details.kind ?? "paper",
     title,
     authors,
     ...(year && { year }),
@@ -101,7 +102,7 @@ when: "Not scheduled"
 readings:
   - id: ${JSON.stringify(reading)}
     role: primary
-    kind: paper
+    kind: ${paper.kind ?? "paper"}
     title: ${JSON.stringify(title)}
     authors: ${list(authors)}
 ${optional.join("")}${labs.length > 0 ? `labs: ${list(labs)}\n` : ""}`;

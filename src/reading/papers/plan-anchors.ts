@@ -171,6 +171,8 @@ function startOfTitled(
     (section) => keyOf(section.title) === keyOf(title) || lettersAndDigits(section.title) === lettersAndDigits(title),
   );
   const depth = number?.split(".").length;
+  // An article's sections have no numbers, and a plan may shorten their titles.
+  const isAtDepth = ({ heading }: Section): boolean => heading.depth === (depth ?? heading.line.heading);
   if (same.length > 0) {
     const tied = same.length === 1 ? same : same.filter(({ heading }) => heading.depth === depth);
     return (same.find(isNumbered) ?? only(tied))?.start;
@@ -179,7 +181,7 @@ function startOfTitled(
     startOfPrinted(title, lines, { start: 0, end: lines.length }, number) ??
     startOfPart(title, number, sections, lines) ??
     sections.find((section) => isNumbered(section) && isRewording(title, section.title))?.start ??
-    only(sections.filter((section) => section.heading.depth === depth && isExtended(title, section.title)))?.start
+    only(sections.filter((section) => isAtDepth(section) && isExtended(title, section.title)))?.start
   );
 }
 

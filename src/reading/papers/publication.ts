@@ -2,6 +2,8 @@
 import { joinLines, type PaperLine } from "./lines";
 
 export interface Publication {
+  /** Absent for a paper. */
+  readonly kind?: "article" | undefined;
   readonly year?: number | undefined;
   readonly venue?: string | undefined;
   /** The URL of its DOI, or else of the publisher's page. */

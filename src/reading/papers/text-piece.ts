@@ -12,6 +12,8 @@ export interface TextPiece {
   readonly rotated?: boolean;
   /** The direction of the baseline, in radians anticlockwise. `width` is measured along it. */
   readonly angle?: number;
+  /** In a saved article, the depth of the heading that holds this piece. */
+  readonly heading?: number;
 }
 
 /** Expands ligatures and turns control characters into spaces. The result is never shorter than the input. */

@@ -211,7 +211,7 @@ function renderTeaching(
 /** Returns the standard questions for each paper that has none in the file. Talks and docs beside it get none. */
 const standardSteps = (session: Session, renderer: GuideRenderer): readonly CheckStep[] =>
   readingsWithoutChecks(session)
-    .filter(({ kind, role }, at) => at === 0 || kind === "paper" || role === "choose-one")
+    .filter(({ kind, role }, at) => at === 0 || kind === "paper" || kind === "article" || role === "choose-one")
     .flatMap(({ id: reading, kind, title }) =>
       standardChecks.map((step, at) => ({
         ...renderCheckStep({ ...step, ask: askedOf(step.ask, readingNoun(kind, title)) }, (text) =>

@@ -6,6 +6,7 @@ import { referencedLabIds } from "../../reading/session/referenced-labs";
 import type { Reading, Session } from "../../reading/session/session";
 import { paperFragmentPrefix, sessionPath } from "../../wire/site-links";
 import { holdsGuides, readingUrl, type SiteContent, type SiteSeason } from "../content";
+import { isText } from "../../reading/session/reading-kind";
 
 /** A session with the season that it is published in. */
 export interface Entry {
@@ -67,7 +68,7 @@ export function paperUrl(site: SiteContent, source: SiteSeason, reading: Reading
 
 /** Leads to the site's own reader if the site has the PDF, and otherwise to wherever the paper is. */
 export const readerUrl = (site: SiteContent, entry: Entry, reading: Reading, root: string): string | undefined =>
-  reading.kind === "paper" && withPublishedCopy(entry.source, reading)
+  isText(reading.kind) && withPublishedCopy(entry.source, reading)
     ? `${root}${entryPath(entry)}#${paperFragmentPrefix}${reading.id}`
     : paperUrl(site, entry.source, reading, root);
 

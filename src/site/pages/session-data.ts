@@ -18,6 +18,7 @@ import { labsUsedBy } from "../used-library";
 import { otherChapters, paperUrl } from "./guides";
 import { seasonFolders } from "./link-urls";
 import { progressScope, sharedPapers } from "../../reading/papers/session-papers";
+import { isText } from "../../reading/session/reading-kind";
 
 export function sessionData(site: SiteContent, season: SiteSeason, session: Session, root: string): SessionData {
   const { id, title, readings, paper, seasonLinks } = session;
@@ -51,7 +52,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
     otherChapters: Object.fromEntries(readings.filter(chapterOf).map((each) => [each.id, chapterIds(season, each)])),
     // The paper that "§2" refers to comes first, as in the editor.
     papers: readings
-      .filter(({ kind }) => kind === "paper")
+      .filter(({ kind }) => isText(kind))
       .toSorted((one, other) => Number(other.id === paper) - Number(one.id === paper))
       .map((reading) => ({ id: reading.id, title: reading.title, own: false })),
     paperUrls: Object.fromEntries([...paperUrls, ...borrowedUrls]),

@@ -7,7 +7,7 @@ import { publicSession } from "../../reading/publishing/privacy";
 import { leftOverFrom, outlineOf } from "../../reading/typesetting";
 import type { Reading } from "../../reading/session/session";
 import { partTitle } from "../../reading/path/path";
-import { isRecording, openLabel, readingNoun } from "../../reading/session/reading-kind";
+import { isRecording, isText, openLabel, readingNoun } from "../../reading/session/reading-kind";
 import { paperFragmentPrefix, pathFragment, simulationPath } from "../../wire/site-links";
 import { Icon, type IconName } from "../../views/icon";
 import { assignedReadings, type Entry, entryPath, guideAndLabOf, guideNamed, paperUrl, readerUrl } from "./guides";
@@ -113,7 +113,7 @@ function ReadingCard(props: SessionProps & { readonly reading: Reading; readonly
         <IconLink
           icon="notes"
           href={
-            reading.kind === "paper" && !guideAndLabOf(site, props).guide && reader === url
+            isText(reading.kind) && !guideAndLabOf(site, props).guide && reader === url
               ? `#${paperFragmentPrefix}${reading.id}`
               : undefined
           }

@@ -26,7 +26,7 @@ function Download({
   return (
     <>
       <p id="download">
-        Downloading the paper… {got > 0 && `${megabytes(got)}${all === undefined ? "" : ` of ${megabytes(all)}`} MB`}
+        Downloading… {got > 0 && `${megabytes(got)}${all === undefined ? "" : ` of ${megabytes(all)}`} MB`}
       </p>
       <progress aria-labelledby="download" {...(all === undefined ? {} : { value: got, max: all })} />
       <p class="choices">

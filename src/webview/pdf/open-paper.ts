@@ -70,7 +70,10 @@ export async function openPaper(
   if (elements.scroller.isConnected) await unlessClosed(untilPainted(viewer.firstDrawn));
   const extraction = resolver.text();
   const identity = await unlessClosed(extractPaperIdentity(pdf));
-  dispatch({ kind: "extracted", data: { foundTitle: identity.title } });
+  dispatch({
+    kind: "extracted",
+    data: { foundTitle: identity.title, savedArticle: identity.kind && { link: identity.link } },
+  });
   if (store.state.details && editor) {
     // The host may recognise the paper by its title and authors. A failure changes nothing.
     const description = await unlessClosed(editor("identified", { reading, details: identity }).catch(() => undefined));

@@ -3,8 +3,9 @@ import { isPdf, maxPaperBytes } from "../../wire/paper-file";
 import { htmlElement } from "./html-element";
 
 /** Call it soon after a click, or the browser shows nothing. `use` is not called if the user cancels. */
-export function choosePdf(use: (file: File) => void): void {
-  const input = htmlElement("input", { type: "file", accept: "application/pdf,.pdf", hidden: true });
+export function choosePdf(use: (file: File) => void, otherExtensions: readonly string[] = []): void {
+  const accept = ["application/pdf", ...["pdf", ...otherExtensions].map((each) => `.${each}`)].join();
+  const input = htmlElement("input", { type: "file", accept, hidden: true });
   input.addEventListener("change", () => input.files?.[0] && use(input.files[0]));
   // Safari may not report the choice of an input that is outside the document.
   document.querySelector("body > input[type=file]")?.remove();

@@ -24,7 +24,7 @@ test("New Note writes on the screen that is showing", async () => {
     expect(await storedNotes()).toMatchObject([
       { body: expect.stringMatching(/Protocol Buffers[^]*Fields have numbers/) },
     ]);
-    expect(await currentPart(page).textContent()).toContain("The paper");
+    expect(await currentPart(page).textContent()).toContain("The article");
   });
   await step("Ctrl+Enter saves such a note, and does not finish the reading", async () => {
     await page.locator(".plan-notes textarea").first().fill("A stub hides the network.");

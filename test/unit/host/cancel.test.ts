@@ -179,6 +179,7 @@ const cases: Readonly<Record<CommandName | "openVersions", Case | readonly Case[
   openVersions: { ...asks, given: withNotes },
   preview: { ...silent, given: () => uriOf(sessionFile) },
   publishSeason: writes,
+  readArticle: { ...asks, mayFail: /Enter a web address/ },
   readPdf: { ...asks, opens: [offer] },
   refresh: silent,
   removePaper: { ...silent, given: inOwnPaper },

@@ -2,10 +2,12 @@
 import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { CookieJar } from "../../../src/host/library/download/cookie-jar";
 import { downloadPaper } from "../../../src/host/library/download/download";
 import { describeCauses } from "../../../src/host/library/download/fetch-file";
+import type { guardedFetch } from "../../../src/host/node/network/guarded-fetch";
+import { lazy } from "../../../src/host/platform/lazy";
 
 const pdf = `%PDF-1.4\n${"x".repeat(200)}\n%%EOF\n`;
 const landing = (path: string) => `<meta name="citation_pdf_url" content="${path}">`;
@@ -52,6 +54,16 @@ const optionsFor = (path: string) => ({
 const download = async (...paths: string[]) =>
   new TextDecoder().decode(await downloadPaper(paths.map(urlOf), optionsFor(paths[0]!)));
 
+/** Keeps the current test's requests off the network. */
+function failRequests(error: Error) {
+  const fetch = vi.fn<ReturnType<typeof guardedFetch>>().mockRejectedValue(error);
+  const network = vi
+    .spyOn(lazy as { network: NonNullable<typeof lazy.network> }, "network")
+    .mockResolvedValue({ guardedFetch: () => fetch });
+  onTestFinished(() => network.mockRestore());
+  return fetch;
+}
+
 describe("a download", () => {
   it.each(["/paper", "/cookie", "/negotiates", "/asks-who", "/landing", "/one-link"])(
     "gets the PDF from %s",
@@ -85,10 +97,9 @@ describe("a download", () => {
 
   it("names a certificate that cannot be verified, with its cause", async () => {
     const cause = Object.assign(new Error("self-signed certificate"), { code: "DEPTH_ZERO_SELF_SIGNED_CERT" });
-    const fetch = vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("fetch failed", { cause }));
+    failRequests(cause);
     const error = await downloadPaper(["https://author.example/a.pdf"], optionsFor("")).catch(describeCauses);
-    fetch.mockRestore();
-    expect(error).toMatch(/a\.pdf: certificate: fetch failed: self-signed/);
+    expect(error).toMatch(/a\.pdf: certificate: self-signed/);
   });
 
   it("falls back on the mirror, and reports its progress", async () => {
@@ -104,14 +115,10 @@ describe("a download", () => {
   });
 
   it("asks a host that refuses programs last, and prefers HTML only at doi.org", async () => {
-    const fetch = vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("fetch failed"));
+    const fetch = failRequests(new Error("unreachable"));
     const urls = ["https://doi.org/10.1145/1", "https://author.example/a.pdf"];
     await downloadPaper(urls, optionsFor("")).catch(() => {});
-    const requests = fetch.mock.calls.map(([url, init]) => [
-      url,
-      new Headers(init?.headers).get("accept")?.split(",")[0],
-    ]);
-    fetch.mockRestore();
+    const requests = fetch.mock.calls.map(([url, init]) => [url, init.headers["accept"]?.split(",")[0]]);
     expect(requests).toEqual([
       [urls[1], "application/pdf"],
       [urls[0], "text/html"],

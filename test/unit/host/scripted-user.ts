@@ -139,6 +139,8 @@ const dialogPages: Readonly<Record<string, (tab: Tab, screen: Screen) => Promise
       },
       extractText: () => ({ pages: [] }),
       extractContent: () => ({ pages: [], labels: [] }),
+      findArticle: () => ({ refusal: "empty" as const }),
+      typesetArticles: () => ({ bytes: new Uint8Array() }),
     };
     const peer = new RpcPeer({ serves: identifyPageContract, handlers, calls: identifyHostContract, ...wireTo(tab) });
     tab.toPage.event((message) => peer.receive(message));

@@ -4,12 +4,16 @@ import { errorMessage } from "../../../base/errors";
 import { type DownloadFailure, maxPaperBytes } from "../../../wire/paper-file";
 import { DownloadError } from "./fetch-file";
 
-export function describeDownloadError(error: unknown): DownloadFailure {
+export function describeDownloadError(error: unknown, wanted: "paper" | "article" = "paper"): DownloadFailure {
   if (!(error instanceof DownloadError)) return { said: errorMessage(error), remedy: "retry" };
   const { problem, url, status = 0 } = error;
   const host = URL.canParse(url) ? new URL(url).hostname : url;
+  const saveByHand =
+    wanted === "paper"
+      ? vscode.l10n.t("Open the link in your browser, save the PDF, then choose the file here.")
+      : vscode.l10n.t("Open it in your browser, save the page or print it to PDF, then choose that file.");
   const byHand = (reason: string): DownloadFailure => ({
-    said: `${reason} ${vscode.l10n.t("Open the link in your browser, save the PDF, then choose the file here.")}`,
+    said: `${reason} ${saveByHand}`,
     remedy: "browse",
     link: url,
   });
@@ -34,6 +38,25 @@ export function describeDownloadError(error: unknown): DownloadFailure {
       return byHand(vscode.l10n.t("{0} only sends the file to a browser.", host));
     case "web page":
       return byHand(vscode.l10n.t("This link leads to a web page, not to a PDF."));
+    case "private address":
+      return byHand(vscode.l10n.t("{0} points to an address on a private network, which was not loaded.", host));
+    case "login":
+      return byHand(vscode.l10n.t("{0} shows the article only to readers who are signed in.", host));
+    case "abstract":
+      return {
+        remedy: "browse",
+        link: url,
+        said: vscode.l10n.t(
+          "{0} shows only an abstract. Open it in your browser, save the paper's PDF, then choose that file.",
+          host,
+        ),
+      };
+    case "empty":
+      return byHand(
+        vscode.l10n.t("No article was found in this page from {0}. It may need scripts to show its text.", host),
+      );
+    case "too complex":
+      return byHand(vscode.l10n.t("This page from {0} is too large or too deeply nested to be saved.", host));
     case "refused":
       return byHand(vscode.l10n.t("{0} does not allow the download (status {1}).", host, status));
     case "interrupted":
@@ -53,4 +76,16 @@ export function describeDownloadError(error: unknown): DownloadFailure {
     case "server error":
       return later(vscode.l10n.t("{0} has a temporary problem (status {1}).", host, status));
   }
+}
+
+/** Explains why a saved page cannot be read. */
+export function describeSavedPageError(error: unknown, name: string): string {
+  if (!(error instanceof DownloadError)) return errorMessage(error);
+  const reason =
+    error.problem === "too complex"
+      ? vscode.l10n.t("{0} is too large or too deeply nested.", name)
+      : error.problem === "empty"
+        ? vscode.l10n.t("No article was found in {0}.", name)
+        : vscode.l10n.t("{0} holds only an abstract or a sign-in page.", name);
+  return `${reason} ${vscode.l10n.t("Open the article in your browser, print it to PDF, then choose that file.")}`;
 }

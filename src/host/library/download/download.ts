@@ -1,14 +1,14 @@
 // Downloads a paper at the user's request, from the first of its addresses that supplies a whole PDF.
 import { citationPdfUrl, needsBrowser, onlyPdfLink } from "../../../reading/papers/pdf-url";
 import { isPdf } from "../../../wire/paper-file";
-import { CookieJar } from "./cookie-jar";
 import { DownloadError, type DownloadOptions, type FetchedFile, fetchFile } from "./fetch-file";
+import { startVisit } from "./visit";
 
 const landingPageBytesMax = 1_000_000;
 /** Some programs write other data after a PDF's end-of-file marker. */
 const trailerBytesMax = 4096;
 
-interface PaperDownloadOptions extends DownloadOptions {
+export interface PaperDownloadOptions extends DownloadOptions {
   readonly onFailure?: (error: unknown) => void;
 }
 
@@ -39,13 +39,17 @@ function severityOf(error: unknown): number {
 
 /** Follows a landing page to the PDF that it names, but no further. */
 async function downloadPdf(url: string, options: DownloadOptions): Promise<Uint8Array> {
-  const cookies = new CookieJar();
-  const first = await fetchFile(url, cookies, options);
+  const visit = await startVisit(url);
+  const first = await fetchFile(url, visit, options);
   const linked = isPdf(first.bytes) ? undefined : linkedPdfUrl(first);
-  const file = linked === undefined ? first : await fetchFile(linked, cookies, options);
+  const file = linked === undefined ? first : await fetchFile(linked, visit, options);
   if (!isPdf(file.bytes)) throw new DownloadError("web page", url);
-  if (!file.hasLength && !hasEndMarker(file.bytes)) throw new DownloadError("interrupted", url);
-  return file.bytes;
+  return requireWholePdf(file);
+}
+
+export function requireWholePdf({ bytes, hasLength, url }: FetchedFile): Uint8Array {
+  if (!hasLength && !hasEndMarker(bytes)) throw new DownloadError("interrupted", url);
+  return bytes;
 }
 
 function linkedPdfUrl({ bytes, url }: FetchedFile): string | undefined {

@@ -1,6 +1,7 @@
 // Fetches one file, with redirects, cookies, progress, a size limit and an idle timeout.
-import { maxPaperBytes } from "../../../wire/paper-file";
-import type { CookieJar } from "./cookie-jar";
+import type { ArticleRefusal } from "../../../wire/article";
+import { isPdf, maxPaperBytes } from "../../../wire/paper-file";
+import type { Visit } from "./visit";
 
 export interface DownloadOptions {
   readonly signal: AbortSignal;
@@ -8,6 +9,11 @@ export interface DownloadOptions {
   readonly progress: (receivedBytes: number, totalBytes: number | undefined) => void;
   /** How long a server may send nothing. Some bot filters accept a connection and then hang. */
   readonly idleMs?: number;
+  /** The `Accept` header. By default it prefers a PDF. */
+  readonly accept?: string;
+  readonly bytesMax?: number;
+  /** A lower limit for a file that is no PDF. */
+  readonly textBytesMax?: number;
 }
 
 export interface FetchedFile {
@@ -16,6 +22,7 @@ export interface FetchedFile {
   readonly url: string;
   /** Without a declared length, a transfer that is cut short looks complete. */
   readonly hasLength: boolean;
+  readonly contentType: string;
 }
 
 type DownloadProblem =
@@ -30,7 +37,9 @@ type DownloadProblem =
   | "server error"
   | "interrupted"
   | "too large"
-  | "web page";
+  | "private address"
+  | "web page"
+  | ArticleRefusal;
 
 export class DownloadError extends Error {
   constructor(
@@ -44,8 +53,8 @@ export class DownloadError extends Error {
 
 const redirectsMax = 20;
 
-export async function fetchFile(url: string, cookies: CookieJar, options: DownloadOptions): Promise<FetchedFile> {
-  const { signal, progress, idleMs = 15_000 } = options;
+export async function fetchFile(url: string, visit: Visit, options: DownloadOptions): Promise<FetchedFile> {
+  const { signal, progress, idleMs = 15_000, accept, bytesMax = maxPaperBytes, textBytesMax = bytesMax } = options;
   const idle = new AbortController();
   let timer: number | undefined;
   const restartTimer = (): void => {
@@ -54,17 +63,21 @@ export async function fetchFile(url: string, cookies: CookieJar, options: Downlo
   };
   let response: FetchResponse | undefined;
   try {
-    response = await request(url, cookies, AbortSignal.any([signal, idle.signal]), restartTimer);
+    response = await request(url, visit, { accept, signal: AbortSignal.any([signal, idle.signal]) }, restartTimer);
     if (!response.ok) throw new DownloadError(problemOfStatus(response.status), url, response.status);
     const totalBytes = lengthOf(response);
-    const bytes = await receive(response, (receivedBytes) => {
+    const bytes = await receive(response, (receivedBytes, firstChunk) => {
       restartTimer();
-      if (Math.max(receivedBytes, totalBytes ?? 0) > maxPaperBytes) throw new DownloadError("too large", url);
+      const size = Math.max(receivedBytes, totalBytes ?? 0);
+      if (size > textBytesMax && size <= bytesMax && !isPdf(firstChunk)) throw new DownloadError("too complex", url);
+      if (size > bytesMax) throw new DownloadError("too large", url);
       progress(receivedBytes, totalBytes);
     });
-    return { bytes, url: response.url, hasLength: totalBytes !== undefined };
+    const contentType = response.headers.get("content-type") ?? "";
+    return { bytes, url: response.url, hasLength: totalBytes !== undefined, contentType };
   } catch (error) {
-    if (signal.aborted || error instanceof DownloadError) throw error;
+    signal.throwIfAborted();
+    if (error instanceof DownloadError) throw error;
     const problem = idle.signal.aborted ? "timeout" : response ? "interrupted" : problemOfConnection(error);
     throw Object.assign(new DownloadError(problem, url), { cause: error });
   } finally {
@@ -83,21 +96,20 @@ function problemOfStatus(status: number): DownloadProblem {
 const problemOfConnection = (error: unknown): DownloadProblem =>
   /\(\w*(?:CERT|UNABLE_TO_VERIFY)\w*\)/.test(describeCauses(error)) ? "certificate" : "unreachable";
 
-/** Lists an error and its causes, with their codes. Node's `fetch` itself reports only "fetch failed". */
+/** Lists an error and its causes, with their codes. */
 export function describeCauses(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const own = "code" in error ? `${error.message} (${String(error.code)})` : error.message;
   return error.cause === undefined ? own : `${own}: ${describeCauses(error.cause)}`;
 }
 
-/** Follows redirects itself in Node, whose `fetch` drops cookies. A browser allows neither that nor a user agent. */
+/** Follows redirects itself in Node, to keep cookies and to check each address. A browser allows neither. */
 async function request(
   link: string,
-  cookies: CookieJar,
-  signal: AbortSignal,
+  { cookies, guardedFetch }: Visit,
+  { signal, accept: wanted }: { readonly signal: AbortSignal; readonly accept: string | undefined },
   onRequest: () => void,
 ): Promise<FetchResponse> {
-  const isNode = typeof process !== "undefined";
   let url = link;
   for (let redirects = 0; redirects <= redirectsMax; redirects++) {
     if (!/^https?:\/\/\S+$/i.test(url) || !URL.canParse(url)) throw new DownloadError("not a URL", url);
@@ -105,11 +117,12 @@ async function request(
     // doi.org returns metadata to clients that do not prefer HTML.
     const accept = /(^|\.)doi\.org$/.test(hostname)
       ? "text/html,*/*;q=0.8"
-      : "application/pdf,text/html;q=0.9,*/*;q=0.8";
-    const headers = { accept, ...(isNode && { "user-agent": "IDSRG-Reader", ...cookies.headersFor(hostname) }) };
+      : (wanted ?? "application/pdf,text/html;q=0.9,*/*;q=0.8");
     onRequest();
-    const response = await fetch(url, { signal, redirect: isNode ? "manual" : "follow", headers });
-    if (!isNode) return response;
+    if (!guardedFetch) return fetch(url, { signal, redirect: "follow", headers: { accept } });
+    const headers = { accept, "user-agent": "IDSRG-Reader", ...cookies.headersFor(hostname) };
+    const response = await guardedFetch(url, { signal, headers });
+    if (!response) throw new DownloadError("private address", link);
     cookies.store(hostname, response.headers.getSetCookie());
     const location = response.status >= 300 && response.status < 400 ? response.headers.get("location") : null;
     if (location === null) return response;
@@ -125,13 +138,16 @@ function lengthOf({ headers }: FetchResponse): number | undefined {
   return !isCompressed && Number.isSafeInteger(length) && length > 0 ? length : undefined;
 }
 
-async function receive({ body }: FetchResponse, onData: (receivedBytes: number) => void): Promise<Uint8Array> {
+async function receive(
+  { body }: FetchResponse,
+  onData: (receivedBytes: number, firstChunk: Uint8Array) => void,
+): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let receivedBytes = 0;
   const reader = body?.getReader();
   for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
     receivedBytes += chunk.value.length;
-    onData(receivedBytes);
+    onData(receivedBytes, chunks[0] ?? chunk.value);
     chunks.push(chunk.value);
   }
   const bytes = new Uint8Array(receivedBytes);

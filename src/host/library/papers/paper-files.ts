@@ -15,6 +15,9 @@ import type { PaperIndexes, PaperLink, PaperLinks } from "./paper-indexes";
 import { requirePdf } from "./read-files";
 import type { SessionReading } from "./same-paper";
 import { writeFile } from "../../platform/group-gate";
+import { withoutFragment } from "../../../base/text";
+import { articleExtensions, isArticleFile } from "../../../wire/article";
+import type { SavedPage } from "../download/articles";
 
 interface Attachment extends SessionReading, PaperLink {}
 
@@ -23,6 +26,14 @@ export interface ReadingFile extends SessionReading {
 }
 
 type OtherReadings = (paper: SessionReading) => Promise<readonly SessionReading[]>;
+
+/** Returns a PDF. Rejects with a message for the user. */
+type PageTypesetter = (page: SavedPage) => Promise<Uint8Array>;
+
+/** The filter of a file dialog for what can be read. */
+export const readableFiles = (): Record<string, string[]> => ({
+  [vscode.l10n.t("PDF, saved web page or Markdown")]: ["pdf", ...articleExtensions],
+});
 
 const indexesIn = memoize((folders: NoteFolderList): readonly vscode.Uri[] =>
   folders.map(({ uri }) => vscode.Uri.joinPath(uri, "papers.json")),
@@ -34,6 +45,7 @@ export class PaperFiles implements vscode.Disposable {
   readonly #folders: Pick<NoteFolders, "foldersOf">;
   readonly #downloads: vscode.Uri;
   readonly #otherReadings: OtherReadings;
+  readonly #typesetPage: PageTypesetter;
   readonly #changed = new vscode.EventEmitter<string>();
   /** Fires with a reading's id when its file is attached, detached, downloaded or renamed. */
   readonly onDidChange = this.#changed.event;
@@ -44,7 +56,9 @@ export class PaperFiles implements vscode.Disposable {
     folders: Pick<NoteFolders, "foldersOf">,
     downloads: vscode.Uri,
     otherReadings: OtherReadings = async () => [],
+    typesetPage: PageTypesetter = async ({ bytes }) => bytes,
   ) {
+    this.#typesetPage = typesetPage;
     this.#folders = folders;
     this.#downloads = downloads;
     this.#otherReadings = otherReadings;
@@ -204,17 +218,21 @@ export class PaperFiles implements vscode.Disposable {
   /** Prompts for a file and attaches it. Returns false if the user cancels. */
   async choose(entry: SessionEntry, reading: string): Promise<boolean> {
     const file = await this.browse({
-      title: vscode.l10n.t("Select a PDF of this reading"),
+      title: vscode.l10n.t("Select your copy of this reading"),
       openLabel: vscode.l10n.t("Attach"),
-      filters: { PDF: ["pdf"], [vscode.l10n.t("All files")]: ["*"] },
+      filters: { ...readableFiles(), [vscode.l10n.t("All files")]: ["*"] },
     });
     if (file) await this.attach(entry, reading, file);
     return file !== undefined;
   }
 
-  /** Prompts for a PDF. One from beyond a remote window's host is copied, so that it outlasts the connection. */
+  /**
+   * Prompts for a file, and returns a PDF. A saved page is typeset. A PDF from beyond a remote window's host is copied,
+   * so that it outlasts the connection.
+   */
   async browse(options: vscode.OpenDialogOptions): Promise<vscode.Uri | undefined> {
     const [file] = await browseFiles(options);
+    if (file && isArticleFile(file.path)) return this.typeset(file);
     if (!file || !isOnOwnComputer(file)) return file;
     const title = vscode.l10n.t("Copying {0}…", baseName(file));
     const progress = { location: vscode.ProgressLocation.Notification, title };
@@ -222,12 +240,43 @@ export class PaperFiles implements vscode.Disposable {
     return this.storeCopy(baseName(file), bytes);
   }
 
-  /** Stores a PDF from the reader's computer in the extension's storage. `name` may come from a page. */
-  async storeCopy(name: string, bytes: Uint8Array): Promise<vscode.Uri> {
-    const safeName = name.replaceAll(/[\p{C}\\/:*?"<>|]/gu, "_").replace(/^\.*$/, "paper.pdf");
-    const copy = vscode.Uri.joinPath(this.#downloads, ".copies", fingerprintOfBytes(bytes), safeName);
-    await writeAtomically(copy, bytes);
+  /** Returns a PDF of a saved web page or of Markdown. */
+  async typeset(file: vscode.Uri): Promise<vscode.Uri> {
+    const bytes = new Uint8Array(await vscode.workspace.fs.readFile(file));
+    return this.storeCopy(baseName(file), bytes, vscode.Uri.joinPath(file, ".."));
+  }
+
+  /**
+   * Stores a file from the reader's computer in the extension's storage, as a PDF. `name` may come from a page.
+   * `folder` holds the pictures of a saved web page.
+   */
+  async storeCopy(name: string, bytes: Uint8Array, folder?: vscode.Uri): Promise<vscode.Uri> {
+    const isPage = isArticleFile(name);
+    const copy = this.#copyAt(bytes, isPage ? name.replace(/\w+$/, "pdf") : name);
+    // A page is typeset only once, so that it stays the same paper.
+    if (!isPage) await writeAtomically(copy, bytes);
+    else if (!(await statIfExists(copy))) await writeAtomically(copy, await this.#typesetPage({ name, bytes, folder }));
     return copy;
+  }
+
+  /** Returns where the copy of a web page that belongs to no session is stored, whether or not it exists. */
+  copyOfPage(url: string): vscode.Uri {
+    const address = withoutFragment(url);
+    const names = address.replace(/\?.*/s, "").split("/");
+    const name = names.findLast((each) => /[a-z]/i.test(each) && !/^index\b/.test(each)) ?? "article";
+    return this.#copyAt(
+      new TextEncoder().encode(address),
+      `${name.replace(/\.(?:html?|md|pdf)$/i, "").slice(0, 60)}.pdf`,
+    );
+  }
+
+  storeCopyOfPage(url: string, bytes: Uint8Array): Promise<void> {
+    return writeAtomically(this.copyOfPage(url), bytes);
+  }
+
+  #copyAt(key: Uint8Array, name: string): vscode.Uri {
+    const safeName = name.replaceAll(/[\p{C}\\/:*?"<>|]/gu, "_").replace(/^\.*$/, "paper.pdf");
+    return vscode.Uri.joinPath(this.#downloads, ".copies", fingerprintOfBytes(key), safeName);
   }
 
   dispose(): void {

@@ -166,7 +166,12 @@ export class StandalonePapers {
   /** Records details that the user has confirmed, for a paper that has joined. */
   async confirm(paper: ListedPaper, details: PaperIdentity): Promise<void> {
     const index = indexIn(this.#folders.rootForPaper(paper).uri);
-    const confirmed = { ...details, citekey: details.citekey ?? paper.details?.citekey, confirmed: true };
+    const confirmed = {
+      kind: paper.details?.kind,
+      ...details,
+      citekey: details.citekey ?? paper.details?.citekey,
+      confirmed: true,
+    };
     await this.#indexes.change(index, (papers) => withIndexField(papers, "details", paper.id, confirmed));
   }
 

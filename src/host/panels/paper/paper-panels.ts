@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { isSummary, type Note } from "../../../reading/notes/note";
 import { pathReadings } from "../../../reading/path/steps";
-import { isRecording } from "../../../reading/session/reading-kind";
+import { isRecording, isText } from "../../../reading/session/reading-kind";
 import type { PaperIdentity } from "../../../reading/papers/identity";
 import { mainReadings } from "../../../reading/path/steps";
 import type { PaperRequest } from "../../../wire/paper";
@@ -46,7 +46,7 @@ export class PaperPanels {
   }
 
   /**
-   * Opens a reading, optionally at a location such as "§2.3" or at a note. Readings that are not papers open in the
+   * Opens a reading, optionally at a location such as "§2.3" or at a note. Readings that are not texts open in the
    * browser.
    */
   async open(entry: SessionEntry, id: string, at: Omit<PaperRequest, "reading"> = {}): Promise<void> {
@@ -58,7 +58,7 @@ export class PaperPanels {
       return;
     }
     const takesNotes = isRecording(reading.kind) && pathReadings(entry.session).includes(reading);
-    if (reading.kind !== "paper" && !takesNotes && file === undefined) {
+    if (!isText(reading.kind) && !takesNotes && file === undefined) {
       if (reading.link === undefined)
         throw new Error(vscode.l10n.t("The session has no link for “{0}”. Attach a PDF instead.", reading.title));
       return openExternal(reading.link);

@@ -37,6 +37,7 @@ import { PagePapers } from "../paper/page-papers";
 import type { PaperDependencies, SessionTab } from "../paper/served-paper";
 import { uniqueBy } from "../../../base/maps";
 import { executeCommand } from "../../platform/commands";
+import { isText } from "../../../reading/session/reading-kind";
 
 /** How long to wait for a page to become ready. */
 const readyTimeoutMs = 20_000;
@@ -317,7 +318,7 @@ export class ReaderPanel {
   async #papers(): Promise<CitablePaper[]> {
     const files = await this.#dependencies.paperFiles.all([this.#entry]);
     const { readings, paper } = this.#entry.session;
-    const papers = readings.filter(({ kind }) => kind === "paper");
+    const papers = readings.filter(({ kind }) => isText(kind));
     // The paper that "§2" refers to comes first, because notes use it as their default too.
     return papers
       .toSorted((one, other) => Number(other.id === paper) - Number(one.id === paper))

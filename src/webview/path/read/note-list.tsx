@@ -69,7 +69,7 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
       ) : (
         state.content && (
           <p class="path-meta">
-            Select text in the paper to highlight it or write a note, or{" "}
+            Select text to highlight it or write a note, or{" "}
             <Button variant="link" class="in-sentence" onClick={() => actions.set({ isSelectingArea: true })}>
               mark a figure
             </Button>

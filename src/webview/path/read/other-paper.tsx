@@ -6,12 +6,23 @@ import { type OtherPaper, otherPaperIn } from "../../../reading/papers/other-pap
 import { Button } from "../../ui/button";
 import type { PaperProps } from "../step-props";
 import { announceFailure } from "../../ui/status";
+import { lacksTitle } from "../../../reading/papers/lacks-title";
+import type { PaperText } from "../../../reading/papers/paper-text";
+import { isArticle } from "../../../reading/session/reading-kind";
 
 export function useOtherPaper({ paper: { state }, reading }: PaperProps): OtherPaper | undefined {
   const { foundTitle } = state;
   // A paper with details belongs to no session, so its title is whatever the reader calls it.
   const text = (state.details ?? state.chapter) ? undefined : state.content?.passages.paper;
-  return useMemo(() => text && otherPaperIn(text, foundTitle, reading.title), [text, foundTitle, reading.title]);
+  // An article's pages have titles of their own, which its plan names. A schedule often paraphrases a page's title.
+  const isPage = ({ lines }: Pick<PaperText, "lines">): boolean =>
+    isArticle(reading.kind) &&
+    (state.savedArticle?.link !== undefined ||
+      reading.steps.some(({ title, link }) => title && link && !lacksTitle({ lines }, title)));
+  return useMemo(
+    () => (text && !isPage(text) ? otherPaperIn(text, foundTitle, reading.title) : undefined),
+    [text, foundTitle, reading.title],
+  );
 }
 
 export function OtherPaperNotice(props: PaperProps): JSX.Element | null {

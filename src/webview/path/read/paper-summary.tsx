@@ -97,7 +97,7 @@ export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
         <NoteField
           field={field}
           aria-label="Summary"
-          placeholder={`The paper in your own words.${openFile ? " Type [[ to link to another." : ""}`}
+          placeholder={`The ${paper.state.savedArticle ? "article" : "paper"} in your own words.${openFile ? " Type [[ to link to another." : ""}`}
           value={typed?.trim() === summary.text.trim() ? typed : summary.text}
           host={view.editorActions.fieldHost}
           change={(text) => {

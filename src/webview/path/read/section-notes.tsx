@@ -13,11 +13,14 @@ import { AskForm, Receipt } from "../brief/ask-form";
 import { type AnswerState, useAnswer } from "../use-answer";
 import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-facts";
+import { readingNoun } from "../../../reading/session/reading-kind";
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
 export function SectionNotes(props: StepProps<ReadStep> & { readonly isInPlan?: boolean }): JSX.Element {
   const { step, isInPlan = false } = props;
-  const placeholder = isInPlan ? "Write a note…" : "Write a note, or select text in the paper…";
+  const reading = props.path.readings.find(({ id }) => id === step.reading);
+  const noun = readingNoun(reading?.kind, reading?.title);
+  const placeholder = isInPlan ? "Write a note…" : `Write a note, or select text in the ${noun}…`;
   const state = useAnswer(props, `On ${step.name}:`);
   const { answer, error } = state;
   const label = `My notes on ${sectionName(step) ?? "this reading"}`;

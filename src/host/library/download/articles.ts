@@ -1,0 +1,158 @@
+// Makes a PDF of a web article, from its address or from a saved file. A page finds the article and typesets it, and
+// this file fetches what that needs.
+import * as vscode from "vscode";
+import {
+  type Article,
+  articleLimits,
+  type articlePageContract,
+  type ArticleSet,
+  type WebPage,
+} from "../../../wire/article";
+import type { RpcCall } from "../../../wire/rpc";
+import { isPdf } from "../../../wire/paper-file";
+import { requireWholePdf } from "./download";
+import { DownloadError, type DownloadOptions, fetchFile } from "./fetch-file";
+import { startVisit } from "./visit";
+import { randomId } from "../../platform/random-id";
+
+/** Calls a page that can find and typeset articles. */
+export type Typesetter = RpcCall<typeof articlePageContract>;
+
+/** Resolves to undefined, or rejects, if the picture cannot be had. */
+type PictureLoader = (url: string, signal: AbortSignal) => Promise<Uint8Array | undefined>;
+
+interface FoundArticle {
+  readonly article: Article;
+  readonly loadPicture: PictureLoader;
+}
+
+interface ArticleDownload extends DownloadOptions {
+  /** The reading's title, if it has several pages. */
+  readonly title?: string;
+  readonly typesetter: Typesetter;
+  /** Returns false to refuse an article before its pictures are fetched. */
+  readonly isReading?: (article: Article) => boolean;
+}
+
+/**
+ * Joins the pages into one PDF. If the first address leads to a PDF, returns that. A later page that has gone for good
+ * is named in the PDF, so that it does not cost the reader the others.
+ */
+export async function downloadArticle(urls: readonly string[], options: ArticleDownload): Promise<Uint8Array> {
+  const found: FoundArticle[] = [];
+  const lostPages = urls.slice(articleLimits.pages);
+  let receivedBytes = 0;
+  for (const url of urls.slice(0, articleLimits.pages)) {
+    const visit = await startVisit(url);
+    const fetchPart = async (address: string, more: Partial<DownloadOptions>) => {
+      let counted = 0;
+      const progress = (got: number): void => {
+        options.progress((receivedBytes += got - counted), undefined);
+        counted = got;
+      };
+      return fetchFile(address, visit, { ...options, progress, ...more });
+    };
+    try {
+      const file = await fetchPart(url, { accept: "text/html,*/*;q=0.8", textBytesMax: articleLimits.pageBytes });
+      if (isPdf(file.bytes) && found.length === 0) return requireWholePdf(file);
+      const article = await findArticle(file, url, options.typesetter);
+      if (options.isReading?.(article) === false) throw new DownloadError("web page", url);
+      // A browser would follow a picture's redirect to any address.
+      const loadPicture: PictureLoader = async (picture, signal) =>
+        visit.guardedFetch &&
+        (await fetchPart(picture, { signal, accept: "image/*", bytesMax: articleLimits.pictureBytes })).bytes;
+      found.push({ article, loadPicture });
+    } catch (error) {
+      const isPermanent =
+        error instanceof DownloadError && ["gone", "empty", "abstract", "login"].includes(error.problem);
+      if (found.length === 0 || !isPermanent) throw error;
+      lostPages.push(url);
+    }
+  }
+  return typeset(found, { title: options.title, lostPages }, options);
+}
+
+export interface SavedPage {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  /** Undefined for an upload. */
+  readonly folder?: vscode.Uri | undefined;
+}
+
+/** Takes pictures only from the file's own folder and those below it, where a browser saves them. Uses no network. */
+export async function typesetSavedPage(
+  { name, bytes, folder }: SavedPage,
+  typesetter: Typesetter,
+): Promise<Uint8Array> {
+  if (bytes.length > articleLimits.pageBytes) throw new DownloadError("too complex", name);
+  // The name is random, so that no path can leave the folder and enter it again.
+  const root = `file:///${randomId(16)}/`;
+  const article = await findArticle({ bytes, url: root + encodeURIComponent(name), contentType: "" }, name, typesetter);
+  const loadPicture: PictureLoader = async (url) => {
+    if (!folder || !url.startsWith(root)) return undefined;
+    const names = url
+      .slice(root.length)
+      .replace(/[?#].*/s, "")
+      .split("/")
+      .map(decodeURIComponent);
+    if (names.some((each) => /^\.\.$|[\\/:]/.test(each))) return undefined;
+    const picture = vscode.Uri.joinPath(folder, ...names);
+    const { type, size } = await vscode.workspace.fs.stat(picture);
+    if (type !== vscode.FileType.File || size > articleLimits.pictureBytes) return undefined;
+    return new Uint8Array(await vscode.workspace.fs.readFile(picture));
+  };
+  return typeset([{ article, loadPicture }], { lostPages: [] }, { typesetter, signal: new AbortController().signal });
+}
+
+async function findArticle(
+  { bytes, url, contentType }: WebPage,
+  name: string,
+  typesetter: Typesetter,
+): Promise<Article> {
+  const found = await typesetter("findArticle", { bytes, url, contentType });
+  if ("refusal" in found) throw new DownloadError(found.refusal, name);
+  return found;
+}
+
+async function typeset(
+  found: readonly FoundArticle[],
+  set: Pick<ArticleSet, "title" | "lostPages">,
+  { typesetter, signal }: Pick<ArticleDownload, "typesetter" | "signal">,
+): Promise<Uint8Array> {
+  const pictures = await loadPictures(found, signal);
+  signal.throwIfAborted();
+  const date = new Date().toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
+  const { bytes } = await typesetter("typesetArticles", {
+    ...set,
+    date,
+    articles: found.map(({ article }) => article),
+    pictures,
+  });
+  signal.throwIfAborted();
+  return bytes;
+}
+
+const parallelPictures = 6;
+/** The article is saved without the pictures that have not arrived by then. */
+const picturesTimeMaxMs = 60_000;
+
+/** Skips a picture that fails or exceeds a limit. The PDF says so in its place. */
+async function loadPictures(found: readonly FoundArticle[], cancelled: AbortSignal): Promise<ArticleSet["pictures"]> {
+  const wanted = new Map(
+    found.flatMap(({ article, loadPicture }) => article.pictures.map((url) => [url, loadPicture] as const)),
+  );
+  const queue = [...wanted].slice(0, articleLimits.pictures).values();
+  const signal = AbortSignal.any([cancelled, AbortSignal.timeout(picturesTimeMaxMs)]);
+  const pictures: ArticleSet["pictures"] = [];
+  let totalBytes = 0;
+  const work = async (): Promise<void> => {
+    for (const [url, load] of queue) {
+      if (signal.aborted || totalBytes > articleLimits.allPicturesBytes) return;
+      const bytes = await load(url, signal).catch(() => undefined);
+      totalBytes += bytes?.length ?? 0;
+      if (bytes && totalBytes <= articleLimits.allPicturesBytes) pictures.push({ url, bytes });
+    }
+  };
+  await Promise.all(Array.from({ length: parallelPictures }, work));
+  return pictures;
+}

@@ -1,0 +1,86 @@
+// Reads back where the browser has put each word, formula and picture.
+import type { ArticleElements } from "./build-elements";
+import { standardCharacters, type TextStyle, textStyleOf } from "./fonts";
+
+/** What the boxes within one element share. */
+export interface Context {
+  /** The paragraph, row or other block. */
+  readonly block: Element | null;
+  readonly heading: Element | null;
+  readonly link: string | undefined;
+  readonly isTitle: boolean;
+  readonly isCaption: boolean;
+  readonly isStruck: boolean;
+}
+
+export type Box = { readonly rect: DOMRect; readonly context: Context } & (
+  | { readonly kind: "text"; readonly text: string; readonly style: TextStyle; readonly isStandard: boolean }
+  | { readonly kind: "formula"; readonly element: Element }
+  | { readonly kind: "picture"; readonly element: HTMLImageElement }
+);
+
+/** In these scripts a letter's shape or place depends on its neighbours, so words are drawn whole. */
+const shapedScripts =
+  "Arabic Hebrew Syriac Devanagari Bengali Gurmukhi Gujarati Tamil Telugu Kannada Malayalam Sinhala Myanmar Khmer Tibetan";
+const shaped = shapedScripts
+  .split(" ")
+  .map((script) => `\\p{sc=${script}}`)
+  .join("");
+/** Matches a run of the standard fonts' characters, a word to be drawn, or a character to be drawn. */
+const tokenPattern = new RegExp(
+  `([${standardCharacters}]{1,200}(?!\\p{M}))|[${shaped}][${shaped}\\p{M}\\u200c\\u200d]{0,30}|[^\\s\\p{C}](?:\\p{M}|\\u200d\\S){0,8}`,
+  "gu",
+);
+
+/** Returns the boxes in reading order. */
+export function readBoxes({ main, links, depths }: ArticleElements): readonly Box[] {
+  const boxes: Box[] = [];
+  const range = new Range();
+  const measure = (node: Text, start: number, end: number): readonly DOMRect[] => {
+    range.setStart(node, start);
+    range.setEnd(node, end);
+    return [...range.getClientRects()].filter(({ width }) => width > 0);
+  };
+  const readText = (node: Text, style: TextStyle, context: Context): void => {
+    const { data } = node;
+    const add = (start: number, end: number, isStandard: boolean): void => {
+      const [rect, ...more] = measure(node, start, end);
+      if (!rect) return;
+      const middle = (start + end) >> 1;
+      if (more.length > 0 && isStandard && middle > start) {
+        // The word is broken across lines.
+        add(start, middle, true);
+        add(middle, end, true);
+      } else boxes.push({ kind: "text", text: data.slice(start, end), rect, style, isStandard, context });
+    };
+    for (const { 0: token, 1: standard, index } of data.matchAll(tokenPattern))
+      add(index, index + token.length, standard !== undefined);
+  };
+  const read = (element: Element, outer: Context): void => {
+    const name = element.localName;
+    const context: Context = {
+      block:
+        /^(?:p|li|pre|dd|dt|div|tr|small|figcaption|h\d)$/.test(name) && outer.block?.localName !== "tr"
+          ? element
+          : outer.block,
+      heading: depths.has(element) ? element : outer.heading,
+      link: links.get(element) ?? outer.link,
+      isTitle: outer.isTitle || element.classList.contains("title"),
+      isCaption: outer.isCaption || name === "figcaption" || name === "small",
+      isStruck: outer.isStruck || name === "s",
+    };
+    if (element instanceof HTMLImageElement)
+      boxes.push({ kind: "picture", element, rect: element.getBoundingClientRect(), context });
+    else if (name === "math") boxes.push({ kind: "formula", element, rect: element.getBoundingClientRect(), context });
+    else {
+      let style: TextStyle | undefined;
+      for (const child of element.childNodes) {
+        if (child instanceof Element) read(child, context);
+        else if (child instanceof Text && /\S/.test(child.data))
+          readText(child, (style ??= textStyleOf(element)), context);
+      }
+    }
+  };
+  read(main, { block: null, heading: null, link: undefined, isTitle: false, isCaption: false, isStruck: false });
+  return boxes.filter(({ rect }) => rect.width > 0 && rect.height > 0);
+}

@@ -1,0 +1,163 @@
+// Web articles, from a mock host or a saved file to the text of their PDF.
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { downloadArticle, typesetSavedPage } from "../../../src/host/library/download/articles";
+import { downloadReading } from "../../../src/host/library/download/download-reading";
+import { findHeadings } from "../../../src/reading/papers/headings";
+import { articleLimits } from "../../../src/wire/article";
+import { sharedBrowser } from "../../editor/browser";
+import { textOf } from "../../papers/read-pdf";
+import { blogPage, paragraphsOf, startMockHost } from "../../papers/web-pages";
+import { uriOf } from "../../stand-in/window";
+import { startEditor } from "../joined";
+import { openTypesetter } from "../typesetter";
+
+const prose = paragraphsOf(6);
+const drawing = `<svg xmlns="http://www.w3.org/2000/svg" width="400" height="100"><rect width="400" height="100"/></svg>`;
+const inner = await startMockHost({ "/secret.svg": drawing });
+const secret = `${inner.origin}/secret.svg`;
+const scripts = ["Привет, мир", "Ελληνικά γράμματα", "分散システムの合意", "Dvořák", "हिन्दी", "שלום"];
+const host = await startMockHost({
+  "/post": blogPage(
+    "Counting ferries",
+    `${prose}<h2 id="code">A heading that is long enough to continue on a second line of the page</h2>
+    <pre><span class="lineno">1</span><span class="comment"># count them</span>\nif late:\n    retry()</pre>
+    <div class="alert"><h4>Warning</h4>Nothing is rolled back.</div>
+    <h4><a class="toc-backref" href="#toc">Tables</a><a href="#tables">¶</a></h4><table><tr><th>Ferry<th>Delay<tr><td>Morning<td>12 min</table>
+    <p>A quorum is \\(n/2+1\\), at $5 or $6 each. ${scripts.map((each) => `<p>${each}</p>`).join("")}
+    <img data-src="/figure.svg" src="data:image/gif;base64,R0lGOD"><img src="/gone.png" alt="The quay">${prose}`,
+    `<script src="/mathjax.js"></script>`,
+  ),
+  "/figure.svg": drawing,
+  "/second": blogPage("Señor clerk", `<h1>Señor clerk</h1><h2>Night shifts</h2>${prose}`).replace("utf-8", "gb2312"),
+  "/long": blogPage("Counting ferries", paragraphsOf(40)),
+  "/latin-1": Buffer.from(blogPage("Café", prose).replace("utf-8", "iso-8859-1"), "latin1"),
+  "/split": `<title>Split</title><main>${paragraphsOf(12)}</main><div role="dialog">${paragraphsOf(3)}</div>`,
+  "/hostile": blogPage(
+    "Hostile",
+    `${prose}<script>fetch("${secret}"); document.title = "ran"</script><img src="x" onerror="document.title = 'ran'">
+    <link rel="stylesheet" href="${secret}"><style>p { background: url(${secret}) }</style><iframe src="${secret}"></iframe>
+    <img src="${secret}"><img src="/to-secret"><img src="file:///club/figure.svg"><video poster="${secret}"></video>
+    <svg viewBox="0 0 400 100" onload="document.title = 'ran'"><image href="${secret}"/><text y="20">Drawn</text></svg>
+    <meta http-equiv="refresh" content="0;${secret}"><p><a href="javascript:void 0">one</a> <a href="command:quit">two</a>`,
+  ),
+  "/to-secret": (_, response) => response.writeHead(302, { location: secret }).end(),
+  "/gallery": blogPage(
+    "Gallery",
+    prose + Array.from({ length: 210 }, (_, at) => `<img src="/picture-${at}">`).join(""),
+  ),
+  "/login": `<h1>Sign in</h1><form><input name="user"><input type="password"></form>${paragraphsOf(2)}`,
+  "/teaser": blogPage("Teaser", `${paragraphsOf(4)}<div class="subscribe">Subscribe to keep reading.</div>`),
+  "/abstract": blogPage(
+    "Counting ferries",
+    `<h2>Abstract</h2>${paragraphsOf(3)}<ol>${paragraphsOf(30).replaceAll("<p>", "<li>")}</ol>`,
+  ),
+  "/shell": `<title>App</title><div id="root"></div><noscript>Enable JavaScript.</noscript><script src="/app.js"></script>`,
+  "/deep": "<div>".repeat(articleLimits.nesting) + prose,
+  "/deeper": "<div>".repeat(100_000),
+  "/huge": "x".repeat(articleLimits.pageBytes + 1),
+});
+
+let opened: Awaited<ReturnType<typeof openTypesetter>>;
+beforeAll(async () => void (opened = await openTypesetter(await sharedBrowser())));
+afterAll(async () => {
+  [host, inner].forEach(({ close }) => close());
+  await opened.page.context().close();
+});
+
+const options = () => ({ signal: new AbortController().signal, progress: () => {}, typesetter: opened.typesetter });
+const download = (...paths: string[]) =>
+  downloadArticle(
+    paths.map((path) => host.origin + path),
+    { ...options(), title: "Harbour life" },
+  );
+
+async function read(pdf: Promise<Uint8Array>) {
+  const { text, lines, links } = await textOf(Buffer.from(await pdf));
+  const outline = findHeadings(lines).map(({ depth, title }) => `${depth} ${title}`);
+  return { text: text.replaceAll(/\s+/g, " "), lines, links, outline };
+}
+
+test("an article keeps its structure, its formulas and other scripts, and says where it is from", async () => {
+  const { text, lines, links, outline } = await read(download("/post"));
+  expect(outline).toEqual([
+    "1 Counting ferries",
+    "1 A heading that is long enough to continue on a second line of the page",
+    "2 Tables",
+  ]);
+  expect(text).toMatch(/^Counting ferries Saved on \d+ \w+ \d{4} from http:\/\/127\.0\.0\.1:\d+\/post /);
+  for (const kept of [
+    "page # count them if late: retry()",
+    "Nothing is rolled back.",
+    "Morning 12 min",
+    "n/2+1",
+    "at $5 or $6",
+    ...scripts,
+  ])
+    expect(text).toContain(kept);
+  expect(text).toContain("Figure 1. [A picture (The quay) was not saved. See the original page.]");
+  expect(text).not.toMatch(/clutter|left out/i);
+  const leftOf = (start: string): number => lines.find((line) => line.text.startsWith(start))!.left;
+  expect(leftOf("retry")).toBeGreaterThan(leftOf("if late") + 10);
+  expect(links[0]?.url).toBe(`${host.origin}/post`);
+});
+
+test("several pages become one reading, which names a page that has gone", async () => {
+  const { text, outline } = await read(download("/latin-1", "/moved", "/second"));
+  expect(outline).toEqual(["1 Café", "1 Señor clerk", "2 Night shifts"]);
+  expect(text).toMatch(/^Harbour life This page could not be saved: \S+\/moved /);
+});
+
+test("an article says so if much of the page's prose was left out", async () => {
+  expect((await read(download("/split"))).text).toMatch(/About \d+ words elsewhere on the page were left out/);
+});
+
+test("a paper's link may lead to the whole text as a page, but a page about it or about another is refused", async () => {
+  const get = (title: string, path: string) =>
+    downloadReading({ kind: "paper", title }, [host.origin + path], options());
+  expect((await read(get("Counting ferries", "/long"))).outline).toEqual(["1 Counting ferries"]);
+  await expect(get("Counting ferries", "/abstract")).rejects.toMatchObject({ problem: "web page" });
+  await expect(get("Paxos made simple", "/long")).rejects.toMatchObject({ problem: "web page" });
+});
+
+describe("a hostile page", () => {
+  test("runs nothing, loads nothing from another local server, and keeps only its web links", async () => {
+    const requested: string[] = [];
+    opened.page.on("request", (request) => requested.push(request.url()));
+    const { text, links } = await read(download("/hostile"));
+    expect(text).toContain("one two");
+    expect([inner.requests, await opened.page.title()]).toEqual([[], "Typesetter"]);
+    expect(requested.filter((url) => !/^data:|\/article\.js$/.test(url))).toEqual([]);
+    expect(new Set(links.map(({ url }) => url))).toEqual(new Set([`${host.origin}/hostile`]));
+  });
+
+  test("gets only a limited number of its pictures fetched", async () => {
+    await download("/gallery");
+    expect(host.requests.filter((path) => path.startsWith("/picture-"))).toHaveLength(articleLimits.pictures);
+  });
+
+  test.each([
+    ["/login", "login"],
+    ["/teaser", "login"],
+    ["/abstract", "abstract"],
+    ["/shell", "empty"],
+    ["/deep", "too complex"],
+    ["/deeper", "too complex"],
+    ["/huge", "too complex"],
+  ])("at %s is refused as “%s”", async (path, problem) => {
+    await expect(download(path)).rejects.toMatchObject({ problem });
+  });
+});
+
+test("a saved file takes its pictures from its own folder, and none from elsewhere", async () => {
+  const editor = await startEditor({ files: { "/club/saved/post files/in.svg": drawing, "/club/out.svg": drawing } });
+  await editor.openWindow();
+  const outside = ["../out.svg", "..%2Fout.svg", "/club/out.svg", secret].map((path) => `![Outside](${path})`);
+  const markdown = `---\ntitle: "Clipped"\nsource: https://blog.example/post\n---\n## Sums\n\n$a_1 + b_1$\n\n![Inside](post%20files/in.svg)\n\n${outside.join("\n\n")}`;
+  const file = { name: "post.md", bytes: new TextEncoder().encode(markdown), folder: uriOf("/club/saved") };
+  const { text, outline } = await read(typesetSavedPage(file, opened.typesetter));
+  expect(outline).toEqual(["1 Clipped", "1 Sums"]);
+  expect(text).toMatch(
+    /from https:\/\/blog\.example\/post Sums a1\+b1 Figure 1\.( \[A picture \(Outside\) was not saved[^\]]*\]){4}/,
+  );
+  expect(inner.requests).toEqual([]);
+});

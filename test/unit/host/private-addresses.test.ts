@@ -1,0 +1,94 @@
+// A page cannot direct a download at the user's own network. Names are resolved by a table, and the only connections
+// are to this test's servers.
+import { isIP } from "node:net";
+import { gzipSync } from "node:zlib";
+import { afterAll, describe, expect, it, vi } from "vitest";
+import { CookieJar } from "../../../src/host/library/download/cookie-jar";
+import { downloadPaper } from "../../../src/host/library/download/download";
+import { fetchFile } from "../../../src/host/library/download/fetch-file";
+import { AddressGuard } from "../../../src/host/node/network/address-guard";
+import { guardedFetch } from "../../../src/host/node/network/guarded-fetch";
+import { startMockHost } from "../../papers/web-pages";
+
+const resolvingTo =
+  (...addresses: string[]) =>
+  async () =>
+    addresses.map((address) => ({ address, family: isIP(address) }));
+const allowed = async (guard: AddressGuard, url: string) =>
+  (await guard.addressesOf(new URL(url)))?.map(({ address }) => address);
+const publicAddress = "203.0.113.7";
+
+describe("the guard", () => {
+  it.each(
+    `0.0.0.0 10.1.2.3 100.64.0.1 127.0.0.2 169.254.1.1 172.31.255.255 192.168.0.1 224.0.0.1 :: ::1 ::ffff:10.0.0.1
+    64:ff9b::a00:1 2002:a00:1:: fd00::1 fe80::1%eth0 ff02::1`.split(/\s+/),
+  )("refuses a name that resolves to %s", async (address) => {
+    expect(
+      await allowed(new AddressGuard("https://blog.test/", resolvingTo(address)), "https://other.test/"),
+    ).toBeUndefined();
+  });
+
+  it.each(["2130706433", "0x7f.1", "0177.0.0.1", "[::ffff:7f00:1]", "blog.test@127.1"])(
+    "refuses the literal %s",
+    async (host) => {
+      expect(
+        await allowed(new AddressGuard("https://blog.test/", resolvingTo(publicAddress)), `http://${host}/`),
+      ).toBeUndefined();
+    },
+  );
+
+  it.each([publicAddress, "172.32.0.1", "2001:db8::1", "64:ff9b::cb00:7107"])(
+    "allows %s, and no private address beside it",
+    async (address) => {
+      const guard = new AddressGuard("https://blog.test/", resolvingTo("10.0.0.1", address));
+      expect([await allowed(guard, "https://blog.test/"), await allowed(guard, "https://other.test/")]).toEqual([
+        [address],
+        [address],
+      ]);
+    },
+  );
+
+  it("allows the private server that the user asked for, but none of its other ports", async () => {
+    const guard = new AddressGuard("http://wiki.test/page", resolvingTo("10.0.0.1"));
+    expect(await allowed(guard, "https://wiki.test/picture")).toEqual(["10.0.0.1"]);
+    expect(await allowed(guard, "http://wiki.test:8080/")).toBeUndefined();
+  });
+
+  it("does not let a name be rebound", async () => {
+    const resolve = vi.fn(resolvingTo("10.0.0.1")).mockImplementationOnce(resolvingTo(publicAddress));
+    const guard = new AddressGuard("https://blog.test/", resolve);
+    await allowed(guard, "https://blog.test/");
+    expect(await allowed(guard, "https://blog.test/picture")).toEqual([publicAddress]);
+  });
+});
+
+describe("a download", async () => {
+  const inner = await startMockHost({ "/secret": "%PDF-1.4 %%EOF" });
+  const host = await startMockHost({
+    "/text": "Hello",
+    "/redirect": (_, response) => response.writeHead(302, { location: `${inner.origin}/secret` }).end(),
+    "/landing": `<meta name="citation_pdf_url" content="${inner.origin}/secret">`,
+    "/bomb": (_, response) => response.writeHead(200, { "content-encoding": "gzip" }).end(gzipSync("x".repeat(1e6))),
+  });
+  afterAll(() => [inner, host].forEach(({ close }) => close()));
+  const options = { signal: new AbortController().signal, progress: () => {} };
+  const fetchByName = (path: string, limits = {}) => {
+    const url = host.origin.replace("127.0.0.1", "blog.test") + path;
+    const visit = { cookies: new CookieJar(), guardedFetch: guardedFetch(url, resolvingTo("127.0.0.1")) };
+    return fetchFile(url, visit, { ...options, ...limits });
+  };
+
+  it("connects to the address that was checked", async () => {
+    expect(new TextDecoder().decode((await fetchByName("/text")).bytes)).toBe("Hello");
+  });
+
+  it.each(["/redirect", "/landing"])("is not led to another local server by %s", async (path) => {
+    await expect(downloadPaper([host.origin + path], options)).rejects.toMatchObject({ problem: "private address" });
+    expect(inner.requests).toEqual([]);
+  });
+
+  it("applies its limit to the decompressed size", async () => {
+    expect((await fetchByName("/bomb")).bytes).toHaveLength(1e6);
+    await expect(fetchByName("/bomb", { textBytesMax: 1e5 })).rejects.toMatchObject({ problem: "too complex" });
+  });
+});

@@ -224,7 +224,7 @@ function draw(data: Cooling, view: View): kit.Marks {
 const headline = ({ age: { days, name } }: Cooling): kit.Headline =>
   isWarm(days)
     ? kit.rich`Once a photo has cooled, it takes ${kit.blue(`${factorOf("warm")} times`)} its size on disk instead of ${kit.orange(factorOf("hot"))}.`
-    : kit.rich`At ${name} old, photos are read ${kit.orange(`${kit.formatNumber(Number((loadOf(days) / limit).toPrecision(2)))} times`)} as often as one copy could serve.`;
+    : kit.rich`At ${name} old, photos would overload a disk ${kit.orange(`${kit.formatNumber(Number((loadOf(days) / limit).toPrecision(2)))} times`)} over, if it held nothing else.`;
 
 export const coolingPicture = kit.definePicture<Settings, Cooling>({
   ignoresSettings: true,

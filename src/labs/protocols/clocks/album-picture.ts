@@ -8,6 +8,7 @@ import {
   type Mark,
   type MarkList,
   type Pin,
+  type Stroke,
   type View,
 } from "../lab-kit";
 import { bossView, eventName, eventNames, friend, shortNames } from "./album";
@@ -78,7 +79,7 @@ function agreedHistory(sorted: readonly PlottedEvent[]): readonly Mark[] {
     return [history, message("verdict", { ...size, sign: "failure", wrong: true, text })];
   }
   if (sorted.length < EVENT_COUNT) return [history, sign("verdict", size)];
-  const text = "Every laptop keeps this same history, with causes first.";
+  const text = "Any laptop that learns of these events sorts them like this.";
   return [history, message("verdict", { ...size, sign: "success", text })];
 }
 
@@ -160,6 +161,31 @@ function turnArrow(event: PlottedEvent, events: readonly PlottedEvent[]): BoardA
   return { ...arrow, state: "pending", tint: requestTint(event.stamp), text };
 }
 
+/** A message that no event has received, and the point that its arrow reaches. */
+interface Undelivered {
+  readonly id: number;
+  readonly tip: Stroke;
+  readonly arrow: BoardArrow;
+}
+
+/** A message on its way stops short of its receiver's lane. One that is lost, or whose receiver is down, is crossed. */
+function undeliveredMessages(events: readonly PlottedEvent[], view: ClocksView): readonly Undelivered[] {
+  const { nodes, steps, down } = view;
+  const fateOf = (id: number) => steps.find(({ kind, envelope }) => kind !== "duplicate" && envelope?.id === id)?.kind;
+  return events.flatMap((event) =>
+    (steps[event.step]?.sent ?? []).flatMap(({ id, to }) => {
+      const lane = nodes.indexOf(to);
+      if (lane < 0 || fateOf(id) === "deliver") return [];
+      const isLost = fateOf(id) === "drop" || down.includes(to);
+      const shortBy = isLost ? 0 : 0.3 * Math.sign(lane - event.stamp.process);
+      const tip = stroke(`undelivered ${id} tip`, [[event.column + 0.6, lane - shortBy]]);
+      const state = isLost ? "lost" : "context";
+      const tint = event.asks ? requestTint(event.stamp) : undefined;
+      return { id, tip, arrow: { id: `undelivered ${id}`, from: markOf(event), to: tip.id, state, tint } };
+    }),
+  );
+}
+
 /** In the story of the call, Ann's next turn makes the album private, and Ben's adds the photo. */
 function albumAfterCall(events: readonly PlottedEvent[]): Mark {
   const first = events.find(({ holds }) => holds)?.stamp.process;
@@ -192,13 +218,16 @@ function turnsPicture(view: ClocksView): Board<Message> {
   });
   const isRinging = view.inFlight.some((envelope) => envelope.message.type === "call");
   const caller = events.find(({ asks }) => asks);
+  const undelivered = undeliveredMessages(events, view);
+  const looks = messageLooks(events, view);
   const items = [
+    ...undelivered.map(({ tip }) => tip),
     ...holdingBars(events, processes, time),
     ...events.map((event) => disc(event, !event.asks)),
     ...turnNames(events, view),
     ...(showsBoss ? [] : albumPins(holders, time)),
     stroke("latest event", [[last, (events.at(-1)?.stamp.process ?? 0) - 0.15]]),
-    hasCall && pin((caller?.column ?? 0) + 0.8, 0.72, sign(telephone, { icon: isRinging ? "telephone" : undefined })),
+    hasCall && pin((caller?.column ?? 0) + 1.6, 0.72, sign(telephone, { icon: isRinging ? "telephone" : undefined })),
   ];
   const diagram = lanes("diagram", items, { heads, time, now: last + 1, width: 440, height: 320 });
   const screen = (id: string, process: number): Mark => {
@@ -217,8 +246,11 @@ function turnsPicture(view: ClocksView): Board<Message> {
   };
   const top = showsBoss ? row([diagram, albumAfterCall(recent)], { gap: "tight" }) : diagram;
   return board(column([top, queues(requests, view, screen)], { gap: "tight" }), {
-    arrows: events.map((event) => turnArrow(event, events)),
-    message: messageLooks(events, view),
+    arrows: [...undelivered.map(({ arrow }) => arrow), ...events.map((event) => turnArrow(event, events))],
+    message: (sent, from, to, id) => {
+      const look = looks(sent, from, to, id);
+      return { ...look, to: look?.to ?? undelivered.find((one) => one.id === id)?.tip.id };
+    },
     description: processes.map(({ id, clock }) => `${id}'s clock is ${clock}.`).join(" "),
   });
 }

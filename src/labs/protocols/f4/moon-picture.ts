@@ -286,7 +286,10 @@ function keysAndPhoto(state: Cell, activity: ReadActivity, view: F4View): Layout
   const stores = view.nodes.map((id, at) => box(35.5, 46.5 + at * pitch, 29, pitch - 1.5, keyStore(id, view)));
   const keeper = view.nodes.find((id) => holdsMoonKey(id, view));
   const { notice, photo } = outcomeOf(activity, view);
-  const result = hasKey ? { ...plaintext, state: photo?.state === "wrong" ? photo.state : undefined } : ciphertext;
+  // A deleted photo is shown only once somebody has read it.
+  const isDeleted = routerIn(view)?.disk.deleted.includes("moon") === true;
+  const readable: Photo = isDeleted ? { ...plaintext, state: photo?.state === "wrong" ? "wrong" : "unknown" } : plaintext;
+  const result = hasKey ? readable : ciphertext;
   return {
     items: [
       box(0, 0.5, 100, 42, wideSite(state, view)),
@@ -355,6 +358,8 @@ export function moonPicture(view: F4View): Board<Message> | undefined {
     omits: Object.keys(view.states).filter((id) => !shown.includes(id)),
     message: (message, from, to) => {
       if (isAboutKeys(view) && message.type === "Bytes") return { hidden: true };
+      // The = sign stands for the XOR node's result.
+      if (from === nodeIds.geo && to === nodeIds.router && activity.isCombined) return { hidden: true };
       const route = routeOf(message, from, to, activity, isLocal);
       return route?.to === "photo" && from === nodeIds.a && isLocal ? { from: closeUpId, to: "photo" } : route;
     },

@@ -89,7 +89,7 @@ export const proposals: Readonly<Record<Proposals, Rule<GrpcTypes>>> = {
     protects: "once",
     settings: { hedge: 100 },
     proposal: {
-      text: "A hedged call has its response. Why cancel the other requests, instead of just letting the server finish them?",
+      text: "A client hedges by sending a slow request again. Once one copy is answered, why cancel the other, instead of letting it finish?",
       instead:
         "In a unary call, the client commits to the first response. It reads and discards the others, without resetting their streams.",
       verdict: "works",

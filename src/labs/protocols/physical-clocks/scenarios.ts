@@ -111,6 +111,18 @@ export const scenarios: Readonly<Record<string, Scenario<PhysicalTypes>>> = {
       run.steps.filter((step) => correction(step) > 0).length === 3 && isWithinBound(run, 0, { spread: 0 }, 2),
   },
 
+  "one-millisecond": {
+    title: "Close together, but not right",
+    question: "If two clocks agree to within 1 ms, do they tell the right time?",
+    seed: 9,
+    settings: { processes: 2, messages: 10, every: 2500, least: 0, spread: 0 },
+    steps: 40,
+    watch: "The clocks exchange their readings every 2.5 s, which keeps them within 1 ms of each other.",
+    moments: { late: correctionMoment("The slow clock jumps forward", 0) },
+    claim: "The clocks stayed within 1 ms of each other, yet both followed the faster one away from true time.",
+    shows: (run) => maxSkew(run, 0) < 1 && run.steps.some((step) => correction(step) > 0),
+  },
+
   "an-hour-ahead": {
     title: "One clock an hour ahead",
     question: "What does one wrong clock do to the others?",

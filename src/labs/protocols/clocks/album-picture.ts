@@ -178,7 +178,9 @@ function undeliveredMessages(events: readonly PlottedEvent[], view: ClocksView):
       if (lane < 0 || fateOf(id) === "deliver") return [];
       const isLost = fateOf(id) === "drop" || down.includes(to);
       const shortBy = isLost ? 0 : 0.3 * Math.sign(lane - event.stamp.process);
-      const tip = stroke(`undelivered ${id} tip`, [[event.column + 0.6, lane - shortBy]]);
+      // An arrow to the next lane leans further, to keep clear of one that crosses that lane.
+      const lean = nodes.length > 2 && Math.abs(lane - event.stamp.process) === 1 ? 1.4 : 0.6;
+      const tip = stroke(`undelivered ${id} tip`, [[event.column + lean, lane - shortBy]]);
       const state = isLost ? "lost" : "context";
       const tint = event.asks ? requestTint(event.stamp) : undefined;
       return { id, tip, arrow: { id: `undelivered ${id}`, from: markOf(event), to: tip.id, state, tint } };
@@ -249,7 +251,8 @@ function turnsPicture(view: ClocksView): Board<Message> {
     arrows: [...undelivered.map(({ arrow }) => arrow), ...events.map((event) => turnArrow(event, events))],
     message: (sent, from, to, id) => {
       const look = looks(sent, from, to, id);
-      return { ...look, to: look?.to ?? undelivered.find((one) => one.id === id)?.tip.id };
+      const end = look?.to ?? undelivered.find((one) => one.id === id)?.tip.id;
+      return { ...look, to: end, ...(sent.type === "acknowledgment" && { text: "reply" }) };
     },
     description: processes.map(({ id, clock }) => `${id}'s clock is ${clock}.`).join(" "),
   });

@@ -288,7 +288,9 @@ function keysAndPhoto(state: Cell, activity: ReadActivity, view: F4View): Layout
   const { notice, photo } = outcomeOf(activity, view);
   // A deleted photo is shown only once somebody has read it.
   const isDeleted = routerIn(view)?.disk.deleted.includes("moon") === true;
-  const readable: Photo = isDeleted ? { ...plaintext, state: photo?.state === "wrong" ? "wrong" : "unknown" } : plaintext;
+  const readable: Photo = isDeleted
+    ? { ...plaintext, state: photo?.state === "wrong" ? "wrong" : "unknown" }
+    : plaintext;
   const result = hasKey ? readable : ciphertext;
   return {
     items: [

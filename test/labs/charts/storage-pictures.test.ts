@@ -93,6 +93,12 @@ describe("a cooling photo", () => {
     );
   });
 
+  it("says that day-old photos overload only a disk that holds nothing else", () => {
+    expect(openPicture("placement/cooling", {}, { input: { text: "0" } }).headline).toBe(
+      "At a day old, photos would overload a disk 72 times over, if it held nothing else.",
+    );
+  });
+
   it("stays finished when the reader drags it back", () => {
     const { picture, data, headline } = openPicture("placement/cooling", {}, { input: { text: "80" } });
     expect([picture.next!(data), headline]).toEqual([undefined, expect.stringContaining("At a day old")]);

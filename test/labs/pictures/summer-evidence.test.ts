@@ -1,4 +1,5 @@
 // The pictures of Summer 2021 hold the evidence for what its articles say, and nothing that contradicts them.
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { demonstrate, startDemonstration } from "../../../src/lab-kit/play/show-me";
 import { withCast } from "../../../src/lab-kit/story/cast";
@@ -95,4 +96,14 @@ test.each([
   const name = labelled("User");
   // The face stands directly above the name, and the callout's plate is a little wider than its words.
   expect(callout.x + callout.width / 2 + 12).toBeLessThan(name.x - name.width / 2);
+});
+
+test("Session 4 credits Paxos with needing no bound on delay, and not with crash tolerance alone", () => {
+  expect(readFileSync("sessions/summer-2021/4-time.md", "utf8")).toMatch(
+    /survive a crash without any bound on message delay/,
+  );
+});
+
+test("the datacentre that holds both the buddy and the XOR says so", () => {
+  expect(askedOf("f4", "apartFromBuddy").marks).toContainEqual(expect.objectContaining({ text: "buddy and XOR" }));
 });

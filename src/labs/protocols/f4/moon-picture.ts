@@ -126,6 +126,7 @@ const contents: Readonly<Record<string, string>> = {
   B: "its buddy",
   "A⊕B": "their XOR",
   "A,A⊕B": "moon and XOR",
+  "B,A⊕B": "buddy and XOR",
   "": "nothing",
 };
 

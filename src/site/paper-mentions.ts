@@ -86,10 +86,8 @@ export function rulesStatedIn(
   const paper = guide?.listed ?? reading;
   const used = [session, guide?.session].flatMap((each) => (each ? referencedLabIds(each) : []));
   const own = labs.flatMap((lab) => (used.includes(lab.id) && lab.statedRules) || []);
-  // Documentation has no identity of its own, because its titles are seldom distinctive.
-  const titled = isArticle(paper.kind) ? citationOf(paper.title) : paper;
   const found = [own, statedRules]
-    .map((all) => all.filter(({ paper: title }) => isSamePaper(citationOf(title), titled)))
+    .map((all) => all.filter(({ paper: title }) => isSamePaper(citationOf(title), paper)))
     .find(({ length }) => length > 0);
   if (!found) return {};
   const vocabulary = found.find((rule) => rule.vocabulary)?.vocabulary;

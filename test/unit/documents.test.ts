@@ -37,7 +37,13 @@ const codeIn = (pattern: RegExp): string =>
 const wordsOf = (text: string): readonly string[] => text.match(/\w+/g) ?? [];
 const straighten = (text: string): string => text.replaceAll("’", "'");
 
-const product = straighten(codeIn(/^\/(src|media\/examples\/simulations)\/.*\.tsx?$/));
+/** A label that names the kind of reading counts for papers and for articles. */
+const withNouns = (code: string): string =>
+  code.replaceAll(/^.*\{noun\}.*$/gm, (line) =>
+    ["paper", "article"].map((noun) => line.replaceAll(/\$?\{noun\}/g, noun)).join("\n"),
+  );
+
+const product = withNouns(straighten(codeIn(/^\/(src|media\/examples\/simulations)\/.*\.tsx?$/)));
 const productWords = new Set(wordsOf(product));
 const projectWords = new Set([...productWords, ...wordsOf(codeIn(/^\/(test|scripts)\/.*\.(ts|mjs)$/))]);
 

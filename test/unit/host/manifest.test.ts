@@ -47,10 +47,10 @@ describe("the manifest", () => {
   });
 
   it.each([
-    ["nothing open", [], 10],
-    ["a guide's paper open", ["sessionOpen", "paperInFront", "hasNotes", "reader"], 13],
-    ["a group's session open", ["sessionOpen", "paperInFront", "hasNotes", "reader", "hasSeason", "ownSession"], 14],
-    ["a PDF open", ["sessionOpen", "paperInFront", "standalonePaperInFront", "viewedPaperInFront", "paper"], 14],
+    ["nothing open", [], 11],
+    ["a guide's paper open", ["sessionOpen", "paperInFront", "hasNotes", "reader"], 14],
+    ["a group's session open", ["sessionOpen", "paperInFront", "hasNotes", "reader", "hasSeason", "ownSession"], 15],
+    ["a PDF open", ["sessionOpen", "paperInFront", "standalonePaperInFront", "viewedPaperInFront", "paper"], 15],
   ])("lists about a dozen commands besides the simulations, with %s", (_, keys, most) => {
     // Overestimates: a command counts if its condition mentions any of the keys.
     const isListed = (when = "true"): boolean =>

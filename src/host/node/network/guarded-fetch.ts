@@ -8,7 +8,11 @@ import { createBrotliDecompress, createUnzip } from "node:zlib";
 import { AddressGuard, type Resolver } from "./address-guard";
 
 interface RequestOptions {
-  readonly signal: { throwIfAborted(): void; addEventListener(type: "abort", listener: () => void): void };
+  readonly signal: {
+    throwIfAborted(): void;
+    addEventListener(type: "abort", listener: () => void): void;
+    removeEventListener(type: "abort", listener: () => void): void;
+  };
   readonly headers: Readonly<Record<string, string>>;
 }
 
@@ -34,7 +38,9 @@ export function guardedFetch(requested: string, resolve = resolveName) {
       signal.throwIfAborted();
       const request = (url.protocol === "https:" ? getHttps : getHttp)(url, options, respond).on("error", reject);
       // Node's own `signal` option raises an uncaught error on a socket that is just being released.
-      signal.addEventListener("abort", () => request.destroy());
+      const abort = (): void => void request.destroy();
+      signal.addEventListener("abort", abort);
+      request.on("close", () => signal.removeEventListener("abort", abort));
     });
     return responseOf(message, address);
   };
@@ -42,6 +48,8 @@ export function guardedFetch(requested: string, resolve = resolveName) {
 
 function responseOf(message: IncomingMessage, url: string) {
   const { statusCode: status = 0, headers } = message;
+  // The body of a redirect is never read, and would keep its connection open.
+  if (status >= 300 && status < 400) message.destroy();
   // Whoever reads the body gets the error too.
   message.on("error", () => {});
   const getReader = () => {

@@ -9,9 +9,7 @@ import { isRuleOff, locateRules } from "../../../../src/webview/pdf/rules/locate
 import { rows } from "../../../papers/pieces";
 
 it("every built-in rule's sentence is in a known paper, and has a short plain phrase", () => {
-  const unknown = statedRules.map(({ paper }) => paper).filter((title) => !resolvePaper({ title }).known);
-  // Documentation is matched by its title alone.
-  expect([...new Set(unknown)]).toEqual(["What is gRPC?"]);
+  expect(statedRules.filter(({ paper }) => !resolvePaper({ title: paper }).known)).toEqual([]);
   // Brackets and ellipses would be taken for gaps.
   for (const { phrase } of statedRules) expect(phrase).toMatch(/^[^\s[\]…]+(?: [^\s[\]…]+){1,5}$/);
 });

@@ -1,7 +1,7 @@
 // A small RPC layer for both ends of a webview. Every message is validated on arrival, every request gets a result or
 // an error, and unrecognised messages are logged and dropped.
 import * as z from "zod/mini";
-import { errorMessage } from "../base/errors";
+import { errorMessage, errorTrace } from "../base/errors";
 
 /** The schemas of the methods that one end serves. A method without `result` only reports that it has finished. */
 export type RpcContract = Readonly<Record<string, { readonly params: z.ZodMiniType; readonly result?: z.ZodMiniType }>>;
@@ -24,7 +24,11 @@ const envelopeSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("request"), id: z.number(), method: z.string(), params: z.unknown() }),
   z.object({ kind: z.literal("answer"), id: z.number(), value: z.unknown() }),
   z.object({ kind: z.literal("refusal"), id: z.number(), reason: z.string() }),
+  z.object({ kind: z.literal("crash"), trace: z.string() }),
+  z.object({ kind: z.literal("reload") }),
 ]);
+
+const TRACE_LENGTH_MAX = 4000;
 
 interface PendingCall {
   readonly method: string;
@@ -40,6 +44,8 @@ export interface RpcPeerOptions<Serves extends RpcContract, Calls extends RpcCon
   readonly log: (line: string) => void;
   /** Called after a handler's result or error has been posted. */
   readonly onAnswered?: (method: string) => void;
+  /** Called when the other end asks to be loaded again. */
+  readonly onReload?: () => void;
 }
 
 export class RpcPeer<Serves extends RpcContract, Calls extends RpcContract> {
@@ -60,6 +66,15 @@ export class RpcPeer<Serves extends RpcContract, Calls extends RpcContract> {
     });
   }
 
+  /** Sends an uncaught error to the other end's log. */
+  reportCrash(error: unknown): void {
+    this.#post({ kind: "crash", trace: errorTrace(error) });
+  }
+
+  askToReload(): void {
+    this.#post({ kind: "reload" });
+  }
+
   /** Handles an incoming message. Never throws. */
   async receive(message: unknown): Promise<void> {
     const parsed = envelopeSchema.safeParse(message);
@@ -71,6 +86,10 @@ export class RpcPeer<Serves extends RpcContract, Calls extends RpcContract> {
         return this.#settle(parsed.data.id, parsed.data.value);
       case "refusal":
         return this.#take(parsed.data.id)?.reject(new Error(parsed.data.reason));
+      case "crash":
+        return this.#options.log(`Uncaught in the page: ${parsed.data.trace.slice(0, TRACE_LENGTH_MAX)}`);
+      case "reload":
+        return this.#options.onReload?.();
     }
   }
 
@@ -86,8 +105,8 @@ export class RpcPeer<Serves extends RpcContract, Calls extends RpcContract> {
 
   async #serve(request: { readonly id: number; readonly method: string; readonly params: unknown }): Promise<void> {
     const { serves, handlers, log } = this.#options;
-    const refuse = (reason: string): void => {
-      log(`${request.method}: ${reason}`);
+    const refuse = (reason: string, trace = reason): void => {
+      log(`${request.method}: ${trace}`);
       this.#post({ kind: "refusal", id: request.id, reason });
     };
     const method = Object.hasOwn(serves, request.method) ? serves[request.method] : undefined;
@@ -99,7 +118,7 @@ export class RpcPeer<Serves extends RpcContract, Calls extends RpcContract> {
       const value = await handler(params.data as never);
       this.#post({ kind: "answer", id: request.id, value: method.result ? value : null });
     } catch (error) {
-      refuse(errorMessage(error));
+      refuse(errorMessage(error), errorTrace(error));
     }
     this.#options.onAnswered?.(request.method);
   }

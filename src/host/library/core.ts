@@ -40,6 +40,7 @@ export interface CoreServices {
 export async function createCoreServices(context: vscode.ExtensionContext): Promise<CoreServices> {
   const { extensionUri } = context;
   const log = vscode.window.createOutputChannel("IDSRG Reader", { log: true });
+  traceIgnoredFailures((line) => log.debug(line));
   const userLabs = new UserLabs();
   const noteFolders = new NoteFolders(context.globalStorageUri, context.globalState);
   const files = new FileCache(log);

@@ -15,7 +15,7 @@ export class PageConnection<Serves extends RpcContract, Calls extends RpcContrac
   /** A response may be ready only after the panel has been disposed, when its webview is no longer accessible. */
   #isDisposed = false;
 
-  constructor(panel: vscode.WebviewPanel, options: Omit<RpcPeerOptions<Serves, Calls>, "post" | "onAnswered">) {
+  constructor(panel: vscode.WebviewPanel, options: Omit<RpcPeerOptions<Serves, Calls>, "post" | "onAnswered" | "onReload">) {
     this.#log = options.log;
     this.#peer = new RpcPeer<Serves, Calls>({
       ...options,
@@ -28,6 +28,11 @@ export class PageConnection<Serves extends RpcContract, Calls extends RpcContrac
       },
       onAnswered: (method) => {
         if (method === "ready" && this.listening) this.#flush();
+      },
+      onReload: () => {
+        this.disconnect();
+        // A webview cannot reload itself, and ignores a document that has not changed.
+        panel.webview.html += "\n";
       },
       post: (message) => {
         if (!this.#isDisposed) void panel.webview.postMessage(message);

@@ -1,7 +1,9 @@
 // The webview's end of its RPC connection. The other end, the host, is the extension or, on a published website, the
 // script in `site/`.
 import type { readerCoreContract, readerEditorContract } from "../../wire/reader";
+import { traceIgnoredFailures } from "../../wire/failures";
 import { type RpcCall, type RpcContract, type RpcHandlers, RpcPeer } from "../../wire/rpc";
+import { watchForCrashes } from "./broken-page";
 import { enableTextUndo } from "./shortcuts";
 
 interface WebviewApi {
@@ -40,6 +42,10 @@ function openChannel() {
   const options = { serves: {}, handlers: {}, calls: {}, post: api.postMessage, log: console.warn };
   const peer = new RpcPeer<RpcContract, RpcContract>(options);
   api.onMessage((message) => void peer.receive(message));
+  watchForCrashes(
+    (error) => peer.reportCrash(error),
+    () => (pageTransport ? location.reload() : peer.askToReload()),
+  );
   return { api, peer, options };
 }
 
@@ -77,6 +83,7 @@ export function connectToHost<
   Editor extends RpcContract = Record<never, never>,
 >(serves: Serves, handlers: RpcHandlers<Serves>, core: Core, editor?: Editor): HostConnection<Core, Editor> {
   const { api, peer, options } = (window.hostChannel ??= openChannel());
+  traceIgnoredFailures(console.debug);
   Object.assign(options, { serves, handlers, calls: { ...core, ...editor } });
   const call = peer.call.bind(peer);
   return {

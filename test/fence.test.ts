@@ -189,6 +189,11 @@ describe("architecture rules", () => {
     ).toEqual([]);
   });
 
+  it("ignore a failure only through `ignoring`, which logs the reason", () => {
+    const silent = /(?:\.catch\(|\.then\(undefined, )\(\) => (?:undefined|null|false|\{\}|\[\]|"")\)/;
+    expect(sources.filter(({ text }) => silent.test(text)).map(({ path }) => path)).toEqual([]);
+  });
+
   it("forbid import cycles, counting type imports and lazy imports", () => {
     const paths = new Set(sources.map(({ path }) => path));
     const needs = new Map(

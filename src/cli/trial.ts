@@ -6,6 +6,7 @@ import type { Lab } from "../lab-kit/lab";
 import { posterSvg } from "../lab-kit/story/poster-svg";
 import { type LabTrial, trialCommand } from "../site/lab-trial";
 import { posterSize } from "../site/posters";
+import { ignoring } from "../wire/failures";
 import { runIsolated } from "./run-isolated";
 
 /** Publishing waits for the check, so it gives up early. */
@@ -23,7 +24,7 @@ export async function runTrial(path: string): Promise<number> {
   const result = out.trimEnd().split("\n").at(-1) ?? "";
   const trial = code === 0 ? (JSON.parse(result) as LabTrial) : { fault: `It could not be run. ${error.trim()}` };
   const { rasterise } = await import("./proofs/rasterise");
-  const png = trial.poster && (await rasterise(trial.poster.light, previewWidth).catch(() => undefined));
+  const png = trial.poster && (await rasterise(trial.poster.light, previewWidth).catch(ignoring("a link's preview needs no picture")));
   console.log(JSON.stringify({ ...trial, preview: png && Buffer.from(png).toString("base64") }));
   return 0;
 }

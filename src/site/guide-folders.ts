@@ -6,6 +6,7 @@ import { publicSeason } from "../reading/publishing/privacy";
 import { guideFileName, isGuideFolder } from "../reading/session/guide-folder";
 import type { LabRegistry } from "../reading/session/session";
 import { borrowGuides } from "../reading/typesetting";
+import { ignoring } from "../wire/failures";
 import { listFolder } from "./files";
 import type { RedactedFolder } from "./private-text";
 import { labFoldersOf, projectRootOf, readSeasonFolder, type SeasonFolder } from "./read-season-folder";
@@ -31,7 +32,7 @@ export async function attachedGuideFolders(
 ): Promise<readonly string[]> {
   // A file called guide.md need not be a session.
   const candidates = await Promise.all(
-    (await guideFoldersBeside(folders)).map((folder) => readSeasonFolder(folder, registry).catch(() => undefined)),
+    (await guideFoldersBeside(folders)).map((folder) => readSeasonFolder(folder, registry).catch(ignoring("a folder that holds no guide is skipped"))),
   );
   const guides = candidates.filter((each) => each !== undefined);
   const lenders = [...seasons, ...guides].map(({ season }) => season).filter(isGuideFolder);

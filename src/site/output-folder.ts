@@ -2,6 +2,7 @@
 // ones and never anything else.
 import { lstat, mkdir, readFile, rm, rmdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { ignoring } from "../wire/failures";
 import { isInsideFolder, listFolder, readText } from "./files";
 
 const manifestName = ".idsrg-site.json";
@@ -65,7 +66,7 @@ async function createFolder(out: string, folder: string): Promise<void> {
 
 /** Replaces a symbolic link instead of writing through it. Skips an unchanged file, which a sync would upload again. */
 async function replace(file: string, content: string | Uint8Array): Promise<void> {
-  const isFile = (await lstat(file).catch(() => undefined))?.isFile();
+  const isFile = (await lstat(file).catch(ignoring("the file may not exist")))?.isFile();
   if (isFile && (await readFile(file)).equals(Buffer.from(content))) return;
   await rm(file, { force: true });
   await writeFile(file, content);

@@ -3,6 +3,7 @@ import * as z from "zod/mini";
 import type { PaperContent } from "../reading/guide-check/source-paper";
 import type { TextPiece } from "../reading/papers/text-piece";
 import { headingDepthOf } from "../reading/articles/marks";
+import { ignoring } from "./failures";
 
 interface PdfTextItem {
   readonly str: string;
@@ -48,7 +49,7 @@ export async function readPageText(document: PdfDocument, number: number): Promi
 export async function readPaperContent(document: PdfDocument): Promise<PaperContent> {
   const pages: (readonly TextPiece[])[] = [];
   for (let number = 1; number <= document.numPages; number++)
-    pages.push(await readPageText(document, number).catch(() => []));
+    pages.push(await readPageText(document, number).catch(ignoring("an unreadable page counts as blank", [])));
   if (!pages.some((pieces) => pieces.some(({ text }) => text.trim() !== "")))
     throw new Error("No text could be read from this PDF. It may be a scan.");
   return { pages, labels: (await document.getPageLabels()) ?? [] };

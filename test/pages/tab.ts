@@ -51,7 +51,11 @@ export class Tab {
     this.forge = (message) => placement.inHost(() => this.#received.fire(message));
     const disposed = new EventEmitter<void>();
     const load = this.#load.bind(this);
+    const loaded = (): string => this.#html;
     const webview = {
+      get html() {
+        return loaded();
+      },
       set html(html: string) {
         load(html);
       },

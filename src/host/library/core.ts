@@ -10,6 +10,7 @@ import { type StateStore, ReadingProgress } from "./progress";
 import { PaperProgress } from "./paper-progress";
 import { ProgressFile } from "./progress-file";
 import { errorMessage } from "../../base/errors";
+import { traceIgnoredFailures } from "../../wire/failures";
 import { PaperIndexes } from "./papers/paper-indexes";
 import { reportMissingIndex } from "./papers/missing-index";
 import { FileCache } from "../platform/file-cache";

@@ -12,6 +12,7 @@ import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../../read
 import type { ParsedSeason } from "../../reading/session/read-season";
 import type { Season } from "../../reading/session/session";
 import { isSessionFile, type SessionFile } from "../../reading/session/session-file";
+import { ignoring } from "../../wire/failures";
 import { affectsLabList, labsFolder, type UserLabs } from "./simulations/user-labs";
 import { paperSeason } from "./papers/paper-seasons";
 import type { StandalonePaper, StandalonePapers } from "./papers/standalone-papers";
@@ -267,7 +268,7 @@ export class SessionLibrary implements vscode.Disposable {
   }
 
   #readPreparsed(): Promise<string | undefined> {
-    return this.#readBuiltIn(vscode.Uri.joinPath(this.extensionUri, preparsedPath)).catch(() => undefined);
+    return this.#readBuiltIn(vscode.Uri.joinPath(this.extensionUri, preparsedPath)).catch(ignoring("the sessions can be parsed from their source"));
   }
 
   #readBuiltIn(uri: vscode.Uri): Promise<string> {

@@ -6,6 +6,7 @@ import { progressInState } from "../../migrations/state-progress";
 import { exists, isSameFolder, parentOf, userHome } from "../platform/files";
 import { hasSessions } from "../platform/group-gate";
 import { SharedTextFiles } from "../platform/shared-text-file";
+import { ignoring } from "../../wire/failures";
 import type { NoteFolders } from "./note-folders";
 import type { ListableStore } from "./progress";
 import {
@@ -71,7 +72,7 @@ export class ProgressFile implements ListableStore {
       this.#nextSync = undefined;
       return this.#sync();
     });
-    this.#queue = this.#nextSync.catch(() => {}); // The caller gets the error, and the queue continues.
+    this.#queue = this.#nextSync.catch(ignoring("the caller gets the error, and the queue continues"));
     return this.#nextSync;
   }
 
@@ -80,7 +81,7 @@ export class ProgressFile implements ListableStore {
       await this.#write();
     } catch (error) {
       this.#show(this.#document);
-      await this.#pending.persist().catch(() => {}); // They stay in memory, and the file's error is the one to report.
+      await this.#pending.persist().catch(ignoring("the changes stay in memory, and the file's error is the one to report"));
       throw error;
     }
   }

@@ -5,6 +5,7 @@ import { exists, listFolder, readText } from "../platform/files";
 import { hashText } from "../../reading/hash";
 import type { SessionEntry } from "../library/catalogue";
 import { migrateUris } from "../../migrations/session-uris";
+import { ignoring } from "../../wire/failures";
 import type { DraftRecord } from "../../wire/drafts/draft";
 import { type DraftFolder, Drafts } from "./drafts";
 import { releasedHostDrafts } from "../../migrations/host-drafts";
@@ -36,7 +37,7 @@ export function openDrafts(
   const read = (uri: vscode.Uri): Promise<unknown> =>
     readText(uri)
       .then((text) => migrateUris(JSON.parse(text), extensionUri.toString()))
-      .catch(() => undefined);
+      .catch(ignoring("an unreadable draft stays on disk for the next start"));
   const folder: DraftFolder = {
     readAll: async () =>
       Promise.all(

@@ -1,6 +1,7 @@
 // The extension's copy of every page's drafts: one file per record, in a folder that all windows share. The invariants
 // are stated in wire/drafts/draft.ts.
 import { planDraftMigration } from "../../migrations/drafts";
+import { ignoring } from "../../wire/failures";
 import {
   type Draft,
   type DraftRecord,
@@ -40,7 +41,7 @@ export class Drafts {
   constructor(folder: DraftFolder, workspace: string, earlier: Promise<readonly StoredRecord[]>) {
     this.#folder = folder;
     this.#workspace = workspace;
-    this.#enqueue(async () => this.#migrate(await earlier)).catch(() => {});
+    this.#enqueue(async () => this.#migrate(await earlier)).catch(ignoring("earlier drafts are migrated at the next start"));
   }
 
   /** Returns this workspace's drafts. Answers follow the reader into every workspace, as progress does. */
@@ -71,7 +72,7 @@ export class Drafts {
 
   /** Discards the records of a change that has been saved. A record that outlives a failure is merely resent. */
   async settle(ids: readonly string[]): Promise<void> {
-    await this.keep("", "", { id: randomId(12), at: 0, replaces: [...ids] }).catch(() => {});
+    await this.keep("", "", { id: randomId(12), at: 0, replaces: [...ids] }).catch(ignoring("a draft that outlives its note is only a duplicate"));
   }
 
   /** Gives one session's drafts to another. */
@@ -117,7 +118,7 @@ export class Drafts {
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(work);
-    this.#queue = done.catch(() => {});
+    this.#queue = done.catch(ignoring("the caller gets the error, and the queue continues"));
     return done;
   }
 }

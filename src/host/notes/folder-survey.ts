@@ -11,6 +11,7 @@ import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locat
 import { draftTarget } from "../platform/atomic-write";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
+import { ignoring } from "../../wire/failures";
 
 export interface SurveyedFiles extends NoteFiles {
   readonly id: FileId;
@@ -132,7 +133,7 @@ export class FolderSurvey {
     const files = (await this.#list()).filter((uri) => !isAnchors({ uri }));
     const holders: NoteHolder[] = [];
     await inBatches(files, async (file) => {
-      const text = await readText(file).catch(() => "");
+      const text = await readText(file).catch(ignoring("an unreadable file holds no notes to list", ""));
       const written = wanted.some((id) => text.includes(id)) ? readMarkdown(file, text).noteIds() : [];
       const ids = wanted.filter((id) => written.includes(id));
       if (ids.length > 0) holders.push({ file, ids });
@@ -173,7 +174,7 @@ export class FolderSurvey {
     const read = async (uri: vscode.Uri): Promise<string> => {
       const { files } = this.#options;
       // One that cannot be read may exist only as a draft, which the cache adopts.
-      const text = isOurs(uri) ? undefined : await readText(uri).catch(() => undefined);
+      const text = isOurs(uri) ? undefined : await readText(uri).catch(ignoring("an unreadable file holds no notes to list"));
       // The cache may have listed the file's folder before the file arrived.
       if (this.#hasSearched && (text === undefined || fileIdIn(text) || mayHaveNotes(text))) await files.update(uri);
       return text ?? files.read(uri);
@@ -194,7 +195,7 @@ export class FolderSurvey {
 
   #enqueue(work: () => Promise<void>): Promise<void> {
     const done = this.#queue.then(work);
-    this.#queue = done.catch(() => {}); // The caller gets the error, and the queue continues.
+    this.#queue = done.catch(ignoring("the caller gets the error, and the queue continues"));
     return done;
   }
 

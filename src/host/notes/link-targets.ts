@@ -10,6 +10,7 @@ import { citationKey } from "../../reading/page/citation";
 import { uniquePaperId } from "../../reading/papers/paper-session";
 import { noteLinkLabel } from "../../reading/publishing/note-link-labels";
 import type { Session } from "../../reading/session/session";
+import { ignoring } from "../../wire/failures";
 import type { NoteLink } from "../../wire/note";
 import { allSessions, type SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
@@ -178,7 +179,7 @@ export class LinkTargets {
       this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
     const matches = (await this.#pdfs.found).filter(({ name }) => matchesWords(query, [name]));
     for (const { file } of matches.slice(0, recognisedMax))
-      await getOrInsert(this.#attempts, file.toString(), () => this.#recognise(file).catch(() => {}));
+      await getOrInsert(this.#attempts, file.toString(), () => this.#recognise(file).catch(ignoring("a link to an unrecognised PDF opens it as a file")));
   }
 
   async #findUnopened(): Promise<readonly UnopenedPdf[]> {

@@ -1,5 +1,6 @@
 // Decodes the simulation runs that Copy Link encodes in URLs, before a note is rendered.
 import type { LabReference } from "../../reading/session/session";
+import { ignoring } from "../../wire/failures";
 import { readLink } from "../../wire/link-text";
 
 const runLink = /\b[a-z][\w+.-]*:\/\/[\w-]+\.reading-group\/run\?([\w=&.,%-]+)/gi;
@@ -8,7 +9,7 @@ const runLink = /\b[a-z][\w+.-]*:\/\/[\w-]+\.reading-group\/run\?([\w=&.,%-]+)/g
 export async function decodeLinkedRuns(body: string): Promise<ReadonlyMap<string, LabReference>> {
   const found = await Promise.all(
     [...body.matchAll(runLink)].map(async ([href, query = ""]) => {
-      const reference = await referenceOf(query).catch(() => undefined);
+      const reference = await referenceOf(query).catch(ignoring("a link that is no run stays an ordinary link"));
       return reference && ([href, reference] as const);
     }),
   );

@@ -2,6 +2,7 @@
 // Also provides the picker for history files and examples.
 import * as vscode from "vscode";
 import { baseName, browse } from "../platform/files";
+import { ignoring } from "../../wire/failures";
 import { type HistoryFile, historyHostContract, historyPageContract } from "../../wire/history";
 import { PageConnection } from "../platform/page-connection";
 import type { PanelResources } from "../platform/panel-resources";
@@ -61,7 +62,7 @@ async function readHistoryFile(uri: vscode.Uri): Promise<HistoryFile> {
     }
     const bytes = await vscode.workspace.fs.readFile(uri);
     // `decode` rejects binary content.
-    const text = await vscode.workspace.decode(bytes, { uri }).then(undefined, () => undefined);
+    const text = await vscode.workspace.decode(bytes, { uri }).then(undefined, ignoring("a file that is not text gets a message of its own"));
     return text === undefined
       ? { name, problem: vscode.l10n.t("This is not a text file. A history is an EDN or JSON file or a Jepsen log.") }
       : { name, text };

@@ -4,6 +4,7 @@ import * as vscode from "vscode";
 import type { PaperContent } from "../../reading/guide-check/source-paper";
 import { fingerprintOfBytes } from "../../reading/papers/fingerprint";
 import type { PaperIdentity } from "../../reading/papers/identity";
+import { ignoring } from "../../wire/failures";
 import { identifyHostContract, identifyPageContract } from "../../wire/identify";
 import type { PaperPages } from "../../wire/paper-file";
 import { PageConnection } from "../platform/page-connection";
@@ -32,7 +33,7 @@ export async function identifyPdfs(
   const identities: (IdentifiedPdf | undefined)[] = [];
   const identify = async (bytes: Uint8Array): Promise<IdentifiedPdf | undefined> => {
     const fingerprint = fingerprintOfBytes(bytes);
-    const identity = await link.request("identify", { bytes })?.catch(() => undefined);
+    const identity = await link.request("identify", { bytes })?.catch(ignoring("an unreadable PDF stays unidentified"));
     return identity && { ...identity, fingerprint };
   };
   try {
@@ -42,7 +43,7 @@ export async function identifyPdfs(
       const file = await readPaperFile(uri);
       const identity = file.kind === "bytes" ? await identify(file.bytes) : undefined;
       if (identity && onText && file.kind === "bytes") {
-        const text = await link.request("extractText", { bytes: file.bytes })?.catch(() => undefined);
+        const text = await link.request("extractText", { bytes: file.bytes })?.catch(ignoring("an unreadable PDF has no text"));
         if (text) onText(uri, text);
       }
       if (identity || link.listening) identities.push(identity);

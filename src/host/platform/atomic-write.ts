@@ -2,6 +2,7 @@
 // old file just before renaming, so readers wait for a missing file that has a draft, and adopt the draft if its writer
 // crashed. The draft also serves as a lock between windows: each writer creates its own and backs off if it sees
 // another, so at most one is between comparing the file and replacing it.
+import { ignoring } from "../../wire/failures";
 import { errorWithRemedy } from "./save-error";
 
 /** The operations on one folder. Each takes the name of a file in it. */
@@ -147,7 +148,7 @@ async function writeThroughLink(
   } catch (error) {
     // The failed write may have truncated the target. Discarding the draft first frees space on a full disk.
     await folder.discard(draft);
-    await folder.write(name, encode(before)).catch(() => {});
+    await folder.write(name, encode(before)).catch(ignoring("the failed write is the error to report, although its file could not be restored"));
     throw error;
   }
   await folder.discard(draft);

@@ -1,5 +1,6 @@
 // Adapts the editor's file system and the real clock for the atomic writes of notes files.
 import * as vscode from "vscode";
+import { ignoring } from "../../wire/failures";
 import { baseName } from "./files";
 import { randomId } from "./random-id";
 import type { Folder, SharedFile } from "./atomic-write";
@@ -30,7 +31,7 @@ export function folderAt(folder: vscode.Uri): Folder {
     },
     rename: async (from, to, overwrite) =>
       (await unlessMissing(fs.rename(uriOf(from), uriOf(to), { overwrite }).then(() => true))) ?? false,
-    discard: async (name) => fs.delete(uriOf(name)).then(undefined, () => {}),
+    discard: async (name) => fs.delete(uriOf(name)).then(undefined, ignoring("a leftover temporary file is harmless")),
   };
 }
 

@@ -2,6 +2,7 @@
 // when it changes.
 import * as vscode from "vscode";
 import { addToGroup, getOrInsert } from "../../base/maps";
+import { ignoring } from "../../wire/failures";
 import type { Change } from "./apply-change";
 import { draftTarget, readWhenStable } from "./atomic-write";
 import { sharedFileAt } from "./editor-file";
@@ -200,7 +201,7 @@ const mayExist = ({ families }: CachedFolder, name: string): boolean =>
 
 function enqueue(file: CachedFile, work: () => Promise<void>): Promise<void> {
   const done = file.queue.then(work);
-  file.queue = done.catch(() => {}); // The caller gets the error, and the queue continues.
+  file.queue = done.catch(ignoring("the caller gets the error, and the queue continues"));
   return done;
 }
 

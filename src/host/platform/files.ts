@@ -1,6 +1,7 @@
 // Basic file operations on the editor's file system.
 import * as vscode from "vscode";
 import { memoize } from "../../base/maps";
+import { ignoring } from "../../wire/failures";
 
 /** Returns the last segment of a URI's path. */
 export const baseName = (uri: vscode.Uri): string => uri.path.slice(uri.path.lastIndexOf("/") + 1);
@@ -11,7 +12,7 @@ export const parentOf = memoize((uri: vscode.Uri): vscode.Uri => vscode.Uri.join
 export const exists = (uri: vscode.Uri): Thenable<boolean> => vscode.workspace.fs.stat(uri).then(Boolean, () => false);
 
 export const statIfExists = (uri: vscode.Uri): Thenable<vscode.FileStat | undefined> =>
-  vscode.workspace.fs.stat(uri).then(undefined, () => undefined);
+  vscode.workspace.fs.stat(uri).then(undefined, ignoring("the file may not exist"));
 
 /** Reads a UTF-8 file from disk, ignoring unsaved edits. */
 export const readText = async (uri: vscode.Uri): Promise<string> =>
@@ -32,7 +33,7 @@ export const isSameFolder = (one: vscode.Uri, other: vscode.Uri): boolean =>
 
 /** Lists a folder. Returns nothing if it is missing or unreadable. */
 export const listEntries = async (folder: vscode.Uri): Promise<readonly [string, vscode.FileType][]> =>
-  vscode.workspace.fs.readDirectory(folder).then(undefined, () => []);
+  vscode.workspace.fs.readDirectory(folder).then(undefined, ignoring("the folder may not exist", []));
 
 export const listFolder = async (folder: vscode.Uri): Promise<readonly string[]> =>
   (await listEntries(folder)).map(([name]) => name);

@@ -1,6 +1,7 @@
 // The command that starts the bundled CLI as a Model Context Protocol (MCP) server. Its paths change with every update
 // of the extension and, on a remote host, of the editor, so assistants outside the editor are given a launcher script.
 import * as vscode from "vscode";
+import { ignoring } from "../../wire/failures";
 
 type Installation = Pick<vscode.ExtensionContext, "extensionUri" | "globalStorageUri">;
 
@@ -28,7 +29,7 @@ export async function writeMcpLauncher(installation: Installation) {
 
 /** Points the launcher at this installation. Does nothing for a user who has never asked for one. */
 export async function updateMcpLauncher(installation: Installation): Promise<void> {
-  const stored = await vscode.workspace.fs.readFile(launcherOf(installation)).then(undefined, () => undefined);
+  const stored = await vscode.workspace.fs.readFile(launcherOf(installation)).then(undefined, ignoring("a missing launcher is written afresh"));
   if (stored && new TextDecoder().decode(stored) !== launcherScript(installation)) await writeMcpLauncher(installation);
 }
 

@@ -1,6 +1,7 @@
 // Webview setup shared by all panels: resource permissions, tab icons and the HTML document.
 import * as vscode from "vscode";
 import type { Poster } from "../../site/posters";
+import { ignoring } from "../../wire/failures";
 import { readText } from "./files";
 import { randomId } from "./random-id";
 import { type PageScript, type ReadingFont, renderWebviewDocument } from "./webview-html";
@@ -76,7 +77,7 @@ export class PanelResources {
 
 /** Reads a file that the build has pre-rendered. Pages work without them, as they must in a watch build. */
 export const readPrerendered = (extensionUri: vscode.Uri, name: string): Promise<string | undefined> =>
-  readText(vscode.Uri.joinPath(extensionUri, "dist", "first-paint", name)).catch(() => undefined);
+  readText(vscode.Uri.joinPath(extensionUri, "dist", "first-paint", name)).catch(ignoring("the page draws itself without a first paint"));
 
 /** Returns the `idsrg.textSize` setting in pixels, or undefined if it is unset or not a size. */
 export function configuredTextSize(): number | undefined {

@@ -1,5 +1,6 @@
 // Reads and changes text files that other windows share, and that may be open in an editor.
 import * as vscode from "vscode";
+import { ignoring } from "../../wire/failures";
 import { applyChange, type Change, type ChangeTarget, type DirtyDocument } from "./apply-change";
 import { readWhenStable } from "./atomic-write";
 import { sharedFileAt } from "./editor-file";
@@ -42,7 +43,7 @@ export class SharedTextFiles {
       onRead: (text) => this.#onRead(uri, text),
     };
     const done = (this.#queues.get(key) ?? Promise.resolve()).then(() => applyChange(file, gated));
-    const settled = done.catch(() => {}); // The caller gets the error, and the queue continues.
+    const settled = done.catch(ignoring("the caller gets the error, and the queue continues"));
     this.#queues.set(key, settled);
     void settled.then(() => {
       if (this.#queues.get(key) === settled) this.#queues.delete(key);

@@ -8,9 +8,9 @@ import type { Spot } from "../../reading/meeting/spots";
 import { drawRectangle, inkOf, rectangleOf } from "../pdf/previews/draw-float";
 import { onResolutionChange } from "../platform/resolution";
 import { IconButton } from "../ui/button";
-import { ignoreFailure } from "../ui/status";
 import { useLoaded } from "../ui/use-loaded";
 import { useSize } from "../ui/use-size";
+import { ignoring } from "../../wire/failures";
 import { useKeys } from "./use-keys";
 
 /** The stage spans at least this many PDF units: about one column of text. */
@@ -124,7 +124,7 @@ function Print({ pdf, number, scale, area }: PrintProps): JSX.Element {
       frame.current?.replaceChildren(canvas);
     };
     const observer = new IntersectionObserver((entries) =>
-      entries.at(-1)?.isIntersecting ? ignoreFailure(draw()) : frame.current?.replaceChildren(),
+      entries.at(-1)?.isIntersecting ? void draw().catch(ignoring("the page is drawn again when it next comes into view")) : frame.current?.replaceChildren(),
     );
     if (frame.current) observer.observe(frame.current);
     return () => observer.disconnect();

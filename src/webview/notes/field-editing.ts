@@ -1,6 +1,7 @@
 // What a note's text area does besides typing: bold and italics by key, and pictures from the clipboard.
 import { htmlElement } from "../platform/html-element";
 import { commandKeyOf } from "../platform/shortcuts";
+import { ignoring } from "../../wire/failures";
 
 /** Stores a PNG, and returns its path from the notes file. */
 export type StorePicture = (bytes: Uint8Array) => Promise<string>;
@@ -53,7 +54,7 @@ export function pastedPicture({ clipboardData }: ClipboardEvent): File | undefin
 
 /** Saves a picture as a PNG, which drops a photo's metadata, and links to it at the caret. */
 export async function insertPicture(area: HTMLTextAreaElement, file: File, store: StorePicture): Promise<void> {
-  const image = await createImageBitmap(file).catch(() => undefined);
+  const image = await createImageBitmap(file).catch(ignoring("a picture that cannot be decoded gets a message of its own"));
   const canvas = image && htmlElement("canvas", { width: image.width, height: image.height });
   if (image) canvas?.getContext("2d")?.drawImage(image, 0, 0);
   const png = canvas && (await new Promise<Blob | null>((resolve) => void canvas.toBlob(resolve)));

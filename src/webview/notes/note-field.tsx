@@ -1,6 +1,7 @@
 // The text area in which a note is written. After "[[" it offers the papers, notes and files to link to.
 import type { JSX, RefObject, TextareaHTMLAttributes } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { ignoring } from "../../wire/failures";
 import type { NoteLink } from "../../wire/note";
 import type { ReaderHost } from "../platform/connection";
 import { announce, announceFailure } from "../ui/status";
@@ -43,7 +44,7 @@ export function NoteField({ field, host, change, ...attributes }: Props): JSX.El
   }, [choices]);
   const offer = async (area: HTMLTextAreaElement): Promise<void> => {
     const query = queryIn(area);
-    const found = query === undefined ? [] : await host?.completeLink(query).catch(() => []);
+    const found = query === undefined ? [] : await host?.completeLink(query).catch(ignoring("a link can be typed without suggestions", []));
     if (query !== queryIn(area) || document.activeElement !== area) return;
     setChoices(found ?? []);
     setActive(0);

@@ -4,6 +4,7 @@ import type { NumberRange } from "../../reading/papers/chapter";
 import { findPaperLocation } from "../../reading/papers/find-location";
 import { parsePaperLocation } from "../../reading/papers/location";
 import { textAtDestination } from "../../reading/papers/bibliography";
+import { ignoring } from "../../wire/failures";
 import { flattenOutline, type OutlineNode } from "./bookmarks";
 import { type ExtractedText, extractPaperText } from "./extract-text";
 
@@ -68,7 +69,7 @@ export class LocationResolver {
         ? page
         : await this.#document
             .getPageIndex(page as Parameters<PDFDocumentProxy["getPageIndex"]>[0])
-            .catch(() => undefined);
+            .catch(ignoring("a place that cannot be resolved is not found"));
     if (index === undefined) return undefined;
     const { name } = (fitMode ?? {}) as { readonly name?: string };
     const [left, top] =

@@ -3,6 +3,7 @@ import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { fingerprintOfBytes } from "../../reading/papers/fingerprint";
 import { inferPageLabels } from "../../reading/papers/page-labels";
 import { PassageFinder } from "../../reading/papers/passages";
+import { ignoring } from "../../wire/failures";
 import { locateMentions } from "./mention-marks";
 import { readEmbeddedAnnotations } from "./notes/embedded-annotations";
 import { TextLayerMap } from "./notes/text-layer-map";
@@ -76,7 +77,7 @@ export async function openPaper(
   });
   if (store.state.details && editor) {
     // The host may recognise the paper by its title and authors. A failure changes nothing.
-    const description = await unlessClosed(editor("identified", { reading, details: identity }).catch(() => undefined));
+    const description = await unlessClosed(editor("identified", { reading, details: identity }).catch(ignoring("the paper opens without being recognised")));
     if (description) dispatch({ kind: "described", description });
   }
   const text = await unlessClosed(extraction);
@@ -108,7 +109,7 @@ export async function openPaper(
 function passwordPrompt({ host: { editor, reading }, store }: OpenPaper): (isRetry: boolean) => Promise<string> {
   let hasAsked = false;
   return async (isRetry) => {
-    const remembered = isRetry ? undefined : await editor?.("recallPassword", { reading }).catch(() => undefined);
+    const remembered = isRetry ? undefined : await editor?.("recallPassword", { reading }).catch(ignoring("the reader can type the password"));
     if (remembered?.password !== undefined) return remembered.password;
     const password = await new Promise<string>((unlock) =>
       store.dispatch({ kind: "fileChanged", file: { kind: "locked", again: hasAsked, unlock } }),

@@ -7,6 +7,7 @@ import type { TextSpan } from "../../reading/notes/searchable-text";
 import type { PaperText } from "../../reading/papers/paper-text";
 import { announceFailure } from "../ui/status";
 import { paintHighlight } from "../platform/paint-highlight";
+import { ignoring } from "../../wire/failures";
 import type { PaperParts } from "./paper-parts";
 import type { AssumedIdeas } from "./paper-state";
 
@@ -58,7 +59,7 @@ export class PaperIdeas {
   }
 
   async refreshKnown(): Promise<void> {
-    const { ids } = (await this.#paper.host.call("knownIdeas", {}).catch(() => undefined)) ?? {};
+    const { ids } = (await this.#paper.host.call("knownIdeas", {}).catch(ignoring("every idea is then shown as new"))) ?? {};
     if (ids && ids.join() !== this.#paper.state.knownIdeas.join()) this.#setKnown(ids);
   }
 

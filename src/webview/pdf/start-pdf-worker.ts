@@ -1,6 +1,7 @@
 // Starts the workers in which pdf.js parses files. One can be started ahead of its file, and of pdf.js itself.
 import { importWithRetry } from "../platform/import-with-retry";
 import { type RunningWorker, startWorker } from "../platform/start-worker";
+import { ignoring } from "../../wire/failures";
 import type * as WorkerSource from "./pdf-worker-source";
 
 interface PdfWorker extends RunningWorker {
@@ -16,7 +17,7 @@ async function start(): Promise<PdfWorker> {
   const { source } = await importWithRetry<typeof WorkerSource>("pdf-worker-source.js");
   let fail: (error: Error) => void;
   const failure = new Promise<never>((_, reject) => (fail = reject));
-  failure.catch(() => {}); // Nobody may be waiting yet.
+  failure.catch(ignoring("nobody may be waiting yet"));
   try {
     return { ...startWorker(source, () => fail(failed())), failure };
   } catch {
@@ -26,7 +27,7 @@ async function start(): Promise<PdfWorker> {
 
 /** Starts a worker in advance for the next file. If it fails, the next `takePdfWorker` call rejects. */
 export function prestartPdfWorker(): void {
-  (spare ??= start()).catch(() => {});
+  (spare ??= start()).catch(ignoring("it is reported when the worker is needed"));
 }
 
 /** The caller must stop the worker. Rejects with a message for the user. */

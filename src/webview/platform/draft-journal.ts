@@ -3,6 +3,7 @@
 import { parseJson } from "../../base/json";
 import { planDraftMigration } from "../../migrations/drafts";
 import { releasedPageDrafts } from "../../migrations/page-drafts";
+import { ignoring } from "../../wire/failures";
 import { type DraftRecord, draftRecordSchema } from "../../wire/drafts/draft";
 import type { WriteRecord } from "../../wire/drafts/draft-store";
 import { trySetItem } from "./stored";
@@ -40,7 +41,7 @@ export class DraftJournal {
       .flatMap((key) => draftRecordSchema.safeParse(this.#get(key)).data ?? []);
     const journaled = [...this.#migrate(fromHost, stored, earlier), ...stored];
     // A record that the host cannot store stays here for the next page.
-    for (const record of journaled) this.#handOver(record).catch(() => {});
+    for (const record of journaled) this.#handOver(record).catch(ignoring("the draft stays in the journal"));
     return [...fromHost, ...journaled];
   }
 

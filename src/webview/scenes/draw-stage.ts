@@ -8,6 +8,7 @@ import { importWithRetry } from "../platform/import-with-retry";
 import { loadLab } from "../player/code/lab-code";
 import type { StageProps } from "../stage/showing";
 import type * as Stage from "../stage/stage-view";
+import { ignoring } from "../../wire/failures";
 import type { Question } from "./questions";
 
 let loaded: typeof Stage | undefined;
@@ -35,7 +36,7 @@ export async function drawStage(stage: HTMLElement, props: StageProps, isCurrent
   const cover = stage.querySelector(".scene-cover");
   const lab = labOf(scene.cue);
   // The simulation loads alongside the stage, which reports a failure.
-  if (cover && lab !== undefined) loadLab(lab).catch(() => undefined);
+  if (cover && lab !== undefined) loadLab(lab).catch(ignoring("the stage reports it"));
   const { prepareScene, renderStage } = await loadStage();
   // Whatever is on the stage stays until its replacement can be drawn, so that no figure opens as an empty panel.
   if (!crossedOut && stage.hasChildNodes()) {

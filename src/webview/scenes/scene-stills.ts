@@ -7,6 +7,7 @@ import type { Cue, Scene } from "../../reading/scenes/scene";
 import type { PaperFigures } from "../pdf/previews/paper-figures";
 import { dataUrl, type ImageReader } from "../platform/local-images";
 import type { Still, Stills } from "../stage/showing";
+import { ignoring } from "../../wire/failures";
 
 type ImageCue = Extract<Cue, { readonly kind: "image" }>;
 
@@ -78,7 +79,7 @@ export class SceneStills implements Stills {
 }
 
 async function download(url: string | undefined, path: string): Promise<Uint8Array> {
-  const response = url === undefined ? undefined : await fetch(url).catch(() => undefined);
+  const response = url === undefined ? undefined : await fetch(url).catch(ignoring("it is reported like a missing file"));
   if (!response?.ok) throw new Error(`“${path}” could not be loaded.`);
   return new Uint8Array(await response.arrayBuffer());
 }

@@ -1,6 +1,7 @@
 // A member's notes on a session, which stay in their browser.
 import { isObject, parseJson } from "../../base/json";
 import { type AddedNote, applyNoteChange, changedNoteId, type NoteChange } from "../../reading/notes/note-change";
+import { ignoring } from "../../wire/failures";
 import { type ImportedNote, type Note, noteSchema } from "../../wire/note";
 import { asTyped } from "../notes/notes-state";
 import { localStorageIfAllowed, trySetItem } from "../platform/stored";
@@ -27,7 +28,7 @@ export function browserNotes(name: string, onChange: () => void, storage = local
     if (!trySetItem(storage, key, JSON.stringify(list)))
       throw new Error("The note was not saved, because this browser's storage is disabled or full.");
     // Asks the browser not to evict the notes. The API is missing over plain HTTP, and a refusal changes nothing.
-    if (changes.some(({ kind }) => kind === "add")) globalThis.navigator?.storage?.persist?.().catch(() => {});
+    if (changes.some(({ kind }) => kind === "add")) globalThis.navigator?.storage?.persist?.().catch(ignoring("the browser may refuse to keep storage"));
     onChange();
     return list;
   };

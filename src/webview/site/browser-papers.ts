@@ -1,5 +1,6 @@
 // Serves the viewer on a website, from a member's own copy of a paper or from one that the group has published.
 import * as z from "zod/mini";
+import { ignoring } from "../../wire/failures";
 import { type paperCoreContract, paperDescriptionSchema } from "../../wire/paper";
 import { paperViewportSchema } from "../../wire/paper-viewport";
 import { pdfResourcePath } from "../../wire/paper-file";
@@ -90,7 +91,7 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
 const bytesOf = async (file: Blob | Response): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
 
 async function fetchFromSite(url: string | URL): Promise<Response> {
-  const response = await fetch(url).catch(() => undefined);
+  const response = await fetch(url).catch(ignoring("it is reported like a missing file"));
   if (!response?.ok) throw new Error("The paper could not be loaded. Check your connection, and reload the page.");
   return response;
 }

@@ -1,4 +1,5 @@
 // A member's own PDFs, by paper id. They are kept in IndexedDB, and never sent anywhere.
+import { ignoring } from "../../wire/failures";
 
 const storeName = "copies";
 
@@ -16,7 +17,7 @@ export function paperCopies(site: string): PaperCopies {
   return {
     get: async (paper) => {
       if (!loaded.has(paper)) {
-        const stored = await transact(database, "readonly", (store) => store.get(paper)).catch(() => undefined);
+        const stored = await transact(database, "readonly", (store) => store.get(paper)).catch(ignoring("the browser may have no storage"));
         if (stored instanceof ArrayBuffer) loaded.set(paper, new Blob([stored]));
       }
       return loaded.get(paper);
@@ -31,7 +32,7 @@ export function paperCopies(site: string): PaperCopies {
     },
     delete: async (paper) => {
       loaded.delete(paper);
-      await transact(database, "readwrite", (store) => store.delete(paper)).catch(() => undefined);
+      await transact(database, "readwrite", (store) => store.delete(paper)).catch(ignoring("the browser may have no storage"));
     },
   };
 }

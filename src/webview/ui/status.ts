@@ -27,9 +27,6 @@ export function announceFailure(request: Promise<unknown> | undefined): void {
   request?.catch((error: unknown) => announce(errorMessage(error)));
 }
 
-/** For a request whose failure costs the reader nothing. */
-export const ignoreFailure = (request: Promise<unknown>): void => void request.catch(() => {});
-
 function statusLine(): HTMLElement {
   const found = document.querySelector<HTMLElement>(".status");
   if (found) return found;

@@ -1,12 +1,13 @@
 // A page whose script fails.
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
 import { takePageErrors } from "../../editor/page-errors";
 import { openSession, shipped } from "../session-page";
 
 test("an uncaught error reaches the log with its stack, and the page says so and reloads", async () => {
   const { page, window } = await openSession(shipped(2));
-  const warn = vi.spyOn(window.services.log, "warn");
+  const logged: string[] = [];
+  window.services.log.warn = (line) => void logged.push(line);
   await page.evaluate(() => {
     Element.prototype.getBoundingClientRect = () => {
       throw new Error("No layout");
@@ -15,7 +16,7 @@ test("an uncaught error reaches the log with its stack, and the page says so and
   });
   const notice = page.getByRole("alert").filter({ hasText: "Something went wrong" });
   await notice.waitFor();
-  await eventually(async () => warn.mock.calls.join("\n")).toMatch(/Uncaught in the page: Error: No layout\n\s+at /);
+  await eventually(async () => logged.join("\n")).toMatch(/Uncaught in the page: Error: No layout\n\s+at /);
   await notice.getByRole("button", { name: "Reload" }).dispatchEvent("click");
   await notice.waitFor({ state: "detached" });
   await page.locator("body:not(:has(#first-paint)) .session-notes").waitFor({ state: "attached" });

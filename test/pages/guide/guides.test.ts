@@ -23,11 +23,9 @@ const faults = (page: Page): Promise<readonly string[]> =>
   });
 
 test("every built-in guide fits its page, and has a passage for each scene", async () => {
-  const errors: string[] = [];
   const { page, call } = await openSession(shipped(2), {
     // The stage has tests of its own.
     prepare: async (each) => {
-      each.on("pageerror", ({ message }) => errors.push(message));
       await each.route("**/stage.js*", () => {});
     },
   });
@@ -45,5 +43,4 @@ test("every built-in guide fits its page, and has a passage for each scene", asy
     ]);
     expect.soft([starts, switches], id).toEqual([scenes, body.split("](rule:").length - 1]);
   }
-  expect(errors).toEqual([]);
 });

@@ -1,5 +1,6 @@
 // The editor's access to the folder of shared papers.
 import * as vscode from "vscode";
+import { ignoring } from "../../../wire/failures";
 import {
   parseSharedPaper,
   type SharedPaper,
@@ -21,7 +22,7 @@ const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(requireSharedFol
 
 async function listSharedPapers(): Promise<readonly SharedPaper[]> {
   const names = await listFolder(requireSharedFolder());
-  const papers = names.map(async (name) => parseSharedPaper(name, await readText(uriOf(name)).catch(() => "")));
+  const papers = names.map(async (name) => parseSharedPaper(name, await readText(uriOf(name)).catch(ignoring("an unreadable paper counts as not shared", ""))));
   return (await Promise.all(papers)).filter((paper) => paper !== undefined);
 }
 

@@ -21,6 +21,7 @@ import { describeSaveError, errorWithRemedy } from "../../platform/save-error";
 import { type NoteFolders, settingFor } from "../note-folders";
 import { relativePath } from "../../../base/relative-path";
 import { contains, userHome } from "../../platform/files";
+import { ignoring } from "../../../wire/failures";
 import { fingerprintsOf, preferStored } from "./fingerprint";
 import { IndexFinder, type SearchedFolders } from "./index-finder";
 
@@ -183,9 +184,8 @@ export class PaperIndexes {
   async linkPrivately(index: vscode.Uri, id: string, file: vscode.Uri, knownFingerprint?: string): Promise<void> {
     const fingerprint = knownFingerprint ?? (await this.#fingerprintToStore(index, id, file));
     await this.remember(this.#withPrivate(index)[0], (papers) => withLinks(papers, [{ id, file, fingerprint }]));
-    // The companion has the link, so the copy can wait until the folder is writable.
     if (this.isPersonal(index))
-      await this.change(index, (papers) => withPersonalLinks(papers, [{ id, file, fingerprint }])).catch(() => {});
+      await this.change(index, (papers) => withPersonalLinks(papers, [{ id, file, fingerprint }])).catch(ignoring("the companion has the link, so the copy can wait until the folder is writable"));
   }
 
   /** Removes a reading's link, and its fingerprint unless that identifies one of My papers. */

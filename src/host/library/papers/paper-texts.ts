@@ -5,6 +5,7 @@ import * as z from "zod/mini";
 import { parseJson } from "../../../base/json";
 import type * as Finding from "../../../reading/finding";
 import { hashText } from "../../../reading/hash";
+import { ignoring } from "../../../wire/failures";
 import { type PaperPages, paperPagesSchema } from "../../../wire/paper-file";
 import { lazy } from "../../platform/lazy";
 import type { ReadingFile } from "./paper-files";
@@ -63,13 +64,13 @@ export class PaperTexts {
     this.#claimed.add(version);
     if (await this.#cached(version, file)) return true;
     onStart?.();
-    const content = await readPdf(file).catch(() => undefined);
+    const content = await readPdf(file).catch(ignoring("an unreadable PDF is left out of the search"));
     if (!content) {
       // The file may be a cloud drive's placeholder, which can be read later although it has not changed.
       this.#claimed.delete(version);
       return true;
     }
-    const text = content.kind === "bytes" ? await extract(content.bytes)?.catch(() => undefined) : { pages: [] };
+    const text = content.kind === "bytes" ? await extract(content.bytes)?.catch(ignoring("an unreadable PDF is left out of the search")) : { pages: [] };
     if (!text) {
       this.#claimed.delete(version);
       return false;

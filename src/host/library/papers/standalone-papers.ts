@@ -17,6 +17,7 @@ import type { PaperIdentity } from "../../../reading/papers/identity";
 import { guessNote, resolvePaper } from "../../../reading/papers/resolve-paper";
 import { uniquePaperId, undatedSession } from "../../../reading/papers/paper-session";
 import type { Session } from "../../../reading/session/session";
+import { ignoring } from "../../../wire/failures";
 import { isLinkable } from "./paper-files";
 import type { PaperIndexes } from "./paper-indexes";
 import { type ListedPaper, mergePaperLists } from "./paper-list";
@@ -129,7 +130,7 @@ export class StandalonePapers {
     );
     if (paper.isInMyPapers) return;
     await this.#indexes.remember(viewed, (papers) => withListing(papers, id, undefined, undefined));
-    await this.#indexes.unlink(viewed, id).catch(() => {}); // A leftover link is never consulted.
+    await this.#indexes.unlink(viewed, id).catch(ignoring("a leftover link is never consulted"));
   }
 
   /**
@@ -158,7 +159,7 @@ export class StandalonePapers {
     if (roots.includes(home.toString()) && isListed(await this.#indexes.read(indexIn(home))))
       await this.#indexes
         .change(indexIn(home), (papers) => withIndexField(papers, "details", id, details))
-        .catch(() => {});
+        .catch(ignoring("the details are only a cache"));
     else await this.#indexes.remember(this.#indexes.viewed, (papers) => withListing(papers, id, fingerprint, details));
     return true;
   }

@@ -6,6 +6,7 @@ import type { LabDescription } from "../../../labs/descriptions";
 import { isSourceError } from "../../../lab-kit/public/source-error";
 import { decodeText } from "../../../reading/decode-text";
 import { guideFileName } from "../../../reading/session/guide-folder";
+import { ignoring } from "../../../wire/failures";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "./known-labs";
 import { lazy } from "../../platform/lazy";
@@ -141,7 +142,7 @@ export class UserLabs implements vscode.Disposable {
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(work);
-    this.#queue = result.catch(() => {});
+    this.#queue = result.catch(ignoring("the caller gets the error, and the queue continues"));
     return result;
   }
 

@@ -5,6 +5,7 @@ import * as vscode from "vscode";
 import { errorMessage } from "../../../base/errors";
 import { readText } from "../../platform/files";
 import { hashText } from "../../../reading/hash";
+import { ignoring } from "../../../wire/failures";
 import { compress, decompress } from "../../../wire/compress";
 import { isIntact, nextVersion, type FileVersion, parseVersionNames } from "../../../reading/notes/versions";
 import { expiredVersions, type RetentionPolicy } from "./retention";
@@ -40,7 +41,7 @@ export class VersionStore {
     const done = (this.#queues.get(key) ?? Promise.resolve()).then(() => this.#saveVersion(file, text));
     this.#queues.set(
       key,
-      done.catch(() => {}),
+      done.catch(ignoring("the caller gets the error, and the queue continues")),
     ); // The caller receives the error, and the queue continues.
     return done;
   }
@@ -80,7 +81,7 @@ export class VersionStore {
 
   /** Reads a version. Rejects with a user-facing message if it is unreadable or corrupt. */
   async read(folder: vscode.Uri, version: FileVersion): Promise<string> {
-    const text = await readVersion(vscode.Uri.joinPath(folder, version.name)).catch(() => undefined);
+    const text = await readVersion(vscode.Uri.joinPath(folder, version.name)).catch(ignoring("an unreadable version is left out"));
     if (text === undefined || !isIntact(version, text)) {
       throw new Error(vscode.l10n.t("This version is damaged. Choose an earlier or a later one."));
     }

@@ -5,6 +5,7 @@ import { pathReadings } from "../../../reading/path/steps";
 import { isRecording, isText } from "../../../reading/session/reading-kind";
 import type { PaperIdentity } from "../../../reading/papers/identity";
 import { mainReadings } from "../../../reading/path/steps";
+import { ignoring } from "../../../wire/failures";
 import type { PaperRequest } from "../../../wire/paper";
 import { topOfPage } from "../../../wire/paper-viewport";
 import type { PaperTarget } from "../../../wire/paper-target";
@@ -171,7 +172,7 @@ export class PaperPanels {
     if (shown?.pdf?.details?.authors) return shown;
     const { library, paperFiles } = this.#services;
     // The tab reports a file that cannot be read.
-    const fingerprints = await fingerprintsOf(file).catch(() => undefined);
+    const fingerprints = await fingerprintsOf(file).catch(ignoring("the viewer reports an unreadable PDF"));
     const known = fingerprints && (await paperFiles.readingOf(file, fingerprints, await library.openable()));
     return known && known.entry.origin !== "pdf" ? known.entry : undefined;
   }

@@ -1,6 +1,7 @@
 // Gives a meeting the whole window. Zen Mode does most of that, and restores the layout when it ends.
 import * as vscode from "vscode";
 import type { StateStore } from "../../library/progress";
+import { ignoring } from "../../../wire/failures";
 
 interface Filled {
   readonly panel: vscode.WebviewPanel;
@@ -20,7 +21,7 @@ async function run(...steps: readonly (string | (() => Promise<void>) | false)[]
     if (step)
       queue = queue
         .then(() => (typeof step === "string" ? vscode.commands.executeCommand(step) : step()))
-        .catch(() => undefined);
+        .catch(ignoring("a meeting works without Zen Mode"));
   await queue;
 }
 

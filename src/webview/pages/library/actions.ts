@@ -1,6 +1,7 @@
 // What the Library page can do, including every call to its host.
 import { errorMessage } from "../../../base/errors";
 import { getOrInsert } from "../../../base/maps";
+import { ignoring } from "../../../wire/failures";
 import type { libraryHostContract, LibraryTarget } from "../../../wire/library";
 import type { RpcParams, RpcResult } from "../../../wire/rpc";
 import type { HostConnection } from "../../platform/connection";
@@ -33,7 +34,7 @@ export function createActions(store: Store<State, PageEvent>, { call }: HostConn
   return {
     start: () => void call("ready", {}).then((content) => dispatch({ kind: "loaded", content }), fail),
     view: (view) => dispatch({ kind: "viewed", view }),
-    poster: (lab) => getOrInsert(posters, lab, () => call("poster", { lab }).catch(() => undefined)),
+    poster: (lab) => getOrInsert(posters, lab, () => call("poster", { lab }).catch(ignoring("a card needs no poster"))),
     open: (target) => void call("open", target).catch(fail),
     searchText: () => void call("search", { query: store.state.view.query }).catch(fail),
     run: (command) => void call("run", { command }).catch(fail),

@@ -8,6 +8,7 @@ import type { PathProgress } from "../../../reading/path/progress";
 import type { Casts, Scene } from "../../../reading/scenes/scene";
 import type { ProposalReference } from "../../../reading/session/session";
 import { applyVocabulary, formatPhrase, type Presenter } from "../../../views/presenter";
+import { ignoring } from "../../../wire/failures";
 import type { LabTarget } from "../../../wire/run";
 import { loadGuideLab } from "../../player/guide-lab";
 import type { SeenFailure } from "../../player/playing";
@@ -110,7 +111,7 @@ const failureOfPair = (pair: Pair | undefined): SeenFailure | undefined =>
   pair && { harm: pair.harm.headline, run: linkToClip(pair.broken) };
 
 async function withProtocols<T extends ProposalReference>(references: readonly T[], casts: Casts) {
-  const labs = await Promise.all(references.map(({ lab }) => loadGuideLab(lab, casts).catch(() => undefined)));
+  const labs = await Promise.all(references.map(({ lab }) => loadGuideLab(lab, casts).catch(ignoring("the brief can do without that simulation"))));
   return references.flatMap((reference, at) => {
     const lab = labs[at];
     return lab && lab.kind !== "study" ? [[reference, lab] as const] : [];

@@ -5,12 +5,13 @@ import { formatCount } from "../../../base/text";
 import { type AnnotationFilter, colourOf, listAnnotations } from "../../../reading/notes/annotation-list";
 import { highlightColours, summaryStep } from "../../../reading/notes/note";
 import { answerNoteOf } from "../../../reading/path/answer-notes";
+import { ignoring } from "../../../wire/failures";
 import type { Note, NoteLink } from "../../../wire/note";
 import { visibleNotes } from "../../notes/notes-state";
 import type { PaperController } from "../../pdf/paper-controller";
 import { useStore } from "../../platform/store";
 import { Button } from "../../ui/button";
-import { announceFailure, ignoreFailure } from "../../ui/status";
+import { announceFailure } from "../../ui/status";
 import type { PaperProps } from "../step-props";
 import { ListedNote } from "./listed-note";
 import { PaperSummary } from "./paper-summary";
@@ -112,7 +113,7 @@ function AboutNotes({ paper }: { readonly paper: PaperController }): JSX.Element
   const { notes } = paper.notes.service.state;
   const [about, setAbout] = useState<About>();
   useLayoutEffect(() => {
-    if (editor) ignoreFailure(editor("aboutNotes", {}).then(setAbout));
+    if (editor) editor("aboutNotes", {}).then(setAbout).catch(ignoring("the list works without the notes' location"));
   }, [notes]);
   if (!editor || !about) return null;
   const { place, linkedFrom } = about;

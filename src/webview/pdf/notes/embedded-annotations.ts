@@ -5,6 +5,7 @@ import { isObject } from "../../../base/json";
 import { stripSpacing } from "../../../reading/notes/match-ignoring-spacing";
 import { citedQuote, type HighlightColour } from "../../../reading/notes/note";
 import { normalizeGlyphs } from "../../../reading/papers/text-piece";
+import { ignoring } from "../../../wire/failures";
 import type { Note } from "../../../wire/reader";
 import { type NoteRecord, parseRecords, positionOf, quotedLead, recordsKey } from "../export/note-records";
 import { waitUntilIdle } from "../extract-text";
@@ -42,13 +43,13 @@ export async function readEmbeddedAnnotations(
   document: PDFDocumentProxy,
   { first, last }: NumberRange = { first: 1, last: document.numPages },
 ): Promise<readonly EmbeddedAnnotation[]> {
-  const info: unknown = (await document.getMetadata().catch(() => undefined))?.info;
+  const info: unknown = (await document.getMetadata().catch(ignoring("a PDF needs no metadata")))?.info;
   const records = parseRecords(isObject(info) && isObject(info["Custom"]) ? info["Custom"][recordsKey] : undefined);
   const found: EmbeddedAnnotation[] = [];
   for (let number = first; number <= last; number++) {
     await waitUntilIdle();
-    const page = await document.getPage(number).catch(() => undefined);
-    const all = ((await page?.getAnnotations().catch(() => [])) ?? []) as readonly PdfAnnotation[];
+    const page = await document.getPage(number).catch(ignoring("an unreadable page has no annotations"));
+    const all = ((await page?.getAnnotations().catch(ignoring("an unreadable page has no annotations", []))) ?? []) as readonly PdfAnnotation[];
     for (const annotation of all.filter(({ subtype = "" }) => importableSubtypes.includes(subtype))) {
       const position = positionOf(number, annotation.rect?.[0] ?? 0, annotation.rect?.[3] ?? 0);
       const index = records.findIndex((each) => each.position === position);

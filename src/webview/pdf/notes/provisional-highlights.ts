@@ -3,6 +3,7 @@ import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { headerFooterNumbers } from "../../../reading/papers/page-labels";
 import { buildPaperText } from "../../../reading/papers/paper-text";
 import { PassageFinder } from "../../../reading/papers/passages";
+import { ignoring } from "../../../wire/failures";
 import type { Note } from "../../../wire/reader";
 import { type NoteStyle, noteStyles, setHighlights, stylesOf } from "../../notes/note-highlights";
 import { quoteAt } from "../../notes/note-location";
@@ -34,7 +35,7 @@ export class ProvisionalHighlights {
     const { number } = page;
     const [pieces, labels] = await Promise.all([
       extractPageText(this.#pdf, number),
-      this.#pdf.getPageLabels().catch(() => null),
+      this.#pdf.getPageLabels().catch(ignoring("pages without labels are numbered", null)),
     ]);
     if (this.#hasEnded) return;
     const paper = buildPaperText(Array.from({ length: number }, (_, index) => (index === number - 1 ? pieces : [])));

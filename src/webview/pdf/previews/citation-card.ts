@@ -5,6 +5,7 @@ import type { PdfLink } from "../../../reading/papers/paper-text";
 import { htmlElement, quietButton } from "../../platform/html-element";
 import type { ReaderHost } from "../../platform/connection";
 import { announceFailure } from "../../ui/status";
+import { ignoring } from "../../../wire/failures";
 
 export interface CitedEntry {
   readonly text: string;
@@ -44,7 +45,7 @@ export async function waysToOpen(
   { text, link }: CitedEntry,
   { call, editor }: ReaderHost,
 ): Promise<readonly WayToOpen[]> {
-  const { guide, lab, copy } = (await editor?.("cited", { entry: text }).catch(() => undefined)) ?? {};
+  const { guide, lab, copy } = (await editor?.("cited", { entry: text }).catch(ignoring("the card still shows the reference"))) ?? {};
   const words = text.replace(/^\S*[\].]\s/, "").split(" ", searchWordsMax);
   const href = link ?? `https://scholar.google.com/scholar?q=${encodeURIComponent(words.join(" "))}`;
   return [

@@ -4,6 +4,7 @@ import type { CrossReference } from "../../../reading/papers/reference";
 import { htmlElement } from "../../platform/html-element";
 import { HoverPopover } from "../../ui/hover-popover";
 import { anchorAt } from "../../ui/popover";
+import { ignoring } from "../../../wire/failures";
 
 /** How far to the left of the pointer a card starts, in pixels. */
 const overhang = 24;
@@ -71,7 +72,7 @@ export class HoverPreviews {
   #schedule(preview: PreviewTarget | undefined, box: DOMRect, link: Element | null): void {
     if (!preview) return this.#popover.leave();
     this.#popover.point(JSON.stringify(preview), async () => {
-      const content = await this.#source.contentOf(preview).catch(() => undefined);
+      const content = await this.#source.contentOf(preview).catch(ignoring("a link works without its preview"));
       if (!content) return undefined;
       const card = htmlElement("div", { id: "reference-card", className: "reference-card", role: "note" }, content);
       return { card, anchor: anchorAt(box), opener: link ?? undefined };

@@ -2,6 +2,7 @@
 import type { ReaderHost } from "../../platform/connection";
 import { importWithRetry } from "../../platform/import-with-retry";
 import type * as PdfTools from "../pdf-tools";
+import { ignoring } from "../../../wire/failures";
 
 interface OpenPaper {
   readonly version: string;
@@ -31,7 +32,7 @@ export class PaperFigures {
   /** Returns the figure, or a message that explains why there is none. That is `withoutPdf` if there is no PDF. */
   draw(request: FigureRequest, withoutPdf: string): Promise<HTMLCanvasElement | string> {
     const figure = this.#queue.then(() => this.#draw(request, withoutPdf));
-    this.#queue = figure.catch(() => undefined);
+    this.#queue = figure.catch(ignoring("the caller gets the error, and the queue continues"));
     return figure;
   }
 

@@ -5,6 +5,7 @@ import type { Lab } from "../../../lab-kit/lab";
 import type { UserLab } from "../../../lab-kit/public/user-lab";
 import type { Study } from "../../../lab-kit/charts/study";
 import { withParts } from "../../../lab-kit/charts/study-parts";
+import { ignoring } from "../../../wire/failures";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import type { Casts } from "../../../reading/scenes/scene";
 import { importWithRetry } from "../../platform/import-with-retry";
@@ -62,7 +63,7 @@ export async function loadNewVersion(code: UserLabCode): Promise<UserLab> {
   const own = await runUserCode(code, { text: String(file.default), timeLimitedLab }, userLabPort);
   const originalId = likelyOriginal(own, scenarioIds);
   // A copy is still usable if its original cannot be loaded.
-  const original = originalId === undefined ? undefined : await loadLab(originalId).catch(() => undefined);
+  const original = originalId === undefined ? undefined : await loadLab(originalId).catch(ignoring("a copy runs without its original"));
   const lab = asCopyOf(own, original?.kind === "study" ? undefined : original);
   userLabCode.set(code.lab, code);
   loaded.set(code.lab, Promise.resolve(lab));

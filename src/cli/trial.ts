@@ -24,7 +24,9 @@ export async function runTrial(path: string): Promise<number> {
   const result = out.trimEnd().split("\n").at(-1) ?? "";
   const trial = code === 0 ? (JSON.parse(result) as LabTrial) : { fault: `It could not be run. ${error.trim()}` };
   const { rasterise } = await import("./proofs/rasterise");
-  const png = trial.poster && (await rasterise(trial.poster.light, previewWidth).catch(ignoring("a link's preview needs no picture")));
+  const png =
+    trial.poster &&
+    (await rasterise(trial.poster.light, previewWidth).catch(ignoring("a link's preview needs no picture")));
   console.log(JSON.stringify({ ...trial, preview: png && Buffer.from(png).toString("base64") }));
   return 0;
 }

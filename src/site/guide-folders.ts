@@ -32,7 +32,9 @@ export async function attachedGuideFolders(
 ): Promise<readonly string[]> {
   // A file called guide.md need not be a session.
   const candidates = await Promise.all(
-    (await guideFoldersBeside(folders)).map((folder) => readSeasonFolder(folder, registry).catch(ignoring("a folder that holds no guide is skipped"))),
+    (await guideFoldersBeside(folders)).map((folder) =>
+      readSeasonFolder(folder, registry).catch(ignoring("a folder that holds no guide is skipped")),
+    ),
   );
   const guides = candidates.filter((each) => each !== undefined);
   const lenders = [...seasons, ...guides].map(({ season }) => season).filter(isGuideFolder);

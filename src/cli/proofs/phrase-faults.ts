@@ -15,14 +15,15 @@ function describeSteps(clip: Clip): string {
 }
 
 /** `frames` counts the chart's first frame, and one for each move. */
-export const chartPhraseFaults = ({ phrases = [] }: Scene, frames: number): readonly Fault[] =>
-  phrases.flatMap(({ step, marks }) => {
+export function chartPhraseFaults({ phrases = [] }: Scene, frames: number): readonly Fault[] {
+  return phrases.flatMap(({ step, marks }) => {
     const moves = movesOfStep(step);
     if (frames < 2) return error(`This picture has no steps, so it has no step “${step}”.`);
     if (moves === undefined || (moves >= frames && step !== "end"))
       return error(`This chart has no step “${step}”. Write “start”, “end” or a number of moves up to ${frames - 1}.`);
     return marks.map((mark) => error(`A chart cannot light “${mark}”.`));
   });
+}
 
 export function phraseFaults(clip: Clip): readonly Fault[] {
   const { phrases } = clip.staging;

@@ -268,7 +268,9 @@ export class SessionLibrary implements vscode.Disposable {
   }
 
   #readPreparsed(): Promise<string | undefined> {
-    return this.#readBuiltIn(vscode.Uri.joinPath(this.extensionUri, preparsedPath)).catch(ignoring("the sessions can be parsed from their source"));
+    return this.#readBuiltIn(vscode.Uri.joinPath(this.extensionUri, preparsedPath)).catch(
+      ignoring("the sessions can be parsed from their source"),
+    );
   }
 
   #readBuiltIn(uri: vscode.Uri): Promise<string> {

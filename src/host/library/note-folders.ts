@@ -116,7 +116,10 @@ export class NoteFolders implements vscode.Disposable {
       ({ notes, group }) => !this.#known.some((known) => known.notes === notes && known.group === group),
     );
     // Loading does not wait for the write. If it fails or another window overwrites it, the next survey repeats it.
-    if (added.length > 0) this.#state.update(rootsKey(), [...this.#stored, ...added]).then(undefined, ignoring("the next survey repeats the write"));
+    if (added.length > 0)
+      this.#state
+        .update(rootsKey(), [...this.#stored, ...added])
+        .then(undefined, ignoring("the next survey repeats the write"));
     const choices = this.#surveys.map(({ folder, ...survey }) => [String(folder), survey, this.sharingIn(folder)]);
     const inputs = JSON.stringify([choices, this.#known]);
     if (inputs !== this.#inputs) this.#reset();

@@ -81,7 +81,9 @@ export class ProgressFile implements ListableStore {
       await this.#write();
     } catch (error) {
       this.#show(this.#document);
-      await this.#pending.persist().catch(ignoring("the changes stay in memory, and the file's error is the one to report"));
+      await this.#pending
+        .persist()
+        .catch(ignoring("the changes stay in memory, and the file's error is the one to report"));
       throw error;
     }
   }

@@ -41,7 +41,9 @@ export class Drafts {
   constructor(folder: DraftFolder, workspace: string, earlier: Promise<readonly StoredRecord[]>) {
     this.#folder = folder;
     this.#workspace = workspace;
-    this.#enqueue(async () => this.#migrate(await earlier)).catch(ignoring("earlier drafts are migrated at the next start"));
+    this.#enqueue(async () => this.#migrate(await earlier)).catch(
+      ignoring("earlier drafts are migrated at the next start"),
+    );
   }
 
   /** Returns this workspace's drafts. Answers follow the reader into every workspace, as progress does. */
@@ -72,7 +74,9 @@ export class Drafts {
 
   /** Discards the records of a change that has been saved. A record that outlives a failure is merely resent. */
   async settle(ids: readonly string[]): Promise<void> {
-    await this.keep("", "", { id: randomId(12), at: 0, replaces: [...ids] }).catch(ignoring("a draft that outlives its note is only a duplicate"));
+    await this.keep("", "", { id: randomId(12), at: 0, replaces: [...ids] }).catch(
+      ignoring("a draft that outlives its note is only a duplicate"),
+    );
   }
 
   /** Gives one session's drafts to another. */

@@ -174,7 +174,9 @@ export class FolderSurvey {
     const read = async (uri: vscode.Uri): Promise<string> => {
       const { files } = this.#options;
       // One that cannot be read may exist only as a draft, which the cache adopts.
-      const text = isOurs(uri) ? undefined : await readText(uri).catch(ignoring("an unreadable file holds no notes to list"));
+      const text = isOurs(uri)
+        ? undefined
+        : await readText(uri).catch(ignoring("an unreadable file holds no notes to list"));
       // The cache may have listed the file's folder before the file arrived.
       if (this.#hasSearched && (text === undefined || fileIdIn(text) || mayHaveNotes(text))) await files.update(uri);
       return text ?? files.read(uri);

@@ -179,7 +179,9 @@ export class LinkTargets {
       this.#pdfs = { at: Date.now(), found: this.#findUnopened() };
     const matches = (await this.#pdfs.found).filter(({ name }) => matchesWords(query, [name]));
     for (const { file } of matches.slice(0, recognisedMax))
-      await getOrInsert(this.#attempts, file.toString(), () => this.#recognise(file).catch(ignoring("a link to an unrecognised PDF opens it as a file")));
+      await getOrInsert(this.#attempts, file.toString(), () =>
+        this.#recognise(file).catch(ignoring("a link to an unrecognised PDF opens it as a file")),
+      );
   }
 
   async #findUnopened(): Promise<readonly UnopenedPdf[]> {

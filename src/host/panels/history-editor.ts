@@ -62,7 +62,9 @@ async function readHistoryFile(uri: vscode.Uri): Promise<HistoryFile> {
     }
     const bytes = await vscode.workspace.fs.readFile(uri);
     // `decode` rejects binary content.
-    const text = await vscode.workspace.decode(bytes, { uri }).then(undefined, ignoring("a file that is not text gets a message of its own"));
+    const text = await vscode.workspace
+      .decode(bytes, { uri })
+      .then(undefined, ignoring("a file that is not text gets a message of its own"));
     return text === undefined
       ? { name, problem: vscode.l10n.t("This is not a text file. A history is an EDN or JSON file or a Jepsen log.") }
       : { name, text };

@@ -43,7 +43,9 @@ export async function identifyPdfs(
       const file = await readPaperFile(uri);
       const identity = file.kind === "bytes" ? await identify(file.bytes) : undefined;
       if (identity && onText && file.kind === "bytes") {
-        const text = await link.request("extractText", { bytes: file.bytes })?.catch(ignoring("an unreadable PDF has no text"));
+        const text = await link
+          .request("extractText", { bytes: file.bytes })
+          ?.catch(ignoring("an unreadable PDF has no text"));
         if (text) onText(uri, text);
       }
       if (identity || link.listening) identities.push(identity);

@@ -148,7 +148,9 @@ async function writeThroughLink(
   } catch (error) {
     // The failed write may have truncated the target. Discarding the draft first frees space on a full disk.
     await folder.discard(draft);
-    await folder.write(name, encode(before)).catch(ignoring("the failed write is the error to report, although its file could not be restored"));
+    await folder
+      .write(name, encode(before))
+      .catch(ignoring("the failed write is the error to report, although its file could not be restored"));
     throw error;
   }
   await folder.discard(draft);

@@ -29,7 +29,9 @@ export async function writeMcpLauncher(installation: Installation) {
 
 /** Points the launcher at this installation. Does nothing for a user who has never asked for one. */
 export async function updateMcpLauncher(installation: Installation): Promise<void> {
-  const stored = await vscode.workspace.fs.readFile(launcherOf(installation)).then(undefined, ignoring("a missing launcher is written afresh"));
+  const stored = await vscode.workspace.fs
+    .readFile(launcherOf(installation))
+    .then(undefined, ignoring("a missing launcher is written afresh"));
   if (stored && new TextDecoder().decode(stored) !== launcherScript(installation)) await writeMcpLauncher(installation);
 }
 

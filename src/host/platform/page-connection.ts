@@ -15,7 +15,10 @@ export class PageConnection<Serves extends RpcContract, Calls extends RpcContrac
   /** A response may be ready only after the panel has been disposed, when its webview is no longer accessible. */
   #isDisposed = false;
 
-  constructor(panel: vscode.WebviewPanel, options: Omit<RpcPeerOptions<Serves, Calls>, "post" | "onAnswered" | "onReload">) {
+  constructor(
+    panel: vscode.WebviewPanel,
+    options: Omit<RpcPeerOptions<Serves, Calls>, "post" | "onAnswered" | "onReload">,
+  ) {
     this.#log = options.log;
     this.#peer = new RpcPeer<Serves, Calls>({
       ...options,

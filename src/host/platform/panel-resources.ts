@@ -77,7 +77,9 @@ export class PanelResources {
 
 /** Reads a file that the build has pre-rendered. Pages work without them, as they must in a watch build. */
 export const readPrerendered = (extensionUri: vscode.Uri, name: string): Promise<string | undefined> =>
-  readText(vscode.Uri.joinPath(extensionUri, "dist", "first-paint", name)).catch(ignoring("the page draws itself without a first paint"));
+  readText(vscode.Uri.joinPath(extensionUri, "dist", "first-paint", name)).catch(
+    ignoring("the page draws itself without a first paint"),
+  );
 
 /** Returns the `idsrg.textSize` setting in pixels, or undefined if it is unset or not a size. */
 export function configuredTextSize(): number | undefined {

@@ -10,7 +10,7 @@ import { isSameName } from "./phrases";
 export function findMarks(keyframe: Keyframe, name: string, presenter: Presenter): readonly Rect[] {
   const subjects = [...keyframe.subjects];
   const byId = subjects.filter(([id]) => isSameName(id, name) || isSameName(presenter.word(id), name));
-  if (byId.length > 0) return byId.map(([, { icon, outline, rect }]) => outline ?? icon ?? rect);
+  if (byId.length > 0) return byId.map(([, { outline, rect }]) => outline ?? rect);
   const messages = [...keyframe.wave.travellers, ...keyframe.dots.filter(({ opacity }) => opacity !== 0)]
     .filter(
       ({ packet, inInbox }) => !inInbox && isSameName(presenter.word(presenter.message(packet.message).term), name),

@@ -11,7 +11,7 @@ import { type EndedRun, endingOf, type JudgedObservation, sentenceOf, untilObser
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
-import { beatsBefore, beatsOf, lineOf, type Clip, clipOf } from "./clip";
+import { beatsBefore, type Clip, clipOf } from "./clip";
 
 export interface Side extends Clip {
   /**
@@ -19,8 +19,6 @@ export interface Side extends Clip {
    * altogether, the side with the rule has the state in which that step would have been taken.
    */
   readonly decidedAt: number;
-  /** What is decided, in a few words. Empty if the two sides would be described alike. */
-  readonly decision: string;
   /** The state at which the picture rests, which shows the harm or its absence. Play shows any later steps. */
   readonly restsAt: number;
   /** The side's answer to one question, which the other side answers for the same person and moment. */
@@ -64,12 +62,7 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const isOneSided = decidedAt > 1 && isPrevented(kept, broken, rule.id, decidedAt);
   const mark = isOneSided ? undefined : decidingMark(kept, broken, decidedAt);
   const preventedAt = isOneSided ? broken.run.events[decidedAt - 1]?.node : undefined;
-  const side = (
-    played: EndedRun,
-    rest: number,
-    words?: string,
-    failure?: Staging["harm"],
-  ): Omit<Side, "ending" | "line"> => {
+  const side = (played: EndedRun, rest: number, failure?: Staging["harm"]): Omit<Side, "ending" | "line"> => {
     const end = played.to;
     const idle = failure ? undefined : preventedAt;
     const at = Math.min(idle === undefined ? decidedAt : decidedAt - 1, played.run.length);
@@ -81,8 +74,7 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
       harm: failure,
       restsAt: Math.max(rest, at),
     });
-    const beat = at === decidedAt ? beatsOf(clip).find(({ to }) => to === at) : undefined;
-    return { ...clip, decidedAt: at, restsAt: Math.max(rest, at), decision: words ?? (beat ? lineOf(clip, beat) : "") };
+    return { ...clip, decidedAt: at, restsAt: Math.max(rest, at) };
   };
   const isStuck = harm.property === undefined;
   const harmed = isStuck ? { ...broken, to: harm.at } : untilObserved({ ...broken, to: harm.at });
@@ -90,15 +82,14 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const isEpilogue = harmed.run !== broken.run && harmed.to - harm.at > NOTICE_STEPS_MAX;
   const brokenRest = isEpilogue ? harm.at : harmed.to;
   const keptRest = isEpilogue ? Math.min(harm.at, spared.to) : spared.to;
-  const good = side(spared, keptRest, decisions?.[0]);
-  const bad = side(harmed, brokenRest, decisions?.[1], { at: brokenRest, isStuck });
+  const good = side(spared, keptRest);
+  const bad = side(harmed, brokenRest, { at: brokenRest, isStuck });
   const [keptEnding, brokenEnding] = endingsOf(good, bad, harm);
-  const unnamed = good.decision === bad.decision && { decision: "" };
   const [keptLine, brokenLine] = decisions ?? contrastOf(keptEnding, brokenEnding) ?? promiseAndHarm(good, harm);
   return {
     rule,
-    kept: { ...good, ...unnamed, line: keptLine, ending: keptEnding },
-    broken: { ...bad, ...unnamed, line: brokenLine, ending: brokenEnding },
+    kept: { ...good, line: keptLine, ending: keptEnding },
+    broken: { ...bad, line: brokenLine, ending: brokenEnding },
     harm: { ...harm, at: harmed.to, cause: cause ?? harm.cause },
   };
 }

@@ -29,8 +29,9 @@ export function proposalClips(lab: Lab, declared: LabProposal, result: ProposalR
   // A short run has too few beats, and its first state is an empty picture.
   const latest = beatsBefore(story, end, ANSWER_BEATS) || Math.ceil((end - 1) / 2);
   const decisive = result.run && explainViolation(run, proposal, lab.presenter)?.steps.findLast(({ missed }) => missed);
-  const changed = result.nearMiss && result.nearMiss.changeAt + 1;
-  const waitsAt = changed ?? Math.min(decisive?.step || latest, latest);
+  // The picture waits just before the new rule acts, unless that is the empty first state.
+  const actsAt = result.nearMiss ? result.nearMiss.changeAt + 1 : decisive?.step;
+  const waitsAt = actsAt ? Math.min(Math.max(actsAt - 1, 1), result.nearMiss ? to : latest) : latest;
   const harm = result.run && { at: to, isStuck: result.verdict === "stuck" };
   return {
     asked: clipOf(played, waitsAt, waitsAt, { hidden: [] }),

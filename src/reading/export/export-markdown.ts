@@ -190,7 +190,7 @@ function renderFigure(file: string | undefined, caption = ""): string {
  */
 function plainLinks(line: string, season: Season, session: Session): string {
   return line.replaceAll(
-    /\[([^\]]*)\]\((lab|rule|point|session|reading):([^)\s]*)(?: "[^"]*")?\)/g,
+    /\[([^\]]*)\]\((lab|rule|step|point|session|reading):([^)\s]*)(?: "[^"]*")?\)/g,
     (_, words: string, kind: string, id: string) => {
       const all = [...session.readings, ...season.sessions.flatMap((each) => each.readings)];
       const link = kind === "reading" ? all.find((reading) => reading.id === id)?.link : undefined;

@@ -152,7 +152,7 @@ function withoutMarkup(markdown: string, sourced: ReadonlySet<string>): Pick<Pas
       // What the text takes from a run is checked against the run, and not against the paper.
       if (href.startsWith("run:")) return ` ${blank(label + href)}   `;
       // A rule's sentence and a remark are checked like any other prose.
-      if (!/^(?:rule|beside):/.test(href))
+      if (!/^(?:rule|beside|step):/.test(href))
         links.push({ start: at + 1, end: at + 1 + label.length, href: href.replace(/\s+".*/s, "") });
       return ` ${label}${blank(href)}   `;
     })

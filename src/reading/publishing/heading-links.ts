@@ -9,7 +9,8 @@ import { withoutPrivateTags } from "./privacy";
 const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
 
 /** Captures the label, the file or session, and the fragment. */
-const markdownLink = /\[([^[\]]*)\]\(<?(?!https?:|lab:|reading:)([^\s()<>#]*)#(?!\^)([^()<>"]+?)>?(?:\s+"[^"]*")?\)/g;
+const markdownLink =
+  /\[([^[\]]*)\]\(<?(?!https?:|lab:|step:|reading:)([^\s()<>#]*)#(?!\^)([^()<>"]+?)>?(?:\s+"[^"]*")?\)/g;
 
 const plainLabel = "section";
 

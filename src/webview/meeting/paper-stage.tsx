@@ -124,7 +124,9 @@ function Print({ pdf, number, scale, area }: PrintProps): JSX.Element {
       frame.current?.replaceChildren(canvas);
     };
     const observer = new IntersectionObserver((entries) =>
-      entries.at(-1)?.isIntersecting ? void draw().catch(ignoring("the page is drawn again when it next comes into view")) : frame.current?.replaceChildren(),
+      entries.at(-1)?.isIntersecting
+        ? void draw().catch(ignoring("the page is drawn again when it next comes into view"))
+        : frame.current?.replaceChildren(),
     );
     if (frame.current) observer.observe(frame.current);
     return () => observer.disconnect();

@@ -54,7 +54,9 @@ export function pastedPicture({ clipboardData }: ClipboardEvent): File | undefin
 
 /** Saves a picture as a PNG, which drops a photo's metadata, and links to it at the caret. */
 export async function insertPicture(area: HTMLTextAreaElement, file: File, store: StorePicture): Promise<void> {
-  const image = await createImageBitmap(file).catch(ignoring("a picture that cannot be decoded gets a message of its own"));
+  const image = await createImageBitmap(file).catch(
+    ignoring("a picture that cannot be decoded gets a message of its own"),
+  );
   const canvas = image && htmlElement("canvas", { width: image.width, height: image.height });
   if (image) canvas?.getContext("2d")?.drawImage(image, 0, 0);
   const png = canvas && (await new Promise<Blob | null>((resolve) => void canvas.toBlob(resolve)));

@@ -44,7 +44,10 @@ export function NoteField({ field, host, change, ...attributes }: Props): JSX.El
   }, [choices]);
   const offer = async (area: HTMLTextAreaElement): Promise<void> => {
     const query = queryIn(area);
-    const found = query === undefined ? [] : await host?.completeLink(query).catch(ignoring("a link can be typed without suggestions", []));
+    const found =
+      query === undefined
+        ? []
+        : await host?.completeLink(query).catch(ignoring("a link can be typed without suggestions", []));
     if (query !== queryIn(area) || document.activeElement !== area) return;
     setChoices(found ?? []);
     setActive(0);

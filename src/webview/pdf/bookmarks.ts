@@ -10,7 +10,9 @@ export interface OutlineNode {
 
 /** Returns no bookmarks if the outline is damaged. */
 export const readOutline = async (pdf: PDFDocumentProxy): Promise<readonly OutlineNode[]> =>
-  outlineFromPdf((await pdf.getOutline().catch(ignoring("a PDF needs no outline", null))) as readonly PdfOutlineItem[] | null);
+  outlineFromPdf(
+    (await pdf.getOutline().catch(ignoring("a PDF needs no outline", null))) as readonly PdfOutlineItem[] | null,
+  );
 
 /** Converts the embedded outline, omitting entries without a destination and very deep levels. */
 function outlineFromPdf(items: readonly PdfOutlineItem[] | null, depth = 0): readonly OutlineNode[] {

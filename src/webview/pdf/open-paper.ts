@@ -77,7 +77,9 @@ export async function openPaper(
   });
   if (store.state.details && editor) {
     // The host may recognise the paper by its title and authors. A failure changes nothing.
-    const description = await unlessClosed(editor("identified", { reading, details: identity }).catch(ignoring("the paper opens without being recognised")));
+    const description = await unlessClosed(
+      editor("identified", { reading, details: identity }).catch(ignoring("the paper opens without being recognised")),
+    );
     if (description) dispatch({ kind: "described", description });
   }
   const text = await unlessClosed(extraction);
@@ -109,7 +111,9 @@ export async function openPaper(
 function passwordPrompt({ host: { editor, reading }, store }: OpenPaper): (isRetry: boolean) => Promise<string> {
   let hasAsked = false;
   return async (isRetry) => {
-    const remembered = isRetry ? undefined : await editor?.("recallPassword", { reading }).catch(ignoring("the reader can type the password"));
+    const remembered = isRetry
+      ? undefined
+      : await editor?.("recallPassword", { reading }).catch(ignoring("the reader can type the password"));
     if (remembered?.password !== undefined) return remembered.password;
     const password = await new Promise<string>((unlock) =>
       store.dispatch({ kind: "fileChanged", file: { kind: "locked", again: hasAsked, unlock } }),

@@ -59,7 +59,8 @@ export class PaperIdeas {
   }
 
   async refreshKnown(): Promise<void> {
-    const { ids } = (await this.#paper.host.call("knownIdeas", {}).catch(ignoring("every idea is then shown as new"))) ?? {};
+    const { ids } =
+      (await this.#paper.host.call("knownIdeas", {}).catch(ignoring("every idea is then shown as new"))) ?? {};
     if (ids && ids.join() !== this.#paper.state.knownIdeas.join()) this.#setKnown(ids);
   }
 

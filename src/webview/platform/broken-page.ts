@@ -5,7 +5,12 @@ function showNotice(reload: () => void): void {
   if (document.querySelector(".broken-page")) return;
   const notice = htmlElement("p", { className: "broken-page", role: "alert" });
   const dismiss = quietButton("Dismiss", () => notice.remove());
-  notice.append("Something went wrong, so part of this page may not work. ", quietButton("Reload", reload), " ", dismiss);
+  notice.append(
+    "Something went wrong, so part of this page may not work. ",
+    quietButton("Reload", reload),
+    " ",
+    dismiss,
+  );
   document.body.append(notice);
 }
 

@@ -79,7 +79,8 @@ export class SceneStills implements Stills {
 }
 
 async function download(url: string | undefined, path: string): Promise<Uint8Array> {
-  const response = url === undefined ? undefined : await fetch(url).catch(ignoring("it is reported like a missing file"));
+  const response =
+    url === undefined ? undefined : await fetch(url).catch(ignoring("it is reported like a missing file"));
   if (!response?.ok) throw new Error(`“${path}” could not be loaded.`);
   return new Uint8Array(await response.arrayBuffer());
 }

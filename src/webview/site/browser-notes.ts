@@ -28,7 +28,8 @@ export function browserNotes(name: string, onChange: () => void, storage = local
     if (!trySetItem(storage, key, JSON.stringify(list)))
       throw new Error("The note was not saved, because this browser's storage is disabled or full.");
     // Asks the browser not to evict the notes. The API is missing over plain HTTP, and a refusal changes nothing.
-    if (changes.some(({ kind }) => kind === "add")) globalThis.navigator?.storage?.persist?.().catch(ignoring("the browser may refuse to keep storage"));
+    if (changes.some(({ kind }) => kind === "add"))
+      globalThis.navigator?.storage?.persist?.().catch(ignoring("the browser may refuse to keep storage"));
     onChange();
     return list;
   };

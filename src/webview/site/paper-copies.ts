@@ -17,7 +17,9 @@ export function paperCopies(site: string): PaperCopies {
   return {
     get: async (paper) => {
       if (!loaded.has(paper)) {
-        const stored = await transact(database, "readonly", (store) => store.get(paper)).catch(ignoring("the browser may have no storage"));
+        const stored = await transact(database, "readonly", (store) => store.get(paper)).catch(
+          ignoring("the browser may have no storage"),
+        );
         if (stored instanceof ArrayBuffer) loaded.set(paper, new Blob([stored]));
       }
       return loaded.get(paper);
@@ -32,7 +34,9 @@ export function paperCopies(site: string): PaperCopies {
     },
     delete: async (paper) => {
       loaded.delete(paper);
-      await transact(database, "readwrite", (store) => store.delete(paper)).catch(ignoring("the browser may have no storage"));
+      await transact(database, "readwrite", (store) => store.delete(paper)).catch(
+        ignoring("the browser may have no storage"),
+      );
     },
   };
 }

@@ -13,6 +13,9 @@ it.each(cases)("%s/%s waits in a cluster at work, and fails only after the guess
   const failsAtOnce = asked.violations.some((at) => at <= 1);
   expect(asked.to > 0).toBe(!failsAtOnce);
   expect(asked.violations.filter((at) => at > 0 && at <= asked.to)).toEqual([]);
+  expect(asked.to, "the new rule has not acted").toBeLessThanOrEqual(
+    Math.max(proposal.result!.nearMiss?.changeAt ?? Infinity, 1),
+  );
   expect(answered.from).toBeLessThan(answered.to);
   expect(answered.staging.harm?.at).toBe(proposal.verdict === "works" ? undefined : answered.run.length);
 });

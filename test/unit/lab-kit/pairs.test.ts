@@ -1,6 +1,7 @@
 // A run replayed with a rule and without it, on a small protocol whose every step is known.
 import { describe, expect, it } from "vitest";
 import { playCue } from "../../../src/lab-kit/story/cue-run";
+import { narrationAt } from "../../../src/lab-kit/story/phrases";
 import { pairOfSwitch } from "../../../src/lab-kit/story/guide-runs";
 import { pairOf, type Side } from "../../../src/lab-kit/story/pair";
 import { stagedKeyframe } from "../../../src/lab-kit/story/staged-keyframe";
@@ -93,7 +94,10 @@ describe("a pair", () => {
 
   it("names the decision, and rings the same cell on both sides from there on", () => {
     const { kept, broken } = pairIn("slow", "dedupe")!;
-    expect([kept.decision, broken.decision]).toEqual(["B ignores the repeat.", "B counts the repeat."]);
+    expect([kept, broken].map((side) => narrationAt(side, side.decidedAt))).toEqual([
+      "B ignores the repeat.",
+      "B counts the repeat.",
+    ]);
     const view = { presenter: lab.presenter, size: { width: 450, height: 380 } };
     for (const side of [kept, broken]) {
       expect(side.staging.decision?.mark).toBe("B count");

@@ -22,7 +22,9 @@ const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(requireSharedFol
 
 async function listSharedPapers(): Promise<readonly SharedPaper[]> {
   const names = await listFolder(requireSharedFolder());
-  const papers = names.map(async (name) => parseSharedPaper(name, await readText(uriOf(name)).catch(ignoring("an unreadable paper counts as not shared", ""))));
+  const papers = names.map(async (name) =>
+    parseSharedPaper(name, await readText(uriOf(name)).catch(ignoring("an unreadable paper counts as not shared", ""))),
+  );
   return (await Promise.all(papers)).filter((paper) => paper !== undefined);
 }
 

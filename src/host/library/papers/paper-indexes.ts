@@ -185,7 +185,9 @@ export class PaperIndexes {
     const fingerprint = knownFingerprint ?? (await this.#fingerprintToStore(index, id, file));
     await this.remember(this.#withPrivate(index)[0], (papers) => withLinks(papers, [{ id, file, fingerprint }]));
     if (this.isPersonal(index))
-      await this.change(index, (papers) => withPersonalLinks(papers, [{ id, file, fingerprint }])).catch(ignoring("the companion has the link, so the copy can wait until the folder is writable"));
+      await this.change(index, (papers) => withPersonalLinks(papers, [{ id, file, fingerprint }])).catch(
+        ignoring("the companion has the link, so the copy can wait until the folder is writable"),
+      );
   }
 
   /** Removes a reading's link, and its fingerprint unless that identifies one of My papers. */

@@ -70,7 +70,10 @@ export class PaperTexts {
       this.#claimed.delete(version);
       return true;
     }
-    const text = content.kind === "bytes" ? await extract(content.bytes)?.catch(ignoring("an unreadable PDF is left out of the search")) : { pages: [] };
+    const text =
+      content.kind === "bytes"
+        ? await extract(content.bytes)?.catch(ignoring("an unreadable PDF is left out of the search"))
+        : { pages: [] };
     if (!text) {
       this.#claimed.delete(version);
       return false;

@@ -39,10 +39,7 @@ export class VersionStore {
   record(file: vscode.Uri, text: string): Promise<void> {
     const key = file.toString();
     const done = (this.#queues.get(key) ?? Promise.resolve()).then(() => this.#saveVersion(file, text));
-    this.#queues.set(
-      key,
-      done.catch(ignoring("the caller gets the error, and the queue continues")),
-    ); // The caller receives the error, and the queue continues.
+    this.#queues.set(key, done.catch(ignoring("the caller gets the error, and the queue continues"))); // The caller receives the error, and the queue continues.
     return done;
   }
 
@@ -81,7 +78,9 @@ export class VersionStore {
 
   /** Reads a version. Rejects with a user-facing message if it is unreadable or corrupt. */
   async read(folder: vscode.Uri, version: FileVersion): Promise<string> {
-    const text = await readVersion(vscode.Uri.joinPath(folder, version.name)).catch(ignoring("an unreadable version is left out"));
+    const text = await readVersion(vscode.Uri.joinPath(folder, version.name)).catch(
+      ignoring("an unreadable version is left out"),
+    );
     if (text === undefined || !isIntact(version, text)) {
       throw new Error(vscode.l10n.t("This version is damaged. Choose an earlier or a later one."));
     }

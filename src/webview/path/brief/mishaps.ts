@@ -111,7 +111,9 @@ const failureOfPair = (pair: Pair | undefined): SeenFailure | undefined =>
   pair && { harm: pair.harm.headline, run: linkToClip(pair.broken) };
 
 async function withProtocols<T extends ProposalReference>(references: readonly T[], casts: Casts) {
-  const labs = await Promise.all(references.map(({ lab }) => loadGuideLab(lab, casts).catch(ignoring("the brief can do without that simulation"))));
+  const labs = await Promise.all(
+    references.map(({ lab }) => loadGuideLab(lab, casts).catch(ignoring("the brief can do without that simulation"))),
+  );
   return references.flatMap((reference, at) => {
     const lab = labs[at];
     return lab && lab.kind !== "study" ? [[reference, lab] as const] : [];

@@ -49,7 +49,8 @@ export async function readEmbeddedAnnotations(
   for (let number = first; number <= last; number++) {
     await waitUntilIdle();
     const page = await document.getPage(number).catch(ignoring("an unreadable page has no annotations"));
-    const all = ((await page?.getAnnotations().catch(ignoring("an unreadable page has no annotations", []))) ?? []) as readonly PdfAnnotation[];
+    const all = ((await page?.getAnnotations().catch(ignoring("an unreadable page has no annotations", []))) ??
+      []) as readonly PdfAnnotation[];
     for (const annotation of all.filter(({ subtype = "" }) => importableSubtypes.includes(subtype))) {
       const position = positionOf(number, annotation.rect?.[0] ?? 0, annotation.rect?.[3] ?? 0);
       const index = records.findIndex((each) => each.position === position);

@@ -45,7 +45,8 @@ export async function waysToOpen(
   { text, link }: CitedEntry,
   { call, editor }: ReaderHost,
 ): Promise<readonly WayToOpen[]> {
-  const { guide, lab, copy } = (await editor?.("cited", { entry: text }).catch(ignoring("the card still shows the reference"))) ?? {};
+  const { guide, lab, copy } =
+    (await editor?.("cited", { entry: text }).catch(ignoring("the card still shows the reference"))) ?? {};
   const words = text.replace(/^\S*[\].]\s/, "").split(" ", searchWordsMax);
   const href = link ?? `https://scholar.google.com/scholar?q=${encodeURIComponent(words.join(" "))}`;
   return [

@@ -66,7 +66,11 @@ export class PageStacks {
       const { id, pdfPage, viewport } = view;
       const { width, height } = sizeOf(view);
       const whole: Slice = { kind: "page", left: 0, top: 0, right: width, bottom: height };
-      const ink = pdfPage && (await readInk(pdfPage, htmlElement("canvas", {})).catch(ignoring("a page whose ink cannot be read is shown whole")));
+      const ink =
+        pdfPage &&
+        (await readInk(pdfPage, htmlElement("canvas", {})).catch(
+          ignoring("a page whose ink cannot be read is shown whole"),
+        ));
       let slices: readonly Slice[] | undefined = ink && viewport.rotation === 0 ? undefined : [whole];
       this.#measurements.set(id, {
         ink: ink ? (ink.length > 0 ? grow(boundsOf(ink), inkMargin) : undefined) : whole,

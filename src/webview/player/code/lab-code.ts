@@ -63,7 +63,10 @@ export async function loadNewVersion(code: UserLabCode): Promise<UserLab> {
   const own = await runUserCode(code, { text: String(file.default), timeLimitedLab }, userLabPort);
   const originalId = likelyOriginal(own, scenarioIds);
   // A copy is still usable if its original cannot be loaded.
-  const original = originalId === undefined ? undefined : await loadLab(originalId).catch(ignoring("a copy runs without its original"));
+  const original =
+    originalId === undefined
+      ? undefined
+      : await loadLab(originalId).catch(ignoring("a copy runs without its original"));
   const lab = asCopyOf(own, original?.kind === "study" ? undefined : original);
   userLabCode.set(code.lab, code);
   loaded.set(code.lab, Promise.resolve(lab));

@@ -34,6 +34,16 @@ it("leaves plain text in a note, in an export and for an unknown rule", () => {
   );
 });
 
+it("exports a phrase as its words", () => {
+  const content = { session: "s9", readings: [], notes: [], pictures: [] };
+  const source = sessionText({}, "Then [Lima votes](step:chosen#Lima).");
+  const { season } = readSeason(undefined, "x", [{ fileName: "9.md", source }], knownLabs);
+  const options = { content, locale: "en-GB", pictureFile: () => undefined, drawingFile: () => undefined };
+  expect(renderMarkdownExport(publicSeason(season), publicSession(season.sessions[0]!), knownLabs, options)).toMatch(
+    /^Then Lima votes\.$/m,
+  );
+});
+
 it("reports an unknown simulation or rule, and offers the closest", () => {
   const parsed = parse(sessionText({}, `${point}[a](rule:clock/IR1) [b](rule:clocks/IR11) [c](rule:clocks)\n`));
   expect(told(parsed)).toEqual([

@@ -129,6 +129,6 @@ it("a switch borrows another scene's run if its own does not need the rule, and 
   }));
   const pairAt = (at: number) =>
     pairOfSwitch(lab, scenes, { scene: scenes[at]!, rule: { id: "dedupe", decisions: ["Yes", "No"], cause: "Why." } });
-  expect(pairAt(1)).toMatchObject({ isOwn: true, broken: { decision: "No" }, harm: { cause: "Why." } });
-  expect(pairAt(0)).toMatchObject({ isOwn: false, broken: { decision: "B counts the repeat." } });
+  expect(pairAt(1)).toMatchObject({ isOwn: true, broken: { line: "No" }, harm: { cause: "Why." } });
+  expect(pairAt(0)).toMatchObject({ isOwn: false, broken: { line: "B is paid twice" } });
 });

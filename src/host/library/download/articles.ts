@@ -10,6 +10,7 @@ import {
 } from "../../../wire/article";
 import type { RpcCall } from "../../../wire/rpc";
 import { isPdf } from "../../../wire/paper-file";
+import { ignoring } from "../../../wire/failures";
 import { requireWholePdf } from "./download";
 import { DownloadError, type DownloadOptions, fetchFile } from "./fetch-file";
 import { startVisit } from "./visit";
@@ -148,7 +149,7 @@ async function loadPictures(found: readonly FoundArticle[], cancelled: AbortSign
   const work = async (): Promise<void> => {
     for (const [url, load] of queue) {
       if (signal.aborted || totalBytes > articleLimits.allPicturesBytes) return;
-      const bytes = await load(url, signal).catch(() => undefined);
+      const bytes = await load(url, signal).catch(ignoring("the article is saved without that picture"));
       totalBytes += bytes?.length ?? 0;
       if (bytes && totalBytes <= articleLimits.allPicturesBytes) pictures.push({ url, bytes });
     }

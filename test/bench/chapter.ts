@@ -1,9 +1,10 @@
-// `npm run bench chapter` opens a chapter of a 600-page book, and a paper that has the same pages and file size, in
-// turns in one browser. It measures the browser's CPU time from the opening of the tab until the text has been read,
-// and until the browser is idle. Linux only.
+// `npm run bench chapter` opens a chapter of a 600-page book, and a paper that has the same pages, in turns in one
+// browser. It measures the CPU time of the page's main thread until the page is idle. The harness delivers a file as
+// base64 through the debugger, which costs more than all the rest, so that time is subtracted. Linux only.
+import type { CDPSession, Page } from "playwright-core";
 import { median, RUNS } from "../editor/bench-windows";
 import { launchBrowser } from "../editor/browser";
-import { cpuTime, untilIdle } from "../editor/cpu-time";
+import { untilIdle } from "../editor/cpu-time";
 import { openSessionIn, sessionFrom } from "../pages/session-page";
 import { bookPdf, chapterPages } from "../papers/book";
 import { makePdf } from "../papers/make-pdf";
@@ -11,18 +12,11 @@ import { preprint } from "../papers/set-paper";
 
 const paragraphs = 108;
 const chapters = 43;
-const book = bookPdf({ chapters, paragraphs });
-
-/** The harness sends a file as base64 through the debugger, which costs far more than in an editor. */
-function paddedToBook(pdf: Buffer): Buffer {
-  const trailer = pdf.subarray(pdf.lastIndexOf("startxref"));
-  return Buffer.concat([pdf, Buffer.alloc(book.length - pdf.length - trailer.length, "%\n"), trailer]);
-}
-
+const pages = chapterPages(15, paragraphs);
 const cases = [
-  { title: "A Book on Shops, chapter 15", pdf: book },
-  { title: "Chapter Fifteen on Its Own", pdf: paddedToBook(makePdf(chapterPages(15, paragraphs), preprint)) },
-].map((each) => ({ ...each, read: [] as number[], idle: [] as number[] }));
+  { title: "A Book on Shops, chapter 15", pdf: bookPdf({ chapters, paragraphs }) },
+  { title: "Chapter Fifteen on Its Own", pdf: makePdf(pages, preprint) },
+].map((each) => ({ ...each, times: [] as number[] }));
 
 const sessionOn = (title: string) =>
   sessionFrom(
@@ -30,27 +24,30 @@ const sessionOn = (title: string) =>
   );
 
 const browser = await launchBrowser();
-// The first run only warms up the browser.
+
+/** In milliseconds. */
+async function timeToOpen(title: string, pdf: Buffer): Promise<number> {
+  let debug: CDPSession | undefined;
+  const prepare = async (page: Page): Promise<void> => {
+    debug = await page.context().newCDPSession(page);
+    await debug.send("Performance.enable", { timeDomain: "threadTicks" });
+  };
+  const viewport = { width: 1392, height: 900 };
+  const { page } = await openSessionIn(browser, sessionOn(title), { pdf, reading: "own", viewport, prepare });
+  await page.locator(".read-paper[aria-busy=false] .textLayer span").first().waitFor({ timeout: 120_000 });
+  await untilIdle();
+  const { metrics = [] } = (await debug?.send("Performance.getMetrics")) ?? {};
+  const seconds = (metric: string): number => metrics.find(({ name }) => name === metric)?.value ?? NaN;
+  await page.context().close();
+  return 1000 * (seconds("TaskDuration") - seconds("DevToolsCommandDuration"));
+}
+
 for (let run = 0; run <= RUNS; run++)
-  for (const { title, pdf, read, idle } of run % 2 === 0 ? cases : cases.toReversed()) {
-    await untilIdle();
-    const before = cpuTime();
-    const viewport = { width: 1392, height: 900 };
-    const { page } = await openSessionIn(browser, sessionOn(title), { pdf, reading: "own", viewport });
-    await page.locator(".read-paper[aria-busy=false] .textLayer span").first().waitFor({ timeout: 120_000 });
-    if (run > 0) read.push(cpuTime() - before);
-    await untilIdle();
-    if (run > 0) idle.push(cpuTime() - before);
-    await page.context().close();
-  }
+  for (const { title, pdf, times } of run % 2 === 0 ? cases : cases.toReversed())
+    times.push(await timeToOpen(title, pdf));
 await browser.close();
 
-const pages = chapterPages(15, paragraphs).length;
-console.log(`${pages} of ${pages * chapters + 1} pages; medians of ${RUNS}, in ms of CPU time (aim: at most 1.5)`);
-for (const [what, key] of [
-  ["until the text has been read", "read"],
-  ["until idle", "idle"],
-] as const) {
-  const [chapter = NaN, paper = NaN] = cases.map((each) => median(each[key]));
-  console.log(`${what.padEnd(30)} chapter ${chapter}, paper ${paper}, ratio ${(chapter / paper).toFixed(2)}`);
-}
+// The first run only warms up the browser.
+const [chapter = NaN, paper = NaN] = cases.map(({ times }) => median(times.slice(1)));
+console.log(`${pages.length} of ${pages.length * chapters + 1} pages; medians of ${RUNS} (aim: at most 1.5)`);
+console.log(`chapter ${chapter.toFixed(0)} ms, paper ${paper.toFixed(0)} ms, ratio ${(chapter / paper).toFixed(2)}`);

@@ -25,8 +25,9 @@ function cellsAt(turn: Turn, cursor: number): readonly CellMark[] {
 const isBlank = ({ state }: CellMark): boolean => state === "unused" || state === "empty";
 
 /**
- * A value is lost if no cell shows its text, and either the last step replaced it or its cell has been blank since an
- * earlier move. A counter that keeps its tint has merely moved on, and a cell that has scrolled away is not blank.
+ * A value is lost if no cell shows its text, even struck out, and either the last step replaced it or its cell has been
+ * blank since an earlier move. A counter that keeps its tint has merely moved on, and a cell that has scrolled away is
+ * not blank.
  */
 export function lostValues(turn: Turn): readonly LostValue[] {
   const remaining = cellsAt(turn, turn.cursor);
@@ -36,7 +37,7 @@ export function lostValues(turn: Turn): readonly LostValue[] {
     cellsAt(turn, cursor).flatMap((cell): LostValue | [] => {
       const { id, text, tint, state } = cell;
       if (!text || tint === undefined || isBlank(cell) || state === "discarded" || state === "wrong") return [];
-      if (remaining.some((one) => one.text === text)) return [];
+      if (remaining.some((one) => one.text === text || (one.id === id && one.replaced !== undefined))) return [];
       const successor = remaining.find((one) => one.id === id);
       const isEmptied = successor !== undefined && isBlank(successor);
       const isReplaced = cursor === turn.cursor - 1 && successor?.tint !== tint;

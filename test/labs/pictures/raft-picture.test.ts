@@ -1,5 +1,6 @@
 // Raft's picture at rest shows why each server decided as it did.
 import { expect, it } from "vitest";
+import { withCast } from "../../../src/lab-kit/story/cast";
 import { playCue } from "../../../src/lab-kit/story/cue-run";
 import { raft } from "../../../src/labs/index";
 import { present } from "../../../src/views/diagram/board/draw";
@@ -67,4 +68,10 @@ it("breaks the promise of “x=2” only if S1 commits it by counting", () => {
 
 it("says when a message has outlived its sender", () => {
   expect(pictureAt("figure-8#15").cards).toContain("Heartbeat S1 to S5: sent before S1 crashed");
+});
+
+it("draws the same picture for a guide that still asks for the receipts by name", () => {
+  const played = playCue(raft, { lab: "raft", scenario: "succession", moment: "told" }, {});
+  const lab = withCast(raft, { pictures: { raft: "receipts" } });
+  expect(drawnBoard({ ...played, lab, cursor: played.to }).marks).toEqual(pictureAt("succession#told").marks);
 });

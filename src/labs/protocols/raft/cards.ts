@@ -12,7 +12,7 @@ import {
   type View,
 } from "../lab-kit";
 import { settledTerm } from "./elections";
-import { entryContent, longestLog, tintOf, type Window } from "./marks";
+import { entryContent, longestLog, tintOf, type Span } from "./marks";
 import { timers } from "./protocol";
 import { clientId, commitIndex, type Message, type RaftTypes, serverAt } from "./state";
 import { isRefusal, type Verdict, verdictOf } from "./verdicts";
@@ -150,11 +150,11 @@ const hasLostRace = ({ message }: Letter, view: RaftView): boolean =>
   message.type === "RequestVote" &&
   view.nodes.some((id) => serverAt(view, id)?.role === "leader" && serverAt(view, id)?.currentTerm === message.term);
 
-/** A lost reply stays for as long as it explains why the client retries. */
-const losses = (steps: readonly RaftStep[], episode: readonly RaftStep[]): readonly Posting[] =>
+/** Returns the messages lost in the `latest` steps. A lost reply stays longer, because it explains a retry. */
+const losses = (steps: readonly RaftStep[], latest: readonly RaftStep[]): readonly Posting[] =>
   steps.toReversed().flatMap((step) => {
     const { kind, envelope: letter } = step;
-    if (kind !== "drop" || !letter || !(letter.to === clientId || episode.slice(-6).includes(step))) return [];
+    if (kind !== "drop" || !letter || !(letter.to === clientId || latest.includes(step))) return [];
     return { letters: [letter], state: "blocked", verdict: { text: "lost", short: "lost", tone: "bad" } } as const;
   });
 
@@ -184,8 +184,8 @@ function titleOf(message: Message): readonly [text: string, short: string] {
 type Cargo = ReadonlyMap<number, Omit<CellMark, "kind">>;
 
 /** Returns what a message says about each index. The value that its receiver compares has the id "ID check". */
-function cargoOf(id: string, { from, message }: Letter, isChecked: boolean, window: Window, view: RaftView): Cargo {
-  const isTiny = window.size === "tiny";
+function cargoOf(id: string, { from, message }: Letter, isChecked: boolean, span: Span, view: RaftView): Cargo {
+  const isTiny = span.size === "tiny";
   const quote = (words: string, term: number) =>
     ({
       id: `${id} check`,
@@ -211,7 +211,7 @@ function cargoOf(id: string, { from, message }: Letter, isChecked: boolean, wind
         );
       const cells = entries.map((entry, at): [number, Omit<CellMark, "kind">] => {
         const index = previous.index + at + 1;
-        return [index, { id: `${id} entry ${index}`, ...entryContent(entry, window), state: "pending" }];
+        return [index, { id: `${id} entry ${index}`, ...entryContent(entry, span), state: "pending" }];
       });
       return new Map([[previous.index, quote("follows", previous.term)], ...cells]);
     }
@@ -219,7 +219,7 @@ function cargoOf(id: string, { from, message }: Letter, isChecked: boolean, wind
       return new Map(
         message.state.map((entry, at) => [
           at + 1,
-          { id: `${id} entry ${at + 1}`, ...entryContent(entry, window), state: "context" },
+          { id: `${id} entry ${at + 1}`, ...entryContent(entry, span), state: "context" },
         ]),
       );
     case "Appended":
@@ -234,16 +234,16 @@ interface Evidence {
   readonly comparison: BoardComparison | undefined;
 }
 
-function evidenceOf(id: string, posting: Posting, window: Window, view: RaftView): Evidence {
+function evidenceOf(id: string, posting: Posting, span: Span, view: RaftView): Evidence {
   const { letters, state, verdict } = posting;
   const [{ from, message }] = letters;
   const to = letters.map((letter) => letter.to);
   const [text, short] = titleOf(message);
   const term = "term" in message ? message.term : 0;
-  const cargo = cargoOf(id, letters[0], verdict?.tone === "bad", window, view);
-  const cells = Array.from({ length: window.columns }, (_, column) => {
-    const content = cargo.get(window.skipped + column + 1);
-    return content && draw.cell(content.id, { ...content, size: window.size });
+  const cargo = cargoOf(id, letters[0], verdict?.tone === "bad", span, view);
+  const cells = Array.from({ length: span.columns }, (_, column) => {
+    const content = cargo.get(span.skipped + column + 1);
+    return content && draw.cell(content.id, { ...content, size: span.size });
   });
   const name = (node: string): string => (node === clientId ? "Client" : node);
   const receivers = to.length > 2 ? `${to.length} others` : joinList(to.map(name).toSorted());
@@ -272,18 +272,18 @@ function evidenceOf(id: string, posting: Posting, window: Window, view: RaftView
 }
 
 /** Returns the cards, the most important first, with the comparison that each shows. */
-export function cardsOf(window: Window, view: RaftView): readonly Evidence[] {
+export function cardsOf(span: Span, view: RaftView): readonly Evidence[] {
   const steps = view.steps.slice(-HORIZON);
   const episode = since(steps, opensEpisode);
   const delivered = deliveries(episode, view);
   const answered = new Set(delivered.map(({ reply }) => reply?.id));
   // In free play, a message in flight has a label by which the user can hold or drop it.
   const travelling = (view.live ? [] : travellers(episode, view)).filter(({ letters: [{ id }] }) => !answered.has(id));
-  const postings = [...delivered, ...losses(steps, episode), ...travelling];
+  const postings = [...delivered, ...losses(steps, view.live ? [] : episode.slice(-6)), ...travelling];
   // A card keeps its id when it is delivered, so that it moves from the sender's log to the receiver's.
   const names = postings.map(({ letters: [{ from, to, message }] }) => `${titleOf(message)[0]} ${from} to ${to}`);
   return postings.map((posting, at) => {
     const name = names[at] ?? "";
-    return evidenceOf(names.indexOf(name) === at ? name : `${name} ${posting.letters[0].id}`, posting, window, view);
+    return evidenceOf(names.indexOf(name) === at ? name : `${name} ${posting.letters[0].id}`, posting, span, view);
   });
 }

@@ -3,7 +3,7 @@ import type { NodeId } from "../lab-kit";
 import { clientId, commandName, type Entry, isCommand, type RaftWorld, serversIn, termTint } from "./state";
 
 /** The part of the logs that is drawn. */
-export interface Window {
+export interface Span {
   /** The number of entries before the first column. */
   readonly skipped: number;
   readonly columns: number;
@@ -35,7 +35,7 @@ export function entryName({ command, members }: Entry): string {
 }
 
 /** Returns what a cell says about an entry. */
-export const entryContent = (entry: Entry, { size }: Window): { readonly text: string; readonly tint: string } => ({
+export const entryContent = (entry: Entry, { size }: Span): { readonly text: string; readonly tint: string } => ({
   text: size === "tiny" ? `${entry.term}` : entryName(entry),
   tint: termTint(entry.term),
 });

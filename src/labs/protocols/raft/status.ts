@@ -2,7 +2,7 @@
 // the confirmations of a read, or its state machine.
 import { draw, type Mark, type NodeId, type View } from "../lab-kit";
 import { choicesOf, settledTerm, votersOf } from "./elections";
-import { tintOf, type Window } from "./marks";
+import { tintOf, type Span } from "./marks";
 import {
   commandName,
   configurationOf,
@@ -46,7 +46,7 @@ function ballot(server: NamedServer, view: RaftView): Mark | undefined {
     return isOpen || hasRival ? count(`${id} votes`, votersOf(id, term, view), "votes", server, view) : undefined;
   const [first, second] = choicesOf(id, term, view);
   if (second !== undefined)
-    return draw.label(`${id} vote`, "voted twice", {
+    return draw.label(`${id} vote`, "two votes", {
       short: "twice",
       detail: `for ${first}, then ${second}`,
       tone: "bad",
@@ -91,7 +91,7 @@ function progress({ id }: NamedServer, view: RaftView): Mark | undefined {
   return known && draw.label(`${id} next`, `next ${known.nextIndex}`, { detail: `match ${known.matchIndex}` });
 }
 
-export function statusOf(server: NamedServer, { size }: Window, view: RaftView): Mark | undefined {
+export function statusOf(server: NamedServer, { size }: Span, view: RaftView): Mark | undefined {
   const { id, reads, preVotes, active } = server;
   if (reads[0]) return count(`${id} confirmations`, reads[0].confirmed, "confirm", server, view);
   if (preVotes) return count(`${id} votes`, preVotes, "pre-votes", server, view);

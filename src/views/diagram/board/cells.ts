@@ -20,7 +20,7 @@ import {
 import { drawReplaced } from "./comparisons";
 import type { CellMark, CellState, TimeBarMark } from "./contract";
 import { iconShapes, iconWidth, isPicture } from "./icons";
-import type { Placed } from "./layout";
+import type { Placed } from "./placed";
 import { laneHeights } from "./measure";
 import { rackShapes } from "./rack";
 import { bottom, fromEdges, left, overlap, right, top } from "./rects";

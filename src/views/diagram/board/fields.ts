@@ -10,7 +10,7 @@ import { type Canvas, isClear, lineBehindText, type LineStyle, reserve, type Sur
 import type { LanesMark, PlotMark, Stroke, Tick } from "./contract";
 import { smoothRoute } from "./curves";
 import type { Projection } from "./field-layout";
-import type { Placed } from "./layout";
+import type { Placed } from "./placed";
 import { bottom, fromEdges, left, overlap, right, top } from "./rects";
 import type { FieldMark } from "./tree";
 

@@ -5,7 +5,7 @@ import type { TextColour } from "../shapes";
 import { type Canvas, isClear, numberBadge, reserve, type Surroundings } from "./canvas";
 import type { LabelMark } from "./contract";
 import { iconShapes } from "./icons";
-import type { Placed } from "./layout";
+import type { Placed } from "./placed";
 import { left, right, top } from "./rects";
 import { heightOf, type Paragraph, paragraph, textBlock, widestOf } from "./text";
 

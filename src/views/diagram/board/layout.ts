@@ -1,36 +1,15 @@
 // Assigns a rectangle to every element (*mark*) in a diagram's tree (a *board*). The *stage* is the available area.
 import { clamp, sum } from "../../../base/numbers";
 import type { Rect, Size } from "../../draw/geometry";
-import type { GridMark, GroupMark, Mark, RouteStyle } from "./contract";
+import type { GridMark, GroupMark, Mark } from "./contract";
 import { draw } from "./draw";
-import { laneHeadRects, pinRect, type Projection, projectionOf } from "./field-layout";
-import { type LogsFurniture, placeLogs } from "./logs-layout";
+import { laneHeadRects, pinRect, projectionOf } from "./field-layout";
+import { placeLogs } from "./logs-layout";
 import { gapOf, gridTracks, insetsOf, measure } from "./measure";
 import { type Metrics, narrowMetrics, roomyMetrics, withLegibleText, zoomMetrics } from "./metrics";
+import type { Placed } from "./placed";
 import { bottom, fromEdges, inset, left, right, top } from "./rects";
 import { allMarks, type FieldMark, isField, isGridRow, isGroup, isNode, pinsOf } from "./tree";
-
-export interface Placed<M extends Mark = Mark> {
-  readonly mark: M;
-  readonly rect: Rect;
-  readonly children: readonly Placed[];
-  /** How its parent uses it, if that changes how it is drawn. */
-  readonly use?: "column head" | "row head" | "pin" | "span" | undefined;
-  /** The default style of the arrows that start or end at the mark, or inside it. */
-  readonly routing?: RouteStyle | undefined;
-  /** For the head of a column or a lane: the whole card. */
-  readonly card?: { readonly rect: Rect; readonly isLit: boolean } | undefined;
-  /** Maps coordinates to pixels, for a plot, a ring or lanes. */
-  readonly projection?: Projection;
-  /** Replaces the board's metrics for the mark and its children. */
-  readonly metrics?: Metrics;
-  /** For logs: the parts that are not marks. */
-  readonly furniture?: LogsFurniture;
-  /** For the head of a log, whose `rect` is its whole row: the room for its disc and for its role. */
-  readonly logHead?: { readonly disc: Rect; readonly role: Rect };
-}
-
-export const allPlaced = (placed: Placed): readonly Placed[] => [placed, ...placed.children.flatMap(allPlaced)];
 
 interface BoardLayout {
   readonly root: Placed;

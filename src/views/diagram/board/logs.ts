@@ -1,4 +1,4 @@
-// Draws a set of logs: each row with its head, and the message cards between the rows. Cells and labels draw themselves.
+// Draws a set of logs: each row with its head, and the message cards between the rows.
 import { pale } from "../../draw/colours";
 import { inflateRect, type Rect } from "../../draw/geometry";
 import { measureText } from "../../draw/text-metrics";
@@ -9,8 +9,7 @@ import { type Canvas, CARD_COST, drawCondition, FAINT_OPACITY, reserve, routeKey
 import { cellPaint } from "./cells";
 import type { LogsMark, NodeMark } from "./contract";
 import { sideRoute } from "./curves";
-import type { Placed } from "./layout";
-import type { LogsFurniture, PlacedCard } from "./logs-layout";
+import type { LogsFurniture, Placed, PlacedCard } from "./placed";
 import { left, right, top } from "./rects";
 import { pointOnRoute } from "./router";
 import { heightOf, paragraph, textBlock, widestOf } from "./text";

@@ -6,7 +6,7 @@ import { drawCell, drawTimeBar } from "./cells";
 import type { GroupMark } from "./contract";
 import { drawField } from "./fields";
 import { drawLabel } from "./labels";
-import type { Placed } from "./layout";
+import type { Placed } from "./placed";
 import { drawLogHead, drawLogs } from "./logs";
 import { drawNode } from "./node-marks";
 import { drawProp } from "./props/draw-prop";

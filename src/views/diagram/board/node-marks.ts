@@ -18,7 +18,7 @@ import {
 } from "./canvas";
 import type { NodeMark } from "./contract";
 import { iconShapes } from "./icons";
-import type { Placed } from "./layout";
+import type { Placed } from "./placed";
 import { hasNameBeside } from "./measure";
 import { faceShapes } from "./props/draw-prop";
 import { pipShapes, pipsSize } from "./quorums";

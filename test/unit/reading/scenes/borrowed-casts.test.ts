@@ -32,6 +32,6 @@ it.each(["parliament", "simple", "raft"])("the guide to %s keeps its names, colo
 it("the rest of the session has the colours and pictures of every guide", () => {
   expect(castsFor(path, undefined)).toMatchObject({
     colours: { tea: "purple", east: "blue" },
-    pictures: { paxos: "island", raft: "receipts" },
+    pictures: { paxos: "island" },
   });
 });

@@ -34,8 +34,8 @@ it("names a mark only once the picture has it", () => {
     const keyframes = Array.from({ length: Math.min(run.length, 16) }, (_, at) => keyframeAt(seek(run, at), options));
     return keyframes.map((keyframe) => marksIn(keyframe, raft.presenter).map(({ id }) => id));
   });
-  expect(named[0]?.[0]).not.toContain("votes");
-  expect(new Set(named.flat(2))).toEqual(new Set(["timer", "leader", "votes", "inbox", "pending", "tint"]));
+  expect(named[0]?.[0]).not.toContain("pending");
+  expect(new Set(named.flat(2))).toEqual(new Set(["timer", "inbox", "pending", "tint"]));
 });
 
 it("says what colours stand for in the protocol on screen, or nothing", () => {

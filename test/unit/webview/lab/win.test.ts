@@ -58,10 +58,18 @@ const verdict = (turn: Turn): string => verdictOf(winOf(turn)!, turn.lab.present
 const endingTexts = (turn: Turn): readonly string[] =>
   layoutOf(turn).ending.flatMap((shape) => (shape.kind === "text" ? shape.text : []));
 
-it("numbers the moves on the last frame, and leaves a ghost of the entry that was erased", () => {
+it("numbers the moves on the last frame, and adds no ghost of an entry that the picture strikes out", () => {
   const won = solve(findLab("raft")!, "erased");
-  expect(endingTexts(won)).toEqual(["x=3", "1", "2", "3", "4"]);
+  expect(endingTexts(won)).toEqual(["1", "2", "3", "4"]);
+  expect(layoutOf(won).diagram.bodies).toContainEqual(
+    expect.objectContaining({ key: "S1 entry 3 replaced text", text: "x=3" }),
+  );
   expect(endingTexts(rewind(won, won.cursor - 1))).toEqual([]);
+});
+
+it("leaves a ghost of an entry that vanished", () => {
+  const won = play(start("raft", "lost", ["disk"]), "Crash S1", "Crash S2", "Crash S3");
+  expect(endingTexts(won)).toContain("x=1");
 });
 
 it.each([

@@ -116,7 +116,7 @@ export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">
   if (!place) return;
   const key = `${id} replaced`;
   const [dx, dy] = [size.width / 2 - 3, size.height * 0.38];
-  const strike = { paint: "failed", weight: m.stroke * 0.85 } as const;
+  const strike = { paint: "failed", weight: 1.4 } as const;
   canvas.bodies.push(
     box(`${key} box`, place, 4, { paint: "hollow", tint, weight: m.stroke * 0.7 }),
     text(`${key} text`, place, words, { ink: tint ? "tinted" : "ink", tint, size: m.small, bold: true }),

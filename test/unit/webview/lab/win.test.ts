@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { ada } from "../../../../src/labs/protocols/grpc/payment";
 import { withCast } from "../../../../src/lab-kit/story/cast";
 import { causeBelow } from "../../../../src/lab-kit/play/commentary";
+import { lostValues } from "../../../../src/lab-kit/play/lost-values";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
@@ -67,9 +68,12 @@ it("numbers the moves on the last frame, and adds no ghost of an entry that the 
   expect(endingTexts(rewind(won, won.cursor - 1))).toEqual([]);
 });
 
-it("leaves a ghost of an entry that vanished", () => {
-  const won = play(start("raft", "lost", ["disk"]), "Crash S1", "Crash S2", "Crash S3");
-  expect(endingTexts(won)).toContain("x=1");
+it("counts an entry as lost if it vanished without being struck out", () => {
+  const won = ["S1", "S2", "S3"].reduce(
+    (turn, node) => act(turn, { kind: "crash", node }),
+    start("raft", "lost", ["disk"]),
+  );
+  expect(lostValues(won).map(({ text }) => text)).toEqual(["x=1", "x=2"]);
 });
 
 it.each([

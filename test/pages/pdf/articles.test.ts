@@ -28,7 +28,10 @@ const host = await startMockHost({
     `<script src="/mathjax.js"></script>`,
   ),
   "/figure.svg": drawing,
-  "/second": blogPage("Señor clerk", `<h1>Señor clerk</h1><h2>Night shifts</h2>${prose}`).replace("utf-8", "gb2312"),
+  "/second": blogPage(
+    "Señor clerk",
+    `<h1>Señor clerk</h1><h2>Night shifts <span class="sr-only">Link</span></h2><noscript><iframe /></noscript>${prose}`,
+  ).replace("utf-8", "gb2312"),
   "/long": blogPage("Counting ferries", paragraphsOf(40)),
   "/latin-1": Buffer.from(blogPage("Café", prose).replace("utf-8", "iso-8859-1"), "latin1"),
   "/split": `<title>Split</title><main>${paragraphsOf(12)}</main><div role="dialog">${paragraphsOf(3)}</div>`,

@@ -9,7 +9,7 @@ const furniturePattern = wordsPattern(
   "toc table-of-contents breadcrumbs? navbar navbox navigation nav menu sidebar pagination pager prev-next skip-link " +
     "sign-?up subscribe subscription newsletter share sharing sharedaddy social related-posts related-articles " +
     "meta-links tags feedback advert advertisement promo modal avatar site-header site-footer masthead " +
-    "cookie-(?:banner|notice|consent) editsection edit-page noprint print-none sr-only visually-hidden screen-reader-text",
+    "cookie-(?:banner|notice|consent) editsection edit-page noprint print-none",
 );
 const furnitureIdPattern = /^(?:toc|table-?of-?contents|sidebar|nav|navigation|menu|footer|breadcrumbs?)$/i;
 const furniture =
@@ -33,6 +33,7 @@ export function isClutter(element: Element): boolean {
   if (isPermalink(element)) return true;
   // A formula for screen readers, and the code in a tab that is not selected, are hidden too.
   if (isHidden(element)) return !element.matches("math,pre,:has(math,pre)");
+  if (element.matches(".sr-only,.visually-hidden,.screen-reader-text")) return !element.matches("math,:has(math)");
   if (element.matches(`${headings},pre,blockquote footer,:is(${headings}) *`)) return false;
   const isFurniture =
     element.matches(furniture) ||

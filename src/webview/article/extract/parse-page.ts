@@ -18,7 +18,8 @@ export function parsePage(page: WebPage): ParsedPage | undefined {
   if (format !== "html" && text.length > articleLimits.characters) return undefined;
   const html = format === "html" ? text : format === "markdown" ? markdownPage(text) : `<pre>${escapeHtml(text)}</pre>`;
   if (hasTooManyTags(html)) return undefined;
-  const document = parseHtml(format === "binary" ? "" : html);
+  // A browser skips a tracker's frame for users without scripts. If it is not closed, it would swallow the page here.
+  const document = parseHtml(format === "binary" ? "" : html.replaceAll(/<noscript>\s*<iframe\b/gi, "<noscript><br"));
   return isTooComplex(document) ? undefined : { document, html, isWebPage: format === "html" };
 }
 

@@ -3,8 +3,8 @@ import type { Browser } from "playwright-core";
 
 const errors: string[] = [];
 
-/** The workbench has errors of its own. Ours come from a panel's bundles, or a website's. */
-const OUR_SCRIPT = /\/(?:dist\/webview|assets)\//;
+/** The workbench has errors of its own. Ours come from the extension's folder, a website's, or the harness. */
+const OUR_SCRIPT = /\/(?:dist\/webview|assets)\/|127\.0\.0\.1:\d+\/[\w-]+\.js/;
 
 /** Watches every page that the browser opens from now on. */
 export function watchPageErrors(browser: Browser): Browser {

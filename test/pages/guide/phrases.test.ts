@@ -63,7 +63,7 @@ test("phrases move the picture both ways, and nothing else does", async () => {
   const phrase = (words: string) => page.locator(".step-phrase", { hasText: words });
   const restsAt = (state: number) => stage.locator(`.stage-picture[data-step="${state}"]:not([data-moving])`).waitFor();
   const lit = () => page.locator('.step-phrase[aria-current="step"]').allTextContents();
-  const halos = () => stage.locator('svg.scene [stroke*="yellow"]').count();
+  const halos = () => stage.locator('svg.scene [stroke="#ffc21a"]').count();
 
   await step("a scene waits at its start until a phrase is reached", async () => {
     await readAt(page.getByRole("heading", { name: "A ballot" }));

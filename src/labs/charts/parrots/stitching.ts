@@ -8,7 +8,7 @@ export interface TracedScrap {
   readonly words: readonly string[];
   /** Missing for a word that occurs on no page. */
   readonly page?: {
-    /** Counted from 1. */
+    /** Counted from 1 among the pages of its source. */
     readonly number: number;
     readonly source: PageSource;
     /** The rest of the scrap's sentence on that page. */
@@ -60,13 +60,15 @@ export function stitch(
     const { page, offset, overlap } = match;
     const quote = (begin: number, end: number): readonly string[] =>
       spell(concordance.pages[page]?.subarray(Math.max(begin, 0), end) ?? []);
+    const source = corpus.sourceOf(settings.words, page);
+    const sources = Array.from({ length: page + 1 }, (_, earlier) => corpus.sourceOf(settings.words, earlier));
     const before = quote(offset - contextWords, offset);
     return {
       words,
       isCut,
       page: {
-        number: page + 1,
-        source: corpus.sourceOf(settings.words, page),
+        number: sources.filter((other) => other === source).length,
+        source,
         before: before.slice(before.findLastIndex(endsSentence) + 1),
         after: firstSentence(quote(offset, offset + length + contextWords)).slice(length),
       },

@@ -5,6 +5,7 @@ import { summer } from "./shipped-sessions";
 
 it.each([
   ["s1", "parrots/stitched", "Nobody may dance on the fire until it is golden", /^fire until it is$/m],
+  ["s1", "parrots/stitched", "into a recipe", /^Harbour notices, p\. 12$[^]*^Recipes, p\. 13$/m],
   ["s1", "parrots/sharper", "starts at 0.3", /at temperature 0\.3/],
   ["s1", "parrots/numbers", '"fire" is 112', /^112 196 472 358$/m],
   ["s1", "parrots/who-pays", "an estimated 552", /552 tonnes of CO₂[^]*Maldives/],

@@ -136,12 +136,15 @@ describe("the figures", () => {
     { width: 760, height: 500 },
   ];
 
-  it.each(["patched", "rate", "super-spreader", "surprises"])("%s has no overlapping or clipped text", (id) => {
-    const { picture, settings } = openPicture(`learning/${id}`);
-    const data = runToEnd(computePicture(picture, settings));
-    for (const size of sizes)
-      expect(findTextProblems(picture.draw(data, { ...size, progress: 1 }), size), `${size.width} px`).toEqual([]);
-  });
+  it.each(["atlantic", "patched", "rate", "super-spreader", "five-surprises", "surprises"])(
+    "%s has no overlapping or clipped text",
+    (id) => {
+      const { picture, settings } = openPicture(`learning/${id}`);
+      const data = runToEnd(computePicture(picture, settings));
+      for (const size of sizes)
+        expect(findTextProblems(picture.draw(data, { ...size, progress: 1 }), size), `${size.width} px`).toEqual([]);
+    },
+  );
 
   it("withholds every result while the surprises are sealed", () => {
     const { texts, rows, picture, data } = openPicture("learning/five-surprises");
@@ -158,9 +161,34 @@ describe("the figures", () => {
   });
 });
 
-describe("the map", () => {
+describe("the reward puzzle", () => {
+  it("is solved by the answer that the article offers", () => {
+    expect(openPicture("learning/both-fines").headline).toMatch(/by 12\s% on all three meters/);
+  });
+
   it.each([
-    ["atlantic", "Tokyo", "Slow the Atlantic down instead of Tokyo"],
+    [1.25, 0],
+    [1.75, 0],
+    [0, 2.5],
+    [0, 3],
+  ])("is not solved by one slider, at speed %s and money %s", (speed, money) => {
+    expect(openPicture("learning/own-reward", { speed, money }).headline).not.toContain("all three");
+  });
+});
+
+describe("the map", () => {
+  it.each(["stopwatch", "patched", "rate", "surprises"])("is left out of %s, whose point is a number", (id) => {
+    expect(openPicture(`learning/${id}`).texts).not.toContain("Virginia");
+  });
+
+  it("sets the learner's calls on bad links beside the fixed rule's", () => {
+    const { texts } = openPicture("learning/atlantic");
+    expect(texts.join("\n")).toMatch(/^Fixed rule: 4\s%\n1\s% of calls on bad links$/m);
+    expect(texts).not.toContain("Tokyo");
+  });
+
+  it.each([
+    ["atlantic", "Paris", "Slow the Atlantic down instead of Paris"],
     ["bench", "Virginia", "Repair Virginia"],
   ])("of %s says what a second click on %s does", (finding, slow, label) => {
     expect(openPicture(`learning/${finding}`, { slow }).marks).toContainEqual(expect.objectContaining({ label }));
@@ -172,7 +200,7 @@ describe("the map", () => {
   ])(
     "with a change every %s s counts calls on bad links only if the links were bad throughout",
     (period, isCounted) => {
-      const key = openPicture("learning/rate", { period }).texts.find((text) => text.endsWith("bad links"));
+      const key = openPicture("learning/churn", { period }).texts.find((text) => text.endsWith("bad links"));
       expect(key?.includes("%")).toBe(isCounted);
     },
   );

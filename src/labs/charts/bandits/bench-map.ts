@@ -1,4 +1,4 @@
-// The map above each of the closing article's figures: one contender's calls, the faults, and where the writers are.
+// The map above the closing article's figures: one contender's calls, the faults, and where the writers are.
 import * as kit from "../chart-kit";
 import { type ContenderId, contenderHues, contenderNames } from "./bench";
 import type { Conditions, LinkFault } from "./conditions";
@@ -7,6 +7,7 @@ import {
   alongArc,
   labelSize,
   nameMarks,
+  onPlates,
   type RegionMap,
   regionMap,
   replicaMarks,
@@ -18,18 +19,31 @@ import type { Trial } from "./trial";
 
 const GAP = 8;
 
-/** Leaves room for the names above Europe. */
-const bounds = { ...wholeWorld, north: 73, south: -47 };
+/** Each leaves room for the names above Europe, and for the key. */
+const extents = {
+  world: { ...wholeWorld, north: 73, south: -47 },
+  atlantic: { west: -135, east: 42, north: 69, south: 2 },
+} as const;
+export type MapExtent = keyof typeof extents;
 
 /** Divides a figure into its map and a panel below that is at least `panelHeight` high. */
-export function benchLayout({ width, height }: kit.Size, panelHeight: number): { map: RegionMap; panel: kit.Box } {
+export function benchLayout(
+  { width, height }: kit.Size,
+  panelHeight: number,
+  extent: MapExtent = "world",
+): { map: RegionMap; panel: kit.Box } {
+  const bounds = extents[extent];
   const mapHeight = Math.min(height - panelHeight - GAP, kit.mapHeight(width, bounds));
   const below = Math.min(height - mapHeight - GAP, 1.5 * panelHeight);
   const top = (height - mapHeight - GAP - below) / 2;
-  return {
-    map: regionMap({ x: 0, y: top, width, height: mapHeight }, bounds),
-    panel: { x: 0, y: top + mapHeight + GAP, width, height: below },
-  };
+  const map = regionMap({ x: 0, y: top, width, height: mapHeight }, bounds);
+  return { map, panel: { x: 0, y: top + mapHeight + GAP, width, height: below } };
+}
+
+/** Returns whether a region lies on the map. */
+function isOnMap({ box, centreOf, radius }: RegionMap, region: number): boolean {
+  const { x, y } = centreOf(region);
+  return x > box.x && x < box.x + box.width - radius && y < box.y + box.height - radius;
 }
 
 /** Returns the calls made between two times, in milliseconds. */
@@ -51,12 +65,14 @@ export function callsBetween(traffic: Trial["traffic"], start: number, end: numb
 export const conditionsAt = (changes: readonly Conditions[], now: number): Conditions =>
   changes.findLast(({ from }) => from <= now) ?? { from: 0 };
 
-export interface MapScene {
+interface MapScene {
   readonly contender: ContenderId;
   readonly calls: readonly Link[];
   /** The time from which `calls` were counted, in milliseconds. */
   readonly since: number;
   readonly conditions: Conditions;
+  /** The fixed rule's calls in the same period, for comparison. */
+  readonly baseline?: readonly Link[] | undefined;
   /** Keeps a faulty link visible even if it carries hardly any calls. */
   readonly tracesFaults?: true;
 }
@@ -68,31 +84,41 @@ function isOnLink({ between, and }: LinkFault, { from, to }: Link): boolean {
   return between.replica === undefined && (joins(from, to) || joins(to, from));
 }
 
-export const isFaulty = ({ faults = [] }: Conditions, link: Link): boolean =>
-  faults.some((fault) => isOnLink(fault, link));
+const isFaulty = ({ faults = [] }: Conditions, link: Link): boolean => faults.some((fault) => isOnLink(fault, link));
 
-/** The percentage of calls that use a faulty link. */
-const faultyShare = ({ calls, conditions }: MapScene): number =>
-  100 * kit.sum(calls.filter((link) => isFaulty(conditions, link)).map(({ share }) => share));
+const touchesWriters = ({ writers = [] }: Conditions, { from, to }: Link): boolean =>
+  from !== to && (writers.includes(from) || writers.includes(to));
+
+const hasBadLinks = ({ faults = [] }: Conditions): boolean =>
+  faults.some(({ between }) => between.replica === undefined);
+
+/** Returns whether a link is drawn in full. After a change, only the links that it affects are. */
+const isInFocus = (conditions: Conditions, link: Link): boolean =>
+  isFaulty(conditions, link) || (conditions.writers ? touchesWriters(conditions, link) : !hasBadLinks(conditions));
+
+/** Bad links carry few calls, so they are drawn this many times as thick as others. */
+const FAULT_SCALE = 4;
 
 function callMarks(map: RegionMap, { contender, calls, conditions, tracesFaults }: MapScene): kit.Marks {
-  const hue = contenderHues[contender];
-  const marks = calls
-    .toSorted((one, other) => one.share - other.share)
+  const links = calls.filter(({ from, to }) => from !== to).toSorted((one, other) => one.share - other.share);
+  const weightOf = ({ share }: Link): number => Math.max(130 * map.perDegree * share, 0.4);
+  const context = links
+    .filter((link) => !isInFocus(conditions, link) && link.share >= BUSY_SHARE)
+    .map(({ from, to }) => route(map, from, to, { stroke: "muted", weight: 1, opacity: 0.3 }));
+  const focus = links
+    .filter((link) => isInFocus(conditions, link))
     .map((link) => {
       const { from, to, share } = link;
-      if (from === to)
-        return kit.circle(map.centreOf(from), map.radius + 60 * map.perDegree * share, { fill: hue, opacity: 0.3 });
-      const weight = Math.max(130 * map.perDegree * share, 0.4);
-      const opacity = kit.clamp(90 * share, 0.1, 0.85);
-      if (!isFaulty(conditions, link)) return route(map, from, to, { stroke: hue, weight, opacity });
-      return route(map, from, to, {
-        stroke: "red",
-        weight: weight + 0.3,
-        opacity: kit.clamp(220 * share - 0.15, tracesFaults ? 0.5 : 0.1, 1),
-      });
+      const style: kit.MarkStyle = isFaulty(conditions, link)
+        ? {
+            stroke: "red",
+            weight: kit.clamp(FAULT_SCALE * 130 * map.perDegree * share, 0.8, 0.7 * map.radius),
+            opacity: kit.clamp(300 * share, tracesFaults ? 0.55 : 0.15, 0.8),
+          }
+        : { stroke: contenderHues[contender], weight: weightOf(link), opacity: kit.clamp(110 * share, 0.08, 0.85) };
+      return route(map, from, to, style);
     });
-  return kit.group(marks, { clip: map.box });
+  return kit.group([context, focus], { clip: map.box });
 }
 
 /** The least share of all calls for which a link shows traffic in motion. */
@@ -105,11 +131,12 @@ function packetMarks(map: RegionMap, { contender, calls, conditions }: MapScene,
     const start = map.centreOf(link.from);
     const end = map.centreOf(link.to);
     const length = Math.abs(end.x - start.x);
+    if (!isInFocus(conditions, link) || ![link.from, link.to].every((end) => isOnMap(map, end))) return undefined;
     if (link.share < BUSY_SHARE || length < 3 * map.radius || length > 180 * map.perDegree) return undefined;
     const isSlow = isFaulty(conditions, link);
     const share = ((isSlow ? 1.5 : 6) * progress + 0.37 * link.from + 0.61 * link.to) % 1;
     const fill = isSlow ? "red" : contenderHues[contender];
-    return kit.circle(alongArc(start, end, share), 1.7 * map.perDegree, { fill, stroke: "paper", weight: 0.5 });
+    return kit.circle(alongArc(start, end, share), 0.35 * map.radius, { fill, stroke: "paper", weight: 0.5 });
   });
 }
 
@@ -125,46 +152,51 @@ function dotsIn({ faults = [] }: Conditions) {
 
 const writerMarks = (map: RegionMap, { writers = [] }: Conditions): kit.Marks =>
   [...new Set(writers)].map((region) =>
-    kit.circle(map.centreOf(region), map.radius + 1.5, { stroke: "orange", weight: 2.6 * map.perDegree }),
+    kit.circle(map.centreOf(region), map.radius + 2.5, { stroke: "orange", weight: 2 * map.perDegree }),
   );
 
-function faultKey(scene: MapScene, isCramped: boolean): kit.RichText | undefined {
-  const { faults = [] } = scene.conditions;
-  if (faults.length === 0) return undefined;
-  if (faults.some(({ between }) => between.replica !== undefined)) return kit.red("● faulty replica");
-  // Calls made before the latest change met other faults, so their share would be misleading.
-  if (scene.since < scene.conditions.from) return kit.red("— bad links");
-  return kit.red(`${kit.wholePercent(faultyShare(scene))} ${isCramped ? "on" : "of calls on"} bad links`);
+/** Says how many calls the change affects, and how many of the fixed rule's. */
+function changeKey({ calls, baseline, conditions, since }: MapScene): readonly kit.RichText[] {
+  const { faults = [], writers } = conditions;
+  const shares = (isAffected: typeof isFaulty, colour: kit.Hue, words: string): readonly kit.RichText[] => {
+    const shareOf = (links: readonly Link[]): string =>
+      kit.wholePercent(100 * kit.sum(links.filter((link) => isAffected(conditions, link)).map(({ share }) => share)));
+    const own = kit.styled(`${shareOf(calls)} of calls ${words}`, { colour, bold: true });
+    return baseline ? [own, `${contenderNames.fixed}: ${shareOf(baseline)}`] : [own];
+  };
+  // Calls made before the latest change met other conditions, so their share would be misleading.
+  const isSettled = since >= conditions.from;
+  const writerKey = writers ? [kit.orange("○ writers")] : [];
+  if (faults.some(({ between }) => between.replica !== undefined)) return [...writerKey, kit.red("■ faulty replica")];
+  if (faults.length === 0)
+    return writers && isSettled ? shares(touchesWriters, "orange", "on writers’ links") : writerKey;
+  return [...writerKey, ...(isSettled ? shares(isFaulty, "red", "on bad links") : [kit.red("— bad links")])];
 }
 
-/** Names the contender and explains the colours in the empty South Pacific, with a hint along the southern edge. */
+/** Names the contender and the change's effect in the south-west corner, with a hint in the south-east. */
 function keyMarks({ box }: RegionMap, scene: MapScene, hint: string): readonly kit.TextMark[] {
-  const { contender, conditions } = scene;
   const size = labelSize(box);
-  const name = kit.styled(contenderNames[contender], { colour: contenderHues[contender], bold: true });
-  const keys = [name, conditions.writers && kit.orange("○ writers"), faultKey(scene, box.width < 420)];
+  const name = kit.styled(contenderNames[scene.contender], { colour: contenderHues[scene.contender], bold: true });
   const foot = box.y + box.height - size / 2 - 4;
-  const rows = keys
-    .filter((key) => key !== undefined)
-    .toReversed()
-    .map((key, row) => [kit.text({ x: box.x + 6, y: foot - row * (size + 2) }, key, { size, halo: true })]);
-  const hints = [0.6, 0.66].map((share) =>
-    kit.text({ x: box.x + share * box.width, y: foot }, hint, { size, halo: true, align: "middle" }),
+  const keys = [name, ...changeKey(scene)].toReversed();
+  const rows = keys.map((key, row) => [kit.text({ x: box.x + 6, y: foot - row * (size + 3) }, key, { size })]);
+  const hints = [0.64, 0.7, 0.76].map((share) =>
+    kit.text({ x: box.x + share * box.width, y: foot }, hint, { size, colour: "muted", align: "middle" }),
   );
   return kit.labelsThatFit([...rows, hints], box);
 }
 
 export function benchMap(map: RegionMap, scene: MapScene, progress: number, hint: string): kit.Marks {
-  const dots = dotsIn(scene.conditions);
+  const dots = dotsIn(scene.conditions).filter(({ region }) => isOnMap(map, region));
   const key = keyMarks(map, scene, hint);
   return [
     map.marks,
     callMarks(map, scene),
     packetMarks(map, scene, progress),
     writerMarks(map, scene.conditions),
+    onPlates(key),
     replicaMarks(map, dots),
-    nameMarks(map, dots, 1.5 * map.perDegree, key.map(kit.textBox)),
-    key,
+    nameMarks(map, dots, 1.5, key.map(kit.textBox)),
   ];
 }
 
@@ -179,6 +211,7 @@ export const toolHints = { slow: "Click a region to slow it", writers: "Click to
 export function regionTargets(map: RegionMap, tool: RegionTool, current: string, pointed?: string): kit.Marks {
   const reach = Math.max(map.radius + 2, 9);
   return kit.cloudRegions.map(({ name }, region) => {
+    if (!isOnMap(map, region)) return undefined;
     const centre = map.centreOf(region);
     const box = { x: centre.x - reach, y: centre.y - reach, width: 2 * reach, height: 2 * reach };
     const undoSlow = tool.undo === "nothing" ? `Repair ${name}` : `Slow the ${tool.undo} down instead of ${name}`;

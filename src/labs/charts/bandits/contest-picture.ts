@@ -1,4 +1,4 @@
-// Several contenders meet the same change. A map shows one's calls, and a plot follows everyone's lag over time.
+// Several contenders meet the same change. A plot follows their lag, with a map of one's calls or bars for the means.
 import * as kit from "../chart-kit";
 import {
   type BenchSettings,
@@ -16,14 +16,14 @@ import {
   benchMap,
   callsBetween,
   conditionsAt,
+  type MapExtent,
   type RegionTool,
   regionTargets,
   toolHints,
 } from "./bench-map";
 import type { Conditions } from "./conditions";
-import { partnerBars } from "./partner-bars";
 import { labelSize } from "./region-map";
-import { belowScoreboard, colouredName, formatLag, scoreboard, splitPanel } from "./scoreboard";
+import { colouredName, formatLag, lagBars, scoreboard, splitPanel } from "./scoreboard";
 import { surprises } from "./surprises";
 import { CHANGE_MS, END_MS, SAMPLE_MS, type Trial } from "./trial";
 
@@ -32,6 +32,8 @@ interface Contest {
   readonly changes: readonly Conditions[];
   readonly shown: ContenderId;
   readonly traffic: Trial["traffic"];
+  /** The fixed rule's traffic, once it has been computed. */
+  readonly baseline?: Trial["traffic"] | undefined;
   /** A contender's run is missing until it has been computed. */
   readonly runs: readonly { readonly contender: ContenderId; readonly run?: Pick<Trial, "lag" | "history"> }[];
 }
@@ -84,7 +86,7 @@ function lagPlot(box: kit.Box, { world, runs, shown }: Contest, now: number, siz
       const points = samples.map(({ at, lag }) => ({ x: xOf(at), y: yOf(lag) }));
       return kit.polyline(points, {
         stroke: contenderHues[contender],
-        weight: contender === shown ? 2.5 : 1.5,
+        weight: contender === shown ? 3 : 1.75,
         dash: contender === "fixed" ? [4, 4] : undefined,
       });
     });
@@ -123,28 +125,47 @@ function timeOf({ world }: Contest, { progress, previous }: kit.PictureView<Cont
   return kit.lerp(eventIn(world) === undefined ? 0 : CHANGE_MS - 15_000, END_MS, progress);
 }
 
-function draw(contest: Contest, view: kit.PictureView<Contest>, tool: RegionTool | undefined): kit.Marks {
+/** The part of the world on the map, and what a click on it does. */
+interface MapOptions {
+  readonly extent: MapExtent;
+  readonly tool?: RegionTool;
+}
+
+const MEANS_TITLE = "Mean of the last 2 min";
+
+function drawWithMap(contest: Contest, view: kit.PictureView<Contest>, { extent, tool }: MapOptions): kit.Marks {
   const { world, changes, shown, traffic, runs } = contest;
-  const { map, panel } = benchLayout(view, 150);
+  const { map, panel } = benchLayout(view, 150, extent);
   const { plot, board } = splitPanel(panel);
   const now = timeOf(contest, view);
   const since = now - TRAIL_MS;
   const calls = callsBetween(traffic, since, now);
-  const scene = { contender: shown, calls, since, conditions: conditionsAt(changes, now) };
+  const baseline = contest.baseline && callsBetween(contest.baseline, since, now);
+  const scene = { contender: shown, calls, baseline, since, conditions: conditionsAt(changes, now) };
   const rows = runs.map(({ contender, run }) => ({ contender, score: run ? formatLag(run.lag) : "…" }));
   return [
     benchMap(map, scene, view.progress, tool ? toolHints[tool.parameter] : "Thicker means more calls"),
     tool && regionTargets(map, tool, world[tool.parameter], view.pointed),
     lagPlot(plot, contest, now, labelSize(view)),
-    scoreboard(board, { title: "Mean of the last 2 min", rows, shown }, view),
-    partnerBars(belowScoreboard(board, rows.length), scene, labelSize(view)),
+    scoreboard(board, { title: MEANS_TITLE, rows, shown }, view),
+  ];
+}
+
+function drawWithBars(contest: Contest, view: kit.PictureView<Contest>): kit.Marks {
+  const { width, height } = view;
+  const size = kit.fontSizes(view).large;
+  const rows = contest.runs.map(({ contender, run }) => ({ contender, lag: run?.lag }));
+  const barsHeight = Math.min((rows.length + 1) * 2.2 * size, height / 2);
+  return [
+    lagPlot({ x: 0, y: 0, width, height: height - barsHeight - 14 }, contest, timeOf(contest, view), size),
+    lagBars({ x: 0, y: height - barsHeight, width, height: barsHeight }, MEANS_TITLE, rows, size),
   ];
 }
 
 /** Lags that differ by less than this fraction are within one run's noise. */
 const TIE = 0.025;
 
-function headline({ runs }: Contest): kit.Headline {
+function headline({ runs, shown }: Contest): kit.Headline {
   const done = runs.flatMap(({ contender, run }) => (run ? [{ contender, lag: run.lag }] : []));
   if (done.length < runs.length) return kit.rich`Running the other rules…`;
   const [best, ...others] = done.toSorted((one, other) => one.lag - other.lag);
@@ -157,17 +178,23 @@ function headline({ runs }: Contest): kit.Headline {
   if (rival) return kit.rich`In this run, the ${the(best.contender)} and the ${the(rival)} are too close to call.`;
   const fixed = done.find(({ contender }) => contender === "fixed");
   if (!fixed || fixed === best) return kit.rich`In this run, the ${the(best.contender)} has the least lag.`;
+  const runnerUp = others.find(({ contender }) => contender === shown && contender !== "fixed");
+  if (runnerUp && runnerUp.lag < fixed.lag) {
+    const share = kit.wholePercent((100 * (fixed.lag - runnerUp.lag)) / (fixed.lag - best.lag));
+    return kit.rich`In this run, the ${the(shown)} gets ${share} of the ${the(best.contender)}’s gain.`;
+  }
   const saving = kit.wholePercent(100 * (1 - best.lag / fixed.lag));
   return kit.rich`In this run, the ${the(best.contender)} wins, with ${saving} less lag than the fixed rule.`;
 }
 
-function describe({ world, shown, runs }: Contest): string {
+function describe({ world, shown, runs }: Contest, hasMap: boolean): string {
+  const map = hasMap ? ` A map shows whom the ${contenderNames[shown].toLowerCase()} calls.` : "";
   const lags = runs.flatMap(({ contender, run }) => (run ? `${contenderNames[contender]} ${formatLag(run.lag)}` : []));
-  return `${eventIn(world) ?? "Nothing changes"} after one minute. A world map shows whom the ${contenderNames[shown].toLowerCase()} calls. Mean replication lag in the next two minutes: ${lags.join(", ")}.`;
+  return `${eventIn(world) ?? "Nothing changes"} after one minute.${map} Mean replication lag in the next two minutes: ${lags.join(", ")}.`;
 }
 
 /** Only the contender on the map is run at first, so that a click is answered after one run. */
-export const contestPicture = (rivals: readonly ContenderId[], tool?: RegionTool) =>
+export const contestPicture = (rivals: readonly ContenderId[], map?: MapOptions) =>
   kit.definePicture<BenchSettings, Contest>({
     seed: TYPICAL_SEED,
     isFluid: true,
@@ -185,11 +212,13 @@ export const contestPicture = (rivals: readonly ContenderId[], tool?: RegionTool
         const { lag, history } = trialOf({ ...settings, contender }, seed);
         return { contender, run: { lag, history } };
       });
-      yield { data: { ...first, runs }, share: 1 };
+      const isCompared = first.shown !== "fixed" && rivals.includes("fixed");
+      const baseline = isCompared ? trialOf({ ...settings, contender: "fixed" }, seed).traffic : undefined;
+      yield { data: { ...first, runs, baseline }, share: 1 };
     },
-    draw: (contest, view) => draw(contest, view, tool),
+    draw: (contest, view) => (map ? drawWithMap(contest, view, map) : drawWithBars(contest, view)),
     headline,
-    describe,
+    describe: (contest) => describe(contest, map !== undefined),
     table: ({ runs }) => ({
       columns: ["Time (s)", ...runs.map(({ contender }) => `${contenderNames[contender]}, lag (s)`)],
       rows: Array.from({ length: END_MS / SAMPLE_MS }, (_, nth) => [

@@ -3,10 +3,10 @@
 import { defineStudy, type Finding, parseGuide, type StudyMeasure } from "../chart-kit";
 import { benchParameters, type BenchSettings, trialOf } from "./bench";
 import { contestPicture } from "./contest-picture";
-import { ratePicture } from "./rate-picture";
+import { churnPicture, ratePicture } from "./rate-picture";
 import { rewardPicture } from "./reward-picture";
 import { savingOf, surpriseIds, winnersOf } from "./stored-results";
-import { surprisePicture } from "./surprise-picture";
+import { incidentsPicture, resultsPicture } from "./surprise-picture";
 
 const measure = (of: "lag" | "worstLag" | "bill", title: string, unit: string): StudyMeasure<BenchSettings> => ({
   title,
@@ -22,11 +22,14 @@ const mumbai = { writers: "Mumbai" } as const;
 const slowTool = { parameter: "slow", undo: "Atlantic" } as const;
 const writersTool = { parameter: "writers", undo: "everywhere" } as const;
 
+/** The lead over the fixed rule, in per cent, that neither fine achieves alone on all three meters. */
+const GOAL_MARGIN = 12;
+
 const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   "dead-heat": {
     title: "A fixed rule against a learner",
     claim: "In a world that never changes, a learner is within a few per cent of a table of round trips.",
-    picture: contestPicture(["random", "fixed", "learner"]),
+    picture: contestPicture(["random", "fixed", "learner"], { extent: "world" }),
     controls: [],
     holds: (of) => Math.abs(of("lag") / of("lag", fixed) - 1) < 0.03,
   },
@@ -34,7 +37,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "The Atlantic clogs",
     claim: "When the Atlantic links slow down, the fixed rule keeps using them, and its lag rises by more than half.",
     at: { ...atlantic, ...fixed },
-    picture: contestPicture(["fixed"]),
+    picture: contestPicture(["fixed"], { extent: "atlantic" }),
     controls: [],
     holds: (of) => of("lag") > 1.5 * of("lag", { slow: "nothing" }),
   },
@@ -42,7 +45,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "The learner avoids slow links",
     claim: "When the Atlantic links slow down, the learner has about a fifth less lag than the fixed rule.",
     at: atlantic,
-    picture: contestPicture(["fixed", "learner"], slowTool),
+    picture: contestPicture(["fixed", "learner"], { extent: "atlantic", tool: slowTool }),
     controls: [],
     holds: (of) => Math.abs(of("lag") / of("lag", fixed) - 0.8) < 0.05,
   },
@@ -50,7 +53,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "A stopwatch gets most of the gain",
     claim: "A moving average of round trips gets most of the learner's gain when the Atlantic links slow down.",
     at: { ...atlantic, ...stopwatch },
-    picture: contestPicture(["fixed", "stopwatch", "learner"], slowTool),
+    picture: contestPicture(["fixed", "stopwatch", "learner"]),
     controls: [],
     holds: (of) => of("lag", fixed) - of("lag") > 0.7 * (of("lag", fixed) - of("lag", learner)),
   },
@@ -58,7 +61,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "The writers move",
     claim: "When every writer moves to Mumbai, the learner adapts, and the stopwatch notices nothing.",
     at: mumbai,
-    picture: contestPicture(["fixed", "stopwatch", "learner"], writersTool),
+    picture: contestPicture(["fixed", "stopwatch", "learner"], { extent: "world", tool: writersTool }),
     controls: [],
     holds: (of) => of("lag") < 0.85 * of("lag", fixed) && of("lag", stopwatch) === of("lag", fixed),
   },
@@ -66,7 +69,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "A patch beats the learner",
     claim: "A hand-written patch that follows the writers has less lag than the learner.",
     at: { ...mumbai, contender: "patched" },
-    picture: contestPicture(["fixed", "stopwatch", "patched", "learner"], writersTool),
+    picture: contestPicture(["fixed", "stopwatch", "patched", "learner"]),
     controls: [],
     holds: (of) => of("lag") < 0.9 * of("lag", learner),
   },
@@ -74,14 +77,14 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "Congestion that keeps moving",
     claim: "When congestion moves every 30 seconds, the learner has over a quarter less lag than the fixed rule.",
     at: { period: "30" },
-    picture: ratePicture("30"),
+    picture: churnPicture,
     holds: () => savingOf({ period: "30" }, "learner").low > 25,
   },
   rate: {
     title: "How fast the world may change",
     claim: "Adapting pays less the faster congestion moves. At three changes a second, the fixed rule wins.",
     at: { period: "0.3" },
-    picture: ratePicture("0.3"),
+    picture: ratePicture,
     holds: () => (["stopwatch", "learner"] as const).every((rival) => savingOf({ period: "0.3" }, rival).high < 0),
   },
   "super-spreader": {
@@ -104,9 +107,17 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "Design your own reward",
     claim: "A reward for news alone is worse than the fixed rule on lag, on the bill and for the worst region.",
     at: { ...mumbai, speed: 0 },
-    picture: rewardPicture("news"),
+    picture: rewardPicture("news", GOAL_MARGIN),
     controls: [],
     holds: (of) => ["lag", "bill", "worstLag"].every((meter) => of(meter) > of(meter, fixed)),
+  },
+  "both-fines": {
+    title: "A reward that meets the goal",
+    claim: "With small fines for both time and money, the learner is well ahead of the fixed rule on all three meters.",
+    at: { ...mumbai, speed: 0.5, money: 2 },
+    picture: rewardPicture("news", GOAL_MARGIN),
+    controls: [],
+    holds: (of) => ["lag", "bill", "worstLag"].every((meter) => of(meter) < (1 - GOAL_MARGIN / 100) * of(meter, fixed)),
   },
   thrift: {
     title: "A fine for crossing an ocean",
@@ -120,21 +131,23 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
     title: "Five surprises",
     claim: "Five incidents were invented after the rules had been fixed, without knowledge of them.",
     at: { surprise: "cable", ...fixed },
-    picture: surprisePicture({ isSealed: true }),
+    picture: incidentsPicture,
     holds: () => surpriseIds.length === 5,
   },
   surprises: {
     title: "Who survives a surprise",
     claim: "The learner is best or tied for best in four of five surprises. The stopwatch beats it in the fifth.",
-    at: { surprise: "sale" },
-    picture: surprisePicture({ isSealed: false }),
+    picture: resultsPicture,
     holds: () => surpriseIds.filter((surprise) => winnersOf({ surprise }).includes("learner")).length === 4,
   },
   bench: {
     title: "Wreck the world yourself",
     claim: "With Virginia slow and the writers in Tokyo, every adaptive rule beats the fixed one.",
     at: { slow: "Virginia", writers: "Tokyo" },
-    picture: contestPicture(["fixed", "stopwatch", "patched", "learner"], { parameter: "slow", undo: "nothing" }),
+    picture: contestPicture(["fixed", "stopwatch", "patched", "learner"], {
+      extent: "world",
+      tool: { parameter: "slow", undo: "nothing" },
+    }),
     controls: ["slow", "writers"],
     holds: (of) =>
       (["stopwatch", "patched", "learner"] as const).every((contender) => of("lag", { contender }) < of("lag", fixed)),
@@ -152,7 +165,7 @@ were not designed for.
 
 # The reward
 Paying for news [creates a hub](super-spreader), unless [the writers are spread out](no-hub). A fine [cuts the
-bill](thrift). [Design your own reward](own-reward), or [change the world](bench).
+bill](thrift). [Design your own reward](own-reward), see [one that works](both-fines), or [change the world](bench).
 `;
 
 export default defineStudy<BenchSettings>({

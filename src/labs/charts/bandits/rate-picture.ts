@@ -6,6 +6,7 @@ import {
   changesIn,
   type ContenderId,
   contenderHues,
+  contenderNames,
   type Period,
   periods,
   trialOf,
@@ -21,8 +22,11 @@ import { colouredName, scoreboard, splitPanel } from "./scoreboard";
 import { racingTheChange, savingOf, SEEDS } from "./stored-results";
 import { END_MS } from "./trial";
 
-interface Churn {
+interface Rate {
   readonly period: Period;
+}
+
+interface Churn extends Rate {
   readonly shown: ContenderId;
   readonly calls: readonly Link[];
   /** The congestion of the run's last `CLIP_MS`. */
@@ -32,6 +36,8 @@ interface Churn {
 /** The map plays the end of the run in real time. */
 const CLIP_MS = 4000;
 const TRAIL_MS = 20_000;
+
+const slowPeriods = periods.slice(0, periods.indexOf("30") + 1);
 
 const adaptive = ["stopwatch", "learner"] as const;
 
@@ -74,7 +80,7 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
     const means = revealed.map((period) => at(period, "mean"));
     return [
       kit.polygon(band, { fill: hue, opacity: 0.2 }),
-      kit.polyline(means, { stroke: hue, weight: 2 }),
+      kit.polyline(means, { stroke: hue, weight: 2.5 }),
       revealed.includes(current) && kit.circle(at(current, "mean"), 4.5, { fill: hue, stroke: "paper" }),
     ];
   });
@@ -116,7 +122,22 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
   ];
 }
 
-function draw(churn: Churn, view: kit.ChartView, revealed: readonly Period[]): kit.Marks {
+/** Draws the curve at full size, with the savings at the chosen rate. */
+function drawCurve({ period }: Rate, view: kit.ChartView, revealed: readonly Period[]): kit.Marks {
+  const size = kit.fontSizes(view).large;
+  const scores = adaptive
+    .toReversed()
+    .map((contender, nth) =>
+      kit.text(
+        { x: view.width - 16, y: (4.4 + 1.5 * nth) * size },
+        `${contenderNames[contender]}: ${signed(savingAt(period, contender))}`,
+        { size, bold: true, align: "end", halo: true, colour: contenderHues[contender] },
+      ),
+    );
+  return [savingPlot({ x: 0, y: 0, width: view.width - 8, height: view.height }, period, revealed, size), scores];
+}
+
+function drawWithMap(churn: Churn, view: kit.ChartView, revealed: readonly Period[]): kit.Marks {
   const { period, shown, calls, changes } = churn;
   const { map, panel } = benchLayout(view, 164);
   const { plot, board } = splitPanel(panel);
@@ -130,34 +151,46 @@ function draw(churn: Churn, view: kit.ChartView, revealed: readonly Period[]): k
   ];
 }
 
-function headline({ period }: Churn): kit.Headline {
+function headline({ period }: Rate): kit.Headline {
   const learner = colouredName("learner", lessOrMore(savingAt(period, "learner")));
   const stopwatch = colouredName("stopwatch", lessOrMore(savingAt(period, "stopwatch")));
   return kit.rich`${describePeriod(period)}, the learner has ${learner} lag than the fixed rule, and the stopwatch ${stopwatch}.`;
 }
 
-/** The curve stops at `fastest`, so that a question can withhold the rest. The stored means allow no other change. */
-export function ratePicture(fastest: Period) {
-  const revealed = periods.slice(0, periods.indexOf(fastest) + 1);
-  return kit.definePicture<BenchSettings, Churn>({
-    seed: TYPICAL_SEED,
-    isFluid: true,
-    ignoresSettings: true,
-    motion: { opening: CLIP_MS, change: CLIP_MS },
-    compute: ({ period, contender: shown }, seed) => {
-      const settings = { ...calmWorld, ...frozenWeights, period, contender: shown };
-      const all = changesIn(settings, seed);
-      const changes = all.slice(all.findLastIndex(({ from }) => from <= END_MS - CLIP_MS));
-      const calls = callsBetween(trialOf(settings, seed).traffic, END_MS - TRAIL_MS, END_MS);
-      return { period, shown, calls, changes };
-    },
-    draw: (churn, view) => draw(churn, view, revealed),
-    headline,
-    describe: (churn) =>
-      `A world map shows calls and congested links. Below it, a curve shows the lag saved against the fixed rule as the congestion moves more often. ${kit.plainText(headline(churn))}`,
-    table: () => ({
-      columns: ["Time between changes", "Lag saved by the stopwatch (%)", "Lag saved by the learner (%)"],
-      rows: revealed.map((period) => [periodNames[period], ...adaptive.map((each) => savingAt(period, each))]),
-    }),
-  });
-}
+const describe = (rate: Rate): string =>
+  `A curve shows the lag saved against the fixed rule as the congestion moves more often. ${kit.plainText(headline(rate))}`;
+
+const tableOf = (revealed: readonly Period[]) => ({
+  columns: ["Time between changes", "Lag saved by the stopwatch (%)", "Lag saved by the learner (%)"],
+  rows: revealed.map((period) => [periodNames[period], ...adaptive.map((each) => savingAt(period, each))]),
+});
+
+/** The curve stops early, so that a question can withhold the rest. The stored means allow no other change. */
+export const churnPicture = kit.definePicture<BenchSettings, Churn>({
+  seed: TYPICAL_SEED,
+  isFluid: true,
+  ignoresSettings: true,
+  motion: { opening: CLIP_MS, change: CLIP_MS },
+  compute: ({ period, contender: shown }, seed) => {
+    const settings = { ...calmWorld, ...frozenWeights, period, contender: shown };
+    const all = changesIn(settings, seed);
+    const changes = all.slice(all.findLastIndex(({ from }) => from <= END_MS - CLIP_MS));
+    const calls = callsBetween(trialOf(settings, seed).traffic, END_MS - TRAIL_MS, END_MS);
+    return { period, shown, calls, changes };
+  },
+  draw: (churn, view) => drawWithMap(churn, view, slowPeriods),
+  headline,
+  describe: (churn) => `A world map shows the congested links. ${describe(churn)}`,
+  table: () => tableOf(slowPeriods),
+});
+
+/** The whole curve, from the stored means alone. */
+export const ratePicture = kit.definePicture<BenchSettings, Rate>({
+  isFluid: true,
+  ignoresSettings: true,
+  compute: ({ period }) => ({ period }),
+  draw: (rate, view) => drawCurve(rate, view, periods),
+  headline,
+  describe,
+  table: () => tableOf(periods),
+});

@@ -33,7 +33,7 @@ const nameSides: Readonly<Record<string, Side>> = {
 
 export interface RegionMap extends kit.WorldMap {
   readonly box: kit.Box;
-  /** The radius of a region's disc. */
+  /** The radius of a circle around a region's rack. */
   readonly radius: number;
   /** By index into `cloudRegions`. */
   readonly centreOf: (region: number) => kit.Point;
@@ -100,20 +100,34 @@ interface Dot {
 
 const regionsOf = (dots: readonly Dot[]): readonly number[] => [...new Set(dots.map(({ region }) => region))];
 
-/** Draws each region as a disc that holds its replicas. */
+/** Draws each region as a rack with one shelf for each replica. */
 export function replicaMarks(map: RegionMap, dots: readonly Dot[]): kit.Marks {
+  const half = 0.8 * map.radius;
+  const rim = 0.22 * half;
   return regionsOf(dots).map((region) => {
-    const centre = map.centreOf(region);
+    const { x, y } = map.centreOf(region);
+    const rack = { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
     const own = dots.filter((dot) => dot.region === region);
-    const reach = own.length === 1 ? 0 : 0.5 * map.radius;
-    const replicas = own.map(({ isFilled, colour = "blue" }, nth) => {
-      const angle = (2 * Math.PI * nth) / own.length;
-      const at = { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
-      return kit.circle(at, 0.38 * map.radius, { fill: isFilled ? colour : kit.pale("ink", 0.2) });
-    });
-    return [kit.circle(centre, map.radius, { fill: "paper", stroke: "muted" }), replicas];
+    const pitch = (rack.height - 1.4 * rim) / own.length;
+    const shelves = own.map(({ isFilled, colour = "blue" }, nth) =>
+      kit.rect(
+        { x: rack.x + rim, y: rack.y + rim + nth * pitch, width: rack.width - 2 * rim, height: pitch - 0.6 * rim },
+        { fill: isFilled ? colour : kit.pale("ink", 0.2), radius: 1 },
+      ),
+    );
+    return [kit.rect(rack, { fill: "paper", stroke: "muted", radius: 1.5 * rim }), shelves];
   });
 }
+
+/** Puts each label on a plate, so that no link runs between its letters. */
+export const onPlates = (labels: readonly kit.TextMark[]): kit.Marks =>
+  labels.map((label) => {
+    const box = kit.textBox(label);
+    return [
+      kit.rect({ ...box, x: box.x - 2, width: box.width + 4 }, { fill: "paper", opacity: 0.88, radius: 3 }),
+      label,
+    ];
+  });
 
 /** The smallest legible font size in a picture of this width. */
 export const labelSize = (picture: Pick<kit.Size, "width">): number => (kit.isNarrow(picture) ? 12 : 13);
@@ -125,7 +139,7 @@ export function nameMarks(
   clearance = 0,
   obstacles: readonly kit.Box[] = [],
 ): kit.Marks {
-  const font = { size: labelSize(map.box), halo: true } as const;
+  const font = { size: labelSize(map.box) } as const;
   const regions = regionsOf(dots);
   const labels = regions.map((region) => {
     const name = kit.cloudRegions[region]?.name ?? "";
@@ -142,12 +156,12 @@ export function nameMarks(
     const close = kit.text({ x: x - map.radius - 4, y }, name, { ...font, align: "end" });
     return [places[nameSides[name] ?? "below"], places.left, places.right, places.below, places.above, close];
   });
-  const discs = regions.map((region) => {
+  const racks = regions.map((region) => {
     const { x, y } = map.centreOf(region);
     const half = 0.7 * map.radius;
     return { x: x - half, y: y - half, width: 2 * half, height: 2 * half };
   });
-  return kit.labelsThatFit(labels, map.box, [...discs, ...obstacles]);
+  return onPlates(kit.labelsThatFit(labels, map.box, [...racks, ...obstacles]));
 }
 
 /** Draws who calls whom on a map with named regions. */

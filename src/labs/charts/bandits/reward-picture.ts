@@ -17,6 +17,8 @@ interface RewardBench {
   readonly conditions: Conditions;
   readonly calls: readonly Link[];
   readonly learner: Readings;
+  /** The percentage by which the reader is asked to beat the fixed rule, if there is a goal. */
+  readonly margin: number | undefined;
   /** Missing until it has been computed. */
   readonly fixed?: Readings;
 }
@@ -80,17 +82,19 @@ function weightRow(
   ];
 }
 
-function comparison(excess: number): kit.RichText {
+const isWin = (excess: number, margin = 1): boolean => excess <= -margin;
+
+function comparison(excess: number, margin?: number): kit.RichText {
   if (excess === 0) return "same as the fixed rule";
   const amount = kit.styled(`${Math.abs(excess)} % ${excess < 0 ? "below" : "above"}`, {
-    colour: excess < 0 ? "green" : "red",
+    colour: isWin(excess, margin) ? "green" : excess < 0 ? "ink" : "red",
     bold: true,
   });
   return kit.rich`${amount} the fixed rule`;
 }
 
-/** The fixed rule's reading is always at the middle of the bar. */
-function meterMarks(box: kit.Box, meter: Meter, { learner, fixed }: RewardBench, size: number): kit.Marks {
+/** The fixed rule's reading is always at the middle of the bar, and a goal is a green zone to its left. */
+function meterMarks(box: kit.Box, meter: Meter, { learner, fixed, margin }: RewardBench, size: number): kit.Marks {
   const y = box.y + size / 2 + 1;
   const bar = { x: box.x, y: y + 10, width: box.width, height: 9 };
   const middle = box.x + box.width / 2;
@@ -98,6 +102,11 @@ function meterMarks(box: kit.Box, meter: Meter, { learner, fixed }: RewardBench,
   return [
     kit.text({ x: box.x, y }, meter.title(learner), { size, bold: true }),
     kit.text({ x: box.x + box.width, y }, meter.format(value), { size, bold: true, align: "end", colour: "bright" }),
+    margin !== undefined &&
+      kit.rect(
+        { x: bar.x, y: bar.y - 3, width: (bar.width / 2) * (1 - margin / 100), height: bar.height + 6 },
+        { fill: kit.pale("green", 0.35), radius: 3 },
+      ),
     kit.rect(bar, { fill: kit.pale("ink", 0.1), radius: 3 }),
     fixed && [
       kit.rect(
@@ -105,11 +114,15 @@ function meterMarks(box: kit.Box, meter: Meter, { learner, fixed }: RewardBench,
         { fill: contenderHues.learner, radius: 3 },
       ),
       kit.line({ x: middle, y: bar.y - 3 }, { x: middle, y: bar.y + bar.height + 3 }, { stroke: "bright", weight: 2 }),
-      kit.text({ x: middle, y: bar.y + bar.height + size / 2 + 4 }, comparison(excessOf(meter, learner, fixed)), {
-        size,
-        colour: "muted",
-        align: "middle",
-      }),
+      kit.text(
+        { x: middle, y: bar.y + bar.height + size / 2 + 4 },
+        comparison(excessOf(meter, learner, fixed), margin),
+        {
+          size,
+          colour: "muted",
+          align: "middle",
+        },
+      ),
     ],
   ];
 }
@@ -134,13 +147,14 @@ function draw(bench: RewardBench, view: kit.ChartView, held: keyof RewardWeights
   ];
 }
 
-function headline({ learner, fixed }: RewardBench): kit.Headline {
+function headline({ learner, fixed, margin }: RewardBench): kit.Headline {
   if (!fixed) return kit.rich`Running the fixed rule…`;
-  const wins = meters.filter((meter) => excessOf(meter, learner, fixed) < 0).length;
+  const wins = meters.filter((meter) => isWin(excessOf(meter, learner, fixed), margin)).length;
+  const by = margin === undefined ? "" : ` by ${kit.wholePercent(margin)}`;
   if (wins === meters.length)
-    return kit.rich`In this run, the reward beats the fixed rule on ${kit.blue("all three meters")}.`;
+    return kit.rich`In this run, the reward beats the fixed rule${by} on ${kit.blue("all three meters")}.`;
   const count = wins === 0 ? "none" : kit.spellNumber(wins);
-  return kit.rich`In this run, the reward beats the fixed rule on ${count} of the three meters.`;
+  return kit.rich`In this run, the reward beats the fixed rule${by} on ${count} of the three meters.`;
 }
 
 function describeMeter(meter: Meter, { learner, fixed }: RewardBench): string {
@@ -152,7 +166,7 @@ const describe = (bench: RewardBench): string =>
   `A world map shows whom the learner calls. ${meters.map((meter) => describeMeter(meter, bench)).join(" ")}`;
 
 /** Scaling a reward changes no ranking, so one weight is `held` and the other two have sliders. */
-export const rewardPicture = (held: keyof RewardWeights) =>
+export const rewardPicture = (held: keyof RewardWeights, margin?: number) =>
   kit.definePicture<BenchSettings, RewardBench>({
     seed: TYPICAL_SEED,
     isFluid: true,
@@ -163,6 +177,7 @@ export const rewardPicture = (held: keyof RewardWeights) =>
       return {
         weights: { speed, news, money },
         writers,
+        margin,
         conditions: conditionsAt(changesIn(settings, seed), END_MS),
         calls: callsBetween(trial.traffic, END_MS - TRAIL_MS, END_MS),
         learner: readingsOf(trial),

@@ -1,4 +1,4 @@
-// The list of contenders beside a plot. It is the plot's key, and a click on a row shows that contender on the map.
+// The contenders' scores, which are also a plot's key: as buttons that choose whose calls the map shows, or as bars.
 import * as kit from "../chart-kit";
 import { type ContenderId, contenderHues, contenderNames } from "./bench";
 import { labelSize } from "./region-map";
@@ -20,10 +20,39 @@ export function splitPanel(panel: kit.Box): { plot: kit.Box; board: kit.Box } {
 const PITCH_MAX = 29;
 const TITLE_HEIGHT = 20;
 
-/** Returns the part of a scoreboard's box that its rows leave free. */
-export function belowScoreboard(box: kit.Box, rows: number): kit.Box {
-  const taken = TITLE_HEIGHT + rows * PITCH_MAX + 2;
-  return { x: box.x + 1, y: box.y + taken, width: box.width - 2, height: box.height - taken };
+/** Draws each contender's lag as a bar from zero, over a shadow of the fixed rule's. */
+export function lagBars(
+  box: kit.Box,
+  title: string,
+  rows: readonly { readonly contender: ContenderId; readonly lag: number | undefined }[],
+  size: number,
+): kit.Marks {
+  const top = box.y + size + 6;
+  const pitch = (box.y + box.height - top) / rows.length;
+  const left = box.x + 6.6 * size;
+  const xOf = kit.linearScale(0, Math.max(...rows.map(({ lag = 0 }) => lag)), left, box.x + box.width - 3.6 * size);
+  const fixed = rows.find(({ contender }) => contender === "fixed")?.lag;
+  const bars = rows.map(({ contender, lag }, nth) => {
+    const y = top + (nth + 0.5) * pitch;
+    const hue = contenderHues[contender];
+    const barTo = (end: number): kit.Box => ({
+      x: left,
+      y: y - 0.36 * pitch,
+      width: xOf(end) - left,
+      height: 0.72 * pitch,
+    });
+    return [
+      kit.text({ x: box.x, y }, contenderNames[contender], { size, bold: true, colour: hue }),
+      fixed !== undefined && kit.rect(barTo(fixed), { fill: kit.pale("ink", 0.08), radius: 3 }),
+      lag !== undefined && kit.rect(barTo(lag), { fill: hue, radius: 3 }),
+      kit.text({ x: box.x + box.width, y }, lag === undefined ? "…" : formatLag(lag), {
+        size,
+        bold: true,
+        align: "end",
+      }),
+    ];
+  });
+  return [kit.text({ x: box.x, y: box.y + size / 2 + 1 }, title, { size, bold: true }), bars];
 }
 
 interface Scoreboard {

@@ -1,4 +1,4 @@
-// How each contender did in the five surprises. The table is stored, and the map is one live run of the chosen cell.
+// The five surprises: each on the map in one live run, and a table of every contender's stored results.
 import * as kit from "../chart-kit";
 import {
   type BenchSettings,
@@ -11,7 +11,7 @@ import {
 import { benchLayout, benchMap, callsBetween, conditionsAt } from "./bench-map";
 import type { Link } from "./race";
 import { labelSize } from "./region-map";
-import { formatLag } from "./scoreboard";
+import { colouredName, formatLag } from "./scoreboard";
 import { meanLag, ranked, savingOnSurprises, SEEDS, surpriseIds, winnersOf } from "./stored-results";
 import { type SurpriseId, surprises } from "./surprises";
 
@@ -22,117 +22,132 @@ interface Incident {
 }
 
 const TRAIL_MS = 20_000;
+const BUTTONS_PER_ROW = 3;
 
-const lagIn = (surprise: SurpriseId, contender: ContenderId): string => formatLag(meanLag({ surprise }, contender));
-
-const averageOf = (contender: ContenderId): string =>
-  contender === "fixed" ? "baseline" : `${kit.wholePercent(savingOnSurprises(contender))} less`;
-
-function cellMarks(box: kit.Box, surprise: SurpriseId, contender: ContenderId, size: number): kit.Marks {
-  const isWinner = winnersOf({ surprise }).includes(contender);
-  const centre = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-  const lag = lagIn(surprise, contender);
-  if (!isWinner) return kit.text(centre, lag, { size, align: "middle" });
-  return [
-    kit.rect(box, { fill: kit.pale(contenderHues[contender], 0.24), radius: 5 }),
-    kit.text(centre, `★ ${lag}`, { size, bold: true, align: "middle", colour: "bright" }),
-  ];
-}
-
-function resultsTable(panel: kit.Box, incident: Incident, view: kit.ChartView, isSealed: boolean): kit.Marks {
-  const size = labelSize(view);
-  const titleWidth = Math.max(0.24 * panel.width, 7.6 * size);
-  const width = (panel.width - titleWidth) / ranked.length;
-  const top = panel.y + size + 7;
-  const pitch = (panel.y + panel.height - top) / (surpriseIds.length + 1);
-  const heading = { size, bold: true, align: "middle" } as const;
-  const headings = ranked.map((contender, column) => {
-    const name = contenderNames[contender];
-    const words = kit.firstFitting([name, name.replace(" rule", ""), "Watch"], width + 4, heading);
-    const at = { x: titleWidth + (column + 0.5) * width, y: panel.y + size / 2 + 1 };
-    return kit.text(at, words, { ...heading, colour: contenderHues[contender] });
-  });
-  const rows = surpriseIds.map((surprise, row) => {
+function incidentButtons(panel: kit.Box, current: SurpriseId, view: kit.ChartView): kit.Marks {
+  const width = panel.width / BUTTONS_PER_ROW;
+  const pitch = Math.min(panel.height / 2, 48);
+  return surpriseIds.map((surprise, nth) => {
     const { title } = surprises[surprise];
-    const y = top + row * pitch;
-    const isCurrent = surprise === incident.surprise;
-    const cells = ranked.map((contender, column) => {
-      const box = { x: titleWidth + column * width + 1, y: y + 2, width: width - 2, height: pitch - 4 };
-      const centre = { x: box.x + box.width / 2, y: y + pitch / 2 };
-      if (isSealed) return kit.text(centre, "?", { size, align: "middle", colour: "muted" });
-      const id = `${surprise} ${contender}`;
-      const isShown = isCurrent && contender === incident.shown;
-      const label = `${title}, ${contenderNames[contender]}, ${lagIn(surprise, contender)}: show on the map`;
-      return [
-        cellMarks(box, surprise, contender, size),
-        (isShown || view.pointed === id) && kit.rect(box, { stroke: "bright", weight: isShown ? 1.5 : 1, radius: 5 }),
-        kit.settingTarget(id, box, label, { surprise, contender }),
-      ];
-    });
-    const band = { x: 0, y, width: panel.width, height: pitch };
-    const isLit = isCurrent || view.pointed === surprise;
+    const row = Math.floor(nth / BUTTONS_PER_ROW);
+    const x = ((nth % BUTTONS_PER_ROW) + row / 2) * width;
+    const box = { x: x + 3, y: panel.y + row * pitch + 4, width: width - 6, height: pitch - 8 };
+    const isShown = surprise === current;
+    const centre = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     return [
-      isLit && kit.rect(band, { fill: kit.pale("ink", 0.07), radius: 5 }),
-      kit.text({ x: 4, y: y + pitch / 2 }, title, { size, bold: isCurrent }),
-      kit.settingTarget(surprise, isSealed ? band : { ...band, width: titleWidth }, `Show “${title}”`, { surprise }),
-      cells,
+      kit.rect(box, {
+        fill: isShown ? kit.pale("red", 0.1) : "paper",
+        stroke: isShown || view.pointed === surprise ? "red" : "faint",
+        weight: isShown ? 2 : 1,
+        radius: 6,
+      }),
+      kit.text(centre, title, { size: labelSize(view), bold: isShown, align: "middle" }),
+      kit.settingTarget(surprise, box, `Show “${title}”`, { surprise }),
     ];
   });
-  const foot = top + surpriseIds.length * pitch;
-  const averages = ranked.map((contender, column) => {
-    const at = { x: titleWidth + (column + 0.5) * width, y: foot + pitch / 2 + 1 };
-    return kit.text(at, isSealed ? "?" : averageOf(contender), heading);
-  });
-  const summary = [
-    kit.line({ x: 0, y: foot + 1 }, { x: panel.width, y: foot + 1 }, { stroke: "faint" }),
-    kit.text({ x: 4, y: foot + pitch / 2 + 1 }, "Average lag", { size, bold: true }),
-    averages,
-  ];
-  const corner = kit.firstFitting([`Mean of ${SEEDS} runs`, "Mean lag"], titleWidth, { size });
-  return [kit.text({ x: 4, y: panel.y + size / 2 + 1 }, corner, { size, colour: "muted" }), headings, rows, summary];
 }
 
-function draw(incident: Incident, view: kit.ChartView, isSealed: boolean): kit.Marks {
-  const { surprise, shown, calls } = incident;
-  const { map, panel } = benchLayout(view, 160);
+function drawIncident({ surprise, shown, calls }: Incident, view: kit.ChartView): kit.Marks {
+  const { map, panel } = benchLayout(view, 76);
   const { phases, peak } = surprises[surprise];
-  const scene = { contender: shown, calls, since: peak - TRAIL_MS, conditions: conditionsAt(phases, peak - 1) };
+  const conditions = conditionsAt(phases, peak - 1);
+  const scene = { contender: shown, calls, since: peak - TRAIL_MS, conditions, tracesFaults: true } as const;
+  return [benchMap(map, scene, view.progress, "Click a surprise"), incidentButtons(panel, surprise, view)];
+}
+
+/** Shows the surprises without their results. */
+export const incidentsPicture = kit.definePicture<BenchSettings, Incident>({
+  seed: TYPICAL_SEED,
+  isFluid: true,
+  ignoresSettings: true,
+  motion: { opening: 3000, change: 3000 },
+  compute: ({ surprise: chosen, contender: shown }, seed) => {
+    const surprise = chosen === "none" ? "cable" : chosen;
+    const traffic = trafficToPeak(surprise, shown, seed);
+    const { peak } = surprises[surprise];
+    return { surprise, shown, calls: callsBetween(traffic, peak - TRAIL_MS, peak) };
+  },
+  draw: drawIncident,
+  headline: ({ surprise }) => kit.rich`${surprises[surprise].story}`,
+  describe: ({ surprise }) => `A world map shows the surprise “${surprises[surprise].title}”.`,
+  table: () => ({
+    columns: ["Surprise", "What happens"],
+    rows: surpriseIds.map((surprise) => [surprises[surprise].title, surprises[surprise].story]),
+  }),
+});
+
+interface Result {
+  readonly title: string;
+  /** In the order of `ranked`. */
+  readonly lags: readonly string[];
+  readonly winners: readonly ContenderId[];
+}
+
+const savingText = (contender: ContenderId): string => `${kit.wholePercent(savingOnSurprises(contender))} less`;
+
+function drawResults(results: readonly Result[], view: kit.ChartView): kit.Marks {
+  const size = kit.isNarrow(view) ? labelSize(view) : Math.min(kit.fontSizes(view).large, view.width / 32);
+  const titleWidth = Math.max(0.24 * view.width, 7.6 * size);
+  const width = (view.width - titleWidth) / ranked.length;
+  const pitch = Math.min(view.height / (results.length + 3), 58);
+  const top = (view.height - pitch * (results.length + 3)) / 2;
+  const yOf = (row: number): number => top + (row + 0.5) * pitch;
+  const centreOf = (column: number, row: number): kit.Point => ({
+    x: titleWidth + (column + 0.5) * width,
+    y: yOf(row),
+  });
+  const rule = (row: number) =>
+    kit.line({ x: 0, y: top + row * pitch }, { x: view.width, y: top + row * pitch }, { stroke: "faint" });
+  const bold = { size, bold: true, align: "middle" } as const;
+  const last = results.length + 1;
+  const columns = ranked.map((contender, column) => {
+    const name = contenderNames[contender];
+    const colour = contenderHues[contender];
+    const heading = kit.firstFitting([name, name.replace(" rule", ""), "Watch"], width - 2, bold);
+    const cells = results.map(({ lags, winners }, nth) => {
+      const centre = centreOf(column, nth + 1);
+      const lag = lags[column] ?? "";
+      if (!winners.includes(contender)) return kit.text(centre, lag, { size, align: "middle" });
+      const box = { x: centre.x - width / 2 + 1, y: centre.y - pitch / 2 + 4, width: width - 2, height: pitch - 8 };
+      return [kit.rect(box, { fill: kit.pale(colour, 0.2), radius: 5 }), kit.text(centre, `★ ${lag}`, bold)];
+    });
+    return [
+      kit.text(centreOf(column, 0), heading, { ...bold, colour }),
+      cells,
+      kit.text(centreOf(column, last), contender === "fixed" ? "baseline" : savingText(contender), { ...bold, colour }),
+    ];
+  });
+  const note = `Mean lag in ${SEEDS} runs. ★ best, or tied for best.`;
   return [
-    benchMap(map, scene, view.progress, isSealed ? "Click a surprise to see it" : "★ best, or tied for best"),
-    resultsTable(panel, incident, view, isSealed),
+    results.map(({ title }, nth) => kit.text({ x: 0, y: yOf(nth + 1) }, title, { size })),
+    kit.text({ x: 0, y: yOf(last) }, "Average lag", { size, bold: true }),
+    [rule(1), rule(last)],
+    columns,
+    kit.text({ x: 0, y: yOf(last + 1) }, note, { size: labelSize(view), colour: "muted" }),
   ];
 }
 
-function describeResults(surprise: SurpriseId): string {
-  const lags = ranked.map((contender) => `${contenderNames[contender]} ${lagIn(surprise, contender)}`);
-  const winners = winnersOf({ surprise }).map((contender) => contenderNames[contender]);
-  return `${surprises[surprise].title}: ${lags.join(", ")}; best: ${kit.joinList(winners)}.`;
+function describeResult({ title, lags, winners }: Result): string {
+  const scores = ranked.map((contender, column) => `${contenderNames[contender]} ${lags[column]}`);
+  return `${title}: ${scores.join(", ")}; best: ${kit.joinList(winners.map((winner) => contenderNames[winner]))}.`;
 }
 
-/** A sealed picture shows the surprises but withholds the results. The stored means allow no other change. */
-export const surprisePicture = ({ isSealed }: { readonly isSealed: boolean }) =>
-  kit.definePicture<BenchSettings, Incident>({
-    seed: TYPICAL_SEED,
-    isFluid: true,
-    ignoresSettings: true,
-    motion: { opening: 3000, change: 3000 },
-    compute: ({ surprise: chosen, contender: shown }, seed) => {
-      const surprise = chosen === "none" ? "cable" : chosen;
-      const traffic = trafficToPeak(surprise, shown, seed);
-      const { peak } = surprises[surprise];
-      return { surprise, shown, calls: callsBetween(traffic, peak - TRAIL_MS, peak) };
-    },
-    draw: (incident, view) => draw(incident, view, isSealed),
-    headline: ({ surprise }) => kit.rich`${surprises[surprise].story}`,
-    describe: ({ surprise }) => {
-      const results = isSealed ? "The results are withheld." : surpriseIds.map(describeResults).join(" ");
-      return `A world map shows the surprise “${surprises[surprise].title}”. ${results}`;
-    },
-    table: () => ({
-      columns: ["Surprise", ...ranked.map((contender) => contenderNames[contender])],
-      rows: surpriseIds.map((surprise) => [
-        surprises[surprise].title,
-        ...ranked.map((contender) => (isSealed ? "?" : lagIn(surprise, contender))),
-      ]),
-    }),
-  });
+/** The stored means allow no change of settings. */
+export const resultsPicture = kit.definePicture<BenchSettings, readonly Result[]>({
+  isFluid: true,
+  ignoresSettings: true,
+  compute: () =>
+    surpriseIds.map((surprise) => ({
+      title: surprises[surprise].title,
+      lags: ranked.map((contender) => formatLag(meanLag({ surprise }, contender))),
+      winners: winnersOf({ surprise }),
+    })),
+  draw: drawResults,
+  headline: () =>
+    kit.rich`On average, the learner has ${colouredName("learner", savingText("learner"))} lag than the fixed rule, and the patched rule ${colouredName("patched", savingText("patched"))}.`,
+  describe: (results) => results.map(describeResult).join(" "),
+  table: (results) => ({
+    columns: ["Surprise", ...ranked.map((contender) => contenderNames[contender])],
+    rows: results.map(({ title, lags }) => [title, ...lags]),
+  }),
+});

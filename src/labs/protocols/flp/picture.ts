@@ -175,8 +175,18 @@ function tallyOf(stage: number, stands: readonly Stand[], { nodes, rules }: Fact
   return label("tally", text, { short: "Too few votes", tone: isShort ? "bad" : undefined });
 }
 
-/** Draws the two messages that raced to an abstainer, and the votes behind a decision or a change of mind. */
-function arrowsTo(stand: Stand, stands: readonly Stand[], { rules, live }: Facts): readonly BoardArrow[] {
+/** Returns the preference that has just reached a voter, if it would have made it abstain by arriving sooner. */
+function defusedAt(vote: Stand, stands: readonly Stand[], { steps }: Facts): Stand | undefined {
+  const { envelope, message } = steps.at(-1) ?? {};
+  if (vote.kind !== "Vote" || vote.value === null || envelope?.to !== vote.node) return undefined;
+  if (message?.type !== "Preference" || message.value === vote.value) return undefined;
+  const stage = stageOf(message.round, message.type);
+  return stands.find((one) => one.node === envelope.from && one.stage === stage && stage === vote.stage - 1);
+}
+
+/** Draws the two messages that raced to a process, and the votes behind a decision or a change of mind. */
+function arrowsTo(stand: Stand, stands: readonly Stand[], view: Facts): readonly BoardArrow[] {
+  const { rules, live } = view;
   const earlier = stands.filter(({ stage }) => stage === stand.stage - 1);
   const arrowFrom = (source: Stand): BoardArrow => ({
     id: `${idOf(source)} to ${stand.node}`,
@@ -191,9 +201,12 @@ function arrowsTo(stand: Stand, stands: readonly Stand[], { rules, live }: Facts
       return earlier.filter((one) => value === null && one !== own && one.value === own?.value);
     };
     // One race a round is enough. Where one vote decides, even that would distract, and in play it looks like messages.
-    const latest = stands.findLast((one) => one.stage === stand.stage && missedBy(one).length > 0);
+    const latest =
+      stands.find((one) => defusedAt(one, stands, view)) ??
+      stands.findLast((one) => one.stage === stand.stage && missedBy(one).length > 0);
     if (stand !== latest || !rules.two || live) return [];
-    const missed = missedBy(stand);
+    const defused = defusedAt(stand, stands, view);
+    const missed = defused ? [defused] : missedBy(stand);
     const heard = knownAt(stand, stands).filter(({ node }) => node !== stand.node);
     return [
       ...heard.map((one) => ({ ...arrowFrom(one), text: "arrives first" })),

@@ -22,6 +22,7 @@ const names: Readonly<Record<string, string>> = displayNames;
 
 const quoted = (value: Parameters<typeof valueName>[0]) => `“${valueName(value)}”`;
 const isRefusal = ({ message, cited }: Event) => message?.type === "Set" && cited.includes("leases");
+const isDatabaseDelete = ({ message, envelope }: Event) => message?.type === "Delete" && envelope?.from === "DB";
 const isEmpty = ({ value, token, marker }: State) => !value && !token && !marker;
 
 /** Names a lease after the web server that received it. */
@@ -71,7 +72,9 @@ function episodeOf(view: Facts): readonly Event[] {
   const deeds = view.steps.filter((one) => deedOf(one, view));
   for (const step of deeds.toSorted((one, other) => momentOf(one, view) - momentOf(other, view))) {
     const isOver = episode.length === maxArrows || episode.some((one) => linkOf(one) === linkOf(step));
-    episode = isOver ? [step] : [...episode, step];
+    // A delete from the database stays beside the refill that it caused.
+    const cause = episode.slice(-1).filter((one) => isDatabaseDelete(one) && linkOf(one) !== linkOf(step));
+    episode = [...(isOver ? cause : episode), step];
   }
   return episode;
 }

@@ -1,0 +1,17 @@
+// The frame on which a guide's scene rests holds the evidence for its headline.
+import { expect, test } from "vitest";
+import { playCue } from "../../../src/lab-kit/story/cue-run";
+import { findLab } from "../../../src/labs/index";
+import { labelLines } from "../drawn-board";
+
+test.each([
+  ["anti-entropy", "late-push", "ignored", /^stale push: tea, too late$/m],
+  ["transaction-commit", "coordinator-gone", "done", /^tally: tally lost in the crash$/m],
+  ["transaction-commit", "lost-decision", "done", /: commit, resent$/m],
+  ["paxos", "power-cut", "again", /^callout: Lima restarted, and remembers tea/m],
+  ["memcache", "writer-dies", "refilled", /^deed \d+: deletes/m],
+  ["flp", "defused", "harmless", /P1.* to P3: too late$/m],
+])("%s/%s#%s shows %s", (lab, scenario, moment, evidence) => {
+  const played = playCue(findLab(lab)!, { lab, scenario, moment }, {});
+  expect(labelLines({ ...played, cursor: played.to }, false).join("\n")).toMatch(evidence);
+});

@@ -20,6 +20,7 @@ import {
   winnersOf,
 } from "../../../src/labs/charts/bandits/stored-results";
 import { flattenMarks } from "../../../src/views/draw/marks";
+import { plainText } from "../../../src/views/draw/rich-text";
 import { findTextProblems } from "../../unit/views/text-problems";
 import { openPicture } from "./drawn-picture";
 import { lagOf, storedExperiments } from "./learning-lag";
@@ -161,9 +162,18 @@ describe("the figures", () => {
   });
 });
 
+/** Returns the headline and labels of a picture once its rivals have been run too. */
+function finished(id: string, at: object = {}): string {
+  const { picture, settings } = openPicture(`learning/${id}`, at);
+  const data = runToEnd(computePicture(picture, settings));
+  const marks = flattenMarks(picture.draw(data, { width: 600, height: 560, progress: 1 }));
+  const labels = marks.flatMap((mark) => (mark.kind === "text" ? [mark.text] : []));
+  return [picture.headline(data), ...labels].map((text) => plainText(text)).join("\n");
+}
+
 describe("the reward puzzle", () => {
   it("is solved by the answer that the article offers", () => {
-    expect(openPicture("learning/both-fines").headline).toMatch(/by 12\s% on all three meters/);
+    expect(finished("both-fines")).toMatch(/by 12\s% on all three meters/);
   });
 
   it.each([
@@ -172,7 +182,7 @@ describe("the reward puzzle", () => {
     [0, 2.5],
     [0, 3],
   ])("is not solved by one slider, at speed %s and money %s", (speed, money) => {
-    expect(openPicture("learning/own-reward", { speed, money }).headline).not.toContain("all three");
+    expect(finished("own-reward", { speed, money })).toMatch(/on (none|one|two) of the three meters/);
   });
 });
 
@@ -182,8 +192,8 @@ describe("the map", () => {
   });
 
   it("sets the learner's calls on bad links beside the fixed rule's", () => {
-    const { texts } = openPicture("learning/atlantic");
-    expect(texts.join("\n")).toMatch(/^Fixed rule: 4\s%\n1\s% of calls on bad links$/m);
+    const texts = finished("atlantic");
+    expect(texts).toMatch(/^Fixed rule: 4\s%\n1\s% of calls on bad links$/m);
     expect(texts).not.toContain("Tokyo");
   });
 

@@ -143,8 +143,9 @@ function drawWithMap(contest: Contest, view: kit.PictureView<Contest>, { extent,
   const baseline = contest.baseline && callsBetween(contest.baseline, since, now);
   const scene = { contender: shown, calls, baseline, since, conditions: conditionsAt(changes, now) };
   const rows = runs.map(({ contender, run }) => ({ contender, score: run ? formatLag(run.lag) : "…" }));
+  const key = world.slow === "nothing" ? "Thicker means more calls" : "Red links are slow";
   return [
-    benchMap(map, scene, view.progress, tool ? toolHints[tool.parameter] : "Thicker means more calls"),
+    benchMap(map, scene, view.progress, tool ? toolHints[tool.parameter] : key),
     tool && regionTargets(map, tool, world[tool.parameter], view.pointed),
     lagPlot(plot, contest, now, labelSize(view)),
     scoreboard(board, { title: MEANS_TITLE, rows, shown }, view),

@@ -124,8 +124,11 @@ export class Writer {
       const header = `::: point ${id}${isFollowUp ? ` under=${prefix}.${at}` : ""}`;
       const question = this.paragraph(isCovered, isPrivate, choice);
       const minutes = [`<!-- point: ${id} -->\n### Question`, this.word(hides), ...this.blocks(blocks, hides)];
+      const answer = this.blocks(blocks, hides);
+      // A tag that wraps onto a point's last line would cover all of it.
+      const end = answer.at(-1)?.includes("#private") ? ["***", ":::"] : [":::"];
       return {
-        text: [`${header}\n${question}`, ...this.blocks(blocks, hides), ":::"].join("\n\n"),
+        text: [`${header}\n${question}`, ...answer, ...end].join("\n\n"),
         minutes: minutes.join("\n\n"),
       };
     });

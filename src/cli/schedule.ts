@@ -6,12 +6,10 @@ import { decodeText } from "../reading/decode-text";
 import { parseSchedule, pageToSchedule } from "../importer/formats/schedule-json";
 import type { ScheduleReading } from "../importer/formats/schedule-schema";
 import { resolvePaper } from "../reading/papers/resolve-paper";
-import { withoutComments } from "../reading/publishing/comments";
-import { hasPrivateTag } from "../reading/publishing/privacy";
-import { withheldLines } from "../reading/publishing/private-text";
 import { bytesMax, fileTooLarge } from "../importer/limits";
-import { describeAssumptions, describeMissingPapers, type GroupPage } from "../importer/page";
+import { describeAssumptions, describeMissingPapers, describePrivateLines, type GroupPage } from "../importer/page";
 import { extraColumnLabel, extraColumns } from "../importer/public-lines";
+import { publicSource } from "../importer/public-source";
 import { readGroupPage } from "../importer/read-page";
 import { hereAndNow, importSource, withDataFile } from "../importer/season/source";
 import { findingsOf, proseLines } from "../importer/unused/lines";
@@ -19,9 +17,12 @@ import { UsageError } from "./arguments";
 import { commandUsage } from "./help";
 import { localFiles } from "./local-files";
 import type { OptionValues } from "./options";
-import { privatePlaceholder, writeSeason } from "./write-season";
+import { writeSeason } from "./write-season";
 
 const previewNotice = "This is a preview, and no files were written. To create the season, add --out FOLDER.";
+
+const privateLinesNotice = (count: number): string =>
+  `${describePrivateLines(count)} Line numbers count only what remains.`;
 
 /** Returns the exit code: 0 if there are sessions, otherwise 2. */
 export async function scheduleCommand(options: OptionValues, [file]: readonly string[]): Promise<number> {
@@ -33,6 +34,7 @@ export async function scheduleCommand(options: OptionValues, [file]: readonly st
       ? { page: readGroupPage(source.text, source.name, hereAndNow()), report: previewNotice }
       : await writeSeason(source, out, publicColumns, options["use-sheet"] === true);
   console.log(json === true ? formatJson(page) : formatText(page));
+  if (source.privateLines > 0) (json === true ? console.error : console.log)(privateLinesNotice(source.privateLines));
   if (page.sessions.length === 0) return 2;
   if (json !== true) console.log(`\n${report}`);
   else if (out !== undefined) console.error(report);
@@ -50,18 +52,7 @@ function readInput(file: string): string {
 }
 
 const formatJson = (page: GroupPage): string =>
-  JSON.stringify({ ...pageToSchedule(page), check: publicFindings(page) }, undefined, 2);
-
-/** A finding quotes its line, and a terminal may be on a shared screen or in a public log. */
-function publicFindings(page: GroupPage): ReturnType<typeof findingsOf> {
-  const { whole } = withheldLines(page.text);
-  const prose = new Set(page.importReport.filter(({ isProse }) => isProse).map(({ source }) => source));
-  return findingsOf(page).map(({ line, text, remark }) =>
-    hasPrivateTag(text) || (prose.has(line - 1) && whole.has(line - 1))
-      ? { line, text: "", remark: privatePlaceholder }
-      : { line, text: withoutComments(text), remark: withoutComments(remark) },
-  );
-}
+  JSON.stringify({ ...pageToSchedule(page), check: findingsOf(page) }, undefined, 2);
 
 function guideLabel(reading: ScheduleReading): string {
   const { known, closest } = resolvePaper(reading);
@@ -72,19 +63,15 @@ function guideLabel(reading: ScheduleReading): string {
 function formatText(page: GroupPage): string {
   const rows = pageToSchedule(page).sessions.map(
     ({ title = "", meeting = "no date", presenter, cancelled, readings = [] }) =>
-      hasPrivateTag(title)
-        ? `${meeting}  ${privatePlaceholder}`
-        : [
-            `${meeting}  ${cancelled === true ? `no meeting${title === "" ? "" : ` (${title})`}` : title}${presenter === undefined ? "" : `, ${presenter}`}`,
-            ...readings.map(
-              ({ title: name, link, role, ...details }) =>
-                `    ${name}${role === "related" ? " (optional)" : ""}${link === undefined ? "" : `  ${link}`}${role === "related" ? "" : guideLabel({ title: name, link, ...details })}`,
-            ),
-          ]
-            .map((line) => (hasPrivateTag(line) ? `    ${privatePlaceholder}` : withoutComments(line)))
-            .join("\n"),
+      [
+        `${meeting}  ${cancelled === true ? `no meeting${title === "" ? "" : ` (${title})`}` : title}${presenter === undefined ? "" : `, ${presenter}`}`,
+        ...readings.map(
+          ({ title: name, link, role, ...details }) =>
+            `    ${name}${role === "related" ? " (optional)" : ""}${link === undefined ? "" : `  ${link}`}${role === "related" ? "" : guideLabel({ title: name, link, ...details })}`,
+        ),
+      ].join("\n"),
   );
-  const findings = publicFindings(page).map(({ line, remark }) => `  line ${line}: ${remark}`);
+  const findings = findingsOf(page).map(({ line, remark }) => `  line ${line}: ${remark}`);
   const missing = describeMissingPapers(
     page.sessions.filter((each) => each.readings.length === 0 && !each.isOpenSlot).length,
   );
@@ -110,8 +97,9 @@ function formatText(page: GroupPage): string {
 export function checkSchedule(json: string): string {
   const result = parseSchedule(json);
   if ("errors" in result) throw new Error(["The schedule is not valid.", ...result.errors].join("\n"));
-  const page = readGroupPage(json, "Untitled");
+  const { text, privateLines } = publicSource(json);
+  const page = readGroupPage(text, "Untitled");
   const verdict =
     findingsOf(page).length > 0 ? "The schedule matches the schema, but needs correcting." : "The schedule is valid.";
-  return `${verdict}\n${formatText(page)}`;
+  return [verdict, formatText(page), describePrivateLines(privateLines)].filter(Boolean).join("\n");
 }

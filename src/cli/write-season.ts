@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "nod
 import { basename, join, resolve } from "node:path";
 import { formatCount } from "../base/text";
 import { noCorrections } from "../importer/corrections";
-import { describeCancellation } from "../importer/merge/cancellations";
 import { matchesSeason } from "../importer/merge/match-sessions";
 import { sheetOf } from "../importer/merge/table-columns";
 import type { GroupPage } from "../importer/page";
@@ -13,7 +12,7 @@ import { seasonFolderName } from "../importer/session-files";
 import { findDifferences, followSheet } from "../reading/planner/differences";
 import { describeDoubleBookings } from "../reading/planner/review-plan";
 import { withoutSyntaxComments } from "../reading/publishing/comments";
-import { hasPrivateMarks, hasPrivateTag, publicSession } from "../reading/publishing/privacy";
+import { hasPrivateMarks, publicSession } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
 import { withheldTest } from "../reading/publishing/withheld-passages";
 import { readSeason } from "../reading/session/read-season";
@@ -32,7 +31,7 @@ interface ImportResult {
   readonly report: string;
 }
 
-export const privatePlaceholder = "(private text)";
+const privatePlaceholder = "(private text)";
 
 /** Returns a function that replaces a text which quotes a private part of `files`. */
 function concealer(files: readonly string[]): (text: string) => string {
@@ -85,10 +84,9 @@ export async function writeSeason(
       ? `${folder} is already up to date.`
       : `Wrote ${formatCount(written.size, "file")} to ${folder}.`,
     ...(season ? describeChanges([...written.keys()], season, await readSeasonIn(folder)) : []),
-    ...merge.cancellations.map(describeCancellation),
+    ...merge.cancellations.map(({ description }) => description),
     ...(differences.length === 0 ? [] : [differencesHeading, ...differences]),
     ...describeDoubleBookings(plan).map((sentence) => `Warning: ${sentence.replace(/“[^”]*”/g, conceal)}`),
-    ...(hasPrivateTag(source.text) ? [`Warning: text tagged #private was copied to ${folder}. Do not share it.`] : []),
     `To preview the website, run: idsrg site ${/\s/.test(folder) ? `"${folder}"` : folder} --out site --serve`,
   ];
   return { page, report: report.join("\n") };
@@ -124,7 +122,8 @@ function parseSeason(folder: string, texts: FileTexts): Season {
 function describeChanges(names: readonly string[], before: Season, after: Season | undefined): readonly string[] {
   return names.map((name) => {
     const session = after?.sessions.find(({ fileName }) => fileName === name);
-    if (session === undefined || session.isPrivate) return `  Updated ${name}`;
+    if (session === undefined) return `  Updated ${name}`;
+    if (session.isPrivate) return `  Updated session ${session.number}, which is private`;
     const earlier = before.sessions.find(({ fileName }) => fileName === name);
     const was = earlier && publicSession(earlier);
     const old = (["meeting", "title", "presenter"] as const).flatMap((field) =>

@@ -147,3 +147,7 @@ export function describeAssumptions({
 /** The first thing to say about an import that found dates but missed their papers. Empty if it missed none. */
 export const describeMissingPapers = (count: number): string =>
   count === 0 ? "" : `${formatCount(count, "meeting")} ${count === 1 ? "has" : "have"} no paper.`;
+
+/** Empty if the source has no private text. */
+export const describePrivateLines = (count: number): string =>
+  count === 0 ? "" : `Private text was left out of ${formatCount(count, "line")}.`;

@@ -31,6 +31,7 @@ const meeting = z.object({
   key: text,
   number: z.optional(z.int()),
   status: z.enum(meetingStatuses),
+  isPrivate: z.optional(z.boolean()),
   title: text,
   short: text,
   presenter: text,
@@ -65,7 +66,14 @@ export type Source = z.infer<typeof source>;
 const interpretation = z.object({ file: text, corrections: correctionsSchema, year: z.optional(z.int()) });
 
 /** An unsaved import. `plan` is its result, and `keys` names the meeting of each session of the page. */
-const pendingImport = z.object({ source, interpretation, plan: planSchema, keys: list(text) });
+const pendingImport = z.object({
+  source,
+  interpretation,
+  plan: planSchema,
+  keys: list(text),
+  /** Set if the source has private text: what remains of it, and how many lines that affects. */
+  redacted: z.optional(z.object({ text, privateLines: z.int() })),
+});
 export type PendingImport = z.infer<typeof pendingImport>;
 
 /** Everything that has been entered and not saved. `plan` is an edited `base` or, with an import, its edited result. */

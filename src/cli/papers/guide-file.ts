@@ -4,6 +4,7 @@ import { splitIntoLines } from "../../reading/markdown/block-model";
 import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
+import { withoutOtherFilesHeadings } from "../../reading/publishing/heading-links";
 import { privatePoints, publicSession } from "../../reading/publishing/privacy";
 import { publicProblems, withoutPrivateParts } from "../../reading/publishing/private-fields";
 import type { Problem } from "../../reading/session/problem";
@@ -52,10 +53,13 @@ export function publicGuide(guide: GuideFile): GuideFile {
   const { session, source, problems } = guide;
   if (session.isPrivate)
     throw new Error(`${session.fileName} is tagged as private, so none of it can be shown. Remove the tag first.`);
+  const shown = publicSession(session);
   return {
     ...guide,
-    session: publicSession(session),
-    source: session.publicVersion ? withoutPrivateParts(source, { points: privatePoints(session) }) : source,
+    session: { ...shown, body: withoutOtherFilesHeadings(shown.body) },
+    source: withoutOtherFilesHeadings(
+      session.publicVersion ? withoutPrivateParts(source, { points: privatePoints(session) }) : source,
+    ),
     problems: session.publicVersion ? publicProblems(problems, source, session) : problems,
   };
 }

@@ -7,9 +7,8 @@ import type { GroupPage } from "../page";
 import type { PageVersions } from "./match-sessions";
 
 export interface Cancellation extends FileChange {
-  readonly title: string;
-  /** False for a meeting that is back on the page, or to which it gives another paper or date. */
-  readonly isCancelled: boolean;
+  /** A sentence for the import's report. */
+  readonly description: string;
 }
 
 /**
@@ -40,11 +39,16 @@ export function findCancellations(
     .filter((each) => (listed.has(each) ? each.cancelled && isBack(each) : !each.cancelled && isDropped(each)))
     .map(({ fileName: name, title, cancelled }) => ({
       name,
-      title,
-      isCancelled: !cancelled,
+      description: cancelled
+        ? `“${title}” is back on the schedule.`
+        : `“${title}” has left the schedule, and is marked as cancelled.`,
       change: setField("cancelled", cancelled ? undefined : "true"),
     }));
 }
 
-export const describeCancellation = ({ title, isCancelled }: Cancellation): string =>
-  isCancelled ? `“${title}” has left the schedule, and is marked as cancelled.` : `“${title}” is back on the schedule.`;
+/** For a session whose row is now private. A cancelled session would still be published. */
+export const withdrawalOf = ({ fileName: name, number }: Session): Cancellation => ({
+  name,
+  description: `Session ${number} is private in the schedule, and is marked as private.`,
+  change: setField("private", "true"),
+});

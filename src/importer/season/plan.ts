@@ -1,6 +1,6 @@
 // Computes what an import writes into a season's folder, for the editor and the terminal alike.
 import { type Corrections, noCorrections, readCorrections, writeCorrections } from "../corrections";
-import { type Cancellation, findCancellations } from "../merge/cancellations";
+import { type Cancellation, findCancellations, withdrawalOf } from "../merge/cancellations";
 import { mergeBases } from "../merge/earlier-releases";
 import { matchSessions, type PageVersions, traceLastImport } from "../merge/match-sessions";
 import { type MergeConflict, type MergeInputs, mergeThreeWay } from "../merge/merge";
@@ -76,6 +76,11 @@ export async function planImport<Location>(
   const page = { ...whole, sessions: whole.sessions.filter((row) => !since?.deletedFileOf(row)) };
   const listed = matchSessions(page, season, { last: since?.listing });
   const versions = { page, previous, listed, wasListed: since?.listing ?? new Map() };
+  const withPrivateRows = source.privateLines === 0 ? [] : readGroupPage(source.written, source.name, options).sessions;
+  const withdrawn = [...matchSessions({ sessions: withPrivateRows }, season, { last: traced?.listing }).keys()].filter(
+    (session) => traced?.listing.has(session) && !listed.has(session),
+  );
+  const remaining = season && { ...season, sessions: season.sessions.filter((each) => !withdrawn.includes(each)) };
   const locate = await createLinkResolver(files, [page, ...(last ? [last] : [])], source.folder, folder);
   const before = last && mergeBases(last, season, locate, traced?.listing);
   const written = seasonFiles(page, season, locate, listed);
@@ -95,7 +100,10 @@ export async function planImport<Location>(
       now: stored.get(name),
       isOtherSource,
     })),
-    cancellations: season && page.cause === undefined ? findCancellations(versions, season, options.today ?? "") : [],
+    cancellations: [
+      ...(remaining && page.cause === undefined ? findCancellations(versions, remaining, options.today ?? "") : []),
+      ...withdrawn.filter(({ isPrivate }) => !isPrivate).map(withdrawalOf),
+    ],
     // The page comes last, so that an interrupted import is merged against the previous page when it is repeated.
     records: [
       {

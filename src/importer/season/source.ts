@@ -2,23 +2,26 @@
 import { noCorrections } from "../corrections";
 import { referencedDataFiles } from "../data-files";
 import type { GroupPage } from "../page";
+import { type PublicSource, publicSource } from "../public-source";
 import { readGroupPage, type ReadPageOptions } from "../read-page";
 import type { FileAccess } from "./file-access";
 
-export interface ImportSource<Location> {
+export interface ImportSource<Location> extends PublicSource {
   /** The file name without its extension. */
   readonly name: string;
   /** The full file name. */
   readonly file: string;
-  readonly text: string;
+  /** The text with its private parts, which the season never stores. */
+  readonly written: string;
   /** The folder against which the page's relative links are resolved. */
   readonly folder: Location;
 }
 
-export const importSource = <Location>(folder: Location, file: string, text: string): ImportSource<Location> => ({
+export const importSource = <Location>(folder: Location, file: string, written: string): ImportSource<Location> => ({
   name: file.replace(/\.\w+$/, ""),
   file,
-  text,
+  written,
+  ...publicSource(written),
   folder,
 });
 
@@ -32,7 +35,7 @@ export async function withDataFile<Location>(
   for (const folder of [".", "..", "../.."])
     for (const name of names) {
       const text = await files.read(files.join(source.folder, folder, name));
-      if (text !== undefined) return { ...source, text };
+      if (text !== undefined) return importSource(source.folder, source.file, text);
     }
   return source;
 }

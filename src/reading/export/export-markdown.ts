@@ -4,6 +4,7 @@ import type { Token } from "markdown-it";
 import { figureSvg } from "../figures/index";
 import { formatPlainCitation } from "../page/citation";
 import { withoutSyntaxComments } from "../publishing/comments";
+import { withoutOtherFilesHeadings } from "../publishing/heading-links";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { noteMarkdown } from "./exported-notes";
 import { isLabFence, readEmbed } from "../markdown/lab-embed";
@@ -60,7 +61,7 @@ export function renderMarkdownExport(
     renderBody(season, session, { ...options, context, below }),
     ...(unplaced.length === 0 ? [] : ["## My notes", ...unplaced.map(renderNote)]),
   ];
-  return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
+  return withoutOtherFilesHeadings(`${parts.filter((part) => part !== "").join("\n\n")}\n`);
 }
 
 function renderHeader(season: Season, session: Session, locale: string): string {

@@ -59,7 +59,7 @@ function parsePoint(state: StateBlock, start: number, end: number, silent: boole
   if (silent) return true;
   const [id = ""] = container.rest.split(/\s+/);
   const attributes = new Map(
-    [...container.rest.matchAll(/\s(\w+)=(?:"([^"]*)"|(\S*))/g)].map(([, name, quoted, bare]) => [
+    [...container.rest.matchAll(/\s(\w+)=(?:"([^"]*)"|(\S*))/g)].map(([, name = "", quoted, bare]) => [
       name,
       quoted ?? bare,
     ]),
@@ -72,7 +72,16 @@ function parsePoint(state: StateBlock, start: number, end: number, silent: boole
     from: column,
     to: column + id.length,
   });
-  const header: PointHeader = { id, under, by, closed: container.closed, name: container.name, place: idRange };
+  const unknownAttributes = [...attributes.keys()].filter((name) => name !== "under" && name !== "by");
+  const header: PointHeader = {
+    id,
+    under,
+    by,
+    unknownAttributes,
+    closed: container.closed,
+    name: container.name,
+    place: idRange,
+  };
   const pushToken = (type: string, nesting: -1 | 1): Token =>
     Object.assign(state.push(type, "section", nesting), { meta: { point: header } });
   pushContainer(

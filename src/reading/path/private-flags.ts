@@ -23,7 +23,7 @@ export function withPrivateFlags(path: FullPath, session: Session): FullPath {
   const points = privatePoints(session).map(({ id }) => id);
   return {
     ...path,
-    steps: path.steps.map((step) => flagIf(isOnPrivate(step.reading) || isPrivateQuestion(step, shown), step)),
+    steps: path.steps.map((step) => flagIf(isOnPrivate(step.reading), withQuestionFlags(step, shown))),
     readings: path.readings.map((reading) =>
       isOnPrivate(reading.id)
         ? { ...reading, isPrivate: true, steps: reading.steps.map((step) => flagIf(true, step)) }
@@ -46,8 +46,10 @@ export function withPrivateFlags(path: FullPath, session: Session): FullPath {
 }
 
 /** A question that has only lost a comment is still published. */
-function isPrivateQuestion(step: PathStep, shown: Session): boolean {
-  if (step.part !== "check" || step.isBorrowed || step.standard) return false;
+function withQuestionFlags(step: PathStep, shown: Session): PathStep {
+  if (step.part !== "check" || step.isBorrowed || step.standard) return step;
   const words = lettersAndDigits(publicText(step.ask));
-  return !shown.check?.some(({ ask }) => lettersAndDigits(ask) === words);
+  const published = shown.check?.find(({ ask }) => lettersAndDigits(ask) === words);
+  const evidence = step.evidence && flagIf(!published?.evidence, step.evidence);
+  return flagIf(!published, { ...step, evidence });
 }

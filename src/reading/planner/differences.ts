@@ -42,7 +42,8 @@ export function findDifferences(plan: Plan, sheet: Sheet): readonly Difference[]
   const isExcerpt = rows.length * 2 < plannedMeetings(plan).length;
   const isCovered = ({ day }: PlannedMeeting): boolean =>
     !isExcerpt || (rows.some((row) => row.day !== "" && row.day <= day) && rows.some((row) => row.day >= day));
-  const missing = rows.length === 0 ? [] : [...unlisted].filter(isCovered);
+  // A sheet loses its private rows before it is read.
+  const missing = rows.length === 0 ? [] : [...unlisted].filter((each) => isCovered(each) && !each.isPrivate);
   return [
     ...listed,
     ...missing.map((each) => difference(each, "meeting", formatSlot(each), "not", { kind: "remove", key: each.key })),

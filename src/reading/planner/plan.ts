@@ -38,6 +38,7 @@ export interface PlannedMeeting extends Slot {
   /** The number in the session's file, if it has a file. */
   readonly number?: number | undefined;
   readonly status: (typeof meetingStatuses)[number];
+  readonly isPrivate?: boolean | undefined;
   readonly title: string;
   readonly short: string;
   readonly presenter: string;

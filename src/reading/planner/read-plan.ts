@@ -42,7 +42,19 @@ function meetingOf(session: Session, slot: Slot, today: string): PlannedMeeting 
   const papers = readings
     .filter(({ role }) => role !== "related")
     .map((each) => ({ id: each.id, ...paperOf(each), file: each.file?.replace(/^\.\.\/\.\.\//, "") }));
-  return { key, number, status, title, short, presenter, where, notes, papers, ...slot };
+  return {
+    key,
+    number,
+    status,
+    title,
+    short,
+    presenter,
+    where,
+    notes,
+    papers,
+    ...slot,
+    ...(session.isPrivate && { isPrivate: true }),
+  };
 }
 
 export function paperOf({ title, link = "", kind, authors, year, venue, pdf, mirror, sameAs }: Reading): PlannedPaper {

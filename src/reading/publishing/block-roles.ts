@@ -67,6 +67,13 @@ export const isCaption = (block: Block | undefined, lines: readonly string[]): b
     proseOf(block, lines),
   );
 
+/** Whether a paragraph names the source of a quotation, as "— Ada" does. */
+export const isAttribution = (block: Block, lines: readonly string[]): boolean =>
+  /^[*_]*(?:[—–―]|\\?--|source[*_]*:)/i.test(proseOf(block, lines));
+
+export const isAnswerCallout = (block: Block, lines: readonly string[]): boolean =>
+  block.kind === "quote" && /^[\s>]*\\?\[!answer\b/i.test(textOf(block, lines));
+
 /** Whether a paragraph only announces what follows: it ends in a colon, or is all in bold. */
 export const isLeadIn = (block: Block, lines: readonly string[]): boolean =>
   /[:：][*_= ]*$|^(\*\*|__)(?:(?!\1).)+\1$/.test(proseOf(block, lines));

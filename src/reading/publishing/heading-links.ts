@@ -52,6 +52,10 @@ export function withoutHeadingNames(published: string, isWithheld: HeadingTest =
   });
 }
 
+/** For text that leaves without the season's other files, whose headings may be private. */
+export const withoutOtherFilesHeadings = (published: string): string =>
+  withoutHeadingNames(published, (_, file) => /\.md$/i.test(file));
+
 /** Returns the links of a text whose heading, or whose label that repeats it, is missing from its public version. */
 export function withheldLinks(written: string, published: string): readonly WithheldLink[] {
   const wiki = [...written.matchAll(wikiLink)].map(([link, file = "", path = "", , label = ""]) => {

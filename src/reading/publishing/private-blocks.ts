@@ -4,6 +4,8 @@ import { allBlocks, type Block, type Container, type Fence, linesOfBlock } from 
 import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import {
+  isAnswerCallout,
+  isAttribution,
   isCaption,
   isCue,
   isDashedHeading,
@@ -134,14 +136,22 @@ const markedItems = (list: Block, text: MarkedText): readonly LineRange[] =>
       : item.children.flatMap((child) => (child.kind === "list" ? markedItems(child, text) : [])),
   );
 
-/** Returns undefined if a mark covers the container's title or a point's question, and so all of it. */
+/** Returns undefined if a mark covers all of it: one on its title, or on a point's question or last line. */
 function markedContent(container: Container, parentEnd: number, text: MarkedText): readonly LineRange[] | undefined {
   const { start, end, name, children, isClosed } = container;
   const question = name === "point" ? children.find(({ kind }) => kind !== "comment") : undefined;
   const head = { start, end: question?.end ?? start + 1 };
   if (holdsMark(head, text) || isLoneTag(children[0], text.lines)) return undefined;
   const ranges = coveredRanges(children, isClosed ? end - 1 : parentEnd, text);
+  if (name === "point" && endsWithTags(children, text)) return undefined;
   return ranges.some((range) => range.start < head.end) ? [container, ...ranges] : ranges;
+}
+
+function endsWithTags(blocks: readonly Block[], { lines, marked, ignoresLayout }: MarkedText): boolean {
+  const last = blocks.findLast((block) => isLoneTag(block, lines) || !isInvisible(block, lines));
+  if (ignoresLayout && !isLoneTag(last, lines)) return false;
+  const line = last && linesOfBlock(last).findLast((at) => lines[at]?.trim());
+  return line !== undefined && marked.has(line) && isOnlyTags(lines[line] ?? "");
 }
 
 /** The lines of an imported page are separate entries, apart from those that are indented below one. */
@@ -179,15 +189,20 @@ const isPoint = (block: Block): boolean => block.kind === "container" && block.n
 const isFigure = (block: Block, lines: readonly string[]): boolean =>
   ["table", "fence", "indented code", "formula"].includes(block.kind) || isPicture(block, lines);
 
-/** Returns the figure above a caption. Any paragraph below pictures may be their caption. */
+/** Returns the figure or quotation above a caption. Any paragraph below pictures may be their caption. */
 function captionedBy({ blocks, at }: Position, { lines }: MarkedText): readonly Block[] {
   const block = blocks[at];
   if (block?.kind !== "paragraph" || isPicture(block, lines)) return [];
   const above = blocks.slice(0, at).filter((each) => !isInvisible(each, lines));
   const pictures = above.slice(above.findLastIndex((each) => !isPicture(each, lines)) + 1);
   if (pictures.length > 0) return pictures;
-  return isCaption(block, lines) ? above.slice(-1).filter((each) => isFigure(each, lines)) : [];
+  return above.slice(-1).filter((each) => isCaptionOf(block, each, lines));
 }
+
+const isCaptionOf = (block: Block, above: Block, lines: readonly string[]): boolean =>
+  above.kind === "quote"
+    ? isAttribution(block, lines) && !isCue(above, lines)
+    : isFigure(above, lines) && isCaption(block, lines);
 
 /** Returns the blocks below a covered one that belong to it, or to one another in turn. */
 function followersOf({ blocks, at, end }: Position, text: MarkedText): readonly LineRange[] {
@@ -210,9 +225,9 @@ function followersOf({ blocks, at, end }: Position, text: MarkedText): readonly 
 function isIntroduced(block: Block, above: Block, owner: Block, lines: readonly string[]): boolean {
   if (block.kind === "heading" || block.kind === "rule" || isPoint(block) || isCue(block, lines)) return false;
   if (block.kind === "paragraph" && !isPicture(block, lines))
-    return isLeadIn(above, lines) || (isFigure(above, lines) && isCaption(block, lines));
-  // Two callouts in a row are separate remarks.
-  if (owner.kind === "quote" && above.kind === "quote" && block.kind === "quote") return false;
+    return isLeadIn(above, lines) || isCaptionOf(block, above, lines);
+  // Two callouts in a row are separate remarks, unless the second answers the first.
+  if (owner.kind === "quote" && above.kind === "quote" && block.kind === "quote") return isAnswerCallout(block, lines);
   return isText(owner) || (block.kind === "container" && owner.kind !== "container");
 }
 

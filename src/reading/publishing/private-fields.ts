@@ -1,5 +1,5 @@
 // Removes the private parts of a file that has YAML front matter.
-import { isMap, isNode, isPair, isSeq, LineCounter, parseDocument, visit } from "yaml";
+import { isMap, isNode, isPair, isSeq, LineCounter, parseDocument, visit, type YAMLMap } from "yaml";
 import { splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
 import type { Problem } from "../session/problem";
@@ -7,7 +7,7 @@ import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
 import { withoutHeadingNames } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, privatePoints, type Public } from "./privacy";
-import { type AlsoWithheld, isPrivateFile, withoutPrivateText } from "./private-text";
+import { type AlsoWithheld, isPrivateFile, privateAmongTags, withoutPrivateText } from "./private-text";
 
 /** Returns an empty text for a file that is private as a whole. */
 export function withoutPrivateParts(source: string, also?: AlsoWithheld): string {
@@ -71,12 +71,30 @@ export function withoutPrivateFields(yaml: string, readings: readonly string[] =
 /** The fields that name an entry of a list, as a heading names its section. */
 const namingKeys = ["id", "title", "ask"];
 
+/** The fields that make up the evidence beside a question, as a figure and its caption do. */
+const evidenceKeys = ["table", "figure", "lab", "play", "caption"];
+
 /** Returns the 0-based first line of each tagged field, and the lines of each entry that is private as a whole. */
 function openingsOfPrivateValues(yaml: string, readings: readonly string[]): ReadonlySet<number> {
   const lineCounter = new LineCounter();
   const lineAt = (offset: number): number => lineCounter.linePos(offset).line - 1;
   const openings = new Set<number>();
+  const coverEntry = ({ range }: YAMLMap): void => {
+    if (!range) return;
+    const last = lineAt(yaml.slice(0, range[1]).trimEnd().length);
+    for (let line = lineAt(range[0]); line <= last; line++) openings.add(line);
+  };
+  const sourceOf = (node: unknown): string =>
+    isNode(node) && node.range ? yaml.slice(node.range[0], node.range[2]) : "";
   visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
+    Map(_, entry, path) {
+      if (!isSeq(path.at(-1))) return;
+      if (["tag", "tags"].some((name) => privateAmongTags.test(sourceOf(entry.get(name, true))))) coverEntry(entry);
+      const heads = [["caption"], ["figure"], ["lab"], ["table", 0]].map((keys) => sourceOf(entry.getIn(keys, true)));
+      if (!entry.has("ask") || !heads.some(hasPrivateTag)) return;
+      for (const { key } of entry.items)
+        if (isNode(key) && key.range && evidenceKeys.includes(String(key))) openings.add(lineAt(key.range[0]));
+    },
     Scalar(_, { range, value }, path) {
       const [start = 0, , end = 0] = range ?? [];
       const [parent, entry, list] = path.toReversed();
@@ -86,9 +104,7 @@ function openingsOfPrivateValues(yaml: string, readings: readonly string[]): Rea
       if (!namesPrivateReading && !isSwitch && !hasPrivateTag(yaml.slice(start, end))) return;
       openings.add(lineAt(key?.range?.[0] ?? start));
       const coversEntry = namesPrivateReading || isSwitch || namingKeys.includes(String(key));
-      if (!isMap(entry) || !entry.range || !isSeq(list) || !coversEntry) return;
-      const last = lineAt(yaml.slice(0, entry.range[1]).trimEnd().length);
-      for (let line = lineAt(entry.range[0]); line <= last; line++) openings.add(line);
+      if (isMap(entry) && isSeq(list) && coversEntry) coverEntry(entry);
     },
   });
   return openings;

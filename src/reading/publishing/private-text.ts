@@ -269,7 +269,7 @@ const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").to
 const headLines = 40;
 
 /** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-const privateAmongTags =
+export const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
 
 /** Returns the block that tags a text from below a final rule, as in many vaults. Only footnotes may follow. */

@@ -215,6 +215,8 @@ function parsePoint(
     );
     return undefined;
   }
+  for (const name of header.unknownAttributes)
+    problems.warn({ line }, `"${name}" is ignored, because a point takes only "under" and "by".`);
   if (!header.closed) {
     const at = { line: bodyLine + end, from: 0, to: 0 };
     problems.error({ line }, `The point "${header.id}" is not closed. Add a line ":::" below it.`, [

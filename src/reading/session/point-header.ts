@@ -6,6 +6,7 @@ export interface PointHeader {
   readonly id: string;
   readonly under: string | undefined;
   readonly by: string | undefined;
+  readonly unknownAttributes: readonly string[];
   readonly closed: boolean;
   /** The container's name. Anything but "point" is an error. */
   readonly name: string;

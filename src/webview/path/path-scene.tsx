@@ -1,6 +1,7 @@
 // The guide's stage, beside a step of the path.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { shadingIf } from "../../reading/markdown/shading-plugin";
 import type { Path } from "../../reading/path/path";
 import { relatedHeadline } from "../../reading/scenes/guide-scenes";
 import { castsFor, type Scene, sceneOfRun, standsAlone } from "../../reading/scenes/scene";
@@ -21,7 +22,7 @@ interface SceneProps extends PathProps {
 }
 
 export function PathScene({ path, host, scene, isAsking = false, isStill = isAsking }: SceneProps): JSX.Element {
-  return (
+  const view = (
     <SceneView
       key={JSON.stringify([scene.id, scene.cue, isAsking])}
       scenes={[]}
@@ -30,6 +31,13 @@ export function PathScene({ path, host, scene, isAsking = false, isStill = isAsk
       openLab={host.openLab}
       stills={host.stills}
     />
+  );
+  return scene.isPrivate ? (
+    <div class="private-scene" {...shadingIf(true)}>
+      {view}
+    </div>
+  ) : (
+    view
   );
 }
 

@@ -4,6 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { runCommandLine } from "../../../src/cli/command-line";
+import { importSource } from "../../../src/importer/season/source";
+import { writeSeason } from "../../../src/cli/write-season";
+import { redactSeason } from "../../../src/site/private-text";
+import { readSeasonFolder } from "../../../src/site/read-season-folder";
 
 let root = "";
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), "schedule-out-"))));
@@ -153,7 +157,7 @@ it("prints none of the page's private text", async () => {
   const { output } = await importPage(
     `# Club\n\n${first}\n\n## 2027-01-12: SECRET #private\n\n[SECRET](https://papers.example/o)\n`,
   );
-  expect(output).toMatch(/2027-01-12  \(private text\)[^]*line 5: \(private text\)[^]*Plain +words/);
+  expect(output).toMatch(/Plain +words/);
   expect(output).not.toContain("SECRET");
 });
 
@@ -166,4 +170,51 @@ it("prints none of a session's private fields where they differ from the page", 
   expect(output).toContain("Leases: (private text) here, but");
   expect(output).toContain("1-leases.md: where\n    Yours: (private text)");
   expect(output).not.toContain("SECRET");
+});
+
+const seasonText = (): string => readdirSync(join(root, "season")).map(read).join("\n");
+const item = "- 2094-01-05: [Leases](https://papers.example/l)";
+const secretItem = "- 2094-01-12: [SECRET](https://papers.example/s)";
+const event = (day: string, summary: string): string =>
+  `BEGIN:VEVENT\nUID:${day}\nDTSTART:${day}T180000Z\nSUMMARY:${summary}\nEND:VEVENT\n`;
+
+it.each([
+  ["an item", 2, `# Club\n\n${item}\n${secretItem} #private\n  - [SECRET too](https://papers.example/t)\n`],
+  ["a section", 2, `# Club\n\n${item}\n\n## SECRET #private\n\n${secretItem}\n`],
+  ["a row", 1, table("Club", "2027-01-12 | SECRET | Di #private", leases)],
+  ["a comment", 1, table("Club", `${leases} %% SECRET %%`)],
+  ["a sheet's row", 2, 'Date,Paper,Notes\n2094-01-12,SECRET,"SECRET\nsee #private"\n2094-01-05,Leases,\n'],
+  ["an entry", 3, "- date: 2094-01-12\n  paper: SECRET\n  by: Di #private\n- date: 2094-01-05\n  paper: Leases\n"],
+  [
+    "an event",
+    5,
+    `BEGIN:VCALENDAR\n${event("20940112", "SECRET #private")}${event("20940105", "Leases")}END:VCALENDAR`,
+  ],
+  ["a JSON entry", 1, '{"sessions": [{"title": "SECRET", "presenter": "Di #private"}, {"title": "Leases"}]}'],
+  ["an HTML item", 1, "<h1>Club</h1>\n<ul>\n<li>2094-01-05: Leases</li>\n<li>2094-01-12: SECRET #private</li>\n</ul>"],
+])("leaves out %s that is private, and says so", async (_, count, page) => {
+  const { output } = await importPage(page);
+  expect(output).toMatch(new RegExp(`: 1 session\n[^]*left out of ${count} line`));
+  expect(output + seasonText() + (await importPage(page, "--json")).output).not.toContain("SECRET");
+  expect(read("1-leases.md")).toContain("Leases");
+});
+
+it("imports nothing from a private page", async () => {
+  const { code, output } = await importPage(`---\ntags: [private]\n---\n${secretItem}\n`);
+  expect([code, output.includes("SECRET"), output.includes("left out of 4 lines")]).toEqual([2, false, true]);
+});
+
+it("makes a session private if an earlier import took it from what is private now", async () => {
+  const page = `# Club\n\n${secretItem} #private\n- 2094-01-19: [Leases](https://papers.example/l)\n`;
+  await writeSeason({ ...importSource(root, "club.md", ""), text: page }, join(root, "season"), []);
+  const { output } = await importPage(page);
+  expect(output).toContain("Session 1 is private in the schedule");
+  expect(output).not.toMatch(/secret/i);
+  expect(read("1-secret.md")).toMatch(/^private: true$/m);
+  expect(read("1-secret.md")).not.toContain("cancelled");
+  expect(read("2-leases.md")).not.toContain("private");
+  expect((await importPage(page)).output).toContain("already up to date");
+  const registry = { lab: () => undefined, ids: [] };
+  const { season } = redactSeason(await readSeasonFolder(join(root, "season"), registry), "public", registry, 0);
+  expect(season.sessions.map(({ title }) => title)).toEqual(["Leases"]);
 });

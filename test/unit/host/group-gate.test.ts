@@ -297,16 +297,15 @@ it("minutes reach the session without their private lines, even under a question
   expect([filesWith("Agreed"), filesWith("SECRET")]).toEqual([["sessions/spring/1-boats.md"], []]);
 });
 
-it.each([
-  ["/reader/page.csv", false],
-  ["/club/page.csv", true],
-])("a schedule with a private remark is imported from %s: %s", async (path, isImported) => {
+it.each(["/reader/page.csv", "/club/page.csv"])("%s is imported without its private row", async (path) => {
   const { services, disk, screen } = await openClub({
-    files: { [path]: "Date,Paper,Notes\n2099-01-08,Tides,SECRET #private\n" },
+    files: { [path]: "Date,Paper,Notes\n2099-01-08,Tides,SECRET #private\n2099-01-15,Currents,\n" },
   });
-  const before = disk.paths.length;
   await services.run("idsrg.importPage", { page: uriOf(path), confirmed: true });
-  expect([disk.paths.length > before, screen.errors.length]).toEqual([isImported, isImported ? 0 : 1]);
+  const written = Object.values(disk.textsUnder("/club/sessions")).join();
+  expect(screen.errors).toEqual([]);
+  expect(written).toContain("Currents");
+  expect(written).not.toMatch(/SECRET|Tides/);
 });
 
 describe("a member who shares their notes", () => {

@@ -2,8 +2,7 @@
 import * as vscode from "vscode";
 import { isObject } from "../../../base/json";
 import { formatCount } from "../../../base/text";
-import { describeCancellation } from "../../../importer/merge/cancellations";
-import { describeAssumptions, type GroupPage } from "../../../importer/page";
+import { describeAssumptions, describePrivateLines, type GroupPage } from "../../../importer/page";
 import { sheetOf } from "../../../importer/merge/table-columns";
 import { type ImportTarget, planImport } from "../../../importer/season/plan";
 import { mergedTable } from "../../../importer/season/table";
@@ -45,7 +44,10 @@ export async function importPage(services: FeatureServices, subject: unknown): P
   const target = isSameFile ? earlier.target : await confirmTarget(guessImportTarget(page, root, seasons), page, root);
   if (target === undefined) return;
   if (!confirmed) return openPlanner(services, target.season && target.folder.toString()).import(source);
-  if (page.cause !== undefined) throw new Error(vscode.l10n.t("No sessions were found. {0}", page.cause));
+  if (page.cause !== undefined)
+    throw new Error(
+      vscode.l10n.t("No sessions were found. {0}", describePrivateLines(source.privateLines) || page.cause),
+    );
   await checkSource(source, target.folder);
   const merge = await planImport(workspaceFiles, target, source, pinned, earlier);
   const context = await tableContext(target.folder, emptyPlan(now.today, now.place), target.season);
@@ -54,7 +56,8 @@ export async function importPage(services: FeatureServices, subject: unknown): P
   if (taken === undefined) return;
   const written = await writeImportedFiles(target.folder, merge, filesWith(plan, taken));
   showOutcome(page, written, [
-    ...merge.cancellations.map(describeCancellation),
+    ...merge.cancellations.map(({ description }) => description),
+    describePrivateLines(source.privateLines),
     ...findDifferences(plan, sheetOf(page, merge.keys, plan.zone)).map(({ text }) => `${text}.`),
     ...describeDoubleBookings(plan),
   ]);
@@ -95,5 +98,5 @@ function showOutcome(page: GroupPage, written: number, remarks: readonly string[
     ...(findings === 0 ? [] : [vscode.l10n.t("Lines with unused text or a warning: {0}.", findings)]),
     ...describeAssumptions(page),
   ];
-  void vscode.window.showInformationMessage(sentences.join(" "));
+  void vscode.window.showInformationMessage(sentences.filter(Boolean).join(" "));
 }

@@ -64,7 +64,14 @@ export async function previewImport(
   const source = sourceIn(context, request.source);
   const interpretation = request.interpretation ?? (await firstInterpretation(context, source));
   const { corrections, plan, merge } = await importIntoTable(context, source, interpretation);
-  return { source: request.source, interpretation: { ...interpretation, corrections }, plan, keys: merge.keys };
+  const { text, privateLines } = source;
+  return {
+    source: request.source,
+    interpretation: { ...interpretation, corrections },
+    plan,
+    keys: merge.keys,
+    ...(privateLines > 0 && { redacted: { text, privateLines } }),
+  };
 }
 
 /**

@@ -122,9 +122,9 @@ class PlannerPanel {
     this.#page.whenReady(Symbol(method), () => this.#page.notify(method, params));
   }
 
-  import({ file, text, folder }: ImportSource<vscode.Uri>): void {
+  import({ file, written, folder }: ImportSource<vscode.Uri>): void {
     this.panel.reveal();
-    this.send("importSource", { file, text, folder: folder.toString() });
+    this.send("importSource", { file, text: written, folder: folder.toString() });
   }
 
   #handlers(): RpcHandlers<typeof plannerHostContract> {

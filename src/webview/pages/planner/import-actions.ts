@@ -33,8 +33,11 @@ interface Context {
 }
 
 /** Reads the source as the host has. */
-export const pageOf = ({ source, interpretation: { corrections, year } }: PendingImport, today: string): GroupPage =>
-  readGroupPage(source.text, source.file.replace(/\.\w+$/, ""), { today, corrections, year });
+export const pageOf = (
+  { source, redacted, interpretation: { corrections, year } }: PendingImport,
+  today: string,
+): GroupPage =>
+  readGroupPage((redacted ?? source).text, source.file.replace(/\.\w+$/, ""), { today, corrections, year });
 
 export function createImportActions({ call, withPlan, change, fail }: Context): ImportActions {
   let queue: Promise<unknown> = Promise.resolve();

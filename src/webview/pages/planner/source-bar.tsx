@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import type { Corrections } from "../../../importer/corrections";
-import { describeMissingPapers, type GroupPage } from "../../../importer/page";
+import { describeMissingPapers, describePrivateLines, type GroupPage } from "../../../importer/page";
 import { cityOf } from "../../../reading/dates/zones";
 import type { Plan, PlannedMeeting } from "../../../reading/planner/plan";
 import { openSlotTitle } from "../../../reading/session/session";
@@ -32,6 +32,7 @@ interface BarProps extends PlannerProps {
 
 export function SourceBar({ page, hasMarks, children, state, actions }: BarProps): JSX.Element {
   const file = state.pending?.source.file;
+  const redacted = state.pending?.redacted;
   return (
     <>
       <div class="bar">
@@ -39,6 +40,7 @@ export function SourceBar({ page, hasMarks, children, state, actions }: BarProps
           {file && <b>{file}: </b>}
           {describePlan(state.plan)}{" "}
           {page && <b>{describeMissingPapers(state.plan.meetings.filter(lacksPaper).length)}</b>}
+          {redacted && ` ${describePrivateLines(redacted.privateLines)}`}
           {hasMarks && (
             <>
               {" "}

@@ -18,7 +18,7 @@ export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
     return <StandardExtracts {...props} reading={reading} fallback={<OpeningScene {...props} reading={reading} />} />;
   if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} />;
   return (
-    <div class="think-exhibit" tabIndex={0} {...shadingIf(props.step.isPrivate === true)}>
+    <div class="think-exhibit" tabIndex={0} {...shadingIf(props.step.isPrivate || evidence.isPrivate)}>
       {evidence.kind === "table" ? (
         <EvidenceTable {...evidence} />
       ) : (
@@ -26,7 +26,7 @@ export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
       )}
       {evidence.caption && (
         <Caption>
-          <span {...shadingIf(hasPrivateTag(evidence.caption))} {...rendered(evidence.caption)} />
+          <span {...rendered(evidence.caption)} />
         </Caption>
       )}
     </div>
@@ -61,7 +61,8 @@ function QuestionRun({ run, ...props }: RunProps): JSX.Element {
   const isAsking = !props.progress.done.includes(props.step.id);
   const caption = plainText(run.caption ?? "").replace(/\.$/, "");
   const headline = run.waits && !isAsking ? "What happens next" : caption || "The situation";
-  const scene = useMemo(() => sceneOfRun(run, headline), [headline]);
+  const isPrivate = props.step.evidence?.isPrivate === true;
+  const scene = useMemo(() => ({ ...sceneOfRun(run, headline), isPrivate }), [headline, isPrivate]);
   if (!isAsking || run.waits) return <PathScene {...props} {...{ scene, isAsking }} />;
   return (
     <Frame kind="run" headline="">

@@ -192,7 +192,13 @@ function PointStage({
     return upperFirst(invitation.replace(/^Try it[^:]*: /, ""));
   };
   const scene = useMemo(
-    () => run && { ...sceneOfRun(run, headlineOf(run)), id: question.id, reading: topic.reading },
+    () =>
+      run && {
+        ...sceneOfRun(run, headlineOf(run)),
+        id: question.id,
+        reading: topic.reading,
+        isPrivate: question.isPrivate === true,
+      },
     [question.id, isAsking],
   );
   if (scene) return <PathScene {...props} {...{ scene, isAsking }} />;

@@ -1,11 +1,13 @@
 // What names or serves something private is withheld with it. Words that start with "qq" are private.
 import { describe, expect, it } from "vitest";
-import { publicSession } from "../../../../src/reading/publishing/privacy";
+import { renderMarkdownExport } from "../../../../src/reading/export/export-markdown";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
+import { readSeason } from "../../../../src/reading/session/read-season";
 
 const registry = { lab: () => undefined, ids: [] };
 const sessionOf = (body: string, fields = "") =>
@@ -117,4 +119,49 @@ His deputy knows nothing yet.
     expect(keeps("“master is leaving us. His deputy knows” · in the guide", "Oh")).toBe(false);
     expect(keeps("“The harbour master rings a bell” · p. 3", "Oh")).toBe(true);
   });
+});
+
+it.each([
+  ["a point whose last line is a tag", "::: point s1.g.1\nqq?\n\nqq\n\nqq\n\n#private\n:::"],
+  ["a point whose last line lists tags", "::: point s1.g.1\nqq?\n\nqq\nTags: #private\n:::"],
+  ["the quotation above a tagged attribution", "> qq\n\n— qq, in confidence #private"],
+  ["the attribution below a tagged quotation", "> qq #private\n\n-- qq"],
+  ["the answer to a tagged callout", "> [!question] qq? #private\n\n> [!answer]- qq\n> qq"],
+])("withholds %s", (_, text) =>
+  expect(withoutPrivateText(`Before.\n\n${text}\n\nAfter.`).split(/\n+/)).toEqual(["Before.", "After."]),
+);
+
+it.each([
+  ["caption", 'table: ["qq | qq", "qq | qq"]\n    caption: "qq #private"'],
+  ["caption of a figure", "figure: Figure 77\n    caption: qq #private"],
+  ["caption of a simulation", 'caption: "qq #private"\n    lab: qq\n    play: qq'],
+  ["header", 'table:\n      - "qq | qq #private"\n      - qq | qq\n      - qq | qq\n    caption: qq'],
+])("a tagged %s covers a question's evidence", (_, evidence) => {
+  const head = "---\ncheck:\n  - ask: Why?\n    answer: So.\n";
+  expect(withoutPrivateParts(`${head}    ${evidence}\n---\n`)).toBe(`${head}---\n`);
+});
+
+it.each(["[private]", "private", "\n      - work/private"])("withholds a reading whose tags are %j", (tags) => {
+  const readings = `readings:\n  - id: a\n    title: qq\n    tags: ${tags}\n  - id: b\n    tags: [private-key]\n`;
+  const shown = publicSession(sessionOf("<!-- reading: a -->\n## qq\n", readings));
+  expect(shown.readings.map(({ id }) => id)).toEqual(["b"]);
+  expect(shown.body).not.toContain("qq");
+});
+
+it("warns about a point's unknown attribute", () => {
+  const source = '---\ngroups: [{ id: g }]\n---\n::: point s1.g.1 by="A b=c" reading=memo\nWhy?\n:::\n';
+  expect(parseSession(source, "1-a.md", registry).problems.filter(({ line }) => line === 3)).toMatchObject([
+    { severity: "warning", message: expect.stringContaining('"reading"') },
+  ]);
+});
+
+it("exports no heading of another file", () => {
+  const source =
+    "---\nid: s1\n---\n[there](1-own.md#Our%20qq), [qq](handbook.md#qq) and [web](https://a.example/b.md#c)";
+  const season = publicSeason(readSeason(undefined, "club", [{ fileName: "2-b.md", source }], registry).season);
+  const content = { session: "s1", readings: [], pictures: [], notes: [], linksOf: () => ({}) };
+  const options = { content, locale: "en", pictureFile: () => undefined, drawingFile: () => undefined };
+  expect(renderMarkdownExport(season, season.sessions[0]!, registry, options)).toContain(
+    "[there](1-own.md), [section](handbook.md) and [web](https://a.example/b.md#c)",
+  );
 });

@@ -167,3 +167,25 @@ it("takes an unsaved answer to a private question for private", () => {
   const { answers } = composeBrief(path, [], { drafts: Object.fromEntries(keys.map((key) => [key, "Mine"])) });
   expect(answers.map(isPrivateItem)).toEqual([false, true, true]);
 });
+
+it("marks the evidence that is withheld from a public question", () => {
+  const check = ['"a | b #private", c | d', 'a | b, "c | d #private", e | f'].map(
+    (table, at) => `  - ask: q${at}\n    answer: a\n    table:\n      - ${table.replaceAll(", ", "\n      - ")}\n`,
+  );
+  const { season, session } = seasonOf(source.replace("readings:", `check:\n${check.join("")}readings:`));
+  const steps = renderPath(season, session, registry, "en").steps.filter((step) => step.part === "check");
+  expect(steps.map(({ evidence }) => evidence?.isPrivate === true)).toEqual([true, false]);
+});
+
+it("shades a comment in the standfirst, private advice on what to read next, and a private neighbour's title", () => {
+  const fields = 'standfirst: zz2zz %% qq2qq %%\nnext:\n  - zz40zz\n  - "qq40qq #private"';
+  const files = [
+    { fileName: "1-a.md", source: source.replace("standfirst: qq2qq #private", `meeting: 2027-01-05\n${fields}`) },
+    { fileName: "2-b.md", source: "---\nid: s2\nnumber: 2\nmeeting: 2027-01-12\ntitle: qq41qq\nprivate: true\n---\n" },
+  ];
+  const { season } = readSeason(undefined, "club", files, registry);
+  const html = renderPage(season, season.sessions[0]!, [], registry);
+  const shaded = wordsIn(html.match(/ data-private=""[^>]*>[^<]*/g)?.join(" ") ?? "");
+  expect(shaded).toEqual(expect.arrayContaining(["qq2qq", "qq40qq", "qq41qq"]));
+  expect(shaded.filter((word) => !isSecret(word))).toEqual([]);
+});

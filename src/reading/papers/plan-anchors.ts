@@ -171,8 +171,9 @@ function startOfTitled(
     (section) => keyOf(section.title) === keyOf(title) || lettersAndDigits(section.title) === lettersAndDigits(title),
   );
   const depth = number?.split(".").length;
-  // An article's sections have no numbers, and a plan may shorten their titles.
-  const isAtDepth = ({ heading }: Section): boolean => heading.depth === (depth ?? heading.line.heading);
+  // An article's sections have no numbers, and a plan may shorten the titles of the top-level ones.
+  const isAtDepth = ({ heading }: Section): boolean =>
+    heading.depth === (depth ?? (heading.line.heading ? 1 : undefined));
   if (same.length > 0) {
     const tied = same.length === 1 ? same : same.filter(({ heading }) => heading.depth === depth);
     return (same.find(isNumbered) ?? only(tied))?.start;

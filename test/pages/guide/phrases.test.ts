@@ -130,8 +130,8 @@ test("phrases move the picture both ways, and nothing else does", async () => {
     const back = stage.getByRole("button", { name: "Step back" });
     await readAt(phrase("one move is made"));
     await untilStaged(page, "A photo cools down");
-    await eventually(() => back.isEnabled()).toBe(true);
+    await eventually(() => back.isVisible()).toBe(true);
     await readAt(phrase("starts whole"));
-    await eventually(() => back.isEnabled()).toBe(false);
+    await eventually(() => back.isVisible()).toBe(false);
   });
 });

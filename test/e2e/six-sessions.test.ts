@@ -58,7 +58,8 @@ describe.each([
   { width: 1366, height: 768, hasFolder: true },
 ])("at $width×$height", ({ hasFolder, ...viewport }) => {
   // A download that strayed from the mock host would end at this proxy, which serves nothing.
-  const settings = { ...UNATTENDED, "http.proxy": host.origin };
+  // The banner of an untrusted folder appears late, and would move the rows.
+  const settings = { ...UNATTENDED, "http.proxy": host.origin, "security.workspace.trust.banner": "never" };
   const session = useSession({ settings, viewport, ...(hasFolder && { files: {} }) });
 
   test.each(sessions)("Session $number takes a note, and has $simulation beside its text", async (each) => {

@@ -3,6 +3,7 @@
 import { escapeRegExp } from "../../base/text";
 import type { Cast } from "../../reading/scenes/scene";
 import { tintHues } from "../../views/draw/colours";
+import { paintHighlight } from "../platform/paint-highlight";
 
 const WORD = /[\p{L}\p{N}]+(?:[=+][\p{L}\p{N}]+)*/gu;
 
@@ -22,7 +23,7 @@ export function colourNames(page: Element, coloursOf: (block: Element) => Cast |
         byHue.get(colours[name] ?? "")?.add(new StaticRange(range));
       }
   }
-  for (const [hue, highlight] of byHue) CSS.highlights.set(`name-${hue}`, highlight);
+  for (const [hue, highlight] of byHue) paintHighlight(`name-${hue}`, highlight);
 }
 
 /** Returns the word under the pointer. */

@@ -39,6 +39,7 @@ describe("activation", () => {
       "src/host/platform/mcp-command.ts",
       "src/host/platform/view-types.ts",
       "src/host/trees/lazy-tree.ts",
+      "src/wire/failures.ts",
     ]);
   });
 });

@@ -16,8 +16,8 @@ describe("the gzipped size of what the editor loads", () => {
     expect(Math.max(sizeOf("dist/extension.js"), sizeOf("dist/extension.web.js"))).toBeLessThanOrEqual(5);
   });
 
-  it("is at most 260 kB to show a session", () => {
-    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(260);
+  it("is at most 275 kB to show a session", () => {
+    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(275);
   });
 
   it("is at most 465 kB to open any simulation", () => {

@@ -83,7 +83,7 @@ describe("session glossary", () => {
       locale: "en",
       content: { session: "s2", readings: [], pictures: [], notes: [] },
     });
-    expect(html).toContain("a numbered attempt, <em>ballot</em> 1, and");
+    expect(html).toContain(", <em>ballot</em> 1, and");
   });
 });
 

@@ -1,5 +1,6 @@
 // Renders an imported page as season.md and one Markdown file per session.
 import { fenceKeptLines, keptLinesHeading } from "../reading/session/kept-lines";
+import { areDifferentChapters } from "../reading/papers/chapter";
 import { isSamePaper } from "../reading/papers/same-paper";
 import { hashText } from "../reading/hash";
 import type { Reading, Season, Session } from "../reading/session/session";
@@ -142,7 +143,7 @@ function readingYamlLines(
   const author = reading.authors[0]?.split(" ").at(-1) ?? "";
   const old =
     [...known].find((each) => normaliseWords(each.title) === normaliseWords(reading.title)) ??
-    [...known].find((each) => each.link === link || each.file === file) ??
+    [...known].find((each) => (each.link === link || each.file === file) && !areDifferentChapters(each, reading)) ??
     [...known].find((each) => isSamePaper(each, reading));
   if (old !== undefined) known.delete(old);
   const words = reading.title.replace(/https?:\/\/\S+/g, " ").split(/\s+/);

@@ -51,6 +51,12 @@ export function chapterOf({ title, kind = "paper", pages }: Titled): Chapter | u
   };
 }
 
+/** Whether both titles name chapters, but not the same ones. */
+export function areDifferentChapters(one: Pick<Reading, "title">, other: Pick<Reading, "title">): boolean {
+  const [own, others] = [one, other].map(({ title }) => chapterOf({ title }));
+  return own !== undefined && others !== undefined && (own.first !== others.first || own.last !== others.last);
+}
+
 /** Returns "Chapter 5" or "Chapters 3–4". */
 export const chapterLabel = ({ first, last }: NumberRange): string =>
   first === last ? `Chapter ${first}` : `Chapters ${first}–${last}`;

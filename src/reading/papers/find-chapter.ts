@@ -39,18 +39,24 @@ export interface ChapterBookmarks<Node> {
   readonly next: Node | undefined;
 }
 
-/** Many books number no bookmark, and their chapters are found by name. */
+/**
+ * Many books number no bookmark, and their chapters are found by name. Unless the file `isBook`, a bare number may be a
+ * section's, and counts only with the chapter's name.
+ */
 export function findChapterBookmarks<Node extends Bookmark<Node>>(
   outline: readonly Node[],
   { first, last, name }: Chapter,
+  isBook: boolean,
 ): ChapterBookmarks<Node> | undefined {
   const all = flatten(outline);
   const shallowest = (isWanted: (title: string) => boolean): Entry<Node> | undefined =>
     all.filter(({ node }) => isWanted(node.title)).toSorted((one, other) => one.depth - other.depth)[0];
   const numberOf = all.some(({ node }) => namedChapterNumber(node.title)) ? namedChapterNumber : bareNumber;
   const key = lettersAndDigits(name);
+  const isChapter = (title: string): boolean =>
+    isBook || numberOf === namedChapterNumber || (key !== "" && lettersAndDigits(title) === `${first}${key}`);
   const start =
-    shallowest((title) => numberOf(title) === first) ??
+    shallowest((title) => numberOf(title) === first && isChapter(title)) ??
     shallowest((title) => key !== "" && lettersAndDigits(title) === key);
   if (!start) return undefined;
   const following = all.slice(all.indexOf(start)).filter(({ depth }) => depth <= start.depth);

@@ -3,7 +3,7 @@
 import { foldedWords } from "../../base/text";
 import { getOrInsert, memoize } from "../../base/maps";
 import type { Reading } from "../session/session";
-import { chapterOf } from "./chapter";
+import { areDifferentChapters, chapterOf } from "./chapter";
 import type { KnownPaper } from "./known-paper";
 import { knownPapers } from "./known-papers";
 
@@ -115,10 +115,11 @@ const mainId = memoize(({ title }: Citation): string => `title:${titleKey(mainTi
 
 /** Whether two readings are one paper. Either title may lack its subtitle, but two guesses never confirm each other. */
 export function isSamePaper(one: Citation, other: Citation): boolean {
-  const { id } = resolvePaper(one);
+  const { id, known } = resolvePaper(one);
   const { id: otherId } = resolvePaper(other);
   if (id === undefined || otherId === undefined || (one.note === guessNote && other.note === guessNote)) return false;
   const isSame = id === otherId || id === mainId(other) || otherId === mainId(one);
-  // Many books have a "Chapter 1: Introduction".
-  return isSame && (one === other || chapterOf(one)?.book !== "");
+  if (!isSame || one === other) return isSame;
+  // Many books have a "Chapter 1: Introduction", and an id does not tell "ch. 1-2" from "ch. 12".
+  return chapterOf(one)?.book !== "" && (known !== undefined || !areDifferentChapters(one, other));
 }

@@ -1,5 +1,6 @@
 // Compares papers as schedules name them.
 import { normaliseWords } from "../words";
+import { areDifferentChapters } from "./chapter";
 import { resolvePaper } from "./resolve-paper";
 
 interface Paper {
@@ -14,5 +15,6 @@ const remarkPattern = /\((?![^()]*\bversion\))/i;
 export const paperName = ({ title }: Paper): string =>
   (remarkPattern.test(title) ? undefined : resolvePaper({ title }).known?.id) ?? normaliseWords(title);
 
+/** The chapters of a book share its link. */
 export const isSamePaper = (one: Paper, other: Paper): boolean =>
-  paperName(one) === paperName(other) || (!!one.link && one.link === other.link);
+  paperName(one) === paperName(other) || (!!one.link && one.link === other.link && !areDifferentChapters(one, other));

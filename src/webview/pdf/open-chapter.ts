@@ -7,8 +7,9 @@ import {
   findPrintedChapter,
   opensWithChapter,
 } from "../../reading/papers/find-chapter";
+import { buildPaperText } from "../../reading/papers/paper-text";
 import { type OutlineNode, readOutline } from "./bookmarks";
-import { extractPaperText } from "./extract-text";
+import { extractPageText, extractPaperText } from "./extract-text";
 import { LocationResolver } from "./location-resolver";
 
 export interface OpenChapter {
@@ -16,11 +17,21 @@ export interface OpenChapter {
   readonly bookmarks: readonly OutlineNode[];
 }
 
+/** A shorter file is more likely a paper or one chapter. */
+const bookPagesMin = 60;
+
+/** A book's own title may end in a chapter's name, so only the number counts. */
+async function isWholeBook(pdf: PDFDocumentProxy, chapter: Chapter): Promise<boolean> {
+  if (pdf.numPages < bookPagesMin) return false;
+  const { lines } = buildPaperText([await extractPageText(pdf, 1)]);
+  return !opensWithChapter(lines, { ...chapter, name: "" });
+}
+
 /** Returns undefined if the file lacks the chapter. Reads the whole book only if it has no bookmark for the chapter. */
 export async function locateChapter(pdf: PDFDocumentProxy, chapter: Chapter): Promise<OpenChapter | undefined> {
   const { numPages } = pdf;
-  const outline = await readOutline(pdf);
-  const { own = [], next } = findChapterBookmarks(outline, chapter) ?? {};
+  const [outline, isBook] = await Promise.all([readOutline(pdf), isWholeBook(pdf, chapter)]);
+  const { own = [], next } = findChapterBookmarks(outline, chapter, isBook) ?? {};
   const resolver = new LocationResolver(pdf, []);
   const pageOf = async (node: OutlineNode | undefined) => node && (await resolver.destination(node.target))?.page;
   const search = async (): Promise<NumberRange | undefined> => {

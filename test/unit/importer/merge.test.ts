@@ -87,6 +87,14 @@ describe("a session edited both locally and on the page", () => {
     expect(text).toContain('id: clocks\n    role: primary\n    kind: paper\n    title: "Clocks, Second Edition"');
   });
 
+  it("gives another chapter of the book its own id, although the link is the same", () => {
+    const week = (chapter: number) => page.replace("[Clocks]", `[Clocks, chapter ${chapter}]`);
+    const now = sessionOf(week(3));
+    const merged = mergeThreeWay({ before: sessionOf(week(3), now), now, next: sessionOf(week(4), now) });
+    const ids = [now, merged.text].map((text) => /- id: (.+)/.exec(text)![1]);
+    expect(ids).toEqual(["clocks-chapter", "clocks-chapter-2"]);
+  });
+
   it("reports a conflict, keeps the local version meanwhile, and offers the page's later", () => {
     const now = before.replace('title: "Clocks"', 'title: "Watches"');
     const changed = page.replace("Session 1: Clocks", "Session 1: Sundials");

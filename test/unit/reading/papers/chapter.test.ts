@@ -37,6 +37,14 @@ it("shares a file among the chapters of one book, unless each has its own", () =
   expect(isSamePaper({ title: "Chapter 1: Introduction" }, { title: "Chapter 1: Introduction" })).toBe(false);
 });
 
+it.each([
+  ["A Book on Shops (ch. 1-2)", "A Book on Shops (ch. 12)", false],
+  ["A Book on Shops (chap. 3)", "A Book on Shops (chs. 3-4)", false],
+  ["A Book on Shops (ch. 1-2)", "A Book on Shops, ch. 1–2", true],
+])("whether “%s” shares its notes with “%s” is %s", (title, other, expected) => {
+  expect(isSamePaper({ title }, { title: other })).toBe(expected);
+});
+
 it("reads a session's chapter and pages, and warns of a range that is none", () => {
   const parse = (fields: string) =>
     parseSession(
@@ -57,7 +65,7 @@ describe("a chapter's bookmarks", () => {
   }
   const node = (title: string, ...children: readonly Node[]): Node => ({ title, children });
   const find = (outline: readonly Node[], title: string) => {
-    const found = findChapterBookmarks(outline, chapterOf({ title })!);
+    const found = findChapterBookmarks(outline, chapterOf({ title })!, true);
     return found && [found.own.map((each) => each.title).join(), found.next?.title];
   };
   const parts = [

@@ -42,7 +42,7 @@ declare class Response {
   arrayBuffer(): Promise<ArrayBuffer>;
 }
 declare const URL: {
-  new (url: string, base?: string): { readonly href: string; readonly hostname: string };
+  new (url: string, base?: string): { readonly href: string; readonly hostname: string; readonly pathname: string };
   canParse(url: string, base?: string): boolean;
   createObjectURL(blob: Blob): string;
   revokeObjectURL(url: string): void;

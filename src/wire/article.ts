@@ -71,6 +71,8 @@ const articleSchema = z.object({
   pictures: z.array(z.string()),
   /** Set if much of the page's prose lies outside the article: the number of its words. */
   omittedWords: z.optional(z.int()),
+  /** Whether the page shows signs of a paywall, so that the text may be only the article's opening. */
+  hasPaywall: z.optional(z.boolean()),
 });
 export type Article = z.infer<typeof articleSchema>;
 
@@ -91,7 +93,7 @@ const articleSetSchema = z.object({
   /** The day of saving, as it is printed. */
   date: z.string(),
   articles: z.array(articleSchema),
-  /** The addresses of the reading's pages that no longer hold an article. */
+  /** The addresses of the reading's pages that could not be saved. */
   lostPages: z.array(z.string()),
   pictures: z.array(z.object({ url: z.string(), bytes: bytesSchema })),
 });

@@ -111,7 +111,7 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
       warn(vscode.l10n.t("Your place was not saved: {0}", errorMessage(error))),
     ),
     paperProgress,
-    resources: new PanelResources(extensionUri),
+    resources: new PanelResources(extensionUri, log),
     panelHistory: new PanelHistory<vscode.WebviewPanel>(),
     serializers: new Map(),
     linkBase: `${vscode.env.uriScheme}://${context.extension.id}`,

@@ -125,7 +125,7 @@ async function openPdfPage(
     serves: identifyHostContract,
     handlers,
     calls: identifyPageContract,
-    log: () => {},
+    log: (line) => resources.log.warn(line),
   });
   panel.onDidDispose(settle);
   const html = `<p>${title} ${vscode.l10n.t("This tab closes by itself, and you can work in another meanwhile.")}</p>`;

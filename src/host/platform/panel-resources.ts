@@ -24,7 +24,10 @@ interface PanelPage {
 export class PanelResources {
   readonly #root: vscode.Uri;
 
-  constructor(readonly extensionUri: vscode.Uri) {
+  constructor(
+    readonly extensionUri: vscode.Uri,
+    readonly log: Pick<vscode.LogOutputChannel, "warn">,
+  ) {
     this.#root = vscode.Uri.joinPath(extensionUri, "dist", "webview");
   }
 

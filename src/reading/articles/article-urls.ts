@@ -1,10 +1,22 @@
-// Finds the web pages that make up a reading.
+// Finds the web pages that make up a reading, and its copies.
 import { withoutFragment } from "../../base/text";
+import { pdfUrls } from "../papers/pdf-url";
 import { outlineOf } from "../path/outline";
 import type { Reading, Session } from "../session/session";
 
+/** Returns the ways to get an article, in order: its pages, and then each copy that it or its guide names. */
+export function articleSourcesIn(session: Session, reading: Reading): readonly (readonly string[])[] {
+  const pages = pagesOf(session, reading);
+  const listed = session.borrowed?.find((guide) => guide.reading === reading.id)?.listed;
+  const copies = pdfUrls(reading, listed ?? {}).map(withoutFragment);
+  // The link of a reading in several pages leads to only one of them.
+  const parts = pages.length > 1 ? [...pages, ...[reading, listed].flatMap((each) => each?.link ?? [])] : pages;
+  const others = copies.filter((url) => !parts.map(withoutFragment).includes(url));
+  return [pages, ...others.map((url) => [url])].filter((source) => source.length > 0);
+}
+
 /** Returns the pages that the plan links, in its order. A plan that starts without a link starts at the reading's. */
-export function articleUrlsIn(session: Session, reading: Reading): readonly string[] {
+function pagesOf(session: Session, reading: Reading): readonly string[] {
   const { link, steps = [] } = outlineOf(session).readings.find(({ id }) => id === reading.id) ?? {
     link: reading.link,
   };

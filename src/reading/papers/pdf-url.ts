@@ -1,4 +1,5 @@
 // Finds the addresses from which a reading's PDF can be downloaded.
+import { lettersAndDigits } from "../../base/text";
 import type { Reading, Session } from "../session/session";
 
 /** Returns the PDF's address for an arXiv DOI or a page on arXiv, HAL, GitHub, Dropbox or Google Drive. */
@@ -37,12 +38,29 @@ export function citationPdfUrl(html: string): string | undefined {
   return (quoted ?? bare)?.trim().replaceAll("&amp;", "&") || undefined;
 }
 
-/** Returns the address, possibly relative, of the only PDF to which a page links. */
-export function onlyPdfLink(html: string): string | undefined {
-  const links = (html.match(/<a\s[^<>]*>/gi) ?? []).flatMap((tag) => {
+const paperLabel = /pdf|download|paper|full.?text|preprint|manuscript/i;
+const otherDocument =
+  /(?<![a-z])(?:slides?|deck|talk|presentation|poster|terms|conditions|privacy|licen[cs]e|cv|resume|errata|appendix|supplement\w*)(?![a-z])/i;
+const labelLengthMax = 500;
+
+/**
+ * Returns the address, possibly relative, of the only PDF to which a page links, if the link offers the paper or bears
+ * its title. A page that asks for a password offers none.
+ */
+export function onlyPaperLink(html: string, title = ""): string | undefined {
+  if (html.match(/<input\s[^<>]*>/gi)?.some((tag) => /\stype\s*=\s*["']?password/i.test(tag))) return undefined;
+  const links = [...html.matchAll(/<a\s[^<>]*>/gi)].flatMap(({ 0: tag, index }) => {
     const [, , quoted, bare] = /\shref\s*=\s*(?:(["'])(.*?)\1|([^\s>]+))/is.exec(tag) ?? [];
-    const link = (quoted ?? bare ?? "").trim().replaceAll("&amp;", "&").replace(/#.*/s, "");
-    return /^[^?]*\.pdf(?:\?|$)/i.test(link) ? [link] : [];
+    const url = (quoted ?? bare ?? "").trim().replaceAll("&amp;", "&").replace(/#.*/s, "");
+    const start = index + tag.length;
+    const label = html.slice(start, start + labelLengthMax).replace(/<\/a>.*/is, "");
+    return /^[^?]*\.pdf(?:\?|$)/i.test(url) ? [{ url, label }] : [];
   });
-  return new Set(links).size === 1 ? links[0] : undefined;
+  const [url, ...others] = new Set(links.map((link) => link.url));
+  if (url === undefined || others.length > 0) return undefined;
+  const label = links.map((link) => link.label).join(" ");
+  const text = label.replaceAll(/<[^<>]*>/g, " ");
+  const fileName = url.replace(/\?.*/s, "").split("/").at(-1);
+  const bearsTitle = title !== "" && lettersAndDigits(text).includes(lettersAndDigits(title));
+  return (bearsTitle || paperLabel.test(label)) && !otherDocument.test(`${fileName} ${text}`) ? url : undefined;
 }

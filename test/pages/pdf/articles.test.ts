@@ -50,6 +50,8 @@ const host = await startMockHost({
   ),
   "/login": `<h1>Sign in</h1><form><input name="user"><input type="password"></form>${paragraphsOf(2)}`,
   "/teaser": blogPage("Teaser", `${paragraphsOf(4)}<div class="subscribe">Subscribe to keep reading.</div>`),
+  "/long-teaser": blogPage("Teaser", `${paragraphsOf(40)}<div class="subscribe">Subscribe to keep reading.</div>`),
+  "/plain": (_, response) => response.writeHead(200, { "content-type": "text/plain" }).end("Please log in."),
   "/abstract": blogPage(
     "Counting ferries",
     `<h2>Abstract</h2>${paragraphsOf(3)}<ol>${paragraphsOf(30).replaceAll("<p>", "<li>")}</ol>`,
@@ -98,7 +100,7 @@ test("an article keeps its structure, its formulas and other scripts, and says w
   ])
     expect(text).toContain(kept);
   expect(text).toContain("Figure 1. [A picture (The quay) was not saved. See the original page.]");
-  expect(text).not.toMatch(/clutter|left out/i);
+  expect(text).not.toMatch(/clutter|left out|subscribers/i);
   const leftOf = (start: string): number => lines.find((line) => line.text.startsWith(start))!.left;
   expect(leftOf("retry")).toBeGreaterThan(leftOf("if late") + 10);
   expect(links[0]?.url).toBe(`${host.origin}/post`);
@@ -114,9 +116,13 @@ test("an article says so if much of the page's prose was left out", async () => 
   expect((await read(download("/split"))).text).toMatch(/About \d+ words elsewhere on the page were left out/);
 });
 
+test("a long text above a paywall is saved with a warning", async () => {
+  expect((await read(download("/long-teaser"))).text).toContain("may keep part of the article for subscribers");
+});
+
 test("a paper's link may lead to the whole text as a page, but a page about it or about another is refused", async () => {
   const get = (title: string, path: string) =>
-    downloadReading({ kind: "paper", title }, [host.origin + path], options());
+    downloadReading({ kind: "paper", title }, [[host.origin + path]], options());
   expect((await read(get("Counting ferries", "/long"))).outline).toEqual(["1 Counting ferries"]);
   await expect(get("Counting ferries", "/abstract")).rejects.toMatchObject({ problem: "web page" });
   await expect(get("Paxos made simple", "/long")).rejects.toMatchObject({ problem: "web page" });
@@ -141,6 +147,7 @@ describe("a hostile page", () => {
   test.each([
     ["/login", "login"],
     ["/teaser", "login"],
+    ["/plain", "login"],
     ["/abstract", "abstract"],
     ["/shell", "empty"],
     ["/deep", "too complex"],

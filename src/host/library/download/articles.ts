@@ -11,6 +11,7 @@ import {
 import type { RpcCall } from "../../../wire/rpc";
 import { isPdf } from "../../../wire/paper-file";
 import { ignoring } from "../../../wire/failures";
+import { isGateUrl } from "./gate-url";
 import { requireWholePdf } from "./download";
 import { DownloadError, type DownloadOptions, fetchFile } from "./fetch-file";
 import { startVisit } from "./visit";
@@ -30,21 +31,24 @@ interface FoundArticle {
 interface ArticleDownload extends DownloadOptions {
   /** The reading's title, if it has several pages. */
   readonly title?: string;
+  /** The address that the user saw, if it is not the first page's. */
+  readonly requested?: string | undefined;
   readonly typesetter: Typesetter;
   /** Returns false to refuse an article before its pictures are fetched. */
   readonly isReading?: (article: Article) => boolean;
 }
 
 /**
- * Joins the pages into one PDF. If the first address leads to a PDF, returns that. A later page that has gone for good
- * is named in the PDF, so that it does not cost the reader the others.
+ * Joins the pages into one PDF. If the only address leads to a PDF, returns that. A part that is a PDF, or a later page
+ * that cannot be had, is named in the result, so that it does not cost the reader the others.
  */
 export async function downloadArticle(urls: readonly string[], options: ArticleDownload): Promise<Uint8Array> {
+  const [first = ""] = urls;
   const found: FoundArticle[] = [];
   const lostPages = urls.slice(articleLimits.pages);
   let receivedBytes = 0;
   for (const url of urls.slice(0, articleLimits.pages)) {
-    const visit = await startVisit(url);
+    const visit = await startVisit(options.requested ?? first);
     const fetchPart = async (address: string, more: Partial<DownloadOptions>) => {
       let counted = 0;
       const progress = (got: number): void => {
@@ -55,7 +59,12 @@ export async function downloadArticle(urls: readonly string[], options: ArticleD
     };
     try {
       const file = await fetchPart(url, { accept: "text/html,*/*;q=0.8", textBytesMax: articleLimits.pageBytes });
-      if (isPdf(file.bytes) && found.length === 0) return requireWholePdf(file);
+      if (isPdf(file.bytes)) {
+        if (urls.length === 1) return requireWholePdf(file);
+        lostPages.push(url);
+        continue;
+      }
+      if (isGateUrl(file.url) && !isGateUrl(url)) throw new DownloadError("login", url);
       const article = await findArticle(file, url, options.typesetter);
       if (options.isReading?.(article) === false) throw new DownloadError("web page", url);
       // A browser would follow a picture's redirect to any address.
@@ -65,11 +74,13 @@ export async function downloadArticle(urls: readonly string[], options: ArticleD
       found.push({ article, loadPicture });
     } catch (error) {
       const isPermanent =
-        error instanceof DownloadError && ["gone", "empty", "abstract", "login"].includes(error.problem);
-      if (found.length === 0 || !isPermanent) throw error;
+        error instanceof DownloadError &&
+        ["gone", "empty", "abstract", "login", "private address"].includes(error.problem);
+      if (url === first || !isPermanent) throw error;
       lostPages.push(url);
     }
   }
+  if (found.length === 0) throw new DownloadError("several files", first);
   return typeset(found, { title: options.title, lostPages }, options);
 }
 

@@ -39,9 +39,20 @@ export function describeDownloadError(error: unknown, wanted: "paper" | "article
     case "web page":
       return byHand(vscode.l10n.t("This link leads to a web page, not to a PDF."));
     case "private address":
-      return byHand(vscode.l10n.t("{0} points to an address on a private network, which was not loaded.", host));
+      // A browser would load the address that was refused.
+      return {
+        said: vscode.l10n.t(
+          "{0} leads to a private network, so it was not loaded. Choose a copy of the file instead.",
+          host,
+        ),
+        remedy: "choose",
+      };
+    case "several files":
+      return byHand(
+        vscode.l10n.t("This reading is in several parts, and the PDF from {0} cannot be joined to the others.", host),
+      );
     case "login":
-      return byHand(vscode.l10n.t("{0} shows the article only to readers who are signed in.", host));
+      return byHand(vscode.l10n.t("{0} shows the article only after you sign in or give consent.", host));
     case "abstract":
       return {
         remedy: "browse",

@@ -4,25 +4,34 @@ import { isArticle } from "../../../reading/session/reading-kind";
 import type { Reading } from "../../../reading/session/session";
 import type { Article } from "../../../wire/article";
 import { downloadArticle, type Typesetter } from "./articles";
-import { downloadPaper, type PaperDownloadOptions } from "./download";
+import { downloadPaper, type PaperDownloadOptions, tryInTurn } from "./download";
 import { DownloadError } from "./fetch-file";
 
 /** A shorter page with a paper's title only describes the paper. */
 const wholePaperWordsMin = 1000;
 
+/** Each source is the whole reading: one address, or an article's pages. The user saw only the first address. */
 export async function downloadReading(
   { kind, title }: Pick<Reading, "kind" | "title">,
-  urls: readonly string[],
-  options: PaperDownloadOptions & { readonly typesetter: Typesetter },
+  sources: readonly (readonly string[])[],
+  given: PaperDownloadOptions & { readonly typesetter: Typesetter },
 ): Promise<Uint8Array> {
+  const options = { ...given, title, requested: sources[0]?.[0] };
+  if (isArticle(kind)) {
+    const attempts = sources.map((pages) => () => downloadArticle(pages, options));
+    return tryInTurn(attempts, options);
+  }
   try {
-    return await (isArticle(kind) ? downloadArticle(urls, { ...options, title }) : downloadPaper(urls, options));
+    return await downloadPaper(sources.flat(), options);
   } catch (error) {
-    if (isArticle(kind)) options.onFailure?.(error);
     if (!(error instanceof DownloadError && error.problem === "web page")) throw error;
     // A schedule often lists a blog post as a paper.
     const isReading = (article: Article): boolean =>
       article.words >= wholePaperWordsMin && !areUnrelatedTitles(article.title, title);
-    return downloadArticle([error.url], { ...options, isReading }).catch(() => Promise.reject(error));
+    return downloadArticle([error.url], { ...options, isReading }).catch((articleError: unknown) => {
+      options.signal.throwIfAborted();
+      options.onFailure?.(articleError);
+      throw error;
+    });
   }
 }

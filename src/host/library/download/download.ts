@@ -1,26 +1,41 @@
 // Downloads a paper at the user's request, from the first of its addresses that supplies a whole PDF.
-import { citationPdfUrl, needsBrowser, onlyPdfLink } from "../../../reading/papers/pdf-url";
+import { citationPdfUrl, needsBrowser, onlyPaperLink } from "../../../reading/papers/pdf-url";
 import { isPdf } from "../../../wire/paper-file";
 import { DownloadError, type DownloadOptions, type FetchedFile, fetchFile } from "./fetch-file";
-import { startVisit } from "./visit";
+import { startVisit, type Visit } from "./visit";
 
 const landingPageBytesMax = 1_000_000;
 /** Some programs write other data after a PDF's end-of-file marker. */
 const trailerBytesMax = 4096;
 
 export interface PaperDownloadOptions extends DownloadOptions {
+  /** The reading's title, which a link to its PDF may bear. */
+  readonly title?: string;
   readonly onFailure?: (error: unknown) => void;
 }
 
-/**
- * Leaves the hosts that refuse programs until last. If every address fails, rejects with the error that the user is
- * most likely to get past.
- */
-export async function downloadPaper(urls: readonly string[], options: PaperDownloadOptions): Promise<Uint8Array> {
+/** Resolves to a file, or to a further attempt that waits until the others have failed. */
+type Attempt = () => Promise<Uint8Array | Attempt>;
+
+/** Leaves the hosts that refuse programs until last. The user saw only the first address. */
+export function downloadPaper(urls: readonly string[], options: PaperDownloadOptions): Promise<Uint8Array> {
+  const [requested = ""] = urls;
+  const ordered = urls.toSorted((one, other) => Number(needsBrowser(one)) - Number(needsBrowser(other)));
+  return tryInTurn(
+    ordered.map((url) => async () => downloadPdf(url, await startVisit(requested), options)),
+    options,
+  );
+}
+
+/** If every attempt fails, rejects with the error that the user is most likely to get past. */
+export async function tryInTurn(attempts: readonly Attempt[], options: PaperDownloadOptions): Promise<Uint8Array> {
+  const queue = [...attempts];
   const errors: unknown[] = [];
-  for (const url of urls.toSorted((one, other) => Number(needsBrowser(one)) - Number(needsBrowser(other)))) {
+  for (const attempt of queue) {
     try {
-      return await downloadPdf(url, options);
+      const result = await attempt();
+      if (typeof result !== "function") return result;
+      queue.push(result);
     } catch (error) {
       if (options.signal.aborted) throw error;
       options.onFailure?.(error);
@@ -37,25 +52,25 @@ function severityOf(error: unknown): number {
   return ["gone", "too large", "not a URL"].includes(error.problem) ? 2 : 1;
 }
 
-/** Follows a landing page to the PDF that it names, but no further. */
-async function downloadPdf(url: string, options: DownloadOptions): Promise<Uint8Array> {
-  const visit = await startVisit(url);
+/** Follows a landing page to the PDF that it names, but no further. Its only link to a PDF is a last resort. */
+async function downloadPdf(url: string, visit: Visit, options: PaperDownloadOptions): Promise<Uint8Array | Attempt> {
   const first = await fetchFile(url, visit, options);
-  const linked = isPdf(first.bytes) ? undefined : linkedPdfUrl(first);
-  const file = linked === undefined ? first : await fetchFile(linked, visit, options);
-  if (!isPdf(file.bytes)) throw new DownloadError("web page", url);
-  return requireWholePdf(file);
+  if (isPdf(first.bytes)) return requireWholePdf(first);
+  const follow = async (link: string | undefined): Promise<Uint8Array> => {
+    const linked = link !== undefined && URL.canParse(link, first.url) && new URL(link, first.url);
+    const file = linked && (await fetchFile(linked.href, visit, options));
+    if (!file || !isPdf(file.bytes)) throw new DownloadError("web page", url);
+    return requireWholePdf(file);
+  };
+  const html = new TextDecoder().decode(first.bytes.subarray(0, landingPageBytesMax));
+  const cited = citationPdfUrl(html);
+  const guessed = cited === undefined ? onlyPaperLink(html, options.title) : undefined;
+  return guessed === undefined ? follow(cited) : () => follow(guessed);
 }
 
 export function requireWholePdf({ bytes, hasLength, url }: FetchedFile): Uint8Array {
   if (!hasLength && !hasEndMarker(bytes)) throw new DownloadError("interrupted", url);
   return bytes;
-}
-
-function linkedPdfUrl({ bytes, url }: FetchedFile): string | undefined {
-  const html = new TextDecoder().decode(bytes.subarray(0, landingPageBytesMax));
-  const linked = citationPdfUrl(html) ?? onlyPdfLink(html);
-  return linked !== undefined && URL.canParse(linked, url) ? new URL(linked, url).href : undefined;
 }
 
 const hasEndMarker = (bytes: Uint8Array): boolean =>

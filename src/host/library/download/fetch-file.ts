@@ -39,6 +39,7 @@ type DownloadProblem =
   | "too large"
   | "private address"
   | "web page"
+  | "several files"
   | ArticleRefusal;
 
 export class DownloadError extends Error {

@@ -14,7 +14,7 @@ export interface Visit {
   ) => Promise<FetchResponse | undefined>;
 }
 
-/** `url` is the address that the user asked for. Only its server may be a private one. */
+/** `url` is the address that the user saw and asked for. Only its server may be a private one. */
 export async function startVisit(url: string): Promise<Visit> {
   const network = await lazy.network?.();
   return { cookies: new CookieJar(), ...(network && { guardedFetch: network.guardedFetch(url) }) };

@@ -40,7 +40,11 @@ export function guardedFetch(requested: string, resolve = resolveName) {
       // Node's own `signal` option raises an uncaught error on a socket that is just being released.
       const abort = (): void => void request.destroy();
       signal.addEventListener("abort", abort);
-      request.on("close", () => signal.removeEventListener("abort", abort));
+      request.on("close", () => {
+        signal.removeEventListener("abort", abort);
+        // A switch of protocols closes the request with neither a response nor an error.
+        reject(new Error("The connection closed without a response."));
+      });
     });
     return responseOf(message, address);
   };

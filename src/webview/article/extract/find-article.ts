@@ -5,7 +5,7 @@ import { ContentCopier, typesetTex } from "./copy-content";
 import { all, countWords, textOf } from "./dom";
 import { type Located, locateArticle } from "./locate";
 import { parsePage } from "./parse-page";
-import { readSigns, refusalOf } from "./refusal";
+import { readSigns, refusalOf, refusalOfText } from "./refusal";
 
 /** The reader is told of omitted prose if there is this much, in words and as a share of the article. */
 const omissionMin = { words: 60, share: 0.05 };
@@ -17,7 +17,8 @@ export function findArticle(page: WebPage): Article | { readonly refusal: Articl
   const { document, html, isWebPage } = parsed;
   removeCode(document);
   const signs = readSigns(document, html);
-  const original = /^https?:/.test(page.url) ? withoutFragment(page.url) : statedUrl(document, html);
+  const isFetched = /^https?:/.test(page.url);
+  const original = isFetched ? withoutFragment(page.url) : statedUrl(document, html);
   const base = URL.parse(document.querySelector("base")?.getAttribute("href") ?? "", page.url)?.href ?? page.url;
   const publication = publicationOf(document);
   const titles = all(document.body, "h1,h2,h3").map((heading) => ({ heading, text: titleOf(heading) }));
@@ -25,7 +26,7 @@ export function findArticle(page: WebPage): Article | { readonly refusal: Articl
   const located = isWebPage ? locateArticle(document) : whole;
   const { container, omittedWords } = located;
   const words = countWords(container.textContent);
-  const refusal = isWebPage ? refusalOf(container, signs) : words === 0 ? "empty" : undefined;
+  const refusal = isWebPage ? refusalOf(container, signs) : refusalOfText(container.textContent, isFetched);
   if (refusal) return { refusal };
   if (textOf(container).length > articleLimits.characters) return { refusal: "too complex" };
 
@@ -44,6 +45,7 @@ export function findArticle(page: WebPage): Article | { readonly refusal: Articl
     words,
     pictures: [...copier.pictures],
     omittedWords: isMuchOmitted ? omittedWords : undefined,
+    hasPaywall: isWebPage && signs.hasPaywall,
   };
 }
 

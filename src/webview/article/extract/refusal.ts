@@ -25,6 +25,14 @@ export function readSigns(page: Document, html: string): PageSigns {
 /** The fewest words, outside links, that are taken for a whole article on a page with each sign. */
 const wordsMin = { plain: 80, password: 300, paywall: 800, abstract: 700 };
 
+/** Judges Markdown or plain text. A server's few words are a notice, whereas a reader's own file may be brief. */
+export function refusalOfText(text: string, isFetched: boolean): ArticleRefusal | undefined {
+  const words = countWords(text);
+  if (!isFetched) return words === 0 ? "empty" : undefined;
+  if (words >= wordsMin.plain) return undefined;
+  return /\b(?:(?:sign|log) ?in|unauthori[sz]ed|authentication)\b/i.test(text) ? "login" : "empty";
+}
+
 export function refusalOf(container: Element, signs: PageSigns): ArticleRefusal | undefined {
   const words = subtreeSums(container, (element) => (element.closest("a[href]") ? 0 : ownWords(element)))(container);
   if ((signs.asksForPassword && words < wordsMin.password) || (signs.hasPaywall && words < wordsMin.paywall))

@@ -59,6 +59,13 @@ export function buildElements(set: ArticleSet, images: ReadonlyMap<string, HTMLI
         original(),
         ".",
       );
+    if (article.hasPaywall)
+      source.append(
+        htmlElement("br"),
+        "The page may keep part of the article for subscribers. If it ends early, see ",
+        original(),
+        ".",
+      );
     return [title, source, body];
   }
 

@@ -1,0 +1,19 @@
+// The temporary page that typesets articles reports its crashes to the log.
+import { expect, it, vi } from "vitest";
+import { withTypesetter } from "../../../src/host/panels/identify-pdfs";
+import type { PanelResources } from "../../../src/host/platform/panel-resources";
+import { world } from "../../stand-in/vscode";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+
+it("logs an uncaught error in the page", async () => {
+  const [onDidReceiveMessage, onDidDispose, warn] = [vi.fn(), vi.fn(), vi.fn()];
+  const panel = { webview: { onDidReceiveMessage }, onDidChangeViewState: vi.fn(), onDidDispose, dispose: vi.fn() };
+  vi.spyOn(world, "createPanel").mockReturnValueOnce(panel);
+  const resources = { options: vi.fn(), fill: vi.fn(), log: { warn } } as unknown as PanelResources;
+  const finished = withTypesetter(resources, async () => {});
+  await onDidReceiveMessage.mock.lastCall![0]({ kind: "crash", trace: "no fonts" });
+  for (const [listener] of onDidDispose.mock.calls) listener();
+  await finished;
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("no fonts"));
+});

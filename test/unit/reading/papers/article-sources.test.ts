@@ -1,0 +1,37 @@
+// Where an article is fetched from, and which plain texts are not taken for it.
+import { expect, it } from "vitest";
+import { articleSourcesIn } from "../../../../src/reading/articles/article-urls";
+import { parseSession } from "../../../../src/reading/session/parse-session";
+import type { BorrowedGuide } from "../../../../src/reading/session/session";
+import { refusalOfText } from "../../../../src/webview/article/extract/refusal";
+import { known } from "../session/known-labs";
+
+const at = (name: string): string => `https://blog.example/${name}`;
+const plan = `plan: [{ read: One, minutes: 5, text: Read., link: "${at("one")}" }, { read: Two, minutes: 5, text: Read., link: "${at("two")}" }]`;
+
+it.each([
+  [`pdf: "${at("pdf")}"`, {}, [["pdf"]]],
+  [`link: "${at("post")}", mirror: "${at("mirror")}"`, { link: at("guide") }, [["post"], ["mirror"], ["guide"]]],
+  [`link: "${at("index")}", pdf: "${at("pdf")}", ${plan}`, {}, [["one", "two"], ["pdf"]]],
+])("an article with %s, whose guide has %j, is fetched from %j", (fields, listed, expected) => {
+  const reading = `{ id: a, role: primary, kind: article, title: Ferries, authors: [], ${fields} }`;
+  const text = `---\nid: s\nnumber: 1\ntitle: S\nwhen: soon\nreadings:\n  - ${reading}\n---\n`;
+  const { session } = parseSession(text, "1-s.md", known);
+  const guide = {
+    reading: "a",
+    listed,
+    season: { id: "guides" },
+    session,
+    labs: [],
+    isRelated: true,
+  } as unknown as BorrowedGuide;
+  const sources = articleSourcesIn({ ...session, borrowed: [guide] }, session.readings[0]!);
+  expect(sources).toEqual(expected.map((names) => names.map(at)));
+});
+
+it("refuses a server's few words of plain text, but not a reader's own short file", () => {
+  expect(refusalOfText("Please log in.", true)).toBe("login");
+  expect(refusalOfText("Back soon.", true)).toBe("empty");
+  expect(refusalOfText("Please log in.", false)).toBeUndefined();
+  expect(refusalOfText("Clerks log in daily. ".repeat(20), true)).toBeUndefined();
+});

@@ -46,7 +46,7 @@ ${talk} Oslo [crashes](step:Oslo-crashes).
 
 > [Rome gives up its coffee](lab:paxos/leader-leaves#again)
 
-${filler}
+Rome [proposes tea](step:end). ${filler}
 ## A chart
 
 > [A photo cools down](lab:placement/cooling)
@@ -123,7 +123,15 @@ test("phrases move the picture both ways, and nothing else does", async () => {
     await readAt(page.getByRole("heading", { name: "A question" }));
     await untilStaged(page, "What will Rome propose?");
     await stage.getByRole("button", { name: "Replay" }).waitFor();
-    await page.getByRole("button", { name: "Tea." }).click();
+  });
+
+  await step("an answer's outcome stays, although the pointer rests on the question", async () => {
+    const { x, y } = (await page.getByRole("button", { name: "Tea." }).boundingBox())!;
+    await page.mouse.click(x + 20, y + 10);
+    await untilStaged(page, "Rome gives up its coffee");
+    await page.waitForTimeout(600);
+    expect(await stage.locator(".stage-headline").textContent()).toBe("Rome gives up its coffee");
+    await page.mouse.move(0, 0);
   });
 
   await step("a chart's moves follow its phrases", async () => {

@@ -97,14 +97,14 @@ const isInFocus = (conditions: Conditions, link: Link): boolean =>
   isFaulty(conditions, link) || (conditions.writers ? touchesWriters(conditions, link) : !hasBadLinks(conditions));
 
 /** Bad links carry few calls, so they are drawn this many times as thick as others. */
-const FAULT_SCALE = 4;
+const FAULT_SCALE = 2;
 
 function callMarks(map: RegionMap, { contender, calls, conditions, tracesFaults }: MapScene): kit.Marks {
   const links = calls.filter(({ from, to }) => from !== to).toSorted((one, other) => one.share - other.share);
   const weightOf = ({ share }: Link): number => Math.max(130 * map.perDegree * share, 0.4);
   const context = links
     .filter((link) => !isInFocus(conditions, link) && link.share >= BUSY_SHARE)
-    .map(({ from, to }) => route(map, from, to, { stroke: "muted", weight: 1, opacity: 0.3 }));
+    .map((link) => route(map, link.from, link.to, { stroke: "muted", weight: weightOf(link), opacity: 0.45 }));
   const focus = links
     .filter((link) => isInFocus(conditions, link))
     .map((link) => {

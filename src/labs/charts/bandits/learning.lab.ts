@@ -179,6 +179,7 @@ export default defineStudy<BenchSettings>({
     "Every message takes the mean time measured between its regions. The faults and workloads are invented.",
     "A replica can answer any number of calls at once, which flatters hubs.",
     "A write that has not arrived five seconds after the end of the run counts as arriving then.",
+    "A line on the map is as thick as its share of the calls, except that a bad link is drawn twice as thick.",
   ],
   parameters: benchParameters,
   findings,

@@ -81,9 +81,14 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
   const noticed = steps.find(acts);
   const isCited = (index: number): boolean => [one, other].some(({ run }) => cites(run.events[index], rule));
   const before = steps.slice(0, (noticed ?? limit) + 1);
-  const decisive =
-    noticed !== undefined && isCited(noticed) ? noticed : before.find((index) => isCited(index) && reads(index));
   const isStrayTimer = noticed !== undefined && differs(one, other, expiringNode)(noticed);
+  // A timer that expires only with the rule may cite it too, but the rule decided that when the timer was kept.
+  const keptAt =
+    noticed !== undefined && isStrayTimer && expiringNode(one, noticed) && steps.slice(0, noticed).findLast(isCited);
+  const decisive =
+    noticed !== undefined && isCited(noticed)
+      ? keptAt || noticed
+      : before.find((index) => isCited(index) && reads(index));
   const cited = decisive ?? (isStrayTimer ? before.findLast(isCited) : undefined);
   const decided = cited ?? before.find(reads) ?? noticed;
   const told = decided === undefined || isNamed ? decided : (steps.slice(decided).find(reads) ?? decided);

@@ -35,7 +35,7 @@ const begun = /return todo\("[^"]*"\);/;
 
 const tutorial = readFileSync(join(root, "docs/write-your-own-simulation.md"), "utf8");
 const blocks = [...tutorial.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code]) => code);
-const [listing, proposal, cardsPicture, phonesPicture, ...snippets] = blocks;
+const [listing, proposal, cardsPicture, logsPicture, phonesPicture, ...snippets] = blocks;
 /** The template with the tutorial's proposal, and one of its pictures and its other code in place of the picture. */
 const tutorialWith = (picture: string | undefined): string =>
   template("two-phase-commit")
@@ -101,6 +101,7 @@ it("the templates, the tutorial, a released file and copied built-ins type-check
     writeFileSync(join(folder, "lab-kit.d.ts"), kitDeclarations());
     writeFileSync(join(folder, "tutorial.lab.ts"), followedTutorial);
     writeFileSync(join(folder, "phones.lab.ts"), tutorialWith(phonesPicture));
+    writeFileSync(join(folder, "logs.lab.ts"), tutorialWith(logsPicture));
     writeFileSync(join(folder, "released.lab.ts"), releasedTemplate + releasedTypes);
     for (const [id, { entry, modules }] of Object.entries<{ entry: string; modules: object }>(simulationSources())) {
       mkdirSync(join(folder, id));
@@ -130,6 +131,10 @@ it("the two-phase commit template matches the listing in the authoring guide", (
 it("the tutorial's second picture shows each node's vote", () => {
   expect(pictureDefects(followedTutorial)).toEqual([]);
   expect(lastWords(followedTutorial)).toEqual(["C", "P1", "P2", "yes", "yes", "yes"]);
+});
+
+it("the tutorial's logs show each node's vote", () => {
+  expect(lastWords(tutorialWith(logsPicture)).filter((word) => word === "yes")).toHaveLength(3);
 });
 
 it("the tutorial's phones show each node's vote", () => {

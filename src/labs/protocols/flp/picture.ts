@@ -181,7 +181,8 @@ function defusedAt(vote: Stand, stands: readonly Stand[], { steps }: Facts): Sta
   if (vote.kind !== "Vote" || vote.value === null || envelope?.to !== vote.node) return undefined;
   if (message?.type !== "Preference" || message.value === vote.value) return undefined;
   const stage = stageOf(message.round, message.type);
-  return stands.find((one) => one.node === envelope.from && one.stage === stage && stage === vote.stage - 1);
+  const late = stands.find((one) => one.node === envelope.from && one.stage === stage && stage === vote.stage - 1);
+  return late && !knownAt(vote, stands).includes(late) ? late : undefined;
 }
 
 /** Draws the two messages that raced to a process, and the votes behind a decision or a change of mind. */

@@ -1,7 +1,7 @@
 import type { Board, BoardFocus, CalloutMark, CellMark, Extent, GridMark, GridRow, GroupMark } from "./contract";
 import type { LabelMark, LanesMark, Mark, MarkContent, MarkList, NodeMark, Pin, PlotMark } from "./contract";
 import type { FolderMark, MessageMark, PhoneMark, PhotoMark, SignMark, StatementMark } from "./contract";
-import type { IllustrationMark, LogRow, LogsMark, QuorumMark, RingMark, Stroke, TimeBarMark } from "./contract";
+import type { IllustrationMark, LogsRow, LogsMark, QuorumMark, RingMark, Stroke, TimeBarMark } from "./contract";
 
 /** A server with a log, for `draw.replicas`. */
 export interface Replica extends Omit<NodeMark, "kind" | "holds"> {
@@ -19,7 +19,7 @@ export interface Draw {
   row(marks: MarkList<Mark>, options?: MarkOptions<GroupMark, "marks">): GroupMark;
   column(marks: MarkList<Mark>, options?: MarkOptions<GroupMark, "marks">): GroupMark;
   grid(rows: MarkList<GridRow | Mark>, options?: MarkOptions<GridMark, "rows">): GridMark;
-  logs(rows: MarkList<LogRow>, options?: MarkOptions<LogsMark, "rows">): LogsMark;
+  logs(rows: MarkList<LogsRow>, options?: MarkOptions<LogsMark, "rows">): LogsMark;
   person(id: string, options?: MarkOptions<NodeMark>): NodeMark;
   server(id: string, options?: MarkOptions<NodeMark>): NodeMark;
   store(id: string, options?: MarkOptions<NodeMark>): NodeMark;

@@ -30,7 +30,8 @@ describe("the stitched text", () => {
       const { scraps } = openPicture<Stitching>("parrots/stitched", { order }).data;
       for (const [at, { words, page, overlap }] of scraps.entries()) {
         if (!page) continue;
-        expect(pages[page.number - 1]).toContain([...page.before, ...words, ...page.after].join(" "));
+        const ofSource = pages.filter((_, index) => builtInCorpus.sourceOf(16_000, index) === page.source);
+        expect(ofSource[page.number - 1]).toContain([...page.before, ...words, ...page.after].join(" "));
         expect(page.before.slice(page.before.length - overlap)).toEqual(
           overlap ? scraps[at - 1]!.words.slice(-overlap) : [],
         );

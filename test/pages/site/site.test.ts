@@ -59,12 +59,16 @@ async function open(path: string, options: BrowserContextOptions, beforeScripts?
   const sizeOf = (path: string): number => gzipSync(readFileSync(join(project.out, path))).length;
   const expectTransferWithin = (bytes: number): void => {
     const sizes = [...requested].map((url) => url.slice(preview.url.length)).map((at) => [at, sizeOf(at)] as const);
-    expect(sum(sizes.map(([, size]) => size)), sizes.join(" ")).toBeLessThanOrEqual(bytes);
+    const total = (isFont: boolean): number =>
+      sum(sizes.filter(([path]) => path.endsWith(".woff2") === isFont).map(([, size]) => size));
+    expect(total(false), sizes.join(" ")).toBeLessThanOrEqual(bytes);
+    // The text does not wait for its typefaces, so they have a budget of their own.
+    expect(total(true), sizes.join(" ")).toBeLessThanOrEqual(165_000);
   };
   return { page, expectTransferWithin };
 }
 
-test("a guide is readable without JavaScript within 100 kB", async () => {
+test("a guide is readable without JavaScript within 100 kB, before its typefaces", async () => {
   const { page, expectTransferWithin } = await open("guides/classics/raft.html", {
     ...phone,
     javaScriptEnabled: false,

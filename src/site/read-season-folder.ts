@@ -45,7 +45,7 @@ export const readMovedCalls = async (folder: string): Promise<readonly string[]>
 
 export const folderName = (folder: string): string => basename(resolve(folder));
 
-async function readMarkdownFiles(folder: string, prefix = ""): Promise<readonly SessionFile[]> {
+export async function readMarkdownFiles(folder: string, prefix = ""): Promise<readonly SessionFile[]> {
   const names = (await listFolder(join(folder, prefix))).filter((name) => /\.md$/i.test(name));
   return Promise.all(
     names.map(async (name) => ({

@@ -1,11 +1,9 @@
 // The tools and the prompt for drafting a guide. They see only the papers that the user has shared.
 import { completable, type McpServer } from "@modelcontextprotocol/server";
 import * as z from "zod";
-import { formatCount } from "../../base/text";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
-import { publicProblems } from "../../reading/publishing/private-fields";
 import type { SharedPaper } from "../../wire/shared-paper";
-import { checkGuideFile, formatProblem, readGuideFile, sharedCopyOf } from "../papers/guide-file";
+import { checkGuideFile, formatProblem, publicReport, readGuideFile, sharedCopyOf } from "../papers/guide-file";
 import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
@@ -109,12 +107,8 @@ async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
     }),
   );
   const check = checkGuideFile(guide, papers);
-  const shown = publicProblems(check.problems, guide.source, guide.session);
-  const withheld = check.problems.length - shown.length;
-  const lines = [
-    ...shown.map((problem) => formatProblem(fileName, problem)),
-    ...(withheld === 0 ? [] : [`Not shown: ${formatCount(withheld, "problem")} in private text or comments.`]),
-  ];
+  const { problems, notices } = publicReport(check, guide);
+  const lines = [...problems.map((problem) => formatProblem(fileName, problem)), ...notices];
   if (papers.size === 0)
     throw new Error(
       [...lines, "Not checked: no reading has the title of a shared paper.", listPapers(shared)].join("\n"),

@@ -1,18 +1,21 @@
 // Reads a session file with its season and its project's simulations, and checks it. Nothing is executed.
 import { basename, dirname, join, resolve } from "node:path";
+import { formatCount } from "../../base/text";
 import { splitIntoLines } from "../../reading/markdown/block-model";
 import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
+import { questionsFolder } from "../../reading/meeting/question-files";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
 import { withoutOtherFilesHeadings } from "../../reading/publishing/heading-links";
 import { privatePoints, publicSession } from "../../reading/publishing/privacy";
 import { publicProblems, withoutPrivateParts } from "../../reading/publishing/private-fields";
+import { withPrivateQuestions } from "../../reading/session/private-questions";
 import type { Problem } from "../../reading/session/problem";
 import { readSeason } from "../../reading/session/read-season";
 import type { LabRegistry, ParsedSession, Reading } from "../../reading/session/session";
 import { isSessionFile } from "../../reading/session/session-file";
-import { listFolder, readText } from "../../site/files";
 import { createLabRegistry, findUserLabs, shippedLabs } from "../../site/read-labs";
+import { readMarkdownFiles } from "../../site/read-season-folder";
 import { labFoldersWithGuides } from "../../site/guide-folders";
 import { isSamePath, type SharedPaper } from "../../wire/shared-paper";
 
@@ -27,12 +30,7 @@ export interface GuideFile extends ParsedSession {
 /** Refuses any file that is not a session, because a report quotes from the file, which might hold notes. */
 export async function readGuideFile(path: string): Promise<GuideFile> {
   const folder = dirname(resolve(path));
-  const names = basename(dirname(folder)) === "sessions" ? await listFolder(folder) : [];
-  const texts = await Promise.all(
-    names
-      .filter((name) => /\.md$/i.test(name))
-      .map(async (fileName) => ({ fileName, source: (await readText(join(folder, fileName))) ?? "" })),
-  );
+  const texts = basename(dirname(folder)) === "sessions" ? await readMarkdownFiles(folder) : [];
   const season = texts.find(({ fileName }) => fileName === "season.md")?.source;
   const files = texts.filter(({ fileName, source }) => isSessionFile(fileName, source, season !== undefined));
   const labs = await findUserLabs(await labFoldersWithGuides([folder]));
@@ -45,7 +43,9 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
       `There is no session at ${path}. A session is a Markdown file with front matter, in sessions/SEASON/.`,
     );
   const labFiles = new Map(labs.map(({ folder: own, description: { id } }) => [id, join(own, `${id}.lab.ts`)]));
-  return { ...parsed, folder, source: file.source, registry, labFiles };
+  const questions = await readMarkdownFiles(folder, `${questionsFolder}/`);
+  const session = withPrivateQuestions(parsed.session, questions, registry);
+  return { ...parsed, session, folder, source: file.source, registry, labFiles };
 }
 
 /** Returns the guide without its private text, for an assistant or an export. Its lines may have other numbers. */
@@ -87,6 +87,20 @@ export function checkGuideFile(
   const { problems, scope } = checkGuide(guide.source, guide.session, papers, guide.registry);
   const all = [...guide.problems, ...problems, ...inRuns];
   return { scope, problems: all.toSorted((one, other) => one.line - other.line) };
+}
+
+/** Omits the problems that may quote private text, and counts them in `notices`. Those in `shown` are kept. */
+export function publicReport(
+  { problems }: GuideCheck,
+  { source, session }: GuideFile,
+  shown: readonly Problem[] = [],
+): { readonly problems: readonly Problem[]; readonly notices: readonly string[] } {
+  const kept = new Set([...shown, ...publicProblems(problems, source, session)]);
+  const withheld = problems.filter((problem) => !kept.has(problem)).length;
+  return {
+    problems: problems.filter((problem) => kept.has(problem)),
+    notices: withheld === 0 ? [] : [`Not shown: ${formatCount(withheld, "problem")} in private text or comments.`],
+  };
 }
 
 export const formatProblem = (path: string, { line, from = 0, severity, message }: Problem): string =>

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
 import { SourcePaper } from "../../reading/guide-check/source-paper";
+import { isPrivateReading } from "../../reading/publishing/privacy";
 import type { Session } from "../../reading/session/session";
 import { UsageError } from "../arguments";
 import { commandUsage } from "../help";
@@ -17,6 +18,7 @@ import {
   hasOtherLineNumbers,
   otherLineNumbersNotice,
   publicGuide,
+  publicReport,
   readGuideFile,
   sharedCopyOf,
 } from "./guide-file";
@@ -46,17 +48,19 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     if (content) papers.set(reading.id, new SourcePaper(content));
   }
   const check = checkGuideFile(guide, papers, proofs.problems);
-  const summary = summariseCheck(check);
+  const report = folder === undefined ? { ...check, notices: [] } : publicReport(check, guide, proofs.problems);
+  const summary = [...report.notices, summariseCheck(check)].join("\n");
   if (json) {
-    const problems = check.problems.map(({ line, from = 0, severity, message }) => ({
+    const problems = report.problems.map(({ line, from = 0, severity, message }) => ({
       line: line + 1,
       column: from + 1,
       severity,
       message,
     }));
-    console.log(JSON.stringify({ compared: [...papers.keys()], problems, summary }, undefined, 2));
+    const compared = [...papers.keys()].filter((id) => folder === undefined || !isPrivateReading(guide.session, id));
+    console.log(JSON.stringify({ compared, problems, summary }, undefined, 2));
   } else {
-    console.log([...check.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
+    console.log([...report.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
   }
   if (papers.size === 0 && folder === undefined)
     throw new UsageError(

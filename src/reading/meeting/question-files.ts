@@ -32,6 +32,12 @@ export const questionFilesOf = (session: Session, files: readonly SessionFile[])
     .filter(({ fileName }) => fileName.startsWith(`${questionsFolder}/${pointIdPrefix(session)}.`))
     .toSorted((one, other) => (one.fileName < other.fileName ? -1 : 1));
 
+export const questionText = ({ source }: SessionFile): string =>
+  source
+    .replace(/^\uFEFF/, "")
+    .replace(/\r\n?/g, "\n")
+    .trim();
+
 const asParagraph = (text: string): string => escapeMarkdown(collapseWhitespace(text)).replace(/^:/, "\\:");
 
 /** Returns a file for each question that the session lacks. `now` is in milliseconds since 1970. */

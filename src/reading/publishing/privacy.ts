@@ -3,7 +3,7 @@
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../notes/note";
-import type { Season, Session } from "../session/session";
+import type { DiscussionPoint, Season, Session } from "../session/session";
 import { hasNoteLink } from "./note-link-labels";
 
 declare const filtered: unique symbol;
@@ -44,11 +44,14 @@ export const publicSession = (session: Session): Public<Session> =>
 const lackingIn = <T extends { readonly id: string }>(shown: readonly T[], written: readonly T[]): readonly T[] =>
   written.filter(({ id }) => !shown.some((each) => each.id === id));
 
-/** Returns the points of a session that `shown` lacks, or whose group it lacks. */
-export function privatePoints(session: Session, shown = session.publicVersion ?? session): Session["points"] {
+/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its private question files. */
+export function privatePoints(
+  session: Session,
+  shown = session.publicVersion ?? session,
+): readonly Pick<DiscussionPoint, "id" | "text">[] {
   const groups = lackingIn(shown.groups, session.groups).map(({ id }) => id);
   const published = shown.points.filter(({ group }) => !groups.includes(group));
-  return lackingIn(published, session.points);
+  return [...lackingIn(published, session.points), ...(session.privateQuestions ?? [])];
 }
 
 export const isPrivateReading = (session: Session, id: string | undefined): boolean =>

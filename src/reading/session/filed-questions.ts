@@ -1,20 +1,16 @@
 // Adds the questions that have files of their own to a parsed session. They follow its text, so every line of the
 // session's own file keeps its number.
-import { questionFilesOf } from "../meeting/question-files";
+import { questionFilesOf, questionText } from "../meeting/question-files";
 import { membersGroup } from "../meeting/question-id";
+import { privatePoints } from "../publishing/privacy";
 import { withoutPrivateParts } from "../publishing/private-fields";
 import { parseBody } from "./parse-body";
+import { questionsIn, withPrivateQuestions } from "./private-questions";
 import { type Problem, Problems } from "./problem";
 import { withPublicVersion } from "./public-version";
 import type { SessionFile } from "./session-file";
 import { currentSections } from "./sections";
 import type { LabRegistry, ParsedSession, Session } from "./session";
-
-const textOf = ({ source }: SessionFile): string =>
-  source
-    .replace(/^\uFEFF/, "")
-    .replace(/\r\n?/g, "\n")
-    .trim();
 
 /** Returns the heading that separates the questions from the session's last section, unless that is the discussion. */
 function headingFor(session: Session): readonly string[] {
@@ -31,17 +27,30 @@ export function withFiledQuestions(
   registry: LabRegistry,
 ): ParsedSession {
   const own = questionFilesOf(parsed.session, files);
-  const written = withQuestions(parsed, own, registry);
-  const { publicVersion, isPrivate } = parsed.session;
-  const redacted = own.map((file) => ({ ...file, source: withoutPrivateParts(file.source) }));
+  const session = withPrivateQuestions(parsed.session, own, registry);
+  const written = withQuestions({ ...parsed, session }, own, registry);
+  const { publicVersion, isPrivate } = session;
+  const points = privatePoints(session);
+  const redacted = own.map((file) => ({ ...file, source: withoutPrivateParts(file.source, { points }) }));
   const hasPrivateText = publicVersion !== undefined || redacted.some(({ source }, at) => source !== own[at]?.source);
   if (own.length === 0 || isPrivate || !hasPrivateText) return written;
-  const { session: shown } = withQuestions(
-    { session: publicVersion ?? parsed.session, problems: [] },
-    redacted,
-    registry,
-  );
+  const { session: shown } = withQuestions({ session: publicVersion ?? session, problems: [] }, redacted, registry);
   return { ...written, session: withPublicVersion(written.session, shown, registry) };
+}
+
+/** Puts each follow-up below its parent. Those whose parent is in the session's own file come first, nearest to it. */
+function inThreads(files: readonly SessionFile[], registry: LabRegistry): readonly SessionFile[] {
+  if (!files.some(({ source }) => source.includes("under="))) return files;
+  const questions = files.map((file) => ({ file, ...questionsIn(file, registry)[0] }));
+  const ordered = new Set<SessionFile>();
+  const add = ({ file, id }: (typeof questions)[number]): void => {
+    if (ordered.has(file)) return;
+    ordered.add(file);
+    for (const each of questions) if (id !== undefined && each.under === id) add(each);
+  };
+  const ofSession = questions.filter(({ under }) => under !== undefined && !questions.some(({ id }) => id === under));
+  for (const each of [...ofSession, ...questions.filter(({ under }) => under === undefined), ...questions]) add(each);
+  return [...ordered];
 }
 
 /** A faulty question is left out with a warning, so that one member's file cannot hold up the season. */
@@ -54,13 +63,20 @@ function withQuestions(parsed: ParsedSession, own: readonly SessionFile[], regis
   const taken = new Set([...session.points, ...session.retired].map(({ id }) => id));
   const accepted = new Map<string, SessionFile>();
   const warnings = new Array<Problem>();
-  for (const file of own) {
+  const earlier = [...session.points];
+  for (const file of inThreads(own, registry)) {
     const problems = new Problems();
-    const [point] = parseBody({ body: textOf(file), bodyLine: 0, groups, paper }, registry, problems).points;
+    const [point] = parseBody(
+      { body: questionText(file), bodyLine: 0, groups, paper, earlier },
+      registry,
+      problems,
+    ).points;
     const error = problems.all().find(({ severity }) => severity === "error");
     if (point && !error) {
-      if (!taken.has(point.id)) accepted.set(point.id, file);
-    } else if (textOf(file) !== "") {
+      if (taken.has(point.id)) continue;
+      accepted.set(point.id, file);
+      earlier.push(point);
+    } else if (questionText(file) !== "") {
       const skipped = new Problems();
       skipped.warn({ line: 0 }, `${file.fileName} is left out. ${error?.message ?? "It holds no discussion point."}`);
       warnings.push(...skipped.all());
@@ -68,7 +84,7 @@ function withQuestions(parsed: ParsedSession, own: readonly SessionFile[], regis
   }
   const problems = [...parsed.problems, ...warnings];
   if (accepted.size === 0) return { session, problems };
-  const body = `${[session.body, ...headingFor(session), ...[...accepted.values()].map(textOf)].join("\n\n")}\n`;
+  const body = `${[session.body, ...headingFor(session), ...[...accepted.values()].map(questionText)].join("\n\n")}\n`;
   const content = parseBody({ body, bodyLine, groups, paper }, registry, new Problems());
   const points = content.points.map((point) => {
     const file = accepted.get(point.id)?.fileName;

@@ -52,6 +52,8 @@ interface Source {
   readonly paper: string | undefined;
   /** The ids of all the readings. */
   readonly readings?: readonly string[];
+  /** The points in other files that one of these may follow up. */
+  readonly earlier?: readonly DiscussionPoint[];
 }
 
 export function parseBody(source: Source, registry: LabRegistry, problems: Problems): Body {
@@ -74,9 +76,7 @@ export function parseBody(source: Source, registry: LabRegistry, problems: Probl
     if (embed) checkEmbed(embed, registry, problems);
     return embed ? [embed] : [];
   });
-  const points = collectPoints(tokens, bodyLine, groups, problems).map((point) =>
-    withRun(point, embeds, links.labLinks),
-  );
+  const points = collectPoints(tokens, source, problems).map((point) => withRun(point, embeds, links.labLinks));
   return {
     points,
     sections: collectSections(tokens, bodyLine),
@@ -166,8 +166,7 @@ function collectSections(tokens: readonly Token[], bodyLine: number): readonly S
 
 function collectPoints(
   tokens: readonly Token[],
-  bodyLine: number,
-  groups: readonly PointGroup[] | undefined,
+  { bodyLine, groups, earlier = [] }: Source,
   problems: Problems,
 ): readonly DiscussionPoint[] {
   const found = new Map<string, DiscussionPoint>();
@@ -189,7 +188,7 @@ function collectPoints(
       );
       return;
     }
-    checkPoint(point, header.place(bodyLine), { found, numbers, groups }, problems);
+    checkPoint(point, header.place(bodyLine), { found, earlier, numbers, groups }, problems);
     found.set(point.id, point);
   });
   return [...found.values()];
@@ -238,6 +237,7 @@ function parsePoint(
 
 interface PointsSeen {
   readonly found: ReadonlyMap<string, DiscussionPoint>;
+  readonly earlier: readonly DiscussionPoint[];
   readonly numbers: Map<string, number>;
   readonly groups: readonly PointGroup[] | undefined;
 }
@@ -245,7 +245,7 @@ interface PointsSeen {
 function checkPoint(
   point: DiscussionPoint,
   range: TextRange,
-  { found, numbers, groups }: PointsSeen,
+  { found, earlier, numbers, groups }: PointsSeen,
   problems: Problems,
 ): void {
   const { id, group, under, line } = point;
@@ -263,7 +263,7 @@ function checkPoint(
     );
   }
   numbers.set(group, Math.max(parsePointId(id)?.number ?? 0, numbers.get(group) ?? 0));
-  if (under !== undefined && found.get(under)?.group !== group) {
+  if (under !== undefined && (found.get(under) ?? earlier.find((each) => each.id === under))?.group !== group) {
     problems.error({ line }, `"${id}" belongs under "${under}", which is not an earlier point of the same group.`);
   }
 }

@@ -193,8 +193,8 @@ it("shows only the text that is new since the last publication ", async () => {
   write("sessions/club/questions/leases.members.5.md", `::: point leases.members.5\n${question}\n:::\n`);
   const picture = '```lab\nlab: raft\nscenario: split-vote\ncaption: "A split"\n```';
   write(
-    "sessions/club/questions/leases.members.6.md",
-    `::: point leases.members.6\nIs 2\\*f enough?\n\n${picture}\n:::\n`,
+    "sessions/club/questions/leases.members.7.md",
+    `::: point leases.members.7\nIs 2\\*f enough?\n\n${picture}\n:::\n`,
   );
   const { unseen, warnings } = await prepare();
   expect(unseen.flatMap(({ lines }) => lines)).toEqual([question, "Is 2*f enough?", "Picture: A split"]);

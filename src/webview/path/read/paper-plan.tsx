@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { sum } from "../../../base/numbers";
 import { capitalise } from "../../../base/text";
 import { withCurlyQuotes } from "../../../reading/markdown/escape";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { shortAuthors } from "../../../reading/page/citation";
 import { formatMinutes, type PathReading, type ReadStep } from "../../../reading/path/path";
 import type { PaperController } from "../../pdf/paper-controller";
@@ -30,15 +31,18 @@ export function PaperPlan(props: Props): JSX.Element {
       cited.current?.focus({ preventScroll: true });
     });
   }, [citation]);
+  const shading = shadingIf(reading.isPrivate);
   const hasNotes = steps.some(({ html }) => html !== "");
   const stage = hasNotes
-    ? steps.length > 1 && <PlanChart steps={steps} />
+    ? steps.length > 1 && <PlanChart {...reading} />
     : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
   return (
     <Split class="paper-plan" stage={stage}>
-      <p class="eyebrow">{[shortAuthors(authors), year].filter(Boolean).join(", ")}</p>
-      <h1>{title}</h1>
-      {why && <p>{withCurlyQuotes(why)}</p>}
+      <p class="eyebrow" {...shading}>
+        {[shortAuthors(authors), year].filter(Boolean).join(", ")}
+      </p>
+      <h1 {...shading}>{title}</h1>
+      {why && <p {...shading}>{withCurlyQuotes(why)}</p>}
       <GetPaper {...{ reading, host }} />
       <Alternatives {...props} />
       {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
@@ -49,8 +53,8 @@ export function PaperPlan(props: Props): JSX.Element {
           <ol>
             {steps.map((step) => (
               <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
-                <h3>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
-                <p {...rendered(step.html)} />
+                <h3 {...shading}>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
+                <p {...shading} {...rendered(step.html)} />
                 <SectionNotes {...props} step={step} isInPlan />
               </li>
             ))}
@@ -66,7 +70,7 @@ const headingOf = (step: ReadStep): string =>
   [step.number && `§${step.number}`, nameOf(step)].filter(Boolean).join(" ");
 
 /** Draws a bar for each section, as long as the time that it deserves. */
-function PlanChart({ steps }: Pick<PathReading, "steps">): JSX.Element {
+function PlanChart({ steps, isPrivate }: Pick<PathReading, "steps" | "isPrivate">): JSX.Element {
   const minutesTo = (depth: ReadStep["depth"]): number =>
     sum(steps.filter((step) => step.depth === depth).map(({ minutes }) => minutes));
   const longest = Math.max(1, ...steps.map(({ minutes }) => minutes));
@@ -75,7 +79,7 @@ function PlanChart({ steps }: Pick<PathReading, "steps">): JSX.Element {
     .map((depth) => `${formatMinutes(minutesTo(depth))} to ${depth}`);
   return (
     <Frame kind="drawing" headline={times.join(", ")}>
-      <ol class="plan-chart" tabIndex={0}>
+      <ol class="plan-chart" tabIndex={0} {...shadingIf(isPrivate)}>
         {steps.map((step) => (
           <li key={step.id} class={`to-${step.depth}`} style={{ "--share": step.minutes / longest }}>
             <span>{step.number && `§${step.number}`}</span>

@@ -1,8 +1,16 @@
 // What makes a note private when its file is read, and the edits that must not change that.
 import { expect, it } from "vitest";
-import { changeSummary, deleteNote, editNote, readNotes, summaryIn } from "../../../../src/reading/notes/notes";
+import {
+  addNote,
+  changeSummary,
+  deleteNote,
+  editNote,
+  readNotes,
+  summaryIn,
+} from "../../../../src/reading/notes/notes";
 import { parseNotesFile } from "../../../../src/reading/notes/notes-file";
 import { readSummary, withSummary } from "../../../../src/reading/notes/summary";
+import { answerNoteBody } from "../../../../src/reading/path/answer-notes";
 import { privacyOf } from "../../../../src/reading/publishing/privacy";
 import { parse, sessionText } from "../session/session-text";
 
@@ -84,3 +92,22 @@ it.each([
 ])("whether a note that runs into the next has lost its tag, if %s", (_, text, expected) =>
   expect(causes(file(text))).toEqual(expected),
 );
+
+it.each([
+  ['"Would we *ever* use it? #private"', "tag"],
+  ["Would we *ever* use it? #private", "passage"],
+  ["Would we *ever* use it?\n    tags: [private]", "passage"],
+  ["Would we *ever* use it?", undefined],
+])("an answer that repeats the question %j is private because of %s", (ask, cause) => {
+  const source = `---\nid: s1\ntitle: T\ncheck:\n  - ask: ${ask}\n    answer: Never.\n---\n`;
+  const { session: asking } = parse(source);
+  const body = answerNoteBody(asking.check?.[0]?.ask ?? "", "Perhaps.");
+  const note = { id: "n-aaaaaaaaa1", kind: "note", done: false, answers: "check:1", body } as const;
+  const result = addNote({ markdown: "", anchors: "" }, asking, {
+    ...note,
+    target: { session: "s1" },
+    at: "2027-01-01T12:00:00Z",
+  });
+  const { markdown = "", anchors = "" } = result.kind === "changed" ? result.texts : {};
+  expect(readNotes(markdown, anchors, asking).notes.map(privacyOf)).toEqual([cause]);
+});

@@ -1,0 +1,45 @@
+// "The paper" shades a private reading, even before its text has been fetched.
+import type { ComponentProps } from "preact";
+import { render } from "preact-render-to-string";
+import { expect, it, vi } from "vitest";
+import { renderPath } from "../../../../src/reading/path/render-path";
+import { readSeason } from "../../../../src/reading/session/read-season";
+import { PaperPlan } from "../../../../src/webview/path/read/paper-plan";
+
+vi.mock("../../../../src/webview/path/read/get-paper", () => ({ GetPaper: () => null }));
+vi.mock("../../../../src/webview/path/read/section-notes", () => ({ SectionNotes: () => null }));
+
+const registry = { lab: () => undefined, ids: [] };
+
+function renderPlan(tags: string): string {
+  const source = `---
+id: s1
+number: 1
+title: Boats
+when: soon
+readings:
+  - id: a
+    role: primary
+    kind: article
+    title: Outage
+    authors: [Writer]
+    why: Because
+    tags: [${tags}]
+    plan:
+      - { read: Timeline, minutes: 5, text: Slowly }
+      - { read: Causes, minutes: 5, text: Twice }
+---
+`;
+  const { season } = readSeason(undefined, "club", [{ fileName: "1.md", source }], registry);
+  const path = renderPath(season, season.sessions[0]!, registry, "en");
+  const props = { path, reading: path.readings[0] } as unknown as ComponentProps<typeof PaperPlan>;
+  return render(<PaperPlan {...props} />);
+}
+
+const words = /Outage|Writer|Because|Timeline|Slowly|Causes|Twice/g;
+const unshaded = (html: string) => new Set(html.replaceAll(/<(\w+)[^>]* data-private.*?<\/\1>/g, "").match(words));
+
+it("shades all the words of a private reading, and none of a public one", () => {
+  expect(unshaded(renderPlan("ops")).size).toBe(7);
+  expect([...unshaded(renderPlan("private"))]).toEqual([]);
+});

@@ -1,5 +1,5 @@
 // Makes the moves of a picture that the reader would otherwise play, for a text that describes its result.
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { withMove, withMoves } from "./picture-moves";
 import { hasPlayback, type StudyState } from "./study-state";
 import type { ComputedDrawing } from "./use-drawings";
@@ -27,8 +27,11 @@ export function useAutoplay(
   const isWanted = autoplay !== undefined && hasPlayback(state);
   const [played, setPlayed] = useState(isWanted ? "" : undefined);
   const moves = state.input?.text ?? "";
+  const followed = useRef(autoplay);
   useLayoutEffect(() => {
-    if (!isWanted) return;
+    // The moves with which a link opens are the reader's own.
+    if (!isWanted || followed.current === autoplay) return;
+    followed.current = autoplay;
     const kept = moves.slice(0, autoplay.moves);
     setPlayed(kept);
     if (kept !== moves) setState((now) => withMoves(now, kept));

@@ -83,11 +83,11 @@ export function decisionOf(one: ScenarioRun, other: ScenarioRun, { rule, limit, 
   const before = steps.slice(0, (noticed ?? limit) + 1);
   const isStrayTimer = noticed !== undefined && differs(one, other, expiringNode)(noticed);
   // A timer that expires only with the rule may cite it too, but the rule decided that when the timer was kept.
-  const keptAt =
-    noticed !== undefined && isStrayTimer && expiringNode(one, noticed) && steps.slice(0, noticed).findLast(isCited);
+  const expiresWithRule = isStrayTimer && Boolean(expiringNode(one, noticed));
+  const keptAt = expiresWithRule ? steps.slice(0, noticed).findLast(isCited) : undefined;
   const decisive =
     noticed !== undefined && isCited(noticed)
-      ? keptAt || noticed
+      ? (keptAt ?? noticed)
       : before.find((index) => isCited(index) && reads(index));
   const cited = decisive ?? (isStrayTimer ? before.findLast(isCited) : undefined);
   const decided = cited ?? before.find(reads) ?? noticed;

@@ -113,7 +113,7 @@ test("phrases move the picture both ways, and nothing else does", async () => {
       range.setEnd(nextSibling!, start + 4);
       return [CSS.highlights.get("name-purple")!.size, range.getBoundingClientRect().toJSON()];
     });
-    expect(coloured).toBe(1);
+    expect(coloured).toBe(2);
     await page.mouse.move(rome.x + 8, rome.y + 8);
     await eventually(halos).toBe(1);
     await page.mouse.move(0, 0);

@@ -8,7 +8,7 @@ import { play, situation } from "./play";
 import { assumptions, historyVariables, projectPriest } from "./properties";
 import { handlers } from "./protocol";
 import { proposals, rules } from "./rules";
-import { scenarios } from "./scenarios";
+import { readAtLeader, scenarios } from "./scenarios";
 import { displayNames, latenciesWithPresidentAt, priestNames, priests, settings } from "./settings";
 import type { Parliament } from "./state";
 import { invariants } from "./violations";
@@ -71,6 +71,9 @@ export default protocol<Parliament>({
   ending,
   play,
   featured: ["shopping-list", "gap", "old-law", "far-apart"],
-  formerDefaults: [{ settings: { takeover: false, detection: false } }],
+  formerDefaults: [
+    { settings: { takeover: false, detection: false } },
+    { scenarios: { "logged-read": { script: readAtLeader, steps: readAtLeader.length } } },
+  ],
   scenarios,
 });

@@ -47,7 +47,7 @@ interface Outcome {
   readonly keptEnd: number;
 }
 
-/** If it takes more follow-up steps than this for somebody to notice a harm, the picture rests at the harm itself. */
+/** If a client observes a harm only after more follow-up steps than this, the picture rests at the violation. */
 const NOTICE_STEPS_MAX = 3;
 
 /** Returns undefined if the run goes no worse without the rule. The run may have the rule on or off. */

@@ -53,7 +53,8 @@ export function chapterOf({ title, kind = "paper", pages }: Titled): Chapter | u
 
 /** Whether both titles name chapters, but not the same ones. */
 export function areDifferentChapters(one: Pick<Reading, "title">, other: Pick<Reading, "title">): boolean {
-  const [own, others] = [one, other].map(({ title }) => chapterOf({ title }));
+  const own = chapterOf({ title: one.title });
+  const others = chapterOf({ title: other.title });
   return own !== undefined && others !== undefined && (own.first !== others.first || own.last !== others.last);
 }
 
@@ -68,7 +69,8 @@ type Linked = Titled & Pick<Reading, "link" | "pdf">;
  * differ. Chapters that name no book can belong together only within a season.
  */
 export function areInSameBook(one: Linked, other: Linked, isSameSeason: boolean): boolean {
-  const [book, otherBook] = [one, other].map((each) => chapterOf(each)?.book);
+  const book = chapterOf(one)?.book;
+  const otherBook = chapterOf(other)?.book;
   if (book === undefined || otherBook === undefined) return false;
   const links = [one, other].flatMap(({ link, pdf = link }) => pdf?.replace(/#.*/s, "") ?? []);
   const isSameName = foldedWords(book).join() === foldedWords(otherBook).join();

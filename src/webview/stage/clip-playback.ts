@@ -1,4 +1,4 @@
-// Moves through a clip, for whoever sets the pace: the text, the slider, or the clip's own captions.
+// Moves through a clip at the pace of the text, the slider or the clip's own captions.
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { clamp, sum } from "../../base/numbers";
 import { captionOf, readingMsOf } from "../../lab-kit/story/caption";

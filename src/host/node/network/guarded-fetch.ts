@@ -54,7 +54,7 @@ function responseOf(message: IncomingMessage, url: string) {
   const { statusCode: status = 0, headers } = message;
   // The body of a redirect is never read, and would keep its connection open.
   if (status >= 300 && status < 400) message.destroy();
-  // Whoever reads the body gets the error too.
+  // The body's consumer receives the error too.
   message.on("error", () => {});
   const getReader = () => {
     const chunks: AsyncIterator<Uint8Array> = decompressed(message)[Symbol.asyncIterator]();

@@ -86,7 +86,8 @@ const sentBeforeCrash = ({ from }: Letter): Posting["verdict"] => ({
 
 /** Whether a message in flight could still change anything. Heartbeats count only if a read waits for them. */
 function isNews({ from, to, message }: Letter, view: RaftView): boolean {
-  const [sender, receiver] = [from, to].map((id) => serverAt(view, id));
+  const sender = serverAt(view, from);
+  const receiver = serverAt(view, to);
   switch (message.type) {
     case "RequestVote":
       return sender?.role === "candidate" && sender.currentTerm === message.term;
@@ -113,7 +114,8 @@ function isNews({ from, to, message }: Letter, view: RaftView): boolean {
 
 function travellers(episode: readonly RaftStep[], view: RaftView): readonly Posting[] {
   const sentIn = (steps: readonly RaftStep[]) => new Set(steps.flatMap(({ sent }) => sent.map(({ id }) => id)));
-  const [justSent, sentLately] = [sentIn(episode.slice(-1)), sentIn(episode)];
+  const justSent = sentIn(episode.slice(-1));
+  const sentLately = sentIn(episode);
   // A blocked message is news until the next heartbeat repeats it.
   const sentByOpener = sentIn(episode.slice(1).some(({ kind }) => kind === "timer") ? [] : episode.slice(0, 1));
   // A script leaves many messages in flight for ever. They are shown only as they leave.

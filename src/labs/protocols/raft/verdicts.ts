@@ -146,7 +146,8 @@ function onClientRequest({ serial }: MessageOf<"ClientRequest">, { step, id, bef
 /** Returns undefined if the delivery decided nothing. */
 export function verdictOf(step: RaftStep, view: View<RaftTypes>): Verdict | undefined {
   const { message, envelope } = step;
-  const [before, after] = [step.previous, step].map((world) => serverAt(world, step.node));
+  const before = serverAt(step.previous, step.node);
+  const after = serverAt(step, step.node);
   if (!message || !envelope || !before || !after) return undefined;
   const delivery = { step, id: envelope.to, from: envelope.from, before, after, view };
   if (isRefusal(step) && "term" in message && message.term < before.currentTerm)

@@ -19,7 +19,7 @@ const notes = "[class*=footnote],[id*=footnote],[role=doc-endnotes],[role=doc-fo
 
 const classOf = (element: Element): string => element.getAttribute("class") ?? "";
 
-/** Whether the element holds readers' comments, which nobody misses. */
+/** Whether the element holds readers' comments, which are not part of the article. */
 export const isDiscussion = (element: Element): boolean =>
   element.matches("div,section,ol,ul,aside,article") &&
   discussionPattern.test(`${classOf(element)} ${element.id}`) &&

@@ -11,7 +11,6 @@ import {
   advance,
   challengeOf,
   type BlockingRule,
-  failureOf,
   isAtRest,
   movesOf,
   rehearsalOf,
@@ -41,13 +40,6 @@ export function isGuarded(turn: Turn): boolean {
     setup.off.every((id) => scenario.off.includes(id)) &&
     lab.assumes?.(setup) !== false
   );
-}
-
-/** Returns the first state from which the challenge reports the attempt as lost, and keeps doing so. */
-function losingState(end: Turn, since: number): number | undefined {
-  let cursor = end.cursor + 1;
-  while (cursor > since && failureOf(rewind(end, cursor - 1)) !== undefined) cursor--;
-  return cursor > end.cursor ? undefined : cursor;
 }
 
 const sentIn = ({ events }: Recording, index: number) => events[index]?.sent.map(({ to, message }) => [to, message]);
@@ -90,22 +82,19 @@ function decisiveState(turn: Turn, other: ReplayedTurn, rule: string, wonAt: num
 
 /**
  * Returns a rule without which the user's moves win, provided that they can no longer win with it: either the rules
- * make the goal impossible, or the challenge reports the attempt as lost and “Show me” cannot save it. Yields after
- * each step.
+ * make the goal impossible, or the run comes to a rest from which “Show me” cannot save it. Yields after each step.
  */
 export function* findBlockingRule(turn: Turn): Generator<void, BlockingRule | undefined> {
   let end = rehearsalOf(rewind(turn, turn.length));
   const goal = challengeOf(end);
-  const latest = movesOf(end).at(-1);
   const { lab, setup } = end;
-  if (!goal || !latest || goal.route || goal.property !== undefined) return undefined;
+  if (!goal || movesOf(end).length === 0 || goal.route || goal.property !== undefined) return undefined;
   for (let count = 1; count <= FORECAST_STEPS && !isAtRest(end) && end.wonAt === undefined; count++) {
     end = advance(end);
     yield;
   }
-  const lostAt = isGuarded(end) ? 0 : losingState(end, latest.cursor);
-  if (end.wonAt !== undefined || lostAt === undefined) return undefined;
-  if (lostAt > 0 && canBeShown(rewind(end, lostAt), goal.id)) return undefined;
+  const isImpossible = isGuarded(end);
+  if (end.wonAt !== undefined || (!isImpossible && (!isAtRest(end) || canBeShown(end, goal.id)))) return undefined;
   const rules = rulesInUse(lab, setup).map(({ id }) => id);
   for (const rule of new Set([...(goal.guards ?? []), ...rules])) {
     if (setup.off.includes(rule)) continue;
@@ -114,7 +103,7 @@ export function* findBlockingRule(turn: Turn): Generator<void, BlockingRule | un
     const isUnchanged = other.cursor === end.cursor && deepEqual(other.run.last, worldAt(end));
     if (isUnchanged && (nextStep(end) || !nextStep(other))) continue;
     const wonAt = yield* findWin(end, other);
-    if (wonAt !== undefined) return { rule, at: Math.max(decisiveState(end, other, rule, wonAt), lostAt) };
+    if (wonAt !== undefined) return { rule, at: isImpossible ? decisiveState(end, other, rule, wonAt) : end.cursor };
   }
   return undefined;
 }

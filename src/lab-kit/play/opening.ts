@@ -1,4 +1,4 @@
-// A challenge's *opening*: moves that play by themselves and lead up to the user's choice.
+// A challenge's *opening*: the moves that set it up, and lead to the user's choice.
 import type { MoveChooser } from "./lab-play";
 import { isPossible } from "./moves";
 import { act, advance, challengeOf, isAtRest, movesOf, type Turn } from "./turn";
@@ -6,7 +6,7 @@ import { act, advance, challengeOf, isAtRest, movesOf, type Turn } from "./turn"
 const OPENING_STEPS_MAX = 120;
 
 /** Returns whether the challenge asks for the clock to stop at the cursor. */
-export const isWaitingForUser = (turn: Turn): boolean => challengeOf(turn)?.nudge?.(turn)?.waits === true;
+export const isWaitingForUser = (turn: Turn): boolean => challengeOf(turn)?.pausesAt?.(turn) === true;
 
 /** Plays an opening to its end. Its moves are not the user's, so they cannot be undone and win nothing. */
 export function playOpening(start: Turn, opening: MoveChooser): Turn {
@@ -17,5 +17,5 @@ export function playOpening(start: Turn, opening: MoveChooser): Turn {
     else if (isAtRest(turn) || isWaitingForUser(turn)) break;
     else turn = advance(turn);
   }
-  return { ...turn, journal: turn.journal.filter(({ kind }) => kind !== "move"), won: start.won, wonAt: undefined };
+  return { ...turn, journal: turn.journal.filter(({ kind }) => kind === "situation"), won: start.won, wonAt: undefined };
 }

@@ -5,7 +5,7 @@ import { findChallenge } from "./challenges";
 import { isPossible } from "./moves";
 import { restartRoute, startChallenge, startingPoint } from "./start";
 import { act, advance, isAtRest, movesOf, rehearsalOf, truncate, type Turn } from "./turn";
-import { steppedValues } from "./steppers";
+import { changedCounts } from "./turn-settings";
 import type { RunSetup } from "../../kernel/model";
 
 /** A strategy that needs more moves or steps than these is going round in circles. */
@@ -56,14 +56,14 @@ export function startDemonstration(
 
 /**
  * Begins a demonstration: from the cursor if a rehearsal succeeds there, and otherwise from the challenge's start. The
- * steppers keep their values if the solution works with them.
+ * counts keep their values if the solution works with them.
  */
 export function showMe(turn: Turn, id: string): Turn {
   const challenge = turn.eligible.find((one) => one.id === id);
   if (challenge && !challenge.reached(turn) && canBeShown(turn, id))
     return { ...truncate(turn), challenge: id, showing: id, wonAt: undefined, blockedBy: undefined, replay: undefined };
   if (challenge?.route) return { ...restartRoute(turn, challenge), showing: id };
-  const stepped = steppedValues(turn);
+  const stepped = changedCounts(turn);
   const start = startDemonstration(turn.lab, id, turn.won, stepped);
   const isUsable = Object.keys(stepped).length === 0 || canBeShown(start, id);
   return isUsable ? start : startDemonstration(turn.lab, id, turn.won);

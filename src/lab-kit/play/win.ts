@@ -1,29 +1,27 @@
-// The ending of a turn that has been won. The verdict, the numbers on the picture and the victim's messages are all
-// drawn from this one account of the run.
+// The ending of a turn that has been won. The verdict, the callout and the victim's messages are all drawn from this
+// one account of the run.
 import { getOrInsert } from "../../base/maps";
 import { applyVocabulary, formatPhrase, type Presenter } from "../../views/presenter";
 import { explainViolation } from "../checks/explain-violation";
-import type { Move, Observation, WinReport } from "../public/contract";
+import type { Observation, WinReport } from "../public/contract";
 import { accountText } from "../story/describe-state";
 import { endingOf } from "../story/ending";
 import { splitSentences } from "../story/poster";
 import { violationsUpTo } from "../story/violations";
 import { rulesBehindWin } from "./blocking-rule";
-import { type LostValue, lostValues } from "./lost-values";
 import { challengeOf, hasWon, movesOf, outlookOf, rewind, type Turn } from "./turn";
 import type { ProtocolRule } from "../lab";
 
 export interface Win {
   /** The turn in the state that reached the goal. */
   readonly at: Turn;
-  /** The user's moves in order, each with the state in which it was made. */
-  readonly moves: readonly { readonly move: Move; readonly before: number }[];
+  /** The number of moves that the user had made by the win's last frame. */
+  readonly moves: number;
   /** The ids of the rules without which the same moves fail. */
   readonly needed: readonly string[];
   readonly report: WinReport | undefined;
   /** What people are left holding. Empty if the win wrongs no one. */
   readonly told: readonly Observation[];
-  readonly lost: readonly LostValue[];
 }
 
 /** Returns the state in which a win's ending is shown. A replay first lets the moves after the win take effect. */
@@ -58,10 +56,7 @@ export function winOf(turn: Turn): Win | undefined {
     const at = rewind(turn, turn.wonAt ?? 0);
     const report = goal.won?.(at);
     const needed = goal.route ? turn.setup.off : rulesBehindWin(turn);
-    const told = toldIn(end, report);
-    // In a harmless win, a value that has gone was merely superseded.
-    const isHarmful = told.length > 0 || violationsUpTo(at).some((one) => one.at > at.from);
-    return { at, moves, needed, report, told, lost: isHarmful ? lostValues(end) : [] };
+    return { at, moves: moves.length, needed, report, told: toldIn(end, report) };
   });
 }
 

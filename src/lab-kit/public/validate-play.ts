@@ -48,9 +48,7 @@ export function validOutlook(outlook: Outlook | undefined): Outlook {
 export function validNudge(nudge: Nudge | undefined): Nudge | undefined {
   if (!nudge) return undefined;
   if (!isText(nudge.text)) throw new Error("“nudge” must return { text } or undefined.");
-  // Files that were written before `restart` existed ask for the button with these words.
-  const restart = nudge.restart ?? nudge.text.includes("Start over");
-  return { ...nudge, move: validMove(nudge.move), ...(restart && { restart }) };
+  return nudge;
 }
 
 export function validObservation(observation: Observation, malformed: string): Observation {

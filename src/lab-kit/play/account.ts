@@ -1,0 +1,106 @@
+// The *account* of a turn: what the user did and what followed, read from the trace.
+import { getOrInsert, memoize } from "../../base/maps";
+import { deepEqual } from "../../kernel/canonical";
+import type { Phrase } from "../../kernel/phrase";
+import type { TraceEvent } from "../../kernel/trace";
+import { applyVocabulary, formatPhrase, type Presenter } from "../../views/presenter";
+import { sharePredicate, withSharedSubject } from "../../views/shared-subject";
+import { isFault } from "../story/generic-situation";
+import { stepSummaryOf } from "../story/step-summary";
+import { flightsAt } from "./flights";
+import { asPictured, moveLabel } from "./moves";
+import { movesOf, type Turn } from "./turn";
+
+export interface AccountLine {
+  /** The state that the line leads to. */
+  readonly at: number;
+  readonly kind: "move" | "effect" | "fault" | "goal";
+  readonly text: string;
+}
+
+/** Only this many of the latest steps are told, so that a very long run stays quick. */
+const STEPS_MAX = 700;
+/** A sentence is not repeated within this many lines, unless the user has moved since. */
+const MEMORY = 8;
+
+const changesState = ({ run }: Turn, { index, node = "" }: TraceEvent): boolean =>
+  !deepEqual(run.worlds[index]?.nodes[node]?.state, run.worlds[index + 1]?.nodes[node]?.state);
+
+const isRoutineAt = ({ run }: Turn, cursor: number, id: number): boolean =>
+  flightsAt(run, cursor).some(({ packet, isRoutine }) => isRoutine && packet.id === id);
+
+/** Returns whether a step is more than a heartbeat, a futile retry or a message that has no effect. */
+function isNews(turn: Turn, event: TraceEvent): boolean {
+  const { action, packet, index, sent } = event;
+  const sendsNews = sent.some(({ id }) => !isRoutineAt(turn, index + 1, id));
+  if (action.type === "fire") return changesState(turn, event) && (sendsNews || sent.length === 0);
+  if (!packet) return true;
+  const isFresh = !isRoutineAt(turn, index, packet.id);
+  if (action.type !== "deliver") return isFresh;
+  return isFresh ? sendsNews || changesState(turn, event) : sendsNews && changesState(turn, event);
+}
+
+const phrases = memoize((_: Presenter) => new WeakMap<TraceEvent, Phrase>());
+
+/** Returns an empty phrase for a step that is not news. */
+const phraseOf = (turn: Turn, event: TraceEvent, presenter: Presenter): Phrase =>
+  getOrInsert(phrases(presenter), event, () => {
+    if (!isNews(turn, event)) return [];
+    return stepSummaryOf(turn, event, event.action.type === "drop" ? asPictured(presenter) : presenter).phrase;
+  });
+
+/** Tells some steps that no move separates. Consecutive steps that differ only in their node share a line. */
+function effectLines(turn: Turn, events: readonly TraceEvent[], presenter: Presenter): readonly AccountLine[] {
+  const lines: AccountLine[] = [];
+  const told: string[] = [];
+  let alike: Phrase[] = [];
+  for (const event of events) {
+    const phrase = phraseOf(turn, event, presenter);
+    const sentence = formatPhrase(phrase, presenter);
+    if (sentence === "" || told.slice(-MEMORY).includes(sentence)) continue;
+    told.push(sentence);
+    if (sharePredicate(phrase, alike[0] ?? [])) lines.pop();
+    else alike = [];
+    alike.push(phrase);
+    const text = formatPhrase(withSharedSubject(phrase, alike, turn.run.model.nodes), presenter);
+    lines.push({ at: event.index + 1, kind: isFault(event.action) ? "fault" : "effect", text });
+  }
+  return lines;
+}
+
+/** A fault's own step would only repeat its move, but a node responds to a request, a delivery or a timeout. */
+const isResponse = ({ action }: TraceEvent): boolean => ["input", "deliver", "fire"].includes(action.type);
+
+function goalLines({ journal, cursor, eligible }: Turn, presenter: Presenter): readonly AccountLine[] {
+  return journal.flatMap((entry): readonly AccountLine[] => {
+    const goal = entry.kind === "goal" && entry.cursor <= cursor && eligible.find(({ id }) => id === entry.id);
+    return goal ? [{ at: entry.cursor, kind: "goal", text: applyVocabulary(goal.title, presenter) }] : [];
+  });
+}
+
+/** Returns the account up to the cursor, in order. */
+export function accountOf(turn: Turn, presenter: Presenter): readonly AccountLine[] {
+  const { run, cursor } = turn;
+  const first = Math.max(turn.from, cursor - STEPS_MAX);
+  const moves = movesOf(turn);
+  const eventsIn = (from: number, to: number): readonly TraceEvent[] => run.events.slice(Math.max(from, first), to);
+  const opening = effectLines(turn, eventsIn(first, moves[0]?.before ?? cursor), presenter);
+  const played = moves.flatMap(({ move, before, cursor: after }, nth): readonly AccountLine[] => {
+    const events = [...eventsIn(before, after).filter(isResponse), ...eventsIn(after, moves[nth + 1]?.before ?? cursor)];
+    const text = moveLabel({ ...turn, cursor: before }, move, presenter);
+    return [{ at: after, kind: "move", text }, ...effectLines(turn, events, presenter)];
+  });
+  return [...opening, ...played, ...goalLines(turn, presenter)].toSorted((a, b) => a.at - b.at);
+}
+
+/** Says what the step before the cursor did, and why. Returns undefined at the start of the turn. */
+export function stepAtCursor(turn: Turn, presenter: Presenter): { what: string; why: string } | undefined {
+  const event = turn.cursor > turn.from ? turn.run.events[turn.cursor - 1] : undefined;
+  if (!event) return undefined;
+  const made = movesOf(turn).find(({ before, cursor }) => cursor === turn.cursor && before < event.index);
+  if (made) return { what: `You: ${moveLabel({ ...turn, cursor: made.before }, made.move, presenter)}`, why: "" };
+  const { phrase, reason, section } = stepSummaryOf(turn, event, presenter);
+  const why = formatPhrase(reason, presenter);
+  const isCited = why === "" || !section || why.includes(section);
+  return { what: formatPhrase(phrase, presenter), why: isCited ? why : why.replace(/\.?$/, ` (${section}).`) };
+}

@@ -86,7 +86,10 @@ export function accountOf(turn: Turn, presenter: Presenter): readonly AccountLin
   const eventsIn = (from: number, to: number): readonly TraceEvent[] => run.events.slice(Math.max(from, first), to);
   const opening = effectLines(turn, eventsIn(first, moves[0]?.before ?? cursor), presenter);
   const played = moves.flatMap(({ move, before, cursor: after }, nth): readonly AccountLine[] => {
-    const events = [...eventsIn(before, after).filter(isResponse), ...eventsIn(after, moves[nth + 1]?.before ?? cursor)];
+    const events = [
+      ...eventsIn(before, after).filter(isResponse),
+      ...eventsIn(after, moves[nth + 1]?.before ?? cursor),
+    ];
     const text = moveLabel({ ...turn, cursor: before }, move, presenter);
     return [{ at: after, kind: "move", text }, ...effectLines(turn, events, presenter)];
   });
@@ -99,7 +102,7 @@ export function stepAtCursor(turn: Turn, presenter: Presenter): { what: string; 
   if (!event) return undefined;
   const made = movesOf(turn).find(({ before, cursor }) => cursor === turn.cursor && before < event.index);
   if (made) return { what: `You: ${moveLabel({ ...turn, cursor: made.before }, made.move, presenter)}`, why: "" };
-  const { phrase, reason, section } = stepSummaryOf(turn, event, presenter);
+  const { phrase, reason = [], section } = stepSummaryOf(turn, event, presenter);
   const why = formatPhrase(reason, presenter);
   const isCited = why === "" || !section || why.includes(section);
   return { what: formatPhrase(phrase, presenter), why: isCited ? why : why.replace(/\.?$/, ` (${section}).`) };

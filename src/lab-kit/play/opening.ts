@@ -17,5 +17,10 @@ export function playOpening(start: Turn, opening: MoveChooser): Turn {
     else if (isAtRest(turn) || isWaitingForUser(turn)) break;
     else turn = advance(turn);
   }
-  return { ...turn, journal: turn.journal.filter(({ kind }) => kind === "situation"), won: start.won, wonAt: undefined };
+  return {
+    ...turn,
+    journal: turn.journal.filter(({ kind }) => kind === "situation"),
+    won: start.won,
+    wonAt: undefined,
+  };
 }

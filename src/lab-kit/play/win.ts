@@ -15,8 +15,6 @@ import type { ProtocolRule } from "../lab";
 export interface Win {
   /** The turn in the state that reached the goal. */
   readonly at: Turn;
-  /** The number of moves that the user had made by the win's last frame. */
-  readonly moves: number;
   /** The ids of the rules without which the same moves fail. */
   readonly needed: readonly string[];
   readonly report: WinReport | undefined;
@@ -50,13 +48,12 @@ export function winOf(turn: Turn): Win | undefined {
   const goal = challengeOf(turn);
   if (!goal || !hasWon(turn) || turn.showing !== undefined || turn.cursor < endOfWin(turn)) return undefined;
   const end = rewind(turn, endOfWin(turn));
-  const moves = movesOf(end);
-  const known = getOrInsert(wins, moves.at(-1) ?? turn, () => new Map<number, Win>());
+  const known = getOrInsert(wins, movesOf(end).at(-1) ?? turn, () => new Map<number, Win>());
   return getOrInsert(known, end.cursor, () => {
     const at = rewind(turn, turn.wonAt ?? 0);
     const report = goal.won?.(at);
     const needed = goal.route ? turn.setup.off : rulesBehindWin(turn);
-    return { at, moves: moves.length, needed, report, told: toldIn(end, report) };
+    return { at, needed, report, told: toldIn(end, report) };
   });
 }
 

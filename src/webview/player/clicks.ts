@@ -61,7 +61,7 @@ export function turnSource(turn: Turn, isBrief = false): MoveSource {
     ...turn,
     ...((challenge.manual || challenge.route) && { faults: toleratedFaults(turn, challenge.waives) }),
     ...(challenge.route && { needed: kindsNeededBy(challenge, turn) }),
-    ...(isBrief && challenge.property === undefined && { accepts }),
+    ...(isBrief && challenge.property === undefined && { accepts, needed: kindsNeededBy(challenge, turn) }),
   };
 }
 

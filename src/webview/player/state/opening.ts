@@ -4,6 +4,7 @@ import type { ParameterValue, RunSetup } from "../../../kernel/model";
 import type { Recording } from "../../../kernel/recording";
 import { ScriptRunner } from "../../../lab-kit/runs/script-runner";
 import type { Lab, Parameter, Scenario } from "../../../lab-kit/lab";
+import { startTurn } from "../../../lab-kit/play/start";
 import type { Turn } from "../../../lab-kit/play/turn";
 import { replayBranches } from "../../../lab-kit/runs/branches";
 import { replayRun } from "../../../lab-kit/runs/replay";
@@ -32,7 +33,7 @@ import {
   type TurnState,
 } from "./player-state";
 import { findTool } from "../tools/tools";
-import { enterTurn, firstTurn, isOwnTurn, resumeTurn, yourTurn } from "../turn/entering";
+import { enterTurn, isOwnTurn, resumeTurn, yourTurn } from "../turn/entering";
 import { update } from "../turn/state";
 import { firstDeviation } from "../../../lab-kit/story/conclusion";
 
@@ -65,10 +66,12 @@ export function openFirstView(lab: Lab, target: LabTarget): PlayerState {
   return openTarget(lab, isBare ? { ...target, scenario: openingScenario(lab)?.id } : target);
 }
 
-/** Opens the simulation's page. A link that names only the simulation opens its first challenge, if it has one. */
+/** Opens the simulation's page. A link that names only the simulation opens its first act, if it has goals. */
 export function openPage(lab: Lab, target: LabTarget): PlayerState {
   const isBare = Object.entries(target).every(([key, value]) => key === "lab" || value === undefined);
-  return isBare && lab.play.challenges.length > 0 ? openTurn(firstTurn(lab)) : openFirstView(lab, target);
+  return isBare && lab.play.challenges.length > 0
+    ? { ...openTurn(startTurn(lab)), playing: false }
+    : openFirstView(lab, target);
 }
 
 /** Keeps the notice short, however many branches changed. */
@@ -238,10 +241,10 @@ export function restartScenario(state: PlayerState, overrides: SetupOverrides, w
   };
 }
 
-/** Starts a turn over, or reruns the scenario. `what` describes the change. */
+/** Replays a turn, or reruns the scenario. `what` describes the change. */
 export const changeSetup = (state: PlayerState, changes: SetupOverrides, what: string): PlayerState =>
   isTurn(state)
-    ? update(state, { kind: "start over", changes })
+    ? update(state, { kind: "change", changes })
     : restartScenario(state, { ...changes, parameters: { ...state.setup.parameters, ...changes.parameters } }, what);
 
 export const changeSetting = (state: PlayerState, { id, title }: Parameter, value: ParameterValue): PlayerState =>

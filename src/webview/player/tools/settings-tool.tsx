@@ -1,4 +1,4 @@
-// The fields for settings, and the “All settings” tool. A change restarts the run with the same seed.
+// The fields for settings, and the “All settings” tool. A change replays the run with the same seed.
 import type { JSX } from "preact";
 import type { ParameterValue, RunSetup } from "../../../kernel/model";
 import type { Lab, Parameter } from "../../../lab-kit/lab";
@@ -10,6 +10,9 @@ interface ParametersProps {
   readonly setup: RunSetup;
   readonly change: (parameter: Parameter, value: ParameterValue) => void;
 }
+
+export const settingTitle = (parameter: Parameter): string =>
+  "unit" in parameter && parameter.unit ? `${parameter.title} (${parameter.unit})` : parameter.title;
 
 export function SettingList({
   lab,
@@ -24,10 +27,7 @@ export function SettingList({
         .filter((parameter) => parameter.applies?.(counted) ?? true)
         .map((parameter) => (
           <label key={parameter.id} class="setting-row">
-            <b>
-              {parameter.title}
-              {"unit" in parameter && parameter.unit ? ` (${parameter.unit})` : ""}
-            </b>
+            <b>{settingTitle(parameter)}</b>
             <ParameterControl
               parameter={narrowRange(parameter, counted)}
               value={counted[parameter.id] ?? parameter.initial}
@@ -42,7 +42,7 @@ export function SettingList({
 
 export const SettingsTool = (props: ParametersProps & { readonly reseed: (seed: number) => void }): JSX.Element => (
   <>
-    <p class="hint">A change restarts the run with the same seed. The checker's bounds are here too.</p>
+    <p class="hint">A change replays the run with the same seed. The checker's bounds are here too.</p>
     <div class="parameters">
       <SettingList {...props} parameters={props.lab.parameters} />
       <label class="setting-row">
@@ -60,7 +60,7 @@ interface ControlProps {
   readonly change: (value: ParameterValue) => void;
 }
 
-function ParameterControl({ parameter, value, change }: ControlProps): JSX.Element {
+export function ParameterControl({ parameter, value, change }: ControlProps): JSX.Element {
   switch (parameter.kind) {
     case "integer":
       return <NumberField value={Number(value)} min={parameter.min} max={parameter.max} step={1} change={change} />;

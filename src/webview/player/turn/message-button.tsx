@@ -11,12 +11,11 @@ import type { Touch } from "./use-touch";
 interface MessageProps {
   readonly message: LiveMessage;
   readonly rect: Rect;
-  readonly isNudged: boolean;
   readonly context: RenderContext;
   readonly touch: Touch;
 }
 
-export function MessageButton({ message, rect, isNudged, context, touch }: MessageProps): JSX.Element {
+export function MessageButton({ message, rect, context, touch }: MessageProps): JSX.Element {
   const { presenter, tints } = context;
   const { packet, label, isHeld, isQuiet, track } = message;
   const subject = { kind: "packet", packet: packet.id } as const;
@@ -25,7 +24,7 @@ export function MessageButton({ message, rect, isNudged, context, touch }: Messa
   return (
     <button
       type="button"
-      class={`message${isHeld ? " is-held" : ""}${isQuiet ? " is-quiet" : ""}${isNudged ? " is-nudged" : ""}`}
+      class={`message${isHeld ? " is-held" : ""}${isQuiet ? " is-quiet" : ""}`}
       style={{
         translate: `${rect.x - rect.width / 2}px ${rect.y - rect.height / 2}px`,
         width: `${rect.width}px`,

@@ -1,8 +1,10 @@
 // How fast a turn's clock runs: slowly after news, and then ever faster while the user only waits for the next.
 import { clamp } from "../../../base/numbers";
+import { accountOf } from "../../../lab-kit/play/account";
 import { latestMove, outlookOf, type Turn } from "../../../lab-kit/play/turn";
+import type { Presenter } from "../../../views/presenter";
 
-/** After the sentence has changed, the clock slows down and takes no step for this long, which leaves time to read. */
+/** After news, the clock slows down and takes no step for this long, which leaves time to read. */
 export const READING_MS = 1200;
 /** Each further wait of this length adds the usual pace once more, up to a limit. */
 const PATIENCE_MS = 2200;
@@ -15,6 +17,21 @@ const RECORDED_MOVE_MS = 700;
 export function dwellOf({ lab, run, from, cursor, length, replay }: Turn): number {
   const isMove = cursor < length && ["input", "crash", "restart"].includes(run.steps[cursor]?.action.type ?? "");
   return isMove && !replay && (cursor > from || lab.presenter.alone) ? RECORDED_MOVE_MS : 0;
+}
+
+/** After this many lines without a move, a run is mostly repeating itself, and only a new situation is news. */
+const CAREFUL_LINES = 8;
+
+/** Returns the latest state that gave the user something to read. */
+export function latestNews(turn: Turn, presenter: Presenter): number {
+  const lines = accountOf(turn, presenter);
+  const since = Math.max(
+    lines.findLastIndex(({ kind }) => kind === "move"),
+    0,
+  );
+  const line = lines.slice(since, since + CAREFUL_LINES).at(-1);
+  const situation = turn.journal.findLast(({ kind, cursor }) => kind === "situation" && cursor <= turn.cursor);
+  return Math.max(line?.at ?? 0, situation?.cursor ?? 0);
 }
 
 /** Returns whether a healthy system is merely showing signs of life. Nothing is awaited then. */

@@ -1,0 +1,41 @@
+// The account of the turn on screen, and the sentence that closes it.
+import { useMemo } from "preact/hooks";
+import { accountOf, stepAtCursor } from "../../../lab-kit/play/account";
+import { flightsAt } from "../../../lab-kit/play/flights";
+import { isAtRest, outlookOf, rewind } from "../../../lab-kit/play/turn";
+import { showsWin } from "../../../lab-kit/play/win";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+import type { Account, Upshot } from "../account-view";
+import type { TurnState } from "../state/player-state";
+
+/** Returns whether the run has stopped, or has only routine or held messages in flight. */
+export const isLull = ({ playing, mode: { turn } }: TurnState): boolean =>
+  !playing || isAtRest(turn) || flightsAt(turn.run, turn.cursor).every(({ isRoutine, isHeld }) => isRoutine || isHeld);
+
+/** Explains the step that the user has gone back to, or else says how things stand. A win has its own verdict. */
+export function upshotOf(state: TurnState, presenter: Presenter): Upshot | undefined {
+  const { turn, isHeld, conclusion } = state.mode;
+  const { headline, detail = "", tone = "plain", source } = outlookOf(turn);
+  if (showsWin(turn) || (!isLull(state) && tone !== "bad")) return undefined;
+  const step = stepAtCursor(turn, presenter);
+  if (step && isHeld && turn.cursor < turn.length) return { tone: "plain", headline: step.what, detail: step.why };
+  const reason = state.told && step?.why;
+  const handover = turn.journal.length === 1 ? conclusion : undefined;
+  // A violation's detail names a property, which a goal has already put in plain words.
+  const own = source === "violation" && turn.challenge !== undefined ? "" : detail;
+  return {
+    tone,
+    headline: applyVocabulary(headline, presenter),
+    detail: applyVocabulary(reason || handover || own, presenter),
+  };
+}
+
+/** After a rewind, the later lines stay, so that the user can return to them. */
+export function useAccount(state: TurnState, presenter: Presenter): Account {
+  const { turn, isHeld } = state.mode;
+  const lines = useMemo(
+    () => accountOf(isHeld ? rewind(turn, turn.length) : turn, presenter),
+    [turn, isHeld, presenter],
+  );
+  return { lines, cursor: turn.cursor, upshot: upshotOf(state, presenter), mover: turn.wasShown ? "Move" : undefined };
+}

@@ -93,7 +93,7 @@ export function accountOf(turn: Turn, presenter: Presenter): readonly AccountLin
     const text = moveLabel({ ...turn, cursor: before }, move, presenter);
     return [{ at: after, kind: "move", text }, ...effectLines(turn, events, presenter)];
   });
-  return [...opening, ...played, ...goalLines(turn, presenter)].toSorted((a, b) => a.at - b.at);
+  return [...opening, ...played, ...(turn.wasShown ? [] : goalLines(turn, presenter))].toSorted((a, b) => a.at - b.at);
 }
 
 /** Says what the step before the cursor did, and why. Returns undefined at the start of the turn. */

@@ -203,7 +203,7 @@ export async function yourTurn(lab: Frame): Promise<void> {
   await lab.locator(".player.turn").waitFor();
 }
 
-export const situation = (lab: Frame): Locator => lab.getByRole("region", { name: "Situation" });
+export const situation = (lab: Frame): Locator => lab.getByRole("status", { name: "Situation" });
 
 /** The hint or the verdict on the user's attempt, with its buttons. */
 export const outcome = (lab: Frame): Locator => lab.getByRole("region", { name: "Your attempt" });
@@ -216,7 +216,7 @@ export async function act(lab: Frame, subject: Locator, move: string | RegExp): 
 
 /** Pauses a turn at the state just after the user's latest move, however far it has run since. */
 export async function pauseAtMove(lab: Frame): Promise<void> {
-  await (await sidePanel(lab, "The run so far")).locator(".is-move button").last().press("Enter");
+  await (await sidePanel(lab, "The run so far")).locator(".is-move button").last().click();
   await transport(lab, "Play").waitFor();
 }
 
@@ -261,23 +261,23 @@ export async function showDiagram(lab: Frame): Promise<void> {
   await spaceTime(lab).waitFor();
 }
 
-export const sideNames = ["Goals and rules", "The run so far", "Settings"] as const;
+export const sideNames = ["Rules", "The run so far", "Settings"] as const;
 
 /** Shows one of the side panel's pages and returns it. */
 export async function sidePanel(lab: Frame, name: (typeof sideNames)[number]): Promise<Locator> {
   const panel = lab.getByRole("region", { name, exact: true });
   await lab.locator(".player > .controls").waitFor();
   if (await panel.isVisible()) return panel;
-  // In a tab of its own, the rules have a column or a button.
-  const way = lab.locator(".rules-toggle, .player-column > .side-panel > .icon-button");
-  if (name === "Goals and rules" && (await way.count()) > 0) await way.click();
+  // In a tab of its own, the rules may have a button.
+  const way = lab.locator(".rules-toggle");
+  if (name === "Rules" && (await way.count()) > 0) await way.click();
   else await (await options(lab)).getByRole("button", { name, exact: true }).click();
   return panel;
 }
 
 /** Returns a rule's row. */
 export const rule = async (lab: Frame, id: string): Promise<Locator> =>
-  (await sidePanel(lab, "Goals and rules")).locator(`[data-rule="${id}"]`);
+  (await sidePanel(lab, "Rules")).locator(`[data-rule="${id}"]`);
 
 /** Asks the checker for a run that fails without a rule. */
 export async function breakRule(lab: Frame, id: string): Promise<void> {

@@ -75,7 +75,7 @@ it.each([
   const opened = await openLab(lab, width, height);
   // The run then waits, although its card and its clock say so.
   await opened.page.emulateMedia({ reducedMotion: "reduce" });
-  await expectNoJump(opened, ".scene text, h2, .lab-header button, .turn-bar > *, .side-panel button");
+  await expectNoJump(opened, ".scene text, h2, .lab-header button, .turn-gestures, .side-panel button");
   const scale = await opened.page.locator(".stage").evaluate((stage) => Number(getComputedStyle(stage).scale));
   expect(scale, "the text is not much reduced").toBeGreaterThan(0.84);
 });

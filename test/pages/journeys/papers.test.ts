@@ -132,7 +132,7 @@ test("a PDF is highlighted in three actions, recognised, listed, reloaded when i
 
   const simulation = page.getByRole("region", { name: "Simulation" });
   await window.inHost(() => window.execute("idsrg.runSimulation.raft"));
-  await simulation.getByRole("button", { name: "Goals and rules" }).waitFor();
+  await simulation.getByRole("button", { name: "Break it" }).waitFor();
   expect(window.tabs).toHaveLength(1);
   await page.getByRole("button", { name: "Simulate Figure 8" }).click();
   await simulation.getByRole("button", { name: /Figure 8/ }).waitFor();

@@ -111,7 +111,7 @@ test("a rule is found, crossed out and replaced by another", async () => {
     await page.getByRole("button", { name: /^Run: Without/ }).click();
     const picture = () => page.locator(".player > .pictures").evaluate((one) => one.clientHeight);
     const height = await picture();
-    await page.getByRole("menuitem", { name: "Goals and rules" }).click();
+    await page.getByRole("menuitem", { name: "Rules" }).click();
     await page.locator(".side-panel:focus").waitFor();
     expect(await picture()).toBe(height);
     await page.keyboard.press("Escape");

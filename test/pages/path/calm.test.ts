@@ -68,7 +68,7 @@ async function survey() {
     small: texts.filter((one) => sizeOf(one) < 11.99).map(nameOf),
     cut: [...overflowing, ...clipped, ...[...controls, ...all(".turn-prompt")].filter(isOutside)].map(nameOf),
     // A turn's line about its gestures takes its room from the top of the picture.
-    picture: [x, y - (document.querySelector(".turn-bar")?.getBoundingClientRect().height ?? 0), width, y + height]
+    picture: [x, y - (document.querySelector(".turn-gestures")?.getBoundingClientRect().height ?? 0), width, y + height]
       .map(Math.round)
       .join(" "),
   };

@@ -37,15 +37,15 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
 
   await step("it has its name, goals and rules", async () => {
     await pane.getByRole("heading", { name: "Paxos: the Synod", level: 2 }).waitFor();
-    await pane.getByRole("heading", { name: /^Can you/ }).waitFor();
-    await takePicture(page, "beside-guide");
-    await pane.getByRole("button", { name: "Goals and rules" }).click();
+    await pane.getByRole("button", { name: "Break it" }).click();
     await pane.getByRole("list", { name: "Goals" }).waitFor();
+    await takePicture(page, "beside-guide");
+    await pane.getByRole("button", { name: "Rules" }).click();
     await pane.getByRole("switch").first().waitFor();
     await takePicture(page, "beside-rules");
     expect(await runAxe(page)).toEqual([]);
   });
-  await step("the header says that a rule is off", async () => {
+  await step("their button says that a rule is off", async () => {
     const rule = pane.getByRole("switch").first();
     await rule.uncheck();
     await pane.getByRole("button", { name: "1 rule off" }).waitFor();
@@ -53,7 +53,7 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
   });
   await step("Escape closes the rules first, and scrolling closes nothing", async () => {
     await page.keyboard.press("Escape");
-    await pane.getByRole("list", { name: "Goals" }).waitFor({ state: "detached" });
+    await pane.getByRole("list", { name: "Rules" }).waitFor({ state: "detached" });
     await readAt(page.getByText(/^Now let Oslo live/));
     await editor.settled();
     expect([await pane.isVisible(), await stageOf(page).isVisible()]).toEqual([true, false]);
@@ -111,13 +111,16 @@ test("a link stays where it was clicked, and an answer brings the guide's pictur
   await simulationBeside(page).waitFor({ state: "detached" });
 });
 
-test("the way on from a win is in view", async () => {
+test("the way on from a win is in view, and the picture keeps its size", async () => {
   const { page, window } = await openSession(shipped(2), { viewport });
   await window.inHost(() => window.execute("idsrg.runSimulation.f4"));
   const pane = simulationBeside(page);
+  await pane.getByRole("button", { name: "Break it" }).click();
+  const picture = await pane.locator(".pictures").boundingBox();
   await pane.getByRole("button", { name: "Hint" }).click();
   await pane.getByRole("button", { name: "Show me" }).click();
-  await pane.locator(".win-moves").waitFor();
+  await pane.locator(".outcome.is-won").waitFor();
+  expect(await pane.locator(".pictures").boundingBox()).toEqual(picture);
   await takePicture(page, "beside-win");
   const offers = (await pane.locator(".outcome-offers").boundingBox())!;
   expect(offers.y + offers.height).toBeLessThanOrEqual((await pane.locator(".controls").boundingBox())!.y + 1);
@@ -147,9 +150,7 @@ test("beside a PDF it is the same simulation, and the pages stay in view", async
   const { page, window } = await openReadIt(shipped(2), printed, { viewport: { width: 1232, height: 623 } });
   await page.locator(".read-paper[aria-busy=false]").waitFor();
   await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
-  await simulationBeside(page)
-    .getByRole("heading", { name: /^Can you/ })
-    .waitFor();
+  await simulationBeside(page).getByRole("navigation", { name: "Acts" }).waitFor();
   await expectBeside(page, page.locator(".sheets"));
   await takePicture(page, "beside-pdf");
 });

@@ -33,7 +33,7 @@ test.each([
 
 test("the open rules leave room for the space-time diagram and for a tool", async () => {
   const lab = await openLab("lab=raft&scenario=one-command", { width: 626, height: 592 });
-  await sidePanel(lab, "Goals and rules");
+  await sidePanel(lab, "Rules");
   await showDiagram(lab);
   const diagram = (await lab.locator(".space-time-pane").boundingBox())!;
   expect.soft(diagram.y + diagram.height).toBeLessThanOrEqual((await lab.locator(".words").boundingBox())!.y);

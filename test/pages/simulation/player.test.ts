@@ -200,8 +200,7 @@ test("a simulation without a network offers its actions by name, and shows their
   const next = page.getByRole("group", { name: "Choose the next event" });
   for (const happens of ["Let a month pass", "Save the report", "Run the cleaner"])
     await next.getByRole("button", { name: happens }).click();
-  await page.getByRole("heading", { name: /^Done in \d+ move/ }).waitFor();
-  await page.locator(".turn-situation.tone-bad").waitFor();
+  await page.getByRole("heading", { name: /^Done: / }).waitFor();
   const tables = await tool(page.mainFrame(), "Tables and charts");
   expect(await tables.getByRole("row", { name: /^day 0/ }).textContent()).toContain("removed");
   await tool(page.mainFrame(), "Check every run");

@@ -13,7 +13,7 @@ test("a rule shows its lines, with its condition marked, and opens a copy", asyn
   const window = await editor.openWindow();
   await window.act(({ labs }) => labs.open({ lab: "raft", scenario: "one-command" }));
   const { page } = window;
-  await sidePanel(page.mainFrame(), "Goals and rules");
+  await sidePanel(page.mainFrame(), "Rules");
   const rule = page.locator('[data-rule="oneVote"]');
   await rule.getByText("One vote per term").click();
   await rule.getByText("In code").click();

@@ -48,12 +48,18 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
   const lab = await openLab(raft, editor);
   await go(lab, "lab=paxos&goal");
   const picture = await lab.locator(".pictures").boundingBox();
-  await step("with reduced motion, it waits under its goal", async () => {
-    await lab.getByRole("heading", { name: "Can you overturn a value that has been chosen?" }).waitFor();
+  await step("it waits for one request, and then tells what followed", async () => {
     await setSpeed(lab, 4);
     expect(await cursor(lab)).toBe(0);
-    await outcome(lab).getByRole("button", { name: "Play" }).click();
-    await outcome(lab).getByText("Is it too late?").waitFor();
+    await outcome(lab).getByRole("button", { name: "Propose tea at Oslo" }).click();
+    await situation(lab).getByText("Every server knows that tea is chosen.").waitFor();
+    await lab.getByRole("log").getByText("You: Propose tea at Oslo").waitFor();
+    expect(await findings(lab.page(), "the first act")).toEqual([]);
+  });
+  await step("a goal sets itself up", async () => {
+    await outcome(lab).getByRole("button", { name: "Now break it" }).click();
+    await outcome(lab).getByRole("button", { name: "Overturn a value that has been chosen" }).click();
+    await outcome(lab).getByText("The clock is waiting for you.").waitFor();
   });
   await step("a button, a line and a message each take one click", async () => {
     const line = (await stage(lab).getByRole("button", { name: "Link Rome–Lima" }).boundingBox())!;
@@ -62,7 +68,8 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     await message(lab, "“tea is chosen”, Oslo to Rome").click();
     await message(lab, "“tea is chosen”, Oslo to Rome, held").waitFor();
     await stage(lab).getByRole("button", { name: "Propose coffee at Rome" }).click();
-    await outcome(lab).getByRole("button", { name: "Play on" }).click();
+    const playOn = outcome(lab).getByRole("button", { name: "Play on" });
+    if (await playOn.isVisible()) await playOn.click();
   });
   await step("the rule is named, and the replay without it wins", async () => {
     await outcome(lab)
@@ -74,14 +81,16 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     expect(await findings(lab.page(), "a verdict")).toEqual([]);
     await outcome(lab).getByRole("button", { name: "Switch it off and replay" }).click();
     await outcome(lab)
-      .getByRole("heading", { name: "Done in 3 moves, without “Adopt the latest earlier vote”" })
+      .getByText("It took a cut and a held message, without “Adopt the latest earlier vote”.")
       .waitFor();
     expect(await lab.locator(".pictures").boundingBox()).toEqual(picture);
   });
-  await step("a stepper restarts the goal, and keeps the wins", async () => {
+  await step("a stepper replays the moves, and keeps the wins", async () => {
     await lab.getByRole("button", { name: "Servers: more" }).click();
     await node(lab, "Doha").waitFor();
-    expect(await lab.locator(".challenge-list .is-won").count()).toBe(1);
+    await lab.getByRole("log").getByText("You: Propose coffee at Rome").waitFor();
+    await transport(lab, "Start over").click();
+    await eventually(() => lab.locator(".goal-list .is-won").count()).toBe(1);
   });
   await step("the pane is no smaller than the layout tests assume", async () => {
     const windows = [{ width: 1440, height: 900 }, { width: 1000, height: 700 }, editor];
@@ -93,10 +102,11 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
   });
 });
 
-test("Raft opens running, the first touch takes over, and no frame is drawn unless something moves", async () => {
+test("Raft runs after one request, and no frame is drawn unless something moves", async () => {
   const lab = await openLab(raft, beside);
   await lab.page().emulateMedia({ reducedMotion: "no-preference" });
   await go(lab, "lab=raft&goal");
+  await outcome(lab).locator(".turn-suggestion").click();
   await step("a message stops under the pointer, and a click holds it", async () => {
     const first = stage(lab).locator("button.message").first();
     await first.dispatchEvent("pointermove", { pointerType: "mouse" });
@@ -150,8 +160,9 @@ test("the opening story plays into a turn, which can be paused, stepped both way
   await scrubber(lab).press("ArrowLeft");
   await eventually(() => requests.count()).toBe(2);
   await transport(lab, "Step").click();
-  await situation(lab)
-    .getByText(/is lost/)
+  await lab
+    .getByRole("log")
+    .getByText(/^You: Drop/)
     .waitFor();
   await act(lab, node(lab, "S3"), "Show its state");
   expect(await lab.locator(".menu .node-state").innerText()).toMatch(/follower[^]*On disk/);

@@ -18,6 +18,7 @@ import { openPage, openTurn } from "../../../../src/webview/player/state/opening
 import type { TurnState } from "../../../../src/webview/player/state/player-state";
 import { outcomeOf } from "../../../../src/webview/player/turn/outcome";
 import { type TurnEvent, update } from "../../../../src/webview/player/turn/state";
+import { upshotOf } from "../../../../src/webview/player/turn/turn-account";
 
 const start = (id: string, goal: string, parameters = {}): TurnState =>
   openTurn(startChallenge(findLab(id)!, goal, [], { parameters }));
@@ -53,11 +54,40 @@ const press = (state: TurnState, label: string): TurnState =>
 const coffeeChosen = (): TurnState =>
   play(make(start("paxos", "twoValues"), "Propose coffee at Rome"), "Hold “join ballot 2?” to Oslo");
 
-it("opens with the opening ahead, which the first move replaces", () => {
-  const opened = openPage(findLab("raft")!, { lab: "raft" }) as TurnState;
-  expect([opened.playing, opened.cursor < opened.length]).toEqual([true, true]);
-  const touched = make(run(opened, 2), "Crash S2");
-  expect([touched.length, movesOf(touched.mode.turn).length]).toEqual([opened.cursor + 3, 1]);
+it("opens calmly with one request, and leads on to the first goal once that has played out", () => {
+  const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
+  expect([opened.playing, opened.length - opened.cursor, labels(opened)]).toEqual([false, 0, ["Propose tea at Oslo"]]);
+  const played = press(opened, "Propose tea at Oslo");
+  expect(outcome(played).title).toMatch(/^So far, so good/);
+  const goal = press(played, "Now break it");
+  expect([goal.mode.turn.challenge, outcome(goal).listsGoals]).toEqual([firstChallenge(goal.lab)!.id, true]);
+});
+
+it("does not call a run good after a fault", () => {
+  const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
+  const played = play(opened, "Crash Rome", "Propose tea at Oslo");
+  expect([outcome(played).title, labels(played)]).toEqual([
+    outcome(opened).title,
+    expect.arrayContaining(["Now break it"]),
+  ]);
+});
+
+it("replays the moves under another setting, and names that setting in the win", () => {
+  const paid = play(start("grpc", "falseFailure"), "Make a payment");
+  expect(paid.mode.turn.wonAt).toBeUndefined();
+  const hurried = run(update(paid, { kind: "change", changes: { parameters: { deadline: 200 } } }));
+  expect([movesOf(hurried.mode.turn).length, outcome(hurried).tone]).toEqual([1, "won"]);
+  expect(outcome(hurried).text).toMatch(/It took the setting “Deadline.*200.*”, with every rule on\.$/);
+});
+
+it("closes the account with the situation in a lull, and with a step's reason after a rewind", () => {
+  const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
+  const { presenter } = opened.lab;
+  const busy = make(opened, "Propose tea at Oslo");
+  const rested = run(busy);
+  const rewound = update(rested, { kind: "go to", cursor: 2 });
+  expect([upshotOf(busy, presenter), upshotOf(rested, presenter)?.tone]).toEqual([undefined, "good"]);
+  expect(upshotOf(rewound, presenter)?.headline).toMatch(/promises/);
 });
 
 it("names a rule that only keeps a message waiting behind a held one", () => {
@@ -66,7 +96,7 @@ it("names a rule that only keeps a message waiting behind a held one", () => {
   expect(outcome(foiled).title).toBe("One rule stopped you: “Channels are FIFO”");
 });
 
-it("ticks another goal in the very step from which it would count as lost", () => {
+it("ticks another goal that is reached instead of the chosen one", () => {
   const sent = make(run(start("snapshots", "lost")), "Send to Q from P");
   expect(play(sent, "Start snapshot at Q").mode.turn.won).toEqual(["hidden"]);
 });
@@ -85,10 +115,10 @@ it("replays the moves that follow the win, and stops when the last has had its e
   expect(outlookOf(turn).source).toBe("violation");
 });
 
-it("dates the verdict on a win once the user has made another move", () => {
+it("returns from a win to the goals once the user has made another move", () => {
   const moves = ["Hold “photo 1.1” to E1", "Let Alice add it to the album", "Let Bob read album"];
   const won = press(play(start("cops", "overtaken"), ...moves), "Switch it off and replay");
-  expect(outcome(make(won, "Let Bob read album")).text).toBe(`When you won: ${outcome(won).text}`);
+  expect(outcome(make(won, "Let Bob read album"))).toMatchObject({ text: "", listsGoals: true });
 });
 
 it("names a rule that makes a node wait once the wait has been seen", () => {
@@ -110,26 +140,9 @@ it("erases Raft's committed entry with the next write, as the win says that it w
   expect([holders(won), holders(settle(act(won, offer!)))]).toEqual([2, 0]);
 });
 
-it("asks what a process must hear first only if it has a choice", () => {
-  const deliver = (state: TurnState, from: string, to: string): TurnState => {
-    const { id } = worldAt(state.mode.turn).packets.find((one) => one.from === from && one.to === to)!;
-    return update(state, { kind: "move", move: { kind: "deliver", id } });
-  };
-  const voted = deliver(start("flp", "one-round"), "P2", "P1");
-  expect(outcome(voted).text).toContain("What must P2 hear first?");
-  expect(outcome(deliver(voted, "P3", "P2")).text).toContain("Who should see P1's vote?");
-});
-
-it("lets a training step finish before it calls an attempt without a move lost", () => {
-  let state = start("training-step", "torn");
-  for (let count = 0; count < 3 && outcome(state).tone === "plain"; count++)
-    state = run(update({ ...state, playing: false }, { kind: "toggle" }));
-  expect([outcome(state).tone, isAtRest(state.mode.turn)]).toEqual(["lost", true]);
-});
-
 it("keeps waiting while the news from a crashed leader is still on its way", () => {
-  const crashed = make(start("paxos", firstChallenge(findLab("paxos")!)!.id), "Crash Oslo");
-  expect([crashed.playing, outcome(crashed).title]).toEqual([false, "The clock is waiting for you"]);
+  const crashed = make(start("paxos", "overturn"), "Crash Oslo");
+  expect([crashed.playing, outcome(crashed).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
 });
 
 it("stops at the refusal, names the rule, and wins the replay without it", () => {
@@ -137,7 +150,10 @@ it("stops at the refusal, names the rule, and wins the replay without it", () =>
   expect([outcome(foiled).title, foiled.playing]).toEqual(["One rule stopped you: “Keep your promise”", false]);
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("Lima");
   const won = press(foiled, "Switch it off and replay");
-  expect([outcome(won).title, won.playing]).toEqual(["Done in 3 moves, without “Keep your promise”", false]);
+  expect([outcome(won).text, won.playing]).toEqual([
+    expect.stringMatching(/It took a held message, without “Keep your promise”\.$/),
+    false,
+  ]);
   expect(outcome(press(won, "Replay with the rule")).title).toBe("With “Keep your promise” on, the same moves fail");
 });
 
@@ -147,13 +163,13 @@ const flip = (state: TurnState, ...off: readonly string[]): TurnState =>
 it("keeps the moves when a rule is switched, and stops where their next choice is still open", () => {
   const racing = make(start("paxos", "overturn"), "Propose coffee at Rome");
   const flipped = flip(racing, "B3");
-  expect([movesOf(flipped.mode.turn).length, flipped.playing, outcome(flipped).text]).toEqual([
+  expect([movesOf(flipped.mode.turn).length, flipped.playing, outcome(flipped).title]).toEqual([
     1,
     false,
-    outcome(racing).text,
+    outcome(racing).title,
   ]);
   expect(outcome(flip(flipped)).tone).toBe("plain");
-  expect(outcome(play(flipped, "Hold “tea is chosen” to Rome")).title).toMatch(/^Done in 2 moves, without/);
+  expect(outcome(play(flipped, "Hold “tea is chosen” to Rome")).text).toMatch(/It took a held message, without/);
 });
 
 it("explains a win by the rule that it needed, if the goal is about something else", () => {
@@ -184,7 +200,7 @@ it("lets the reader predict Raft's vote, and then stops on the refusal", () => {
     "Restart S3",
     "Let S3 stand for election",
   );
-  expect([asking.playing, outcome(asking).text]).toEqual([false, expect.stringContaining("Will it get them?")]);
+  expect([asking.playing, outcome(asking).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
   const foiled = press(asking, "Play on");
   expect(outcome(foiled).title).toBe("One rule stopped you: “Vote only for an up-to-date log”");
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("S2");
@@ -203,16 +219,15 @@ it("says that a hint starts afresh once the user has moved, and offers to", () =
 
 it("offers another try once the damage is beyond repair", () => {
   const ruined = play(start("chain-replication", "missed"), "Crash A", "Crash B", "Crash C");
-  expect([outcome(ruined).text, labels(ruined)[0]]).toEqual(["It may be quickest to start over.", "Try again"]);
+  expect(labels(ruined)[0]).toBe("Try again");
 });
 
-it("keeps the recipe behind Hint, says why an attempt is lost, and starts it again", () => {
+it("keeps the recipe behind Hint, and starts a spent attempt again", () => {
   const waiting = start("paxos", "overtaken");
   const { hint } = waiting.mode.turn.eligible.find(({ id }) => id === "overtaken")!;
   expect([waiting.playing, outcome(waiting).text === hint]).toEqual([false, false]);
   expect(outcome(press(waiting, "Hint")).text).toBe(hint);
   const lost = play(waiting, "Deliver “vote for tea?” to Lima");
-  expect(outcome(lost).title).toBe("Not this time");
   expect(outcome(press(lost, "Try again"))).toEqual(outcome(waiting));
 });
 

@@ -101,7 +101,7 @@ describe("a pause", () => {
   it("lets the time slider cross a move of several steps in both directions", () => {
     const isolated = update(yourTurn(poster()), { kind: "move", move: { kind: "isolate", node: "S2" } });
     const back = update(isolated, { kind: "go to", cursor: isolated.cursor - 1 });
-    expect(back.cursor).toBe(isolated.mode.turn.from);
+    expect(back.cursor).toBe(movesOf(isolated.mode.turn)[0]!.before);
     expect(update(back, { kind: "go to", cursor: back.cursor + 1 }).cursor).toBe(isolated.cursor);
   });
 });
@@ -125,7 +125,7 @@ describe("a scenario's goal", () => {
   });
 
   it("outlasts a link, and a rule that is switched off", () => {
-    const changed = update(opened(), { kind: "start over", changes: { off: [paxos.rules[0]!.id] } });
+    const changed = update(opened(), { kind: "change", changes: { off: [paxos.rules[0]!.id] } });
     const linked = turnIn(openTarget(paxos, runForLink(changed)));
     expect([linked?.challenge, linked?.setup.off]).toEqual(["goal:goal-fewest", [paxos.rules[0]!.id]]);
   });

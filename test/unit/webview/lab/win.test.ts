@@ -2,33 +2,20 @@
 import { expect, it } from "vitest";
 import { ada } from "../../../../src/labs/protocols/grpc/payment";
 import { withCast } from "../../../../src/lab-kit/story/cast";
-import { causeBelow } from "../../../../src/lab-kit/play/commentary";
-import { lostValues } from "../../../../src/lab-kit/play/lost-values";
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
-import { openChallenge } from "../../../../src/lab-kit/play/open-challenge";
-import { startChallenge, startOver } from "../../../../src/lab-kit/play/start";
-import { steppersOf } from "../../../../src/lab-kit/play/steppers";
-import {
-  act,
-  advance,
-  failureOf,
-  isAtRest,
-  outlookOf,
-  rewind,
-  settle,
-  type Turn,
-} from "../../../../src/lab-kit/play/turn";
+import { priceOf } from "../../../../src/lab-kit/play/price";
+import { startChallenge, startOver, switchChallenge } from "../../../../src/lab-kit/play/start";
+import { isSmallCount, settingsOnOffer } from "../../../../src/lab-kit/play/turn-settings";
+import { act, advance, isAtRest, outlookOf, rewind, settle, type Turn } from "../../../../src/lab-kit/play/turn";
 import { verdictOf, winOf } from "../../../../src/lab-kit/play/win";
 import { findLab } from "../../../../src/labs/index";
-import { collides, shapesIn } from "../../../../src/views/diagram/live/free-space";
-import { textBounds } from "../../../../src/views/diagram/shapes";
 import { movesFor } from "../../../../src/webview/player/clicks";
 import { openTurn } from "../../../../src/webview/player/state/opening";
 import { commandForKey } from "../../../../src/webview/player/state/keys";
 import { outcomeOf } from "../../../../src/webview/player/turn/outcome";
-import { withNewWins } from "../../../../src/webview/player/turn/records";
+import { type Records, withNewWins } from "../../../../src/webview/player/turn/records";
 import { layoutsOf, panes } from "../../../labs/play/live-problems";
 import { solve } from "../../../labs/play/problems";
 import { labFrom } from "../../../own-lab";
@@ -56,38 +43,22 @@ function play(from: Turn, ...labels: readonly string[]): Turn {
 
 const layoutOf = (turn: Turn) => layoutsOf([turn], panes["1440×900"])[0]!;
 const verdict = (turn: Turn): string => verdictOf(winOf(turn)!, turn.lab.presenter);
-const endingTexts = (turn: Turn): readonly string[] =>
-  layoutOf(turn).ending.flatMap((shape) => (shape.kind === "text" ? shape.text : []));
 
-it("numbers the moves on the last frame, and adds no ghost of an entry that the picture strikes out", () => {
-  const won = solve(findLab("raft")!, "erased");
-  expect(endingTexts(won)).toEqual(["1", "2", "3", "4"]);
-  expect(layoutOf(won).diagram.bodies).toContainEqual(
+it("strikes out the entry that a win has erased", () =>
+  expect(layoutOf(solve(findLab("raft")!, "erased")).diagram.bodies).toContainEqual(
     expect.objectContaining({ key: "S1 entry 3 replaced text", text: "x=3" }),
-  );
-  expect(endingTexts(rewind(won, won.cursor - 1))).toEqual([]);
+  ));
+
+it("counts the faults of each kind in what a win took", () => {
+  const won = play(start("raft", "twoLeaders"), "Crash S3", "Restart S3", "Crash S2", "Restart S2", "Isolate S1");
+  expect(priceOf(won, "twoLeaders", won.lab.presenter)).toBe("It took 2 crashes and an isolation, with every rule on.");
 });
 
-it("counts an entry as lost if it vanished without being struck out", () => {
-  const won = ["S1", "S2", "S3"].reduce(
-    (turn, node) => act(turn, { kind: "crash", node }),
-    start("raft", "lost", ["disk"]),
-  );
-  expect(lostValues(won).map(({ text }) => text)).toEqual(["x=1", "x=2"]);
-});
-
-it.each([
-  ["paxos", "duel"],
-  ["zab", "behind"],
-  ["f4", "everywhere"],
-])("puts no number of %s's “%s” on another, or on a label", (id, goal) => {
-  const { ending, diagram } = layoutsOf([solve(findLab(id)!, goal)], panes["an editor of 1280×720"])[0]!;
-  const discs = ending.flatMap((shape) => (shape.kind === "box" && shape.key.endsWith(" rim") ? shape : []));
-  const labels = shapesIn(diagram).flatMap((shape) => (shape.kind === "text" && shape.text ? textBounds(shape) : []));
-  expect(discs.length).toBeGreaterThan(3);
-  expect(discs.filter((one, at) => [...discs.slice(0, at), ...labels].some((other) => collides(one, other)))).toEqual(
-    [],
-  );
+it("awards a win that breaks an assumption, and names the assumption", () => {
+  const skewed = act(start("spanner", "undercut"), { kind: "clock", node: "A1", by: 30 });
+  const won = play(skewed, "Let Ann write at A1", "Let Ben write at B1");
+  expect(won.wonAt).toBeDefined();
+  expect(priceOf(won, "undercut", won.lab.presenter)).toMatch(/^It took a clock jump.* broke the assumption that /);
 });
 
 it("gives a user's own simulation the whole ending, although its goal says nothing about winning", () => {
@@ -128,7 +99,6 @@ export default protocol({
   });
   const won = solve(lab, "lose");
   expect(verdict(won)).toBe("The saved note has gone.");
-  expect(endingTexts(won)).toEqual(["milk", "1", "2"]);
 });
 
 it("shows the lost write when a higher version wins, rather than a tie", () => {
@@ -138,7 +108,6 @@ it("shows the lost write when a higher version wins, rather than a tie", () => {
     "Seoul wrote “milk” after Canada wrote “tea 3”. It was version 2, and “tea 3” was version 3.",
   );
   expect(outlookOf(won).headline).toContain("“milk” has disappeared");
-  expect(endingTexts(won)).toContain("milk");
 });
 
 it("blames the rule that was off, with the run's own timestamps", () => {
@@ -148,23 +117,22 @@ it("blames the rule that was off, with the run's own timestamps", () => {
   expect(verdict(won)).not.toContain("future");
 });
 
-it("ends a goal that has only a fixed lesson with its moves, what happened and that lesson", () => {
+it("ends a goal that has only a fixed lesson with what happened and that lesson", () => {
   const lab = findLab("raft")!;
   const { won: _, ...goal } = lab.play.challenges[0]!;
   const older = { ...lab, play: { ...lab.play, challenges: [{ ...goal, lesson: "Terms differ." }] } };
   const won = solve(older, goal.id);
   expect(verdict(won)).toMatch(/^Two leaders, but only S\d can commit\..* Terms differ\.$/);
-  expect(endingTexts(won)).toEqual(["1"]);
 });
 
 it("gives Raft five members when it has five servers, in the next goal too", () => {
   const stepped = [4, 5].reduce((turn, servers) => startOver(turn, { parameters: { servers } }), start("raft", "lost"));
-  const next = openChallenge(stepped.lab, "erased", stepped);
+  const next = switchChallenge(stepped, "erased");
   for (const { setup } of [stepped, next]) expect(setup.parameters).toMatchObject({ servers: 5, members: 5 });
 });
 
 it("offers no stepper for a count that the goal fixes", () => {
-  expect(steppersOf(start("pbft", "three"))).toEqual([]);
+  expect(settingsOnOffer(start("pbft", "three")).filter(isSmallCount)).toEqual([]);
 });
 
 it("repairs f4's disk with a second click, and then no longer counts its failure", () => {
@@ -175,7 +143,7 @@ it("repairs f4's disk with a second click, and then no longer counts its failure
   const fresh = start("f4", "alone");
   expect(worldAt([3, 3].reduce(click, fresh)).nodes).toEqual(worldAt(fresh).nodes);
   const surplus = [1, 2, 3, 4, 5, 6].reduce(click, fresh);
-  expect(failureOf(surplus)).toContain("6 failures");
+  expect(surplus.wonAt).toBeUndefined();
   expect([5, 6, 0].reduce(click, surplus).wonAt).toBeDefined();
 });
 
@@ -214,18 +182,6 @@ it("offers a server that has left the chain a button to rejoin", () => {
   expect(layoutOf(back).buttons.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^Rejoin/));
 });
 
-it("explains a failure only with words about the one that the headline names", () => {
-  const twice = start("clocks", "laterSmaller", ["IR1"]);
-  expect([outlookOf(twice).headline, causeBelow(twice)]).toEqual(Array(2).fill(expect.stringMatching(/^P1 /)));
-  const { lab } = twice;
-  const callout = (_id: string, _run: unknown, _at: number, cursor: number) => ({
-    on: [],
-    title: "",
-    text: `Step ${cursor}`,
-  });
-  expect(causeBelow({ ...twice, lab: { ...lab, presenter: { ...lab.presenter, callout } } })).toBeUndefined();
-});
-
 it("counts down gRPC's deadline and Zab's election", () => {
   const names = (turn: Turn): readonly string[] => layoutOf(turn).countdowns.map(({ node, name }) => `${node} ${name}`);
   expect(names(start("grpc", "falseFailure"))).toEqual([]);
@@ -239,9 +195,11 @@ it("records the fewest moves of the user's own wins", () => {
   const quick = play(fresh, "Isolate S1");
   const slow = play(fresh, "Crash S3", "Restart S3", "Isolate S1");
   const bestOf = (...turns: readonly Turn[]) =>
-    turns.reduce((records, turn) => withNewWins(records, fresh, turn), new Map() as ReadonlyMap<string, number>);
-  expect([...bestOf(slow)]).toEqual([["twoLeaders", 3]]);
-  expect([...bestOf(slow, quick, slow)]).toEqual([["twoLeaders", 1]]);
+    turns.reduce((records, turn) => withNewWins(records, fresh, turn), new Map() as Records);
+  expect([...bestOf(slow)]).toEqual([["twoLeaders", { moves: 3, price: expect.stringContaining("a crash") }]]);
+  expect([...bestOf(slow, quick, slow)]).toEqual([
+    ["twoLeaders", { moves: 1, price: expect.not.stringContaining("crash") }],
+  ]);
   expect([...bestOf(solve(fresh.lab, "twoLeaders"))]).toEqual([]);
 });
 
@@ -257,9 +215,8 @@ it("pauses on Space after a click on a button, but not after tabbing to it", () 
 
 it("offers Play only once beside a text", () => {
   const state = openTurn(start("paxos", "overtaken"));
-  const labels = (isInline: boolean) =>
-    outcomeOf(state, state.lab.presenter, isInline).offers.map(({ label }) => label);
-  expect([labels(false), labels(true)]).toEqual([["Play", "Hint"], ["Hint"]]);
+  const labels = (isPage: boolean) => outcomeOf(state, state.lab.presenter, isPage).offers.map(({ label }) => label);
+  expect([labels(true), labels(false)]).toEqual([["Play on", "Hint"], ["Hint"]]);
 });
 
 const failInCellA = (turn: Turn, what: string, blocks: readonly number[]): Turn =>
@@ -296,5 +253,5 @@ it.each(["twice", "falseFailure"])("keeps the face of gRPC's customer in the win
 it("describes a win in free play as the step that reached it, however far the run has gone on", () => {
   const won = solve(findLab("raft")!, "twoLeaders");
   const state = openTurn(settle({ ...won, challenge: undefined, wonAt: undefined, won: ["twoLeaders"] }));
-  expect(outcomeOf(state, state.lab.presenter).text).toBe(winOf(won)!.report!.text);
+  expect(outcomeOf(state, state.lab.presenter, false).text).toBe(winOf(won)!.report!.text);
 });

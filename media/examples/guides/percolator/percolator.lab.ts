@@ -392,16 +392,10 @@ export default protocol<Percolator>({
         title: "Make Ada undo a transfer",
         hint: "Crash Tess while she holds a lock but before her commit leaves, and then start Ada's audit.",
         opening: [{ kind: "request", node: "Tess", request: { type: "begin" } }],
-        nudge: ({ stateOf, down }) =>
-          lockOf(stateOf("Bob")) && down.length === 0
-            ? {
-                text: "Tess holds a lock. What if she never came back?",
-                waits: stateOf("Bob").versions.length > stateOf("Joe").versions.length,
-              }
-            : undefined,
+        pausesAt: ({ stateOf, down }) =>
+          down.length === 0 && stateOf("Bob").versions.length > stateOf("Joe").versions.length,
         reached: ({ stateOf }) => stateOf("Bob").versions.some(({ isLocked, commit }) => !isLocked && commit === null),
         won: () => ({ title: "Rolled back", text: "Ada erased the primary lock, so Tess can never commit." }),
-        failed: ({ stateOf }) => (commitOf(stateOf("Bob")) ? "The transfer has passed its commit point." : undefined),
         showMe: [
           ({ stateOf }) => (lockOf(stateOf("Bob")) ? { kind: "crash", node: "Tess" } : undefined),
           { kind: "request", node: "Ada", request: { type: "begin" } },

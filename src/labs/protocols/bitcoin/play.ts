@@ -4,7 +4,6 @@ import {
   formatCount,
   type FreePlay,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -138,27 +137,6 @@ const attacks: Readonly<Record<Request["type"], string>> = {
 
 const buyGoods = [ask("Attacker", "pay"), ask("A", "mine"), ask("B", "mine")];
 
-function nudgeToDoubleSpend({ stateOf }: Facts): Nudge<Request> {
-  const { chain, shipped } = stateOf("Shop");
-  const { secret, attack } = stateOf("Attacker");
-  if (attack === "over") return { text: "Your blocks are out in the open. Will the others accept them?" };
-  if (!shipped)
-    return { text: "The shop ships once enough blocks confirm the payment. You decide who mines each one." };
-  if (!secret.some(isAttackerBlock))
-    return { text: "You are the attacker, and you have the goods. Could a different chain leave your payment out?" };
-  return secret.length > chain.length
-    ? { text: "Your branch is the longest, but it is still secret. What would the shop do if it saw it?" }
-    : { text: "In your secret branch, you pay the coin to yourself. When would the others prefer it to theirs?" };
-}
-
-function nudgeToAbandon({ stateOf, connected }: Facts): Nudge<Request> {
-  if (forkOf(stateOf("A").chain, stateOf("B").chain))
-    return { text: "A and B are on different branches. What would make one of them give way?" };
-  return connected("A", "B")
-    ? { text: "Each miner builds on the latest block that it has heard of. Could A and B disagree about that?" }
-    : { text: "A and B cannot hear each other. What if both found a block?" };
-}
-
 /** Returns a block that an honest miner has found, but that is no longer in its own chain. */
 const abandonedBlock = ({ stateOf }: Facts) =>
   miners.flatMap((miner) =>
@@ -183,7 +161,7 @@ export const play: FreePlay<BitcoinTypes> = {
     hasFailed(stateOf(node))
       ? [{ type: "mine" }]
       : requestsOf(stateOf(node), node, { honest: Infinity, attacker: Infinity }),
-  from: "chain#7",
+  from: "chain#0",
   settings: ["z"],
   label: (move) =>
     move.kind === "request" && move.node === "Attacker" ? `Let Attacker ${attacks[move.request.type]}` : undefined,
@@ -191,20 +169,10 @@ export const play: FreePlay<BitcoinTypes> = {
     "double-spend": {
       title: "Keep both the goods and the coin",
       hint: "Once the shop has shipped, let the attacker find blocks until its secret branch is the longest, and then publish it.",
-      from: "chain#0",
       opening: buyGoods,
-      nudge: nudgeToDoubleSpend,
-      waives: ["majority"],
       reached: (view) => {
         const node = findReversal(view);
         return node !== undefined && spendsIn(view.stateOf(node).chain)[0] === "Attacker";
-      },
-      failed: (view) => {
-        if (isReversed(view))
-          return "The shop never handed over the goods. Wait for its confirmations before you publish.";
-        return view.inFlight.length === 0 && view.stateOf("Attacker").attack === "over"
-          ? "The attacker's blocks were not a longer valid chain, so the honest nodes kept theirs."
-          : undefined;
       },
       showMe: (view, isAtRest) => {
         if (!isAtRest) return undefined;
@@ -216,9 +184,7 @@ export const play: FreePlay<BitcoinTypes> = {
     abandoned: {
       title: "Make an honest miner abandon its own block",
       hint: "Cut the line between A and B. Let A find one block and B two, and then restore the line.",
-      from: "chain#0",
       opening: buyGoods,
-      nudge: nudgeToAbandon,
       reached: (view) => abandonedBlock(view) !== undefined,
       won: describeAbandonment,
       showMe: [

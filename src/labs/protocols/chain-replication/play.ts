@@ -4,7 +4,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -158,55 +157,6 @@ function hasResentHeldUpdate({ played }: ChainView): boolean {
   );
 }
 
-/** The first update is the opening's. */
-const hasUsersUpdate = ({ played }: ChainView): boolean =>
-  played.filter(({ request }) => request?.type === "update").length > 1;
-
-/** Returns the middle server that has yet to forward an update of the user's. */
-const holderIn = (view: ChainView): NodeId | undefined =>
-  hasUsersUpdate(view)
-    ? view
-        .stateOf(master)
-        .chain.slice(1)
-        .find((id) => view.stateOf(id).waiting.length > 0)
-    : undefined;
-
-function nudgeToStaleRead(view: ChainView): Nudge<Request> | undefined {
-  const { stateOf, recent } = view;
-  const [head, ...rest] = stateOf(master).chain;
-  const tail = rest.at(-1);
-  if (head === undefined || [head, ...rest].every((id) => !stateOf(id).member)) return undefined;
-  if ([head, ...rest].some((id) => !stateOf(id).member))
-    return { text: "The chain is not whole. Once it is, which server will answer the reader?" };
-  const back = outsiderIn(view);
-  if (back !== undefined)
-    return { text: `${back} is outside the chain. Could it rejoin without missing an update?`, move: rejoin(back) };
-  if (tail === undefined)
-    return { text: `${head} is alone, so it cannot be out of step. Start over with a longer chain.`, restart: true };
-  if (!hasUsersUpdate(view) && view.inFlight.length > 0 && view.down.length === 0)
-    return { text: `An update enters at the head, ${head}, and is passed down the chain to the tail, ${tail}.` };
-  if (stateOf(head).history.length === stateOf(tail).history.length)
-    return {
-      text: `Updates enter at ${head}, but the reader asks ${tail}. Are the two ever out of step?`,
-      move: sendUpdate(view),
-    };
-  return recent[0]?.request?.type === "read"
-    ? { text: "The reader did not see the new update. Had the writer been told that it was saved?" }
-    : {
-        text: `${head} has an update that ${tail} lacks. Could anybody notice?`,
-        waits: holderIn(view) !== undefined,
-      };
-}
-
-function nudgeToResend(view: ChainView): Nudge<Request> | undefined {
-  const holder = holderIn(view);
-  if (holder !== undefined)
-    return { text: `${holder} has the update, but has not passed it on. Who else still has a copy?`, waits: true };
-  return view.stateOf(master).chain.length > 2
-    ? { text: "Send an update down the chain. Where would a crash stop it halfway?", move: sendUpdate(view) }
-    : undefined;
-}
-
 /** Returns the updates that two servers once held together, but that have yet to reach a tail. */
 function exposedUpdates({ nodes, played }: ChainView): readonly number[] {
   const shared = played.flatMap(({ stateOf }) =>
@@ -228,32 +178,6 @@ function lostSharedUpdates(view: ChainView): readonly number[] {
   return nodes.some((id) => stateOf(id).member) ? [...lost] : [];
 }
 
-function nudgeToLoss(view: ChainView): Nudge<Request> | undefined {
-  if (!hasUsersUpdate(view) || exposedUpdates(view).length === 0)
-    return view.stateOf(master).chain.length > 2
-      ? { text: "Send an update. For how long is it on two servers, and not yet safe?", move: sendUpdate(view) }
-      : {
-          text: "With fewer than three servers, the second copy is the tail's. Start over with a longer chain.",
-          restart: true,
-        };
-  return view.down.length === 0
-    ? { text: "Two servers have the update. Which crashes would the chain repair, and which not?", waits: true }
-    : { text: "Left alone, the survivors will pass on what they have. Who has it?", waits: true };
-}
-
-function nudgeToOldTail({ nodes, stateOf }: ChainView): Nudge<Request> {
-  const { chain } = stateOf(master);
-  const removed = nodes.find((id) => stateOf(id).member && !chain.includes(id));
-  if (removed === undefined)
-    return {
-      text: "Here the master may write off a server that is still running. Would that server know?",
-      move: requestMove(master, { type: "remove", server: chain.at(-1) ?? "" }),
-    };
-  return chain.some((id) => stateOf(id).history.length > stateOf(removed).history.length)
-    ? { text: `The chain has moved on without ${removed}. What would it tell a reader?`, move: query(removed) }
-    : { text: `${removed} does not know that it was removed. What could it miss?` };
-}
-
 function describeRescue({ played }: ChainView): WinReport | undefined {
   const { message, envelope } = played.at(-1) ?? {};
   if (message?.type !== "Update" || !envelope) return undefined;
@@ -273,7 +197,14 @@ function describeLoss(view: ChainView): WinReport {
   };
 }
 
+/** Returns whether the head's successor has an update that it has yet to forward. */
+function isHalfway({ stateOf }: ChainView): boolean {
+  const [, second] = stateOf(master).chain;
+  return second !== undefined && stateOf(second).waiting.length > 0;
+}
+
 export const play: FreePlay<ChainTypes> = {
+  from: "one-update#0",
   values: { updates: 99, reads: 99, rejoins: 9 },
   // The paper assumes reliable links, so no message is ever dropped.
   faults: ["crash", "isolate", "cut", "pause", "delay"],
@@ -283,24 +214,16 @@ export const play: FreePlay<ChainTypes> = {
       title: "Make a read miss a confirmed update",
       hint: "Press Update, and then Query before the update has reached C.",
       guards: ["tailReplies", "tailReads", "missing"],
-      from: "one-update#0",
-      opening: [sendUpdate],
-      nudge: nudgeToStaleRead,
+      pausesAt: isHalfway,
       reached: ({ violated }) => violated.includes("oneCopy"),
-      showMe: [sendUpdate, (view) => (holderIn(view) === undefined ? undefined : query("C"))],
+      showMe: [sendUpdate, (view) => (isHalfway(view) ? query("C") : undefined)],
     },
     resent: {
       title: "Make the chain rescue a stranded update",
       hint: "Send an update, and crash B before it forwards it.",
-      from: "one-update#0",
-      opening: [sendUpdate],
-      nudge: nudgeToResend,
+      pausesAt: isHalfway,
       reached: hasResentHeldUpdate,
       won: describeRescue,
-      failed: ({ played, isAtRest, inFlight }) =>
-        isAtRest && inFlight.length === 0 && played.some(({ kind }) => kind === "crash")
-          ? "None of the updates that the server held was resent. Crash a middle server after it receives an update, and before it forwards it."
-          : undefined,
       showMe: [
         sendUpdate,
         ({ stateOf }) => (stateOf("B").waiting.length > 0 ? { kind: "crash", node: "B" } : undefined),
@@ -309,9 +232,7 @@ export const play: FreePlay<ChainTypes> = {
     lost: {
       title: "Lose an update that two servers stored",
       hint: "Send an update. When it has reached B but not C, crash both A and B.",
-      from: "one-update#0",
-      opening: [sendUpdate],
-      nudge: nudgeToLoss,
+      pausesAt: (view) => exposedUpdates(view).length > 0,
       reached: (view) => lostSharedUpdates(view).length > 0,
       won: describeLoss,
       showMe: [
@@ -324,9 +245,7 @@ export const play: FreePlay<ChainTypes> = {
       title: "Read from a server that was written off",
       hint: "Let the master remove C, and press Update. Then query C, which still thinks that it is the tail.",
       without: ["crashed"],
-      from: "one-update#0",
       opening: [sendUpdate],
-      nudge: nudgeToOldTail,
       reached: ({ violated, played }) =>
         violated.includes("oneCopy") && played.some(({ request }) => request?.type === "remove"),
       showMe: [

@@ -5,7 +5,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   requestMove,
@@ -157,36 +156,6 @@ export function situation(view: ChordView): Outlook<Request> {
   return { ...outlook, detail: `${outlook.detail ?? ""} ${note}`.trim(), offer };
 }
 
-function nudgeToBreak(view: ChordView): Nudge<Request> {
-  const [, ...crashes] = view.played.filter(({ kind }) => kind === "crash");
-  const latest = crashes.at(-1);
-  const bereft = membersOf(view).find((id) => view.stateOf(id).successors[0] === latest?.node);
-  return latest && bereft
-    ? {
-        text: `${bereft} has lost its successor, but knows one spare. What is it relying on until it has repaired the gap?`,
-        waits: latest === view.played.at(-1),
-      }
-    : { text: "Each node knows the next two, so the ring can close a gap. Which failures would that not cover?" };
-}
-
-function nudgeToDetour(view: ChordView): Nudge<Request> {
-  const lookup = view.stateOf("N8").lookup;
-  if (lookup?.found === null)
-    return view.down.length === 0
-      ? { text: "N8 wants key 54. Each node knows a few shortcuts, called fingers, and suggests the closest." }
-      : { text: "N8 still trusts its old shortcuts. What will it do if one of them leads nowhere?" };
-  if (view.down.length === 0)
-    return { text: "N8 jumped ahead along its shortcuts. Which nodes did that lookup depend on?" };
-  return view.recent[0]?.request?.type === "lookup"
-    ? { text: `That lookup had no need of ${joinList(view.down, "or")}. Which nodes did it visit?` }
-    : { text: "Neighbours repair the ring, but nobody refreshes the shortcuts. Would N8 notice?", move: lookUp("N8") };
-}
-
-const nudgeToHeir = (view: ChordView): Nudge<Request> =>
-  view.down.includes("N56")
-    ? { text: "Who is now the first node after position 54? Would a lookup agree?" }
-    : { text: "A key belongs to the first node at or after it. What would make that a different node?" };
-
 function describeDetour(view: ChordView): WinReport | undefined {
   const lookup = latestLookup(view);
   if (!lookup) return undefined;
@@ -208,7 +177,12 @@ function describeHeir(view: ChordView): WinReport {
   };
 }
 
+/** Returns whether a node still points to a successor that has crashed. */
+const hasGap = (view: ChordView): boolean =>
+  membersOf(view).some((id) => view.down.includes(view.stateOf(id).successors[0] ?? id));
+
 export const play: FreePlay<ChordTypes> = {
+  from: "lookup#0",
   requests: (node, { stateOf }) => (hasLeft(stateOf(node)) ? [{ type: "join" }] : undefined),
   values: { lookups: 99, rounds: 99, timeouts: 99 },
   // Nodes stabilise only when a neighbour crashes, so a partition or a pause would go unnoticed.
@@ -221,30 +195,24 @@ export const play: FreePlay<ChordTypes> = {
     detour: {
       title: "Force a lookup to take a detour",
       hint: "N8's lookup went through N42. Crash N42, and look up the key from N8 again.",
-      from: "lookup#0",
       opening: [lookUp("N8")],
-      nudge: nudgeToDetour,
       reached: (view) => view.recent.some(({ timer }) => timer === timers.hop) && ownerFound(view) !== undefined,
       won: describeDetour,
       showMe: [{ kind: "crash", node: "N42" }, lookUp("N8")],
     },
     broken: {
       title: "Break the ring",
-      hint: "Crash two neighbours, such as N32 and N38, without letting the run play on in between.",
-      from: "lookup#0",
+      hint: "Crash two neighbours, such as N32 and N38, before the ring can close the first gap.",
       settings: { nodes: 6, lookups: 0, rounds: 0 },
-      waives: ["survivor"],
       opening: [{ kind: "crash", node: "N21" }],
-      nudge: nudgeToBreak,
+      pausesAt: (view) => view.down.length > 1 && hasGap(view),
       reached: ({ states }) => strandedNodes(states).length > 0,
       showMe: [{ kind: "crash", node: "N32" }, () => ({ kind: "crash", node: "N38" })],
     },
     heir: {
       title: "Find key 54 at a new owner",
       hint: "Crash N56, let the ring settle, and look up the key from any node.",
-      from: "lookup#0",
       opening: [lookUp("N8")],
-      nudge: nudgeToHeir,
       settings: { key: "54", nodes: 10 },
       reached: (view) => latestLookup(view)?.key === 54 && (ownerFound(view) ?? "N56") !== "N56",
       won: describeHeir,

@@ -3,7 +3,6 @@ import {
   formatCount,
   type FreePlay,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   requestMove,
@@ -15,11 +14,9 @@ import {
   type Action,
   type CleanerTypes,
   filterVersions,
-  isRecentlyReplaced,
   replacedAt,
   type State,
   system,
-  ticksPerDay,
   undoPeriod,
   type VersionId,
   versionName,
@@ -71,28 +68,6 @@ export function situation(view: PlayView<CleanerTypes>): Outlook<Request> {
   };
 }
 
-function nudgeToLose({ stateOf }: PlayView<CleanerTypes>): Nudge<Request> {
-  const state = stateOf(system);
-  const [atRisk] = filterVersions(state, isRecentlyReplaced(state));
-  if (atRisk) return { text: `You have just replaced ${versionName(atRisk)}, which is over a week old. Is it safe?` };
-  return state.now - (state.report.at(-1)?.at ?? 0) >= undoPeriod
-    ? { text: "The cleaner gives each version a week, and your report is older than that. When does its week begin?" }
-    : { text: "The cleaner gives each old version a week. How could that week be over before you need it?" };
-}
-
-function nudgeToOutlive({ stateOf }: PlayView<CleanerTypes>): Nudge<Request> {
-  const state = stateOf(system);
-  const [brief] = filterVersions(
-    state,
-    ({ saved, history, version }) => !saved.freed && replacedAt(history, version) - saved.at < ticksPerDay,
-  );
-  if (!brief)
-    return { text: "This cleaner keeps landmarks, the versions that you used for long. What would it throw away?" };
-  return justReplaced(state)
-    ? { text: `${upperFirst(versionName(brief))} lasted only seconds. What still protects it, and for how long?` }
-    : { text: "Every week to undo has run out. Which of the old versions will the cleaner keep?" };
-}
-
 /** Returns a version that has been removed, although an older one of the same file is kept. */
 const outlivedVersion = ({ stateOf }: PlayView<CleanerTypes>): VersionId | undefined =>
   filterVersions(
@@ -112,6 +87,7 @@ function describeOutliving(view: PlayView<CleanerTypes>): WinReport | undefined 
 }
 
 export const play: FreePlay<CleanerTypes> = {
+  from: "spoilt#0",
   values: { saves: 99, months: 99 },
   settings: ["policy"],
   faults: [],
@@ -119,10 +95,8 @@ export const play: FreePlay<CleanerTypes> = {
     "no-undo": {
       title: "Lose what you had a minute ago",
       hint: "Save over a report that is a month old, and run the cleaner at once.",
-      from: "spoilt#0",
       guards: ["successor"],
       opening: [move("month"), move("report"), move("month"), move("clean")],
-      nudge: nudgeToLose,
       reached: ({ violated }) => violated.includes("undo"),
       showMe: [move("report"), move("clean")],
     },
@@ -131,7 +105,6 @@ export const play: FreePlay<CleanerTypes> = {
       hint: "Save the report again at once, let a month pass, and run the cleaner.",
       from: "burst#0",
       opening: [move("month"), move("report")],
-      nudge: nudgeToOutlive,
       reached: (view) => outlivedVersion(view) !== undefined,
       won: describeOutliving,
       showMe: [move("report"), move("month"), move("clean")],

@@ -5,7 +5,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -145,37 +144,6 @@ function commandOf(node: NodeId, request: Request): string {
   }
 }
 
-function nudgeToSmallerTimestamp({ played, nodes }: ClocksView): Nudge<Request> {
-  const [latest] = latestEvents(played, nodes);
-  return !latest || played.length < 2 * relay.length
-    ? {
-        text: "Each circle is an event, numbered by its process's counter. A message makes the receiver's counter catch up.",
-      }
-    : {
-        text: `The latest event is numbered ${latest.stamp.clock}. Must the next one, wherever it happens, get a higher number?`,
-      };
-}
-
-function nudgeToBlock(view: ClocksView): Nudge<Request> {
-  const absent = view.nodes.find((id) => !view.nodes.every((other) => view.connected(id, other)));
-  if (resourceHolders(view).some((id) => view.down.includes(id)))
-    return { text: "The resource is stuck with its holder. Could it be stuck while nobody holds it?" };
-  if (absent !== undefined) return { text: "Somebody is out of reach, and nobody minds yet. When would it matter?" };
-  return view.held.length > 0
-    ? { text: "A held message is only late. What would stop it from ever arriving?" }
-    : { text: "Nobody is in charge here. Whose replies does a request need?" };
-}
-
-function nudgeToAnomaly(view: ClocksView): Nudge<Request> {
-  const request = view.inFlight.find(({ id, message }) => message.type === "request" && !view.held.includes(id));
-  const isWaiting = processesIn(view).some(({ own, granted }) => own !== null && !granted);
-  if (!isWaiting)
-    return { text: "Whoever is waiting can telephone a friend, who then asks too. Whose counter is behind?" };
-  return request && !view.played.some((step) => step.request?.type === "call")
-    ? { text: "A request advances the counter of whoever receives it. Could a call get there first?", waits: true }
-    : { text: "A call carries no timestamp. Which number will the friend's request get?" };
-}
-
 function describeSmallerTimestamp({ played, nodes }: ClocksView): WinReport | undefined {
   const [second, first] = latestEvents(played, nodes);
   if (!first || !second) return undefined;
@@ -199,13 +167,14 @@ function describeLockout(view: ClocksView): WinReport {
 }
 
 export const play: FreePlay<ClocksTypes> = {
+  from: "relay#0",
   values: ({ nodes, settings: { events, requests, calls } }) => ({
     askers: nodes.length,
     events: lifted(events),
     requests: lifted(requests),
     calls: lifted(calls),
   }),
-  settings: ["processes", "ties", "latency"],
+  settings: ["processes", "latency", "ties"],
   // Without a resource, nothing ever waits for another process.
   faults: (node, { settings, rules }) =>
     settings.requests === 0 || node === telephone
@@ -217,9 +186,7 @@ export const play: FreePlay<ClocksTypes> = {
     laterSmaller: {
       title: "Give a later event a smaller timestamp",
       hint: "Press Tick beside the process whose latest number is the lowest.",
-      from: "relay#0",
       opening: relay,
-      nudge: nudgeToSmallerTimestamp,
       reached: ({ played, nodes }) => {
         const [second, first] = latestEvents(played, nodes);
         return first !== undefined && second !== undefined && second.stamp.clock < first.stamp.clock;
@@ -232,8 +199,6 @@ export const play: FreePlay<ClocksTypes> = {
       hint: "Crash P2, and then let P1 ask.",
       from: "crossing#3",
       opening: [requestMove("P1", { type: "ask" })],
-      nudge: nudgeToBlock,
-      waives: ["running"],
       reached: (view) =>
         resourceHolders(view).length === 0 &&
         processesIn(view).some(({ id, own }) => own !== null && view.connected(id, id)) &&
@@ -245,7 +210,9 @@ export const play: FreePlay<ClocksTypes> = {
       title: "Let a friend jump the queue",
       hint: "Let P2 ask, hold its request to P1, and then let P2 call P1.",
       from: "goal-anomaly#0",
-      nudge: nudgeToAnomaly,
+      pausesAt: ({ arriving, played }) =>
+        arriving.some(({ message }) => message.type === "request") &&
+        played.every(({ request }) => request?.type !== "call"),
       reached: ({ violated }) => violated.includes("no-anomaly"),
       showMe: [
         { kind: "isolate", node: "P1" },

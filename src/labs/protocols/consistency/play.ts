@@ -6,7 +6,6 @@ import {
   majority,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -154,33 +153,7 @@ export function situation(view: Facts): Outlook<Request> {
   return { headline, detail, tone: "good", offer: annWrites(view) };
 }
 
-const cutOffR3: Move<Request> = { kind: "isolate", node: "R3" };
-
-/** Leads up to a replica that is behind, and to Ben knowing of a newer version. `finish` asks for the last step. */
-function nudgeBen(view: Facts, finish: (stale: NodeId) => string): Nudge<Request> {
-  const { arriving, played, stateOf } = view;
-  const all = replicasIn(view);
-  const newest = Math.max(...all.map(({ copy }) => copy.number));
-  const copies = arriving.filter(({ message }) => message.type === "Copy");
-  if (copies.length === replicas.length - 1 && played.filter(({ request }) => request?.type === "write").length > 1)
-    return { text: `Version ${newest} is on its way to R2 and R3. Does the write need both?`, waits: true };
-  if (view.operations.length === 1 && view.operations[0]?.returned === undefined)
-    return { text: "Ann sets a price. R1, the leader, stores it and passes it on to the other replicas." };
-  const stale = all.find(({ id, copy }) => copy.number < newest && copies.every(({ to }) => to !== id));
-  if (!stale && view.down.includes("R1"))
-    return { text: "Without R1 the price cannot change, so nobody can fall behind. What else could go wrong?" };
-  if (!stale)
-    return {
-      text: "Ben should never see a new price and then an old one. Does a change reach every replica at once?",
-      move: annWrites(view),
-    };
-  if (view.down.includes(stale.id))
-    return { text: `${stale.id} is behind, but a crashed replica answers nobody. What else would keep it behind?` };
-  const ben = stateOf("Ben");
-  return ben.role === "person" && ben.seen > stale.copy.number
-    ? { text: finish(stale.id) }
-    : { text: `${stale.id} is behind. What must Ben see first, for its answer to be a step back?` };
-}
+const cutOffR3: Move<Request> = { kind: "cut", links: [["R1", "R3"]] };
 
 function describeHeldRead(view: Facts): WinReport | undefined {
   const replica = replicasIn(view).find(({ early }) => early.some(({ client }) => client === "Ben"));
@@ -194,6 +167,11 @@ function describeHeldRead(view: Facts): WinReport | undefined {
   };
 }
 
+/** Returns whether a version that replaces another is on its way to both followers. */
+const isUpdateSpreading = (view: Facts): boolean =>
+  replicasIn(view).some(({ copy }) => copy.number > 1) &&
+  view.arriving.filter(({ message }) => message.type === "Copy").length === replicas.length - 1;
+
 export const play: FreePlay<StoreTypes> = {
   requests,
   from: "your-turn#0",
@@ -206,28 +184,23 @@ export const play: FreePlay<StoreTypes> = {
     "delay",
   ],
   alwaysConnected: clientNames,
-  patient: true,
   label: (move) => (move.kind === "request" && move.request.type === "write" ? `Let ${move.node} write` : undefined),
   challenges: {
     "back-in-time": {
       title: "Send a reader back in time",
-      hint: "Let Ann write, and hold the message to R3. Then let Ben read from R1, and after that from R3.",
+      hint: "Cut the line between R1 and R3, and let Ann write. Then let Ben read from R1, and after that from R3.",
       settings: { story: "price" },
       opening: [annWrites],
-      nudge: (view) => nudgeBen(view, () => "Ben has seen the new price. Would every replica tell him the same?"),
+      pausesAt: isUpdateSpreading,
       reached: ({ played }) => played.some(goesBackInTime),
       showMe: [cutOffR3, annWrites, benReads("R1"), benReads("R3")],
     },
     "made-to-wait": {
       title: "Make a stale replica keep Ben waiting",
-      hint: "Let Ann write, and hold the message to R3. Then let Ben read from R1, and after that from R3.",
+      hint: "Cut the line between R1 and R3, and let Ann write. Then let Ben read from R1, and after that from R3.",
       settings: { story: "price", reads: "session" },
       opening: [annWrites],
-      nudge: (view) =>
-        nudgeBen(
-          view,
-          (stale) => `Ben's reads now carry the newest version number that he has seen. What will ${stale} do?`,
-        ),
+      pausesAt: isUpdateSpreading,
       reached: (view) => replicasIn(view).some(({ early }) => early.some(({ client }) => client === "Ben")),
       won: describeHeldRead,
       showMe: [cutOffR3, annWrites, benReads("R1"), benReads("R3")],

@@ -4,7 +4,6 @@ import {
   type FreePlay,
   joinList,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
@@ -190,38 +189,6 @@ function label(move: Move<Operation>): string | undefined {
 const photoIn = ({ inFlight }: Facts) =>
   inFlight.find(({ message }) => message.type === "PutAfter" && message.entry.key === "photo");
 
-function nudgeToOvertake(view: Facts): Nudge<Operation> {
-  const { steps, stateOf } = view;
-  const photo = photoIn(view);
-  if (servers.some((id) => stateOf(id).pending.some(({ entry }) => entry.key === "album")))
-    return { text: "The album has reached the other datacentre. Will that show it straight away?" };
-  if (photo && view.down.includes(photo.to))
-    return {
-      text: `The photo cannot reach ${photo.to}, but albums go to another server. What could its owner do next?`,
-    };
-  if (photo && !view.arriving.some(({ id }) => id === photo.id))
-    return { text: "The photo is held up, but the album travels by another route. What could its owner do next?" };
-  if (photo)
-    return {
-      text: "The new photo is on its way to the other datacentre. Could an album that links to it get there first?",
-      // Its writer has no buttons until it has heard that the photo is stored.
-      waits: steps.at(-1)?.message?.type === "Stored",
-    };
-  if (stateOf("W1").entries.length === 0)
-    return { text: "Alice uploads a photo in the west. Bob reads from the east." };
-  return shown("photo", true, view).version === shown("photo", false, view).version
-    ? { text: "Both datacentres have the photo, so an album can safely link to it. What about the next photo?" }
-    : { text: "Only one datacentre has the latest photo. What would happen to an album that links to it?" };
-}
-
-const nudgeToLastLoses = ({ connected }: Facts): Nudge<Operation> =>
-  links.every(([west, east]) => connected(west, east))
-    ? {
-        text: "Each datacentre numbers its own writes, and the highest number wins. What if they lost touch?",
-        move: { kind: "cut", links },
-      }
-    : { text: "Neither side sees the other's writes. If both write, who wins when they are reconnected?" };
-
 function describeLostWrite(view: Facts): WinReport | undefined {
   const lost = lostLastWrite(view);
   if (!lost) return undefined;
@@ -258,7 +225,9 @@ export const play: FreePlay<CopsTypes> = {
       settings: { workload: "photo" },
       guards: ["depCheck", "exactVersion"],
       opening: [requestMove("Alice", put("photo", "coast"))],
-      nudge: nudgeToOvertake,
+      pausesAt: ({ arriving, stateOf }) =>
+        arriving.some(({ message }) => message.type === "PutAfter" && message.entry.key === "photo") &&
+        clients.every((id) => !stateOf(id).operation),
       reached: ({ violated }) => violated.includes("causal"),
       showMe: [
         (view) => {
@@ -272,13 +241,8 @@ export const play: FreePlay<CopsTypes> = {
       title: "Make the last writer lose",
       hint: "Separate the datacentres, and write in both. If the Lamport clocks are equal, the east wins.",
       from: "conflict#0",
-      nudge: nudgeToLastLoses,
       reached: (view) => lostLastWrite(view) !== undefined,
       won: describeLostWrite,
-      failed: (view) =>
-        view.played.filter(({ request }) => request?.type === "put").length > 1 && openCalls(view).length === 0
-          ? "The last write also had the highest version number, so it won."
-          : undefined,
       showMe: [
         { kind: "cut", links },
         requestMove("Bob", put("event", "8 pm")),

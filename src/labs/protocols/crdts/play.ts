@@ -5,7 +5,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -84,42 +83,6 @@ export function situation(view: CrdtView): Outlook<Request> {
   };
 }
 
-const isApart = ({ nodes, connected, held }: CrdtView): boolean =>
-  held.length > 0 || nodes.some((id) => !connected(id, "R1") || !connected(id, "R2"));
-
-function nudgeAboutMilk(view: CrdtView, question: string): Nudge<Request> {
-  const updates = allUpdates(view).length;
-  const hasBeenApart = view.played.some(({ kind }) => kind === "cut" || kind === "delay");
-  if (!isApart(view) && view.nodes.some((id) => view.stateOf(id).known.length < updates))
-    return hasBeenApart
-      ? { text: "They are catching up with each other. Will they end up with the same list?" }
-      : { text: "Each edits their own copy of the list, and sends the change to the other." };
-  if (!isApart(view))
-    return hasBeenApart
-      ? { text: "They are in touch again, and agree. Which two changes could depend on their order of arrival?" }
-      : {
-          text: "The two lists agree. Could Ann and Ben ever see the same changes in different orders?",
-          move: annOffline,
-        };
-  return view.nodes.every((id) => view.stateOf(id).known.length < updates)
-    ? {
-        text: "Each has made a change that the other has not seen. What will happen when they reconnect?",
-        move: annOnline,
-      }
-    : { text: question };
-}
-
-function nudgeToOverdraw(view: CrdtView): Nudge<Request> {
-  const balances = view.nodes.map((id) => valueText(view.stateOf(id)));
-  if (!view.played.some(({ request }) => request?.type === "lower"))
-    return { text: "A replica may spend only if its own balance is above zero. When could that balance be wrong?" };
-  if (balances.every((balance) => balance === "0"))
-    return { text: "Everyone heard about that in time. Pay in again: how could somebody miss the news?" };
-  return balances.includes("0") && balances.includes("1")
-    ? { text: "One replica has spent the euro. What does the other believe?", waits: !isApart(view) }
-    : { text: "Each has checked its own balance. What will they find when they have all the news?" };
-}
-
 const annOffline: Move<Request> = { kind: "isolate", node: "R1" };
 const annOnline: Move<Request> = { kind: "reconnect", node: "R1" };
 const removeDuringAddition = [annOffline, update("R2", "add"), update("R1", "remove"), annOnline];
@@ -141,6 +104,7 @@ function describeOverdraft({ played }: CrdtView): WinReport {
 }
 
 export const play: FreePlay<CrdtTypes> = {
+  from: "shopping-list#0",
   values: { changes: 99 },
   // A register's scripted values run out, so continue with values that nobody has written.
   requests: (node, { stateOf, steps, nodes }) => {
@@ -167,21 +131,17 @@ export const play: FreePlay<CrdtTypes> = {
     diverge: {
       title: "Make two lists disagree for good",
       hint: "Take Ann offline. Add milk at Ben, remove it at Ann, and bring her online.",
-      from: "shopping-list#0",
       settings: { type: "or-set" },
       guards: ["tags", "causal"],
       opening: [update("R1", "add")],
-      nudge: (view) => nudgeAboutMilk(view, "Each will get the other's change last. Which two changes would clash?"),
       reached: ({ violated }) => violated.includes("same"),
       showMe: removeDuringAddition,
     },
     survivor: {
       title: "Remove the milk last, yet keep it",
       hint: "Take Ann offline. Add milk at Ben, then remove it at Ann, and bring her online.",
-      from: "shopping-list#0",
       settings: { type: "or-set" },
       opening: [update("R1", "add")],
-      nudge: (view) => nudgeAboutMilk(view, "A removal names the additions that it cancels. Which could it not name?"),
       reached: (view) =>
         view.played.findLast(({ request }) => request)?.request?.type === "remove" && hasConvergedOn(view, "milk"),
       won: describeSurvivor,
@@ -192,7 +152,8 @@ export const play: FreePlay<CrdtTypes> = {
       hint: "Take Ann offline. Spend at Ann and at Ben, and bring her online.",
       from: "repeated-state#0",
       opening: [update("R1", "raise")],
-      nudge: nudgeToOverdraw,
+      pausesAt: ({ arriving, stateOf }) =>
+        arriving.some(({ from, to }) => valueText(stateOf(from)) === "0" && valueText(stateOf(to)) === "1"),
       reached: (view) => hasConvergedOn(view, "−1"),
       won: describeOverdraft,
       showMe: [annOffline, update("R1", "lower"), update("R2", "lower"), annOnline],

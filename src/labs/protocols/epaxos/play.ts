@@ -8,7 +8,6 @@ import {
   majority,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -180,14 +179,6 @@ const commitsIn = ({ played }: PlayView<EPaxos>) =>
     return commit?.type === "Commit" ? { ...commit, step } : [];
   });
 
-function explainNoWait(view: PlayView<EPaxos>): string | undefined {
-  const keys = view.played.flatMap(({ request }) => (request?.type === "write" ? request.on : []));
-  if (!view.isAtRest || keys.length < 2 || commitsIn(view).length < keys.length) return undefined;
-  return new Set(keys).size === keys.length
-    ? "The writes were to different keys, so none depends on another."
-    : "Each write's dependencies were committed before it was. Start the second write while the first is still under way.";
-}
-
 /** A recovery may merely rediscover a commit, so only a write's first commit counts. */
 function commitWithoutLeader(view: PlayView<EPaxos>) {
   return commitsIn(view).find(
@@ -196,55 +187,6 @@ function commitWithoutLeader(view: PlayView<EPaxos>) {
       down.includes(leaderOf(name)) &&
       view.nodes.every((id) => entryOf(previous.stateOf(id), name).status !== "committed"),
   );
-}
-
-function explainNoRecovery(view: PlayView<EPaxos>): string | undefined {
-  const crash = view.played.findLast(({ kind }) => kind === "crash");
-  if (!view.isAtRest || crash?.node === undefined) return undefined;
-  const latest = `${crash.node}${view.stateOf(crash.node).asked.length}`;
-  const commit = commitsIn(view).find(({ name }) => name === latest);
-  if (commit?.on === null)
-    return `Nobody in the recovering majority had seen ${titleOf(latest)}, so it was replaced by a no-op.`;
-  return commit && commit.step.index < crash.index
-    ? `${titleOf(latest)} was committed before the crash, so there was nothing to recover. Crash the replica sooner.`
-    : undefined;
-}
-
-/** Asks `question` about the first write, and stops the clock until another replica has seen it. */
-function nudgeAtFirstWrite(view: EPaxosView, question: string): Nudge<Request> | undefined {
-  const [first, second] = view.played.filter(({ request }) => request?.type === "write");
-  if (!first) return { text: "Any replica can lead a write. Whom does it ask before it commits?", move: writeAt("A") };
-  return !second && view.played.at(-1) === first
-    ? { text: `Only ${first.node} knows of its write so far. ${question}`, waits: true }
-    : undefined;
-}
-
-/** The clock waits while the first write's commit is on its way to a replica that has never heard of that write. */
-function nudgeToTwoOrders(view: EPaxosView): Nudge<Request> | undefined {
-  const { nodes, stateOf, arriving } = view;
-  const [first, second] = knownCommands(view);
-  const [commit] = commitsIn(view);
-  if (!first || (!second && !commit))
-    return { text: "A leads its own client's write. It asks only its nearest neighbour about conflicting writes." };
-  const isArriving = (node: NodeId): boolean =>
-    arriving.some(({ to, message }) => message.name === first.name && to === node);
-  const outsider = nodes.findLast((id) => stateOf(id).log.every(({ name }) => name !== first.name));
-  if (second && first.on !== second.on) return { text: "These writes are to different keys. Does their order matter?" };
-  if (outsider === undefined)
-    return {
-      text: `Every replica has heard of ${titleOf(first.name)}. Start over: who was the last to know?`,
-      restart: true,
-    };
-  if (isArriving(outsider))
-    return {
-      text: second
-        ? `The news of ${titleOf(first.name)} is about to reach ${outsider}. Which write will it apply first?`
-        : `${titleOf(first.name)} is committed, and ${outsider} has not even heard of it. Could it apply another one first?`,
-      waits: true,
-    };
-  return second
-    ? { text: `${outsider} knows nothing of ${titleOf(first.name)}. Will anybody tell it?` }
-    : { text: `${outsider} still thinks that nobody has written x. What could it do in ignorance?` };
 }
 
 function describeWait(view: EPaxosView): WinReport | undefined {
@@ -268,7 +210,17 @@ function describeRecovery(view: EPaxosView): WinReport | undefined {
   );
 }
 
+const knows = (id: NodeId, name: string, { stateOf }: EPaxosView): boolean =>
+  stateOf(id).log.some((entry) => entry.name === name);
+
+/** Returns whether one write is under way, and only its leader knows of it. */
+function isWriteUnannounced(view: EPaxosView): boolean {
+  const [task, other] = runningNodes(view).flatMap(([, { tasks }]) => tasks);
+  return task !== undefined && !other && view.nodes.filter((id) => knows(id, task.name, view)).length === 1;
+}
+
 export const play: FreePlay<EPaxos> = {
+  from: "no-leader#0",
   values: ({ nodes }) => ({ commands: 99, ballotMax: 9999, leaders: nodes.length }),
   settings: ["replicas", "quorum", "patient"],
   losesMessages: true,
@@ -276,10 +228,10 @@ export const play: FreePlay<EPaxos> = {
     twoOrders: {
       title: "Get two writes applied in different orders",
       hint: "Hold the “commit” on its way to C, and then press the second client's Write, so that C leads a write of its own.",
-      from: "no-leader#0",
       guards: ["union", "order", "fastQuorum"],
       opening: [writeAt("A")],
-      nudge: nudgeToTwoOrders,
+      pausesAt: (view) =>
+        view.arriving.some(({ to, message }) => message.type === "Commit" && !knows(to, message.name, view)),
       reached: ({ violated }) => violated.includes("order"),
       showMe: [
         ({ inFlight }) => {
@@ -292,26 +244,17 @@ export const play: FreePlay<EPaxos> = {
     waiting: {
       title: "Make a committed write wait",
       hint: "Write the same key at two replicas, in quick succession.",
-      from: "no-leader#0",
+      pausesAt: isWriteUnannounced,
       reached: (view) => view.nodes.some((id) => blockedAt(id, view) !== undefined),
-      opening: [],
-      nudge: (view) => nudgeAtFirstWrite(view, "What could it come to depend on?"),
       won: describeWait,
-      failed: explainNoWait,
       showMe: [writeAt("A"), () => writeAt("C")],
     },
     recovered: {
       title: "Commit a write after its replica crashes",
       hint: "Crash it mid-write, then write the same key at another replica.",
-      from: "no-leader#0",
+      pausesAt: (view) => view.down.length === 0 && isWriteUnannounced(view),
       reached: (view) => commitWithoutLeader(view) !== undefined,
-      opening: [],
-      nudge: (view) =>
-        view.down.length > 0
-          ? { text: "Nobody misses an unfinished write until another depends on it. Which write would?" }
-          : nudgeAtFirstWrite(view, "Could anybody else finish it?"),
       won: describeRecovery,
-      failed: explainNoRecovery,
       showMe: [writeAt("A"), () => ({ kind: "crash", node: "A" }), writeAt("C")],
     },
   },

@@ -6,7 +6,6 @@ import {
   type FreePlay,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -166,40 +165,6 @@ function wasAnsweredFast(view: PlayView<FastPaxos>): boolean | undefined {
 /** Returns Ann's proposals that will reach a voter unless the user steps in. */
 const teaOnItsWay = ({ arriving }: FastView) => arriving.filter(({ from, to }) => from === "Ann" && to !== coordinator);
 
-/** Counts the votes that tea has, or is about to get. */
-const expectedTeaVotes = (view: FastView): number =>
-  votesInRound(view, 1).filter((value) => value === proposalOf("Ann").value).length + teaOnItsWay(view).length;
-const isTeaWinning = (view: FastView): boolean => expectedTeaVotes(view) >= quorumSize(1, view);
-
-function nudgeToSplit(view: FastView): Nudge<Request> {
-  const hasProposed = (client: NodeId): boolean => view.played.some(({ node, request }) => node === client && request);
-  const needed = quorumSize(1, view);
-  const waits = votesInRound(view, 1).length >= 2;
-  if (decidingTally(view))
-    return { text: "That is the shortcut working. Start over: when was the outcome still open?", restart: true };
-  if (!hasProposed("Ann") || (!waits && !hasProposed("Bob")))
-    return { text: "Ann asks the voters directly, and each votes for the first proposal that reaches it." };
-  if (!isTeaWinning(view))
-    return hasProposed("Bob")
-      ? { text: `Tea will fall short of ${needed} votes. Can coffee get that many?` }
-      : { text: `Tea is short of ${needed} votes for now. What else could the other voters hear first?` };
-  if (teaOnItsWay(view).length === 0) return { text: "The votes are on their way to Lead." };
-  return hasProposed("Bob")
-    ? {
-        text: `Tea has a head start, and is on course for ${expectedTeaVotes(view)} votes. It needs ${needed}. Who is still undecided?`,
-        waits,
-      }
-    : { text: "Each voter takes the first proposal to reach it, and Bob wants coffee. Is he too late?", waits };
-}
-
-const nudgeToSlow = (view: FastView): Nudge<Request> =>
-  teaOnItsWay(view).length > 0 && isTeaWinning(view)
-    ? {
-        text: `The shortcut needs ${quorumSize(1, view)} votes, and the slow way only a majority. How many voters can Ann spare?`,
-        waits: true,
-      }
-    : { text: "If the fast round stalls, Lead starts a classic one. Are enough voters left for that?" };
-
 function holdTea(view: FastView): Move<Request> | undefined {
   const [next] = teaOnItsWay(view);
   return next && { kind: "hold", id: next.id };
@@ -224,6 +189,13 @@ function describeSlowAnswer(view: FastView): WinReport {
   };
 }
 
+/** Returns whether tea is on course to win the fast round, with some of its votes still to be cast. */
+function isTeaWinning(view: FastView): boolean {
+  const cast = votesInRound(view, 1).filter((value) => value === proposalOf("Ann").value).length;
+  const { length: expected } = teaOnItsWay(view);
+  return expected > 0 && cast + expected >= quorumSize(1, view);
+}
+
 export const play: FreePlay<FastPaxos> = {
   from: "same-order#0",
   values: { roundMax: 999, waits: true },
@@ -244,10 +216,9 @@ export const play: FreePlay<FastPaxos> = {
       title: "Split the vote between tea and coffee",
       hint: "Let Bob propose, and hold two of Ann's messages, so that those voters hear of coffee first.",
       opening: [propose("Ann")],
-      nudge: nudgeToSplit,
+      pausesAt: (view) => votesInRound(view, 1).length >= 2 && isTeaWinning(view),
       reached: isSplit,
       won: describeSplit,
-      failed: (view) => decidingTally(view) && "One proposal reached a whole quorum first, so the vote did not split.",
       showMe: [propose("Bob"), holdTea, holdTea],
     },
     slowed: {
@@ -256,11 +227,9 @@ export const play: FreePlay<FastPaxos> = {
       from: "two-delays#0",
       opening: [propose("Ann")],
       applies: ({ first }) => first === "fast",
-      nudge: nudgeToSlow,
+      pausesAt: isTeaWinning,
       reached: (view) => isFastRound(1, view) && wasAnsweredFast(view) === false,
       won: describeSlowAnswer,
-      failed: (view) =>
-        wasAnsweredFast(view) ? "Enough voters were left for the fast round, so Ann lost no time." : undefined,
       showMe: [{ kind: "crash", node: "D" }, () => ({ kind: "crash", node: "E" })],
     },
   },

@@ -4,7 +4,6 @@ import {
   type FreePlay,
   joinList,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
@@ -143,53 +142,8 @@ export function situation(view: Facts): Outlook<Request> {
   };
 }
 
-function nudgeToDuplicate({ steps, stateOf }: Facts): Nudge<Request> {
-  const { node, message, envelope, sent = [] } = steps.at(-1) ?? {};
-  if (message?.type === "Write" && sent.length > 0)
-    return {
-      text: `${node} has the record on disk, and tells the others to write it. How will ${envelope?.from} know that it worked?`,
-      waits: true,
-    };
-  const client = ["Ann", "Bob"].find((id) => isMutating(stateOf(id)));
-  if (steps.length === 0) return { text: "Ann has one record to append to a file that three servers store." };
-  if (!client)
-    return {
-      text: "The client heard “success”, so it appended only once. What if the next one never heard?",
-      move: ask("Bob", "append"),
-    };
-  if (triesOf(stateOf(client).attempt) > 1)
-    return { text: `${client} has not heard “success”, and is trying again. Will the primary recognise the record?` };
-  return steps.some(({ kind }) => ["crash", "delay", "drop"].includes(kind))
-    ? { text: `${client} is waiting to hear “success”. What happens if it never comes?` }
-    : { text: `${client} sends a record to all three replicas. One of them, the primary, decides where it goes.` };
-}
-
 const hasDuplicate = ({ chunk }: State): boolean =>
   chunk.some((record, at) => record !== null && chunk.indexOf(record) < at);
-
-function nudgeToRepeatEverywhere({ steps, stateOf }: Facts): Nudge<Request> {
-  const { message, sent = [] } = steps.at(-1) ?? {};
-  const isRetry = ["Ann", "Bob"].some((id) => isMutating(stateOf(id)) && triesOf(stateOf(id).attempt) > 1);
-  if (isRetry) return { text: "The client is trying again. Did every replica write its first attempt?" };
-  if (message?.type === "Write" && sent.length > 0)
-    return {
-      text: "The primary has written the record. Does an append have to fail for a client to retry it?",
-      waits: true,
-    };
-  if (sent.some((one) => one.message.type === "Success"))
-    return { text: "Every replica has the record. Who knows that, so far?", waits: true };
-  return ["Ann", "Bob"].some((id) => isMutating(stateOf(id)))
-    ? { text: "The record is on its way to all three replicas." }
-    : { text: "That append is over. What would make a client repeat one that had worked?", move: ask("Bob", "append") };
-}
-
-function nudgeToStale(view: Facts): Nudge<Request> {
-  const away = chunkserversOf(view).find((id) => view.down.includes(id));
-  if (!away) return { text: "A replica is stale once it has missed a write. How could one miss the next?" };
-  return view.stateOf(away).version < view.stateOf("Master").version
-    ? { text: `The others have moved on to a new version without ${away}. What if it came back now?` }
-    : { text: `${away} is down, but the version number has not changed. What would make the others move on?` };
-}
 
 function describeDuplicate(view: Facts): WinReport {
   const holders = chunkserversOf(view).filter((id) => hasDuplicate(view.stateOf(id)));
@@ -214,6 +168,14 @@ function describeDroppedReplica(view: Facts): WinReport {
   };
 }
 
+/** Counts the messages of a type that will arrive, unless a client is already retrying. */
+function arrivingFirstTime(type: GfsTypes["message"]["type"], view: Facts): number {
+  const isRetry = clientsOf(view).some((id) => isMutating(view.stateOf(id)) && triesOf(view.stateOf(id).attempt) > 1);
+  return isRetry ? 0 : view.arriving.filter(({ message }) => message.type === type).length;
+}
+
+const hasOnlyPrimaryWritten = (view: Facts): boolean => arrivingFirstTime("Apply", view) > 1;
+
 export const play: FreePlay<GfsTypes> = {
   requests: (node, run) => {
     if (!clientsOf(run).includes(node)) return [];
@@ -231,9 +193,9 @@ export const play: FreePlay<GfsTypes> = {
       title: "Append once, and store the record twice",
       hint: "Once the primary has written the record, hold one of its “write it too” messages, so that the client retries.",
       settings: { mutation: "append" },
+      pausesAt: hasOnlyPrimaryWritten,
       reached: ({ states }) => Object.values(states).some(hasDuplicate),
       opening: [ask("Ann", "append")],
-      nudge: nudgeToDuplicate,
       won: describeDuplicate,
       showMe: [
         ({ inFlight }) => {
@@ -246,12 +208,12 @@ export const play: FreePlay<GfsTypes> = {
       title: "Store a record twice on every replica",
       hint: "Let all three replicas write the record, and then hold an “applied” or the “success”, so that the client retries.",
       settings: { mutation: "append" },
+      pausesAt: (view) => hasOnlyPrimaryWritten(view) || arrivingFirstTime("Success", view) > 0,
       reached: ({ stateOf }) => {
         const { replicas } = stateOf("Master");
         return replicas.length > 0 && replicas.every((id) => hasDuplicate(stateOf(id)));
       },
       opening: [ask("Ann", "append")],
-      nudge: nudgeToRepeatEverywhere,
       won: describeDuplicate,
       showMe: [
         ({ inFlight }) => {
@@ -265,7 +227,6 @@ export const play: FreePlay<GfsTypes> = {
       hint: "Crash S1, let Bob append, and restart S1 once he has succeeded.",
       reached: (view) => droppedReplica(view) !== undefined,
       opening: [ask("Ann", "append")],
-      nudge: nudgeToStale,
       won: describeDroppedReplica,
       showMe: [{ kind: "crash", node: "S1" }, ask("Bob", "append"), { kind: "restart", node: "S1" }],
     },

@@ -6,7 +6,6 @@ import {
   joinList,
   type Move,
   type Moves,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
@@ -140,45 +139,6 @@ const failOverEarly: Moves<KafkaTypes> = [
   () => ({ kind: "crash", node: "A" }),
 ];
 
-function nudgeToLoss({ steps, stateOf, down, nodes, connected }: KafkaView): Nudge<Request> | undefined {
-  const { leader, epoch } = stateOf(controller).partition;
-  if (leader === null || down.includes(leader))
-    return connected(controller, controller)
-      ? { text: "The controller has to find a new leader. Will that broker have every message?" }
-      : { text: "Only a running controller can elect a leader. Whom would it choose?" };
-  const { log } = stateOf(leader);
-  const name = `“${messageName(log.length - 1, log.at(-1))}”`;
-  const lacking = brokersOf(nodes).filter((id) => !down.includes(id) && stateOf(id).log.length < log.length);
-  const kind = steps.at(-1)?.kind ?? "";
-  if (epoch > 0 && log.length < stateOf("A").log.length && stateOf("A").hw <= log.length)
-    return { text: "A's last message is gone, but it was never committed. What was the commit waiting for?" };
-  if (epoch === 0 && log.length < 2)
-    return { text: "The leader copies each message to its followers, and then declares it committed." };
-  if (log.length === 0) return undefined;
-  if (lacking.length > 0 && ["delay", "drop", "cut"].includes(kind))
-    return {
-      text: `${name} has not reached ${joinList(lacking, "or")}. What would put a broker without it in charge?`,
-      waits: true,
-    };
-  if (lacking.length > 0)
-    return {
-      text: `${leader} is copying ${name} to its followers. Could the next leader end up without it?`,
-      waits: kind === "request",
-    };
-  return {
-    text: `${epoch > 0 ? "The new leader has" : "Every running broker has"} ${name}. When is a message on too few brokers to be safe?`,
-    move: produce(leader),
-  };
-}
-
-function nudgeToOneCopy({ stateOf, steps }: KafkaView): Nudge<Request> {
-  const waits = stateOf("A").hw === 1 && steps.at(-1)?.previous.stateOf("A").hw === 0;
-  const { isr } = stateOf(controller).partition;
-  return isr.length > 1
-    ? { text: `A commit waits for every in-sync replica, now ${joinList(isr)}. Can you shorten that list?`, waits }
-    : { text: `Only ${subjectIs(isr)} in sync. How many copies will the next commit need?` };
-}
-
 function describeSoleCopy({ played }: KafkaView): WinReport | undefined {
   const step = played.at(-1);
   if (step?.node === undefined) return undefined;
@@ -190,7 +150,16 @@ function describeSoleCopy({ played }: KafkaView): WinReport | undefined {
   };
 }
 
+/** Returns whether a running leader has a message, after its first, that an in-sync follower lacks. */
+function isReplicating({ stateOf, down }: KafkaView): boolean {
+  const { leader, isr } = stateOf(controller).partition;
+  if (leader === null || down.includes(leader)) return false;
+  const { length } = stateOf(leader).log;
+  return length > 1 && isr.some((id) => !down.includes(id) && stateOf(id).log.length < length);
+}
+
 export const play: FreePlay<KafkaTypes> = {
+  from: "replicate#0",
   // Without a leader, the producer may try any broker, and is refused.
   requests: (node, run) =>
     run.stateOf(node).role === "leader" || (node !== controller && !hasLeader(run)) ? [{ type: "produce" }] : [],
@@ -205,19 +174,16 @@ export const play: FreePlay<KafkaTypes> = {
     "lost-commit": {
       title: "Lose a committed message",
       hint: "Hold the new message on its way to B, and crash A, so that B is elected without it.",
-      from: "replicate#0",
       guards: ["allInSync", "clean", "recorded", "epochs"],
       opening: sendTwo,
-      nudge: nudgeToLoss,
+      pausesAt: isReplicating,
       reached: ({ violated }) => violated.includes("durable"),
       showMe: failOverEarly,
     },
     "one-copy": {
       title: "Commit a message that only one broker has",
       hint: "Crash B and C, and send a message. The leader waits only until they are dropped from the in-sync replicas.",
-      from: "replicate#0",
       opening: [produce("A")],
-      nudge: nudgeToOneCopy,
       reached: hasCommittedAlone,
       won: describeSoleCopy,
       showMe: [{ kind: "crash", node: "B" }, () => ({ kind: "crash", node: "C" }), () => produce("A")],
@@ -225,10 +191,9 @@ export const play: FreePlay<KafkaTypes> = {
     "lost-ack": {
       title: "Lose a message acknowledged with acks=1",
       hint: "Hold the new message on its way to B, and crash A, which has already acknowledged it.",
-      from: "replicate#0",
       settings: { acks: "leader" },
       opening: sendTwo,
-      nudge: nudgeToLoss,
+      pausesAt: isReplicating,
       reached: ({ violated }) => violated.includes("acknowledged"),
       showMe: failOverEarly,
     },

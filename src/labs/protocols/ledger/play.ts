@@ -5,7 +5,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   requestMove,
@@ -63,25 +62,6 @@ export function situation(view: PlayView<Ledger>): Outlook<Request> {
   return { headline: `${checker} does not notice the forgery.`, detail, tone: "bad", isOver: honest.length === 0 };
 }
 
-/** Asks `question` while some copies are forged and some are not. */
-function nudgeForger({ nodes, stateOf, rules }: PlayView<Ledger>, question: string): Nudge<Request> {
-  const forged = nodes.filter((id) => isAltered(stateOf(id)));
-  if (nodes.some((id) => isComparing(stateOf(id), nodes)))
-    return {
-      text: `A hash is a fingerprint of ${rules.chain ? "everything up to it, so" : "one entry now, but"} the replicas compare only their last hashes.`,
-    };
-  if (forged.length === 0)
-    return {
-      text: "The fingerprints match. You are the forger: what would one changed payment do to them?",
-      move: ask("alter", "R1"),
-    };
-  return forged.length < nodes.length
-    ? {
-        text: `${rules.chain ? "The last hash has" : "Only the second hash has"} changed at ${joinList(forged)}. ${question}`,
-      }
-    : { text: "Every copy is forged. Will that survive a comparison?" };
-}
-
 function describeUnnoticed(view: PlayView<Ledger>): WinReport {
   const forged = view.nodes.filter((id) => isAltered(view.stateOf(id)));
   return {
@@ -120,9 +100,7 @@ export const play: FreePlay<Ledger> = {
     unnoticed: {
       title: "Forge a payment and pass the check",
       hint: "Forge entry 2 at every replica, and only then let one of them compare.",
-      waives: ["honest"],
       opening: [ask("compare", "R3")],
-      nudge: (view) => nudgeForger(view, "Would that survive a comparison?"),
       reached(view) {
         const checker = finishedChecker(view);
         return (
@@ -132,21 +110,14 @@ export const play: FreePlay<Ledger> = {
         );
       },
       won: describeUnnoticed,
-      failed: ({ states }) =>
-        Object.values(states).some(hasFoundAny)
-          ? "A replica has noticed the forgery, because the last hashes differed. What would leave no difference?"
-          : undefined,
       showMe: [ask("alter", "R1"), ask("alter", "R2"), ask("alter", "R3"), ask("compare", "R3")],
     },
     "odd-one-out": {
       title: "Make the honest replica the odd one out",
       hint: "Forge every copy but one, then let that replica compare.",
       opening: [ask("compare", "R3")],
-      nudge: (view) => nudgeForger(view, "Who would look wrong in a comparison?"),
       reached: (view) => outvotedReplica(view) !== undefined,
       won: describeOddOneOut,
-      failed: ({ states }) =>
-        Object.values(states).every(isAltered) ? "Every copy is forged, so no honest replica is left." : undefined,
       showMe: [ask("alter", "R1"), ask("alter", "R2"), ask("compare", "R3")],
     },
   },

@@ -4,7 +4,6 @@ import {
   joinList,
   type Move,
   type Moves,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -96,33 +95,6 @@ const joinQueue: Moves<LockRecipeTypes> = [
   ({ stateOf }) => (stateOf("ZK").znodes.length > 1 ? ask("C", "lock") : undefined),
 ];
 
-/** Whether the latest step has completed the queue of three. */
-const hasJustQueued = ({ steps }: Facts): boolean =>
-  steps.findIndex(({ stateOf }) => stateOf("ZK").znodes[1]?.watchers.length === 1) === steps.length - 1;
-
-/** Whether the opening's queue has yet to form. */
-const isForming = ({ steps }: Facts): boolean =>
-  steps.every(({ stateOf }) => stateOf("ZK").znodes[1]?.watchers.length !== 1);
-
-function nudgeToTwoHolders(view: Facts): Nudge<Request> {
-  const [holder] = believers(view);
-  const crashed = view.down.find((id) => view.stateOf(id).phase === "holding");
-  if (!view.connected("ZK", "ZK"))
-    return { text: "Without ZooKeeper, nobody else can get the lock. What if it were only out of reach?" };
-  if (view.played.every(({ kind }) => kind !== "crash" && kind !== "cut") && isForming(view))
-    return { text: "Each client takes a number, and the lowest has the lock. The rest watch the one just ahead." };
-  if (holder && !view.connected(holder, "ZK"))
-    return { text: `ZooKeeper no longer hears from ${holder}. What will it do, and how would ${holder} find out?` };
-  if (crashed)
-    return { text: `${crashed} crashed, so it believes nothing. Could a holder seem dead while it is still running?` };
-  return holder
-    ? {
-        text: `${holder} keeps the lock for as long as ZooKeeper hears its pings. Can ZooKeeper be wrong about ${holder}?`,
-        waits: hasJustQueued(view),
-      }
-    : { text: "The lock goes to whoever is first in the queue. Who will that be?" };
-}
-
 function describeTwoHolders(view: Facts): WinReport {
   const holders = believers(view);
   const unaware = holders.find((id) => view.stateOf("ZK").ended.includes(id));
@@ -152,7 +124,7 @@ export const play: FreePlay<LockRecipeTypes> = {
     if (stateOf(node).phase === "watch") return [{ type: "withdraw" }];
     return mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined;
   },
-  from: "queue#queued",
+  from: "queue#0",
   values: { heartbeats: 99_999, timeouts: 999 },
   settings: [],
   losesMessages: true,
@@ -166,7 +138,6 @@ export const play: FreePlay<LockRecipeTypes> = {
       hint: "Cut the line between the lock's holder and ZooKeeper, and wait for its session to expire.",
       from: "queue#first",
       opening: joinQueue,
-      nudge: nudgeToTwoHolders,
       reached: (view) => believers(view).length > 1,
       won: describeTwoHolders,
       showMe: [{ kind: "cut", links: [["ZK", "A"]] }],
@@ -176,10 +147,6 @@ export const play: FreePlay<LockRecipeTypes> = {
       hint: "Let B, in the middle of the queue, give up. Or crash it, and wait for its session to expire.",
       from: "queue#first",
       opening: joinQueue,
-      nudge: (view) => ({
-        text: "Each client sleeps until the one just ahead of it leaves the queue. Must that one have had the lock?",
-        waits: hasJustQueued(view),
-      }),
       reached: ({ played }) =>
         played.some(
           ({ node, cited, stateOf }) =>

@@ -3,7 +3,6 @@ import {
   describeObstacles,
   type FreePlay,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
@@ -141,53 +140,6 @@ export function situation(view: Facts): Outlook<Request> {
 
 const writeIn = ({ inFlight }: Facts) => inFlight.find(({ message }) => message.type === "Write");
 
-function nudgeToLateWrite(view: Facts): Nudge<Request> {
-  const { stateOf, steps } = view;
-  const write = writeIn(view);
-  const { holder, generation } = stateOf("Master");
-  if (write?.message.type !== "Write")
-    return stateOf("Files").generation > 0
-      ? { text: "No write is on its way now. How long could the next one take, and what could happen meanwhile?" }
-      : { text: "A client gets the lock from the master, and only then writes to the file server." };
-  if (write.message.sequencer < stateOf("Files").generation)
-    return {
-      text: `The new holder has written, and ${write.from}'s old write is still on its way. What will the file server do?`,
-    };
-  if (holder && write.message.sequencer < generation)
-    return { text: `The lock has passed to ${holder.client}. What is there for the old write to overwrite?` };
-  if (!holder)
-    return { text: `The lock is free, and ${write.from}'s write has not arrived. Whose data could it overwrite?` };
-  if (!view.connected(write.from, "Master"))
-    return {
-      text: "The master frees a silent holder's lock only when its lease runs out. Is there a quicker way to pass it on?",
-    };
-  return !view.arriving.some(({ id }) => id === write.id)
-    ? {
-        text: `${write.from}'s write is held up. Can the lock change hands in the meantime?`,
-        waits: steps.at(-1)?.kind === "delay",
-      }
-    : {
-        text: `${write.from} has sent a write under the lock. Must it still have the lock when the write arrives?`,
-        waits: steps.at(-1)?.request?.type === "write",
-      };
-}
-
-/** Lets B's turn in the opening pass without a pause. */
-const nudgeAfterFirstTurn = (view: Facts): Nudge<Request> =>
-  view.played.some(({ node, request }) => node === "A" && request?.type === "write")
-    ? nudgeToLateWrite(view)
-    : { text: "Each client gets the lock from the master, writes to the file server, and gives the lock back." };
-
-function nudgeToUnfencedWrite(view: Facts): Nudge<Request> {
-  const write = writeIn(view)?.message;
-  if (write?.type !== "Write") return nudgeToLateWrite(view);
-  if (write.sequencer >= view.stateOf("Master").generation)
-    return { ...nudgeToLateWrite(view), text: "A's write is in flight. Could the lock pass to B before it arrives?" };
-  return write.sequencer < view.stateOf("Files").generation
-    ? { text: "The file server has now seen the newer sequencer. How did it find out?" }
-    : { text: "The lock has changed hands. What is the highest sequencer that the file server has seen?" };
-}
-
 /** Holds up A's write while the lock passes to B. */
 const handOver = [
   (view: Facts): Move<Request> | undefined => {
@@ -198,17 +150,6 @@ const handOver = [
   ({ stateOf }: Facts) => (stateOf("Master").holder ? undefined : ask("B", "acquire")),
 ];
 
-function nudgeToGrace({ stateOf, down, steps }: Facts): Nudge<Request> {
-  if (stateOf("A").phase === "jeopardy")
-    return {
-      text: "A's lease has run out, but it waits for a grace period. Who could still renew it?",
-      waits: steps.at(-1)?.previous.stateOf("A").phase === "holding",
-    };
-  return down.includes("Master")
-    ? { text: "Nobody can renew A's lease now. What will A do when it runs out?" }
-    : { text: "A's lock lasts as long as its lease, which the master keeps renewing. Who ends it if that stops?" };
-}
-
 function describeUnfencedWrite({ played, stateOf }: Facts): WinReport {
   const writer = played.at(-1)?.envelope?.from;
   return {
@@ -217,10 +158,15 @@ function describeUnfencedWrite({ played, stateOf }: Facts): WinReport {
   };
 }
 
+const takeLockAndWrite = [ask("A", "acquire"), () => ask("A", "write")];
+
+const isWriteArriving = ({ arriving, held }: Facts): boolean =>
+  held.length === 0 && arriving.some(({ message }) => message.type === "Write");
+
 export const play: FreePlay<ChubbyTypes> = {
   requests: (node, { stateOf, settings }) =>
     clientRequests({ ...stateOf(node), wrote: false }, { ...settings, sessions: Infinity }),
-  from: "keep-alive#blocked",
+  from: "keep-alive#0",
   settings: ["grace", "lockDelay"],
   label: (move) =>
     move.kind === "request"
@@ -235,7 +181,8 @@ export const play: FreePlay<ChubbyTypes> = {
     grace: {
       title: "Keep A's lock after its lease runs out",
       hint: "Crash the master, and restart it once A is unsure of its lock.",
-      nudge: nudgeToGrace,
+      from: "keep-alive#blocked",
+      pausesAt: ({ stateOf, connected }) => stateOf("A").phase === "jeopardy" && !connected("A", "Master"),
       reached: ({ played }) =>
         played.some(
           ({ previous, stateOf }) => previous.stateOf("A").phase === "jeopardy" && stateOf("A").phase === "holding",
@@ -245,18 +192,6 @@ export const play: FreePlay<ChubbyTypes> = {
         text: `A's own lease ran out, and it waited in its grace period. The master has renewed the session in time, so A holds the lock with sequencer ${stateOf("A").generation}.`,
         on: ["A"],
       }),
-      failed: ({ played, stateOf }) => {
-        if (stateOf("Master").holder?.client === "A")
-          return stateOf("A").phase === "expired"
-            ? "The grace period ended before a master could answer A."
-            : undefined;
-        return played.some(
-          ({ node, timer, before, states }) =>
-            node === "Master" && timer && before[node]?.holder && !states[node]?.holder,
-        )
-          ? "The master was running when A's lease ran out, so it ended the session and freed the lock."
-          : undefined;
-      },
       showMe: [
         { kind: "crash", node: "Master" },
         (view) => (view.stateOf("A").phase === "jeopardy" ? repairOf(view) : undefined),
@@ -265,16 +200,9 @@ export const play: FreePlay<ChubbyTypes> = {
     "late-write": {
       title: "Overwrite the next lock holder's data",
       hint: "Hold A's write and let A release the lock. Let B acquire it and write, and then let A's write through.",
-      from: "keep-alive#0",
       guards: ["sequencer"],
-      opening: [
-        ask("B", "acquire"),
-        () => ask("B", "write"),
-        ({ stateOf }) => (stateOf("Files").generation > 0 ? ask("B", "release") : undefined),
-        ({ stateOf }) => (stateOf("Master").holder ? undefined : ask("A", "acquire")),
-        () => ask("A", "write"),
-      ],
-      nudge: nudgeAfterFirstTurn,
+      opening: takeLockAndWrite,
+      pausesAt: isWriteArriving,
       reached: ({ violated }) => violated.includes("ordered"),
       showMe: [
         ...handOver,
@@ -288,9 +216,8 @@ export const play: FreePlay<ChubbyTypes> = {
     unfenced: {
       title: "Slip an old write past the sequencer check",
       hint: "Hold A's write and let A release the lock. Let B acquire it, and let A's write through before B writes.",
-      from: "keep-alive#0",
-      opening: [ask("A", "acquire"), () => ask("A", "write")],
-      nudge: nudgeToUnfencedWrite,
+      opening: takeLockAndWrite,
+      pausesAt: isWriteArriving,
       reached: ({ played }) =>
         played.some(
           ({ message, envelope, stateOf }) =>

@@ -4,7 +4,6 @@ import {
   formatCount,
   type FreePlay,
   joinList,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -129,81 +128,6 @@ export function situation(view: Facts): Outlook<Request> {
   };
 }
 
-const isOver = ({ stateOf, inFlight }: Facts): boolean => stateOf("Master").job === "done" && inFlight.length === 0;
-
-/** Whether the latest step has started the reduce phase. */
-const startsReducing = ({ steps }: Facts): boolean =>
-  steps.findIndex(({ sent }) => sent.some(({ message }) => message.type === "Reduce")) === steps.length - 1;
-
-function nudgeToRedo(view: Facts): Nudge<Request> {
-  const { job, tasks, locations } = view.stateOf("Master");
-  if (job === "done")
-    return { text: "The job is complete. Start over: when would losing a worker hurt most?", restart: true };
-  const lost = locations.find(({ at }) => !view.connected("Master", at));
-  if (lost)
-    return { text: `The master still counts m${lost.map} as done. What will it do when ${lost.at} stops answering?` };
-  return tasks.length > 0 && tasks.slice(0, view.settings.M).every(({ completed }) => completed)
-    ? {
-        text: "Every map task is done, and the reducers are about to fetch the words. Where are those kept?",
-        waits: startsReducing(view),
-      }
-    : { text: "Each map task lists the words in one piece of text. Reduce tasks will then add them up." };
-}
-
-function nudgeToOverwrite(view: Facts): Nudge<Request> | undefined {
-  const [sleeper] = view.paused;
-  if (sleeper)
-    return view.stateOf("Master").failed.includes(sleeper)
-      ? {
-          text: `The master has given up on ${sleeper}. What if it woke up once its task had been redone?`,
-          move: { kind: "resume", node: sleeper },
-        }
-      : { text: `${sleeper} is silent. Can the master tell that it is still alive?` };
-  return startsReducing(view)
-    ? {
-        text: "The reduce tasks are about to start. What if a reducer froze for a while?",
-        move: { kind: "pause", node: "W2" },
-        waits: true,
-      }
-    : undefined;
-}
-
-function nudgeToRepeat(view: Facts): Nudge<Request> {
-  const {
-    paused: [sleeper],
-    down,
-    held,
-    stateOf,
-    settings,
-  } = view;
-  const { job, failed, tasks } = stateOf("Master");
-  if (!view.connected("Master", "Master"))
-    return { text: "Without the master, no task is handed out twice. Who else could fail?" };
-  if (sleeper)
-    return job === "done" || failed.includes(sleeper)
-      ? { text: `The master has given up on ${sleeper}, and handed out its work again. Does ${sleeper} know that?` }
-      : { text: `${sleeper} is silent. Can the master tell that it is still alive?` };
-  if (view.played.some(({ kind }) => kind === "resume"))
-    return { text: "The sleeper carries on where it stopped. What will become of its work?" };
-  if (job === "done" && down.length === 0)
-    return { text: "The counts are right. Start over: how could one task get done twice?", restart: true };
-  const move = { kind: "pause", node: "W2" } as const;
-  if (down.length > 0)
-    return { text: "A crashed worker never finishes its task. What else would look like a crash to the master?" };
-  if (held.length > 0)
-    return {
-      text: "The workers still answer its pings, so the master just waits. What would make it give up on one?",
-      move,
-    };
-  return tasks.length === 0 || tasks.slice(0, settings.M).some(({ completed }) => !completed)
-    ? { text: "Each map task lists the words in one piece of text. Reduce tasks will then add them up." }
-    : {
-        text: "The master repeats the work of any worker that it believes dead. Could it be wrong?",
-        move,
-        waits: startsReducing(view),
-      };
-}
-
 function describeRedoneMap(view: Facts): WinReport {
   const task = repeatedTasks(view).find((name) => name.startsWith("m"));
   const workers = view.steps.flatMap(({ message, node = "" }) =>
@@ -227,6 +151,12 @@ function describeOverwrite({ played }: Facts): WinReport | undefined {
   };
 }
 
+/** Returns whether the first reduce tasks are on their way to workers that are all healthy. */
+const isAboutToShuffle = ({ arriving, steps, nodes, connected }: Facts): boolean =>
+  arriving.some(({ message }) => message.type === "Reduce") &&
+  steps.every(({ message }) => message?.type !== "Reduce") &&
+  nodes.every((id) => connected("Master", id));
+
 export const play: FreePlay<MapReduceTypes> = {
   from: "six-words#0",
   values: { rounds: 999 },
@@ -242,13 +172,9 @@ export const play: FreePlay<MapReduceTypes> = {
       title: "Make a finished map task run again",
       hint: "Crash W3 once its map tasks are done, before the reducers have fetched their output from its disk.",
       opening: [submit],
-      nudge: nudgeToRedo,
+      pausesAt: isAboutToShuffle,
       reached: (view) => repeatedTasks(view).some((task) => task.startsWith("m")),
       won: describeRedoneMap,
-      failed: (view) =>
-        isOver(view)
-          ? "The job is complete: the reducers had what they needed before any map output was missed."
-          : undefined,
       showMe: [{ kind: "crash", node: "W3" }],
     },
     miscount: {
@@ -258,12 +184,8 @@ export const play: FreePlay<MapReduceTypes> = {
       settings: { backups: false },
       guards: ["atomicRename", "firstCompletion"],
       opening: [submit],
-      nudge: nudgeToRepeat,
+      pausesAt: isAboutToShuffle,
       reached: ({ violated }) => violated.includes("eachFile"),
-      failed: (view) =>
-        isOver(view) && view.paused.length === 0
-          ? "The job is complete, and the counts are right. Could two workers both finish one task?"
-          : undefined,
       showMe: [
         { kind: "pause", node: "W2" },
         { kind: "resume", node: "W2" },
@@ -273,7 +195,7 @@ export const play: FreePlay<MapReduceTypes> = {
       title: "Make a “dead” worker overwrite a result",
       hint: "Pause W2 as the reduce tasks start, and resume it once the job is complete.",
       opening: [submit],
-      nudge: nudgeToOverwrite,
+      pausesAt: isAboutToShuffle,
       reached: ({ played }) =>
         played.some(
           ({ message, envelope, previous }) =>
@@ -282,10 +204,6 @@ export const play: FreePlay<MapReduceTypes> = {
             previous.stateOf("Master").failed.includes(envelope?.from ?? ""),
         ),
       won: describeOverwrite,
-      failed: (view) =>
-        isOver(view) && view.paused.length === 0
-          ? "The job is complete, and no reducer outlived the master's verdict on it. One has to fall silent, and finish later."
-          : undefined,
       showMe: [
         { kind: "pause", node: "W2" },
         { kind: "resume", node: "W2" },

@@ -3,7 +3,6 @@ import {
   describeObstacles,
   type FreePlay,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -108,48 +107,6 @@ export function situation(view: Facts): Outlook<Request> {
 
 const fillIn = ({ inFlight }: Facts) => inFlight.find(({ to, message }) => to === "Cache" && message.type === "Set");
 
-function nudgeToStale(view: Facts): Nudge<Request> {
-  const { stateOf, steps, held } = view;
-  const fill = fillIn(view);
-  const current = stateOf("DB").value;
-  if (fill?.message.type === "Set") {
-    const value = quoted(fill.message.value);
-    if (fill.message.value !== current)
-      return {
-        text: `The database now says ${quoted(current)}, but ${value} is still on its way. What will the cache do with it?`,
-      };
-    return held.includes(fill.id)
-      ? { text: `${value} is held up on its way to the cache. What would make it out of date?` }
-      : {
-          text: `${fill.from} read ${value} from the database, and is about to cache it. Will it still be true by then?`,
-          waits: steps.at(-1)?.sent.some(({ id }) => id === fill.id),
-        };
-  }
-  if (view.down.includes("Cache"))
-    return { text: "A crashed cache forgets everything. Could a running one be misled?" };
-  if (stateOf("Cache").value !== null)
-    return {
-      text: `The cache holds ${quoted(stateOf("Cache").value)}. What does a write do to it?`,
-      move: ask("Ann", "write"),
-    };
-  return current === "old"
-    ? { text: "Bob looks up Ann's status. If the cache misses, he asks the database and fills the cache himself." }
-    : {
-        text: "A write deletes the cached value. What if a reader's older value arrived after the delete?",
-        move: ask("Bob", "read"),
-      };
-}
-
-function nudgeToGutter({ stateOf, connected, steps }: Facts): Nudge<Request> {
-  if (connected("Cache", "Cache")) return { text: "Gutter is a spare cache. What would make a reader turn to it?" };
-  return stateOf("Gutter").value === null
-    ? { text: "The cache is down, and Gutter is empty. Who would fill it?" }
-    : {
-        text: "Gutter has the value, but only for a moment. Who could use it?",
-        waits: steps.at(-1)?.message?.type === "Set",
-      };
-}
-
 function describeGutterHit({ played }: Facts): WinReport {
   const step = played.at(-1);
   const reader = step?.node ?? "";
@@ -161,6 +118,7 @@ function describeGutterHit({ played }: Facts): WinReport {
 }
 
 export const play: FreePlay<MemcacheTypes> = {
+  from: "stale-set#0",
   requests: (node, view) => {
     if (!webServers.includes(node) || view.stateOf(node).phase !== "idle") return [];
     return isWriter(node, view) ? [{ type: "read" }, { type: "write" }] : [{ type: "read" }];
@@ -180,10 +138,12 @@ export const play: FreePlay<MemcacheTypes> = {
     refused: {
       title: "Leave a stale value stuck in the cache",
       hint: "Hold Bob's “store” message, and let Ann write. Once her delete has reached the cache, let his message through.",
-      from: "stale-set#0",
       guards: ["leases", "mcsqueal"],
       opening: [ask("Bob", "read")],
-      nudge: nudgeToStale,
+      pausesAt: ({ arriving, stateOf }) =>
+        arriving.some(
+          ({ to, message }) => to === "Cache" && message.type === "Set" && message.value === stateOf("DB").value,
+        ),
       reached: ({ violated }) => violated.includes("fresh"),
       showMe: [
         (view) => {
@@ -197,9 +157,9 @@ export const play: FreePlay<MemcacheTypes> = {
     gutter: {
       title: "Get a cache hit while the cache is down",
       hint: "Crash the cache and let Bob read, which fills Gutter. Let Ann read before the entry expires.",
-      from: "stale-set#0",
       opening: [ask("Bob", "read")],
-      nudge: nudgeToGutter,
+      pausesAt: ({ stateOf }) =>
+        stateOf("Gutter").value !== null && webServers.every((id) => stateOf(id).phase === "idle"),
       reached: ({ played, nodes }) =>
         played.some(
           ({ message, envelope, connected, previous, stateOf }) =>

@@ -6,7 +6,6 @@ import {
   majority,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -173,63 +172,9 @@ function hasLostItem({ states }: ParliamentView): boolean {
 
 const addItem = (view: ParliamentView): Move<Request> => addAt(presidentsIn(view)[0] ?? "A", view);
 
-/** Returns whether the user has added an item, besides the opening's. */
-const hasAdded = ({ played }: ParliamentView): boolean =>
-  played.filter(({ request }) => request?.type === "pass").length > 1;
-
 /** Returns the messages of a type that will arrive unless the user steps in. */
 const arriving = (view: ParliamentView, type: Parliament["message"]["type"]) =>
   view.arriving.filter(({ message }) => message.type === type);
-
-function nudgeToLoss(view: ParliamentView): Nudge<Request> {
-  const [leader] = presidentsIn(view);
-  if (!view.nodes.some((id) => hasMajority(id, view)))
-    return { text: "Without a majority, the list is stuck, but it loses nothing. What would get it moving again?" };
-  if (leader === undefined || !hasMajority(leader, view))
-    return { text: "The next leader will ask a majority what they have voted for. What will it hear?" };
-  const { passed } = view.stateOf(leader).ledger;
-  const unaware = view.nodes.filter((id) => view.stateOf(id).ledger.passed.length < passed.length);
-  if (hasAdded(view) && unaware.length === view.nodes.length - 1)
-    return arriving(view, "Success").length > 0
-      ? {
-          text: `Only ${leader} knows that this item is agreed. What would the others do without it?`,
-          waits: true,
-        }
-      : { text: `The others have voted, but do not know the result. What if they had to go on without ${leader}?` };
-  if (view.stateOf(leader).reign?.polls.length)
-    return { text: `${leader} leads. It asks the others to vote on each item, which is agreed once most have.` };
-  return hasAdded(view) && view.down.length > 0
-    ? {
-        text: `${leader} has every agreed item. A crash does not stop messages already sent. What does?`,
-        move: addItem(view),
-      }
-    : {
-        text: "A new leader must know of every agreed item. When one is added, who is the first to know?",
-        move: addItem(view),
-      };
-}
-
-function nudgeToInherit(view: ParliamentView): Nudge<Request> | undefined {
-  const [leader] = presidentsIn(view);
-  if (leader === undefined) return undefined;
-  return hasAdded(view) && view.stateOf(leader).reign?.polls.length
-    ? {
-        text: `${leader} has asked for votes, but not counted them yet. Who else could finish this entry?`,
-        waits: true,
-      }
-    : {
-        text: "Every entry is finished, so a new leader would have nothing to do. When is one open?",
-        move: addItem(view),
-      };
-}
-
-function nudgeToStaleRead(view: ParliamentView): Nudge<Request> {
-  const lengthAt = (id: NodeId): number => view.stateOf(id).done.length;
-  const [behind] = runningNodes(view).find(([id]) => view.nodes.some((other) => lengthAt(other) > lengthAt(id))) ?? [];
-  return behind !== undefined && arriving(view, "Success").every(({ to }) => to !== behind)
-    ? { text: `${behind} is behind. Does it know that?`, move: requestMove(behind, { type: "read" }) }
-    : { text: "Here any server answers reads from its own list. How could one of them miss an item?" };
-}
 
 /** Returns an item that one leader got agreed, although another server had been asked to add it. */
 const inheritedPassage = ({ played }: ParliamentView) =>
@@ -255,6 +200,10 @@ function describeTwoLeaders(view: ParliamentView): WinReport {
   };
 }
 
+/** Returns whether a leader is collecting votes on a new entry, as opposed to one that it has inherited. */
+const isPolling = (view: ParliamentView): boolean =>
+  runningNodes(view).some(([, { reign }]) => reign?.polls.some(({ number }) => number > reign.from));
+
 export const play: FreePlay<Parliament> = {
   values: ({ nodes }) => ({ ballotMax: 9999, writes: 999, reads: 999, presidents: nodes.length }),
   settings: ["priests", "reading", "site", "detection"],
@@ -264,10 +213,6 @@ export const play: FreePlay<Parliament> = {
     twoLeaders: {
       title: "Get two leaders at once",
       hint: "Cut both of the leader's lines, and wait for the others to hold an election.",
-      opening: [addItem],
-      nudge: () => ({
-        text: "A leader that crashes forgets that it led. How else could the others lose touch with it?",
-      }),
       reached: (view) => presidentsIn(view).length > 1,
       won: describeTwoLeaders,
       showMe: [{ kind: "isolate", node: "A" }],
@@ -276,16 +221,14 @@ export const play: FreePlay<Parliament> = {
       title: "Make the list lose an agreed item",
       hint: "Add an item. When the clock stops, cut both of the leader's lines, so that the others elect a new one.",
       guards: ["latestVote"],
-      opening: [addItem],
-      nudge: nudgeToLoss,
+      pausesAt: (view) => arriving(view, "Success").length === view.nodes.length - 1,
       reached: hasLostItem,
       showMe: [addItem, (view) => (arriving(view, "Success").length > 0 ? { kind: "isolate", node: "A" } : undefined)],
     },
     inherited: {
       title: "Make one leader finish another's work",
       hint: "Add an item, and crash the leader before the votes come back.",
-      opening: [addItem],
-      nudge: nudgeToInherit,
+      pausesAt: isPolling,
       reached: (view) => inheritedPassage(view) !== undefined,
       won: describeInheritance,
       showMe: [addItem, () => ({ kind: "crash", node: "A" })],
@@ -294,8 +237,6 @@ export const play: FreePlay<Parliament> = {
       title: "Read an out-of-date list",
       hint: "Cut both of C's lines and add an item. Then read at C.",
       settings: { reading: "any" },
-      opening: [addItem],
-      nudge: nudgeToStaleRead,
       reached: ({ violated }) => violated.includes("linearizable"),
       showMe: [
         { kind: "isolate", node: "C" },

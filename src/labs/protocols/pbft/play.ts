@@ -5,13 +5,11 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
   repairOf,
   requestMove,
-  subjectIs,
   upperFirst,
   type WinReport,
 } from "../lab-kit";
@@ -169,39 +167,6 @@ const hasLiedAsPrimary = ({ steps }: PbftView): boolean =>
     );
   });
 
-/** The clock waits for the liar's second story, because the backups would soon time out. */
-function nudgeToLie(view: PbftView): Nudge<Request> | undefined {
-  const liar = view.stateOf("R0");
-  const honest = honestReplicas(view);
-  if (liar.role !== "liar") return undefined;
-  if (honest.every(({ executed }) => executed))
-    return {
-      text: "Every honest replica has made the same payment. Start over: when could you have lied?",
-      restart: true,
-    };
-  const impatient = honest.filter((one) => one.view > 0).map(({ id }) => id);
-  if (impatient.length > 0)
-    return {
-      text: `${joinList(impatient)} gave up waiting for you. Would a change of primary help you to split them?`,
-    };
-  const [first] = liar.told;
-  if (!first)
-    return { text: "You are R0, the primary, and may tell each replica what you like.", move: propose("R1", "x") };
-  if (liar.told.some(({ operation }) => operation !== first.operation))
-    return { text: `You back both stories, and each needs ${quorumSize(view)} votes. Can both get that many?` };
-  const untold = honest.filter(({ id }) => liar.told.every(({ to }) => to !== id)).map(({ id }) => id);
-  const told = joinList(liar.told.map(({ to }) => to));
-  if (untold.length === 0) return { text: "Everyone has heard the same story from you. What will they all do?" };
-  return view.inFlight.length > 0
-    ? {
-        text: `You are R0, the primary, and have told ${told} to ${requestName(first.operation)}. They check with each other first.`,
-      }
-    : {
-        text: `You are R0, and may lie. ${subjectIs(untold)} still waiting to hear from you. Is your word enough?`,
-        waits: true,
-      };
-}
-
 /** Proposes the same payment to every honest replica but the last. */
 function leaveOneOut(view: PbftView): Move<Request> | undefined {
   const next = honestReplicas(view).slice(0, -1)[view.played.filter(({ request }) => request).length];
@@ -209,11 +174,6 @@ function leaveOneOut(view: PbftView): Move<Request> | undefined {
 }
 
 const hasDisagreement = (view: PbftView): boolean => executedRequests(view).length > 1;
-
-const explainAgreement = (view: PbftView): string | undefined =>
-  honestReplicas(view).every(({ executed }) => executed)
-    ? "Every honest replica has made the same payment. What if they had heard different stories?"
-    : undefined;
 
 function describeReplacement(view: PbftView): WinReport {
   const latest = Math.max(...honestReplicas(view).map((one) => one.view));
@@ -223,6 +183,15 @@ function describeReplacement(view: PbftView): WinReport {
     text: `You told two stories as R0, and the others moved on to view ${latest}, whose primary is ${primaryOf(latest, view.nodes)}. ${deeds.join(", but ")}.`,
     on: ["R0"],
   };
+}
+
+/** Returns whether a backup has yet to hear from the liar, and only its timeout is left to happen. */
+function isAboutToTimeOut(view: PbftView): boolean {
+  const liar = view.stateOf("R0");
+  const honest = honestReplicas(view);
+  if (liar.role !== "liar" || view.inFlight.length > 0 || honest.some((one) => one.view > 0)) return false;
+  const stories = new Set(liar.told.map(({ operation }) => operation));
+  return stories.size === 1 && liar.told.length < honest.length;
 }
 
 export const play: FreePlay<PbftTypes> = {
@@ -239,9 +208,8 @@ export const play: FreePlay<PbftTypes> = {
       settings: { replicas: 4 },
       guards: ["quorum", "once"],
       opening: leaveOneOut,
-      nudge: nudgeToLie,
+      pausesAt: isAboutToTimeOut,
       reached: hasDisagreement,
-      failed: explainAgreement,
       showMe: [propose("R3", "y")],
     },
     three: {
@@ -249,22 +217,17 @@ export const play: FreePlay<PbftTypes> = {
       hint: "Propose “pay Bob” to R2. Two votes must be enough here, and one of them is yours.",
       settings: { replicas: 3 },
       opening: leaveOneOut,
-      nudge: nudgeToLie,
+      pausesAt: isAboutToTimeOut,
       reached: hasDisagreement,
-      failed: explainAgreement,
       showMe: [propose("R2", "y")],
     },
     replaced: {
       title: "Lie, and get yourself replaced",
       hint: "You are R0. Propose different payments to two backups.",
       settings: { replicas: 4 },
-      nudge: nudgeToLie,
+      pausesAt: isAboutToTimeOut,
       reached: (view) => hasLiedAsPrimary(view) && honestReplicas(view).every((one) => one.executed && one.view > 0),
       won: describeReplacement,
-      failed: (view) =>
-        honestReplicas(view).every(({ executed }) => executed)
-          ? "Every honest replica has executed the same request. Tell two stories, and leave each too few backers."
-          : undefined,
       showMe: twoStories,
     },
   },

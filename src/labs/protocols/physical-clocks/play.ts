@@ -140,10 +140,6 @@ export const play: FreePlay<PhysicalTypes> = {
       hint: "Let P0, whose clock is furthest ahead, call P2.",
       from: "telephone#0",
       opening: [telephone("P2", "P1"), telephone("P1", "P0")],
-      nudge: () => ({
-        text: "Each end notes the time by its own clock, and a call takes 10 ms. Does it matter who calls whom?",
-      }),
-      waives: ["timely"],
       reached: ({ violated }) => violated.includes("no-anomaly"),
       showMe: [telephone("P0", "P2")],
     },
@@ -151,22 +147,10 @@ export const play: FreePlay<PhysicalTypes> = {
       title: "Make every clock wrong by touching one",
       hint: "Set any clock an hour ahead, and wait for it to send its time.",
       settings: { calls: 0 },
-      nudge: (view) =>
-        view.played.some(({ kind }) => kind === "clock")
-          ? { text: "One clock is an hour out. Will the other two outvote it?" }
-          : {
-              text: "Every 30 s, the clocks tell each other the time. What if one were badly wrong?",
-              move: setAhead("P1"),
-            },
       reached: (view) =>
         view.played.filter(({ kind }) => kind === "clock").length === 1 &&
         view.nodes.every((id) => isGross(errorOf(id, view))),
       won: describeContagion,
-      failed: ({ played }) =>
-        played.filter(({ kind }) => kind === "clock").length > 1
-          ? "You have changed a clock twice. Once is enough."
-          : undefined,
-      waives: ["crystals"],
       showMe: [setAhead("P1")],
     },
   },

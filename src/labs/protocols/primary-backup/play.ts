@@ -5,7 +5,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -108,69 +107,6 @@ const hasTakenOver = ({ stateOf }: Facts): boolean => stateOf("B").role === "alo
 
 const addFirstItem = [ask("add", "A")];
 
-/** The clock waits while only A has the user's write. */
-function nudgeToLoseWrite(view: Facts): Nudge<Request> {
-  const { stateOf, down, played } = view;
-  const [item] = lacking(stateOf("B").list, stateOf("A").list);
-  const isOpening = played.filter(({ request }) => request).length < 2 && stateOf("Ann").saved.length < 2;
-  if (down.includes("A") || hasTakenOver(view))
-    return item === undefined
-      ? {
-          text: "B has everything that A had, so a failover loses nothing. Start over: when would it lack something?",
-          restart: true,
-        }
-      : {
-          text: `B lacks the ${item}, but was Ann ever told that it was saved? What would have given A time to tell her?`,
-        };
-  if (isOpening) return { text: "Ann writes to A, the primary, which copies each write to B, its backup." };
-  if (item !== undefined) {
-    const last = played.at(-1);
-    const news = stateOf("Ann").saved.includes(item) ? "been told that it is saved" : "heard nothing yet";
-    const isStuck = view.held.length > 0 || !view.connected("A", "B");
-    const question = isStuck ? "Which failure would hurt most?" : "How could you make that last longer?";
-    return {
-      text: `Only A has the ${item}, and Ann has ${news}. ${question}`,
-      waits: !isStuck && last?.sent.some(({ message }) => message.type === "Copy"),
-    };
-  }
-  return stateOf("B").list.length === items.length
-    ? { text: "Both servers have every item now. Start over: when was there only one copy?", restart: true }
-    : {
-        text: "Both servers have the whole list. Is there ever a moment when only one of them does?",
-        move: ask("add", "A"),
-      };
-}
-
-function nudgeToTwoPrimaries({ down, connected, stateOf }: Facts): Nudge<Request> {
-  if (down.includes("B") || stateOf("A").role === "alone")
-    return { text: "B is out of the pair, so it cannot take over. Start over: who should seem dead?", restart: true };
-  if (down.includes("A")) return { text: "A has crashed, so it believes nothing. Could it only seem dead?" };
-  return connected("A", "Arbiter")
-    ? { text: "The arbiter promotes B when A's heartbeats stop. Does that prove that A has stopped?" }
-    : { text: "The arbiter no longer hears from A. What will it do, and how would A find out?" };
-}
-
-function nudgeToOldLease(view: Facts): Nudge<Request> {
-  if (!hasTakenOver(view))
-    return { text: "While its lease lasts, A answers reloads without asking anyone. Could B take over meanwhile?" };
-  return view.stateOf("Ann").saved.length > 1
-    ? { text: "B has saved a write that A lacks. Which server would you ask?", waits: true }
-    : { text: "B has taken over, and A's lease is still running. What could A miss?", waits: true };
-}
-
-function nudgeToStall({ stateOf, inFlight, down }: Facts): Nudge<Request> {
-  const { winner } = stateOf("Arbiter");
-  if (down.length > 0) return { text: "That was a crash. Start over, and leave both servers running.", restart: true };
-  if (winner)
-    return {
-      text: `${winner} has set the flag, and can carry on. Start over: what did it need for that?`,
-      restart: true,
-    };
-  return inFlight.some(({ message }) => message.type === "TestAndSet")
-    ? { text: "One of them is about to carry on alone. What is it waiting for?" }
-    : { text: "A needs B's acknowledgements, or else permission to do without them. Who gives that?" };
-}
-
 export const play: FreePlay<BackupTypes> = {
   from: "failover#0",
   values: { requests: 99 },
@@ -188,7 +124,6 @@ export const play: FreePlay<BackupTypes> = {
       title: "Make both servers think they are primary",
       hint: "Cut the line between A and the arbiter, and wait for the timeout.",
       opening: addFirstItem,
-      nudge: nudgeToTwoPrimaries,
       applies: ({ design }) => design === "arbiter",
       reached: (view) => primariesOf(view).length === 2,
       won: (view) => ({
@@ -202,9 +137,8 @@ export const play: FreePlay<BackupTypes> = {
       title: "Lose a write that Ann was told is saved",
       hint: "Add an item at A, and hold its copy on the way to B. Give A a few seconds to answer Ann, and then crash it.",
       guards: ["output"],
-      opening: addFirstItem,
-      nudge: nudgeToLoseWrite,
       applies: ({ design }) => design === "arbiter",
+      pausesAt: ({ arriving }) => arriving.some(({ message }) => message.type === "Copy"),
       reached: ({ violated }) => violated.includes("durable"),
       showMe: [
         ask("add", "A"),
@@ -212,7 +146,7 @@ export const play: FreePlay<BackupTypes> = {
           const copy = inFlight.find(({ message }) => message.type === "Copy");
           return copy && { kind: "hold", id: copy.id };
         },
-        ({ stateOf }) => (stateOf("Ann").saved.length > 2 ? { kind: "crash", node: "A" } : undefined),
+        ({ stateOf }) => (stateOf("Ann").saved.length > 1 ? { kind: "crash", node: "A" } : undefined),
       ],
     },
     stalled: {
@@ -221,7 +155,6 @@ export const play: FreePlay<BackupTypes> = {
       from: "replayed#0",
       applies: ({ design }) => design === "vmware",
       opening: addFirstItem,
-      nudge: nudgeToStall,
       reached: (view) =>
         view.stateOf("Arbiter").winner === null &&
         servers.every((node) => isAwaitingFlag(node, view) && !view.connected(node, "Arbiter")),
@@ -241,11 +174,12 @@ export const play: FreePlay<BackupTypes> = {
       hint: "The arbiter no longer waits for A's lease. Isolate A, write through B, and quickly reload from A.",
       from: "lease#granted",
       without: ["lease"],
-      nudge: nudgeToOldLease,
       applies: ({ design }) => design === "lease",
+      pausesAt: (view) =>
+        hasTakenOver(view) &&
+        view.now < view.stateOf("A").until &&
+        view.arriving.every(({ from, to }) => from !== "Ann" && to !== "Ann"),
       reached: ({ violated }) => violated.includes("fresh"),
-      failed: (view) =>
-        view.now >= view.stateOf("A").until && hasTakenOver(view) ? "A's lease has expired." : undefined,
       showMe: [
         { kind: "isolate", node: "A" },
         (view) => (hasTakenOver(view) ? ask("add", "B") : undefined),

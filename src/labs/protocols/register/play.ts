@@ -6,7 +6,6 @@ import {
   majority,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -114,48 +113,6 @@ function hold(
   return next && { kind: "hold", id: next.id };
 }
 
-/** The clock waits at the start of each read, so that the user can choose which replica answers it. */
-function nudgeBackInTime(view: Facts): Nudge<Request> | undefined {
-  const { nodes, stateOf, arriving, operations, rules } = view;
-  const writer = nodes.find((id) => stateOf(id).operation?.kind === "write" && stateOf(id).operation?.phase === 2);
-  if (writer === undefined)
-    return nodes.some((id) => stateOf(id).operation?.kind === "write") || view.played.length === 0
-      ? { text: "A write first asks a majority for the newest timestamp, and then stores its value on a majority." }
-      : { text: "Once a write is on a majority, every read finds it. What about one that is only half done?" };
-  const { value } = stateOf(writer).stored;
-  const seen = operations.some(({ kind, output }) => kind === "read" && output === value);
-  const reader = nodes.find((id) => stateOf(id).operation?.kind === "read");
-  if (reader !== undefined) {
-    const asks = arriving.filter(({ from, message }) => message.type === "Ask" && from === reader);
-    const question = `Whose must that be, if it is to ${seen ? "miss" : "find"} ${quoted(value)}?`;
-    return {
-      text: `${reader} uses its own copy and the first reply. ${question}`,
-      waits: asks.length === nodes.length - 1,
-    };
-  }
-  if (!seen)
-    return {
-      text:
-        operations.at(-1)?.kind === "read" && operations.at(-1)?.returned !== undefined
-          ? `That read missed ${quoted(value)}, which is allowed, as nobody has seen it yet. Could a read find it first?`
-          : `The write of ${quoted(value)} is only on ${joinList(nodes.filter((id) => stateOf(id).stored.value === value))} so far. Could one reader see it, and the next one miss it?`,
-      move: read("R1"),
-    };
-  return {
-    text: `A reader has seen ${quoted(value)}${rules.writeBack ? ", and passed it on" : ""}. Could the next one still get the old value?`,
-  };
-}
-
-function nudgeToMissedValue(view: Facts): Nudge<Request> {
-  const { nodes, stateOf, down } = view;
-  const { value, writer } = nodes.map((id) => stateOf(id).stored).reduce(newerVersion);
-  const stale = nodes.find((id) => stateOf(id).stored.value !== value);
-  if (stale === undefined) return { text: "Every replica has the latest value. How could one of them miss the next?" };
-  return down.includes(writer)
-    ? { text: `${stale} lacks ${quoted(value)}, and its writer is down. Where could a read at ${stale} find it?` }
-    : { text: `${stale} lacks ${quoted(value)}. Does the value still depend on its writer, ${writer}?` };
-}
-
 function describeFoundWrite({ played }: Facts): WinReport | undefined {
   const step = played.at(-1);
   if (step?.node === undefined) return undefined;
@@ -167,7 +124,16 @@ function describeFoundWrite({ played }: Facts): WinReport | undefined {
   };
 }
 
+/** Returns whether a read has just asked every other replica, so that the first reply is still open. */
+const isReadOpen = ({ arriving, stateOf, nodes }: Facts): boolean =>
+  nodes.some(
+    (id) =>
+      stateOf(id).operation?.kind === "read" &&
+      arriving.filter(({ from, message }) => from === id && message.type === "Ask").length === nodes.length - 1,
+  );
+
 export const play: FreePlay<RegisterTypes> = {
+  from: "write-then-read#0",
   values: { clients: 5, operations: 99 },
   settings: ["nodes"],
   remark: (run) => `a quorum is any ${quorumSize(run)}`,
@@ -188,7 +154,7 @@ export const play: FreePlay<RegisterTypes> = {
         (view) => hold(view, "Store", "R3", "R1"),
         (view) => hold(view, "Store", "R3", "R2"),
       ],
-      nudge: nudgeBackInTime,
+      pausesAt: isReadOpen,
       reached: ({ violated }) => violated.includes("linearizable"),
       showMe: [
         read("R1"),
@@ -201,7 +167,6 @@ export const play: FreePlay<RegisterTypes> = {
       title: "Find a missed write after its writer crashes",
       hint: "Cut both of R3's lines, and write at R1. Then crash R1, restore only the line between R2 and R3, and read at R3.",
       settings: { nodes: 3 },
-      nudge: nudgeToMissedValue,
       reached: hasReadMissedValue,
       won: describeFoundWrite,
       showMe: [

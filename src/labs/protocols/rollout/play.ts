@@ -1,5 +1,5 @@
 // Free play: the user chooses the order of schema changes and updates.
-import { type FreePlay, type Move, type Nudge, type Outlook, type PlayView, requestMove } from "../lab-kit";
+import { type FreePlay, type Move, type Outlook, type PlayView, requestMove } from "../lab-kit";
 import { findMisreading, findRejection, lostFields } from "./properties";
 import {
   type Action,
@@ -62,28 +62,8 @@ export function situation({ stateOf, rules }: PlayView<RolloutTypes>): Outlook<R
   return { headline: lag, offer };
 }
 
-function nudgeToMisread({ stateOf }: PlayView<RolloutTypes>): Nudge<Request> {
-  const state = stateOf(system);
-  const has = (field: string): boolean => state.schema.some(({ name }) => name === field);
-  if (has("paid")) return { text: "The schema has “paid” now. Who has yet to read the old order with it?" };
-  if (!has("discount"))
-    return { text: "Number 2 has left the schema, but not the saved order. Which field might take it?" };
-  return has("gift") && programs.every((program) => isUpToDate(state, program))
-    ? { text: "The saved order has numbers, not names: it says “#2 = 15”. Could #2 come to mean something else?" }
-    : { text: "A new field gets the lowest free number, and the programs are updated one at a time." };
-}
-
-function nudgeToLose({ stateOf }: PlayView<RolloutTypes>): Nudge<Request> {
-  const { schema, order } = stateOf(system);
-  const hasPaid = (fields: State["schema"]): boolean => fields.some(({ name }) => name === "paid");
-  if (!hasPaid(schema))
-    return { text: "Orders cannot record a payment yet. What does the schema need?", move: move("paid") };
-  return hasPaid(order)
-    ? { text: "The order is paid, and the office has never heard of that field. What could it do to the order?" }
-    : { text: "The programs can be updated one at a time. Which must know “paid” for an order to contain it?" };
-}
-
 export const play: FreePlay<RolloutTypes> = {
+  from: "old-order#0",
   values: { added: 2 },
   settings: [],
   faults: [],
@@ -91,27 +71,13 @@ export const play: FreePlay<RolloutTypes> = {
     "looks-paid": {
       title: "Make an unpaid order look paid",
       hint: "Delete “discount” from the schema, add “paid”, and update the office.",
-      from: "old-order#0",
       guards: ["reserved"],
       opening: [move("gift"), move("shop"), move("write"), move("office")],
-      nudge: nudgeToMisread,
       reached({ stateOf }) {
         const state = stateOf(system);
         return programs.some((program) =>
           misreadFields(state[program], state.order).some(([, name]) => name === "paid"),
         );
-      },
-      failed({ stateOf, played }) {
-        const { schema, shop, order } = stateOf(system);
-        const paid = schema.find(({ name }) => name === "paid");
-        const second = findField(schema, 2);
-        const addition = played.find(({ request }) => request?.type === "paid");
-        if (paid && addition && findField(addition.previous.stateOf(system).schema, 2))
-          return `Number 2 was still in use when you added “paid”, so it got number ${paid.number}.`;
-        if (second?.name === "gift") return "Number 2 has gone to “gift”, so “paid” cannot have it.";
-        return [...shop, ...order].some(({ name }) => name === "discount")
-          ? undefined
-          : "The shop has replaced the old order, so no stored discount is left to be misread.";
       },
       showMe: [move("delete"), move("paid"), move("office")],
     },
@@ -121,12 +87,7 @@ export const play: FreePlay<RolloutTypes> = {
       from: "old-program#0",
       without: ["unknown"],
       opening: [move("write")],
-      nudge: nudgeToLose,
       reached: ({ stateOf }) => lostFields(stateOf(system)).some(({ name }) => name === "paid"),
-      failed: ({ stateOf }) =>
-        stateOf(system).office.some(({ name }) => name === "paid")
-          ? "The office has been updated and knows “paid”, so no old code is left to drop it."
-          : undefined,
       showMe: [move("paid"), move("shop"), move("write"), move("save")],
     },
   },

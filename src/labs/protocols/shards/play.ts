@@ -5,7 +5,6 @@ import {
   type FreePlay,
   joinList,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -89,34 +88,13 @@ export function situation(view: ShardView): Outlook<Request> {
   };
 }
 
-const hasGrown = ({ stateOf, settings }: ShardView): boolean => stateOf("Router").count === grownCount(settings.mode);
 const moveOfHotKey = ({ inFlight }: ShardView) =>
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(hotKey));
-
-function nudgeToMiss(view: ShardView): Nudge<Request> {
-  if (!hasGrown(view))
-    return { text: "The router computes where a key is from the number of servers. What if that changes?", move: grow };
-  const moving = moveOfHotKey(view);
-  if (!moving)
-    return { text: `The router now divides by one more. Is ${hotKey}'s record where the router now expects it?` };
-  const to = serverName(moving.to);
-  if (view.held.includes(moving.id))
-    return { text: `${hotKey}'s record is stuck on its way to ${to}. Does the router know?` };
-  return {
-    text: `${hotKey}'s record has set out for ${to}, ahead of any lookup. How could a lookup get there first?`,
-    waits: view.inFlight.every(({ message }) => message.type === "Move"),
-  };
-}
 
 function holdHotKey(view: ShardView): Move<Request> | undefined {
   const moving = moveOfHotKey(view);
   return moving && { kind: "hold", id: moving.id };
 }
-
-const nudgeToOverload = (view: ShardView): Nudge<Request> =>
-  hasGrown(view)
-    ? { text: `There are five servers now. Which of them gets ${hotKey}'s key, and what would test it?` }
-    : { text: `${hotKey}'s post has gone viral. Will one more server take the strain?`, move: grow };
 
 function describeMiss({ played }: ShardView): WinReport | undefined {
   const step = played.at(-1);
@@ -144,15 +122,12 @@ export const play: FreePlay<ShardTypes> = {
       hint: `Grow the cluster, hold ${hotKey}'s record on its way to the new server, and look her up.`,
       from: "modulo#stored",
       opening: [ask({ type: "find", key: "Ann" }), findHotKey],
-      nudge: nudgeToMiss,
       applies: ({ mode }) => mode !== "hot" && mode !== "tail",
+      pausesAt: ({ arriving, held }) =>
+        held.length === 0 && arriving.length > 0 && arriving.every(({ message }) => message.type === "Move"),
       reached: ({ played }) =>
         played.some(({ message, node = "", stateOf }) => message?.type === "Get" && !stateOf(node).lookup?.isFound),
       won: describeMiss,
-      failed: (view) =>
-        hasGrown(view) && misplacedKeys(view).length === 0
-          ? "Every key has reached its new server. What if one of them had been slower?"
-          : undefined,
       showMe: [grow, holdHotKey, () => findHotKey],
     },
     overload: {
@@ -160,7 +135,6 @@ export const play: FreePlay<ShardTypes> = {
       hint: "Grow the cluster, and send viral traffic again.",
       from: "hot-key#0",
       opening: [evenTraffic, skewedTraffic],
-      nudge: nudgeToOverload,
       applies: ({ mode }) => mode !== "tail",
       reached: ({ stateOf }) => stateOf("S4").queued > 0,
       won: ({ stateOf }) => ({

@@ -5,7 +5,6 @@ import {
   type FreePlay,
   joinList,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -119,29 +118,9 @@ export function situation(view: SnapshotView): Outlook<Request> {
 
 const holderOf = ({ nodes, stateOf }: SnapshotView): NodeId | undefined =>
   nodes.find((id) => stateOf(id).state === "token");
-const hasStarted = (view: SnapshotView): boolean => view.nodes.some((id) => view.stateOf(id).recorded !== null);
 const tokenInFlight = ({ inFlight }: SnapshotView) => inFlight.find(({ message }) => message.type === "Message");
 
 const passToken = requestMove("P", { type: "send", to: "Q", content: "token" });
-const passBack = requestMove("Q", { type: "send", to: "P", content: "token" });
-
-/** Asks a question once the token is travelling, which is when it can escape both processes' records. */
-function nudgeWhileMoving(view: SnapshotView, question: string): Nudge<Request> | undefined {
-  if (view.played.filter(({ message }) => message?.type === "Message").length < 2 && view.held.length === 0)
-    return { text: "P and Q pass one token back and forth. A snapshot should find it exactly once." };
-  if (isComplete(view) && view.recent[0]?.request?.type === "record")
-    return { text: "That snapshot found the token. Where would it be harder to find?" };
-  const isRecording = hasStarted(view) && !isComplete(view);
-  if (isRecording && view.held.length > 0)
-    return { text: "The snapshot is waiting on the channel that you hold. Release it: what arrives first, and why?" };
-  if (isRecording)
-    return {
-      text: "A marker makes its receiver record, and ends its watch on that channel. Where is the token by then?",
-    };
-  if (holderOf(view) !== undefined)
-    return { text: "Whoever holds the token will record it. Is there ever a moment when nobody does?" };
-  return { text: question, waits: view.held.length === 0 };
-}
 
 function describeHiddenToken(view: SnapshotView): WinReport {
   const [caught] = recordedMessages(view);
@@ -159,6 +138,13 @@ function describeUnrealState(view: SnapshotView): WinReport {
     text: `The snapshot shows ${joinList(states)}, with ${joinList(messages) || "nothing"} in flight. At no step of the run was all of that true at once.`,
   };
 }
+
+/** Returns the processes that a marker is about to make record their state. */
+const aboutToRecord = ({ arriving, stateOf }: SnapshotView): readonly NodeId[] =>
+  arriving.flatMap(({ to, message }) => (message.type === "Marker" && stateOf(to).recorded === null ? to : []));
+
+const isTokenTravellingAlone = ({ arriving }: SnapshotView): boolean =>
+  arriving.length > 0 && arriving.every(({ message }) => message.type === "Message");
 
 export const play: FreePlay<SnapshotTypes> = {
   requests: (node, run) => {
@@ -181,26 +167,16 @@ export const play: FreePlay<SnapshotTypes> = {
     hidden: {
       title: "Hide the token from both processes",
       hint: "Start a snapshot at Q, and send the token before the marker reaches P.",
-      opening: [passToken, passBack],
-      nudge: (view) => nudgeWhileMoving(view, "Nobody holds the token now. Who must record before it lands?"),
+      pausesAt: (view) => isTokenTravellingAlone(view) || aboutToRecord(view).some((id) => id === holderOf(view)),
       reached: (view) => isComplete(view) && view.nodes.every((id) => view.stateOf(id).recorded === "no token"),
       won: describeHiddenToken,
-      failed: (view) =>
-        isComplete(view)
-          ? "A process recorded that it held the token. It must be in flight while both record."
-          : undefined,
       showMe: [requestMove("Q", { type: "record" }), sendAtOnce("P", "Q", "token")],
     },
     lost: {
       title: "Make the snapshot lose the token",
       hint: "Send the token from P, and click it to hold it. Then start a snapshot at P, so that its marker follows the token.",
       guards: ["order", "underWay"],
-      opening: [passToken, requestMove("Q", { type: "record" }), passBack],
-      nudge: (view) =>
-        nudgeWhileMoving(
-          view,
-          "A snapshot sends a marker, meaning “that is all I had sent”. Could you make that untrue?",
-        ),
+      pausesAt: isTokenTravellingAlone,
       reached: (view) =>
         view.settings.system === "token" &&
         view.violated.includes("total") &&
@@ -218,22 +194,10 @@ export const play: FreePlay<SnapshotTypes> = {
       title: "Record a moment that never happened",
       hint: "Start a snapshot at P, and send from P and then Q while the marker is in flight.",
       settings: { system: "letters" },
-      nudge: (view) =>
-        hasStarted(view)
-          ? {
-              text: "One record is fixed. What could each process do before the other record is made?",
-              waits: view.played.length < 3,
-            }
-          : {
-              text: "Sending a message changes a process's state. Start a snapshot first.",
-              move: requestMove("P", { type: "record" }),
-            },
+      pausesAt: (view) =>
+        aboutToRecord(view).length > 0 && view.inFlight.filter(({ message }) => message.type === "Message").length < 2,
       reached: (view) => isComplete(view) && !hasOccurred(view),
       won: describeUnrealState,
-      failed: (view) =>
-        isComplete(view)
-          ? "The system really was in the recorded state. Let both processes move while the marker travels."
-          : undefined,
       showMe: [requestMove("P", { type: "record" }), sendAtOnce("P", "Q", "M"), sendAtOnce("Q", "P", "M′")],
     },
   },

@@ -5,7 +5,6 @@ import {
   type FreePlay,
   joinList,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -109,30 +108,8 @@ export const situation = (view: Facts): Outlook<Request> => ({
   section: "§5.1",
 });
 
-function nudgeToNarrow(view: Facts): Nudge<Request> {
-  const { down, stateOf } = view;
-  if (stateOf("Driver").job === "running")
-    return down.length > 0
-      ? { text: "The query needs what was lost. How much of the log will Spark read again?" }
-      : { text: "Each worker keeps the errors from one block of the log in memory. That share is a partition." };
-  if (rebuilt(view).length > 1)
-    return { text: `That query rebuilt ${formatCount(rebuilt(view).length, "partition")}. Could you lose fewer?` };
-  return down.length > 0 && rebuilt(view).length === 0
-    ? { text: `Whatever ${joinList(down)} had in memory is gone. What would make Spark miss it?` }
-    : { text: "Each partition of the errors is in one worker's memory, and nowhere else. How could one be lost?" };
-}
-
 const partitionCount = (worker: string, { stateOf }: Snapshot<SparkTypes>): number =>
   Object.keys(stateOf(worker).stored).length;
-
-function nudgeToDouble(view: Facts): Nudge<Request> {
-  if (view.stateOf("Driver").job === "running") return nudgeToNarrow(view);
-  if (view.nodes.some((id) => partitionCount(id, view) > 1)) return { text: "Which worker has the most to lose now?" };
-  if (view.down.length > 1) return { text: "Separate crashes do not count. Where would a lost partition be rebuilt?" };
-  return view.down.length > 0
-    ? { text: "Nothing has replaced what that worker held. When will it be rebuilt, and where?" }
-    : { text: "No worker has more than one partition in memory. How could one come to have two?" };
-}
 
 function describeDoubleLoss({ played }: Facts): WinReport | undefined {
   const step = played.at(-1);
@@ -166,7 +143,7 @@ export const play: FreePlay<SparkTypes> = {
     node === "Driver" && run.stateOf(node).job === "idle"
       ? programOf(run).targets.map((rdd) => ({ type: "collect", rdd }))
       : [],
-  from: "figure-1#cached",
+  from: "figure-1#0",
   values: { losses: 999 },
   settings: ["program", "storage"],
   losesMessages: true,
@@ -180,9 +157,7 @@ export const play: FreePlay<SparkTypes> = {
       hint: "Crash one worker, and then press “Collect times”. Nothing is rebuilt until a query needs it.",
       settings: { program: "logs" },
       reached: (view) => view.stateOf("Driver").job === "idle" && rebuilt(view).length === 1,
-      from: "figure-1#0",
       opening: [collect("errors")],
-      nudge: nudgeToNarrow,
       won: describeNarrowRecovery,
       showMe: [{ kind: "crash", node: "W2" }, collect("times")],
     },
@@ -192,9 +167,7 @@ export const play: FreePlay<SparkTypes> = {
       settings: { program: "logs" },
       reached: ({ played }) =>
         played.some(({ kind, node = "", previous }) => kind === "crash" && partitionCount(node, previous) > 1),
-      from: "figure-1#0",
       opening: [collect("errors")],
-      nudge: nudgeToDouble,
       won: describeDoubleLoss,
       showMe: [{ kind: "crash", node: "W2" }, collect("times"), { kind: "crash", node: "W1" }],
     },
@@ -203,12 +176,6 @@ export const play: FreePlay<SparkTypes> = {
       hint: "Crash W3, which holds a partition of B, and then collect B again.",
       from: "figure-5#cached",
       reached: (view) => rebuilt(view).some((name) => rddOf(name, view).wide),
-      nudge: ({ down }) =>
-        down.length > 0
-          ? { text: "If a query needed a lost partition of B, how much of A would it take to rebuild it?" }
-          : {
-              text: "B was made by a shuffle, which regroups records from every partition of A. What if part of B were lost?",
-            },
       won: describeWideRecovery,
       showMe: [{ kind: "crash", node: "W3" }, collect("B")],
     },

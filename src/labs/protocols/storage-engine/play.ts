@@ -3,7 +3,6 @@ import {
   formatCount,
   type FreePlay,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   requestMove,
@@ -64,26 +63,6 @@ export function situation(view: PlayView<StorageTypes>): Outlook<Request> {
 
 const nextStep: Strategy<StorageTypes> = (view) => situation(view).offer;
 
-function nudgeToLose(view: PlayView<StorageTypes>): Nudge<Request> {
-  const { status, unlogged } = view.stateOf(engine);
-  if (status !== "up") return { text: "Memory was wiped. What can recovery rebuild from the log on disk?" };
-  if (unlogged.length > 0)
-    return { text: `Memory has ${formatEntries(unlogged)}, and the disk does not. What has Ann been told?` };
-  return { text: "Ann's writes go to memory, and then to a log on disk. When would a power cut hurt most?" };
-}
-
-function nudgeToThrash(view: PlayView<StorageTypes>): Nudge<Request> {
-  const last = pageAccessesIn(view.played, view).at(-1);
-  if (!last)
-    return {
-      text: "Memory has room for two pages. Reading any other is a miss, and goes to the disk.",
-      move: read("egg"),
-    };
-  return last.isMiss
-    ? { text: "That was a miss. Which page will be thrown out to make room for the next?" }
-    : { text: "That page was still in memory, so your count starts again. Which page was thrown out last?" };
-}
-
 const loseAWrite: Strategy<StorageTypes> = (view) =>
   view.stateOf(engine).unlogged.length > 0 ? send({ type: "crash" }) : situation(view).offer;
 
@@ -112,7 +91,6 @@ export const play: FreePlay<StorageTypes> = {
       hint: "Let Ann write, and cut the power before you flush the log. Then restart, and replay the log.",
       guards: ["flush"],
       opening: [nextStep, nextStep],
-      nudge: nudgeToLose,
       applies: ({ design }) => design !== "bloom" && design !== "pool",
       reached: ({ violated }) => violated.includes("durable"),
       showMe: loseAWrite,
@@ -122,7 +100,6 @@ export const play: FreePlay<StorageTypes> = {
       hint: "Always ask for the page that was evicted last.",
       from: "buffer-pool#0",
       applies: ({ design }) => design === "b-tree" || design === "pool",
-      nudge: nudgeToThrash,
       reached: isThrashing,
       won: describeThrashing,
       showMe: ["egg", "ham", "jam", "egg", "ham", "jam"].map(read),

@@ -4,7 +4,6 @@ import {
   type FreePlay,
   joinList,
   type Move,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairAmong,
@@ -21,7 +20,6 @@ import {
   gpus,
   isPipelined,
   type Request,
-  roundsIn,
   timingOf,
   type TrainingTypes,
   valuesOf,
@@ -120,51 +118,29 @@ export function situation(view: Facts): Outlook<Request> {
 
 const updatedIn = ({ stateOf }: Facts): readonly string[] => gpus.filter((node) => stateOf(node).completed > 0);
 
-/** A ring on its own has no model to update, so its step ends with the sums. */
-const summedIn = ({ stateOf, settings }: Facts): readonly string[] =>
-  gpus.filter((node) => stateOf(node).received === roundsIn(settings.mode));
-
-/** Asks about the two goals of a data-parallel step. The clock waits when the sums begin, and halfway through them. */
-function nudgeInStep(view: Facts, questions: { readonly halfway: string; readonly stuck: string }): Nudge<Request> {
-  const { stateOf, down, paused, held } = view;
-  const rounds = gpus.map((node) => stateOf(node).received);
-  if (stateOf(gpu(0)).started === 0)
-    return { text: "Each GPU will learn from its own example. What do they need from each other?", move: start };
-  if ([updatedIn(view), summedIn(view)].some(({ length }) => length === gpus.length))
-    return { text: "That is one whole step. Start over: when did each GPU depend on the others?", restart: true };
-  if (down.length + paused.length + held.length > 0)
-    return isStuck(view) ? { text: questions.stuck, restart: true } : { text: "How far can the others get?" };
-  if (rounds.includes(0))
-    return { text: "Each GPU learns from its own example, and works out a gradient: a correction to the model." };
-  return rounds.some((round) => round < 3)
-    ? {
-        text: "They pass numbers round to add up their gradients, or corrections. Who depends on whom, and for how long?",
-        waits: rounds.every((round) => round === 1),
-      }
-    : { text: questions.halfway, waits: rounds.every((round) => round === 3) };
-}
-
 const holdAtGpu2: Strategy<TrainingTypes> = ({ inFlight }) => {
   const chunk = inFlight.find(({ to, message }) => to === gpu(1) && message.type === "Chunk");
   return chunk && { kind: "hold", id: chunk.id };
 };
 
-const nudgeToFill = ({ stateOf }: Facts): Nudge<Request> => ({
-  text:
-    stateOf(gpu(0)).started > 1
-      ? "Each GPU hands on a piece and starts the next. When do they still have to wait?"
-      : "Each GPU holds some layers, and waits for the one before. Into how many pieces would you cut the batch?",
-});
+const describeHoldUp = ({ held }: Facts): string =>
+  held.length > 0 ? "a number is being held on its way" : "a GPU has stopped passing numbers on";
 
 function describeTornStep(view: Facts): WinReport {
   const updated = updatedIn(view);
   const behind = gpus.filter((node) => !updated.includes(node));
   return {
     title: "The models differ",
-    text: `${joinList(updated.map(gpuName))} got all four sums and updated the model. ${joinList(behind.map(gpuName))} did not, and no more sums can arrive.`,
+    text: `${joinList(updated.map(gpuName))} got all four sums and updated the model. ${joinList(behind.map(gpuName))} did not, because ${describeHoldUp(view)}.`,
     on: updated,
   };
 }
+
+/** Returns a test for the moment at which every GPU has received `count` numbers, and the next are on their way. */
+const afterRound =
+  (count: number) =>
+  ({ stateOf, arriving }: Facts): boolean =>
+    arriving.length === gpus.length && gpus.every((node) => stateOf(node).received === count);
 
 export const play: FreePlay<TrainingTypes> = {
   from: "data#0",
@@ -173,21 +149,12 @@ export const play: FreePlay<TrainingTypes> = {
   challenges: {
     torn: {
       title: "Update the model on only some GPUs",
-      hint: "Let it play until each GPU has one finished sum. Then hold a number, or crash a GPU.",
+      hint: "Each GPU has one finished sum, and updates once it has four. Hold a number, or crash a GPU.",
       opening: [start],
-      nudge: (view) =>
-        nudgeInStep(view, {
-          halfway:
-            "A highlighted number is a finished sum, and a GPU updates once it has four. Must they all get there?",
-          stuck: "Nobody has all four sums, so nobody updates. Start over: would the moment make a difference?",
-        }),
       applies: ({ mode }) => mode === "data",
+      pausesAt: afterRound(gpus.length - 1),
       reached: (view) => isStuck(view) && updatedIn(view).length % gpus.length > 0,
       won: describeTornStep,
-      failed: (view) =>
-        updatedIn(view).length === gpus.length
-          ? "All four GPUs have updated their models. Could the last sums have reached only some of them?"
-          : undefined,
       showMe: [
         (view) => (gpus.every((node) => view.stateOf(node).received >= 3) ? holdAtGpu2(view, false) : undefined),
       ],
@@ -196,27 +163,14 @@ export const play: FreePlay<TrainingTypes> = {
       title: "Stall all four GPUs without a crash",
       hint: "Click one number on its way to the next GPU, early on, to hold it.",
       opening: [start],
-      nudge: (view) =>
-        nudgeInStep(view, {
-          halfway: "The sums are half done. Is it too late to hold everybody up?",
-          stuck:
-            view.down.length > 0
-              ? "A crash stops them, of course. Start over: what is the least that would?"
-              : "Not every GPU has begun its sums. Start over: what would stall all four once they have?",
-        }),
       applies: ({ mode }) => mode === "data" || mode === "ring",
+      pausesAt: afterRound(1),
       reached: (view) =>
         isStuck(view) && view.down.length === 0 && gpus.every((node) => view.stateOf(node).isExchanging),
-      won: () => ({
+      won: (view) => ({
         title: "All four are waiting",
-        text: "No GPU is down, but each needs a number from the one before it, and none can arrive.",
+        text: `No GPU is down, but each needs a number from the one before it, and ${describeHoldUp(view)}.`,
       }),
-      failed: (view) => {
-        const [finished] = summedIn(view);
-        return finished && isStuck(view)
-          ? `${gpuName(finished)} has all its sums, so it waits for nobody. What could have held it up before then?`
-          : undefined;
-      },
       showMe: [holdAtGpu2],
     },
     bubble: {
@@ -224,19 +178,12 @@ export const play: FreePlay<TrainingTypes> = {
       hint: "Split the batch in 8. The smaller the pieces, the sooner the last GPU has work.",
       from: "pipeline#0",
       opening: [train(1)],
-      nudge: nudgeToFill,
       applies: ({ mode }) => mode === "data" || isPipelined(mode),
       reached: ({ steps, stateOf }) => stateOf(gpu(0)).completed > 1 && timingOf(steps, 1).idle < 30,
       won: ({ steps }) => ({
         title: `Idle for ${timingOf(steps, 1).idle}%`,
         text: `In smaller pieces, the step took ${Math.round(timingOf(steps, 1).took)} ms and the GPUs were idle for ${timingOf(steps, 1).idle}% of it. In one piece, they were idle for ${timingOf(steps, 0).idle}%.`,
       }),
-      failed: ({ steps, stateOf }) => {
-        const { idle } = timingOf(steps, 1);
-        return stateOf(gpu(0)).completed > 1 && idle >= 30
-          ? `The GPUs were idle for ${idle}% of the step. Would smaller pieces help?`
-          : undefined;
-      },
       showMe: [train(8)],
     },
   },

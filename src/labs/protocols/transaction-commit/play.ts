@@ -4,7 +4,6 @@ import {
   joinList,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -125,41 +124,6 @@ export function situation(view: CommitView): Outlook<Request> {
   };
 }
 
-/** Stops the clock with a question when the last server votes yes. Once there is a fault, the generic questions do. */
-const askAtLastVote =
-  (text: string) =>
-  (view: CommitView): Nudge<Request> | undefined =>
-    inState(view, "prepared").length === view.nodes.length && view.played.at(-1)?.message?.type === "Prepare"
-      ? { text, waits: true }
-      : undefined;
-
-function nudgeToFreeze(view: CommitView): Nudge<Request> | undefined {
-  if (view.down.includes("A")) return { text: "The others will soon time out. May they decide for themselves?" };
-  if (firstDecision(view))
-    return {
-      text: "A has decided, and whoever hears that unlocks. Start over: when was everybody stuck?",
-      restart: true,
-    };
-  if (view.down.length > 0)
-    return { text: "The coordinator is still running. Does it need everybody in order to decide?" };
-  return inState(view, "working").length > 0 || view.played.at(-1)?.message?.type !== "Prepare"
-    ? { text: "A, the coordinator, asks everyone to vote. A server that votes yes locks its data." }
-    : askAtLastVote(
-        "All have voted yes, and keep their data locked until they hear the outcome. Who is indispensable now?",
-      )(view);
-}
-
-function nudgeToSplit(view: CommitView): Nudge<Request> | undefined {
-  const { nodes } = view;
-  const arriving = view.arriving.filter(({ message }) => message.type === "Decision");
-  if (arriving.length === nodes.length - 1)
-    return { text: "A has decided, and is telling the others. What if one of them never heard?", waits: true };
-  const [waiting] = inState(view, "prepared");
-  return waiting === undefined || !firstDecision(view)
-    ? undefined
-    : { text: `${waiting} has voted yes, and heard nothing since. How long will it wait?` };
-}
-
 const describeFreeze = (view: CommitView): WinReport => ({
   title: "Locked, and waiting for A",
   text: `${have(inDoubt(view))} voted yes, and timed out without a decision. With A down, they keep their locks.`,
@@ -170,6 +134,9 @@ const describeTakeover = (view: CommitView): WinReport => ({
   title: "Committed without A",
   text: `${firstDecision(view)?.node} made the decision while A was down, and ${have(inState(view, "committed"))} committed.`,
 });
+
+const isAboutToDecide = (view: CommitView): boolean =>
+  inState(view, "prepared").length === view.nodes.length && view.down.length === 0 && !firstDecision(view);
 
 export const play: FreePlay<CommitTypes> = {
   from: "normal#0",
@@ -183,17 +150,11 @@ export const play: FreePlay<CommitTypes> = {
       hint: "Crash A, the coordinator, after it has asked for votes and before it decides.",
       settings: { protocol: "two-phase" },
       opening: [commit],
-      nudge: nudgeToFreeze,
+      pausesAt: isAboutToDecide,
       reached: (view) =>
         view.down.join() === "A" &&
         inDoubt(view).filter((id) => view.recent.some(({ kind, node }) => kind === "timer" && node === id)).length > 1,
       won: describeFreeze,
-      failed: (view) => {
-        const free = inState(view, "committed", "aborted").filter((id) => id !== "A");
-        return view.nodes.length - 1 - free.length < 2
-          ? `${have(free)} reached an outcome, so too few are left to freeze. Who was everybody waiting for?`
-          : undefined;
-      },
       showMe: [crashA],
     },
     split: {
@@ -202,10 +163,9 @@ export const play: FreePlay<CommitTypes> = {
       settings: { protocol: "two-phase" },
       guards: ["wait", "all", "disk"],
       opening: [commit],
-      nudge: nudgeToSplit,
+      pausesAt: ({ arriving, nodes }) =>
+        arriving.filter(({ message }) => message.type === "Decision").length === nodes.length - 1,
       reached: (view) => inState(view, "committed").length > 0 && inState(view, "aborted").length > 0,
-      failed: (view) =>
-        inState(view, "working", "prepared").length === 0 ? "Every server has heard the same outcome." : undefined,
       showMe: [{ kind: "cut", links: [["A", "C"]] }],
     },
     survive: {
@@ -213,18 +173,9 @@ export const play: FreePlay<CommitTypes> = {
       hint: "Crash A before it decides, and wait for another server to take over.",
       settings: { protocol: "paxos" },
       opening: [commit],
-      nudge: askAtLastVote("This is Paxos Commit, in which several servers store each vote. Is A still indispensable?"),
+      pausesAt: isAboutToDecide,
       reached: (view) => inState(view, "committed").length > 1 && firstDecision(view)?.down.includes("A") === true,
       won: describeTakeover,
-      failed: (view) => {
-        if (inState(view, "aborted").length > 0)
-          return "The transaction has aborted. A new leader commits only if it finds a yes vote from every server.";
-        const decision = firstDecision(view);
-        if (!decision || decision.down.includes("A")) return undefined;
-        return decision.node === "A"
-          ? "A has already decided, so nobody had to take over."
-          : `${decision.node} has decided, but A had not crashed.`;
-      },
       showMe: [crashA],
     },
   },

@@ -1,13 +1,5 @@
 // Free play: the user decides whose statement runs next.
-import {
-  type FreePlay,
-  type Move,
-  type Nudge,
-  type Outlook,
-  type PlayView,
-  requestMove,
-  type WinReport,
-} from "../lab-kit";
+import { type FreePlay, type Move, type Outlook, type PlayView, requestMove, type WinReport } from "../lab-kit";
 import { rowNames } from "./narration";
 import { equivalentOrder } from "./properties";
 import { awaitedRows, isDeadlocked } from "./protocol";
@@ -78,22 +70,6 @@ function describeProgress(view: PlayView<TransactionTypes>): Outlook<Request> {
     : { headline: "Neither transaction has started.", offer: next("Ann") };
 }
 
-const missedChance = ({ stateOf }: PlayView<TransactionTypes>): string | undefined =>
-  isDone(stateOf(database)) ? "Both have committed without getting in each other's way." : undefined;
-
-/** Sets the scene, and then asks `alone` while one transaction is running and `together` while both are. */
-const nudgeWith =
-  (questions: { readonly start: string; readonly alone: string; readonly together: string }) =>
-  ({ stateOf, played }: PlayView<TransactionTypes>): Nudge<Request> => {
-    const state = stateOf(database);
-    if (played.length <= 1) return { text: questions.start };
-    const first = people.find((who) => state[who].status === "committed");
-    if (first && state[other(first)].status === "idle")
-      return { text: `${first} has committed before ${other(first)} has begun. What will ${other(first)} see?` };
-    if (first) return { text: `${first} has committed. Is ${other(first)} relying on anything that has now changed?` };
-    return { text: people.every((who) => isActive(state[who])) ? questions.together : questions.alone };
-  };
-
 function describeDeadlock(view: PlayView<TransactionTypes>): WinReport {
   const waits = people.map(
     (who) => `${who} waits for ${rowNames(awaitedRows(view.stateOf(database), who, view), view)}`,
@@ -103,7 +79,7 @@ function describeDeadlock(view: PlayView<TransactionTypes>): WinReport {
 
 export const play: FreePlay<TransactionTypes> = {
   from: "write-skew#0",
-  settings: ["workload", "control"],
+  settings: ["control", "workload"],
   faults: [],
   challenges: {
     "nobody-on-call": {
@@ -111,16 +87,7 @@ export const play: FreePlay<TransactionTypes> = {
       hint: "Let both doctors count before either commits. Then let each sign off and commit.",
       settings: { control: "snapshot" },
       opening: [next("Ann")],
-      nudge: nudgeWith({
-        start: "A doctor signs off only if the other is on call. You choose whose step comes next.",
-        alone: "A change stays private until it is committed. What would the other doctor see now?",
-        together: "Each is working from a private snapshot. Will either notice what the other does?",
-      }),
       reached: ({ violated }) => violated.includes("serializable"),
-      failed: ({ stateOf }) =>
-        isDone(stateOf(database))
-          ? "One doctor counted after the other had committed, and so stayed on call."
-          : undefined,
       showMe: [next("Ben"), next("Ann"), next("Ben"), next("Ann"), next("Ben")],
     },
     "wrong-total": {
@@ -129,13 +96,7 @@ export const play: FreePlay<TransactionTypes> = {
       from: "mvcc#0",
       settings: { control: "none" },
       opening: [next("Ann")],
-      nudge: nudgeWith({
-        start: "Ann has read one of two accounts. Ben moves money between them, and nothing keeps them apart.",
-        alone: "Ann reads one account at a time. When could the same money be counted twice, or missed?",
-        together: "Ben's changes appear when he commits. Which account has Ann yet to read?",
-      }),
       reached: ({ violated }) => violated.includes("serializable"),
-      failed: missedChance,
       showMe: [next("Ben"), next("Ben"), next("Ann"), next("Ann")],
     },
     "deadlocked-doctors": {
@@ -143,14 +104,8 @@ export const play: FreePlay<TransactionTypes> = {
       hint: "Readers may share a lock, but a writer needs it alone. Let both count before either signs off.",
       settings: { control: "locking" },
       opening: [next("Ann")],
-      nudge: nudgeWith({
-        start: "Now reading a row locks it until commit. Readers can share a lock, but a writer needs it alone.",
-        alone: "One doctor holds locks on both rows. Can the other still read them?",
-        together: "Each holds a lock on the other's row. What does signing off require?",
-      }),
       reached: (view) => isDeadlocked(view.stateOf(database), view),
       won: describeDeadlock,
-      failed: missedChance,
       showMe: [next("Ben"), next("Ann"), next("Ben")],
     },
   },

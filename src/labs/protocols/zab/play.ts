@@ -6,7 +6,6 @@ import {
   majority,
   type Move,
   type NodeId,
-  type Nudge,
   type Outlook,
   type PlayView,
   reachableFrom,
@@ -173,49 +172,6 @@ function leadership(view: ZabView): Outlook<Request> {
 const leadersIn = (view: ZabView): readonly NodeId[] =>
   runningNodes(view).flatMap(([id, { leads }]) => (leads?.phase === 3 ? id : []));
 
-function nudgeToElectStale(view: ZabView): Nudge<Request> {
-  const { nodes, stateOf, down, connected } = view;
-  const leader = leadersIn(view).find((id) => hasQuorum(id, view));
-  const confirmed = nodes.flatMap((id) => stateOf(id).delivered);
-  const missed = (id: NodeId): boolean => confirmed.some((one) => lacks(stateOf(id).history, one));
-  if (leader === undefined) {
-    const stale = nodes.find(missed);
-    if (stale !== undefined && down.includes(stale))
-      return { text: `Nobody leads, and ${stale} is down and behind. Could it be the next leader?` };
-    return !nodes.some((id) => hasQuorum(id, view))
-      ? { text: "Nobody can lead without a majority. Which servers would you bring together?" }
-      : { text: "The lowest-numbered server that answers will lead the next epoch. Does it have every payment?" };
-  }
-  const away = nodes.find((id) => !connected(leader, id));
-  if (away === undefined && stateOf(leader).delivered.length < stateOf(leader).history.length)
-    return { text: `${leader} leads. It proposes each new balance, and confirms it once a majority has it.` };
-  if (away === undefined)
-    return {
-      text: `An epoch is one leader's time in office. Who would lead the next one, and what must it know?`,
-      move: { kind: "crash", node: leader },
-    };
-  if (!missed(away)) return { text: `${away} is out of touch. What would it miss if the client paid now?` };
-  return nodes.some((id) => id < away && id !== leader)
-    ? { text: `${away} has missed a payment, but elections favour the lowest number. Who would have a better chance?` }
-    : { text: `${away} has missed a payment, and would catch up under ${leader}. What would it take for it to lead?` };
-}
-
-function nudgeToOutgrow(view: ZabView): Nudge<Request> {
-  const { nodes, stateOf } = view;
-  const stranded = leadersIn(view).find((id) => !hasQuorum(id, view));
-  const longest = nodes.find((id) =>
-    nodes.every((other) => other === id || stateOf(other).history.length < stateOf(id).history.length),
-  );
-  if (longest !== undefined && !hasQuorum(longest, view))
-    return { text: `${longest} has the longest history. What if it came back after the others had a new leader?` };
-  return stranded === undefined
-    ? { text: "No history is longer than the rest. How could a leader record a payment that nobody else gets?" }
-    : {
-        text: `${stranded} has lost its majority, but has not noticed yet. Would it still take a payment?`,
-        waits: true,
-      };
-}
-
 const joinsEpoch = ({ node = "", before, states }: Step<ZabTypes>): boolean =>
   before[node]?.accepted !== states[node]?.accepted;
 
@@ -244,6 +200,7 @@ function describeTruncation({ played }: ZabView): WinReport | undefined {
 }
 
 export const play: FreePlay<ZabTypes> = {
+  from: "new-epoch",
   requests: (node, run) => {
     const { nodes, settings, stateOf } = run;
     // During an election, the client may try any server, and is refused.
@@ -264,8 +221,6 @@ export const play: FreePlay<ZabTypes> = {
     behind: {
       title: "Elect a leader that missed a payment",
       hint: "Crash S2 and pay in. Then crash S1 and restart S2, which wins as the lowest-numbered server.",
-      from: "new-epoch",
-      nudge: nudgeToElectStale,
       reached: ({ played }) =>
         played
           .slice(-1)
@@ -283,8 +238,10 @@ export const play: FreePlay<ZabTypes> = {
     longest: {
       title: "Make the longest history lose",
       hint: "Cut both of S1's lines, and pay in before it notices. Once S2 leads, restore the lines.",
-      from: "new-epoch",
-      nudge: nudgeToOutgrow,
+      pausesAt: (view) =>
+        leadersIn(view).some(
+          (id) => !hasQuorum(id, view) && view.stateOf(id).history.length === view.stateOf(id).delivered.length,
+        ),
       reached: ({ played }) =>
         played
           .slice(-1)

@@ -2,7 +2,6 @@
 import {
   describeObstacles,
   type FreePlay,
-  type Nudge,
   type Outlook,
   type PlayView,
   repairOf,
@@ -16,7 +15,6 @@ import {
   type DataTypes,
   followers,
   hasOldValue,
-  isClosed,
   leader,
   type Request,
   treeAt,
@@ -91,44 +89,8 @@ const verbs: Readonly<Record<Request["type"], string>> = {
   expire: "Expire Ann's session",
 };
 
-function nudgeToStaleRead({ stateOf, connected, down }: PlayView<DataTypes>): Nudge<Request> {
-  const anns = treeAt(stateOf(annsServer)).x;
-  const bens = treeAt(stateOf(bensServer)).x;
-  if (down.includes(leader))
-    return { text: "No write can complete without the leader. Which server could Ann do without?" };
-  if (down.includes(bensServer))
-    return {
-      text: `${bensServer} misses writes while it is down, but answers no reads either. How else could it fall behind?`,
-    };
-  if (bens < anns)
-    return { text: `Ann's write is complete, but ${bensServer} still has ${bens}. Does it know that it is behind?` };
-  if (!connected(leader, bensServer))
-    return { text: `${bensServer} is out of touch with the leader. Can a write complete without it?` };
-  return stateOf(annsServer).waiting === "write"
-    ? { text: `Ann's write goes through the leader, ${leader}. How many servers does it wait for?` }
-    : {
-        text: `Ann uses ${annsServer}, and Ben reads from ${bensServer}. Could her next write complete without reaching it?`,
-      };
-}
-
-const nudgeToRefusal = ({ stateOf }: PlayView<DataTypes>): Nudge<Request> =>
-  isClosed(stateOf(leader).log)
-    ? { text: "The leader has ended Ann's session. What if she wrote anyway?" }
-    : { text: "Ann may write for as long as her session lasts. Who decides when it is over?" };
-
 const ownsMaster = (node: string, { stateOf }: PlayView<DataTypes>): boolean =>
   treeAt(stateOf(node)).master === clientOf(node);
-
-function nudgeToTwoMasters(view: PlayView<DataTypes>): Nudge<Request> {
-  if (!isClosed(view.stateOf(leader).log))
-    return { text: "Ben can create /master only once Ann's is gone. Must her own server know that it has gone?" };
-  return ownsMaster(annsServer, view)
-    ? { text: `The leader has ended Ann's session, and ${annsServer} has not heard. Who could take her place?` }
-    : {
-        text: `${annsServer} has heard of the expiry too. Start over: what could have kept the news from it?`,
-        restart: true,
-      };
-}
 
 function describeStaleRead({ stateOf }: PlayView<DataTypes>): WinReport {
   const anns = treeAt(stateOf(annsServer)).x;
@@ -155,7 +117,6 @@ export const play: FreePlay<DataTypes> = {
       title: "Make Ben miss a completed write",
       hint: "Cut the line from S1 to S3. Write at S2, and then read at S3.",
       opening: [write(1)],
-      nudge: nudgeToStaleRead,
       reached: ({ played }) =>
         played.some(({ node, request, stateOf }) => {
           const isBensRead = node === bensServer && request?.type === "read";
@@ -168,7 +129,6 @@ export const play: FreePlay<DataTypes> = {
       title: "Show each client that it owns /master",
       hint: "Cut the line from S1 to S2. Expire Ann's session at S1, and then create /master at S3.",
       opening: [write(1)],
-      nudge: nudgeToTwoMasters,
       reached: (view) => followers.every((node) => ownsMaster(node, view)),
       won: () => ({
         title: "Two owners of /master",
@@ -189,7 +149,6 @@ export const play: FreePlay<DataTypes> = {
       title: "Have one of Ann's writes refused",
       hint: "Expire Ann's session at S1, and then write at S2.",
       opening: [write(1)],
-      nudge: nudgeToRefusal,
       reached: ({ stateOf }) =>
         stateOf(annsServer).result?.isError === true && stateOf(annsServer).result?.type === "write",
       won: ({ stateOf }) => ({

@@ -8,6 +8,7 @@ import { sharePredicate, withSharedSubject } from "../../views/shared-subject";
 import { isFault } from "../story/generic-situation";
 import { stepSummaryOf } from "../story/step-summary";
 import { flightsAt } from "./flights";
+import { housekeepingIn } from "./housekeeping";
 import { asPictured, moveLabel } from "./moves";
 import { movesOf, type Turn } from "./turn";
 
@@ -53,11 +54,12 @@ const phraseOf = (turn: Turn, event: TraceEvent, presenter: Presenter): Phrase =
 function effectLines(turn: Turn, events: readonly TraceEvent[], presenter: Presenter): readonly AccountLine[] {
   const lines: AccountLine[] = [];
   const told: string[] = [];
+  const isHousekeeping = housekeepingIn(turn);
   let alike: Phrase[] = [];
   for (const event of events) {
     const phrase = phraseOf(turn, event, presenter);
     const sentence = formatPhrase(phrase, presenter);
-    if (sentence === "" || told.slice(-MEMORY).includes(sentence)) continue;
+    if (isHousekeeping(event, phrase) || sentence === "" || told.slice(-MEMORY).includes(sentence)) continue;
     told.push(sentence);
     if (sharePredicate(phrase, alike[0] ?? [])) lines.pop();
     else alike = [];

@@ -38,7 +38,11 @@ export function situation(view: PlayView<Ledger>): Outlook<Request> {
   const honest = nodes.filter((id) => !forged.includes(id));
   const offer = honest[0] === undefined ? undefined : ask("alter", honest[0]);
   if (forged.length === 0)
-    return { headline: "Every replica has the same entries and the same last hash.", tone: "good", offer };
+    return {
+      headline: "Every replica has the same entries and the same last hash.",
+      tone: "good",
+      offer: finishedChecker(view) === undefined ? ask("compare", nodes.at(-1) ?? "") : offer,
+    };
   const checker = finishedChecker(view);
   if (checker === undefined)
     return {

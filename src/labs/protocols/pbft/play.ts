@@ -195,7 +195,7 @@ function isAboutToTimeOut(view: PbftView): boolean {
 }
 
 export const play: FreePlay<PbftTypes> = {
-  from: "one-winner#0",
+  from: "silent-replica#0",
   // The liar's votes are never sent, so no fault could stop them.
   faults: (node, { settings }) =>
     node === settings.liar ? ["drop", "delay"] : ["crash", "isolate", "pause", "cut", "drop", "delay"],
@@ -205,6 +205,7 @@ export const play: FreePlay<PbftTypes> = {
     split: {
       title: "Make honest replicas pay different people",
       hint: "R1 and R2 have paid Ann, so propose “pay Bob” to R3.",
+      from: "one-winner#0",
       settings: { replicas: 4 },
       guards: ["quorum", "once"],
       opening: leaveOneOut,
@@ -215,6 +216,7 @@ export const play: FreePlay<PbftTypes> = {
     three: {
       title: "Split a cluster of only three replicas",
       hint: "Propose “pay Bob” to R2. Two votes must be enough here, and one of them is yours.",
+      from: "one-winner#0",
       settings: { replicas: 3 },
       opening: leaveOneOut,
       pausesAt: isAboutToTimeOut,
@@ -224,6 +226,7 @@ export const play: FreePlay<PbftTypes> = {
     replaced: {
       title: "Lie, and get yourself replaced",
       hint: "You are R0. Propose different payments to two backups.",
+      from: "one-winner#0",
       settings: { replicas: 4 },
       pausesAt: isAboutToTimeOut,
       reached: (view) => hasLiedAsPrimary(view) && honestReplicas(view).every((one) => one.executed && one.view > 0),

@@ -76,7 +76,7 @@ export function situation(view: PlayView<DataTypes>): Outlook<Request> {
       headline: `${behind} is behind the leader.`,
       offer: requestMove(behind, { type: "read" }),
     };
-  return { headline: `Every server has /x = ${x}.`, tone: "good", offer: repairOf(view) };
+  return { headline: `Every server has /x = ${x}.`, tone: "good", offer: repairOf(view) ?? write(x + 1) };
 }
 
 const write = (value: number) => requestMove(annsServer, { type: "write", value });

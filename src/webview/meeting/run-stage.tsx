@@ -6,13 +6,10 @@ import { type CueRun, playCue } from "../../lab-kit/story/cue-run";
 import { setUpOf, clipOf } from "../../lab-kit/story/clip";
 import { type Casts, type QuestionRun, sceneOfRun } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
-import { PlayerView } from "../player/player-view";
-import { openClip } from "../player/state/opening";
-import type { PlayerState } from "../player/state/player-state";
-import { enterTurn, turnFromPicture } from "../player/turn/entering";
 import { ChartScene } from "../stage/chart-scene";
 import { usePlayback } from "../stage/clip-playback";
-import { ClipView } from "../stage/clip-view";
+import { ClipView, type Takeover } from "../stage/clip-view";
+import { TakenClip } from "../stage/taken-clip";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
@@ -78,18 +75,15 @@ function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
   );
   const [wasRevealed] = useState(isRevealed);
   const [playback, status] = usePlayback(clip, isRevealed && wasRevealed ? 0 : setUp);
-  const [turn, setTurn] = useState<PlayerState>();
+  const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const takeTurn = (): void => {
-    const state = { ...openClip(clip), cursor: status.state };
+    setTurn({ clip, state: status.state });
     playback.jumpTo(clip.to);
-    setTurn({ ...enterTurn(state, turnFromPicture(state)), playing: false });
   };
   return turn ? (
     <div class="stage-frame shows-turn">
-      <PlayerView state={turn} setState={(change) => setTurn((prev) => prev && change(prev))} fit="inline" isSealed>
-        <Button onClick={() => setTurn(undefined)}>Back to the run</Button>
-      </PlayerView>
+      <TakenClip takeover={turn} leave={() => setTurn(undefined)} isSealed />
     </div>
   ) : (
     <div class="stage-frame shows-run">

@@ -1,0 +1,66 @@
+// Touching a guide's run hands it to the reader, from the state that the picture shows.
+import { expect, test } from "vitest";
+import { runAxe } from "../../editor/axe";
+import { step } from "../../editor/step";
+import { openSession, sessionFrom } from "../session-page";
+import { readAt, stageOf } from "./article-parts";
+
+const filler = `${"The keepers talk it over until the lamp is lit. ".repeat(30)}\n`;
+
+const session = sessionFrom(`---
+id: own
+number: 1
+title: Drinks
+when: soon
+readings: []
+---
+
+## A ballot
+
+> [Tea is chosen](lab:paxos/leader-leaves#chosen)
+
+${filler}
+## A question
+
+> [What will Rome propose?](lab:paxos/leader-leaves#asked "hide: Oslo")
+
+Oslo crashes.
+
+- [ ] Coffee.
+- [x] Tea.
+
+> [Rome gives up its coffee](lab:paxos/leader-leaves#again)
+
+${filler}`);
+
+test("a click on a run's picture, or “Your turn”, plays on from its state", async () => {
+  const { page } = await openSession(session, { viewport: { width: 1000, height: 640 } });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const stage = stageOf(page);
+  const player = stage.locator(".player.turn");
+  const slider = stage.getByRole("slider");
+  await readAt(page.getByText(/^The keepers/).first());
+  await slider.press("End");
+  const picture = stage.locator(".stage-picture:not([data-moving])");
+  await stage.locator(".touch-areas > rect").first().waitFor();
+  await step("a node begins the turn, and a second click crashes it", async () => {
+    await stage.getByText("tea is chosen").first().waitFor();
+    const shown = await picture.getAttribute("data-step");
+    await stage.locator(".touch-areas > rect").first().click();
+    expect(await player.getAttribute("data-step")).toBe(shown);
+    expect(await runAxe(page)).toEqual([]);
+    await player.getByRole("button", { name: /^Node Oslo/ }).click();
+    await player.getByRole("button", { name: /^Node Oslo, down/ }).waitFor();
+  });
+  await step("the keyboard leaves it and begins another", async () => {
+    await stage.getByRole("button", { name: "Back to the run" }).press("Enter");
+    await stage.getByRole("button", { name: "Your turn" }).press("Enter");
+    await player.and(page.locator(":focus")).waitFor();
+  });
+  await step("an open question cannot be played past", async () => {
+    await readAt(page.getByText("Oslo crashes.", { exact: true }));
+    await stage.getByText("What will Rome propose?").waitFor();
+    await picture.locator("svg.scene").waitFor();
+    expect(await stage.locator(".touch-areas").or(stage.getByRole("button", { name: "Your turn" })).count()).toBe(0);
+  });
+});

@@ -61,6 +61,11 @@ test("a click on a run's picture, or “Your turn”, plays on from its state", 
     await readAt(page.getByText("Oslo crashes.", { exact: true }));
     await stage.getByText("What will Rome propose?").waitFor();
     await picture.locator("svg.scene").waitFor();
-    expect(await stage.locator(".touch-areas").or(stage.getByRole("button", { name: "Your turn" })).count()).toBe(0);
+    expect(
+      await stage
+        .locator(".touch-areas")
+        .or(stage.getByRole("button", { name: "Your turn" }))
+        .count(),
+    ).toBe(0);
   });
 });

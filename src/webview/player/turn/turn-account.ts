@@ -8,9 +8,12 @@ import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import type { Account, Upshot } from "../account-view";
 import type { TurnState } from "../state/player-state";
 
-/** Returns whether the run has stopped, or has only routine or held messages in flight. */
-export const isLull = ({ playing, mode: { turn } }: TurnState): boolean =>
-  !playing || isAtRest(turn) || flightsAt(turn.run, turn.cursor).every(({ isRoutine, isHeld }) => isRoutine || isHeld);
+/** Returns whether the run has stopped, has done its work, or has only routine or held messages in flight. */
+export function isLull({ playing, mode: { turn } }: TurnState): boolean {
+  const { tone, isUnfinished } = outlookOf(turn);
+  if (!playing || isAtRest(turn) || (tone === "good" && !isUnfinished)) return true;
+  return flightsAt(turn.run, turn.cursor).every(({ isRoutine, isHeld }) => isRoutine || isHeld);
+}
 
 /** Explains the step that the user has gone back to, or else says how things stand. A win has its own verdict. */
 export function upshotOf(state: TurnState, presenter: Presenter): Upshot | undefined {

@@ -53,9 +53,10 @@ export function scenarioSection(lab: Lab, scenario: Scenario): string {
 /** The moves of “Show me”, and each headline that the user sees meanwhile. */
 export function challengeSection(lab: Lab, id: string): string {
   const turn = settle(solve(lab, id));
-  const lines = turn.journal.map((entry) =>
-    entry.kind === "move" ? `> ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}` : entry.outlook.headline,
-  );
+  const lines = turn.journal.flatMap((entry) => {
+    if (entry.kind === "move") return `> ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}`;
+    return entry.kind === "situation" ? entry.outlook.headline : [];
+  });
   return section(`Challenge ${id}`, lines);
 }
 

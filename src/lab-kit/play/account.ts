@@ -38,8 +38,12 @@ function isNews(turn: Turn, event: TraceEvent): boolean {
   if (!packet) return true;
   const isFresh = !isRoutineAt(turn, index, packet.id);
   if (action.type !== "deliver") return isFresh;
-  return isFresh ? sendsNews || changesState(turn, event) : sendsNews && changesState(turn, event);
+  if (!isFresh) return sendsNews && changesState(turn, event);
+  // A message that a rule rejects changes nothing, but the rejection is what the user came to see.
+  return sendsNews || changesState(turn, event) || event.explanations.some(({ rule }) => rule !== undefined);
 }
+
+const isMeddling = ({ action }: TraceEvent): boolean => "packet" in action && action.type !== "deliver";
 
 const phrases = memoize((_: Presenter) => new WeakMap<TraceEvent, Phrase>());
 
@@ -47,7 +51,7 @@ const phrases = memoize((_: Presenter) => new WeakMap<TraceEvent, Phrase>());
 const phraseOf = (turn: Turn, event: TraceEvent, presenter: Presenter): Phrase =>
   getOrInsert(phrases(presenter), event, () => {
     if (!isNews(turn, event)) return [];
-    return stepSummaryOf(turn, event, event.action.type === "drop" ? asPictured(presenter) : presenter).phrase;
+    return stepSummaryOf(turn, event, isMeddling(event) ? asPictured(presenter) : presenter).phrase;
   });
 
 /** Tells some steps that no move separates. Consecutive steps that differ only in their node share a line. */

@@ -68,8 +68,11 @@ interface Cause {
 }
 
 /** Explains how the absence of a rule led to the win: with this run's values if it violated the rule's invariant. */
-function causeOf(rule: ProtocolRule, { run, cursor }: Turn, presenter: Presenter): Cause {
-  const whole = formatPhrase(explainViolation(run.fork(cursor), rule, presenter)?.cause ?? [], presenter);
+function causeOf(rule: ProtocolRule, { at, report }: Win, presenter: Presenter): Cause {
+  const explanation = explainViolation(at.run.fork(at.cursor), rule, presenter);
+  // The goal's own report is about the winning step, so the values of an earlier violation would contradict it.
+  const isEarlier = report !== undefined && explanation?.steps.length !== at.cursor;
+  const whole = isEarlier ? "" : formatPhrase(explanation?.cause ?? [], presenter);
   const sentences = splitSentences(whole);
   const fitting = sentences.filter((_, last) => sentences.slice(0, last + 1).join(" ").length <= CAUSE_LENGTH_MAX);
   const text = fitting.join(" ");
@@ -90,7 +93,7 @@ export function verdictOf(win: Win, presenter: Presenter): string {
   const { at, needed, report } = win;
   const goal = challengeOf(at);
   const rule = at.lab.rules.find(({ id }) => id === needed[0]);
-  const cause = rule && causeOf(rule, at, presenter);
+  const cause = rule && causeOf(rule, win, presenter);
   const summary = cause?.isSelfContained && !report ? "" : summaryOf(win, presenter);
   // A fixed lesson is about the goal's own rules, so it does not explain a win that needed another one off.
   const ownRules = [...(goal?.guards ?? []), ...at.scenario.off, ...(goal?.off ?? [])];

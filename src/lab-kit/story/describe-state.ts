@@ -1,10 +1,14 @@
 // The one account of what matters in a state. The story, free play, lessons, the terminal and assistants all show it.
-import { brokenAssumptions, describeBroken, excusesFor } from "../../kernel/assumptions";
+import { escapeRegExp } from "../../base/text";
+import { brokenAssumptions, excusesFor } from "../../kernel/assumptions";
+import { nodeStatus } from "../../kernel/world";
 import { formatPhrase } from "../../views/presenter";
 import { excuseOf } from "../../views/verdicts";
 import type { Lab, Scenario } from "../lab";
+import { worldAt } from "../play/lab-play";
 import { isPossible, type LabPosition } from "../play/moves";
 import type { Outlook } from "../public/contract";
+import { subjectIs } from "../public/kit-waits";
 import { conclusionAt } from "./conclusion";
 import { genericSituation, genericWait } from "./generic-situation";
 import { type JudgedPosition, violationsUpTo } from "./violations";
@@ -25,8 +29,35 @@ interface Circumstances {
 
 type Position = LabPosition & JudgedPosition;
 
+/** Matches a clause that says that a node has stopped. */
+const STOPPED = /\b(?:down|crash\w*|paused|stopped|without|not running|out of reach)\b/;
+
 /** Returns the scenario's conclusion, a recent violation, the simulation's own situation or a generic one. */
-export function describeState(position: Position, { isAtRest, since = 0, scenario }: Circumstances): StateAccount {
+export function describeState(position: Position, circumstances: Circumstances): StateAccount {
+  const account = chooseAccount(position, circumstances);
+  return circumstances.scenario || account.source !== "situation" ? account : withStoppedNodes(account, position);
+}
+
+/** Adds the crashes and pauses that a situation leaves out, because in free play the user may stop any node. */
+function withStoppedNodes(account: StateAccount, position: Position): StateAccount {
+  const { lab, run } = position;
+  const text = accountText(account);
+  const clauses = text.split(/[.:;]|, (?:and|but|so) /).filter((clause) => STOPPED.test(clause));
+  const isReported = (node: string): boolean => {
+    const names = new RegExp(
+      `\\b(?:${escapeRegExp(node)}|${escapeRegExp(lab.presenter.word(node))})\\b`,
+      node.length > 1 ? "i" : "",
+    );
+    return clauses.some((clause) => names.test(clause));
+  };
+  const notes = (["down", "paused"] as const).flatMap((status) => {
+    const nodes = run.model.nodes.filter((node) => nodeStatus(worldAt(position), node) === status && !isReported(node));
+    return nodes.length > 0 ? `${subjectIs(nodes.map((node) => lab.presenter.word(node)))} ${status}.` : [];
+  });
+  return notes.length > 0 ? { ...account, detail: joinSentences(account.detail, ...notes) } : account;
+}
+
+function chooseAccount(position: Position, { isAtRest, since = 0, scenario }: Circumstances): StateAccount {
   const { lab } = position;
   const claim = scenario && conclusionAt({ ...position, scenario });
   if (claim !== undefined) return { source: "conclusion", headline: claim };
@@ -69,7 +100,7 @@ function brokenAssumptionAt(position: Position): string | undefined {
   const { run, cursor } = position;
   const [latest] = brokenAssumptions(run, cursor).length > 0 ? violationsUpTo(position) : [];
   const [broken] = latest ? excusesFor(run, latest.property.id, latest.at) : [];
-  return broken && describeBroken(broken);
+  return broken && `This run broke the assumption that ${broken.assumption.text}.`;
 }
 
 const joinSentences = (...sentences: readonly (string | undefined)[]): string => sentences.filter(Boolean).join(" ");

@@ -127,7 +127,7 @@ describe("Dynamo without overlapping quorums", () => {
   });
 
   it("gives way to free play when the rule is switched back on", () => {
-    const mended = update(broken, { kind: "start over", changes: { off: [] } });
+    const mended = update(broken, { kind: "change", changes: { off: [] } });
     expect([mended.mode.turn.challenge, mended.setup.off]).toEqual([undefined, []]);
   });
 

@@ -1,10 +1,8 @@
-// A simulation with several designs lists only the rules and challenges of the one on screen.
+// A simulation with several designs lists only the rules of the one on screen.
 import { describe, expect, it } from "vitest";
-import { listedChallenges } from "../../../src/lab-kit/play/challenges";
-import { startChallenge } from "../../../src/lab-kit/play/start";
 import { rulesInUse, setupFor } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
-import { scenarioOf, scenarioRun } from "../scenario-run";
+import { scenarioRun } from "../scenario-run";
 import { testedLabs } from "../selection";
 
 const idsOf = (items: readonly { readonly id: string }[]): readonly string[] => items.map(({ id }) => id);
@@ -19,12 +17,8 @@ describe.each(testedLabs.filter(({ rules }) => rules.some((rule) => rule.applies
     }
   });
 
-  it("lists each rule where it is needed, and each challenge where it starts", () => {
+  it("lists each rule where it is needed", () => {
     expect(idsOf(lab.rules.filter((rule) => rule.applies?.(rule.broken.parameters) === false))).toEqual([]);
-    for (const { id } of lab.play.challenges) {
-      const { setup } = startChallenge(lab, id);
-      expect(idsOf(listedChallenges(lab, setup))).toContain(id);
-    }
   });
 });
 
@@ -36,10 +30,4 @@ it.each([
 ])("%s with %o and %j off lists %j", (id, parameters, off, listed) => {
   const lab = findLab(id)!;
   expect(idsOf(rulesInUse(lab, setupFor(lab, lab.scenarios[0]!, { parameters, off })))).toEqual(listed);
-});
-
-it("offers only the lease's challenge beside a lease", () => {
-  const lab = findLab("primary-backup")!;
-  const scenario = scenarioOf(lab, "lease");
-  expect(idsOf(listedChallenges(lab, setupFor(lab, scenario)))).toEqual(["old-lease"]);
 });

@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { runToEnd } from "../../../src/base/generators";
 import { firstChallenge } from "../../../src/lab-kit/play/challenges";
 import { findBlockingRule, isGuarded, rulesBehindWin } from "../../../src/lab-kit/play/blocking-rule";
+import { isWaitingForUser } from "../../../src/lab-kit/play/opening";
 import { replayTurn } from "../../../src/lab-kit/play/replay-turn";
-import { openChallenge } from "../../../src/lab-kit/play/open-challenge";
 import { canBeShown } from "../../../src/lab-kit/play/show-me";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { failureOf, latestMove, rewind, type Turn } from "../../../src/lab-kit/play/turn";
+import { isAtRest, latestMove, rewind, type Turn } from "../../../src/lab-kit/play/turn";
 import { openTurn } from "../../../src/webview/player/state/opening";
 import { update } from "../../../src/webview/player/turn/state";
 import { isExhaustive } from "../../sample";
@@ -53,7 +53,6 @@ function verdictProblems(turn: Turn): readonly string[] {
   if (!blockedBy) return [];
   const problems = {
     "the same moves do not win without it": replayed(turn, [...off, blockedBy.rule]).wonAt === undefined,
-    "the attempt is neither impossible nor lost": !isGuarded(turn) && failureOf(turn) === undefined,
     "“Show me” can still win from there":
       blockedBy.at >= latestMove(turn)!.cursor && canBeShown(rewind(turn, blockedBy.at), turn.challenge!),
   };
@@ -63,18 +62,17 @@ function verdictProblems(turn: Turn): readonly string[] {
 }
 
 describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:", (_, lab) => {
-  it("open without being won or lost", () => {
-    for (const { id } of lab.play.challenges) {
-      const opened = openChallenge(lab, id);
-      const end = rewind(opened, opened.length);
-      const goal = end.eligible.find((one) => one.id === id)!;
-      expect([end.won, goal.reached(end), goal.failed(end, false)], id).toEqual([[], false, undefined]);
+  it("open without being won, and with the clock at rest or waiting if they set themselves up", () => {
+    for (const { id, opening, reached } of lab.play.challenges) {
+      const opened = startChallenge(lab, id);
+      const isReady = !opening || isAtRest(opened) || isWaitingForUser(opened);
+      expect([opened.won, reached(opened), isReady], id).toEqual([[], false, true]);
     }
   });
 
   it("fill the stage, and cover no label or control", () => {
     const { id } = firstChallenge(lab)!;
-    const opening = statesOf(openChallenge(lab, id));
+    const opening = [startChallenge(lab, id)];
     const solution = statesOf(solve(lab, id));
     for (const [name, pane] of Object.entries(panes)) {
       const layouts = [...layoutsOf(opening, pane), ...layoutsOf(solution, pane)];
@@ -84,7 +82,7 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:
     }
   });
 
-  it.runIf(lab.play.challenges.some(({ nudge }) => nudge))("call each message what the picture calls it", () => {
+  it("call each message what the picture calls it", () => {
     const states = lab.play.challenges.flatMap(({ id }) => statesOf(solve(lab, id)));
     const layouts = layoutsOf(states, panes["1000×700"]);
     expect([...new Set(layouts.flatMap((layout, at) => namingProblems(layout, states[at]!)))]).toEqual([]);

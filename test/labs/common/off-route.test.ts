@@ -1,8 +1,8 @@
-// Away from the planned route, the situation, the prompt, the goal and the verdict must still agree with the state.
+// Away from the planned route, the situation, the goal and the verdict must still agree with the state.
 // `FUZZ_RUNS=20` makes that many attempts with each stepper's end and each rule.
 import { describe, expect, it } from "vitest";
 import { diagramSourceOf } from "../../../src/lab-kit/diagram-of-run";
-import { nudgeOf, openChallenge } from "../../../src/lab-kit/play/open-challenge";
+import { switchChallenge } from "../../../src/lab-kit/play/start";
 import { challengeOf, rewind, type Turn } from "../../../src/lab-kit/play/turn";
 import { verdictOf, winOf } from "../../../src/lab-kit/play/win";
 import { allMarks } from "../../../src/views/diagram/board/tree";
@@ -18,11 +18,9 @@ const pictureOf = (turn: Turn) => diagramSourceOf(turn, { live: true }).picture;
 
 /** Checks each state in which the user has moved or the headline has changed, and the last. */
 function sentenceProblems(turn: Turn, claims: readonly Claim<never>[]): readonly string[] {
-  return [...new Set([...turn.journal.map(({ cursor }) => cursor), turn.cursor])].flatMap((cursor) => {
-    const at = rewind(turn, cursor);
-    const prompt = nudgeOf({ ...at, wonAt: undefined }, turn.lab.presenter)?.text ?? "";
-    return [...falseStatements(at, claims), ...falseSentences([prompt], at)];
-  });
+  return [...new Set([...turn.journal.map(({ cursor }) => cursor), turn.cursor])].flatMap((cursor) =>
+    falseStatements(rewind(turn, cursor), claims),
+  );
 }
 
 function winProblems(turn: Turn, claims: readonly Claim<never>[]): readonly string[] {
@@ -57,7 +55,7 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("off the route in
           if (JSON.stringify(pictureOf(start)) === JSON.stringify(pictureOf(variant.usual)))
             found.push("The stepper leaves the picture as it was.");
           if (challengeOf(start)!.reached(start)) found.push("The goal is met before any move.");
-          expect(openChallenge(lab, start.challenge!, start).setup.parameters).toMatchObject(parameters);
+          expect(switchChallenge(start, start.challenge!).setup.parameters).toMatchObject(parameters);
         }
         const story = [`${start.challenge} with ${JSON.stringify(variant.changes)}`, ...journalLines(turn)];
         if (found.length > 0) problems.push([...new Set(found), ...story].join("\n"));

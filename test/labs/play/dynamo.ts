@@ -26,7 +26,7 @@ export const claims: readonly Claim<DynamoTypes>[] = [
     ({ stateOf }, id, item) => stateOf(id).seen.some(({ items }) => items.includes(item)),
   ],
   [/Nobody has written/, ({ operations }) => operations.every(({ kind }) => kind === "read"), { seed: 43 }],
-  [/(\w) has crashed/, ({ down }, id) => down.includes(id), { seed: 25 }],
+  [/(\w) has crashed/, ({ down }, id) => down.includes(id), { seed: 23 }],
   [
     /^([A-G]): cut off/,
     ({ nodes, connected }, id) => connected(id, id) && nodes.every((other) => other === id || !connected(id, other)),
@@ -52,6 +52,6 @@ export const claims: readonly Claim<DynamoTypes>[] = [
   [
     /^client (\w): .*\| no answer/,
     ({ operations }, id) => operations.findLast(({ process }) => process.startsWith(id))?.returned === undefined,
-    { picture: true },
+    { picture: true, seed: 14 },
   ],
 ];

@@ -4,8 +4,8 @@ import { Dice } from "../../../src/kernel/dice";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { demonstrate } from "../../../src/lab-kit/play/show-me";
 import { startChallenge, startOver } from "../../../src/lab-kit/play/start";
-import { steppersOf } from "../../../src/lab-kit/play/steppers";
 import { act, settle, type Turn } from "../../../src/lab-kit/play/turn";
+import { isSmallCount, settingsOnOffer } from "../../../src/lab-kit/play/turn-settings";
 import { rulesInUse, type SetupOverrides } from "../../../src/lab-kit/settings";
 import { randomMove } from "./random-session";
 
@@ -19,11 +19,13 @@ const SOLUTION_STEPS_MAX = 120;
 
 function variantsOf(usual: Turn): readonly Variant[] {
   const { lab, setup } = usual;
-  const ends = steppersOf(usual).flatMap(({ id, min, max, most }) =>
-    [min, Math.min(max, most?.(setup.parameters) ?? max)]
-      .filter((value) => value !== setup.parameters[id])
-      .map((value) => ({ parameters: { [id]: value } })),
-  );
+  const ends = settingsOnOffer(usual)
+    .filter(isSmallCount)
+    .flatMap(({ id, min, max, most }) =>
+      [min, Math.min(max, most?.(setup.parameters) ?? max)]
+        .filter((value) => value !== setup.parameters[id])
+        .map((value) => ({ parameters: { [id]: value } })),
+    );
   const rules = rulesInUse(lab, setup).filter(({ id }) => !setup.off.includes(id));
   return [...ends, ...rules.map(({ id }) => ({ off: [...setup.off, id] }))].map((changes) => ({ usual, changes }));
 }

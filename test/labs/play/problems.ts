@@ -8,20 +8,34 @@ import { allMoves, holdMoves } from "../../../src/lab-kit/play/offers";
 import { restoreTurn, saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { demonstrate, startDemonstration } from "../../../src/lab-kit/play/show-me";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { advance, isAtRest, movesOf, rewind, settle, type Turn } from "../../../src/lab-kit/play/turn";
+import {
+  advance,
+  isAtRest,
+  type JournalEntry,
+  movesOf,
+  rewind,
+  settle,
+  type Turn,
+} from "../../../src/lab-kit/play/turn";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
 import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { missingMarks } from "../drawn-board";
 import { type Claim, falseStatements } from "./claims";
 
-/** Lists the moves and headlines, for the message of a failed test. */
-export const journalLines = (turn: Turn): readonly string[] =>
-  turn.journal.map((entry) =>
-    entry.kind === "move"
-      ? `${entry.before} > ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}`
-      : `${entry.cursor}   ${entry.outlook.headline} ${entry.outlook.detail ?? ""}`,
-  );
+function journalLine(turn: Turn, entry: JournalEntry): string {
+  switch (entry.kind) {
+    case "move":
+      return `${entry.before} > ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}`;
+    case "situation":
+      return `${entry.cursor}   ${entry.outlook.headline} ${entry.outlook.detail ?? ""}`;
+    case "goal":
+      return `${entry.cursor} ✓ ${entry.id}`;
+  }
+}
+
+/** Lists the moves, headlines and wins, for the message of a failed test. */
+export const journalLines = (turn: Turn): readonly string[] => turn.journal.map((entry) => journalLine(turn, entry));
 
 function replayProblems(turn: Turn): readonly string[] {
   const shared = shortRun({ ...turn, recording: turn.run, step: turn.cursor, turn: saveTurn(turn) });
@@ -30,7 +44,7 @@ function replayProblems(turn: Turn): readonly string[] {
   if (traceHash(run) !== traceHash(turn.run)) return ["The shared run replays differently."];
   const restored = restoreTurn({ ...replay, lab: turn.lab, run, cursor: turn.cursor }, shared.turn!);
   const summary = (one: Turn) => [
-    one.journal.map((entry) => (entry.kind === "move" ? entry.before : entry.outlook.headline)),
+    one.journal.map((entry) => (entry.kind === "situation" ? entry.outlook.headline : [entry.kind, entry.cursor])),
     one.won,
     isAtRest(one),
   ];
@@ -56,10 +70,6 @@ export function challengeProblems(solved: Turn, claims: readonly Claim<never>[])
   while (!challenge.reached(idle) && !isAtRest(idle)) idle = advance(idle);
   if (challenge.reached(idle)) return [`The goal is met at step ${idle.cursor} without any move.`];
   if (!solved.won.includes(challenge.id)) return ["“Show me” does not reach the goal."];
-  for (let cursor = solved.from; cursor < solved.length; cursor++) {
-    const failure = challenge.failed(rewind(solved, cursor), false);
-    if (failure !== undefined) return [`“Show me” succeeds, although step ${cursor} says: ${failure}`];
-  }
   const hidden = movesOf(solved).filter(({ before, move }) => {
     const at = rewind(solved, before);
     const offered = [...allMoves(at), ...worldAt(at).packets.flatMap((one) => holdMoves(at, one))].flatMap((one) =>

@@ -12,7 +12,7 @@ export const claims: readonly Claim<SparkTypes>[] = [
     ({ states }, list) => namesIn(list).every((name) => Object.values(states).some(({ stored }) => name in stored)),
   ],
   [/can be rebuilt/, ({ rules }) => rules.lineage],
-  [/wrong result|has failed/, ({ rules }) => Object.values(rules).includes(false)],
+  [/wrong result|has failed/, ({ rules }) => Object.values(rules).includes(false), { seed: 30 }],
   [/^(\w+\.\d): on (W\d)/, ({ stateOf }, partition, id) => partition in stateOf(id).stored, { picture: true }],
   [
     /^(\w+\.\d): lost$/,

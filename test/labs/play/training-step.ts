@@ -15,7 +15,7 @@ export const claims: readonly Claim<TrainingTypes>[] = [
   [/^The GPUs have not started/, ({ steps }) => steps.every(({ request }) => !request)],
   [/^The GPUs are working/, ({ inFlight, timers }) => inFlight.length + timers.length > 0],
   [
-    /same weights: (.*)\./,
+    /same weights: (.*?)\.(?: |$)/,
     ({ states }, weights) => Object.values(states).every(({ vector }) => vector.join(", ") === weights),
   ],
   [

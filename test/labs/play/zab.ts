@@ -25,7 +25,7 @@ export const claims: readonly Claim<ZabTypes>[] = [
   ],
   [/Without a majority/, (facts) => !facts.nodes.some((id) => reachesMajority(facts, id))],
   [/There is no leader/, ({ states }) => Object.values(states).every(({ leads }) => leads?.phase !== 3)],
-  [/lacks the confirmed|payment is lost/, ({ rules }) => Object.values(rules).includes(false)],
+  [/lacks the confirmed|payment is lost/, ({ rules }) => Object.values(rules).includes(false), { seed: 11 }],
   [/^(S\d): (?:.* \| )?(?:new )?leader\b/, ({ stateOf }, id) => stateOf(id).leads !== null, { picture: true }],
   [
     /^(S\d): .*(?:leads|in) epoch (\d+)/,

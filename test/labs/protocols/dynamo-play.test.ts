@@ -1,12 +1,12 @@
-// What a reader of Dynamo is told after an attempt that falls short.
+// Dynamo's free play, off the route of its goals.
 import { expect, it } from "vitest";
 import { nodeMoves } from "../../../src/lab-kit/play/offers";
 import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
-import { act, challengeOf, settle } from "../../../src/lab-kit/play/turn";
+import { act, settle } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { findLab } from "../../../src/labs";
 
-it("says that a read began before the write that it missed was saved", () => {
+it("does not credit a read that began before the write that it missed was saved", () => {
   const moves: Move[] = [
     { kind: "cut", links: [["A", "B"]] },
     { kind: "cut", links: [["A", "C"]] },
@@ -15,7 +15,6 @@ it("says that a read began before the write that it missed was saved", () => {
   ];
   const turn = settle(moves.reduce((at, move) => act(at, move), startChallenge(findLab("dynamo")!, "missed")));
   expect(turn.won).toEqual([]);
-  expect(challengeOf(turn)?.nudge?.(turn)?.text).toContain("began before a write was saved");
 });
 
 it.each([

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { phraseToText } from "../../../src/kernel/phrase";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { act, challengeOf, failureOf, settle } from "../../../src/lab-kit/play/turn";
+import { act, settle } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import type { SetupOverrides } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
@@ -304,26 +304,15 @@ it("qualifies the order of timestamps where a process may ignore a message", () 
 
 const write = (node: string, on: string): Move => ({ kind: "request", node, request: { type: "write", on } });
 
-it.each<[string, string, Move[], string]>([
-  ["epaxos", "waiting", [write("A", "x"), write("C", "y")], "different keys"],
-  ["epaxos", "waiting", [write("A", "x"), write("C", "x")], "still under way"],
-  ["epaxos", "recovered", [write("A", "x"), { kind: "crash", node: "A" }], "committed before the crash"],
-])("explains a failed attempt at %s's challenge %s", (id, challenge, moves, reason) => {
-  let turn = startChallenge(findLab(id)!, challenge);
-  for (const move of moves) {
-    expect(failureOf(turn)).toBeUndefined();
-    turn = settle(act(turn, move));
-  }
-  expect(failureOf(turn)).toContain(reason);
-});
-
-it.each<[string, Move[], string]>([
-  ["behind", [{ kind: "crash", node: "S2" }], "What would it miss"],
-  ["longest", [{ kind: "isolate", node: "S1" }], "No history is longer"],
-])("keeps an attempt at Zab's challenge %s open after a move that falls short", (challenge, moves, question) => {
-  const turn = moves.reduce((at, move) => settle(act(at, move)), startChallenge(findLab("zab")!, challenge));
-  expect([turn.won, failureOf(turn)]).toEqual([[], undefined]);
-  expect(challengeOf(turn)?.nudge?.(turn)?.text).toContain(question);
+it.each<[string, string, Move[]]>([
+  ["epaxos", "waiting", [write("A", "x"), write("C", "y")]],
+  ["epaxos", "waiting", [write("A", "x"), write("C", "x")]],
+  ["epaxos", "recovered", [write("A", "x"), { kind: "crash", node: "A" }]],
+  ["zab", "behind", [{ kind: "crash", node: "S2" }]],
+  ["zab", "longest", [{ kind: "isolate", node: "S1" }]],
+])("does not award %s's challenge %s for moves that fall short", (id, challenge, moves) => {
+  const turn = moves.reduce((at, move) => settle(act(at, move)), startChallenge(findLab(id)!, challenge));
+  expect(turn.won).toEqual([]);
 });
 
 it("lets EPaxos commit past a crashed neighbour without recovery", () => {

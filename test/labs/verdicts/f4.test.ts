@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { act, advance, failureOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
+import { act, advance, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { findLab } from "../../../src/labs/index";
 import { read } from "../../../src/labs/protocols/f4/play";
@@ -37,7 +37,7 @@ const failDisks = (node: string, blocks: readonly number[]): readonly Move[] =>
   blocks.map((block) => ({ kind: "request", node, request: { type: "fail", what: "disk", block } }));
 
 it("counts the blocks to spare while the decoder reads them, not afterwards", () => {
-  let turn = attempt("edge", [read]);
+  let turn = attempt("edge", [...failDisks("Cell A", [0]), read]);
   while (!turn.run.last.packets.some(({ message }) => (message as Message).type === "Decoded")) turn = advance(turn);
   for (const move of failDisks("Cell A", [1, 2, 3])) turn = act(turn, move);
   expect(settle(turn).won).toEqual([]);
@@ -46,7 +46,9 @@ it("counts the blocks to spare while the decoder reads them, not afterwards", ()
 
 it("does not credit disks that fail after a timeout has already sent the read abroad", () => {
   const timeout: Move = { kind: "timer", node: "Router", timer: "answer" };
-  const turn = settle(attempt("abroad", [read, timeout, ...failDisks("Cell A", [1, 2, 3, 4])]));
+  const turn = settle(
+    attempt("abroad", [...failDisks("Cell A", [0]), read, timeout, ...failDisks("Cell A", [1, 2, 3, 4])]),
+  );
   expect(turn.won).toEqual([]);
   expect(settle(act(turn, read)).won).toEqual(["abroad"]);
 });
@@ -55,12 +57,11 @@ it("counts a failed disk in any datacentre as touched", () => {
   const wipes = ["Keys 1", "Keys 2"].map((node): Move => ({ kind: "request", node, request: { type: "lose" } }));
   const turn = settle(attempt("keyless", [...failDisks("Cell B", [0]), ...wipes, read]));
   expect(turn.won).toEqual([]);
-  expect(failureOf(turn)).toContain("allows none");
 });
 
 it("loses the photo only if its own disk is among the five, and counts a sixth as one too many", () => {
   expect(settle(attempt("alone", [...failDisks("Cell A", [0, 3, 5, 11, 13]), read])).won).toContain("alone");
   const missed = settle(attempt("alone", [...failDisks("Cell A", [1, 2, 3, 4, 5]), read]));
   expect(missed.won).toEqual([]);
-  expect(failureOf(act(missed, failDisks("Cell A", [0])[0]!))).toContain("6 failures");
+  expect(act(missed, failDisks("Cell A", [0])[0]!).won).toEqual([]);
 });

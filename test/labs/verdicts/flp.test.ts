@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findMove } from "../../../src/cli/injection";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { act, challengeOf, outlookOf, rewind, settle } from "../../../src/lab-kit/play/turn";
+import { act, outlookOf } from "../../../src/lab-kit/play/turn";
 import { findLab } from "../../../src/labs/index";
 import { verdictsOf } from "../../../src/views/verdicts";
 import { solve } from "../play/problems";
@@ -30,22 +30,6 @@ it("does not credit a crash with blocking processes that only wait for a partiti
   turn = act(turn, findMove(turn, "reconnect P1"));
   deliverAll(({ to }) => to !== "P2");
   expect(turn.run.last.nodes["P1"]!.state).toMatchObject({ decision: 1 });
-});
-
-/** Returns what the first goal says in each state of a run that is left alone. */
-function remarksUnder(assumptions: string): string {
-  const end = settle(startChallenge(findLab("flp")!, "one-round", [], { parameters: { assumptions } }));
-  const goal = challengeOf(end)!;
-  return end.run.worlds
-    .map((_, cursor) => rewind(end, cursor))
-    .flatMap((at) => [goal.nudge!(at)?.text, goal.failed(at, false)])
-    .join(" ");
-}
-
-it("speaks of falling back on tea only if no coin is tossed", () => {
-  const fallback = /falls? back on (?:tea|it)/;
-  expect(remarksUnder("paper")).toMatch(fallback);
-  expect(remarksUnder("coin")).not.toMatch(fallback);
 });
 
 it("counts the rounds that have passed", () => {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { brokenAssumptions } from "../../../src/kernel/assumptions";
 import { startChallenge, takeOver } from "../../../src/lab-kit/play/start";
-import { act, challengeOf, outlookOf, rewind, settle } from "../../../src/lab-kit/play/turn";
+import { act, outlookOf, settle } from "../../../src/lab-kit/play/turn";
 import { setupFor } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs";
 import { verdictsOf } from "../../../src/views/verdicts";
@@ -105,14 +105,4 @@ it.each([
 ])("knows whether setting a slow clock %s breaks TrueTime's bound", (jump, broken) => {
   const run = play("spanner/two-groups", { parameters: { epsilon: 8 } }, [`14:Set A2's clock ${jump}`]);
   expect(brokenAssumptions(run, run.length).map(({ assumption }) => assumption.id)).toEqual(broken);
-});
-
-it.each([
-  ["end", []],
-  ["start", ["start"]],
-])("nudges say that a write takes the %s of its interval", (edge, off) => {
-  const start = startChallenge(findLab("spanner")!, "undercut", [], { off });
-  const end = settle(act(start, { kind: "request", node: "A1", request: { type: "write", groups: "A" } }));
-  const nudges = end.run.worlds.map((_, cursor) => challengeOf(end)!.nudge!(rewind(end, cursor))?.text).join(" ");
-  expect([/takes the (\w+)/.exec(nudges)?.[1], /stamped with its (\w+)/.exec(nudges)?.[1]]).toEqual([edge, edge]);
 });

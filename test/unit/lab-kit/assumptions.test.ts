@@ -5,8 +5,9 @@ import { formatVerdicts } from "../../../src/cli/run";
 import { plainCheck } from "../../../src/lab-kit/checks/plain-check";
 import { remarkOn } from "../../../src/lab-kit/play/messages";
 import { allMoves } from "../../../src/lab-kit/play/offers";
+import { priceOf } from "../../../src/lab-kit/play/price";
 import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
-import { act, failureOf, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
+import { act, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
 import { verdictsOf } from "../../../src/views/verdicts";
 import { turnSource } from "../../../src/webview/player/clicks";
 import { labFrom } from "../../own-lab";
@@ -79,17 +80,18 @@ describe("a violation", () => {
 describe("a challenge", () => {
   const offersDuplicate = (turn: Turn) => allMoves(turnSource(pay(turn))).some(({ kind }) => kind === "duplicate");
 
-  it("neither offers an excluded fault nor is won by one", () => {
+  it("does not offer an excluded fault, but is won by one, and says so", () => {
     const start = startChallenge(payments(reliable), "twice");
     expect(offersDuplicate(start)).toBe(false);
     const end = payTwice(start);
-    expect([end.won, failureOf(end)]).toEqual([[], broken]);
+    expect(end.won).toContain("twice");
+    expect(priceOf(end, "twice", end.lab.presenter)).toContain("broke the assumption that no message is duplicated");
   });
 
   it.each([
     ["the challenge waives the assumption", reliable, "invited"],
     ["the file declares none", "undefined", "twice"],
-  ])("allows the fault if %s", (_, assumptions, id) => {
+  ])("offers the fault if %s", (_, assumptions, id) => {
     const start = startChallenge(payments(assumptions), id);
     expect([offersDuplicate(start), payTwice(start).won]).toEqual([true, [id]]);
   });

@@ -7,17 +7,7 @@ import { messageMoves, nodeMoves } from "../../../src/lab-kit/play/offers";
 import { restoreTurn, saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { demonstrate, showMe } from "../../../src/lab-kit/play/show-me";
 import { beginTurn, startChallenge, startOver, startTurn, takeOver } from "../../../src/lab-kit/play/start";
-import {
-  act,
-  advance,
-  failureOf,
-  movesOf,
-  outlookOf,
-  rewind,
-  settle,
-  type Turn,
-  undo,
-} from "../../../src/lab-kit/play/turn";
+import { act, advance, movesOf, outlookOf, rewind, settle, type Turn, undo } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/public/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";
 import { shortRun, wholeRun } from "../../../src/lab-kit/runs/write-run";
@@ -244,15 +234,9 @@ it.each<[string, string, SetupOverrides, string | undefined, boolean, string?]>(
   },
 );
 
-it("ticks a challenge whether or not the user has chosen it, and says why an attempt has failed", () => {
+it("ticks a challenge whether or not the user has chosen it", () => {
   const lab = withChallenge();
   expect([startTurn(lab), startChallenge(lab, "c")].map((turn) => play(turn, ping, ping).won)).toEqual([["c"], ["c"]]);
-  const failed = play(startChallenge(lab, "c"), { kind: "crash", node: "B" });
-  expect([failed, startOver(failed), play(startTurn(lab), { kind: "crash", node: "B" })].map(failureOf)).toEqual([
-    "B is gone.",
-    undefined,
-    undefined,
-  ]);
 });
 
 const crashB: Move = { kind: "crash", node: "B" };
@@ -309,13 +293,6 @@ it("restores a win whether or not the saved turn names its challenge, but only i
   expect([wins("c"), wins(undefined), wins("goal:goal")]).toEqual([["c"], ["c"], ["c"]]);
 });
 
-it.each<[string, () => Turn]>([
-  ["while the run is still going", () => rewind(attempt(crashB, { kind: "crash", node: "C" }), attempt(crashB).cursor)],
-  ["after the challenge has been won", () => attempt(ping, ping, crashB)],
-  ["during a demonstration", () => ({ ...attempt(crashB), showing: "c" })],
-  ["before the user's first move", () => ({ ...attempt(crashB), journal: [] })],
-])("reports no failure %s", (_, turn) => expect(failureOf(turn())).toBeUndefined());
-
 it("draws a violation's callout for as long as it lasts, and keeps its first sentence", () => {
   const violated = '([, b]) => ({ sentence: `${b.pings} pings.`, callout: { title: `${b.pings} now` }, on: ["B"] })';
   const turn = play(startTurn(define("values: { limit: 9 }", violated)), ping, ping);
@@ -328,7 +305,7 @@ it("shows a released `waiting` beside a released `play.situation`", () => {
   const turn = play(startTurn(define('situation: () => ({ headline: "Hm." })')), { kind: "crash", node: "B" }, ping);
   expect(outlookOf(turn)).toMatchObject({
     headline: "Hm.",
-    detail: "B lacks a ping. The protocol itself blocks here too.",
+    detail: "B lacks a ping. The protocol itself blocks here too. B is down.",
     offer: { kind: "restart", node: "B" },
   });
 });

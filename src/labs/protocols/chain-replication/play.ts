@@ -114,6 +114,15 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
       isUnfinished: true,
       section: "§3",
     };
+  const unanswered = view.operations.findLast(({ kind }) => kind === "write");
+  const isOrphaned = unanswered?.returned === undefined && unanswered?.input === stateOf(tail).history.join(", ");
+  if (isOrphaned)
+    return {
+      headline: `The new tail, ${tail}, has the latest update, but the writer has had no reply.`,
+      detail: `${tail} cannot know whether the old tail replied. A real client would time out, and query before retrying.`,
+      tone: "warning",
+      offer: query(tail),
+    };
   const removed = nodes.find((id) => stateOf(id).member && !chain.includes(id));
   if (removed !== undefined)
     return {
@@ -125,6 +134,12 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
   const detail = back
     ? `${back} has restarted empty, and can rejoin at the tail.`
     : `The tail has ${updatesText(stateOf(tail).history)}.`;
+  if (stateOf(head).history.length === 0 && !back)
+    return {
+      headline: `Updates enter at the head, ${head}, and queries go to the tail, ${tail}.`,
+      tone: "good",
+      offer,
+    };
   const headline =
     head === tail
       ? `${head} is both head and tail, and holds the only copy.`
@@ -144,17 +159,11 @@ export function situation(view: ChainView): Outlook<Request> {
   return read && !(view.isAtRest && outlook.isUnfinished) ? { ...read, offer: outlook.offer } : outlook;
 }
 
-/** Returns whether the last step delivers a resent update that a server had applied when it crashed. */
-function hasResentHeldUpdate({ played }: ChainView): boolean {
+/** Returns whether the last step delivers a resent update to a server whose predecessor has been replaced. */
+function hasResentUpdate({ played }: ChainView): boolean {
   const { message, envelope } = played.at(-1) ?? {};
   if (message?.type !== "Update") return false;
-  const held = played.flatMap(({ kind, node = "", previous }) =>
-    kind === "crash" ? previous.stateOf(node).history : [],
-  );
-  return (
-    message.updates.some((update) => held.includes(update)) &&
-    played.some((step) => step.message?.type === "NewSuccessor" && step.sent[0]?.id === envelope?.id)
-  );
+  return played.some((step) => step.message?.type === "NewSuccessor" && step.sent[0]?.id === envelope?.id);
 }
 
 /** Returns the updates that two servers once held together, but that have yet to reach a tail. */
@@ -184,7 +193,7 @@ function describeRescue({ played }: ChainView): WinReport | undefined {
   const updates = updatesText(message.updates);
   return {
     title: `${envelope.from} resends ${updates}`,
-    text: `A server crashed after storing the update. ${envelope.from} had kept its own copy of ${updates}, and has resent it to its new successor, ${envelope.to}.`,
+    text: `The chain lost a server before ${updates} got past it. ${envelope.from} had kept its own copy, and has resent it to its new successor, ${envelope.to}.`,
   };
 }
 
@@ -222,7 +231,7 @@ export const play: FreePlay<ChainTypes> = {
       title: "Make the chain rescue a stranded update",
       hint: "Send an update, and crash B before it forwards it.",
       pausesAt: isHalfway,
-      reached: hasResentHeldUpdate,
+      reached: hasResentUpdate,
       won: describeRescue,
       showMe: [
         sendUpdate,

@@ -73,9 +73,7 @@ const stayBivalent: Strategy<FlpTypes> = (view) => {
 };
 
 /** Keeps both decisions possible until every process has reached `round`. */
-const stallUntil = (
-  round: number,
-): Pick<Challenge<FlpTypes>, "hint" | "nudge" | "reached" | "won" | "failed" | "showMe"> => ({
+const stallUntil = (round: number): Pick<Challenge<FlpTypes>, "hint" | "reached" | "won" | "showMe"> => ({
   hint: "In each round, let exactly one process vote for coffee, and let only one other hear that vote first.",
   reached: (view) => roundOf(view) >= round && possibleDecisions(view, view).length > 1,
   won: (view) => ({

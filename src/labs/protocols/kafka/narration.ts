@@ -78,9 +78,9 @@ export const narration: Narration<KafkaTypes> = {
       if (offset < before.log.length)
         return `${self} sends ${describeMessages(before.log, offset)} to ${from}.${describeCommits(step)}`;
       if (offset > (before.fetched[from] ?? 0))
-        return `${after.hw > before.hw ? "Every in-sync replica" : from} has now fetched past offset ${offset - 1}.${describeCommits(step)}`;
+        return `${after.hw > before.hw ? "Every in-sync replica has now" : `${self} learns that ${from} has`} fetched past offset ${offset - 1}.${describeCommits(step)}`;
       return after.held.includes(from)
-        ? `${from} is up to date, so its fetch waits at ${self} for the next message.`
+        ? `${self} has nothing new for ${from}, and holds its fetch until the next message.`
         : `${self} tells ${from} how much is committed: its high watermark.`;
     },
     FetchResponse: (_, __, { self, before, after }) => {

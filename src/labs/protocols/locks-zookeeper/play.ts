@@ -124,7 +124,7 @@ export const play: FreePlay<LockRecipeTypes> = {
     if (stateOf(node).phase === "watch") return [{ type: "withdraw" }];
     return mayLock(stateOf(node)) ? [{ type: "lock" }] : undefined;
   },
-  from: "queue#0",
+  from: "queue#queued",
   values: { heartbeats: 99_999, timeouts: 999 },
   settings: [],
   losesMessages: true,

@@ -38,9 +38,9 @@ const twoStories = [propose("R1", "x"), () => propose("R2", "y")];
 const executedRequests = (view: PbftView): readonly Operation[] =>
   operations.filter((one) => replicasThatExecuted(view, one).length > 0);
 
-/** Says how far the first honest replica that has executed nothing has got. */
+/** Says how far the first honest, running replica that has executed nothing has got. */
 function describeLaggard(view: PbftView): string {
-  const laggard = honestReplicas(view).find(({ executed }) => !executed);
+  const laggard = honestReplicas(view).find(({ id, executed }) => !executed && view.connected(id, id));
   if (!laggard) return "";
   const { id, accepted } = laggard;
   if (!accepted) return `${id} has no proposal to vote for.`;

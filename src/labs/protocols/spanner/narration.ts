@@ -298,7 +298,7 @@ function describeTimeout(timer: string, step: ReplicaStep): Sentence {
   const { holder } = step.before;
   if (timer === "commit wait")
     return entry
-      ? phrase`${self} ${commitProgress(entry, self)}.`
+      ? phrase`After its commit wait, ${self} ${commitProgress(entry, self)}.`
       : phrase`${self}'s commit-wait timer expires, but it cannot commit yet.`;
   if (timer === "election" && step.sent.length > 0)
     return step.before.vote.to === self

@@ -76,7 +76,8 @@ function progress(view: CommitView): Outlook<Request> {
   const aborted = inState(view, "aborted");
   const decision =
     inState(view, "committed").length > 0 ? "commit" : nodes.map((id) => stateOf(id).decision).find(Boolean);
-  const [idle] = timers.length + inFlight.length === 0 ? inState(view, "working") : [];
+  const [idle] =
+    timers.length + inFlight.length === 0 ? inState(view, "working").filter((id) => view.connected(id, id)) : [];
   const giveUp: Move<Request> | undefined = idle === undefined ? undefined : requestMove(idle, { type: "refuse" });
   const isNew = stateOf("A").participant === "working";
   const offer = repairOf(view) ?? (isNew ? commit : decision === "commit" ? undefined : giveUp);

@@ -38,8 +38,9 @@ function describeSession({ recent: [move], stateOf }: PlayView<DataTypes>): Outl
     : undefined;
 }
 
-function describeStage({ inFlight }: PlayView<DataTypes>): string {
-  const isSent = (type: DataTypes["message"]["type"]): boolean => inFlight.some(({ message }) => message.type === type);
+function describeStage({ inFlight, down }: PlayView<DataTypes>): string {
+  const isSent = (type: DataTypes["message"]["type"]): boolean =>
+    !down.includes(leader) && inFlight.some(({ message }) => message.type === type);
   if (isSent("Commit")) return `${leader} is announcing a commit.`;
   return isSent("Propose") || isSent("Ack")
     ? `${leader} is collecting acknowledgements.`

@@ -134,7 +134,7 @@ function flow(view: ChainView, chain: readonly NodeId[]): Outlook<Request> {
   const detail = back
     ? `${back} has restarted empty, and can rejoin at the tail.`
     : `The tail has ${updatesText(stateOf(tail).history)}.`;
-  if (stateOf(head).history.length === 0 && !back)
+  if (stateOf(head).history.length === 0 && head !== tail && !back)
     return {
       headline: `Updates enter at the head, ${head}, and queries go to the tail, ${tail}.`,
       tone: "good",

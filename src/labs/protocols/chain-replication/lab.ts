@@ -1,6 +1,7 @@
 // The chain replication simulation: a chain of servers, and a master that repairs it after a crash.
 import { protocol } from "../lab-kit";
 import { ending } from "./ending";
+import { invention } from "./invention";
 import { presenter } from "./narration";
 import { picture } from "./picture";
 import { play, situation } from "./play";
@@ -88,6 +89,7 @@ export default protocol<ChainTypes>({
   situation,
   ending,
   play,
+  invention,
   scenarios,
   formerDefaults: [{ settings: { distinct: false } }, { settings: { addressed: false } }],
   featured: ["one-update", "middle-crashes", "gap", "wrong-removal"],

@@ -30,6 +30,11 @@ function acknowledge({ previous }: ChainNode, update: number, here: Here): void 
 /** Only the tail replies to an update, once it has applied it. Without the rule, the head replies as soon as it has. */
 const replier = ({ rules }: Here): "head" | "tail" => (rules.tailReplies ? "tail" : "head");
 
+/** Under two of the proposals, another server replies in the tail's place. */
+function isDelegated({ previous }: ChainNode, { rules }: Here): boolean {
+  return !rules.wholeChain || (!rules.tailAnswers && previous !== null);
+}
+
 /** Replies to the clients that sent these updates. */
 function replyToClients(updates: readonly number[], here: Here): void {
   if (replier(here) !== "tail" || updates.length === 0) return;
@@ -51,6 +56,10 @@ function update(server: ChainNode, number: number, here: Here): ChainNode {
 function apply(server: ChainNode, updates: readonly number[], here: Here): ChainNode {
   const { next, previous, waiting } = server;
   const history = [...server.history, ...updates];
+  // [wholeChain] No client hears of an update before the tail has it. Under the proposal, the middle server replies.
+  const isMiddle = here.nodes.indexOf(here.self) === Math.floor(here.nodes.length / 2) && server.life === undefined;
+  if (!here.rules.wholeChain && isMiddle) replyToClients(updates, here);
+
   if (next !== null) {
     if (waiting.length === 0) here.setTimer(forwardTimer, 10);
     // Only the tail originates acknowledgements. Under the proposal, every server does.
@@ -58,7 +67,7 @@ function apply(server: ChainNode, updates: readonly number[], here: Here): Chain
     why.holdsPending(previous, here);
     return { ...server, history, waiting: [...waiting, ...updates] };
   }
-  replyToClients(updates, here);
+  if (!isDelegated(server, here)) replyToClients(updates, here);
   acknowledge(server, lastUpdate({ history }), here);
   why.completes(updates, here);
   return { ...server, history };
@@ -118,7 +127,7 @@ function becomeTail(server: ChainNode, here: Here): ChainNode {
   const done = [...server.sent, ...server.waiting];
   here.clearTimer(forwardTimer);
   // The old tail may already have replied for the updates in `sent`, so reply only for the rest.
-  replyToClients(server.waiting, here);
+  if (!isDelegated(server, here)) replyToClients(here.rules.tailAnswers ? server.waiting : done, here);
   if (done.length > 0) acknowledge(server, lastUpdate(server), here);
   why.becomesTail(done, here);
   return { ...server, next: null, sent: [], waiting: [] };
@@ -262,7 +271,11 @@ export const handlers: Handlers<ChainTypes> = {
         acknowledge(server, done, here);
         why.forgets(done, here);
       }
-      return { ...server, sent: server.sent.filter((number) => sequenceOf(number) > sequenceOf(done)) };
+      const completed = server.sent.filter((number) => sequenceOf(number) <= sequenceOf(done));
+      // [tailAnswers] The tail has already replied. Under the proposal, the head does so now.
+      if (!here.rules.tailAnswers && !isDelegated(server, here)) replyToClients(completed, here);
+
+      return { ...server, sent: server.sent.filter((number) => !completed.includes(number)) };
     },
     Crashed: (state, _, from, here) => spliceOut(state, from, true, here),
     /** Figure 3, message 1: the master names a server's new predecessor. The reply is message 2. */

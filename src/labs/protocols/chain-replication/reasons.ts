@@ -18,10 +18,14 @@ export const why = {
     ),
   completes: (updates: readonly number[], here: Here): void =>
     here.explain(
-      () =>
-        here.rules.tailReplies
-          ? phrase`Every server now has ${updatesText(updates)}, so ${here.self} replies to the ${updates.length > 1 ? "clients" : "client"}.`
-          : "The head has already replied to the client.",
+      () => {
+        const { rules, self } = here;
+        if (!rules.tailReplies) return "The head has already replied to the client.";
+        const everywhere = phrase`Every server now has ${updatesText(updates)}`;
+        return rules.wholeChain && rules.tailAnswers
+          ? phrase`${everywhere}, so ${self} replies to the ${updates.length > 1 ? "clients" : "client"}.`
+          : phrase`${everywhere}.`;
+      },
       { section: "§3" },
     ),
   answers: (server: ChainNode, hidden: readonly number[], here: Here): void =>

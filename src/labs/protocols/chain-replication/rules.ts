@@ -65,6 +65,36 @@ const proposals: Readonly<Record<Proposals, Rule<ChainTypes>>> = {
       unlike: ["missing", "tailAcknowledges"],
     },
   },
+  wholeChain: {
+    title: "An update needs the whole chain",
+    statement: "A client gets no reply while any server lacks its update.",
+    section: "§3",
+    protects: "oneCopy",
+    settings: { crashes: 0 },
+    proposal: {
+      text: "A majority is enough for Paxos. Could the middle server reply, since most of the chain has the update by then?",
+      instead: "The server at which an update reaches a majority of the original chain replies to the client.",
+      verdict: "breaks",
+      reason:
+        "A majority helps only if queries ask a majority too. Here a query asks one server, and the tail is the last to get the update, so it can miss one that has been confirmed.",
+      changes: "tailReplies",
+    },
+  },
+  tailAnswers: {
+    title: "The reply comes from the tail",
+    statement: "The tail replies to the client directly.",
+    section: "§3",
+    protects: "oneCopy",
+    proposal: {
+      text: "Clients would rather talk to one server. Why not have the head reply, once the acknowledgement has come back up the chain?",
+      instead: "The head replies to an update when the tail's acknowledgement reaches it.",
+      verdict: "works",
+      reason:
+        "The update has still reached the tail before the client hears of it, which is all that §3 needs. The reply takes longer, and is lost if the head crashes first.",
+      changes: "tailReplies",
+      unlike: ["tailReplies", "missing"],
+    },
+  },
 };
 
 export const rules: Readonly<Record<ChainTypes["rule"], Rule<ChainTypes>>> = {

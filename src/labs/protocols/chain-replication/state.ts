@@ -67,7 +67,13 @@ type Settings = {
 /** The ids of the protocol rules that the user can switch off. Each is described in rules.ts. */
 export type Rules = "tailReads" | "tailReplies" | "missing" | "crashed";
 /** The ids of the rules that have a proposed alternative. Each is described in rules.ts. */
-export type Proposals = "tailAlone" | "tailKnowsFirst" | "tailAcknowledges" | "onlyMissing";
+export type Proposals =
+  | "tailAlone"
+  | "tailKnowsFirst"
+  | "tailAcknowledges"
+  | "onlyMissing"
+  | "wholeChain"
+  | "tailAnswers";
 export interface ChainTypes {
   state: ChainNode;
   message: Message;

@@ -117,4 +117,69 @@ export const proposals: Readonly<Record<Proposals, Rule<GrpcTypes>>> = {
       play: { hedge: 100 },
     },
   },
+  rememberIds: {
+    title: "Remember completed payments",
+    statement: "The server keeps a payment's ID after it has responded.",
+    section: "our own rule, based on § “Core concepts”",
+    protects: "once",
+    proposal: {
+      text: "A table of every ID grows for ever. Could the server remember just the payments that it is still working on?",
+      instead:
+        "The server refuses a request while another with the same ID is in progress, and forgets the ID when it responds.",
+      verdict: "breaks",
+      reason:
+        "The server has finished long before the client gives up on a slow response. The retry then finds no trace of its ID, and is charged as a new payment.",
+      changes: "number",
+    },
+  },
+  commitEarly: {
+    title: "The first headers end all retries",
+    statement: "A call is not retried once any of its response has arrived, however little.",
+    section: "§ A6, “When Retries are Valid”",
+    protects: "twice",
+    settings: { kind: "server" },
+    proposal: {
+      text: "Little is lost if a response fails near its start. Could the library retry until half of it has arrived?",
+      instead: "A failed call is retried if fewer than half of its response messages have arrived.",
+      verdict: "breaks",
+      reason:
+        "The library passes each message on as it arrives, and cannot take it back. A retry starts from the beginning, so even one delivered message is repeated.",
+      changes: "commit",
+      play: { kind: "server" },
+    },
+  },
+  neverResume: {
+    title: "A broken response is not resumed",
+    statement: "A call whose response breaks off fails, and the application decides what to do.",
+    section: "§ A6, “When Retries are Valid”",
+    protects: "twice",
+    settings: { kind: "server" },
+    proposal: {
+      text: "Why give up on a response that breaks off? Could the library retry, and skip what it has already passed on?",
+      instead:
+        "A failed call is always retried. The library counts the messages that it has delivered, and discards that many from the new response.",
+      verdict: "works",
+      reason:
+        "It works here because the server repeats exactly the same response. A general library cannot assume that, so under A6 the call fails instead, and resuming is left to the application.",
+      changes: "commit",
+      play: { kind: "server" },
+      unlike: ["commit"],
+    },
+  },
+  firstToBegin: {
+    title: "The first response to begin wins",
+    statement: "A hedged call commits to a stream when its response begins, not when it ends.",
+    section: "§ A6, “Hedging Policy”",
+    protects: "twice",
+    settings: { kind: "server", hedge: 100 },
+    proposal: {
+      text: "The response that starts first may still be the slower one. Why not let both run, and keep whichever finishes first?",
+      instead: "The client accepts messages on every hedged stream, and ignores the others once one has ended.",
+      verdict: "breaks",
+      reason:
+        "A streamed response reaches the application message by message, long before it ends. Until one stream finishes, both deliver, so the application gets the same message twice.",
+      changes: "first",
+      play: { kind: "server", hedge: 100 },
+    },
+  },
 };

@@ -13,6 +13,8 @@ export interface Attempt {
   readonly unread: number;
   /** Whether the response headers have arrived. */
   readonly headers: boolean;
+  /** Under one proposal, the number of response messages to discard because the application already has them. */
+  readonly repeats?: number;
 }
 
 /** One call made by the application. */
@@ -115,7 +117,13 @@ export type Settings = {
 /** The ids of the protocol rules that the user can switch off. Each is described in rules.ts. */
 export type Rules = "number" | "commit" | "first" | "throttle" | "last" | "status" | "window" | "oneDeadline";
 /** The ids of the rules that have a proposed alternative. Each is described in rules.ts. */
-export type Proposals = "cancelLosers" | "checkAtCharge";
+export type Proposals =
+  | "cancelLosers"
+  | "checkAtCharge"
+  | "rememberIds"
+  | "commitEarly"
+  | "neverResume"
+  | "firstToBegin";
 export interface GrpcTypes {
   readonly state: GrpcNode;
   readonly message: Message;

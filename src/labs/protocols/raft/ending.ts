@@ -1,7 +1,7 @@
 // Whether the cluster honours the client's latest receipt.
 import { type Ending, type Move, type Observation, type Operation, type PlayView, requestMove } from "../lab-kit";
 import { breachOf, isStale } from "./receipts";
-import { clientId, commandName, leadersIn, type RaftTypes, type Request, serversIn } from "./state";
+import { clientId, commandName, leadersIn, type RaftTypes, type RaftWorld, type Request, serversIn } from "./state";
 import { contestIn } from "./elections";
 
 type RaftView = PlayView<RaftTypes>;
@@ -40,6 +40,26 @@ function followUp(view: RaftView): Move<Request> | undefined {
   return view.connected(winner, rival) ? { kind: "cut", links: [[winner, rival]] } : requestMove(winner, probe);
 }
 
+/** A winner that has crashed serves no client, so all that shows is whether its term is won again. */
+function electionAfterCrash(view: RaftView): readonly Observation[] {
+  const contest = contestIn(view);
+  const hasWon = (id: string): boolean => view.steps.some((step) => leadsIn(step, id, contest?.term));
+  const former = contest?.candidates.find((id) => hasWon(id) && !leadsIn(view, id, contest.term));
+  const rival = contest?.candidates.find((id) => id !== former);
+  if (!contest || former === undefined || rival === undefined) return [];
+  return [
+    { who: former, text: `was elected for term ${contest.term}` },
+    {
+      who: rival,
+      text: hasWon(rival) ? "is elected for the same term" : "has not won that term",
+      isWrong: hasWon(rival),
+    },
+  ];
+}
+
+const leadsIn = (world: RaftWorld, id: string, term: number | undefined): boolean =>
+  leadersIn(world).some((leader) => leader.id === id && leader.currentTerm === term);
+
 export const ending: Ending<RaftTypes> = {
   followUp,
   observe(view) {
@@ -47,7 +67,7 @@ export const ending: Ending<RaftTypes> = {
     const saved = writes.filter(({ returned }) => returned !== undefined);
     const last = view.operations.at(-1);
     const latest = saved.at(-1) ?? writes.at(-1);
-    if (!last || !latest) return [];
+    if (!last || !latest) return electionAfterCrash(view);
     if (last.kind === "read") return [receiptFor(latest), readObservation(last, view)];
     // A write without a receipt may be lost, unless a server has committed it.
     const commands = serversIn(view).flatMap(({ commits }) => commits.map(({ entry }) => entry.command));

@@ -1,7 +1,16 @@
-// How the album's story ends: what the boss can see, or where Ben finds the photo that Ann has moved.
-import type { Ending, Operation } from "../lab-kit";
+// What the clients have been told. In the album's story, that is what the boss can see, or where Ben finds the photo.
+import type { Ending, Observation, Operation } from "../lab-kit";
 import { type AlbumWrite, ann, ben, isExposed } from "./album";
-import { clientOf, type SpannerTypes } from "./state";
+import {
+  clientEventsIn,
+  type CompletedOperation,
+  completedOperations,
+  findPhantomVersion,
+  findVanishedWrite,
+  groupOfMissedWrite,
+  hasInvertedTimestamp,
+} from "./properties";
+import { clientOf, type SpannerTypes, type SpannerWorld } from "./state";
 
 /** Ann's move removes the photo from shard A's folder, and adds it to shard B's. */
 function foldersWithPhoto(move: Operation, read: Operation): number {
@@ -16,10 +25,47 @@ const writeOf = ({ process, output, invoked, returned }: Operation): AlbumWrite 
   told: returned,
 });
 
+function personOf({ client }: CompletedOperation): Pick<Observation, "who" | "face"> {
+  const who = clientOf(client);
+  return { who, face: [ann, ben].find(({ name }) => name === who)?.face };
+}
+
+function answerTo(operation: CompletedOperation): Observation {
+  const { at, found } = operation;
+  if (!found) return { ...personOf(operation), text: `is told: saved at ${at}` };
+  const sight = Object.values(found).some((version) => version > 0) ? "sees the write" : "sees no write";
+  return { ...personOf(operation), text: `reads at ${at}, and ${sight}` };
+}
+
+/** Returns an answer, and another that contradicts it. Without a contradiction, it returns the last two. */
+function answersIn(world: SpannerWorld): readonly Observation[] {
+  const events = clientEventsIn(world);
+  const completed = completedOperations(events);
+  const against = (right: CompletedOperation, wrong: CompletedOperation, text: string): readonly Observation[] => [
+    answerTo(right),
+    { ...personOf(wrong), text, isWrong: true },
+  ];
+  const inverted = completed.find(hasInvertedTimestamp);
+  if (inverted?.after) return against(inverted.after, inverted, `comes later, but is stamped ${inverted.at}`);
+  const vanished = findVanishedWrite(events);
+  if (vanished) return against(vanished.first, vanished.second, "reads later, and the write is gone");
+  for (const read of completed)
+    for (const write of completed) {
+      const group = groupOfMissedWrite(read, write);
+      if (group !== undefined) return against(write, read, `reads at ${read.at}, but misses it in row ${group}`);
+    }
+  const phantom = findPhantomVersion(events);
+  if (phantom) return [{ ...personOf(phantom.read), text: "reads a version that never committed", isWrong: true }];
+  const open = world.operations.find(({ returned }) => returned === undefined);
+  const waiting = open ? [{ who: clientOf(open.process), text: "is still waiting", isWaiting: true }] : [];
+  return [...completed.map(answerTo), ...waiting].slice(-2);
+}
+
 export const ending: Ending<SpannerTypes> = {
-  observe({ operations, telling }) {
-    const [first, second] = operations.filter(({ returned }) => returned !== undefined).slice(-2);
-    if (telling !== "album" || first?.kind !== "write" || !second) return [];
+  observe(view) {
+    if (view.telling !== "album") return answersIn(view);
+    const [first, second] = view.operations.filter(({ returned }) => returned !== undefined).slice(-2);
+    if (first?.kind !== "write" || !second) return [];
     const owner = { who: ann.name, face: ann.face };
     if (second.kind === "read") {
       const count = foldersWithPhoto(first, second);

@@ -327,7 +327,9 @@ function advanceCommit(replica: SpannerReplica, here: Here, hasWaited = false): 
   const { at } = task;
   if (at === null) return replica;
   const { earliest } = trueTime(replica, here);
-  if (hasCertainlyPassed(replica, at, here)) {
+  // The wait allows for the clock's error. Under the proposal, it ends once the clock's own reading has passed.
+  const awaited = here.rules.waitOutError ? at : at - here.settings.epsilon;
+  if (hasCertainlyPassed(replica, awaited, here)) {
     const origin = replica.log.entries.find(({ id }) => id === task.id)?.coordinator ?? here.self;
     if (origin !== here.self && here.rules.leases && earliest - at >= 1000) why.resumes(earliest - at, origin, here);
     else why.hasWaited(at, hasWaited || earliest - at < 2 * commitWaitMargin, here);
@@ -339,7 +341,7 @@ function advanceCommit(replica: SpannerReplica, here: Here, hasWaited = false): 
     why.skipsWait(at, here);
     return commit(replica, task, at, here);
   }
-  here.setTimer("commit wait", timeUntilPast(at, earliest));
+  here.setTimer("commit wait", timeUntilPast(awaited, earliest));
 
   why.waits(at, earliest, here);
   return here.rules.hideInWait ? replica : serveWaitingReads(replica, here);
@@ -544,9 +546,14 @@ function serveWaitingReads(before: SpannerReplica, here: Here): SpannerReplica {
 
   let replica: SpannerReplica = { ...before, waiting: [] };
   for (const read of before.waiting) {
-    const unapplied = replica.log.entries.find(({ applied, at }) => !applied && at <= read.at);
+    // Only a write at or before the read's timestamp matters. Under the proposal, every undecided write does.
+    const horizon = here.rules.earlierOnly ? read.at : Infinity;
+    const unapplied = replica.log.entries.find(({ applied, at }) => !applied && at <= horizon);
+
     const exposed = unapplied === exposedWrite(replica, here) ? unapplied : undefined;
-    const undecidedWrite = exposed ? undefined : unapplied;
+    // A participant holds reads back just as the coordinator does. Under the proposal, it overlooks its prepared write.
+    const isOverlooked = !here.rules.participantWaits && replica.task?.kind === "take part";
+    const undecidedWrite = exposed || isOverlooked ? undefined : unapplied;
     // A server answers a read only once its safe time has reached the read's timestamp. A write that is prepared at or
     // before that timestamp, but still undecided, holds the safe time back, so the read waits.
     const mustWait = here.rules.safe && undecidedWrite !== undefined;

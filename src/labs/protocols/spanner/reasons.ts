@@ -16,6 +16,7 @@ import {
 /** Commit wait overlaps with Paxos (§4.2.1), so it has delayed the reply only if it ended just now. */
 function explainReply(at: number, hasWaited: boolean, { self, rules }: Here): Phrase {
   if (!rules.bound) return phrase`${self} believes that ${at} has passed, but ${ruleRef("bound")} is off.`;
+  if (!rules.waitOutError) return phrase`${self}'s own clock has passed ${at}.`;
   return rules.wait && hasWaited
     ? phrase`${self} waited until its whole interval had passed ${at}.`
     : phrase`Timestamp ${at} had passed by the time ${self} was ready to commit, so commit wait added no delay.`;

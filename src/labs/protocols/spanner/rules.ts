@@ -151,4 +151,49 @@ export const proposals: Readonly<Record<Proposals, Rule<SpannerTypes>>> = {
       changes: "monotonic",
     },
   },
+  waitOutError: {
+    title: "Commit wait allows for the clock's error",
+    statement: "A coordinator waits until even the start of its clock's interval has passed the timestamp.",
+    section: "§4.1.2",
+    protects: "external",
+    settings: { reads: 0, epsilon: 4 },
+    proposal: {
+      text: "The timestamp already allows for the worst error. Could commit wait end when the clock itself reaches it, in half the time?",
+      instead: "The coordinator waits until the middle of its TrueTime interval has passed the timestamp.",
+      verdict: "breaks",
+      reason:
+        "The error counts twice: this clock may be fast, and the next writer's may be slow. A fast clock reaches the timestamp while it is still in the future, so a later write can get an earlier one.",
+      changes: "wait",
+    },
+  },
+  participantWaits: {
+    title: "Participants hold reads back too",
+    statement: "A prepared transaction holds back the safe time of every group that takes part in it.",
+    section: "§4.1.3",
+    protects: "snapshot",
+    proposal: {
+      text: "Only the coordinator knows the commit timestamp. Could it be the only one to make reads wait?",
+      instead:
+        "A read waits for an undecided write at its coordinator. A participant serves the last committed version.",
+      verdict: "breaks",
+      reason:
+        "The coordinator can commit before the participant hears of it. A read in between finds the write in one group and misses it in the other.",
+      changes: "safe",
+    },
+  },
+  earlierOnly: {
+    title: "Reads pass later writes",
+    statement: "A read does not wait for a write that was prepared after the read's timestamp.",
+    section: "§4.1.3",
+    protects: "snapshot",
+    proposal: {
+      text: "Comparing timestamps is fiddly. Could a read simply wait until its replica has no undecided write at all?",
+      instead: "A read waits for every undecided write at its replica, whatever the timestamps.",
+      verdict: "works",
+      reason:
+        "It waits for everything that the safe time of §4.1.3 requires, and more. The price is that even a read of the distant past queues behind new writes, and a busy replica may never serve it.",
+      changes: "safe",
+      unlike: ["safe"],
+    },
+  },
 };

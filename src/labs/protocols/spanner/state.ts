@@ -164,7 +164,14 @@ type Settings = {
 /** The ids of the protocol rules that the user can switch off. Each is described in rules.ts. */
 export type Rules = "start" | "wait" | "monotonic" | "locks" | "older" | "leases" | "safe" | "bound";
 /** The ids of the rules that have a proposed alternative. Each is described in rules.ts. */
-export type Proposals = "hideInWait" | "readAtLatest" | "woundYounger" | "afterPrepare";
+export type Proposals =
+  | "hideInWait"
+  | "readAtLatest"
+  | "woundYounger"
+  | "afterPrepare"
+  | "waitOutError"
+  | "participantWaits"
+  | "earlierOnly";
 
 export interface SpannerTypes {
   readonly state: SpannerReplica;

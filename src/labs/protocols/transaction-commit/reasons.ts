@@ -26,7 +26,8 @@ export const why = {
       rule: "all",
     }),
   commits(ready: readonly NodeId[], here: Here) {
-    if (ready.length < here.nodes.length)
+    if (!here.rules.unanimous) here.explain(() => phrase`${nodeList(ready)} are a majority.`, { rule: "unanimous" });
+    else if (ready.length < here.nodes.length)
       here.explain(() => phrase`Only ${nodeList(ready)} have voted, but ${ruleRef("all")} is off.`, { rule: "all" });
     else
       here.explain(() => phrase`${here.self} has a yes from everyone, and trusts them to wait for its decision.`, {

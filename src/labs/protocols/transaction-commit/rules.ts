@@ -139,4 +139,33 @@ export const proposals: Readonly<Record<Proposals, Rule<CommitTypes>>> = {
       changes: "disk",
     },
   },
+  unanimous: {
+    title: "A majority is not enough",
+    statement: "One participant that cannot commit outweighs all the others.",
+    section: "§3.1",
+    protects: "agreement",
+    settings: { servers: 4 },
+    proposal: {
+      text: "Paxos gets by with a majority. Could the coordinator commit once most of the participants are prepared?",
+      instead: "The coordinator commits when more than half of the participants are prepared.",
+      verdict: "breaks",
+      reason:
+        "Participants are not replicas: each does a different part of the work, and may abort until it has voted. A majority cannot make the one that has aborted commit.",
+      changes: "all",
+    },
+  },
+  silenceAborts: {
+    title: "Silence means no",
+    statement: "A coordinator that times out while it is collecting votes aborts.",
+    section: "§3.3",
+    protects: "agreement",
+    proposal: {
+      text: "Refusals are rare. If no participant has objected by the timeout, why not commit?",
+      instead: "A coordinator that times out without having received a no vote commits.",
+      verdict: "breaks",
+      reason:
+        "A slow no looks exactly like silence. The participant has already aborted, and its vote arrives after the others have committed.",
+      changes: "all",
+    },
+  },
 };

@@ -1,0 +1,85 @@
+// The rules of “Invent it”. The checker and the user take turns: it attacks the design, and they repair it.
+import type { Lab } from "../lab";
+import { type Attack, rematch } from "./attack";
+import { type Design, type Flaw, flawsOf, missingRules, type Repair, withRepair } from "./design";
+import { type AttackResult, type AttackSearch, statesIn } from "./search-attack";
+
+/** An attack, and the user's attempts to stop it. */
+export interface Round {
+  readonly kind: "round";
+  readonly attack: Attack;
+  /** The number of states that were searched to find the attack. */
+  readonly states: number;
+  /** The flaw that the attack exploits, whose repairs are on offer. */
+  readonly flaw: Flaw;
+  /** The adopted repair that the attack defeats, if it does not exploit a missing rule. */
+  readonly defeated: Repair | undefined;
+  /** The repair against which the attack has last been replayed, and whether it joins the design. */
+  readonly trial?: { readonly repair: Repair; readonly isKept: boolean };
+}
+
+type Phase =
+  | { readonly kind: "naive" }
+  | { readonly kind: "searching" }
+  | Round
+  | { readonly kind: "survived"; readonly searches: readonly AttackSearch[] };
+
+export interface Game {
+  readonly phase: Phase;
+  readonly design: Design;
+  /** The ids of the repairs that an attack has got past. */
+  readonly beaten: readonly string[];
+  readonly attacks: number;
+}
+
+export const newGame: Game = { phase: { kind: "naive" }, design: [], beaten: [], attacks: 0 };
+
+/** Returns the design together with the repair that has just stopped an attack, if any. */
+export const designOf = (lab: Lab, { phase, design }: Game): Design =>
+  phase.kind === "round" && phase.trial?.isKept ? withRepair(lab, design, phase.trial.repair) : design;
+
+/** Hands the turn to the checker. */
+export const challenge = (lab: Lab, game: Game): Game => ({
+  ...game,
+  design: designOf(lab, game),
+  phase: { kind: "searching" },
+});
+
+const stops = (lab: Lab, attack: Attack, design: Design, repair: Repair): boolean =>
+  rematch(lab, attack, design, repair).isStopped;
+
+/** The shortest attack in one rule's configuration may exploit another, so this asks which rule would stop it. */
+function exploitedFlaw(lab: Lab, design: Design, attack: Attack): Flaw | undefined {
+  const flaws = flawsOf(lab);
+  const targeted = flaws.find(({ repairs }) => repairs.some(({ id }) => id === attack.target));
+  if (attack.isStored) return targeted;
+  const missing = missingRules(lab, design);
+  const suspects = [targeted, ...flaws.filter(({ rule }) => missing.includes(rule)), ...flaws];
+  const isCure = (repair: Repair): boolean => !repair.proposal && stops(lab, attack, design, repair);
+  return suspects.find((flaw) => flaw?.repairs.some(isCure)) ?? targeted;
+}
+
+export function withResult(lab: Lab, game: Game, { attack, searches }: AttackResult): Game {
+  const flaw = attack && exploitedFlaw(lab, game.design, attack);
+  if (!attack || !flaw) return { ...game, phase: { kind: "survived", searches } };
+  const defeated = flaw.repairs.find(({ id, proposal }) => proposal && game.design.includes(id));
+  return {
+    ...game,
+    phase: { kind: "round", attack, states: statesIn(searches), flaw, defeated },
+    beaten: defeated ? [...game.beaten, defeated.id] : game.beaten,
+    attacks: game.attacks + 1,
+  };
+}
+
+/** Replays the attack against a repair. If no single repair can stop the attack, the choice is kept regardless. */
+export function tryRepair(lab: Lab, game: Game, repair: Repair): Game {
+  const { phase, design, beaten } = game;
+  if (phase.kind !== "round") return game;
+  const isCure = (each: Repair): boolean => !beaten.includes(each.id) && stops(lab, phase.attack, design, each);
+  const isKept = isCure(repair) || (!beaten.includes(repair.id) && !phase.flaw.repairs.some(isCure));
+  return {
+    ...game,
+    phase: { ...phase, trial: { repair, isKept } },
+    beaten: isKept ? beaten : [...new Set([...beaten, repair.id])],
+  };
+}

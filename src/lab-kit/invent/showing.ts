@@ -1,0 +1,129 @@
+// Stages an attack, or its replay against a repair, as a clip with one line for each beat and an ending.
+import { applyVocabulary, formatPhrase } from "../../views/presenter";
+import { sharePredicate } from "../../views/shared-subject";
+import { modelCheckingSetup } from "../checks/ablation";
+import type { Lab } from "../lab";
+import { beatsBefore, beatsOf, type Clip, clipOf, lineOf } from "../story/clip";
+import { decisionOf } from "../story/divergence";
+import { endingOf, type JudgedObservation, untilObserved } from "../story/ending";
+import { isFault } from "../story/generic-situation";
+import { stepSummaryOf } from "../story/step-summary";
+import type { ScenarioRun, Staging } from "../story/story";
+import { type Attack, playSteps, type Rematch, rematch, violatedAt } from "./attack";
+import { type Design, flawsOf, offIn, type Repair } from "./design";
+import { goodOutcome } from "./good-outcome";
+
+export interface ShownLine {
+  /** The state that the line leads to. */
+  readonly at: number;
+  readonly kind: "effect" | "fault" | "repair";
+  readonly text: string;
+  /** What happened at this step without the repair. */
+  readonly was?: string | undefined;
+}
+
+export interface Showing {
+  readonly clip: Clip;
+  /** The state from which to play. The user has already seen the steps before it. */
+  readonly start: number;
+  readonly lines: readonly ShownLine[];
+  /** What went wrong. Undefined if nothing did. */
+  readonly harm: string | undefined;
+  /** What people are left holding. */
+  readonly ending: readonly JudgedObservation[];
+  /** The attack's first request that a repair has made impossible, if it changes none. */
+  readonly prevented?: string | undefined;
+}
+
+/** Every step of a shortest run matters, so steps share a beat only if one sentence tells them all. */
+function wholeClip(played: ScenarioRun, to: number, staging: Staging): Clip {
+  const clip = clipOf({ ...played, run: played.run.fork(to) }, 0, to, { ...staging, live: true });
+  const phrases = clip.run.events.map((event) => stepSummaryOf(clip, event, clip.lab.presenter).phrase);
+  const stops = phrases.flatMap((phrase, at) => (sharePredicate(phrase, phrases[at + 1] ?? []) ? [] : at + 1));
+  return { ...clip, cuts: [...new Set([...clip.cuts, ...stops])].toSorted((a, b) => a - b), lapses: [] };
+}
+
+const linesOf = (clip: Clip): readonly ShownLine[] =>
+  beatsOf(clip).map((beat) => ({
+    at: beat.to,
+    kind: clip.run.steps.slice(beat.from, beat.to).some(({ action }) => isFault(action)) ? "fault" : "effect",
+    text: lineOf(clip, beat),
+  }));
+
+/** Shows the naive design before anything has happened. */
+export function showNaive(lab: Lab): Showing {
+  const setup = { ...modelCheckingSetup(lab, flawsOf(lab)[0]?.rule.broken), off: offIn(lab, []) };
+  return { clip: wholeClip(playSteps(lab, setup, []), 0, {}), start: 0, lines: [], harm: undefined, ending: [] };
+}
+
+/** A violation may come before it harms a person, so the run goes on until it does. */
+function showHarm(played: ScenarioRun, property: string): Showing {
+  const { presenter } = played.lab;
+  const violation = { ...played, to: violatedAt(played.run, property) ?? played.run.length };
+  const observed = untilObserved(violation);
+  const ending = endingOf(observed);
+  const hasVictim = ending.some(({ isWrong }) => isWrong);
+  const end = hasVictim ? observed : violation;
+  const clip = wholeClip(end, end.to, { harm: { at: end.to, isStuck: false } });
+  const harm = formatPhrase(presenter.violation(property, played.run, violation.to), presenter);
+  return {
+    clip,
+    start: 0,
+    lines: linesOf(clip),
+    harm: applyVocabulary(harm, presenter),
+    ending: hasVictim ? ending : [],
+  };
+}
+
+export const showAttack = (lab: Lab, { setup, steps, property }: Attack): Showing =>
+  showHarm(playSteps(lab, setup, steps), property);
+
+function sentenceAt(played: ScenarioRun, index: number): string | undefined {
+  const { presenter } = played.lab;
+  const event = played.run.events[index];
+  return event && formatPhrase(stepSummaryOf(played, event, presenter).phrase, presenter);
+}
+
+/** A replay starts this many beats before the step that matters. */
+const LEAD_IN_BEATS = 2;
+
+/** Returns the state after the step that a repair changes. One that only makes a step impossible has none. */
+function changedState({ original, replay }: Rematch, { rule }: Repair): number | undefined {
+  // A step that is also narrated differently is preferred.
+  return [false, true]
+    .map((isNamed) => decisionOf(replay, original, { rule: rule.id, limit: original.run.length, isNamed }))
+    .find((at) => replay.spans[at - 1]?.[1] === at);
+}
+
+function showFoiled(result: Rematch, repair: Repair): Showing {
+  const { original, replay } = result;
+  const outcome = goodOutcome(replay);
+  const changedAt = changedState(result, repair);
+  const decision = changedAt === undefined ? undefined : { at: changedAt, mark: undefined };
+  // The picture must not mark a lemma that another missing rule violates.
+  const clip = wholeClip(outcome, outcome.to, { decision, harm: { at: Infinity, isStuck: false } });
+  const was = sentenceAt(original, (changedAt ?? 0) - 1);
+  const lines = linesOf(clip).map((line): ShownLine =>
+    line.at === decision?.at ? { ...line, kind: "repair", was: was === line.text ? undefined : was } : line,
+  );
+  const skipped = replay.spans.findIndex(
+    ([before, after], index) => before === after && original.run.steps[index]?.action.type === "input",
+  );
+  return {
+    clip,
+    start: beatsBefore(clip, changedAt ?? 0, LEAD_IN_BEATS),
+    lines,
+    harm: undefined,
+    ending: endingOf(outcome),
+    prevented: decision ? undefined : sentenceAt(original, skipped),
+  };
+}
+
+/** Shows the same attack against the design with one more repair. */
+export function showTrial(lab: Lab, attack: Attack, design: Design, repair: Repair): Showing {
+  const result = rematch(lab, attack, design, repair);
+  if (result.isStopped) return showFoiled(result, repair);
+  const shown = showHarm(result.replay, attack.property);
+  const violation = violatedAt(shown.clip.run, attack.property) ?? shown.clip.to;
+  return { ...shown, start: beatsBefore(shown.clip, violation, LEAD_IN_BEATS) };
+}

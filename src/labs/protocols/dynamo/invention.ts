@@ -1,0 +1,28 @@
+// “Invent it”: a replicated cart without overlapping quorums or sibling versions, and the repairs on offer.
+import type { Invention } from "../lab-kit";
+import type { DynamoTypes } from "./state";
+
+export const invention: Invention<DynamoTypes> = {
+  name: "Dynamo's quorums and versions",
+  naive:
+    "Three replicas store a shopping cart, and any of them takes requests. A write waits for two of them, and a read asks just one. If two versions conflict, the one with more writes behind it wins.",
+  flaws: {
+    overlap: {
+      question: "How many of the three replicas must answer?",
+      cards: {
+        writeQuorum: { title: "Fast writes", text: "A write waits for one replica, and a read for two." },
+        readTwice: { title: "Fast reads", text: "A write waits for all three replicas, and a read for one." },
+        overlap: { title: "Split the wait", text: "A write waits for two replicas, and a read for two." },
+        writeTwice: { title: "Thorough reads", text: "A write waits for one replica, and a read for all three." },
+      },
+    },
+    clocks: {
+      question: "Two versions conflict. Which should a replica keep?",
+      cards: {
+        keepSiblings: { title: "The newer one", text: "Keep the version that arrived last, as most databases do." },
+        clocks: { title: "Leave it open", text: "Store both, and make the next reader sort them out." },
+        keepSmaller: { title: "The fuller one", text: "Keep the version with more items, so that less is lost." },
+      },
+    },
+  },
+};

@@ -1,0 +1,61 @@
+// “Invent it”: the Synod without its four main rules, and the repairs on offer.
+import type { Invention } from "../lab-kit";
+import type { Synod } from "./state";
+
+export const invention: Invention<Synod> = {
+  name: "Paxos",
+  naive:
+    "Three servers must agree on one value. Any of them may open a numbered ballot, vote for the value that it wants, and call that chosen. Everything is kept in memory.",
+  flaws: {
+    B2: {
+      question: "How many servers must a ballot hear from?",
+      cards: {
+        growingQuorum: {
+          title: "Get a second opinion",
+          text: "Ask one other server, both before proposing and before deciding.",
+        },
+        B2: { title: "Ask most of them", text: "Hear from over half, both before proposing and before deciding." },
+        majorityVotes: {
+          title: "Ask many, decide with fewer",
+          text: "Hear from over half before proposing, but let half decide.",
+        },
+      },
+    },
+    promise: {
+      question: "When should a server refuse a lower ballot?",
+      cards: {
+        promise: { title: "After it has answered", text: "Once you have answered a ballot, refuse every lower one." },
+        promiseOnReply: {
+          title: "After it has voted",
+          text: "Once you have voted in a ballot, refuse every lower one.",
+        },
+        promiseToAll: {
+          title: "Only at the start",
+          text: "Stop answering lower ballots, but let those under way finish.",
+        },
+      },
+    },
+    B3: {
+      question: "What if the replies report earlier votes?",
+      cards: {
+        notEarliest: {
+          title: "First come, first served",
+          text: "Propose the value of the vote with the lowest ballot number.",
+        },
+        latestVote: { title: "Follow the crowd", text: "Propose the value that has the most votes among the replies." },
+        B3: { title: "Follow the news", text: "Propose the value of the vote with the highest ballot number." },
+      },
+    },
+    ledger: {
+      question: "Disk writes are slow. What must survive a crash?",
+      cards: {
+        durablePromise: { title: "Save the votes", text: "Write each vote to disk, since only votes decide anything." },
+        ledger: { title: "Save both", text: "Write each promise and each vote to disk, at twice the cost." },
+        durableVote: {
+          title: "Save the promises",
+          text: "Write each promise to disk, since others hold the votes too.",
+        },
+      },
+    },
+  },
+};

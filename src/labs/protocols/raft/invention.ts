@@ -1,0 +1,62 @@
+// “Invent it”: elections and replication without the rules that make them safe, and the repairs on offer.
+import type { Invention } from "../lab-kit";
+import type { RaftTypes } from "./state";
+
+export const invention: Invention<RaftTypes> = {
+  name: "the core of Raft",
+  naive:
+    "A server that wins a majority of votes leads for a numbered term, and commits whatever a majority has stored. Servers vote for any candidate that asks, and keep everything in memory.",
+  flaws: {
+    oneVote: {
+      question: "When may a server vote again?",
+      cards: {
+        keepVote: {
+          title: "Once there is a winner",
+          text: "Vote once, and clear your vote when you hear from the leader.",
+        },
+        keepCandidacy: {
+          title: "If it gives up",
+          text: "Vote once per term, but a candidate may withdraw and back a rival.",
+        },
+        oneVote: { title: "In the next term", text: "Vote once per term, even if that means that the vote is split." },
+      },
+    },
+    upToDate: {
+      question: "Which candidates should a voter refuse?",
+      cards: {
+        termFirst: { title: "Those with less", text: "Refuse a candidate whose log has fewer entries than yours." },
+        upToDate: {
+          title: "Those who are behind",
+          text: "Refuse an older last term, or the same one with fewer entries.",
+        },
+        lengthToo: { title: "Those with old news", text: "Refuse a candidate whose last entry is from an older term." },
+      },
+    },
+    disk: {
+      question: "Disk writes are slow. What must survive a crash?",
+      cards: {
+        disk: { title: "Save everything", text: "Write your term, vote and log to disk before every reply." },
+        durableVote: { title: "Save the log", text: "Write your term and log. No election outlasts a reboot." },
+        durableLog: { title: "Save the vote", text: "Write your term and vote. The leader will refill your log." },
+      },
+    },
+    ownTerm: {
+      question: "When may a leader commit an earlier term's entry?",
+      premise: "The logs are left over from earlier terms, whose leaders failed.",
+      cards: {
+        ownEntryStored: {
+          title: "After writing its own",
+          text: "Once a majority has it, and you have appended an entry yourself.",
+        },
+        ownTerm: {
+          title: "After spreading its own",
+          text: "Only once a majority has a later entry from your own term.",
+        },
+        ownTermAlways: {
+          title: "When all agree",
+          text: "Once every server has it, or a majority has an entry of yours.",
+        },
+      },
+    },
+  },
+};

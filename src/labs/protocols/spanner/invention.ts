@@ -1,0 +1,39 @@
+// “Invent it”: timestamps from uncertain clocks without the two waits that make them safe, and the repairs on offer.
+import type { Invention } from "../lab-kit";
+import type { SpannerTypes } from "./state";
+
+export const invention: Invention<SpannerTypes> = {
+  name: "Spanner's two waits",
+  naive:
+    "Clocks are off by up to ε, so a server stamps each write with the latest time that it could be, and confirms it at once. A read takes a timestamp in the same way, and gets whatever is committed up to then.",
+  flaws: {
+    wait: {
+      question: "How long should a write be held back?",
+      cards: {
+        waitOutError: {
+          title: "Until the clock gets there",
+          text: "Hide it, and hold the reply, until your clock reads its timestamp.",
+        },
+        wait: {
+          title: "Until ε after that",
+          text: "Hide it, and hold the reply, until your clock is ε past its timestamp.",
+        },
+        hideInWait: {
+          title: "Hold only the reply",
+          text: "Show it to readers now, and reply when your clock is ε past it.",
+        },
+      },
+    },
+    safe: {
+      question: "Which undecided writes must a read wait for?",
+      cards: {
+        participantWaits: {
+          title: "Those decided here",
+          text: "Wait for earlier writes that this server is coordinating.",
+        },
+        earlierOnly: { title: "Every one", text: "Wait until this server has no undecided write of any age." },
+        safe: { title: "Those in its past", text: "Wait for earlier writes in which this server has any part." },
+      },
+    },
+  },
+};

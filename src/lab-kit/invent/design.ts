@@ -1,5 +1,7 @@
 // A *design* is the naive protocol, which lacks its main rules, together with the repairs that the user has chosen.
 import { memoize } from "../../base/maps";
+import type { RunSetup } from "../../kernel/model";
+import { modelCheckingSetup } from "../checks/ablation";
 import type { Lab, LabProposal, ProtocolRule } from "../lab";
 import type { RepairCard } from "../public/contract";
 
@@ -55,3 +57,12 @@ export const knownFaults = (lab: Lab, design: Design): readonly ProtocolRule[] =
   ...missingRules(lab, design),
   ...proposalsIn(lab, design).filter(({ verdict }) => verdict !== "works"),
 ];
+
+/** Returns the title of a property. */
+export const promiseIn = (lab: Lab, setup: RunSetup, property: string): string =>
+  lab.build(setup).properties.find(({ id }) => id === property)?.title ?? property;
+
+/** Returns the titles of the properties that the naive design violates. */
+export const promisesOf = memoize((lab: Lab): readonly string[] => [
+  ...new Set(flawsOf(lab).map(({ rule }) => promiseIn(lab, modelCheckingSetup(lab, rule.broken), rule.protects))),
+]);

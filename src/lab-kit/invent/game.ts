@@ -1,7 +1,7 @@
 // The rules of “Invent it”. The checker and the user take turns: it attacks the design, and they repair it.
 import type { Lab } from "../lab";
 import { type Attack, rematch } from "./attack";
-import { type Design, type Flaw, flawsOf, missingRules, type Repair, withRepair } from "./design";
+import { type Design, type Flaw, flawsOf, knownFaults, missingRules, type Repair, withRepair } from "./design";
 import { type AttackResult, type AttackSearch, statesIn } from "./search-attack";
 
 /** An attack, and the user's attempts to stop it. */
@@ -83,3 +83,7 @@ export function tryRepair(lab: Lab, game: Game, repair: Repair): Game {
     beaten: isKept ? beaten : [...new Set([...beaten, repair.id])],
   };
 }
+
+/** Returns whether the user has won: the checker has found no attack, and none is known. */
+export const isInvented = (lab: Lab, { phase, design }: Game): boolean =>
+  phase.kind === "survived" && knownFaults(lab, design).length === 0;

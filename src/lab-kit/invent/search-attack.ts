@@ -1,11 +1,13 @@
 // The checker's move: it looks for a run that violates a property under the user's design.
 import { mapProgress } from "../../base/generators";
 import { uniqueBy } from "../../base/maps";
+import { formatCount } from "../../base/text";
 import type { SearchProgress } from "../../checker/search/exploration";
 import { canonicalJson } from "../../kernel/canonical";
 import type { RunSetup } from "../../kernel/model";
 import { modelCheckingSetup, runFromPath, searchSafety, withoutProperties } from "../checks/ablation";
 import { withClientReply } from "../checks/client-reply";
+import { valuesText } from "../checks/search-scope";
 import type { Lab, LabProposal, ProtocolRule } from "../lab";
 import { replaySteps } from "../play/replay-steps";
 import { type Attack, playSteps, violatedAt } from "./attack";
@@ -98,3 +100,16 @@ export function* searchAttack(
 
 export const statesIn = (searches: readonly AttackSearch[]): number =>
   searches.reduce((total, { states }) => total + states, 0);
+
+/** Describes the size of a searched system: its nodes, its bounds, and how it differs from the smallest one. */
+export function boundsText(lab: Lab, { setup }: AttackSearch): string {
+  const usual = modelCheckingSetup(lab).parameters;
+  const isWorthNaming = ([id, value]: readonly [string, unknown]): boolean => {
+    const parameter = lab.parameters.find((each) => each.id === id);
+    if (parameter?.kind === "choice" && parameter.cosmetic) return false;
+    return id === "crashes" || value !== usual[id] || (lab.bounds?.includes(id) === true && value !== 0);
+  };
+  const values = Object.fromEntries(Object.entries(setup.parameters).filter(isWorthNaming));
+  const nodes = formatCount(lab.build(setup).nodes.length, "node");
+  return [nodes, valuesText(lab, values, "titles")].filter(Boolean).join("; ");
+}

@@ -1,11 +1,15 @@
-// The reader's crossed-out rules and wrong guesses as lists for their exported brief, each with a link to its run.
+// The reader's invented and crossed-out rules and their wrong guesses, as lists for their exported brief.
 import { withFullStop } from "../../../base/text";
 import type { ExportedBrief } from "../../../reading/export/export-brief";
 import { writeRunLink } from "../../../wire/link-text";
 import { byHand, mishapTitles } from "./mishap-lists";
 import type { Mishaps } from "./mishaps";
 
-export async function exportedMishaps({ crossedOut, wrongGuesses }: Mishaps): Promise<ExportedBrief["lists"]> {
+export async function exportedMishaps({
+  invented,
+  crossedOut,
+  wrongGuesses,
+}: Mishaps): Promise<ExportedBrief["lists"]> {
   const broken = crossedOut
     .filter(({ isPrivate }) => !isPrivate)
     .map(async ({ lab, rule, statement, ownRun, failure }) => ({
@@ -18,7 +22,9 @@ export async function exportedMishaps({ crossedOut, wrongGuesses }: Mishaps): Pr
     text: `${said} ${why}`,
     link: run && (await writeRunLink("", run)),
   }));
+  const repairs = invented.map(({ rule, text, remark }) => ({ context: rule.section, text: `${text} ${remark}` }));
   return [
+    { title: mishapTitles.invented, items: repairs },
     { title: mishapTitles.crossedOut, items: await Promise.all(broken) },
     { title: mishapTitles.wrongGuesses, items: await Promise.all(wrong) },
   ];

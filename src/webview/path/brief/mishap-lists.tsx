@@ -1,4 +1,4 @@
-// The brief's lists of the rules that the reader crossed out and of their wrong guesses, each with a way to replay it.
+// The brief's lists of the rules that the reader invented or crossed out, and of their wrong guesses, with replays.
 import type { ComponentChildren, JSX } from "preact";
 import { withFullStop } from "../../../base/text";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
@@ -7,7 +7,11 @@ import { Button } from "../../ui/button";
 import type { CrossedOut, Mishaps } from "./mishaps";
 import { useUniqueId } from "../../ui/use-unique-id";
 
-export const mishapTitles = { crossedOut: "What I broke", wrongGuesses: "Where I guessed wrong" } as const;
+export const mishapTitles = {
+  invented: "What I invented",
+  crossedOut: "What I broke",
+  wrongGuesses: "Where I guessed wrong",
+} as const;
 export const byHand = "I did it by hand.";
 
 interface Props extends Mishaps {
@@ -15,9 +19,27 @@ interface Props extends Mishaps {
   readonly openStep: (id: string) => void;
 }
 
-export function MishapLists({ crossedOut, wrongGuesses, play, openStep }: Props): JSX.Element {
+export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep }: Props): JSX.Element {
   return (
     <>
+      {invented.length > 0 && (
+        <section>
+          <h2>{mishapTitles.invented}</h2>
+          <ul>
+            {invented.map(({ key, lab, rule, text, remark }) => (
+              <Entry
+                key={key}
+                place={rule.section}
+                quotation={<>{text}</>}
+                action="See why"
+                act={() => play({ target: { lab }, breaks: rule.id })}
+              >
+                {remark}
+              </Entry>
+            ))}
+          </ul>
+        </section>
+      )}
       {crossedOut.length > 0 && (
         <section>
           <h2>{mishapTitles.crossedOut}</h2>

@@ -1,4 +1,4 @@
-// Gathers what went wrong while the reader played: the rules that they crossed out, and their wrong guesses.
+// Gathers what came of the reader's play: the rules that they crossed out or invented, and their wrong guesses.
 import { useEffect, useState } from "preact/hooks";
 import { withFullStop } from "../../../base/text";
 import type { Lab, LabProposal, ProtocolRule } from "../../../lab-kit/lab";
@@ -23,6 +23,7 @@ import { guidePair, switchFor } from "../../stage/guide-pair";
 import { linkToClip } from "../../stage/clip-link";
 import { guessOn, proposalKey } from "../proposals/guesses";
 import { brokenRules, referencesIn } from "./broken-rules";
+import { inventedLabs, type InventedRule, inventedRules } from "./invented-rules";
 
 export interface CrossedOut {
   readonly key: string;
@@ -57,6 +58,7 @@ interface WrongGuess {
 export interface Mishaps {
   readonly crossedOut: readonly CrossedOut[];
   readonly wrongGuesses: readonly WrongGuess[];
+  readonly invented: readonly InventedRule[];
 }
 
 /** Undefined until the simulations have loaded. Follows what the reader does in a replay. */
@@ -72,9 +74,13 @@ export function useMishaps(path: Path, progress: PathProgress): Mishaps | undefi
 
 /** Omits whatever refers to a simulation, rule or proposal that no longer exists. */
 export async function loadMishaps({ scenes, casts }: Path, progress: PathProgress): Promise<Mishaps> {
-  const [rules, proposals] = await Promise.all([
+  const [rules, proposals, inventions] = await Promise.all([
     withProtocols(brokenRules(progress), casts),
     withProtocols(referencesIn(Object.keys(progress.choices ?? {}), "proposal"), casts),
+    withProtocols(
+      inventedLabs(scenes).map((lab) => ({ lab })),
+      casts,
+    ),
   ]);
   return {
     crossedOut: rules.flatMap(([{ id, run, seen }, lab]) => {
@@ -91,6 +97,7 @@ export async function loadMishaps({ scenes, casts }: Path, progress: PathProgres
       );
       return { key: `${lab.id}/${id}`, lab, rule, presenter, statement, isPrivate, ownRun: run, failure };
     }),
+    invented: inventions.flatMap(([, lab]) => inventedRules(lab, presenterWithVocabulary(lab, progress.vocabulary))),
     wrongGuesses: [
       ...scenes.flatMap((scene) => wrongAnswer(scene, progress)),
       ...proposals.flatMap(([reference, lab]) => {
@@ -110,7 +117,7 @@ function failureIn(lab: Lab, run: LabTarget, presenter: Presenter): SeenFailure 
 const failureOfPair = (pair: Pair | undefined): SeenFailure | undefined =>
   pair && { harm: pair.harm.headline, run: linkToClip(pair.broken) };
 
-async function withProtocols<T extends ProposalReference>(references: readonly T[], casts: Casts) {
+async function withProtocols<T extends Pick<ProposalReference, "lab">>(references: readonly T[], casts: Casts) {
   const labs = await Promise.all(
     references.map(({ lab }) => loadGuideLab(lab, casts).catch(ignoring("the brief can do without that simulation"))),
   );

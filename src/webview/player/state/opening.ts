@@ -12,7 +12,7 @@ import { openScenario, type SetupOverrides, setupFor, findScenario } from "../..
 import { play } from "./animation";
 import { openingScenario } from "../../../lab-kit/story/poster";
 import type { Clip } from "../../../lab-kit/story/clip";
-import type { LabTarget } from "../../../wire/run";
+import { type LabTarget, namesOnlyLab } from "../../../wire/run";
 import { prepared } from "./work";
 import { setQuestionsEnabled } from "../asking/asking";
 import { rootBranchRecording, switchBranch } from "./branching";
@@ -147,7 +147,8 @@ const hasCustomRun = ({ parameters, off, seed, defaults, steps, check, turn }: L
   [parameters, off, seed, defaults, steps, check, turn].some((part) => part !== undefined);
 
 /** Follows a link in an open player. Replacing the run can be undone. */
-export function followLink(state: PlayerState, target: LabTarget): PlayerState {
+export function followLink(before: PlayerState, target: LabTarget): PlayerState {
+  const state = before.isInventing && !namesOnlyLab(target) ? { ...before, isInventing: false } : before;
   const { tab, lab: _, ...runTarget } = target;
   // A link that names only a tab leaves the run unchanged, and one that names nothing does not interrupt a turn.
   const namesRun = Object.values(runTarget).some((part) => part !== undefined);

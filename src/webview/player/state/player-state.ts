@@ -4,6 +4,7 @@ import type { NetStep, Recording } from "../../../kernel/recording";
 import type { Lab, LabProposal, Scenario } from "../../../lab-kit/lab";
 import type { ScriptRunner } from "../../../lab-kit/runs/script-runner";
 import type { UnknownFields } from "../../../lab-kit/runs/run";
+import type { Story } from "../../../lab-kit/story/story";
 import type { AxisId } from "../../../views/space-time/time-axis";
 import type { Beat } from "../../../views/diagram/beats";
 import type { SelectionTarget } from "../../../views/selection";
@@ -95,6 +96,8 @@ interface ClipMode {
   readonly end: number;
   /** Hides the callouts and explanations that might give away what follows `end`. */
   readonly conceals: boolean;
+  /** Replaces the story that the player would derive, with its beats and its staging. The run then stays fixed. */
+  readonly story?: Story;
 }
 
 /** “Your turn”: the system runs by itself and responds to the user. */
@@ -141,6 +144,8 @@ export interface PlayerState {
   readonly side?: Side | undefined;
   /** The proposal that the user is judging. It takes the run's place on screen, and the run waits. */
   readonly proposal?: LabProposal | undefined;
+  /** Set while “Invent it” takes the run's place on screen. The run waits. */
+  readonly isInventing?: boolean | undefined;
   /** Set while the space-time diagram is shown. */
   readonly picture?: "history" | undefined;
   /** The chosen vocabulary; undefined for the paper's own. */
@@ -167,6 +172,17 @@ export const undoSnapshot = (state: PlayerState): PlayerState => ({
   notice: undefined,
   replaced: undefined,
   proposal: undefined,
+  isInventing: undefined,
+});
+
+export const beginInventing = (state: PlayerState): PlayerState => ({
+  ...state,
+  isInventing: true,
+  proposal: undefined,
+  playing: false,
+  animation: undefined,
+  side: undefined,
+  tab: "",
 });
 
 export const withProposal = (state: PlayerState, proposal: LabProposal): PlayerState => ({

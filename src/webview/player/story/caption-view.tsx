@@ -100,7 +100,7 @@ function openRule(setState: SetState, rule: string, link: Element): void {
 }
 
 /** Renders a citation. It is a link if the paper is available and the citation can be parsed as a location. */
-function CitationLink({ place, open }: { readonly place: string; readonly open: OpenPaper }): JSX.Element {
+export function CitationLink({ place, open }: { readonly place: string; readonly open: OpenPaper }): JSX.Element {
   if (open === undefined || parsePaperLocation(place) === undefined) return <span class="place">{place}</span>;
   return (
     <Button

@@ -1,0 +1,40 @@
+// The rules at which the reader arrived in “Invent it”, for their brief.
+import { flawsOf, repairsIn } from "../../../lab-kit/invent/design";
+import type { Lab, ProtocolRule } from "../../../lab-kit/lab";
+import type { Scene } from "../../../reading/scenes/scene";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+import { storedInvention } from "../../player/invent/inventions";
+
+export interface InventedRule {
+  readonly key: string;
+  readonly lab: string;
+  readonly rule: ProtocolRule;
+  /** The repair that the reader kept. */
+  readonly text: string;
+  /** Relates it to the paper's rule, and names the repairs that failed first. */
+  readonly remark: string;
+}
+
+/** Returns the ids of a guide's simulations whose act the reader has finished. */
+export const inventedLabs = (scenes: readonly Scene[]): readonly string[] =>
+  [...new Set(scenes.flatMap(({ cue }) => (cue.kind === "run" ? cue.target.lab : [])))].filter(
+    (lab) => storedInvention(lab).get() !== undefined,
+  );
+
+export function inventedRules(lab: Lab, presenter: Presenter): readonly InventedRule[] {
+  const { design = [], beaten = [] } = storedInvention(lab.id).get() ?? {};
+  return repairsIn(lab, design).map(({ rule, proposal, text }) => {
+    const rivals = flawsOf(lab).find((flaw) => flaw.rule === rule)?.repairs ?? [];
+    const failures = rivals
+      .filter(({ id }) => beaten.includes(id))
+      .map((failed) => `This failed first: ${failed.text}`);
+    const relation = proposal ? `My own variant of “${rule.title}”.` : `This is the rule “${rule.title}”.`;
+    return {
+      key: `${lab.id}/${rule.id}`,
+      lab: lab.id,
+      rule,
+      text: applyVocabulary(text, presenter),
+      remark: applyVocabulary([relation, ...failures].join(" "), presenter),
+    };
+  });
+}

@@ -1,0 +1,86 @@
+// Tells an attack line by line, and then says whom it has harmed.
+import type { JSX } from "preact";
+import { promisesOf } from "../../../lab-kit/invent/design";
+import type { Game } from "../../../lab-kit/invent/game";
+import type { Showing } from "../../../lab-kit/invent/showing";
+import type { Lab } from "../../../lab-kit/lab";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+import { type Account, AccountColumn, AccountTail } from "../account-view";
+import { EndingView } from "../ending-view";
+
+interface AccountProps {
+  readonly lab: Lab;
+  readonly game: Game;
+  readonly showing: Showing;
+  readonly presenter: Presenter;
+  readonly cursor: number;
+  readonly hasEnded: boolean;
+}
+
+/** Lines that have not been played yet would give the ending away. */
+const accountOf = ({ showing, presenter, cursor, hasEnded }: AccountProps): Account => ({
+  lines: showing.lines
+    .filter(({ at }) => hasEnded || at <= cursor)
+    .map(({ at, kind, text }) => ({
+      at,
+      kind: kind === "repair" ? "move" : kind,
+      text: applyVocabulary(text, presenter),
+    })),
+  cursor,
+  mover: "With your repair",
+  upshot: undefined,
+});
+
+function Promises({ lab, presenter }: AccountProps): JSX.Element {
+  return (
+    <section class="invent-result tone-plain">
+      <h3>Your design must guarantee</h3>
+      <ul>
+        {promisesOf(lab).map((title) => (
+          <li key={title}>{applyVocabulary(title, presenter)}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Result({ showing: { harm, ending }, presenter }: AccountProps): JSX.Element {
+  const worded = ending.map((one) => ({ ...one, text: applyVocabulary(one.text, presenter) }));
+  return (
+    <section class={harm ? "invent-result tone-bad" : "invent-result tone-good"} role="status" aria-label="Result">
+      <h3>{applyVocabulary(harm ?? "The attack fails.", presenter)}</h3>
+      {ending.length > 0 && <EndingView ending={worded} />}
+    </section>
+  );
+}
+
+export function AttackTail(props: AccountProps): JSX.Element {
+  const { showing, cursor, hasEnded } = props;
+  if (showing.lines.length === 0) return <Promises {...props} />;
+  return hasEnded && cursor === showing.clip.to ? <Result {...props} /> : <AccountTail {...accountOf(props)} />;
+}
+
+function titleOf({ phase, attacks }: Game): string {
+  if (attacks === 0) return "You against the checker";
+  const isTrial = phase.kind !== "round" || phase.trial !== undefined;
+  return isTrial ? `Attack ${attacks}, against your repair` : `Attack ${attacks}`;
+}
+
+export function AttackColumn(props: AccountProps & { readonly seek: (cursor: number) => void }): JSX.Element {
+  const { game, showing, hasEnded, seek } = props;
+  return (
+    <AccountColumn {...accountOf(props)} title={titleOf(game)} seek={seek}>
+      {showing.lines.length > 0 ? (
+        hasEnded && <Result {...props} />
+      ) : (
+        <>
+          <p>
+            A model checker tries every order of messages, timeouts and faults in a small system, and shows you a short
+            way to do harm. You choose a repair, and it tries again.
+          </p>
+          <Promises {...props} />
+        </>
+      )}
+    </AccountColumn>
+  );
+}

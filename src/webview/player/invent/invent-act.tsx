@@ -1,0 +1,45 @@
+// The third act, “Invent it”. The checker attacks the user's design in a worker, until it finds no further attack.
+import type { JSX } from "preact";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { type Game, newGame, withResult } from "../../../lab-kit/invent/game";
+import { showAttack, type Showing, showNaive, showTrial } from "../../../lab-kit/invent/showing";
+import type { Lab } from "../../../lab-kit/lab";
+import { useSearch } from "../search/use-search";
+import { attackSearchId } from "./banners";
+import { Duel, type DuelOptions } from "./duel";
+import { Invented } from "./invented";
+
+export interface InventProps extends DuelOptions {
+  readonly lab: Lab;
+  /** Undefined until the user has begun. The player holds it, so that it survives a visit to another act. */
+  readonly game: Game | undefined;
+  readonly setGame: (game: Game) => void;
+  readonly openPaper: ((location: string) => void) | undefined;
+}
+
+/** While the checker is searching, the picture stays as it was. */
+function useShowing(lab: Lab, { phase, design }: Game): Showing {
+  const latest = useRef<Showing>(undefined);
+  const round = phase.kind === "round" ? phase : undefined;
+  latest.current = useMemo(() => {
+    if (round?.trial) return showTrial(lab, round.attack, design, round.trial.repair);
+    if (round) return showAttack(lab, round.attack);
+    return (phase.kind !== "naive" && latest.current) || showNaive(lab);
+  }, [lab, phase]);
+  return latest.current;
+}
+
+export function InventAct({ game = newGame, setGame, openPaper, ...options }: InventProps): JSX.Element {
+  const { lab } = options;
+  const { phase, design } = game;
+  const search = useSearch(lab, "");
+  const showing = useShowing(lab, game);
+  const attack = (): void =>
+    search.start(attackSearchId, { design }, (result) => setGame(withResult(lab, game, result)));
+  useLayoutEffect(() => (phase.kind === "searching" ? attack() : search.cancel()), [phase]);
+  if (phase.kind === "survived")
+    return (
+      <Invented {...options} {...{ game, openPaper }} searches={phase.searches} restart={() => setGame(newGame)} />
+    );
+  return <Duel {...options} {...{ game, setGame, showing, search, attack }} />;
+}

@@ -1,0 +1,98 @@
+// The end of “Invent it”: the user's design beside the paper's rules, and what the checker searched.
+import type { JSX } from "preact";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { formatCount, joinList } from "../../../base/text";
+import { knownFaults, proposalsIn, type Repair, repairsIn } from "../../../lab-kit/invent/design";
+import { type Game, isInvented } from "../../../lab-kit/invent/game";
+import type { AttackSearch } from "../../../lab-kit/invent/search-attack";
+import type { Lab } from "../../../lab-kit/lab";
+import { Icon } from "../../../views/icon";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+import { Button } from "../../ui/button";
+import { CitationLink } from "../story/caption-view";
+import { storedInvention } from "./inventions";
+import { Searched } from "./searched";
+
+interface InventedProps {
+  readonly lab: Lab;
+  readonly game: Game;
+  readonly searches: readonly AttackSearch[];
+  readonly presenter: Presenter;
+  readonly hasColumn: boolean;
+  readonly openPaper: ((location: string) => void) | undefined;
+  readonly restart: () => void;
+}
+
+function RepairEntry({ repair, presenter, openPaper }: InventedProps & { readonly repair: Repair }): JSX.Element {
+  const { rule, proposal, text } = repair;
+  const say = (words: string): string => applyVocabulary(words, presenter);
+  return (
+    <li>
+      <Icon name="tick" />
+      <div>
+        <h3>{proposal ? `Your own variant of “${say(rule.title)}”` : say(rule.title)}</h3>
+        <p>{say(text)}</p>
+        {proposal && <p>{say(proposal.reason)}</p>}
+        <p class="invented-source">
+          {rule.inPaper && <q>…{rule.inPaper.phrase}…</q>} <CitationLink place={rule.section} open={openPaper} />
+        </p>
+      </div>
+    </li>
+  );
+}
+
+/** A bounded search may miss what is known to be wrong, and must not be taken for a win then. */
+function wordsOf({ lab, game, presenter }: InventedProps): readonly [title: string, summary: string] {
+  const { design, attacks } = game;
+  if (!isInvented(lab, game)) {
+    const rules = knownFaults(lab, design).map(({ title }) => `“${applyVocabulary(title, presenter)}”`);
+    return [
+      "The checker found no further attack.",
+      `The design still needs ${joinList(rules)}, which these searches were too small to show.`,
+    ];
+  }
+  const twist = proposalsIn(lab, design).length > 0 ? ", with a twist" : "";
+  return [
+    `You have invented ${lab.invention?.name}${twist}.`,
+    `${formatCount(attacks, "attack")} led you to ${formatCount(design.length, "rule")}.`,
+  ];
+}
+
+export function Invented(props: InventedProps): JSX.Element {
+  const { lab, game, hasColumn, restart } = props;
+  const { design, beaten } = game;
+  const [title, summary] = wordsOf(props);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    if (document.hasFocus() && document.activeElement === document.body)
+      heading.current?.focus({ preventScroll: true });
+  }, []);
+  useEffect(
+    () => void (isInvented(lab, game) && storedInvention(lab.id).set({ design: [...design], beaten: [...beaten] })),
+    [game],
+  );
+  return (
+    <>
+      <section class="invented" aria-label="Your design" tabIndex={0}>
+        <h2 ref={heading} tabIndex={-1}>
+          {title}
+        </h2>
+        <p>
+          {summary} {lab.paper !== "" && `Compare them with ${lab.paper}.`}
+        </p>
+        <ul>
+          {repairsIn(lab, design).map((repair) => (
+            <RepairEntry key={repair.id} {...props} repair={repair} />
+          ))}
+        </ul>
+        {!hasColumn && <Searched {...props} />}
+        <Button onClick={restart}>Invent it another way</Button>
+      </section>
+      {hasColumn && (
+        <div class="player-column">
+          <Searched {...props} />
+        </div>
+      )}
+    </>
+  );
+}

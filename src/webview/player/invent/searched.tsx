@@ -1,0 +1,51 @@
+// Says what the checker searched when it found no attack, and which rules the user never had to invent.
+import type { JSX } from "preact";
+import { addToGroup } from "../../../base/maps";
+import { formatCount } from "../../../base/text";
+import { flawsOf, promiseIn } from "../../../lab-kit/invent/design";
+import { type AttackSearch, boundsText, statesIn } from "../../../lab-kit/invent/search-attack";
+import type { Lab } from "../../../lab-kit/lab";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+
+interface SearchedProps {
+  readonly lab: Lab;
+  readonly searches: readonly AttackSearch[];
+  readonly presenter: Presenter;
+}
+
+export function Searched({ lab, searches, presenter }: SearchedProps): JSX.Element {
+  const say = (text: string): string => applyVocabulary(text, presenter);
+  const promises = new Map<string, AttackSearch[]>();
+  for (const search of searches) addToGroup(promises, promiseIn(lab, search.setup, search.property), search);
+  const parameters = searches[0]?.setup.parameters ?? {};
+  const given = lab.rules.filter(
+    (rule) => rule.applies?.(parameters) !== false && !flawsOf(lab).some((flaw) => flaw.rule === rule),
+  );
+  return (
+    <section class="invent-searched" aria-label="What was searched" tabIndex={0}>
+      <div class="invent-result tone-good">
+        <h3>No attack in {formatCount(statesIn(searches), "state")}.</h3>
+        <p>This is not a proof. The checker tried only small systems, and looked for harm, not for stalls.</p>
+      </div>
+      <dl>
+        {[...promises].map(([promise, ofPromise]) => (
+          <div key={promise}>
+            <dt>{say(promise)}</dt>
+            {ofPromise.map((search, at) => (
+              <dd key={at}>
+                {say(boundsText(lab, search))}. {search.complete ? "All" : "Stopped after"}{" "}
+                {formatCount(search.states, "state")}.
+              </dd>
+            ))}
+          </div>
+        ))}
+        {given.length > 0 && (
+          <div>
+            <dt>Given to you from the start</dt>
+            <dd>{given.map(({ title }) => say(title)).join("; ")}.</dd>
+          </div>
+        )}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,136 @@
+// The tray of “Invent it”, which says whose move it is and offers the user theirs.
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { formatCount } from "../../../base/text";
+import { type Repair, repairsIn } from "../../../lab-kit/invent/design";
+import { challenge, designOf, type Game, type Round, tryRepair } from "../../../lab-kit/invent/game";
+import type { Showing } from "../../../lab-kit/invent/showing";
+import type { Lab } from "../../../lab-kit/lab";
+import { applyVocabulary, type Presenter } from "../../../views/presenter";
+import { SearchControl } from "../search/search-control";
+import type { SearchController } from "../search/use-search";
+import { Action, attackSearchId, Banner, DesignList } from "./banners";
+import { Hand } from "./hand";
+import { useTrayFocus } from "./use-tray-focus";
+
+export interface TrayProps {
+  readonly lab: Lab;
+  readonly game: Game;
+  readonly setGame: (game: Game) => void;
+  readonly showing: Showing;
+  readonly presenter: Presenter;
+  readonly search: SearchController;
+  /** Starts the checker's search again. */
+  readonly attack: () => void;
+  readonly hasEnded: boolean;
+  readonly skip: () => void;
+}
+
+type RoundProps = TrayProps & { readonly round: Round };
+
+const quoted = ({ title }: Repair, presenter: Presenter): string => `“${applyVocabulary(title, presenter)}”`;
+
+const designIn = ({ lab, game, presenter }: TrayProps, design = game.design): JSX.Element => (
+  <DesignList repairs={repairsIn(lab, design)} presenter={presenter} />
+);
+
+function Naive({ lab, game, setGame, presenter }: TrayProps): JSX.Element {
+  const action = <Action label="Attack my design" press={() => setGame(challenge(lab, game))} />;
+  return (
+    <Banner title="Forget the paper. Start with a simple design." action={action}>
+      <p>{applyVocabulary(lab.invention?.naive ?? "", presenter)}</p>
+    </Banner>
+  );
+}
+
+function Searching(props: TrayProps): JSX.Element {
+  const { search, attack } = props;
+  const action = (
+    <SearchControl id={attackSearchId} search={search}>
+      <Action label="Attack my design" press={attack} />
+    </SearchControl>
+  );
+  const title = search.running ? "The checker is trying every order of events…" : "The checker has stopped.";
+  return <Banner {...{ title, action }}>{designIn(props)}</Banner>;
+}
+
+function Playing(props: RoundProps): JSX.Element {
+  const { game, round, presenter, skip } = props;
+  const { trial, attack, flaw, states } = round;
+  const action = <Action label="Skip to the end" press={skip} isMain={false} />;
+  if (trial)
+    return (
+      <Banner title={`The same attack, against ${quoted(trial.repair, presenter)}…`} action={action}>
+        <p>{applyVocabulary(trial.repair.text, presenter)}</p>
+      </Banner>
+    );
+  const source = attack.isStored ? "This is a known attack." : `It searched ${formatCount(states, "state")}.`;
+  const title = game.attacks === 1 ? "The checker has found an attack." : "The checker has another way in.";
+  return (
+    <Banner {...{ title, action }} design={designIn(props)}>
+      <p>
+        {source} {applyVocabulary(flaw.premise ?? "", presenter)} Watch for the step that should not be allowed.
+      </p>
+    </Banner>
+  );
+}
+
+function Change({ showing: { lines, prevented }, presenter }: TrayProps): JSX.Element | null {
+  const say = (text: string): string => applyVocabulary(text, presenter);
+  const changed = lines.find(({ kind }) => kind === "repair");
+  if (prevented !== undefined) return <p>This can no longer happen: {say(prevented)}</p>;
+  if (changed?.was === undefined) return null;
+  return (
+    <p class="invent-change">
+      <del>{say(changed.was)}</del> <ins>{say(changed.text)}</ins>
+    </p>
+  );
+}
+
+function Kept(props: RoundProps & { readonly repair: Repair }): JSX.Element {
+  const { lab, game, setGame, showing, presenter, repair } = props;
+  const name = quoted(repair, presenter);
+  const title = showing.harm ? `${name} is not enough by itself.` : `${name} stops that attack. Is there another?`;
+  const action = <Action label="Attack it again" press={() => setGame(challenge(lab, game))} />;
+  return (
+    <Banner {...{ title, action }} design={designIn(props, designOf(lab, game))}>
+      <Change {...props} />
+    </Banner>
+  );
+}
+
+/** Once the run has ended, it explains why a repair has failed, if one has, and then offers the repairs. */
+function RoundTray(props: RoundProps): JSX.Element {
+  const { lab, game, setGame, round, presenter, hasEnded } = props;
+  const { trial, defeated, flaw } = round;
+  const [explained, setExplained] = useState<Round>();
+  if (!hasEnded) return <Playing {...props} />;
+  if (trial?.isKept) return <Kept {...props} repair={trial.repair} />;
+  const failed = trial?.repair ?? defeated;
+  if (!failed || explained === round) {
+    const choose = (repair: Repair): void => setGame(tryRepair(lab, game, repair));
+    return <Hand {...{ flaw, presenter, choose }} beaten={game.beaten} />;
+  }
+  const name = quoted(failed, presenter);
+  const reason = failed.proposal?.verdict === "breaks" ? failed.proposal.reason : "The same steps still do harm.";
+  return (
+    <Banner
+      title={trial ? `${name} does not stop it.` : `That gets past ${name}.`}
+      action={<Action label="Choose another repair" press={() => setExplained(round)} />}
+    >
+      <p>{applyVocabulary(reason, presenter)}</p>
+    </Banner>
+  );
+}
+
+export function InventTray(props: TrayProps): JSX.Element {
+  const { phase } = props.game;
+  const tray = useTrayFocus();
+  return (
+    <section class="tray invent-tray" aria-label="Your move" ref={tray}>
+      {phase.kind === "naive" && <Naive {...props} />}
+      {phase.kind === "searching" && <Searching {...props} />}
+      {phase.kind === "round" && <RoundTray {...props} round={phase} />}
+    </section>
+  );
+}

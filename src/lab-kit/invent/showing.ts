@@ -1,11 +1,12 @@
 // Stages an attack, or its replay against a repair, as a clip with one line for each beat and an ending.
+import type { Beat } from "../../views/diagram/beats";
 import { applyVocabulary, formatPhrase } from "../../views/presenter";
 import { sharePredicate } from "../../views/shared-subject";
 import { modelCheckingSetup } from "../checks/ablation";
 import type { Lab } from "../lab";
 import { beatsBefore, beatsOf, type Clip, clipOf, lineOf } from "../story/clip";
 import { decisionOf } from "../story/divergence";
-import { endingOf, type JudgedObservation, untilObserved } from "../story/ending";
+import { endingOf, type JudgedObservation, sentenceOf, untilObserved } from "../story/ending";
 import { isFault } from "../story/generic-situation";
 import { stepSummaryOf } from "../story/step-summary";
 import type { ScenarioRun, Staging } from "../story/story";
@@ -43,11 +44,25 @@ function wholeClip(played: ScenarioRun, to: number, staging: Staging): Clip {
   return { ...clip, cuts: [...new Set([...clip.cuts, ...stops])].toSorted((a, b) => a - b), lapses: [] };
 }
 
+/** Returns what a beat has told a person. The narration is about the nodes, and may not mention it. */
+function newsIn(clip: Clip, { from, to }: Beat): readonly string[] {
+  const isAnswered = clip.run.events
+    .slice(from, to)
+    .some(({ recorded }) => recorded?.some(({ type }) => type === "answer"));
+  if (!isAnswered || to === clip.to) return [];
+  const told = (state: number): readonly string[] =>
+    endingOf({ ...clip, to: state }).flatMap((one) => (one.face && !one.isWaiting ? `${sentenceOf(one)}.` : []));
+  const before = told(from);
+  return told(to)
+    .filter((sentence) => !before.includes(sentence))
+    .slice(-1);
+}
+
 const linesOf = (clip: Clip): readonly ShownLine[] =>
   beatsOf(clip).map((beat) => ({
     at: beat.to,
     kind: clip.run.steps.slice(beat.from, beat.to).some(({ action }) => isFault(action)) ? "fault" : "effect",
-    text: lineOf(clip, beat),
+    text: [lineOf(clip, beat), ...newsIn(clip, beat)].join(" "),
   }));
 
 /** Shows the naive design before anything has happened. */
@@ -78,10 +93,10 @@ function showHarm(played: ScenarioRun, property: string): Showing {
 export const showAttack = (lab: Lab, { setup, steps, property }: Attack): Showing =>
   showHarm(playSteps(lab, setup, steps), property);
 
-function sentenceAt(played: ScenarioRun, index: number): string | undefined {
-  const { presenter } = played.lab;
-  const event = played.run.events[index];
-  return event && formatPhrase(stepSummaryOf(played, event, presenter).phrase, presenter);
+/** Returns the line that tells a step of the attack. */
+function lineAt({ original }: Rematch, state: number): string | undefined {
+  const lines = linesOf(wholeClip(original, original.run.length, {}));
+  return state > 0 ? lines.find(({ at }) => at >= state)?.text : undefined;
 }
 
 /** A replay starts this many beats before the step that matters. */
@@ -102,7 +117,7 @@ function showFoiled(result: Rematch, repair: Repair): Showing {
   const decision = changedAt === undefined ? undefined : { at: changedAt, mark: undefined };
   // The picture must not mark a lemma that another missing rule violates.
   const clip = wholeClip(outcome, outcome.to, { decision, harm: { at: Infinity, isStuck: false } });
-  const was = sentenceAt(original, (changedAt ?? 0) - 1);
+  const was = lineAt(result, changedAt ?? 0);
   const lines = linesOf(clip).map((line): ShownLine =>
     line.at === decision?.at ? { ...line, kind: "repair", was: was === line.text ? undefined : was } : line,
   );
@@ -115,7 +130,7 @@ function showFoiled(result: Rematch, repair: Repair): Showing {
     lines,
     harm: undefined,
     ending: endingOf(outcome),
-    prevented: decision ? undefined : sentenceAt(original, skipped),
+    prevented: decision ? undefined : lineAt(result, skipped + 1),
   };
 }
 

@@ -2,8 +2,9 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { NumberRange } from "../../reading/papers/chapter";
 import { findPaperLocation } from "../../reading/papers/find-location";
-import { parsePaperLocation } from "../../reading/papers/location";
+import { parsePaperLocation, splitQuotation } from "../../reading/papers/location";
 import { textAtDestination } from "../../reading/papers/bibliography";
+import { quotedLine } from "../../reading/papers/quoted-line";
 import { ignoring } from "../../wire/failures";
 import { flattenOutline, type OutlineNode } from "./bookmarks";
 import { type ExtractedText, extractPaperText } from "./extract-text";
@@ -18,6 +19,9 @@ export interface PageLocation {
   /** Set for a caption, whose figure is usually above it. */
   readonly caption: boolean;
 }
+
+/** A quotation may come late in its sentence, so the view starts this many lines above it. */
+const LEAD_IN_LINES = 3;
 
 export class LocationResolver {
   readonly #document: PDFDocumentProxy;
@@ -38,7 +42,11 @@ export class LocationResolver {
 
   /** Returns the position of a reference, or undefined if this file does not contain it. */
   async find(name: string): Promise<PageLocation | undefined> {
-    const location = parsePaperLocation(name);
+    const { place, words } = splitQuotation(name);
+    const quoted = words === undefined ? undefined : quotedLine(await this.text(), words);
+    if (quoted)
+      return { page: quoted.page, top: quoted.top + LEAD_IN_LINES * quoted.height, left: quoted.left, caption: false };
+    const location = parsePaperLocation(place);
     if (!location) return undefined;
     const labels = (await this.#document.getPageLabels()) ?? undefined;
     const facts = { outline: this.#outline, labels };

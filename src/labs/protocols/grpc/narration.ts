@@ -150,7 +150,9 @@ function atClient(step: Arrival, before: Client, after: Client): Phrase {
         ? phrase`${self} receives the response headers${onStream(message)}.`
         : describeTrailers(step, message.says, before, after);
     case "DATA":
-      return phrase`${self} passes ${describeData(message.text)} to the application.`;
+      return lastCall(after)?.answers.length === call.answers.length
+        ? phrase`${self} discards ${describeData(message.text)}, which the application already has.`
+        : phrase`${self} passes ${describeData(message.text)} to the application.`;
     case "WINDOW_UPDATE":
       return phrase`${self} receives a window update${sent.length > 0 ? " and sends its next message" : ", but has nothing left to send"}.`;
     case "RST_STREAM":

@@ -133,6 +133,8 @@ function summarizeRestart(step: Step<CommitTypes>, { rules }: Run<CommitTypes>):
     const sentence = phrase`${node} restarts, finds the decision to ${stored} on its disk, and announces it again.`;
     return step.sent.length > 0 ? { sentence, usual: true } : undefined;
   }
+  if (stateOf(node).decision === "commit")
+    return { sentence: phrase`${node} restarts, finds no decision on its disk, and commits.`, usual: true };
   if (stateOf(node).decision !== "abort") return undefined;
   const sentence = phrase`${node} restarts, finds no decision on its disk, and aborts.`;
   if (!rules.disk) return { sentence, usual: true };

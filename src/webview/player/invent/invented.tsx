@@ -6,6 +6,7 @@ import { knownFaults, proposalsIn, type Repair, repairsIn } from "../../../lab-k
 import { type Game, isInvented } from "../../../lab-kit/invent/game";
 import type { AttackSearch } from "../../../lab-kit/invent/search-attack";
 import type { Lab } from "../../../lab-kit/lab";
+import { withQuotation } from "../../../reading/papers/location";
 import { Icon } from "../../../views/icon";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { Button } from "../../ui/button";
@@ -26,6 +27,8 @@ interface InventedProps {
 function RepairEntry({ repair, presenter, openPaper }: InventedProps & { readonly repair: Repair }): JSX.Element {
   const { rule, proposal, text } = repair;
   const say = (words: string): string => applyVocabulary(words, presenter);
+  const { section, inPaper } = rule;
+  const sentence = inPaper ? withQuotation(section, inPaper.phrase) : section;
   return (
     <li>
       <Icon name="tick" />
@@ -34,7 +37,8 @@ function RepairEntry({ repair, presenter, openPaper }: InventedProps & { readonl
         <p>{say(text)}</p>
         {proposal && <p>{say(proposal.reason)}</p>}
         <p class="invented-source">
-          {rule.inPaper && <q>…{rule.inPaper.phrase}…</q>} <CitationLink place={rule.section} open={openPaper} />
+          {inPaper && <q>…{inPaper.phrase}…</q>}{" "}
+          <CitationLink place={section} open={openPaper && (() => openPaper(sentence))} />
         </p>
       </div>
     </li>

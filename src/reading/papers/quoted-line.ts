@@ -1,0 +1,11 @@
+// Finds the line of a paper on which a quotation begins.
+import { QuotationFinder } from "../guide-check/quotations";
+import type { PaperLine } from "./lines";
+import type { PaperText } from "./paper-text";
+
+/** Returns undefined if the words are missing or ambiguous. */
+export function quotedLine(paper: PaperText, words: string): PaperLine | undefined {
+  const [offset, ...others] = new QuotationFinder(paper.text).find(words);
+  const position = offset === undefined || others.length > 0 ? undefined : paper.positionAt(offset);
+  return position && paper.lines.find(({ page, pieces }) => page === position.page && pieces.includes(position.piece));
+}

@@ -6,6 +6,6 @@ import type { PaperText } from "./paper-text";
 /** Returns undefined if the words are missing or ambiguous. */
 export function quotedLine(paper: PaperText, words: string): PaperLine | undefined {
   const [offset, ...others] = new QuotationFinder(paper.text).find(words);
-  const position = offset === undefined || others.length > 0 ? undefined : paper.positionAt(offset);
-  return position && paper.lines.find(({ page, pieces }) => page === position.page && pieces.includes(position.piece));
+  const position = offset === undefined || others.length > 0 ? undefined : paper.characterAt(offset);
+  return position && paper.lines.find(({ page, pieces: [first, last] }) => page === position.page && first <= position.piece && position.piece <= last);
 }

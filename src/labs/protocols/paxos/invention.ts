@@ -11,12 +11,12 @@ export const invention: Invention<Synod> = {
       question: "How many servers must a ballot hear from?",
       cards: {
         growingQuorum: {
-          title: "Get a second opinion",
+          title: "Ask a neighbour",
           text: "Ask one other server, both before proposing and before deciding.",
         },
         B2: { title: "Ask most of them", text: "Hear from over half, both before proposing and before deciding." },
         majorityVotes: {
-          title: "Ask many, decide with fewer",
+          title: "Let half decide",
           text: "Hear from over half before proposing, but let half decide.",
         },
       },
@@ -24,13 +24,13 @@ export const invention: Invention<Synod> = {
     promise: {
       question: "When should a server refuse a lower ballot?",
       cards: {
-        promise: { title: "After it has answered", text: "Once you have answered a ballot, refuse every lower one." },
+        promise: { title: "Close on reply", text: "Once you have answered a ballot, refuse every lower one." },
         promiseOnReply: {
-          title: "After it has voted",
+          title: "Close on voting",
           text: "Once you have voted in a ballot, refuse every lower one.",
         },
         promiseToAll: {
-          title: "Only at the start",
+          title: "Let them finish",
           text: "Stop answering lower ballots, but let those under way finish.",
         },
       },
@@ -39,11 +39,11 @@ export const invention: Invention<Synod> = {
       question: "What if the replies report earlier votes?",
       cards: {
         notEarliest: {
-          title: "First come, first served",
+          title: "Follow the first",
           text: "Propose the value of the vote with the lowest ballot number.",
         },
         latestVote: { title: "Follow the crowd", text: "Propose the value that has the most votes among the replies." },
-        B3: { title: "Follow the news", text: "Propose the value of the vote with the highest ballot number." },
+        B3: { title: "Follow the latest", text: "Propose the value of the vote with the highest ballot number." },
       },
     },
     ledger: {

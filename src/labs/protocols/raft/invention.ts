@@ -11,11 +11,11 @@ export const invention: Invention<RaftTypes> = {
       question: "When may a server vote again?",
       cards: {
         keepVote: {
-          title: "Once there is a winner",
+          title: "After a win",
           text: "Vote once, and clear your vote when you hear from the leader.",
         },
         keepCandidacy: {
-          title: "If it gives up",
+          title: "If it withdraws",
           text: "Vote once per term, but a candidate may withdraw and back a rival.",
         },
         oneVote: { title: "In the next term", text: "Vote once per term, even if that means that the vote is split." },
@@ -24,12 +24,12 @@ export const invention: Invention<RaftTypes> = {
     upToDate: {
       question: "Which candidates should a voter refuse?",
       cards: {
-        termFirst: { title: "Those with less", text: "Refuse a candidate whose log has fewer entries than yours." },
+        termFirst: { title: "Shorter logs", text: "Refuse a candidate whose log has fewer entries than yours." },
         upToDate: {
-          title: "Those who are behind",
+          title: "Older or shorter",
           text: "Refuse an older last term, or the same one with fewer entries.",
         },
-        lengthToo: { title: "Those with old news", text: "Refuse a candidate whose last entry is from an older term." },
+        lengthToo: { title: "Older logs", text: "Refuse a candidate whose last entry is from an older term." },
       },
     },
     disk: {
@@ -45,15 +45,15 @@ export const invention: Invention<RaftTypes> = {
       premise: "The logs are left over from earlier terms, whose leaders failed.",
       cards: {
         ownEntryStored: {
-          title: "After writing its own",
+          title: "Write first",
           text: "Once a majority has it, and you have appended an entry yourself.",
         },
         ownTerm: {
-          title: "After spreading its own",
+          title: "Replicate first",
           text: "Only once a majority has a later entry from your own term.",
         },
         ownTermAlways: {
-          title: "When all agree",
+          title: "Ask everyone",
           text: "Once every server has it, or a majority has an entry of yours.",
         },
       },

@@ -11,15 +11,15 @@ export const invention: Invention<SpannerTypes> = {
       question: "How long should a write be held back?",
       cards: {
         waitOutError: {
-          title: "Until the clock gets there",
+          title: "Wait for the clock",
           text: "Hide it, and hold the reply, until your clock reads its timestamp.",
         },
         wait: {
-          title: "Until ε after that",
+          title: "Wait ε longer",
           text: "Hide it, and hold the reply, until your clock is ε past its timestamp.",
         },
         hideInWait: {
-          title: "Hold only the reply",
+          title: "Hold the reply",
           text: "Show it to readers now, and reply when your clock is ε past it.",
         },
       },
@@ -28,11 +28,11 @@ export const invention: Invention<SpannerTypes> = {
       question: "Which undecided writes must a read wait for?",
       cards: {
         participantWaits: {
-          title: "Those decided here",
+          title: "Its own writes",
           text: "Wait for earlier writes that this server is coordinating.",
         },
-        earlierOnly: { title: "Every one", text: "Wait until this server has no undecided write of any age." },
-        safe: { title: "Those in its past", text: "Wait for earlier writes in which this server has any part." },
+        earlierOnly: { title: "All writes", text: "Wait until this server has no undecided write of any age." },
+        safe: { title: "Earlier writes", text: "Wait for earlier writes in which this server has any part." },
       },
     },
   },

@@ -32,8 +32,8 @@ export const chainReplication: Referees<ChainTypes, Fields> = {
         if (new Set(lastRead).size < lastRead.length) return true;
         return !startsWith(lastRead, previous) || [...confirmed].some((update) => !lastRead.includes(update));
       }
-      const replies = clientEvents.filter(({ type }) => type === "answer").length;
-      for (const update of updates.slice(updates.length - replies)) confirmed.add(update);
+      for (const { client } of clientEvents.filter(({ type }) => type === "answer"))
+        confirmed.add(updates[after.history.lastIndexOf(Number(client.replace("client ", "")))]!);
       return false;
     });
   },

@@ -217,3 +217,21 @@ test("a private scene is shaded on the stage, and its crossed-out sentence in th
   await eventually(() => guide.page.locator("#stage[data-private]").count()).toBe(1);
   await takePicture(guide.page, "private-scene");
 });
+
+test("the brief lists and exports the rules that the reader invented", async () => {
+  const exported: ExportedBrief[] = [];
+  const invention = JSON.stringify({ design: ["B2", "B3"], beaten: ["latestVote"] });
+  const { page } = await open(sessionFrom(storySource), atBrief, {
+    prepare: (opened) =>
+      opened
+        .addInitScript((stored) => localStorage.setItem("idsrg invention paxos", stored), invention)
+        .then(() => undefined),
+    intercept: { exportBrief: (brief) => exported.push(brief) },
+  });
+  await eventually(() => page.locator(".brief-mishap").allTextContents()).toEqual([
+    expect.stringMatching(/^§2\.1Hear from over half.*“Quorums overlap”\. See why$/),
+    expect.stringMatching(/highest ballot number.*This failed first: Propose the value that has the most votes/),
+  ]);
+  await page.getByRole("button", { name: "Export my brief" }).click();
+  await eventually(() => exported[0]?.lists.find(({ title }) => title === "What I invented")?.items.length).toBe(2);
+});

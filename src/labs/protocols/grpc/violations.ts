@@ -122,7 +122,7 @@ export const invariants: Readonly<Record<string, Invariant<GrpcTypes>>> = {
   once: {
     title: "At most once: no payment is made twice",
     holds: (all) => serversIn(all).every(({ paid }) => paid.every((times) => times <= 1)),
-    violated: (all, { steps }) => {
+    violated: (all, { steps, rules }) => {
       const paid = serversIn(all)[0]?.paid ?? [];
       const payment = paid.findLastIndex((times) => times > 1);
       const charges = steps.filter(
@@ -132,7 +132,10 @@ export const invariants: Readonly<Record<string, Invariant<GrpcTypes>>> = {
       );
       return {
         sentence: `The customer was charged ${timesInWords(paid[payment] ?? 0)} for the same payment.`,
-        callout: { title: "The card is charged twice", text: "Without an ID, a retry looks like a new payment." },
+        callout: {
+          title: "The card is charged twice",
+          text: `${rules.number ? "Its ID is not on record, so" : "Without an ID,"} a retry looks like a new payment.`,
+        },
         on: charges.map(({ index }) => `answer ${index}`).toReversed(),
       };
     },

@@ -123,7 +123,7 @@ export const why = {
   blocksRead: (read: Read, open: Entry, here: Here) =>
     here.explain(
       () =>
-        phrase`The read at ${read.at} must wait, because ${transactionRef(open.id)} is undecided and could still commit at or before that timestamp.`,
+        phrase`The read at ${read.at} must wait, because ${transactionRef(open.id)} is undecided${open.at <= read.at ? " and could still commit at or before that timestamp" : ""}.`,
       { rule: "safe" },
     ),
   finds(at: number, all: readonly (readonly [string, number])[], here: Here) {
@@ -175,7 +175,9 @@ export const why = {
   waits: (at: number, earliest: number, here: Here) =>
     here.explain(
       () =>
-        phrase`${here.self} must still wait for timestamp ${at} to pass, because the true time could be as early as ${Math.floor(earliest)}.`,
+        here.rules.waitOutError
+          ? phrase`${here.self} must still wait for timestamp ${at} to pass, because the true time could be as early as ${Math.floor(earliest)}.`
+          : phrase`${here.self} waits for its own clock to pass ${at}.`,
       { rule: "wait" },
     ),
   commits(here: Here) {

@@ -1,8 +1,10 @@
 // Finding the sentences in which a paper states its simulations' rules.
 import { expect, it } from "vitest";
 import { statedRules } from "../../../../src/labs/descriptions";
+import { splitQuotation, withQuotation } from "../../../../src/reading/papers/location";
 import { buildPaperText } from "../../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
+import { quotedLine } from "../../../../src/reading/papers/quoted-line";
 import { resolvePaper } from "../../../../src/reading/papers/resolve-paper";
 import { SentenceFinder } from "../../../../src/reading/papers/sentence-finder";
 import { isRuleOff, locateRules } from "../../../../src/webview/pdf/rules/located-rules";
@@ -111,3 +113,12 @@ it.each([
 ])("while %s runs without %j, the sentence of the rule is struck through: %s", (lab, off, isOff) =>
   expect(isRuleOff({ ...rule, phrase: "" }, { lab, off, applied: [], explained: [] })).toBe(isOff),
 );
+
+it("a place with a quotation leads to the quotation's line, unless that is ambiguous", () => {
+  const { place, words = "" } = splitQuotation(withQuotation("§5, Figure 2", "may leave the tower"));
+  expect([place, quotedLine(passages.paper, words)?.text]).toEqual([
+    "§5, Figure 2",
+    expect.stringMatching(/may leave$/),
+  ]);
+  expect(quotedLine(passages.paper, "tide came in")).toBeUndefined();
+});

@@ -1,0 +1,108 @@
+// “Invent it”, with every choice of cards in every simulation that offers it.
+import { beforeAll, describe, expect, it } from "vitest";
+import { findLab } from "../../../src/labs/index";
+import { playSteps } from "../../../src/lab-kit/invent/attack";
+import { flawsOf, offIn, repairsIn } from "../../../src/lab-kit/invent/design";
+import { type Game, isInvented, newGame, type Round, tryRepair, withResult } from "../../../src/lab-kit/invent/game";
+import { showAttack, showTrial } from "../../../src/lab-kit/invent/showing";
+import { describeEnding } from "../../../src/lab-kit/story/ending";
+import { isExhaustive } from "../../sample";
+import { checkerOf, walkGames } from "../invent";
+import { isTested, sampleOf, testedLabs } from "../selection";
+
+/** A repair that is known to fail must be caught even if the last searches are cut very short. */
+const statesMax = isExhaustive ? 400_000 : 300;
+const LINES_MAX = 20;
+
+const roundsIn = (games: readonly Game[]): readonly (readonly [Game, Round])[] =>
+  games.flatMap((game) => (game.phase.kind === "round" ? [[game, game.phase] as const] : []));
+
+describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", (lab) => {
+  const flaws = flawsOf(lab);
+  const repairs = flaws.flatMap((flaw) => flaw.repairs);
+  const wrong = repairs.filter(({ proposal }) => proposal?.result?.run).map(({ id }) => id);
+  let games: readonly Game[] = [];
+  beforeAll(() => void (games = [...walkGames(lab, checkerOf(lab, statesMax))]), 300_000);
+
+  it("offers a real choice for each of several flaws", () => {
+    expect(flaws.length).toBeGreaterThanOrEqual(2);
+    for (const flaw of flaws) {
+      expect(flaw.repairs.length, flaw.rule.id).toBeGreaterThanOrEqual(3);
+      expect(
+        flaw.repairs.some(({ id }) => wrong.includes(id)),
+        flaw.rule.id,
+      ).toBe(true);
+    }
+    const telling = repairs.filter(
+      ({ title, text, rule }) => title === rule.title || /§|paper|but…/.test(title + text),
+    );
+    expect(telling.map(({ id }) => id)).toEqual([]);
+  });
+
+  it("congratulates every design that survives, and none that has a known counterexample", () => {
+    const survivors = games.filter(({ phase }) => phase.kind === "survived");
+    const combinations = flaws.reduce(
+      (count, flaw) => count * flaw.repairs.filter(({ id }) => !wrong.includes(id)).length,
+      1,
+    );
+    expect(survivors).toHaveLength(combinations);
+    for (const game of survivors) {
+      const { design } = game;
+      expect([isInvented(lab, game), design.length, design.filter((id) => wrong.includes(id))]).toEqual([
+        true,
+        flaws.length,
+        [],
+      ]);
+    }
+  });
+
+  it("attacks the very design that the user has, briefly, and ends with a victim", () => {
+    for (const [{ design }, { attack }] of roundsIn(games)) {
+      const { run } = playSteps(lab, { ...attack.setup, off: offIn(lab, design) }, attack.steps);
+      expect(
+        run.violations().map(({ property }) => property),
+        `${design}`,
+      ).toContain(attack.property);
+      const { lines, ending } = showAttack(lab, attack);
+      expect(lines.length, `${design}`).toBeLessThanOrEqual(LINES_MAX);
+      expect(describeEnding(ending), `${design}`).toContain("(wrong)");
+    }
+  });
+
+  it("plays a repair on to a harmless ending if it is kept, and to the harm if it is not", () => {
+    for (const [game, { attack, flaw }] of sampleOf(lab.id, 4, roundsIn(games), 0))
+      for (const repair of flaw.repairs.filter(({ id }) => !game.beaten.includes(id))) {
+        const where = `${repair.id} after ${game.design}`;
+        const isKept = !tryRepair(lab, game, repair).beaten.includes(repair.id);
+        const { harm, ending } = showTrial(lab, attack, game.design, repair);
+        expect(isKept || wrong.includes(repair.id), where).toBe(true);
+        expect([harm === undefined, ending.some(({ isWrong }) => isWrong)], where).toEqual([isKept, !isKept]);
+        expect(ending.length, where).toBeGreaterThan(0);
+      }
+  });
+});
+
+describe.runIf(isTested("paxos"))("inventing Paxos", () => {
+  const lab = findLab("paxos")!;
+  const answer = checkerOf(lab, statesMax);
+  const attacked = (design: readonly string[]): Game =>
+    withResult(lab, { ...newGame, design }, answer({ ...newGame, design }));
+
+  it("blames the value that was chosen second, although it has the lower ballot", () => {
+    const { lines, ending } = showAttack(lab, (attacked(["B2", "promise"]).phase as Round).attack);
+    expect(lines.slice(-2).map(({ text }) => /(\w+) is now chosen/.exec(text)?.[1])).toEqual(["coffee", "tea"]);
+    expect(describeEnding(ending)).toBe("Rome gets coffee chosen. Oslo gets tea chosen (wrong).");
+  });
+
+  it("does not congratulate a design whose flaw the search has missed", () => {
+    const design = ["B2", "promise", "latestVote", "ledger"];
+    expect(isInvented(lab, withResult(lab, { ...newGame, design }, { attack: undefined, searches: [] }))).toBe(false);
+  });
+});
+
+it.runIf(isTested("spanner"))("a request that followed a reply still waits for it in the replay", () => {
+  const lab = findLab("spanner")!;
+  const { attack } = checkerOf(lab, statesMax)(newGame);
+  const { ending } = showTrial(lab, attack!, [], repairsIn(lab, ["wait"])[0]!);
+  expect(describeEnding(ending)).toBe("Ann is told: saved at 108. Ben is told: saved at 109.");
+});

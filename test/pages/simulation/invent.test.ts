@@ -1,0 +1,67 @@
+// The third act, “Invent it”, on half a page.
+import { expect, test } from "vitest";
+import { expectVisibleFocus, keysTo } from "../../e2e/keys";
+import { eventually } from "../../e2e/panels";
+import { complaints, runAxe } from "../../editor/axe";
+import { openLab } from "../lab-page";
+
+test("Paxos can be invented by keyboard, by way of two wrong repairs and another act", async () => {
+  const lab = await openLab("lab=paxos", { width: 500, height: 580 });
+  const page = lab.page();
+  const result = lab.getByRole("status", { name: "Result" });
+  const tray = lab.getByRole("region", { name: "Your move" });
+  const button = (name: string) => lab.getByRole("button", { name });
+  const press = async (name: string): Promise<void> => {
+    await button(name).waitFor();
+    await keysTo(page, button(name));
+    await expectVisibleFocus(button(name));
+    await page.keyboard.press("Enter");
+  };
+  const watch = async (name: string): Promise<void> => {
+    await press(name);
+    await button("Skip to the end").waitFor();
+    await page.keyboard.press("End");
+    await result.waitFor();
+    expect(await tray.locator("button:focus").count(), `the focus after “${name}”`).toBe(1);
+  };
+
+  await press("Invent it");
+  await eventually(() => tray.textContent()).toContain("Everything is kept in memory.");
+  await watch("Attack my design");
+  expect(await result.textContent()).toContain("Two different values were chosen");
+  expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
+  await watch("Ask most of them");
+  expect(await result.textContent()).toContain("The attack fails.");
+  await watch("Attack it again");
+  await watch("Close on reply");
+  await watch("Attack it again");
+  await watch("Follow the crowd");
+  await watch("Attack it again");
+  expect(await tray.textContent()).toMatch(/That gets past “Follow the crowd”.*five servers/);
+  await press("Choose another repair");
+  expect(await button("Follow the crowd").isDisabled()).toBe(true);
+  await watch("Follow the latest");
+
+  await press("Make it work");
+  await press("Invent it");
+  await press("Skip to the end");
+  expect(await lab.getByRole("list", { name: "Your design" }).getByRole("listitem").allTextContents()).toEqual([
+    "Ask most of them",
+    "Close on reply",
+    "Follow the latest",
+  ]);
+  await watch("Attack it again");
+  await watch("Save the promises");
+  expect(await tray.textContent()).toMatch(/does not stop it\.Two quorums may have just one server in common/);
+  await press("Choose another repair");
+  await watch("Save both");
+
+  await press("Attack it again");
+  await press("Cancel");
+  await eventually(() => tray.textContent()).toContain("The checker has stopped.");
+  await press("Attack my design");
+  await lab.getByRole("heading", { name: "You have invented Paxos." }).waitFor({ timeout: 120_000 });
+  const ending = await lab.getByRole("region", { name: "Your design" }).textContent();
+  expect(ending).toMatch(/5 attacks led you to 4 rules.*quorums of any two ballots.*§2\.1.*This is not a proof/);
+  expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
+}, 240_000);

@@ -7,5 +7,10 @@ import type { PaperText } from "./paper-text";
 export function quotedLine(paper: PaperText, words: string): PaperLine | undefined {
   const [offset, ...others] = new QuotationFinder(paper.text).find(words);
   const position = offset === undefined || others.length > 0 ? undefined : paper.characterAt(offset);
-  return position && paper.lines.find(({ page, pieces: [first, last] }) => page === position.page && first <= position.piece && position.piece <= last);
+  return (
+    position &&
+    paper.lines.find(
+      ({ page, pieces: [first, last] }) => page === position.page && first <= position.piece && position.piece <= last,
+    )
+  );
 }

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { formatCount, joinList } from "../base/text";
 import { readCorrections } from "../importer/corrections";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
+import { isQuestionFile } from "../reading/meeting/question-files";
 import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { findComments } from "../reading/publishing/comments";
-import { headingKeys } from "../reading/publishing/heading-links";
-import { hasPrivateTag, privatePoints, publicSeason, type PublicSeason } from "../reading/publishing/privacy";
+import { publicSeason, type PublicSeason } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
 import {
   isPrivateFile,
@@ -23,8 +23,9 @@ import { readGroupPage } from "../importer/read-page";
 import { mayPublish } from "../reading/publishing/audience";
 import { dayOffWithoutReason } from "../reading/schedule/days-off";
 import { guideAuthor } from "../reading/session/point-header";
+import { seasonSecretsOf } from "../reading/session/season-secrets";
 import type { Audience, LabRegistry, Season } from "../reading/session/session";
-import { readSeason } from "../reading/typesetting";
+import { borrowGuides, readSeason } from "../reading/typesetting";
 import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
@@ -44,7 +45,11 @@ export interface RedactedFolder extends Pick<SeasonFolder, "folder" | "pages" | 
   readonly withheld: readonly string[];
   readonly isWithheld: WithheldTest;
   /** Returns the ids of a file's notes that are on a session's private questions, readings or passages. */
-  readonly notesOnPrivateParts: (session: string, texts: NoteFileContents) => readonly string[];
+  readonly notesOnPrivateParts: (
+    session: string,
+    texts: NoteFileContents,
+    guides: readonly Season[],
+  ) => readonly string[];
 }
 
 /** The built-in seasons hold nothing private. */
@@ -74,19 +79,20 @@ export function redactSeason(
   const { page: pageText = "", corrections = "" } = source.imported;
   const page = readGroupPage(pageText, "", { corrections: readCorrections(corrections) });
   const isPublic = publicLineTest(page);
-  const points = written.sessions.flatMap((session) => privatePoints(session));
+  const others = [source.source ?? "", ...Object.values(source.pages)];
+  const parsed = source.files.flatMap((file) => (isQuestionFile(file) ? [] : source.parsed(file).session));
+  const secrets = seasonSecretsOf(parsed, source.files, others, registry);
   const minutes = !mayPublish(written, "minutes");
   const early = minutes ? [] : written.sessions.filter((session) => !hasBegun(session, now) && holdsMinutes(session));
   const withholdsMinutes = (fileName: string): boolean => minutes || early.some((each) => each.fileName === fileName);
-  const headings = privateHeadings(source);
-  const redact = (text: string, isKept = isPublic, also = { points, minutes }): string => {
-    const signed = filterKeptLines(withoutPrivateParts(text, { ...also, headings }), isKept);
+  const redact = (text: string, isKept = isPublic, also = { minutes }): string => {
+    const signed = filterKeptLines(withoutPrivateParts(text, { ...secrets, ...also }), isKept);
     return mayPublish(written, "names") ? signed : withoutNames(signed);
   };
   const isAbout = (line: string): boolean => dayOffWithoutReason(line) === undefined && isPublic(line);
   const texts = source.files.map((file) => ({
     file,
-    published: redact(file.source, isPublic, { points, minutes: withholdsMinutes(file.fileName) }),
+    published: redact(file.source, isPublic, { minutes: withholdsMinutes(file.fileName) }),
   }));
   // A file that needs no more than its own public version is not parsed again.
   const files = texts.map(({ file, published }) =>
@@ -130,22 +136,12 @@ export function redactSeason(
       texts.map(({ file }) => file.source).join("\n"),
       texts.map(({ published }) => published).join("\n"),
     ),
-    notesOnPrivateParts: (id, { markdown, anchors }) => {
+    notesOnPrivateParts: (id, { markdown, anchors }, guides) => {
       const session = written.sessions.find((each) => each.id === id && each.publicVersion && !each.isPrivate);
-      const notes = session ? readNotes(markdown, anchors, session).notes : [];
+      const notes = session ? readNotes(markdown, anchors, borrowGuides(session, guides)).notes : [];
       return notes.flatMap((note) => (note.coveredBy === "passage" ? note.id : []));
     },
   };
-}
-
-/** Returns the keys of the headings that are withheld from one of the season's files, and published in none. */
-function privateHeadings({ source = "", files, pages }: SeasonFolder): readonly string[] {
-  const texts = [source, ...files.map((file) => file.source), ...Object.values(pages)];
-  const keysIn = (text: string): readonly string[] => headingKeys(withoutFrontMatter(text));
-  const marked = texts.filter((text) => hasPrivateTag(text) || isPrivateFile(text));
-  if (marked.length === 0) return [];
-  const shown = new Set(texts.flatMap((text) => keysIn(withoutPrivateParts(text))));
-  return marked.flatMap(keysIn).filter((key) => !shown.has(key));
 }
 
 function describeOmissions({ source = "", files, pages }: SeasonFolder, season: Season): readonly string[] {

@@ -45,13 +45,14 @@ export async function publishableSeason(
   const written = { ...source.season, pages: source.pages, about: source.about };
   const redacted = withoutCallLinks(written, [...source.callUrls, ...(await readMovedCalls(folder))]);
   const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
+  const guides = [...builtIn, ...ownGuides];
   const isShipped = builtIn.includes(source.season);
   const season = publicSeason(
     isShipped
       ? own
       : {
           ...own,
-          sessions: own.sessions.map((each) => withSuggestedSimulation(borrowGuides(each, [...builtIn, ...ownGuides]))),
+          sessions: own.sessions.map((each) => withSuggestedSimulation(borrowGuides(each, guides))),
         },
   );
   const calls: Disclosure = mayPublish(written, "call-links")
@@ -63,7 +64,7 @@ export async function publishableSeason(
     (callTest ??= withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions)))(passage);
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
-  const notes = await readSeasonNotes(source, season, registry, isWithheld);
+  const notes = await readSeasonNotes(source, season, guides, registry, isWithheld);
   const files = new SeasonFiles({ folder, path, season, pages });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -247,6 +248,7 @@ function describeCommented(notes: readonly Note[], { number }: Session): string 
 async function readSeasonNotes(
   { folder, notesOnPrivateParts }: RedactedFolder,
   season: Season,
+  guides: readonly Season[],
   registry: LabRegistry,
   isWithheld: WithheldTest,
 ): Promise<Disclosure & { readonly bySession: SiteSeason["notes"]; readonly filtered: readonly FilteredText[] }> {
@@ -259,7 +261,9 @@ async function readSeasonNotes(
   const copies = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
-    const { notes: all, skipped } = await notesOn(files, session, (texts) => notesOnPrivateParts(session.id, texts));
+    const { notes: all, skipped } = await notesOn(files, session, (texts) =>
+      notesOnPrivateParts(session.id, texts, guides),
+    );
     copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
     const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });

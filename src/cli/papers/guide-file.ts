@@ -7,11 +7,11 @@ import type { SourcePaper } from "../../reading/guide-check/source-paper";
 import { questionsFolder } from "../../reading/meeting/question-files";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
 import { withoutOtherFilesHeadings } from "../../reading/publishing/heading-links";
-import { privatePoints, publicSession } from "../../reading/publishing/privacy";
-import { publicProblems, withoutPrivateParts } from "../../reading/publishing/private-fields";
-import { withPrivateQuestions } from "../../reading/session/private-questions";
+import { publicSession } from "../../reading/publishing/privacy";
+import { publicProblems, publicSource } from "../../reading/publishing/private-fields";
 import type { Problem } from "../../reading/session/problem";
 import { readSeason } from "../../reading/session/read-season";
+import { seasonSecretsOf, withSeasonSecrets } from "../../reading/session/season-secrets";
 import type { LabRegistry, ParsedSession, Reading } from "../../reading/session/session";
 import { isSessionFile } from "../../reading/session/session-file";
 import { createLabRegistry, findUserLabs, shippedLabs } from "../../site/read-labs";
@@ -36,7 +36,7 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
   const labs = await findUserLabs(await labFoldersWithGuides([folder]));
   const registry = createLabRegistry([...shippedLabs, ...labs.map(({ description }) => description)]);
   const file = files.find(({ fileName }) => fileName === basename(path));
-  const { sessions } = readSeason(season, basename(folder), files, registry);
+  const { sessions, season: written } = readSeason(season, basename(folder), files, registry);
   const parsed = sessions.find(({ session }) => session.fileName === file?.fileName);
   if (!file || !parsed)
     throw new Error(
@@ -44,7 +44,9 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
     );
   const labFiles = new Map(labs.map(({ folder: own, description: { id } }) => [id, join(own, `${id}.lab.ts`)]));
   const questions = await readMarkdownFiles(folder, `${questionsFolder}/`);
-  const session = withPrivateQuestions(parsed.session, questions, registry);
+  // The questions in files of their own are not part of the guide, but its file may hold their minutes.
+  const secrets = seasonSecretsOf(written.sessions, [...files, ...questions], [season ?? ""], registry);
+  const session = withSeasonSecrets(parsed.session, file.source, secrets, registry);
   return { ...parsed, session, folder, source: file.source, registry, labFiles };
 }
 
@@ -57,9 +59,7 @@ export function publicGuide(guide: GuideFile): GuideFile {
   return {
     ...guide,
     session: { ...shown, body: withoutOtherFilesHeadings(shown.body) },
-    source: withoutOtherFilesHeadings(
-      session.publicVersion ? withoutPrivateParts(source, { points: privatePoints(session) }) : source,
-    ),
+    source: withoutOtherFilesHeadings(session.publicVersion ? publicSource(source, session) : source),
     problems: session.publicVersion ? publicProblems(problems, source, session) : problems,
   };
 }

@@ -3,7 +3,7 @@
 // merged into it, and `<!-- renamed from: … -->` lists its earlier titles. Two more comments are stored in the `meta`
 // of the block below them: `<!-- reading: … -->` above a heading, and `<!-- id: … -->` above a prediction.
 import type { MarkdownIt, StateCore, Token } from "markdown-it";
-import { safeDecodeUri } from "../page/anchor";
+import { safeDecodeUri, slugOf } from "../page/anchor";
 import { formerAnchorClass } from "../page/page-words";
 import { plainText } from "./blocks-plugin";
 import { htmlAttributes } from "./escape";
@@ -123,12 +123,4 @@ function githubSlug(title: string): string {
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}\p{Pc}\- ]/gu, "")
     .replaceAll(" ", "-");
-}
-
-function slugOf(title: string): string {
-  const slug = title
-    .toLowerCase()
-    .replace(/[^\p{Letter}\p{Number}]+/gu, "-")
-    .replace(/^-|-$/g, "");
-  return slug.slice(0, 80) || "untitled";
 }

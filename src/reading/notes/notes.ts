@@ -2,6 +2,7 @@
 // alone defines the notes; the anchors add exact positions and timestamps.
 import { lettersAndDigits } from "../../base/text";
 import { findMergeConflicts } from "../conflict";
+import { answersPrivateStep } from "../path/private-flags";
 import {
   hasPrivateMarks,
   hasPrivateTag,
@@ -179,7 +180,12 @@ function isOnPrivatePassage(note: Note, session: Session): boolean {
   const isOnPrivatePoint = point !== undefined && privatePoints(session).some(({ id }) => id === point);
   // A private session may well read a paper that is no secret.
   const isOnPrivatePaper = !session.isPrivate && isPrivateReading(session, note.citation?.reading);
-  return isOnPrivatePoint || isOnPrivatePaper || isOnWithheldText(note, withheldIn(session));
+  return (
+    isOnPrivatePoint ||
+    isOnPrivatePaper ||
+    answersPrivateStep(note, session) ||
+    isOnWithheldText(note, withheldIn(session))
+  );
 }
 
 /** Returns a file's summary as a note, or undefined if it has none. The caller supplies an id that names the file. */

@@ -44,6 +44,15 @@ export function anchorFromFragment(text: string): string {
   return text.startsWith(passageStart) || text.startsWith("section-") ? text : `section-${text}`;
 }
 
+/** Returns the part of a section's anchor that its title decides. */
+export function slugOf(title: string): string {
+  const slug = title
+    .toLowerCase()
+    .replace(/[^\p{Letter}\p{Number}]+/gu, "-")
+    .replace(/^-|-$/g, "");
+  return slug.slice(0, 80) || "untitled";
+}
+
 export function safeDecodeUri(text: string): string {
   try {
     return decodeURIComponent(text);

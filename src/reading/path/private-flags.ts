@@ -1,9 +1,13 @@
 // Flags the parts of a path that the session's public version lacks, so that their author's page can shade them.
+import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
-import { isPrivateReading, privatePoints } from "../publishing/privacy";
+import type { Note } from "../notes/note";
+import { hasPrivateTag, isPrivateReading, privatePoints, withoutPrivateTags } from "../publishing/privacy";
 import { publicText } from "../publishing/private-text";
 import type { Session } from "../session/session";
+import { outlineOf } from "./outline";
 import type { FullPath, PathStep } from "./path";
+import { checkSteps } from "./steps";
 
 const flagIf = <T>(isPrivate: boolean, part: T): T => (isPrivate ? { ...part, isPrivate } : part);
 
@@ -43,6 +47,27 @@ export function withPrivateFlags(path: FullPath, session: Session): FullPath {
       }),
     ),
   };
+}
+
+/** A private session may well read a paper that is no secret, so only its own questions count. */
+const privateStepsOf = memoize((session: Session): readonly PathStep[] => {
+  const { steps } = withPrivateFlags(outlineOf(session), session);
+  const isOwn = (step: PathStep): boolean => step.part === "check" && !step.isBorrowed && !step.standard;
+  return steps.filter((step) => step.isPrivate && (!session.isPrivate || isOwn(step)));
+});
+
+/** Whether a note responds to a private step. Tagging a question may change its id, so its earlier one is tried too. */
+export function answersPrivateStep({ answers }: Pick<Note, "answers">, session: Session): boolean {
+  if (answers === undefined) return false;
+  const isSecretPaper = (id: string): boolean => !session.isPrivate && isPrivateReading(session, id);
+  const earlierId = (step: PathStep): string | undefined =>
+    step.part === "check" && hasPrivateTag(step.ask)
+      ? checkSteps([{ ask: withoutPrivateTags(step.ask).trim() }])[0]?.id
+      : undefined;
+  return (
+    session.readings.some(({ id }) => answers.startsWith(`read:${id}/`) && isSecretPaper(id)) ||
+    privateStepsOf(session).some((step) => [step.id, earlierId(step)].includes(answers))
+  );
 }
 
 /** A question that has only lost a comment is still published. */

@@ -20,9 +20,12 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 const privateTag =
   /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?![a-z\d])|\[!private(?:[_/-][\w/-]*)?[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
 
-export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
+/** Spells "privateNotes" as "private-notes", since a vault's tags come in both styles. A class's field is no tag. */
+export const withTagsHyphenated = (text: string): string => text.replace(/(?<!\.#)([pP]rivate)(?=\p{Lu})/gu, "$1-");
 
-export const withoutPrivateTags = (text: string): string => text.split(privateTag).join("");
+export const hasPrivateTag = (text: string): boolean => privateTag.test(withTagsHyphenated(text));
+
+export const withoutPrivateTags = (text: string): string => withTagsHyphenated(text).split(privateTag).join("");
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>
@@ -44,14 +47,14 @@ export const publicSession = (session: Session): Public<Session> =>
 const lackingIn = <T extends { readonly id: string }>(shown: readonly T[], written: readonly T[]): readonly T[] =>
   written.filter(({ id }) => !shown.some((each) => each.id === id));
 
-/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its private question files. */
+/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its season's private questions. */
 export function privatePoints(
   session: Session,
   shown = session.publicVersion ?? session,
 ): readonly Pick<DiscussionPoint, "id" | "text">[] {
   const groups = lackingIn(shown.groups, session.groups).map(({ id }) => id);
   const published = shown.points.filter(({ group }) => !groups.includes(group));
-  return [...lackingIn(published, session.points), ...(session.privateQuestions ?? [])];
+  return [...lackingIn(published, session.points), ...(session.seasonSecrets?.points ?? [])];
 }
 
 export const isPrivateReading = (session: Session, id: string | undefined): boolean =>

@@ -7,7 +7,7 @@ import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
 import { withoutHeadingNames } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, privatePoints, type Public } from "./privacy";
-import { type AlsoWithheld, isPrivateFile, privateAmongTags, withoutPrivateText } from "./private-text";
+import { type AlsoWithheld, isPrivateFile, listsPrivate, withoutPrivateText } from "./private-text";
 
 /** Returns an empty text for a file that is private as a whole. */
 export function withoutPrivateParts(source: string, also?: AlsoWithheld): string {
@@ -32,6 +32,10 @@ function readingIds(yaml: string): readonly string[] {
   return isSeq(readings) ? readings.items.flatMap((entry) => (isMap(entry) ? String(entry.get("id")) : [])) : [];
 }
 
+/** Takes the session's own file. Also removes what belongs to private text elsewhere in the season. */
+export const publicSource = (source: string, session: Session): string =>
+  withoutPrivateParts(source, { ...session.seasonSecrets, points: privatePoints(session) });
+
 /** Omits the problems on lines that are not wholly public, because a message may quote its line. */
 export function publicProblems(
   problems: readonly Problem[],
@@ -39,7 +43,7 @@ export function publicProblems(
   session: Session,
 ): readonly Public<Problem>[] {
   const lines = splitIntoLines(source);
-  const shown = new Set(splitIntoLines(withoutPrivateParts(source, { points: privatePoints(session) })));
+  const shown = new Set(splitIntoLines(publicSource(source, session)));
   return problems.filter(
     ({ line, message }) => shown.has(lines[line] ?? "") && !hasPrivateTag(message),
   ) as Public<Problem>[];
@@ -89,7 +93,7 @@ function openingsOfPrivateValues(yaml: string, readings: readonly string[]): Rea
   visit(parseDocument(yaml, { lineCounter, schema: "failsafe" }), {
     Map(_, entry, path) {
       if (!isSeq(path.at(-1))) return;
-      if (["tag", "tags"].some((name) => privateAmongTags.test(sourceOf(entry.get(name, true))))) coverEntry(entry);
+      if (["tag", "tags"].some((name) => listsPrivate(sourceOf(entry.get(name, true))))) coverEntry(entry);
       const heads = [["caption"], ["figure"], ["lab"], ["table", 0]].map((keys) => sourceOf(entry.getIn(keys, true)));
       if (!entry.has("ask") || !heads.some(hasPrivateTag)) return;
       for (const { key } of entry.items)

@@ -27,7 +27,7 @@ import {
 } from "./comments";
 import { hasHeadingLink, headingKeys, withoutHeadingNames } from "./heading-links";
 import { hasNoteLink, withoutCopiedLabels } from "./note-link-labels";
-import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
+import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags, withTagsHyphenated } from "./privacy";
 import { coveredRanges, withParagraphsJoined } from "./private-blocks";
 
 export interface AlsoWithheld {
@@ -36,7 +36,7 @@ export interface AlsoWithheld {
   readonly points?: readonly Pick<DiscussionPoint, "id" | "text">[];
   /** The ids of private readings, whose sections go. */
   readonly readings?: readonly string[];
-  /** The keys of the private headings in other files, which links must not name. */
+  /** The keys of the season's private headings and passages, which links must not name. */
   readonly headings?: readonly string[];
 }
 
@@ -269,8 +269,10 @@ const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").to
 const headLines = 40;
 
 /** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-export const privateAmongTags =
+const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
+
+export const listsPrivate = (tags: string): boolean => privateAmongTags.test(withTagsHyphenated(tags));
 
 /** Returns the block that tags a text from below a final rule, as in many vaults. Only footnotes may follow. */
 function taggedFooter(blocks: readonly Block[], lines: readonly string[]): Block | undefined {
@@ -312,7 +314,7 @@ export function isDeclaredPrivate(source: string): boolean {
   const fieldText = (name: string): string =>
     new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
   const tags = fieldText("tags?");
-  if (privateAmongTags.test(tags) || [tags, fieldText("title")].some(hasPrivateTag)) return true;
+  if (listsPrivate(tags) || [tags, fieldText("title")].some(hasPrivateTag)) return true;
   if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
   if (/:\s*["']?private["']?\s*$/i.test(fieldText("(?:visibility|access)"))) return true;
   // The switches of Obsidian Publish, and of the plugins that replace it.

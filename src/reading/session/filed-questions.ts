@@ -2,15 +2,14 @@
 // session's own file keeps its number.
 import { questionFilesOf, questionText } from "../meeting/question-files";
 import { membersGroup } from "../meeting/question-id";
-import { privatePoints } from "../publishing/privacy";
 import { withoutPrivateParts } from "../publishing/private-fields";
 import { parseBody } from "./parse-body";
-import { questionsIn, withPrivateQuestions } from "./private-questions";
 import { type Problem, Problems } from "./problem";
 import { withPublicVersion } from "./public-version";
+import { questionsIn } from "./season-secrets";
 import type { SessionFile } from "./session-file";
 import { currentSections } from "./sections";
-import type { LabRegistry, ParsedSession, Session } from "./session";
+import type { LabRegistry, ParsedSession, SeasonSecrets, Session } from "./session";
 
 /** Returns the heading that separates the questions from the session's last section, unless that is the discussion. */
 function headingFor(session: Session): readonly string[] {
@@ -24,18 +23,18 @@ function headingFor(session: Session): readonly string[] {
 export function withFiledQuestions(
   parsed: ParsedSession,
   files: readonly SessionFile[],
+  seasonSecrets: SeasonSecrets,
   registry: LabRegistry,
 ): ParsedSession {
-  const own = questionFilesOf(parsed.session, files);
-  const session = withPrivateQuestions(parsed.session, own, registry);
-  const written = withQuestions({ ...parsed, session }, own, registry);
+  const { session } = parsed;
+  const own = questionFilesOf(session, files);
+  const written = withQuestions(parsed, own, registry);
   const { publicVersion, isPrivate } = session;
-  const points = privatePoints(session);
-  const redacted = own.map((file) => ({ ...file, source: withoutPrivateParts(file.source, { points }) }));
+  const redacted = own.map((file) => ({ ...file, source: withoutPrivateParts(file.source, seasonSecrets) }));
   const hasPrivateText = publicVersion !== undefined || redacted.some(({ source }, at) => source !== own[at]?.source);
   if (own.length === 0 || isPrivate || !hasPrivateText) return written;
   const { session: shown } = withQuestions({ session: publicVersion ?? session, problems: [] }, redacted, registry);
-  return { ...written, session: withPublicVersion(written.session, shown, registry) };
+  return { ...written, session: withPublicVersion({ ...written.session, seasonSecrets }, shown, registry) };
 }
 
 /** Puts each follow-up below its parent. Those whose parent is in the session's own file come first, nearest to it. */

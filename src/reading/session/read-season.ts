@@ -19,7 +19,8 @@ import { sessionFileLinkPattern } from "./parse-links";
 import { parseSiteSettings } from "./site-settings";
 import type { SessionFile } from "./session-file";
 import { linkTargetIds } from "./season-ids";
-import type { LabRegistry, ParsedSession, Season, SeasonLink, Session, NamedTimeZone } from "./session";
+import { seasonSecretsOf, withSeasonSecrets } from "./season-secrets";
+import type { LabRegistry, ParsedSession, Season, SeasonLink, SeasonSecrets, Session, NamedTimeZone } from "./session";
 
 export interface ParsedSeason {
   readonly season: Season;
@@ -40,11 +41,21 @@ export function readSeason(
   registry: LabRegistry,
   preparsed?: PreparsedLookup,
 ): ParsedSeason {
-  const questions = files.filter(isQuestionFile);
-  const all = files
+  const own = files
     .filter((file) => !isQuestionFile(file))
-    .map((file) => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry))
-    .map((parsed) => withFiledQuestions(parsed, questions, registry))
+    .map((file) => ({ file, ...(preparsed?.(file) ?? parseSession(file.source, file.fileName, registry)) }));
+  const secrets = seasonSecretsOf(
+    own.map(({ session }) => session),
+    files,
+    [source ?? ""],
+    registry,
+  );
+  const all = own
+    .map(({ file, session, problems }) => ({
+      session: withSeasonSecrets(session, file.source, secrets, registry),
+      problems,
+    }))
+    .map((parsed) => withFiledQuestions(parsed, files, secrets, registry))
     .toSorted((a, b) => rankOf(a.session) - rankOf(b.session) || (a.session.fileName < b.session.fileName ? -1 : 1));
   const parsed = all.filter(({ session }) => !session.deleted);
   const deleted = all.flatMap(({ session }) => (session.deleted ? { id: session.id, fileName: session.fileName } : []));
@@ -53,7 +64,7 @@ export function readSeason(
     ...seasonFields,
     ...(source === undefined &&
       isGuideFolder({ sessions: parsed.map(({ session }) => session) }) && { title: `Guide: ${folderName}` }),
-    ...publicFieldsOf(source, folderName),
+    ...publicFieldsOf(source, folderName, secrets),
     sessions: parsed.map(({ session }) => session),
     ...(deleted.length > 0 && { deleted }),
   };
@@ -133,8 +144,12 @@ const withoutSessions: MarkdownContext = {
 
 type OwnSeason = Omit<Season, "sessions"> & { readonly problems: readonly Problem[] };
 
-function publicFieldsOf(source: string | undefined, folderName: string): Pick<Season, "publicVersion"> {
-  const redacted = source && withoutPrivateParts(withoutTaggedSeasonText(source));
+function publicFieldsOf(
+  source: string | undefined,
+  folderName: string,
+  secrets: SeasonSecrets,
+): Pick<Season, "publicVersion"> {
+  const redacted = source && withoutPrivateParts(withoutTaggedSeasonText(source), secrets);
   if (redacted === source) return {};
   const { problems: _, ...publicVersion } = parseSeason(redacted, folderName);
   return { publicVersion };

@@ -215,5 +215,8 @@ test("a private scene is shaded on the stage, and its crossed-out sentence in th
   expect(JSON.stringify(exported)).not.toContain("ledger");
   const guide = await open(session, { isOpen: false, done: [] });
   await eventually(() => guide.page.locator("#stage[data-private]").count()).toBe(1);
+  const caption = guide.page.locator("[data-cue] > figcaption");
+  await caption.getByRole("link").focus();
+  expect(await caption.evaluate((each) => getComputedStyle(each).backgroundImage)).toContain("gradient");
   await takePicture(guide.page, "private-scene");
 });

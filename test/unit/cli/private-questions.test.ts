@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { guideCommand } from "../../../src/cli/papers/guide";
 import { publicGuide, readGuideFile } from "../../../src/cli/papers/guide-file";
+import { renderPage } from "../../../src/reading/page/page";
 import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { redactSeason } from "../../../src/site/private-text";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
@@ -29,14 +30,22 @@ groups:
 const point = (number: number, text: string, parent?: number): string =>
   `::: point s1.members.${number}${parent ? ` under=s1.members.${parent}` : ""}\n${text}\n:::\n`;
 
-/** Returns the season's folder. `questions` are the texts of the question files, by number. */
-function season(body: string, questions: Readonly<Record<number, string>> = {}, group = "Members"): string {
+/** Returns the season's folder. `questions` are the question files' texts by number, and `second` is session 2's. */
+function season(
+  body: string,
+  questions: Readonly<Record<number, string>> = {},
+  group = "Members",
+  second?: string,
+): string {
   const root = mkdtempSync(join(tmpdir(), "idsrg-questions-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const folder = join(root, "sessions/club");
   const files = [
     ["season.md", "---\nid: club\ntitle: Club\naudience: internal\n---\n"],
     ["1.md", head(group) + body],
+    ...(second === undefined
+      ? []
+      : [["2.md", head("Members").replace("s1\nnumber: 1", "s2\nnumber: 2") + second] as const]),
     ...Object.entries(questions).map(([number, text]) => [`questions/s1.members.${number}.md`, text] as const),
   ] as const;
   for (const [name, text] of files) {
@@ -44,6 +53,22 @@ function season(body: string, questions: Readonly<Record<number, string>> = {}, 
     writeFileSync(join(folder, name), text);
   }
   return folder;
+}
+
+/** Expects PLAIN and no SECRET in each way out of a session, and among the unshaded words of its author's page. */
+async function expectOnlyPlain(folder: string, fileName: string): Promise<void> {
+  const source = await readSeasonFolder(folder, known);
+  const guide = publicGuide(await readGuideFile(join(folder, fileName)));
+  const session = source.season.sessions.find((each) => each.fileName === fileName)!;
+  const [body = ""] = renderPage(source.season, session, [], known).match(/<div class="body">[^]*?<\/div>/) ?? [];
+  const waysOut = {
+    guide: [guide.source, guide.session, guide.problems],
+    exports: publicSeason(source.season),
+    site: redactSeason(source, undefined, known, Date.now()).season,
+    ...(fileName === "2.md" && { page: body.replace(/<(\w+)[^>]* data-private=[^]*?<\/\1>|<[^>]*>/g, "") }),
+  };
+  for (const [name, shown] of Object.entries(waysOut))
+    expect([name, ...new Set(JSON.stringify(shown).match(/SECRET|secret|PLAIN/g))]).toEqual([name, "PLAIN"]);
 }
 
 const parent = point(1, "Who leaves, SECRET? #private");
@@ -65,17 +90,55 @@ it.each([
 ])("withholds the minutes of a question whose file %s", async (_, inline, questions, group = "Members") => {
   for (const minutes of [byHeading, byId]) {
     const body = `## Discussion\n\n${inline}\n## Minutes\n\n${minutes}\n\n### Other\n\n- PLAIN\n`;
-    const folder = season(body, questions, group);
-    const source = await readSeasonFolder(folder, known);
-    const guide = publicGuide(await readGuideFile(join(folder, "1.md")));
-    const waysOut = {
-      guide: [guide.source, guide.session, guide.problems],
-      exports: publicSeason(source.season),
-      site: redactSeason(source, undefined, known, Date.now()).season,
-    };
-    for (const [name, shown] of Object.entries(waysOut))
-      expect([name, ...new Set(JSON.stringify(shown).match(/SECRET|PLAIN/g))]).toEqual([name, "PLAIN"]);
+    await expectOnlyPlain(season(body, questions, group), "1.md");
+    const later = `## Minutes\n\n${minutes}\n\n### Other\n\n- PLAIN\n`;
+    await expectOnlyPlain(season(`## Discussion\n\n${inline}`, questions, group, later), "2.md");
   }
+});
+
+it.each([
+  ["is tagged", point(2, "When, SECRET? #private")],
+  ["is in a private file", `#private\n\n${point(2, "When, SECRET?")}`],
+])("withholds another session's minutes on a question that %s", async (_, first) => {
+  for (const minutes of [byHeading, byId])
+    await expectOnlyPlain(season(first, {}, "Members", `## Minutes\n\n${minutes}\n\n### Other\n\n- PLAIN\n`), "2.md");
+});
+
+const copied = "vscode://idsrg.reading-group/session?id=s1&season=club&at=";
+const long = "word ".repeat(20);
+
+it.each([
+  ["a heading", "## SECRET plan #private", "[SECRET plan](session:s1#secret-plan-private)"],
+  ["a heading in a private section", "## A #private\n\n### SECRET", "[this](session:s1#secret)"],
+  ["a heading that has a link", "## [SECRET](https://a.example) #private", "[this](session:s1#secret-private)"],
+  [
+    "a long heading",
+    `## SECRET ${long}#private`,
+    `[this](session:s1#${`secret-${long}`.replaceAll(" ", "-").slice(0, 80)})`,
+  ],
+  ["a repeated heading", "## SECRET #private\n\n## SECRET #private", "[this](session:s1#secret-private--2)"],
+  [
+    "the minutes of a question",
+    `${parent}\n## Minutes\n\n### Who leaves, SECRET?`,
+    "[this](session:s1#who-leaves-secret)",
+  ],
+  ["a heading, by reference", "## SECRET #private", "[this][1]\n\n[1]: session:s1#secret-private"],
+  ["a heading, as it is copied", "## SECRET #private", `[this](${copied}section-secret-private)`],
+  ["a passage", "Our SECRET plan. #private", "[this](session:s1#:~:text=Our%20SECRET%20plan)"],
+  ["a passage, as it is copied", "Our SECRET plan. #private", `[this](${copied}%3A~%3Atext%3DOur%2520SECRET%2520plan)`],
+  ["a heading on the website", "## SECRET #private", "[this](https://a.example/sessions/club/s1.html#section-secret-private)"],
+])("withholds the private words in another session's link to %s", (_, first, link) =>
+  expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN ${link}\n`), "2.md"),
+);
+
+it("keeps the links to another session's public headings and passages", async () => {
+  const links = `[Open](session:s1#open) [a](${copied}:~:text=Our%20open%20plan) [b][1]\n\n[1]: session:s1#open\n`;
+  const source = await readSeasonFolder(
+    season("## Open\n\nOur open plan.\n\n## Shut #private\n", {}, "Members", links),
+    known,
+  );
+  for (const { sessions } of [publicSeason(source.season), redactSeason(source, undefined, known, Date.now()).season])
+    expect(sessions[1]?.body).toContain(links);
 });
 
 it("puts a follow-up in a file below its parent, and publishes it with a public one", async () => {

@@ -297,6 +297,19 @@ it("minutes reach the session without their private lines, even under a question
   expect([filesWith("Agreed"), filesWith("SECRET")]).toEqual([["sessions/spring/1-boats.md"], []]);
 });
 
+it("the meeting's page is sent no minutes on another session's private question", async () => {
+  const head = "---\nid: s9\nnumber: 9\ntitle: Oars\nwhen: soon\ngroups: [{ id: g, title: Ours }]\n---\n";
+  const files = { "/club/sessions/spring/9-oars.md": `${head}::: point s9.g.1\nWho? #private\n:::\n` };
+  const { services } = await openClub({ files });
+  const changes = ["SECRET", "Plain"].map((text, at) => {
+    return { question: { id: `s9.g.${at + 1}`, text: "Carried over" }, base: noMinutes, answered: false, text };
+  });
+  await (await openBoats(services)).call("syncMinutes", { changes });
+  await services.library.refresh();
+  const { minutes } = await (await openBoats(services)).call("syncMinutes", { changes: [] });
+  expect(minutes).toEqual({ "s9.g.2": { text: "Plain", answered: false } });
+});
+
 it.each(["/reader/page.csv", "/club/page.csv"])("%s is imported without its private row", async (path) => {
   const { services, disk, screen } = await openClub({
     files: { [path]: "Date,Paper,Notes\n2099-01-08,Tides,SECRET #private\n2099-01-15,Currents,\n" },

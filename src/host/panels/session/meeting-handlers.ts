@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import { agendaQuestions } from "../../../reading/meeting/agenda";
 import { minutedQuestions, readMinutes } from "../../../reading/meeting/minutes";
 import { writeMinutes } from "../../../reading/meeting/write-minutes";
+import { privatePoints } from "../../../reading/publishing/privacy";
 import { withoutPrivateText } from "../../../reading/publishing/private-text";
 import type { meetingEditorContract } from "../../../wire/meeting";
 import type { RpcHandlers } from "../../../wire/rpc";
@@ -24,8 +25,8 @@ export function meetingHandlers(
     syncMinutes: async ({ changes }) => {
       const { body } = await changeSession(library, entry(), (source) => changes.reduce(writeMinutes, source));
       const questions = [...agendaQuestions(entry().session), ...minutedQuestions(body)];
-      // The page edits an entry as it was written, and filters what it shows. It cannot see a private heading above it.
-      const shown = readMinutes(withoutPrivateText(body), questions);
+      // The page edits an entry as it was written, and filters what it shows. It cannot see what else covers the entry.
+      const shown = readMinutes(withoutPrivateText(body, { points: privatePoints(entry().session) }), questions);
       return {
         minutes: readMinutes(
           body,

@@ -28,6 +28,7 @@ describe("a link to a heading", () => {
     ['[later](#qq%20plans "a title")', "later"],
     ["[qq more](#qq-more)", "section"],
     ["[later](session:s1#qq-plans)", "[later](session:s1)"],
+    ["https://a.example/sessions/club/s1.html#section-qq-plans", "https://a.example/sessions/club/s1.html"],
   ])("%s is published as %s", (link, shown) =>
     expect(withoutPrivateText(`See ${link}.${sections}`).split("\n")[0]).toBe(`See ${shown}.`),
   );

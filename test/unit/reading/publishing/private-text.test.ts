@@ -15,13 +15,21 @@ import type { Audience, PrivateMaterial } from "../../../../src/reading/session/
 const lines = (text: string): string => text.replaceAll("|", "\n");
 const withoutMinutes = (text: string): string => withoutPrivateText(text, { minutes: true });
 
-it.each(["#private", "#PRIVATE", "(#private)", "Ill.#private", "`#private`", "_Ill #private_", "#privateです"])(
-  "%s is tagged as private",
-  (text) => expect(hasPrivateTag(text)).toBe(true),
-);
+it.each([
+  "#private",
+  "#PRIVATE",
+  "(#private)",
+  "Ill.#private",
+  "`#private`",
+  "_Ill #private_",
+  "#privateです",
+  "#privateNotes",
+  "#work/PrivateNotes",
+])("%s is tagged as private", (text) => expect(hasPrivateTag(text)).toBe(true));
 
-it.each(["private", "# private", "#privateer"])("%s is not tagged as private", (text) =>
-  expect(hasPrivateTag(text)).toBe(false),
+it.each(["private", "# private", "#privateer", "#PRIVATEER", "this.#privateField"])(
+  "%s is not tagged as private",
+  (text) => expect(hasPrivateTag(text)).toBe(false),
 );
 
 it.each([
@@ -188,6 +196,8 @@ it.each([
   ["---|tags: [private-notes]|---", true],
   ["---|tags: [x/private]|---", true],
   ['---|tags: ["#private-notes"]|---', true],
+  ["---|tags: [privateNotes]|---", true],
+  ["---|tags: [privateKey]|---", false],
   ['---|tags: ["private-information-retrieval", private_key]|---', false],
   ["---|title: x #private|---", true],
   ["---|private: true|---", true],

@@ -1,11 +1,13 @@
 // The author's page shades what is withheld. Words that start with "qq" are private, and those with "zz" are public.
 import { expect, it } from "vitest";
 import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
+import { addNotes, readNotes } from "../../../../src/reading/notes/notes";
 import { renderPage } from "../../../../src/reading/page/page";
 import { viewKey } from "../../../../src/reading/path/answer-notes";
 import { composeBrief, isPrivate as isPrivateItem } from "../../../../src/reading/path/brief";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { renderPath } from "../../../../src/reading/path/render-path";
+import { isPrivateNote } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { isSecret, wordsIn } from "../../../random-markdown";
 
@@ -166,6 +168,56 @@ it("takes an unsaved answer to a private question for private", () => {
   ];
   const { answers } = composeBrief(path, [], { drafts: Object.fromEntries(keys.map((key) => [key, "Mine"])) });
   expect(answers.map(isPrivateItem)).toEqual([false, true, true]);
+});
+
+it("locks exactly the saved answers and remarks whose questions and sections are shaded", () => {
+  const check = ["Why? %% a %%", "Why? #private", "Who? #private"].map((ask) => `  - ask: ${ask}\n    answer: b\n`);
+  const fields = `${check.join("")}readings:`;
+  const text = source.replace("readings:", `check:\n${fields}`).replace("qq6qq #private", "$&\n    kind: paper");
+  const { season, session } = seasonOf(`${text}\nWho?\n`);
+  const steps = renderPath(season, session, registry, "en").steps.filter(({ part }) =>
+    ["check", "read"].includes(part),
+  );
+  const notes = steps.map(({ id: answers }, at) => {
+    const body = "Why?\n\nMine.";
+    return {
+      id: `n-${at}`,
+      kind: "note",
+      done: false,
+      answers,
+      target: { session: "s1" },
+      body,
+      created: "",
+      modified: "",
+    } as const;
+  });
+  const { markdown, anchors } = addNotes({ markdown: "", anchors: "" }, session, notes)!;
+  const shaded = steps.map(({ isPrivate }) => isPrivate === true);
+  expect(readNotes(markdown, anchors, session).notes.map(isPrivateNote)).toEqual(shaded);
+  expect(steps.filter(({ isPrivate }) => isPrivate).map(({ part }) => part)).toEqual(
+    expect.arrayContaining(["check", "read"]),
+  );
+  expect(shaded).toContain(false);
+});
+
+it("locks an answer that was saved before its question was tagged", () => {
+  const asking = (ask: string) =>
+    seasonOf(source.replace("readings:", `check:\n  - ask: "${ask}"\n    answer: zz\n$&`));
+  const { season, session } = asking("zz?");
+  const answers = renderPath(season, session, registry, "en").steps.find(({ part }) => part === "check")!.id;
+  const note = {
+    id: "n-1",
+    kind: "note",
+    done: false,
+    answers,
+    target: { session: "s1" },
+    body: "zz?\n\nMine.",
+    created: "",
+    modified: "",
+  } as const;
+  const { markdown, anchors } = addNotes({ markdown: "", anchors: "" }, session, [note])!;
+  const isLocked = (ask: string) => readNotes(markdown, anchors, asking(ask).session).notes.map(isPrivateNote);
+  expect(["zz?", "zz? #private"].flatMap(isLocked)).toEqual([false, true]);
 });
 
 it("marks the evidence that is withheld from a public question", () => {

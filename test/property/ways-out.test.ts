@@ -19,7 +19,7 @@ import { readNotes } from "../../src/reading/notes/notes";
 import { writeAnnotations } from "../../src/reading/notes/notes-annotations";
 import { exportedItems } from "../../src/reading/path/brief";
 import { publicSeason, publicSession } from "../../src/reading/publishing/privacy";
-import { publicProblems } from "../../src/reading/publishing/private-fields";
+import { publicProblems, publicSource } from "../../src/reading/publishing/private-fields";
 import { publicBrief } from "../../src/reading/publishing/public-brief";
 import { withheldIn } from "../../src/reading/publishing/withheld-passages";
 import { calendar } from "../../src/reading/schedule/calendar";
@@ -131,12 +131,23 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
   }
 }
 
+/** A later session that has nothing private of its own holds the minutes. */
+function expectCarriedOver({ source, minutes }: ReturnType<typeof write>): void {
+  const later = `---\nid: s2\nnumber: 2\ntitle: Later\nmeeting: 2001-03-18\n---\n\n${minutes}\n`;
+  const files = [source, later].map((text, at) => ({ fileName: `${at + 1}-a.md`, source: text }));
+  const session = readSeason(seasonText, "club", files, registry).season.sessions[1]!;
+  for (const shown of [JSON.stringify(publicSession(session)), publicSource(later, session)])
+    expect(wordsIn(shown)).toEqual(publicWordsIn(minutes));
+}
+
 const numRuns = Number(process.env["FUZZ_RUNS"] ?? 25);
 
 it("exports, the brief, the meeting and the MCP server get every public word and no private one", () =>
   fc.assert(
     fc.asyncProperty(shapes, fc.integer({ min: 1, max: 4 }), async (shape, wordsPerLine) => {
-      expectOutputs(write(shape, new Writer(wordsPerLine), 1));
+      const wrapped = write(shape, new Writer(wordsPerLine), 1);
+      expectOutputs(wrapped);
+      expectCarriedOver(wrapped);
       const files = write(shape, new Writer(Infinity), 1);
       expectOutputs({ ...files, source: await formatted(files.source), notes: await formatted(files.notes) });
     }),

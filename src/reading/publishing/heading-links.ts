@@ -4,6 +4,7 @@ import { allBlocks, fencedLines, readBlocks, readIntendedBlocks } from "../markd
 import type { WithheldLink } from "../markdown/shading-plugin";
 import { parseAnchor, safeDecodeUri, slugOf } from "../page/anchor";
 import { withoutPrivateTags } from "./privacy";
+import type { WithheldTest } from "./withheld-passages";
 
 /** Captures the file, the headings, the bar and the label. A block's id and a PDF's page are not headings. */
 const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
@@ -87,6 +88,10 @@ export function withoutHeadingNames(published: string, isWithheld: HeadingTest =
 /** For text that leaves without the season's other files, whose headings may be private. */
 export const withoutOtherFilesHeadings = (published: string): string =>
   withoutHeadingNames(published, (_, file) => /\.md$/i.test(file));
+
+/** For a note's text. The headings of a notes file, and of the vault around it, are never published. */
+export const withoutHeadingsInNote = (body: string, isWithheld: WithheldTest): string =>
+  withoutHeadingNames(body, (key, file) => /^$|\.md$/i.test(file) || isWithheld(key));
 
 /** Returns the links of a text whose heading, or whose label that repeats it, is missing from its public version. */
 export function withheldLinks(written: string, published: string): readonly WithheldLink[] {

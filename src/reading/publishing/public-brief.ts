@@ -3,12 +3,12 @@
 import { lettersAndDigits } from "../../base/text";
 import type { ExportedBrief } from "../export/export-brief";
 import { placeInGuide } from "../path/brief";
-import type { Session } from "../session/session";
+import type { Season, Session } from "../session/session";
 import { withoutComments } from "./comments";
-import { withoutHeadingNames } from "./heading-links";
+import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, type Public, publicSession } from "./privacy";
-import { shownTextOf, withheldIn } from "./withheld-passages";
+import { nothingWithheld, shownTextOf, withheldAround, withheldIn } from "./withheld-passages";
 
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
@@ -43,7 +43,8 @@ function quotesPrivateText({ context }: Item, session: Session): boolean {
 }
 
 /** A website's sessions have nothing private, so it passes none. */
-export function publicBrief(brief: ExportedBrief, session?: Session): Public<ExportedBrief> {
+export function publicBrief(brief: ExportedBrief, session?: Session, season?: Season): Public<ExportedBrief> {
+  const isWithheld = session ? withheldAround(session, season ?? { sessions: [] }) : nothingWithheld;
   const [written = "", shown = ""] = session?.publicVersion ? [session, session.publicVersion].map(searchedTextOf) : [];
   const questions = new Set(session?.points.map(({ text }) => lettersAndDigits(text)));
   const isPrivate = (text: string): boolean => {
@@ -59,7 +60,7 @@ export function publicBrief(brief: ExportedBrief, session?: Session): Public<Exp
       .map((item) => ({
         ...item,
         context: withoutComments(item.context),
-        text: withoutHeadingNames(withoutCopiedLabels(withoutComments(item.text))).trimEnd(),
+        text: withoutHeadingsInNote(withoutCopiedLabels(withoutComments(item.text)), isWithheld).trimEnd(),
       }))
       .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
   }));

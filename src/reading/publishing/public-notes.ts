@@ -2,7 +2,7 @@
 import { linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
-import { withoutHeadingNames } from "./heading-links";
+import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
 import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
@@ -17,11 +17,9 @@ export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld
     return wasOnlyComment ? [] : [shown];
   });
   const ids = new Set(kept.map(({ id }) => id));
-  // The headings of a notes file, and of the vault around it, are never published.
-  const isPrivateHeading = (key: string, file: string): boolean => /^$|\.md$/i.test(file) || isWithheld(key);
   const relabelled = kept.map((note) => ({
     ...note,
-    body: withoutHeadingNames(withoutCopiedLabels(note.body, ids), isPrivateHeading),
+    body: withoutHeadingsInNote(withoutCopiedLabels(note.body, ids), isWithheld),
   }));
   return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }

@@ -2,7 +2,8 @@
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../notes/note";
-import type { Session } from "../session/session";
+import type { Season, Session } from "../session/session";
+import { publicSession } from "./privacy";
 
 /** Returns whether a passage of a rendered page repeats text that is withheld. */
 export type WithheldTest = (passage: string) => boolean;
@@ -32,6 +33,14 @@ export const shownTextOf = ({ title, standfirst, body, points, recap, check, rea
 export const withheldIn = memoize((session: Session): WithheldTest =>
   session.publicVersion ? withheldTest(shownTextOf(session), shownTextOf(session.publicVersion)) : nothingWithheld,
 );
+
+/** Also recognises the private text of the season's other sessions, as its website does. */
+export function withheldAround(session: Session, { sessions }: Pick<Season, "sessions">): WithheldTest {
+  if (!sessions.some(({ publicVersion }) => publicVersion)) return withheldIn(session);
+  const textOf = (some: readonly Session[]): string => some.map(shownTextOf).join("\n");
+  const inSeason = withheldTest(textOf(sessions), textOf(sessions.map(publicSession)));
+  return (passage) => withheldIn(session)(passage) || inSeason(passage);
+}
 
 export function isOnWithheldText({ body, answers, target }: Note, isWithheld: WithheldTest): boolean {
   // An answer starts with its question.

@@ -126,7 +126,11 @@ it.each([
   ["a heading, as it is copied", "## SECRET #private", `[this](${copied}section-secret-private)`],
   ["a passage", "Our SECRET plan. #private", "[this](session:s1#:~:text=Our%20SECRET%20plan)"],
   ["a passage, as it is copied", "Our SECRET plan. #private", `[this](${copied}%3A~%3Atext%3DOur%2520SECRET%2520plan)`],
-  ["a heading on the website", "## SECRET #private", "[this](https://a.example/sessions/club/s1.html#section-secret-private)"],
+  [
+    "a heading on the website",
+    "## SECRET #private",
+    "[this](https://a.example/sessions/club/s1.html#section-secret-private)",
+  ],
 ])("withholds the private words in another session's link to %s", (_, first, link) =>
   expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN ${link}\n`), "2.md"),
 );

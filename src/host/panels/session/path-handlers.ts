@@ -40,7 +40,7 @@ async function exportBrief(
   const chosen = publicSession(entry.session).readings.filter(({ id }) => readings.some((each) => each.id === id));
   const content = { ...brief, citations: chosen.map(formatPlainCitation) };
   const isMarkdown = ({ path }: vscode.Uri): boolean => /\.md$/i.test(path);
-  const shown = publicBrief(content, entry.session);
+  const shown = publicBrief(content, entry.session, entry.season);
   const saved = await saveExport({
     name: `${stemOf(entry)} (brief).html`,
     filters: { HTML: ["html"], Markdown: ["md"] },

@@ -6,6 +6,7 @@ import { withoutPrivateParts } from "../../../../src/reading/publishing/private-
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { withheldAround } from "../../../../src/reading/publishing/withheld-passages";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";
 
@@ -56,6 +57,29 @@ describe("a link to a heading", () => {
       { body: "a [b](Diary.md) [c](session:s1) [d](session:s1#open) [e](#^n-a)" },
     ]);
   });
+});
+
+it("an exported note or brief names no private heading of any session, and no heading of a vault", () => {
+  const files = ["## Open sea", "## qq plans #private"].map((body, at) => ({
+    fileName: `${at}.md`,
+    source: `---\nid: s${at}\nnumber: ${at}\n---\n${body}\n`,
+  }));
+  const { season } = readSeason(undefined, "club", files, registry);
+  const session = season.sessions[0]!;
+  const body = "[a](#qq) [qq](Diary.md#qq) [qq plans](session:s1#qq-plans-private) [d](session:s0#open-sea)";
+  const shown = "a [section](Diary.md) [section](session:s1) [d](session:s0#open-sea)";
+  const note = {
+    id: "n-a",
+    kind: "note",
+    done: false,
+    target: { session: "s0" },
+    body,
+    created: "",
+    modified: "",
+  } as const;
+  const brief = { title: "", subtitle: "", lists: [{ title: "", items: [{ context: "", text: body }] }] };
+  expect(publicBrief(brief, session, season).lists[0]?.items).toMatchObject([{ text: shown }]);
+  expect(publicNotes([note], withheldAround(session, season))).toMatchObject([{ body: shown }]);
 });
 
 it("a private reading takes its sections, questions and groups with it", () => {

@@ -6,8 +6,8 @@ interface TransportProps {
   /** The number of steps that have been played, of `last`. */
   readonly position: number;
   readonly last: number;
-  /** The positions that get a dot. */
-  readonly dots: readonly number[];
+  /** The positions that get a tick. */
+  readonly ticks: readonly number[];
   /** Tells a screen reader what the last step did. */
   readonly description: string;
   readonly isPlaying: boolean;
@@ -20,7 +20,7 @@ interface TransportProps {
 const names = { pause: "Pause", replay: "Replay", play: "Play" } as const;
 
 export function Transport(props: TransportProps): JSX.Element {
-  const { position, last, dots, description, isPlaying, toggle, seek, children } = props;
+  const { position, last, ticks, description, isPlaying, toggle, seek, children } = props;
   const icon = isPlaying ? "pause" : position === last ? "replay" : "play";
   return (
     <div class="stage-controls">
@@ -28,8 +28,8 @@ export function Transport(props: TransportProps): JSX.Element {
         <>
           <IconButton name={names[icon]} icon={icon} press={toggle} />
           <div class="stage-steps" style={{ "--played": position / last }}>
-            {[...new Set(dots)].map((dot) => (
-              <i key={dot} class={dot <= position ? "played" : undefined} style={{ "--at": dot / last }} />
+            {[...new Set(ticks)].map((tick) => (
+              <i key={tick} class={tick <= position ? "played" : undefined} style={{ "--at": tick / last }} />
             ))}
             <input
               type="range"

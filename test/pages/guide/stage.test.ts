@@ -103,6 +103,7 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
 
   await step("a switch plays the run without the rule in the same picture, and ends in the harm", async () => {
     const before = await stage.locator(".stage-picture").boundingBox();
+    await scrollTo("A leader adopts an earlier vote.", 0.5);
     await page.getByRole("switch").click();
     const shown = stage.locator('.stage-sides [aria-pressed="true"]');
     await headline.getByText("The same run, without the rule").waitFor();
@@ -129,6 +130,13 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect(code!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
     await stage.getByRole("button", { name: "Hide code" }).click();
     await stage.locator(".rule-code").waitFor({ state: "detached" });
+  });
+
+  await step("a switch at the foot of the window leaves its cause to the stage", async () => {
+    await page.getByRole("switch").click();
+    await scrollTo("A leader adopts an earlier vote.", 0.82);
+    await page.getByRole("switch").click();
+    await stage.locator(":not(.visually-hidden) > .stage-caption", { hasText: "Rome ignored Cairo." }).waitFor();
   });
 
   await step("a chart keeps the size of its labels, and a turn keeps the cast", async () => {

@@ -1,23 +1,15 @@
 // Renders a session's first screen as HTML, from the components that the page script later attaches to.
 import { renderToString } from "preact-render-to-string";
-import { hashText } from "../reading/hash";
 import type { OverviewContent } from "../reading/page/overview";
 import { composePage } from "../reading/path/compose-page";
 import { outlineOf } from "../reading/path/outline";
 import { hasGuide } from "../reading/path/path";
 import type { PathProgress } from "../reading/path/progress";
 import { trackOf } from "../reading/path/track";
-import { type Casts, labOf, type Scene } from "../reading/scenes/scene";
+import { coverKey, type Covers } from "../reading/scenes/cover-key";
 import type { Session } from "../reading/session/session";
 import { loadingForward, nextPartLabel, PartButtons, PathBar, readOnLabel } from "./path-bar";
 import { overviewSlots } from "./slots";
-
-/** The HTML of the scenes with which the built-in guides open, by `coverKey`. The build draws them. */
-export type Covers = Readonly<Record<string, string>>;
-
-/** Covers everything that affects a scene's picture. */
-export const coverKey = ({ cue, from, until, fault, hide, prediction }: Scene, casts: Casts): string =>
-  hashText(JSON.stringify([cue, from, until, fault, hide, prediction !== undefined, casts[labOf(cue) ?? ""]]));
 
 export const prerenderOverview = (progress: PathProgress, covers: Covers, zone: string): OverviewContent => ({
   zone,

@@ -1,8 +1,9 @@
 // Reads the files that every website copies from the installation.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Covers } from "../reading/scenes/cover-key";
 import { pdfResourceFolders } from "../wire/paper-file";
-import type { SiteLab } from "./content";
+import type { SiteLab, Stills } from "./content";
 import { listFolder, readText } from "./files";
 import type { SiteFiles } from "./output-folder";
 import { iconPath, type Poster, posterPath } from "./posters";
@@ -33,6 +34,14 @@ export async function readAssets(dist: string, pictured: readonly SiteLab[]): Pr
     ...(await readPosters(dist, pictured)),
     ["licences.txt", `\uFEFF${notices.join("\n\n")}`],
   ]);
+}
+
+/** A quick build has none. */
+export async function readStills(dist: string): Promise<Stills> {
+  const [covers = "{}", opening] = await Promise.all(
+    ["covers.json", "opening.html"].map((name) => readText(join(dist, "first-paint", name))),
+  );
+  return { covers: JSON.parse(covers) as Covers, opening };
 }
 
 /** The PDF viewer, with the character maps, fonts and decoders that pdf.js asks for. */

@@ -1,10 +1,18 @@
 // Everything that a website may show. Pages are rendered from this alone, so nothing else can be published.
+import type { Covers } from "../reading/scenes/cover-key";
 import type { LabDescription, LabSummary } from "../labs/descriptions";
 import type { Idea } from "../reading/ideas/idea";
 import type { Public, PublicSeason } from "../reading/publishing/privacy";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import type { Note } from "../wire/reader";
 import type { SeasonFiles } from "./season-files";
+
+/** The built-in pictures that a page shows until its script has loaded, as HTML. */
+export interface Stills {
+  readonly covers: Covers;
+  /** The picture at the top of the library. */
+  readonly opening: string | undefined;
+}
 
 export interface SiteContent {
   /** The seasons being published, followed by the shipped seasons that accompany them as guides. */
@@ -19,6 +27,7 @@ export interface SiteContent {
   readonly ideas: readonly Idea[];
   /** The folder of scripts and styles, relative to the site's root. */
   readonly assets: string;
+  readonly stills: Stills;
   /** The time of publication, in milliseconds since 1970. */
   readonly now: number;
   /** The calendars of the site that is being replaced, by path. */

@@ -7,7 +7,7 @@ import { audienceOf } from "../reading/publishing/audience";
 import type { Audience, LabRegistry, Session } from "../reading/session/session";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../reading/session/preparsed";
 import { isGuideFolder } from "../reading/session/guide-folder";
-import { readAssets } from "./assets";
+import { readAssets, readStills } from "./assets";
 import type { SiteContent } from "./content";
 import { type Disclosure, joinDisclosures } from "./disclosure";
 import { contentHash, listFolder, readText } from "./files";
@@ -117,6 +117,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     ideas: catalogue.ideas,
     // A protocol's bundle works only with the engine it was built with, so a cache must never mix two releases.
     assets: `assets/${contentHash(assets.values())}/`,
+    stills: await readStills(join(installation, "dist")),
     now,
     previousCalendars: await readCalendars(out, ownSeasons.map(calendarPath)),
   };
@@ -131,7 +132,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     new Map([...files].filter(([path]) => !shippedPaths.some((each) => path.startsWith(each)))),
     seasons.flatMap(({ filtered }) => filtered),
     [
-      () => [JSON.stringify([builtInSeasons, labs, catalogue.ideas])],
+      () => [JSON.stringify([builtInSeasons, labs, catalogue.ideas, content.stills])],
       () => ownSeasons.flatMap(({ sessions }) => sessions).flatMap(composedPhrases),
       () => [...assets, ...own.modules].flatMap(([path, code]) => (path.endsWith(".js") ? String(code) : [])),
     ],

@@ -1,7 +1,7 @@
 // The composition root: creates each feature and collects its commands. None of the user's files is read until it is
 // needed.
 import type * as vscode from "vscode";
-import type { Covers } from "../../overview/prerender";
+import type { Covers } from "../../reading/scenes/cover-key";
 import { readPrerendered } from "../platform/panel-resources";
 import { authoringCommands } from "../commands/authoring/authoring-commands";
 import { registerLanguageFeatures } from "../commands/authoring/language-features";

@@ -18,7 +18,10 @@ export function renderLibraryOpening(site: SiteContent): string | undefined {
   if (!guide || !staged) return undefined;
   // A group's own site has its own season to lead with.
   const source = isLibrary(site) ? site.seasons.find(({ season }) => season.question !== undefined) : undefined;
-  return renderInvitation({ name: "Raft", href: entryPath(guide), staged }) + (source ? renderSeason(source) : "");
+  return (
+    renderInvitation({ name: "Raft", href: entryPath(guide), staged, still: site.stills.opening }) +
+    (source ? renderSeason(source) : "")
+  );
 }
 
 function renderSeason(source: SiteSeason): string {

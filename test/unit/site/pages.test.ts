@@ -238,3 +238,9 @@ it.each([
   expect(texts(page, /<a[^>]* href="https:\/\/meet.example\/abc">([^]*?)<\/a>/g)).toEqual(buttons);
   expect(read("index.html")).toContain("Moved from Thursday, March 5");
 });
+
+it("draws a built-in guide's first picture before any script has run", async () => {
+  const read = await publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" });
+  for (const path of ["guides/summer-2021/s1.html", "guides/summer-2021/s3.html"])
+    expect(/scene-cover.*?class="stage-caption"/s.exec(read(path))?.[0], path).toContain("<svg");
+});

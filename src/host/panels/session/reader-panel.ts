@@ -1,6 +1,7 @@
 // One session panel: handles its page's requests and keeps it in sync with the session's file and notes.
 import * as vscode from "vscode";
-import { type Covers, prerenderBar, prerenderOverview } from "../../../overview/prerender";
+import { prerenderBar, prerenderOverview } from "../../../overview/prerender";
+import type { Covers } from "../../../reading/scenes/cover-key";
 import { outlineOf } from "../../../reading/path/outline";
 import { pathNotStarted } from "../../../reading/path/progress";
 import { hasMet } from "../../../reading/schedule/meeting-day";

@@ -3,6 +3,7 @@ import { diagramSourceOf } from "../../lab-kit/diagram-of-run";
 import type { Clip } from "../../lab-kit/story/clip";
 import { normaliseWords, splitWords } from "../../reading/words";
 import { findIllegibleText } from "../../views/chart/illegible-text";
+import type { Size } from "../../views/draw/geometry";
 import type { Marks } from "../../views/draw/marks";
 import { clipPicture, pictureSize } from "./panels";
 import { error, type Fault, type Proof, warning } from "./proof";
@@ -27,6 +28,32 @@ function textsIn(value: unknown, id?: string): readonly WrittenText[] {
 
 const largeStage = { width: 900, height: 760 };
 
+/** The picture's size in the narrowest margin of a PDF. */
+const marginSize = { width: 376, height: 380 };
+
+const labelsAt = (clip: Clip, size: Size): readonly string[] => labelsIn(clipPicture(clip, clip.to, size));
+
+const sourcesOf = (clip: Clip, label: string): readonly WrittenText[] =>
+  textsIn(diagramSourceOf({ ...clip, cursor: clip.to }).picture).filter(({ text }) => text.includes(label));
+
+/** Returns the labels that the layout has shortened. An author may also end one with an ellipsis, as in "Saving…". */
+function cutLabels(clip: Clip, size: Size): readonly string[] {
+  const isShortened = (label: string): boolean =>
+    !labelsAt(clip, largeStage).includes(label) ||
+    (sourcesOf(clip, label.slice(0, -1)).length > 0 && sourcesOf(clip, label).length === 0);
+  return labelsAt(clip, size).filter((label) => /\S…$/.test(label) && isShortened(label));
+}
+
+function describeCut(clip: Clip, label: string): string {
+  const [source] = sourcesOf(clip, label.slice(0, -1));
+  if (!source) return `“${label}” is cut short`;
+  return `the label “${source.text}”${source.id === undefined ? "" : ` of “${source.id}”`} is cut short at “${label}”`;
+}
+
+/** Checks the last picture of a clip that also plays beside the paper. */
+export const marginFaults = (clip: Clip): readonly Fault[] =>
+  cutLabels(clip, marginSize).map((label) => warning(`In the paper's margin, ${describeCut(clip, label)}.`));
+
 /**
  * Checks the last picture of a clip. A board drops its minor labels to keep the others legible, so that is a fault only
  * if `passage` uses the label.
@@ -34,18 +61,8 @@ const largeStage = { width: 900, height: 760 };
 export function checkLabels(clip: Clip, passage: string): Pick<Proof, "notes" | "faults"> {
   const marks = clipPicture(clip);
   const labels = labelsIn(marks);
-  const roomy = labelsIn(clipPicture(clip, clip.to, largeStage));
-  const sourcesOf = (label: string): readonly WrittenText[] =>
-    textsIn(diagramSourceOf({ ...clip, cursor: clip.to }).picture).filter(({ text }) => text.includes(label));
-  // An author may end a label with an ellipsis, as in "Saving…".
-  const isShortened = (label: string): boolean =>
-    !roomy.includes(label) || (sourcesOf(label.slice(0, -1)).length > 0 && sourcesOf(label).length === 0);
-  const cut = labels.filter((label) => /\S…$/.test(label) && isShortened(label));
-  const describeCut = (label: string): string => {
-    const [source] = sourcesOf(label.slice(0, -1));
-    if (!source) return `“${label}” is cut short`;
-    return `the label “${source.text}”${source.id === undefined ? "" : ` of “${source.id}”`} is cut short at “${label}”`;
-  };
+  const roomy = labelsAt(clip, largeStage);
+  const cut = cutLabels(clip, pictureSize);
   const shown = new Set(labels.flatMap(splitWords));
   const dropped = [...new Set(roomy)]
     .filter((label) => !cut.some((start) => label.startsWith(start.slice(0, -1))))
@@ -58,7 +75,7 @@ export function checkLabels(clip: Clip, passage: string): Pick<Proof, "notes" | 
     notes: dropped.length > 0 ? [`Shown only on a larger screen: ${dropped.join(" | ")}`] : [],
     faults: [
       ...overlapFaults(marks),
-      ...cut.map((label) => error(`On a small laptop, ${describeCut(label)}.`)),
+      ...cut.map((label) => error(`On a small laptop, ${describeCut(clip, label)}.`)),
       ...dropped
         .filter(isNamed)
         .map((label) => warning(`The text uses “${label}”, which a small laptop does not show.`)),

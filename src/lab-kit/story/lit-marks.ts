@@ -27,12 +27,13 @@ export function findMarks(keyframe: Keyframe, name: string, presenter: Presenter
   });
 }
 
-export const haloShapes = (keyframe: Keyframe, names: readonly string[], presenter: Presenter): readonly Shape[] =>
-  [...new Set(names.flatMap((name) => findMarks(keyframe, name, presenter)))].map((rect, at) =>
-    box(`halo ${at}`, inflateRect(rect, 4), 9, {
-      paint: "line",
-      style: { stroke: "#ffc21a" },
-      weight: 4.5,
-      opacity: 0.85,
-    }),
+export function haloShapes(keyframe: Keyframe, names: readonly string[], presenter: Presenter): readonly Shape[] {
+  const discs = new Set([...keyframe.subjects.values()].flatMap(({ rect, isRound }) => (isRound ? [rect] : [])));
+  const look = { paint: "line", style: { stroke: "#ffc21a" }, weight: 4.5, opacity: 0.85 } as const;
+  return [...new Set(names.flatMap((name) => findMarks(keyframe, name, presenter)))].map((rect, at) =>
+    // A disc has its words close beside it, so its halo is tight.
+    discs.has(rect)
+      ? box(`halo ${at}`, inflateRect(rect, 1), rect.height / 2 + 1, { ...look, weight: 3 })
+      : box(`halo ${at}`, inflateRect(rect, 4), 9, look),
   );
+}

@@ -189,6 +189,7 @@ describe("a mistake in the simulation", () => {
     expect(faultsWith("#again", { picture })).toContainEqual(
       expect.stringMatching(/“Avery\w*longword” of “.+” is cut short at “Avery\w*…”/),
     );
+    expect(faultsWith("rule:", { picture })).toContainEqual(expect.stringMatching(/^In the paper's margin, the label/));
   });
 });
 

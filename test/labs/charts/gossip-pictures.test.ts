@@ -57,6 +57,10 @@ describe("the stomped writes", () => {
   });
 
   it("open on a conflict of the run", () => {
+    expect(openPicture("stomping").texts.filter((text) => text.startsWith("→"))).toEqual([
+      expect.stringMatching(/^→ \d\s%$/),
+      expect.stringMatching(/^→ (9\d|100)\s%$/),
+    ]);
     expect(openPicture("stomping", { numbering: "reversed" }).texts[0]).toBe("Oregon’s write, ID 1");
   });
 });

@@ -4,7 +4,8 @@ import { describe, expect, it } from "vitest";
 import { mean } from "../../../src/base/numbers";
 import { runToEnd } from "../../../src/base/generators";
 import { computePicture } from "../../../src/lab-kit/charts/study-picture";
-import { periods, TYPICAL_SEED } from "../../../src/labs/charts/bandits/bench";
+import { calmWorld, changesIn, periods, TYPICAL_SEED } from "../../../src/labs/charts/bandits/bench";
+import { benchLayout, benchMap } from "../../../src/labs/charts/bandits/bench-map";
 import { Network } from "../../../src/labs/charts/bandits/conditions";
 import { contenders, Ranking } from "../../../src/labs/charts/bandits/contenders";
 import { formatLag } from "../../../src/labs/charts/bandits/scoreboard";
@@ -205,13 +206,19 @@ describe("the map", () => {
   });
 
   it.each([
-    ["30", true],
-    ["0.3", false],
-  ])(
-    "with a change every %s s counts calls on bad links only if the links were bad throughout",
-    (period, isCounted) => {
-      const key = openPicture("learning/churn", { period }).texts.find((text) => text.endsWith("bad links"));
-      expect(key?.includes("%")).toBe(isCounted);
-    },
-  );
+    [0, true],
+    [1000, false],
+  ])("of links that went bad at %i ms counts calls on them only if they were bad throughout", (from, isCounted) => {
+    const conditions = { ...changesIn({ ...calmWorld, period: "30" }, TYPICAL_SEED)[0], from };
+    const { map } = benchLayout({ width: 600, height: 500 }, 164);
+    const marks = benchMap(map, { contender: "learner", calls: [], since: 0, conditions }, 1, "");
+    expect(JSON.stringify(marks).includes("of calls on bad links")).toBe(isCounted);
+  });
+
+  it("shows each set of congested links beside the next", () => {
+    const times = openPicture("learning/churn", { period: "30" }).texts.filter((text) =>
+      text.endsWith("25 congested links"),
+    );
+    expect(times.map((text) => text.split(":")[0])).toEqual(["At first", "After 30 s", "After 60 s", "After 90 s"]);
+  });
 });

@@ -19,10 +19,14 @@ describe("a volume's year", () => {
       openPicture("placement", {}, { input: { text } }).texts.filter((words) => /overloaded/i.test(words)),
     );
     expect(verdicts).toEqual([
-      ["Never overloaded"],
+      ["Ordinary photos: never overloaded"],
       ["Overloaded for 40 weeks"],
       ["Overloaded for 40 weeks", "Never overloaded"],
     ]);
+  });
+
+  it("draws the celebrity's reads before they are tried", () => {
+    expect(openPicture("placement", {}, { input: { text: "" } }).texts).toContain("A celebrity’s photos?");
   });
 
   it("is a rediscovered one if there are revivals but no celebrities", () => {
@@ -124,12 +128,20 @@ describe("the codes in miniature", () => {
 
   it("rests on the bad batch, and gives no odds beside the lost building, which they leave out", () => {
     const verdicts = (input?: { text: string }) =>
-      openPicture("durability/elsewhere", {}, input && { input }).texts.filter((text) => text.startsWith("Photo"));
-    expect(verdicts().map((text) => /^Photo (\w+)\. Loss to disk failures/.exec(text)?.[1])).toEqual([
-      "lost",
-      "safe",
-      "safe",
+      openPicture("durability/elsewhere", {}, input && { input }).texts.filter((text) =>
+        /photo (safe|lost)|^Loss/i.test(text),
+      );
+    expect(verdicts()).toEqual([
+      expect.stringMatching(/^With neither: photo lost \(9 blocks left, 10 needed\)\. Risk/),
+      "✓ Photo safe: 13 blocks left, 10 needed",
+      expect.stringMatching(/^Loss to disk failures/),
+      "✓ Photo safe: rebuilt from B and X",
+      expect.stringMatching(/^Loss to disk failures/),
     ]);
-    expect(verdicts({ text: ".!" })).toEqual(["Photo lost.", "Photo lost.", "Photo safe."]);
+    expect(verdicts({ text: ".!" })).toEqual([
+      "With neither: photo lost (0 blocks left, 10 needed)",
+      "× Photo lost: 0 blocks left, 10 needed",
+      "✓ Photo safe: rebuilt from B and X",
+    ]);
   });
 });

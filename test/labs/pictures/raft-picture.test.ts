@@ -26,7 +26,7 @@ function pictureAt(place: string, off: readonly string[] = []) {
 it.each([
   ["close-race#taken", ["RequestVote S2 to S3: refused: S3 has voted already"], ["S3 vote disagrees"]],
   ["voter-restarts#restarted", ["RequestVote S2 to S3: still on its way"], []],
-  ["succession#behind", ["RequestVote S3 to S2: refused: S3's log is behind"], ["S2 entry 1 failure"]],
+  ["succession#behind", ["RequestVote S3 to S2: refused: S3's log is behind"], ["S2 entry 1 outranked"]],
   ["stranded#25", ["AppendEntries S3 to S1: refused: term 1 is not term 2"], ["S1 entry 1 disagrees"]],
   [
     "stranded#repaired",
@@ -46,7 +46,7 @@ it.each([
 
 it("keeps both refusals of Figure 8 (e), each against the voter's last entry", () => {
   expect(pictureAt("new-entry#refused").compared).toEqual(
-    expect.arrayContaining(["S2 entry 3 failure", "S3 entry 3 failure"]),
+    expect.arrayContaining(["S2 entry 3 outranked", "S3 entry 3 outranked"]),
   );
 });
 

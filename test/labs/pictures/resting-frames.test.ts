@@ -10,6 +10,7 @@ test.each([
   ["transaction-commit", "lost-decision", "done", /: commit, resent$/m],
   ["paxos", "power-cut", "again", /^callout: Lima restarted, and remembers tea/m],
   ["memcache", "writer-dies", "refilled", /^deed \d+: deletes/m],
+  ["raft", "seven-logs", "equal", /^S7 next: mended \| from 4$/m],
   ["flp", "defused", "harmless", /P1.* to P3: too late$/m],
 ])("%s/%s#%s shows %s", (lab, scenario, moment, evidence) => {
   const played = playCue(findLab(lab)!, { lab, scenario, moment }, {});

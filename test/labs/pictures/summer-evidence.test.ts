@@ -107,3 +107,7 @@ test("Session 4 credits Paxos with needing no bound on delay, and not with crash
 test("the datacentre that holds both the buddy and the XOR says so", () => {
   expect(askedOf("f4", "apartFromBuddy").marks).toContainEqual(expect.objectContaining({ text: "buddy and XOR" }));
 });
+
+test("a retry that runs out of time shows how much it had left", () => {
+  expect(labelsOf("grpc", "no-time").join("\n")).toMatch(/pay, 200 ms left.*pay, 70 ms left/s);
+});

@@ -9,33 +9,29 @@ import {
   contenderNames,
   type Period,
   periods,
-  trialOf,
   TYPICAL_SEED,
 } from "./bench";
-import { benchLayout, benchMap, callsBetween, conditionsAt } from "./bench-map";
 import type { Conditions } from "./conditions";
-import { frozenWeights } from "./contenders";
 import { SLIDER_HEIGHT } from "./map-parts";
-import type { Link } from "./race";
-import { labelSize } from "./region-map";
-import { colouredName, scoreboard, splitPanel } from "./scoreboard";
-import { racingTheChange, savingOf, SEEDS } from "./stored-results";
-import { END_MS } from "./trial";
+import { labelSize, onPlates, regionMap, route, wholeWorld } from "./region-map";
+import { colouredName } from "./scoreboard";
+import { savingOf } from "./stored-results";
+import { CHANGE_MS } from "./trial";
 
 interface Rate {
   readonly period: Period;
 }
 
 interface Churn extends Rate {
-  readonly shown: ContenderId;
-  readonly calls: readonly Link[];
-  /** The congestion of the run's last `CLIP_MS`. */
+  /** The first few sets of congested links. */
   readonly changes: readonly Conditions[];
 }
 
-/** The map plays the end of the run in real time. */
-const CLIP_MS = 4000;
-const TRAIL_MS = 20_000;
+/** The maps form a square with this many on a side. */
+const MAPS_ACROSS = 2;
+const MAP_GAP = 6;
+/** The least height of the plot below the maps. */
+const PLOT_HEIGHT = 164;
 
 const slowPeriods = periods.slice(0, periods.indexOf("30") + 1);
 
@@ -122,33 +118,57 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
   ];
 }
 
-/** Draws the curve at full size, with the savings at the chosen rate. */
-function drawCurve({ period }: Rate, view: kit.ChartView, revealed: readonly Period[]): kit.Marks {
-  const size = kit.fontSizes(view).large;
+/** Draws the curve, with the savings at the chosen rate. */
+function drawCurve({ period }: Rate, box: kit.Box, revealed: readonly Period[], size: number): kit.Marks {
+  const isPartial = revealed.length < periods.length;
   const scores = adaptive
     .toReversed()
     .map((contender, nth) =>
       kit.text(
-        { x: view.width - 16, y: (4.4 + 1.5 * nth) * size },
+        { x: box.width * (isPartial ? 0.85 : 1) - 8, y: box.y + ((isPartial ? 3.4 : 4.4) + 1.5 * nth) * size },
         `${contenderNames[contender]}: ${signed(savingAt(period, contender))}`,
         { size, bold: true, align: "end", halo: true, colour: contenderHues[contender] },
       ),
     );
-  return [savingPlot({ x: 0, y: 0, width: view.width - 8, height: view.height }, period, revealed, size), scores];
+  return [savingPlot(box, period, revealed, size), scores];
 }
 
-function drawWithMap(churn: Churn, view: kit.ChartView, revealed: readonly Period[]): kit.Marks {
-  const { period, shown, calls, changes } = churn;
-  const { map, panel } = benchLayout(view, 164);
-  const { plot, board } = splitPanel(panel);
-  const conditions = conditionsAt(changes, END_MS - CLIP_MS * (1 - view.progress));
-  const scene = { contender: shown, calls, since: END_MS - TRAIL_MS, conditions, tracesFaults: true } as const;
-  const rows = racingTheChange.map((contender) => ({ contender, score: signed(savingAt(period, contender)) }));
+function congestionMap({ from, faults = [] }: Conditions, box: kit.Box, size: number): kit.Marks {
+  const map = regionMap(box, wholeWorld);
+  const pairs = faults.flatMap(({ between, and }) =>
+    between.regions.flatMap((near) => (and?.regions ?? []).map((far) => [near, far] as const)),
+  );
+  const time = from === CHANGE_MS ? "At first" : `After ${(from - CHANGE_MS) / 1000} s`;
+  const links = pairs.length === 0 ? "no congestion" : `${pairs.length} congested links`;
+  const words = kit.firstFitting([kit.rich`${kit.strong(time)}: ${kit.red(links)}`, kit.strong(time)], box.width - 12, {
+    size,
+  });
+  const label = [kit.text({ x: box.x + 6, y: box.y + box.height - size / 2 - 4 }, words, { size })];
   return [
-    benchMap(map, scene, view.progress, "One run, in real time"),
-    savingPlot(plot, period, revealed, labelSize(view)),
-    scoreboard(board, { title: `Saved, mean of ${SEEDS} runs`, rows, shown }, view),
+    map.marks,
+    kit.group(
+      pairs.map(([near, far]) => route(map, near, far, { stroke: "red", weight: 1.3, opacity: 0.75 })),
+      { clip: box },
+    ),
+    kit.cloudRegions.map((_, region) => kit.circle(map.centreOf(region), 2.5, { fill: "ink" })),
+    onPlates(label),
   ];
+}
+
+/** Draws a map for each set of congested links, one after the other, above the curve. */
+function drawChurn(churn: Churn, view: kit.ChartView): kit.Marks {
+  const { changes } = churn;
+  const size = labelSize(view);
+  const across = Math.min(changes.length, MAPS_ACROSS);
+  const height = Math.min(view.height - PLOT_HEIGHT, kit.mapHeight(view.width, wholeWorld) + 4 * size);
+  const pitch = { x: (view.width + MAP_GAP) / across, y: height / across };
+  const maps = changes.map((conditions, nth) => {
+    const corner = { x: (nth % across) * pitch.x, y: Math.floor(nth / across) * pitch.y };
+    const box = { ...corner, width: pitch.x - MAP_GAP, height: pitch.y - MAP_GAP };
+    return nth <= view.progress * changes.length && congestionMap(conditions, box, size);
+  });
+  const plot = { x: 0, y: height + 2, width: view.width - 8, height: view.height - height - 2 };
+  return [maps, drawCurve(churn, plot, slowPeriods, size)];
 }
 
 function headline({ period }: Rate): kit.Headline {
@@ -170,17 +190,14 @@ export const churnPicture = kit.definePicture<BenchSettings, Churn>({
   seed: TYPICAL_SEED,
   isFluid: true,
   ignoresSettings: true,
-  motion: { opening: CLIP_MS, change: CLIP_MS },
-  compute: ({ period, contender: shown }, seed) => {
-    const settings = { ...calmWorld, ...frozenWeights, period, contender: shown };
-    const all = changesIn(settings, seed);
-    const changes = all.slice(all.findLastIndex(({ from }) => from <= END_MS - CLIP_MS));
-    const calls = callsBetween(trialOf(settings, seed).traffic, END_MS - TRAIL_MS, END_MS);
-    return { period, shown, calls, changes };
-  },
-  draw: (churn, view) => drawWithMap(churn, view, slowPeriods),
+  motion: { opening: 2000 },
+  compute: ({ period }, seed) => ({
+    period,
+    changes: changesIn({ ...calmWorld, period }, seed).slice(0, MAPS_ACROSS ** 2),
+  }),
+  draw: drawChurn,
   headline,
-  describe: (churn) => `A world map shows the congested links. ${describe(churn)}`,
+  describe: (churn) => `World maps show each set of congested links. ${describe(churn)}`,
   table: () => tableOf(slowPeriods),
 });
 
@@ -189,7 +206,8 @@ export const ratePicture = kit.definePicture<BenchSettings, Rate>({
   isFluid: true,
   ignoresSettings: true,
   compute: ({ period }) => ({ period }),
-  draw: (rate, view) => drawCurve(rate, view, periods),
+  draw: (rate, view) =>
+    drawCurve(rate, { x: 0, y: 0, width: view.width - 8, height: view.height }, periods, kit.fontSizes(view).large),
   headline,
   describe,
   table: () => tableOf(periods),

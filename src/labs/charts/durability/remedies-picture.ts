@@ -65,6 +65,12 @@ function lostBlocks({ parity }: Design, { settings, disaster }: Remedies): numbe
 const keepsPhoto = (design: Design, remedies: Remedies): boolean =>
   design.sites.length > 1 || lostBlocks(design, remedies) <= design.parity;
 
+function reasonOf(design: Design, remedies: Remedies): string {
+  const { data } = remedies.settings;
+  if (design.sites.length > 1) return `rebuilt from ${design.sites.slice(1).join(" and ")}`;
+  return `${kit.formatCount(data + design.parity - lostBlocks(design, remedies), "block")} left, ${data} needed`;
+}
+
 function drawSites(design: Design, remedies: Remedies, box: kit.Box, progress: number): kit.Marks {
   const { data, parity } = remedies.settings;
   const blocks = data + design.parity;
@@ -100,14 +106,17 @@ function drawDesign(design: Design, remedies: Remedies, box: kit.Box, view: kit.
   const printWidth = Math.min((box.height - 12) * printRatio, box.width * 0.24);
   const print = { x: box.width - printWidth, y: box.y + 2, width: printWidth, height: printWidth / printRatio };
   const width = box.width - printWidth - 10;
-  const sites = { x: 1, y: box.y + large + 8, width, height: Math.min(box.height - large - small - 26, 76) };
+  const sites = { x: 1, y: box.y + large + 8, width, height: kit.clamp(box.height - large - 2 * small - 32, 36, 76) };
   const isSettled = disaster !== "none" && view.progress > 0.7;
   const isKept = keepsPhoto(design, remedies);
   const below = { x: 0, y: sites.y + sites.height + small * 0.9 };
-  const verdict = isKept ? kit.strong("Photo safe.") : kit.red("Photo lost.");
+  const verdict = isKept ? kit.blue("✓ Photo safe") : kit.red("× Photo lost");
+  const wordings = [kit.rich`${verdict}: ${reasonOf(design, remedies)}`, kit.rich`${verdict}`];
   // The odds leave out the loss of a building, so they are not shown beside it.
   const odds = `Loss to disk failures, ${kit.formatCount(settings.years, "year")}: ${chance(design.loss)}`;
-  const wordings = disaster === "batch" ? [kit.rich`${verdict} ${odds}`, kit.rich`${verdict}`] : [kit.rich`${verdict}`];
+  const oddsAt = { x: 0, y: below.y + small + 4 };
+  const showsOdds = isSettled && disaster === "batch" && oddsAt.y + small / 2 < box.y + box.height;
+  const muted = { size: small, colour: "muted" } as const;
   const titleY = box.y + large / 2 + 2;
   return [
     kit.text({ x: 0, y: titleY }, design.title, { size: large, bold: true, colour: "bright" }),
@@ -118,16 +127,41 @@ function drawDesign(design: Design, remedies: Remedies, box: kit.Box, view: kit.
     }),
     drawSites(design, remedies, sites, kit.phase(view.progress, 0, 0.7)),
     drawPrint(isSettled && !isKept ? undefined : moonPhoto(), print),
-    isSettled && kit.text(below, kit.firstFitting(wordings, width, { size: small }), { size: small }),
+    isSettled &&
+      kit.text(below, kit.firstFitting(wordings, width, { size: small, bold: true }), { size: small, bold: true }),
+    showsOdds && kit.text(oddsAt, kit.firstFitting([odds], width, muted), muted),
   ];
+}
+
+/** The stripe with neither remedy is only a yardstick, so it gets one line. */
+function drawPlain(plain: Design, remedies: Remedies, at: kit.Point, view: kit.ChartView): kit.Marks {
+  const style = { size: kit.fontSizes(view).small, colour: "muted" } as const;
+  const isSettled = remedies.disaster !== "none" && view.progress > 0.7;
+  const outcome = keepsPhoto(plain, remedies) ? "photo safe" : "photo lost";
+  const odds = remedies.disaster === "batch" ? `. Risk: ${chance(plain.loss)}` : "";
+  const facts = isSettled
+    ? [`${outcome} (${reasonOf(plain, remedies)})${odds}`, outcome]
+    : [`${plain.space.toFixed(1)}× the space`];
+  return kit.text(
+    at,
+    kit.firstFitting(
+      facts.map((fact) => `With neither: ${fact}`),
+      view.width,
+      style,
+    ),
+    style,
+  );
 }
 
 function draw(remedies: Remedies, view: kit.ChartView): kit.Marks {
   const buttons = { x: 1, y: view.height - 36, width: view.width, height: 30 };
-  const height = (buttons.y - 2) / remedies.designs.length;
+  const [plain, ...designs] = remedies.designs;
+  const footnote = { x: 0, y: buttons.y - 16 };
+  const height = (footnote.y - 10) / designs.length;
   const button = { label: "Lose the whole building", move: moves.site };
   return [
-    remedies.designs.map((design, row) =>
+    drawPlain(plain, remedies, footnote, view),
+    designs.map((design, row) =>
       drawDesign(design, remedies, { x: 0, y: row * height, width: view.width, height }, view),
     ),
     remedies.disaster === "batch" && kit.moveButtons([button], buttons, { size: 14, bold: true }),

@@ -94,7 +94,6 @@ function drawCurve({ age }: Cooling, days: number, box: kit.Box, view: View): ki
   const toY = kit.linearScale(Math.log(2), Math.log(loadOf(1)), base, 34 + 79 * scale);
   const pointAt = (day: number): kit.Point => ({ x: toX(Math.log(day)), y: toY(Math.log(loadOf(day))) });
   const turn = ageWhenLoadBelow("photo", limit);
-  // The curve ends at the photo, so that it does not give the answer away.
   const stretch = (from: number, to: number, hue: "orange" | "blue"): kit.Marks => {
     const points = [from, ...ages.map((one) => one.days).filter((day) => day > from && day < to), to].map(pointAt);
     const floor = [to, from].map((day) => ({ x: pointAt(day).x, y: base }));
@@ -118,6 +117,11 @@ function drawCurve({ age }: Cooling, days: number, box: kit.Box, view: View): ki
     kit.text({ x: 0, y: 8 }, "Peak reads a second, per terabyte of photos (log scales)", muted),
     [10, 100, 1000].map((load) =>
       kit.text({ x: left - 10, y: toY(Math.log(load)) }, kit.formatNumber(load), { ...muted, align: "end" }),
+    ),
+    // The way ahead stops short of the limit, so that it does not give the answer away.
+    kit.polyline(
+      ages.filter((one) => !isWarm(one.days)).map((one) => pointAt(one.days)),
+      { stroke: kit.pale("orange", 0.6), weight: 2.5, dash: [2, 6] },
     ),
     stretch(1, Math.min(days, turn), "orange"),
     days > turn && stretch(turn, days, "blue"),

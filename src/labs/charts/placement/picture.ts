@@ -68,7 +68,7 @@ function headline(data: VolumeYear): kit.Headline {
   const policy = rule.name === "Oracle" ? "an oracle" : "a rule based on age";
   if (data.stage === "ordinary")
     return overloadedWeeks(ordinaryPhotoLoads, rule) === 0
-      ? kit.rich`Under ${policy}, ordinary photos ${kit.blue("stay within the cheap storage’s limit")}.`
+      ? kit.rich`Under ${policy}, ordinary photos ${kit.blue("stay within the cheap storage’s limit")}. Would a celebrity’s?`
       : kit.rich`Under ${policy}, even ordinary photos ${kit.red("overload the cheap storage")}.`;
   const contrast = data.stage === "rule" ? "" : describeLearner(data);
   const overload = kit.red("overload the cheap storage");
@@ -82,13 +82,18 @@ function headline(data: VolumeYear): kit.Headline {
 
 const subjectOf = (data: VolumeYear) =>
   data.stage === "ordinary"
-    ? { loads: ordinaryPhotoLoads.slice(0, weeksFollowed), name: "ordinary photos", comparesOrdinary: false }
+    ? {
+        loads: ordinaryPhotoLoads.slice(0, weeksFollowed),
+        name: "ordinary photos",
+        comparesOrdinary: false,
+        whatIf: { name: "A celebrity’s photos?", loads: data.loads },
+      }
     : { loads: data.loads, name: photosOf(data), comparesOrdinary: data.famous };
 
 function draw(data: VolumeYear, view: kit.PictureView<VolumeYear>): kit.Marks {
   const subject = subjectOf(data);
   const whole = { x: 0, y: 0, width: view.width, height: view.height };
-  if (data.stage !== "learner") return yearPanel({ ...whole, height: view.height * 0.8 }, view, subject, data.rule);
+  if (data.stage !== "learner") return yearPanel({ ...whole, height: view.height * 0.9 }, view, subject, data.rule);
   const gap = 16;
   const half = { ...whole, height: (view.height - gap) / 2 };
   return [

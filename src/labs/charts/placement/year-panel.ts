@@ -37,6 +37,8 @@ interface Subject {
   readonly name: string;
   readonly loads: readonly number[];
   readonly comparesOrdinary: boolean;
+  /** The loads that the next move will try, which are drawn as a dashed curve. */
+  readonly whatIf?: { readonly name: string; readonly loads: readonly number[] } | undefined;
 }
 
 const tierLooks = {
@@ -88,7 +90,7 @@ const overloadsOf = (loads: readonly number[], { tiers }: Placement): readonly P
     ({ value }) => value > 0,
   );
 
-function areas(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placement): Marks {
+function areas(plot: Plot, { loads, comparesOrdinary, whatIf }: Subject, year: Placement): Marks {
   const { xOf, yOf } = plot;
   const above = ({ from, to }: Period<unknown>, floor: number): readonly Point[] => [
     ...curveOf(plot, loads, from, to).map(({ x, y }) => ({ x, y: Math.min(y, floor) })),
@@ -105,6 +107,7 @@ function areas(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placement
       return value !== "hot" && line({ x: xOf(from), y }, { x: xOf(to), y }, style);
     }),
     comparesOrdinary && polyline(curveOf(plot, ordinaryPhotoLoads), { stroke: "muted", weight: 1.5 }),
+    whatIf && polyline(curveOf(plot, whatIf.loads), { stroke: "red", weight: 2.5, dash: [7, 5] }),
     polyline(curveOf(plot, loads), { stroke: "bright", weight: 2.5 }),
   ];
 }
@@ -113,8 +116,11 @@ function areas(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placement
  * Returns the label that states how long the tier was overloaded. It goes inside the red area if it fits, or else below
  * the curve.
  */
-function verdict(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placement, size: number): readonly TextMark[] {
+function verdict(plot: Plot, subject: Subject, year: Placement, size: number): readonly TextMark[] {
+  const { loads, comparesOrdinary, whatIf } = subject;
   const weeks = overloadedWeeks(loads, year);
+  // With two curves, the label could be read as a verdict on either.
+  if (whatIf && weeks === 0) return [];
   const wording = weeks === 0 ? "Never overloaded" : `Overloaded for ${formatCount(weeks, "week")}`;
   const font = { size, bold: true };
   const inside = overloadsOf(loads, year).flatMap(({ value, from, to }) => {
@@ -136,7 +142,8 @@ function verdict(plot: Plot, { loads, comparesOrdinary }: Subject, year: Placeme
 function annotations(plot: Plot, subject: Subject, year: Placement, view: ChartView): readonly TextMark[] {
   const { small, large } = fontSizes(view);
   const right = plot.x + plot.width - 4;
-  const name = strong(`Reads of ${subject.name}`);
+  const { whatIf } = subject;
+  const name = strong(whatIf ? "Reads" : `Reads of ${subject.name}`);
   const titles = [rich`${name} per second per TB, log scale`, rich`${name} (log)`].map((wording) =>
     text({ x: right, y: plot.y + small / 2 }, wording, { size: small, colour: "muted", align: "end", halo: true }),
   );
@@ -150,12 +157,19 @@ function annotations(plot: Plot, subject: Subject, year: Placement, view: ChartV
     x: plot.xOf(labelWeeks.ordinary),
     y: plot.yOf(ordinaryPhotoLoads[labelsEndWeek] ?? 1) + small / 2 + 3,
   };
+  const isSafe = whatIf && overloadedWeeks(subject.loads, year) === 0;
+  const ordinaryName = isSafe ? "Ordinary photos: never overloaded" : "Ordinary photos";
+  const above = whatIf && {
+    x: plot.xOf(labelWeeks.ordinary),
+    y: plot.yOf(whatIf.loads[labelWeeks.ordinary] ?? 1) - large,
+  };
   return labelsThatFit(
     [
+      above ? [text(above, whatIf.name, { size: large, bold: true, colour: "red" })] : [],
       verdict(plot, subject, year, large),
       titles,
       year.tiers.at(-1) === "warm" ? limits : [],
-      subject.comparesOrdinary ? [text(ordinary, "Ordinary photos", { size: small })] : [],
+      subject.comparesOrdinary || whatIf ? [text(ordinary, ordinaryName, { size: small })] : [],
     ],
     plot,
   );
@@ -177,7 +191,7 @@ export function yearPanel(box: Box, view: ChartView, subject: Subject, year: Pol
   const { loads } = subject;
   const stripHeight = small + 10;
   const axisHeight = small + 8;
-  const peak = Math.max(...loads);
+  const peak = Math.max(...loads, ...(subject.whatIf?.loads ?? []));
   const ticksWidth = (peak > wideTicksLoad ? 3.9 : 3.2) * small;
   const x = box.x + ticksWidth;
   const headingHeight = large + 12;

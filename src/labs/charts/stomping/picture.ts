@@ -27,14 +27,23 @@ function isFair(rows: readonly RegionRow[], writers: number): boolean {
   return sum(deviations) < chanceLimit;
 }
 
+const hasFixedIds = ({ rule }: Settings): boolean => rule === "precedence" || rule === "id";
+
+const oppositeNumberings: Partial<Record<Settings["numbering"], Settings["numbering"]>> = {
+  authors: "reversed",
+  reversed: "authors",
+};
+
 function compute(settings: Settings, seed: number): WritesByRegion {
   const { numbering, writers } = settings;
   const { regions, apart, example } = tallyOf(settings, seed);
   const rank = (region: number): number => rankOf(region, numbering === "keys" ? "authors" : numbering);
+  const opposite = hasFixedIds(settings) ? oppositeNumberings[numbering] : undefined;
+  const reversed = opposite && tallyOf({ ...settings, numbering: opposite }, seed).regions.map(shareKept);
   const rows = regions
     .map((tally, region): RegionRow => {
       const id = numbering === "keys" ? undefined : rank(region) + 1;
-      return { ...tally, region, name: cloudRegions[region]?.name ?? "", id };
+      return { ...tally, region, name: cloudRegions[region]?.name ?? "", id, shareIfReversed: reversed?.[region] };
     })
     .toSorted((one, other) => rank(other.region) - rank(one.region));
   const best = rows.reduce((one, other) => (shareKept(other) > shareKept(one) ? other : one));
@@ -70,7 +79,7 @@ function headline({ settings, rows, apart, best, worst }: WritesByRegion): Headl
   const keeps = blue(`keeps ${wholePercent(shareKept(best))}`);
   if (cheat && best.name === where) return rich`${opening} ${where} cheats, and ${keeps} of its writes.`;
   const lost = worst.kept === 0 ? "all" : `${wholePercent(100 - Math.round(shareKept(worst)))} of`;
-  return (rule === "precedence" || rule === "id") && worst.id === 1 && !versionsDecide
+  return hasFixedIds(settings) && worst.id === 1 && !versionsDecide
     ? rich`${opening} ${worst.name} has the lowest, so ${red(`${lost} its writes get stomped`)}.`
     : rich`${opening} ${best.name} ${keeps} of its writes, and ${worst.name} ${red(worst.kept === 0 ? "none" : `only ${wholePercent(shareKept(worst))}`)}.`;
 }

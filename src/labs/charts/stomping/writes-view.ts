@@ -24,6 +24,8 @@ export interface RegionRow extends RegionTally {
   readonly name: string;
   /** The region's replica ID, starting at 1. Undefined if the IDs change from key to key. */
   readonly id: number | undefined;
+  /** The percentage of its writes that it keeps if the order of the IDs is reversed, where that order matters. */
+  readonly shareIfReversed: number | undefined;
 }
 
 export interface WritesByRegion extends Pick<Tally, "apart" | "example"> {
@@ -139,6 +141,7 @@ function regionRow(
   const isBest = row.region === data.best?.region;
   const isWorst = row.region === data.worst?.region;
   const isNamed = isBest || isWorst;
+  const right = sharesEnd(data, view);
   const block = (writes: number, side: 1 | -1, hue: "red" | "blue"): Marks => {
     const corners = Array.from({ length: Math.round(writes / unit) }, (_, at) => ({
       x: axis + side * (3 + Math.floor(at / lines) * pitch) - (side < 0 ? 0.85 * pitch : 0),
@@ -151,7 +154,7 @@ function regionRow(
   const lostEdge = axis - 10 - Math.ceil(row.stomped / unit / lines) * pitch;
   const lostToNewer = isBest && comparesVersions(data.settings) && row.stomped > 0 && row.stomped === row.superseded;
   const newer = firstFitting([`${row.stomped} lost to newer versions`], lostEdge - namesEnd(small), lateStyle);
-  const allLost = firstFitting([`all ${row.stomped} writes lost`, "all lost"], view.width - axis - 4.5 * small, {
+  const allLost = firstFitting([`all ${row.stomped} writes lost`, "all lost"], right - axis - 4.5 * small, {
     size: small,
     bold: true,
   });
@@ -162,13 +165,29 @@ function regionRow(
     block(shown.kept, 1, "blue"),
     lostToNewer && text({ x: lostEdge, y }, newer, { ...lateStyle, colour: "muted", align: "end" }),
     isWorst && row.kept === 0 && text({ x: axis + 8, y }, allLost, { ...lateStyle, bold: true, colour: "red" }),
-    text({ x: view.width, y }, wholePercent(shareKept({ ...row, ...shown })), {
+    text({ x: right, y }, wholePercent(shareKept({ ...row, ...shown })), {
       size: isNamed ? large : small,
       bold: isNamed,
       colour: isBest ? "blue" : isWorst ? "red" : "muted",
       align: "end",
     }),
   ];
+}
+
+/** Returns the right edge of the column of shares. The shares under reversed IDs follow it. */
+const sharesEnd = ({ rows }: WritesByRegion, view: PictureView<unknown>): number =>
+  view.width - (rows[0]?.shareIfReversed === undefined ? 0 : 6.4 * fontSizes(view).small);
+
+function reversedShares({ rows }: WritesByRegion, yOf: (row: number) => number, view: PictureView<unknown>): Marks {
+  const { small, large } = fontSizes(view);
+  const shares = rows.flatMap(({ shareIfReversed }) => shareIfReversed ?? []);
+  return shares.map((share, at) => {
+    const hue = (share === Math.max(...shares) && "blue") || (share === Math.min(...shares) && "red");
+    const style = hue
+      ? ({ size: large, bold: true, colour: hue } as const)
+      : ({ size: small, colour: "muted" } as const);
+    return text({ x: view.width, y: yOf(at) }, `${hue ? "→ " : ""}${wholePercent(share)}`, { ...style, align: "end" });
+  });
 }
 
 const namesEnd = (fontSize: number): number => 6.9 * fontSize;
@@ -181,19 +200,23 @@ export function drawWrites(data: WritesByRegion, view: PictureView<WritesByRegio
   const headerY = captionY + small + 10;
   const top = headerY + small / 2 + 3;
   const rowHeight = (height - top) / data.rows.length;
-  const grid = fitGrid(data, namesEnd(small), width - 3.4 * small, rowHeight);
+  const yOf = (row: number): number => top + (row + 0.5) * rowHeight;
+  const right = sharesEnd(data, view);
+  const grid = fitGrid(data, namesEnd(small), right - 3.4 * small, rowHeight);
   const muted = { size: small, colour: "muted" } as const;
   const unit = grid.unit === 1 ? "one write" : `${grid.unit} writes`;
   const whose = data.settings.rule === "coin" ? " as one replica decides them" : " like this one";
   const captions = [whose, ""].map((more) => `${conflictCount} conflicts${more}. Each square is ${unit}.`);
-  const shareTitle = firstFitting(["share kept"], width - grid.axis - 3.5 * small, muted);
+  const shareTitle = firstFitting(["share kept"], right - grid.axis - 3.5 * small, muted);
   return [
     exampleConflict({ x: 1, y: 1, width: width - 2, height: exampleHeight }, data, view),
     text({ x: width / 2, y: captionY }, firstFitting(captions, width, muted), { ...muted, align: "middle" }),
     data.settings.numbering !== "keys" && text({ x: 1.2 * small, y: headerY }, "ID", { ...muted, align: "end" }),
     text({ x: grid.axis - 4, y: headerY }, "stomped", { size: small, bold: true, colour: "red", align: "end" }),
     text({ x: grid.axis + 4, y: headerY }, "kept", { size: small, bold: true, colour: "blue" }),
-    text({ x: width, y: headerY }, shareTitle, { ...muted, align: "end" }),
-    data.rows.map((row, at) => regionRow(row, top + (at + 0.5) * rowHeight, grid, data, view)),
+    text({ x: right, y: headerY }, shareTitle, { ...muted, align: "end" }),
+    right < width && text({ x: width, y: headerY }, "IDs reversed", { size: small, bold: true, align: "end" }),
+    reversedShares(data, yOf, view),
+    data.rows.map((row, at) => regionRow(row, yOf(at), grid, data, view)),
   ];
 }

@@ -60,6 +60,9 @@ function deliveries(episode: readonly RaftStep[], view: RaftView): readonly Post
     const isBallot = message.type === "RequestVote" || message.type === "PreVote" || message.type === "Vote";
     const isOver = isBallot ? message.term <= settled : message.type === "Appended" && !round.includes(step);
     if (!verdict || !(isLatest || (verdict.lasts && !isOver))) continue;
+    // Once a candidate has been refused, an earlier vote for it would only compete with the refusal.
+    const isOutdone = isBallot && verdict.tone === "good" && postings.some((one) => isRefusalOf(letter.from, one));
+    if (isOutdone && view.nodes.length > 3) continue;
     const later = postings.filter(({ letters: [one] }) => isSameWay(one, letter));
     const reply = step.sent.find(({ to }) => to === letter.from && (isBallot || verdict.lasts));
     const isRetried = isRefusal(step) && episode.some((one) => isRetryOf(step, one));
@@ -69,6 +72,9 @@ function deliveries(episode: readonly RaftStep[], view: RaftView): readonly Post
   }
   return postings;
 }
+
+const isRefusalOf = (sender: string, { letters: [{ from }], verdict }: Posting): boolean =>
+  from === sender && verdict?.against?.sign === "outranked";
 
 const isRetryOf = (refusal: RaftStep, { index, message, envelope }: RaftStep): boolean =>
   index > refusal.index &&

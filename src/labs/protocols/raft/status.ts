@@ -7,11 +7,13 @@ import {
   commandName,
   configurationOf,
   isQuorum,
+  isSameEntry,
   leadersIn,
   type NamedServer,
   type RaftTypes,
   replicatedValue,
   serverAt,
+  serversIn,
   wasExecuted,
 } from "./state";
 
@@ -84,11 +86,30 @@ function stateMachine(server: NamedServer): Mark | undefined {
   return draw.label(id, commandName(value).replace("=", " is "), { short: commandName(value), detail: "applied" });
 }
 
-/** Returns the latest leader's nextIndex and matchIndex for a follower (Figure 2). */
-function progress({ id }: NamedServer, view: RaftView): Mark | undefined {
+/** Whether the latest step made the last of Figure 7's logs equal to the others. */
+export function isFigureRepaired(view: RaftView): boolean {
+  const areEqual = (states: RaftView["states"]): boolean =>
+    serversIn({ states }).every(
+      ({ log }, _, [first]) => log.length === first?.log.length && isSameEntry(log.at(-1), first.log.at(-1)),
+    );
+  return (
+    !view.live &&
+    view.settings.logs === "figure 7" &&
+    areEqual(view.states) &&
+    !areEqual(view.step?.before ?? view.states)
+  );
+}
+
+/** Returns the latest leader's nextIndex and matchIndex for a follower (Figure 2), or where its repair began. */
+function progress({ id, log }: NamedServer, view: RaftView): Mark | undefined {
   const [leader] = leadersIn(view).toSorted((a, b) => b.currentTerm - a.currentTerm);
   const known = leader?.followers.find((follower) => follower.id === id);
-  return known && draw.label(`${id} next`, `next ${known.nextIndex}`, { detail: `match ${known.matchIndex}` });
+  if (!leader || !known) return undefined;
+  const first = serverAt(view.steps[0]?.previous, id)?.log ?? log;
+  const kept = first.filter((entry, at) => isSameEntry(entry, log[at])).length;
+  return isFigureRepaired(view)
+    ? draw.label(`${id} next`, "mended", { detail: `from ${kept + 1}` })
+    : draw.label(`${id} next`, `next ${known.nextIndex}`, { detail: `match ${known.matchIndex}` });
 }
 
 export function statusOf(server: NamedServer, { size }: Span, view: RaftView): Mark | undefined {

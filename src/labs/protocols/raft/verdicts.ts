@@ -71,7 +71,7 @@ function onVoteRequest({ type, term, last }: MessageOf<"RequestVote" | "PreVote"
     if (!isBehind || (type === "RequestVote" && after.currentTerm < term))
       return refused(term > before.currentTerm ? `${id} still has a leader` : `term ${term} has begun`);
     const reason = last.index > 0 && last.term < own.term ? `term ${own.term} beats term ${last.term}` : undefined;
-    return refused(reason ?? `${from}'s log is behind`, entryAt(own.index, "failure", delivery));
+    return refused(reason ?? `${from}'s log is behind`, entryAt(own.index, "outranked", delivery));
   }
   const granted = { short: "granted", tone: "good" } as const;
   if (type === "RequestVote" && choicesOf(id, term, view).indexOf(from) > 0)
@@ -151,7 +151,7 @@ export function verdictOf(step: RaftStep, view: View<RaftTypes>): Verdict | unde
   if (!message || !envelope || !before || !after) return undefined;
   const delivery = { step, id: envelope.to, from: envelope.from, before, after, view };
   if (isRefusal(step) && "term" in message && message.term < before.currentTerm)
-    return refused(`term ${message.term} is over`, { mark: `${envelope.to} term`, sign: "failure" });
+    return refused(`term ${message.term} is over`, { mark: `${envelope.to} term`, sign: "outranked" });
   switch (message.type) {
     case "RequestVote":
     case "PreVote":

@@ -15,11 +15,12 @@ const SIGNS: Readonly<Record<BoardComparison["sign"], string>> = {
   disagrees: "M-5-2h10M-5 2.5h10M2.5-5.5l-5 11.5",
   success: "M-4.5 0l3.3 3.5 5.5-7",
   failure: "M-3.5-3.5l7 7m0-7l-7 7",
+  outranked: "M0-5.5l4.5 1.7v3.3q0 4-4.5 6q-4.5-2-4.5-6v-3.3z",
 };
 /** The pixels between a compared mark and its outline. */
 const OUTLINE_GAP = 2.5;
 
-const isPassed = (sign: BoardComparison["sign"]): boolean => sign === "agrees" || sign === "success";
+const isPassed = (sign: BoardComparison["sign"]): boolean => sign !== "disagrees" && sign !== "failure";
 
 export const signShapes = (key: string, sign: BoardComparison["sign"], at: Point, radius: number): readonly Shape[] => [
   disc(`${key} disc`, at, radius, { paint: isPassed(sign) ? "assent" : "alarm" }),
@@ -70,7 +71,8 @@ export function drawComparison({ id, between, sign, text: words }: BoardComparis
   canvas.bodies.push(
     ...outlines.map((outline, at) => {
       const corner = subjects[at]?.isRound ? outline.height / 2 : Math.min(m.corner, outline.height / 3);
-      return box(`${id} outline ${at}`, outline, corner, look);
+      const paint = sign === "outranked" && at === 0 ? "failed" : look.paint;
+      return box(`${id} outline ${at}`, outline, corner, { ...look, paint });
     }),
     ...(isLong || !aside ? [routeShape(`${id} joint`, route, look)] : []),
     ...(aside || !isCramped ? signShapes(id, sign, { x: rect.x, y: rect.y }, radius) : []),
@@ -79,7 +81,7 @@ export function drawComparison({ id, between, sign, text: words }: BoardComparis
   canvas.occupied.push({ rect, cost: 2 });
   canvas.subjects.set(id, { rect, node: rect, isRound: true });
 
-  const style = { size: m.small, bold: true, ink: isPassed(sign) ? "good" : "bad" } as const;
+  const style = { size: m.small, bold: true, ink: sign === "agrees" || sign === "success" ? "good" : "bad" } as const;
   const label = paragraph(canvas.say(words), style, m.calloutWidth, 2);
   const [{ width, height, isWhole }] = label;
   const [place] = [rect, ...outlines, both]
@@ -99,28 +101,37 @@ export function drawComparison({ id, between, sign, text: words }: BoardComparis
 const cellsUnder = (place: Rect, { subjects }: Canvas): number =>
   [...subjects.values()].filter(({ isValue, isOpen, rect }) => isValue && !isOpen && overlap(rect, place) > 0).length;
 
-/** Draws the value that a cell has replaced, on a tag that overlaps the cell's edge. */
+/** Returns a free place for a tag: against the cell's top or bottom edge, or else at its side. */
+function placeTag(words: string, fontSize: number, cell: Rect, canvas: Canvas): Rect | undefined {
+  const letters = { width: measureText(words, { size: fontSize, bold: true }), height: fontSize };
+  const size = { width: letters.width + fontSize * (words.length > 1 ? 1.6 : 0.8), height: fontSize * 1.35 };
+  const slack = Math.abs(cell.width - size.width) / 2;
+  const edges = [0.4, 0.3].flatMap((out) => [top(cell) - size.height * out, bottom(cell) + size.height * out]);
+  return [
+    ...edges.flatMap((y) => [0, -slack, slack].map((dx) => ({ x: cell.x + dx, y, ...size }))),
+    ...placesAround(cell, size, -2),
+  ].find((one) => isClear({ ...one, ...letters }, canvas));
+}
+
+/** Draws the value that a cell has replaced, on the largest tag that fits at the cell's edge. */
 export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">, cell: Rect, canvas: Canvas): void {
   if (replaced === undefined) return;
   const { m } = canvas;
   const { text: value, tint } = typeof replaced === "string" ? { text: replaced, tint: undefined } : replaced;
   const words = canvas.say(value);
-  const letters = { width: measureText(words, { size: m.small, bold: true }), height: m.small };
-  const size = { width: letters.width + m.small * 1.2, height: m.small * 1.35 };
-  const slack = Math.abs(cell.width - size.width) / 2;
-  const edges = [top(cell) - size.height * 0.3, bottom(cell) + size.height * 0.3];
-  const place = [
-    ...edges.flatMap((y) => [0, -slack, slack].map((dx) => ({ x: cell.x + dx, y, ...size }))),
-    ...placesAround(cell, size, -2),
-  ].find((one) => isClear({ ...one, ...letters }, canvas));
-  if (!place) return;
+  const [tag] = [m.title, m.body, m.small].flatMap((size) => {
+    const place = placeTag(words, size, cell, canvas);
+    return place && (size === m.small || place.width <= cell.width) ? { place, size } : [];
+  });
+  if (!tag) return;
+  const { place, size } = tag;
   const key = `${id} replaced`;
-  const [dx, dy] = [size.width / 2 - 3, size.height * 0.38];
+  const [dx, dy] = [place.width / 2 - 3, place.height * 0.38];
   const strike = { paint: "failed", weight: 1.4 } as const;
   canvas.bodies.push(
     box(`${key} box`, place, 4, { paint: "hollow", tint, weight: m.stroke * 0.7 }),
-    text(`${key} text`, place, words, { ink: tint ? "tinted" : "ink", tint, size: m.small, bold: true }),
     line(`${key} strike`, { x: place.x - dx, y: place.y + dy }, { x: place.x + dx, y: place.y - dy }, strike),
+    text(`${key} text`, place, words, { ink: tint ? "tinted" : "ink", tint, size, bold: true }),
   );
   canvas.subjects.set(key, { rect: place, node: cell, isValue: true });
   canvas.occupied.push({ rect: place, cost: 3 });

@@ -108,7 +108,7 @@ function progress({ id, log }: NamedServer, view: RaftView): Mark | undefined {
   const first = serverAt(view.steps[0]?.previous, id)?.log ?? log;
   const kept = first.filter((entry, at) => isSameEntry(entry, log[at])).length;
   return isFigureRepaired(view)
-    ? draw.label(`${id} next`, "mended", { detail: `from ${kept + 1}` })
+    ? draw.label(`${id} next`, "mended", { short: "fixed", detail: `from ${kept + 1}` })
     : draw.label(`${id} next`, `next ${known.nextIndex}`, { detail: `match ${known.matchIndex}` });
 }
 

@@ -24,7 +24,7 @@ import { mayPublish } from "../reading/publishing/audience";
 import { dayOffWithoutReason } from "../reading/schedule/days-off";
 import { guideAuthor } from "../reading/session/point-header";
 import { seasonSecretsOf } from "../reading/session/season-secrets";
-import type { Audience, LabRegistry, Season } from "../reading/session/session";
+import type { Audience, LabRegistry, Season, SeasonSecrets } from "../reading/session/session";
 import { borrowGuides, readSeason } from "../reading/typesetting";
 import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
@@ -129,7 +129,7 @@ export function redactSeason(
     callUrls: callUrlsOf(written),
     withheld: [
       ...early.map(({ number }) => `The minutes of session ${number}, because its meeting has not begun`),
-      ...describeOmissions(source, written),
+      ...describeOmissions(source, written, secrets),
       ...describeUnplaced(unplaced, page),
     ],
     isWithheld: withheldTest(
@@ -144,7 +144,11 @@ export function redactSeason(
   };
 }
 
-function describeOmissions({ source = "", files, pages }: SeasonFolder, season: Season): readonly string[] {
+function describeOmissions(
+  { source = "", files, pages }: SeasonFolder,
+  season: Season,
+  secrets: SeasonSecrets,
+): readonly string[] {
   const texts = [
     ["season.md", source],
     ...files.map((file) => [file.fileName, file.source] as const),
@@ -155,14 +159,14 @@ function describeOmissions({ source = "", files, pages }: SeasonFolder, season: 
   return [
     ...(minuted.length === 0 ? [] : [`The minutes of ${numberedSessions(minuted)}. ${publishingHint("minutes")}`]),
     ...(hasNames && !mayPublish(season, "names") ? [`The names on questions. ${publishingHint("names")}`] : []),
-    ...texts.flatMap(([name, text]) => describePrivateText(name, text)),
+    ...texts.flatMap(([name, text]) => describePrivateText(name, text, secrets)),
   ];
 }
 
 /** The count of lines shows how far a mark has reached. */
-function describePrivateText(name: string, text: string): readonly string[] {
+function describePrivateText(name: string, text: string, secrets: SeasonSecrets): readonly string[] {
   const rest = name === "season.md" ? withoutTaggedSeasonText(text) : text;
-  const published = withoutPrivateParts(rest);
+  const published = withoutPrivateParts(rest, secrets);
   if (published === text) return [];
   if (isPrivateFile(rest)) return [`All of ${name}, which is tagged as private`];
   const kept = new Set(published.split(/\r?\n/));

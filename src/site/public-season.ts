@@ -6,7 +6,7 @@ import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/te
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { publicNotes } from "../reading/publishing/public-notes";
-import { withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
+import { type KnownText, publishedIn, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import { withSuggestedSimulation } from "../reading/ideas/suggest-simulation";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
@@ -64,7 +64,8 @@ export async function publishableSeason(
     (callTest ??= withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions)))(passage);
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
-  const notes = await readSeasonNotes(source, season, guides, registry, isWithheld);
+  const isPublished = publishedIn([season, ...guides].flatMap(({ sessions }) => sessions));
+  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished });
   const files = new SeasonFiles({ folder, path, season, pages });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -250,7 +251,7 @@ async function readSeasonNotes(
   season: Season,
   guides: readonly Season[],
   registry: LabRegistry,
-  isWithheld: WithheldTest,
+  known: KnownText,
 ): Promise<Disclosure & { readonly bySession: SiteSeason["notes"]; readonly filtered: readonly FilteredText[] }> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const files = await readNotesFolder(notesFolder);
@@ -265,7 +266,7 @@ async function readSeasonNotes(
       notesOnPrivateParts(session.id, texts, guides),
     );
     copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
-    const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
+    const shown = mayPublish(season, "notes") ? publicNotes(all, known) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
     const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");

@@ -21,7 +21,7 @@ import { exportedItems } from "../../src/reading/path/brief";
 import { publicSeason, publicSession } from "../../src/reading/publishing/privacy";
 import { publicProblems, publicSource } from "../../src/reading/publishing/private-fields";
 import { publicBrief } from "../../src/reading/publishing/public-brief";
-import { withheldIn } from "../../src/reading/publishing/withheld-passages";
+import { textAround } from "../../src/reading/publishing/withheld-passages";
 import { calendar } from "../../src/reading/schedule/calendar";
 import { readSeason } from "../../src/reading/session/read-season";
 import { prepareSite } from "../../src/site/publishing";
@@ -86,7 +86,7 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
   const season = publicSeason(written);
   const session = publicSession(own);
   const all = readNotes(notesText, "", own).notes;
-  const { notes } = selectNotes(all, withheldIn(own)).paper;
+  const { notes } = selectNotes(all, textAround(own, written)).paper;
   const options = { content: { session: "s1", readings: [], pictures: [], notes }, locale: "en-GB" };
   const agenda = agendaOf(season, session, registry, true);
   const recap = recapOf([], agenda.minuted, (id) => agenda.minutes[id] ?? noMinutes);

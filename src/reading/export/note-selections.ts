@@ -4,7 +4,7 @@ import { formatCount, joinList } from "../../base/text";
 import type { Note } from "../notes/note";
 import type { Public } from "../publishing/privacy";
 import { notesWithConsent, publicNotes } from "../publishing/public-notes";
-import type { WithheldTest } from "../publishing/withheld-passages";
+import type { KnownText } from "../publishing/withheld-passages";
 
 export interface NoteSelection {
   readonly scope: "session" | "paper" | "private";
@@ -14,14 +14,11 @@ export interface NoteSelection {
 }
 
 /** Returns the distinct selections, narrowest first. */
-export const noteSelections = (all: readonly Note[], isWithheld?: WithheldTest): readonly NoteSelection[] =>
-  uniqueBy(Object.values(selectNotes(all, isWithheld)), ({ notes }) => JSON.stringify(notes.map(({ body }) => body)));
+export const noteSelections = (all: readonly Note[], known?: KnownText): readonly NoteSelection[] =>
+  uniqueBy(Object.values(selectNotes(all, known)), ({ notes }) => JSON.stringify(notes.map(({ body }) => body)));
 
-export function selectNotes(
-  all: readonly Note[],
-  isWithheld?: WithheldTest,
-): Record<NoteSelection["scope"], NoteSelection> {
-  const shareable = publicNotes(all, isWithheld);
+export function selectNotes(all: readonly Note[], known?: KnownText): Record<NoteSelection["scope"], NoteSelection> {
+  const shareable = publicNotes(all, known);
   const origins = shareable.flatMap(({ origin }) => origin ?? []);
   const gathered =
     origins.length > 0 ? [`${formatCount(origins.length, "note")} from ${joinList([...new Set(origins)])}`] : [];

@@ -4,7 +4,7 @@ import { allBlocks, fencedLines, readBlocks, readIntendedBlocks } from "../markd
 import type { WithheldLink } from "../markdown/shading-plugin";
 import { parseAnchor, safeDecodeUri, slugOf } from "../page/anchor";
 import { withoutPrivateTags } from "./privacy";
-import type { WithheldTest } from "./withheld-passages";
+import type { KnownText } from "./withheld-passages";
 
 /** Captures the file, the headings, the bar and the label. A block's id and a PDF's page are not headings. */
 const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
@@ -12,14 +12,45 @@ const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\
 /** Captures the file, session or address up to its anchor. Copy Link writes "&at=", or an address on the website. */
 const upToAnchor = String.raw`(?!https?:(?!\S*/sessions/[^\s/]+/[\w-]+(?:\.html)?#)|lab:|step:|reading:)([^\s()<>#]*?)(?:#|&at=)(?!\^)`;
 
-/** Captures the label, the file or session, and the fragment. */
-const markdownLink = new RegExp(String.raw`\[([^[\]]*)\]\(<?${upToAnchor}([^()<>"]+?)>?(?:\s+"[^"]*")?\)`, "g");
+const linkTitle = String.raw`(?:\s+(?:"[^"]*"|'[^']*'))?`;
 
-/** Captures any opening of a link's definition, the file or session, and the fragment. A bare address matches too. */
-const bareLink = new RegExp(
-  String.raw`(^ {0,3}\[(?!\^)[^[\]\n]+\]:\s*<?|(?<![\w+.-])(?=[a-z][\w+.-]*://))${upToAnchor}([^\s()<>"]*[^\s()<>".,;:!?])`,
+/** Captures the label, the file or session, and the fragment. So do the next two patterns. */
+const markdownLink = new RegExp(
+  String.raw`\[([^[\]]*)\]\(<?${upToAnchor}((?:[^()<>"]|\([^()]*\))+?)>?${linkTitle}\)`,
+  "g",
+);
+
+const definition = new RegExp(
+  String.raw`\[(?<=^[ \t>]*\[)(?!\^)([^[\]\n]+)\]:\s*<?${upToAnchor}([^<>"\n]+(?=>)|[^\s<>"]+)>?${linkTitle}`,
   "gm",
 );
+
+const bareLink = new RegExp(
+  String.raw`()(?<![\w+.-])(?=[a-z][\w+.-]*://)${upToAnchor}([^\s()<>"]*[^\s()<>".,;:!?])`,
+  "g",
+);
+
+/** Captures the label and, unless that names the definition itself, the definition's name. */
+const referenceLink = /(?<!\[)\[(?!\^)([^[\]]+)\](?:\[(?!\^)([^[\]]*)\])?(?!\()/g;
+
+/** Returns what identifies the definition of a link or footnote. */
+export const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").toUpperCase();
+
+interface Destination {
+  readonly file: string;
+  readonly key: string;
+}
+
+/** Returns a lookup of where a match of `referenceLink` leads, if `text` defines that as a heading or passage. */
+function destinationsIn(text: string): (reference: RegExpExecArray) => Destination | undefined {
+  const defined = new Map(
+    [...text.matchAll(definition)].map(([, name = "", file = "", fragment = ""]) => [
+      labelKey(name),
+      { file, key: placeOf(fragment).key },
+    ]),
+  );
+  return ([, label = "", name]) => defined.get(labelKey(name || label));
+}
 
 interface LinkedPlace {
   /** The letters and digits of the heading or passage. */
@@ -36,7 +67,9 @@ function placeOf(fragment: string): LinkedPlace {
 
 export const linkedPlaces = (text: string): readonly LinkedPlace[] =>
   /#|&at=/.test(text)
-    ? [...text.matchAll(markdownLink), ...text.matchAll(bareLink)].map(([, , , fragment = ""]) => placeOf(fragment))
+    ? [markdownLink, definition, bareLink]
+        .flatMap((pattern) => [...text.matchAll(pattern)])
+        .map(([, , , fragment = ""]) => placeOf(fragment))
     : [];
 
 const plainLabel = "section";
@@ -50,21 +83,26 @@ export const headingKeys = (markdown: string): readonly string[] =>
   );
 
 const spellingsOf = (title: string): readonly string[] =>
-  [title, slugOf(title.replace(/\]\([^)]*\)/g, ""))].map(lettersAndDigits);
+  [title, title.replace(/^section\s+(?=\S)/i, ""), slugOf(title.replace(/\]\([^)]*\)/g, ""))].map(lettersAndDigits);
 
 /** A heading's link may end in its tag, which the label lacks. */
-const repeatsHeading = (label: string, heading: string): boolean =>
-  lettersAndDigits(label).includes(lettersAndDigits(heading).replace(/(?<=.)private$/, ""));
+function repeatsHeading(label: string, heading: string): boolean {
+  const words = lettersAndDigits(label);
+  const key = lettersAndDigits(heading);
+  const untagged = key.replace(/(?<=.)private.*$/, "");
+  // The outer levels of a nested tag remain.
+  return words.includes(untagged) || (untagged !== key && words !== "" && untagged.startsWith(words));
+}
 
 /** Takes a heading's key, and the file or session that a link names. */
 type HeadingTest = (key: string, file: string) => boolean;
 
 /**
  * Removes the heading from each link to one that is withheld. A `[[` link may lead anywhere in a vault, so it keeps
- * only a heading of `published` itself.
+ * only a heading of `published` itself. A link's definition may be in a part of `written` that is not published.
  */
-export function withoutHeadingNames(published: string, isWithheld: HeadingTest = () => false): string {
-  if (!hasHeadingLink(published) && linkedPlaces(published).length === 0) return published;
+export function withoutHeadingNames(published: string, isWithheld: HeadingTest, written = published): string {
+  if (!hasHeadingLink(published) && linkedPlaces(written).length === 0) return published;
   const shown = new Set(headingKeys(published));
   const isShown = (heading: string): boolean => shown.has(lettersAndDigits(heading));
   const withoutWikiNames = replaceInProse(published, wikiLink, ([link, file = "", path = "", bar = "", label = ""]) => {
@@ -74,14 +112,23 @@ export function withoutHeadingNames(published: string, isWithheld: HeadingTest =
     return `[[${[file, repeats ? "" : label].filter(Boolean).join(bar) || plainLabel}]]`;
   });
   const isKept = (key: string, file: string): boolean => shown.has(key) || !isWithheld(key, file);
-  const relabelled = replaceInProse(withoutWikiNames, markdownLink, ([link, label = "", file = "", fragment = ""]) => {
-    const { key } = placeOf(fragment);
-    if (isKept(key, file)) return link;
-    const words = repeatsHeading(label, key) ? plainLabel : label;
-    return file === "" ? words : `[${words}](${file})`;
-  });
-  return replaceInProse(relabelled, bareLink, ([link, opening = "", file = "", fragment = ""]) =>
-    isKept(placeOf(fragment).key, file) ? link : opening + (file || "#top"),
+  const withoutPlace = (link: string, label: string, to: Destination | undefined): string => {
+    if (!to || isKept(to.key, to.file)) return link;
+    const words = repeatsHeading(label, to.key) ? plainLabel : label;
+    return to.file === "" ? words : `[${words}](${to.file})`;
+  };
+  const withoutInline = replaceInProse(withoutWikiNames, markdownLink, ([link, label = "", file = "", fragment = ""]) =>
+    withoutPlace(link, label, { file, key: placeOf(fragment).key }),
+  );
+  const withoutDefinitions = replaceInProse(withoutInline, definition, ([link, , file = "", fragment = ""]) =>
+    isKept(placeOf(fragment).key, file) ? link : "",
+  );
+  const destinationOf = destinationsIn(written);
+  const withoutReferences = replaceInProse(withoutDefinitions, referenceLink, (reference) =>
+    withoutPlace(reference[0], reference[1] ?? "", destinationOf(reference)),
+  );
+  return replaceInProse(withoutReferences, bareLink, ([link, , file = "", fragment = ""]) =>
+    isKept(placeOf(fragment).key, file) ? link : file,
   );
 }
 
@@ -89,9 +136,18 @@ export function withoutHeadingNames(published: string, isWithheld: HeadingTest =
 export const withoutOtherFilesHeadings = (published: string): string =>
   withoutHeadingNames(published, (_, file) => /\.md$/i.test(file));
 
-/** For a note's text. The headings of a notes file, and of the vault around it, are never published. */
-export const withoutHeadingsInNote = (body: string, isWithheld: WithheldTest): string =>
-  withoutHeadingNames(body, (key, file) => /^$|\.md$/i.test(file) || isWithheld(key));
+/** A link to a session other than a built-in guide, as it is typed or copied. */
+const groupSession = /^session:[^/]*$|\/session\?|\/sessions\//;
+
+/**
+ * For a note's text. The headings of a notes file, and of the vault around it, are never published. A note may link to
+ * any season, so a session's heading or passage stays only if it is known to be published.
+ */
+export const withoutHeadingsInNote = (body: string, { isWithheld, isPublished }: KnownText): string =>
+  withoutHeadingNames(
+    body,
+    (key, file) => /^$|\.md$/i.test(file) || isWithheld(key) || (groupSession.test(file) && !isPublished(key)),
+  );
 
 /** Returns the links of a text whose heading, or whose label that repeats it, is missing from its public version. */
 export function withheldLinks(written: string, published: string): readonly WithheldLink[] {
@@ -103,7 +159,13 @@ export function withheldLinks(written: string, published: string): readonly With
   const labelled = [...written.matchAll(markdownLink)].flatMap(([link, label = "", , fragment = ""]) =>
     repeatsHeading(label, placeOf(fragment).key) ? { link, from: 0, to: link.length } : [],
   );
-  return [...wiki, ...labelled].filter(({ link }) => !published.includes(link));
+  const destinationOf = destinationsIn(written);
+  const referring = [...written.matchAll(referenceLink)].flatMap((reference) => {
+    const [link, label = ""] = reference;
+    const destination = destinationOf(reference);
+    return destination && repeatsHeading(label, destination.key) ? { link, from: 0, to: link.length } : [];
+  });
+  return [...wiki, ...labelled, ...referring].filter(({ link }) => !published.includes(link));
 }
 
 /** Leaves fences and code spans alone. `pattern` must be global. */
@@ -112,11 +174,13 @@ function replaceInProse(text: string, pattern: RegExp, replace: (match: RegExpEx
   let result = "";
   let at = 0;
   for (const match of text.matchAll(pattern)) {
+    const replacement = replace(match);
+    if (replacement === match[0]) continue;
     const above = text.slice(0, match.index).split("\n");
     const [rest = ""] = text.slice(match.index).split("\n", 1);
     const isInSpan = (above.at(-1) ?? "").split(/`+/).length % 2 === 0 && rest.includes("`");
     if (isInSpan || fenced.has(above.length - 1)) continue;
-    result += text.slice(at, match.index) + replace(match);
+    result += text.slice(at, match.index) + replacement;
     at = match.index + match[0].length;
   }
   return result + text.slice(at);

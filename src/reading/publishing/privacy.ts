@@ -16,16 +16,14 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 /**
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
  * does any level of a nested tag, as in "#work/private", a callout's or an admonition's type, and Dataview's fields.
+ * Tags ignore case, so every longer tag counts like "#privateNotes", unless it is a class's field or a URL's anchor.
  */
 const privateTag =
-  /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?![a-z\d])|\[!private(?:[_/-][\w/-]*)?[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
+  /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?!(?<=[\w./]#private)[a-z\d])(?:[_/-]?[a-z\d])*|\[!private[\w/-]*[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
 
-/** Spells "privateNotes" as "private-notes", since a vault's tags come in both styles. A class's field is no tag. */
-export const withTagsHyphenated = (text: string): string => text.replace(/(?<!\.#)([pP]rivate)(?=\p{Lu})/gu, "$1-");
+export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
 
-export const hasPrivateTag = (text: string): boolean => privateTag.test(withTagsHyphenated(text));
-
-export const withoutPrivateTags = (text: string): string => withTagsHyphenated(text).split(privateTag).join("");
+export const withoutPrivateTags = (text: string): string => text.split(privateTag).join("");
 
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>

@@ -25,9 +25,9 @@ import {
   withoutComments,
   withoutSyntaxComments,
 } from "./comments";
-import { hasHeadingLink, headingKeys, withoutHeadingNames } from "./heading-links";
+import { hasHeadingLink, headingKeys, labelKey, withoutHeadingNames } from "./heading-links";
 import { hasNoteLink, withoutCopiedLabels } from "./note-link-labels";
-import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags, withTagsHyphenated } from "./privacy";
+import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
 import { coveredRanges, withParagraphsJoined } from "./private-blocks";
 
 export interface AlsoWithheld {
@@ -72,6 +72,7 @@ export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): s
   const result = withoutHeadingNames(
     rest,
     (key) => headings.includes(key) || (rest !== text && headingKeys(text).includes(key)),
+    text,
   );
   return result === text ? markdown : result;
 }
@@ -263,16 +264,14 @@ function withUnusedDefinitions(
   return withUnusedDefinitions(new Set([...withheld, ...unused.flatMap(linesOfBlock)]), lines, blocks);
 }
 
-const labelKey = (label: string): string => label.trim().replace(/\s+/g, " ").toUpperCase();
-
 /** Enough for a banner, a comment, a title and a line of tags below it. */
 const headLines = 40;
 
 /** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
 const privateAmongTags =
-  /(?<![\p{L}\p{N}_-])private(?![a-z\d]|[_-](?:information[_-]retrieval|set[_-]intersection|key|cloud|blockchain))/iu;
+  /(?<![\p{L}\p{N}_-])private(?![_-]?(?:information[_-]?retrieval|set[_-]?intersection|key|cloud|blockchain))/iu;
 
-export const listsPrivate = (tags: string): boolean => privateAmongTags.test(withTagsHyphenated(tags));
+export const listsPrivate = (tags: string): boolean => privateAmongTags.test(tags);
 
 /** Returns the block that tags a text from below a final rule, as in many vaults. Only footnotes may follow. */
 function taggedFooter(blocks: readonly Block[], lines: readonly string[]): Block | undefined {

@@ -8,7 +8,7 @@ import { withoutComments } from "./comments";
 import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, type Public, publicSession } from "./privacy";
-import { nothingWithheld, shownTextOf, withheldAround, withheldIn } from "./withheld-passages";
+import { allPublished, shownTextOf, textAround, withheldIn } from "./withheld-passages";
 
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
@@ -44,7 +44,7 @@ function quotesPrivateText({ context }: Item, session: Session): boolean {
 
 /** A website's sessions have nothing private, so it passes none. */
 export function publicBrief(brief: ExportedBrief, session?: Session, season?: Season): Public<ExportedBrief> {
-  const isWithheld = session ? withheldAround(session, season ?? { sessions: [] }) : nothingWithheld;
+  const known = session ? textAround(session, season ?? { sessions: [] }) : allPublished;
   const [written = "", shown = ""] = session?.publicVersion ? [session, session.publicVersion].map(searchedTextOf) : [];
   const questions = new Set(session?.points.map(({ text }) => lettersAndDigits(text)));
   const isPrivate = (text: string): boolean => {
@@ -60,7 +60,7 @@ export function publicBrief(brief: ExportedBrief, session?: Session, season?: Se
       .map((item) => ({
         ...item,
         context: withoutComments(item.context),
-        text: withoutHeadingsInNote(withoutCopiedLabels(withoutComments(item.text)), isWithheld).trimEnd(),
+        text: withoutHeadingsInNote(withoutCopiedLabels(withoutComments(item.text)), known).trimEnd(),
       }))
       .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
   }));

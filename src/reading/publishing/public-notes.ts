@@ -5,10 +5,11 @@ import { withoutComments } from "./comments";
 import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
-import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
+import { isOnWithheldText, nothingKnown, type WithheldTest } from "./withheld-passages";
 
 /** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
-export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] {
+export function publicNotes(notes: readonly Note[], known = nothingKnown): readonly Public<Note>[] {
+  const { isWithheld } = known;
   // A heading is part of the summary, which may be private.
   const kept = notes.flatMap(({ underHeading: _heading, exposedComments: _comments, ...note }) => {
     if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
@@ -19,7 +20,7 @@ export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld
   const ids = new Set(kept.map(({ id }) => id));
   const relabelled = kept.map((note) => ({
     ...note,
-    body: withoutHeadingsInNote(withoutCopiedLabels(note.body, ids), isWithheld),
+    body: withoutHeadingsInNote(withoutCopiedLabels(note.body, ids), known),
   }));
   return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }

@@ -1,6 +1,8 @@
 // The part of a member's question that may reach the group, whether through its folder, a message or the clipboard.
+import { withoutHeadingsInNote } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, type Public } from "./privacy";
 import { publicText } from "./private-text";
+import type { KnownText } from "./withheld-passages";
 
 export const publicQuestionText = (text: string): string => publicText(text).trim();
 
@@ -18,4 +20,10 @@ export function publicQuestion<Question extends QuestionText>(question: Question
     throw new Error("This question is all in a comment. Remove the comment's marks to share it with the group.");
   const passage = hasPrivateMarks(question.passage ?? "") && { passage: undefined };
   return { ...question, text, ...passage } as Public<Question>;
+}
+
+/** A question in a file is filtered again with its season. One in a message is not, so its links are filtered here. */
+export function questionForChat<Question extends QuestionText>(question: Question, known: KnownText): Public<Question> {
+  const shown = publicQuestion(question);
+  return { ...shown, text: withoutHeadingsInNote(shown.text, known) };
 }

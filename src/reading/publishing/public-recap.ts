@@ -9,12 +9,14 @@ import type { Recap, RecapTopic } from "../meeting/recap";
 import type { Stop } from "../meeting/running-order";
 import { fixedTopics } from "../meeting/stop-topics";
 import { actionPrefix, openPrefix } from "../meeting/typed-line";
+import { withoutHeadingsInNote } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, type Public } from "./privacy";
 import { publicText } from "./private-text";
+import { nothingKnown } from "./withheld-passages";
 
 /** Returns minutes as lines of plain text, without pictures and without anything private. */
 export function minuteLines(minutes: string): readonly string[] {
-  const text = publicText(minutes);
+  const text = withoutHeadingsInNote(publicText(minutes), nothingKnown);
   const pictures = allBlocks(readBlocks(text)).filter((block) => block.kind === "fence" && block.info === "lab");
   const omitted = new Set(pictures.flatMap(linesOfBlock));
   return splitIntoLines(text)

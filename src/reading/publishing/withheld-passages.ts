@@ -10,6 +10,18 @@ export type WithheldTest = (passage: string) => boolean;
 
 export const nothingWithheld: WithheldTest = () => false;
 
+/** What a way out knows about the sessions that a note may quote or link to. */
+export interface KnownText {
+  readonly isWithheld: WithheldTest;
+  readonly isPublished: (passage: string) => boolean;
+}
+
+/** The default, so that a way out which passes nothing names no session's heading. */
+export const nothingKnown: KnownText = { isWithheld: nothingWithheld, isPublished: () => false };
+
+/** For a website's page, whose sessions have nothing private. */
+export const allPublished: KnownText = { isWithheld: nothingWithheld, isPublished: () => true };
+
 /** Passages are compared in runs of this many letters, because markup may interrupt a longer one in the source. */
 const runLength = 12;
 
@@ -34,12 +46,22 @@ export const withheldIn = memoize((session: Session): WithheldTest =>
   session.publicVersion ? withheldTest(shownTextOf(session), shownTextOf(session.publicVersion)) : nothingWithheld,
 );
 
+const textOf = (sessions: readonly Session[]): string => sessions.map(shownTextOf).join("\n");
+
+/** Returns a test for the words that the public version of one of `sessions` has. */
+export function publishedIn(sessions: readonly Session[]): KnownText["isPublished"] {
+  let letters: string | undefined;
+  return (passage) =>
+    (letters ??= lettersAndDigits(textOf(sessions.map(publicSession)))).includes(lettersAndDigits(passage));
+}
+
 /** Also recognises the private text of the season's other sessions, as its website does. */
-export function withheldAround(session: Session, { sessions }: Pick<Season, "sessions">): WithheldTest {
-  if (!sessions.some(({ publicVersion }) => publicVersion)) return withheldIn(session);
-  const textOf = (some: readonly Session[]): string => some.map(shownTextOf).join("\n");
+export function textAround(session: Session, { sessions }: Pick<Season, "sessions">): KnownText {
+  const guides = session.borrowed?.map((guide) => guide.session) ?? [];
+  const isPublished = publishedIn([session, ...sessions, ...guides]);
+  if (!sessions.some(({ publicVersion }) => publicVersion)) return { isWithheld: withheldIn(session), isPublished };
   const inSeason = withheldTest(textOf(sessions), textOf(sessions.map(publicSession)));
-  return (passage) => withheldIn(session)(passage) || inSeason(passage);
+  return { isWithheld: (passage) => withheldIn(session)(passage) || inSeason(passage), isPublished };
 }
 
 export function isOnWithheldText({ body, answers, target }: Note, isWithheld: WithheldTest): boolean {

@@ -3,3 +3,4 @@
 export { selectNotes } from "../../reading/export/note-selections";
 export { publicBrief } from "../../reading/publishing/public-brief";
 export { publicQuestion, publicQuestionText } from "../../reading/publishing/public-question";
+export { allPublished } from "../../reading/publishing/withheld-passages";

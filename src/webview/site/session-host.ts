@@ -195,8 +195,8 @@ function offerExport(data: SessionData, notes: BrowserNotes): void {
       );
     };
     const choose = async (): Promise<void> => {
-      const { selectNotes } = await loadPrivacyFilter();
-      const { paper, private: all } = selectNotes(notes.all());
+      const { allPublished, selectNotes } = await loadPrivacyFilter();
+      const { paper, private: all } = selectNotes(notes.all(), allPublished);
       download(paper, JSON.stringify(all.notes) === JSON.stringify(paper.notes) ? undefined : all);
     };
     announceFailure(choose());

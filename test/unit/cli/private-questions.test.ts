@@ -104,6 +104,19 @@ it.each([
     await expectOnlyPlain(season(first, {}, "Members", `## Minutes\n\n${minutes}\n\n### Other\n\n- PLAIN\n`), "2.md");
 });
 
+it.each([
+  ["words", "::: point s2.members.1\nWhen, ALIKE?\n:::\n", "### When, ALIKE?"],
+  ["id", point(2, "Why, ALIKE?"), "<!-- point: s1.members.2 -->\n### Why, ALIKE?"],
+])("shades and reports the minutes that a question loses by sharing a private one's %s", async (_, own, heading) => {
+  const second = `## Discussion\n\n${own}\n## Minutes\n\n${heading}\n\n- SECRET\n\n### Other\n\n- PLAIN\n`;
+  const folder = season(point(2, "When, ALIKE? #private"), {}, "Members", second);
+  await expectOnlyPlain(folder, "2.md");
+  const source = await readSeasonFolder(folder, known);
+  const html = renderPage(source.season, source.season.sessions[1]!, [], known);
+  expect(html).toMatch(/ data-private=[^>]*>(?:<[^>]*>|\s)*SECRET/);
+  expect(redactSeason(source, undefined, known, Date.now()).withheld.join()).toMatch(/lines of 2\.md/);
+});
+
 const copied = "vscode://idsrg.reading-group/session?id=s1&season=club&at=";
 const long = "word ".repeat(20);
 
@@ -123,6 +136,7 @@ it.each([
     "[this](session:s1#who-leaves-secret)",
   ],
   ["a heading, by reference", "## SECRET #private", "[this][1]\n\n[1]: session:s1#secret-private"],
+  ["a heading, by a reference's label", "## SECRET #private", "[SECRET][1]\n\n[1]: session:s1#secret-private"],
   ["a heading, as it is copied", "## SECRET #private", `[this](${copied}section-secret-private)`],
   ["a passage", "Our SECRET plan. #private", "[this](session:s1#:~:text=Our%20SECRET%20plan)"],
   ["a passage, as it is copied", "Our SECRET plan. #private", `[this](${copied}%3A~%3Atext%3DOur%2520SECRET%2520plan)`],

@@ -2,7 +2,8 @@
 import * as vscode from "vscode";
 import { stringOrEmpty } from "../../../base/json";
 import { questionMessage } from "../../../reading/chat/message-format";
-import { publicQuestion } from "../../../reading/publishing/public-question";
+import { questionForChat } from "../../../reading/publishing/public-question";
+import { textAround } from "../../../reading/publishing/withheld-passages";
 import { writePlaceLink } from "../../../wire/link-text";
 import type { askHostContract } from "../../../wire/meeting";
 import { deliverQuestion } from "../../../wire/question-url";
@@ -47,7 +48,8 @@ export const askHandlers = (
     }
     const pageUrl =
       sessionWebLink(entry) ?? writePlaceLink(linkBase, { kind: "session", id: session.id, season: seasonName });
-    const outcome = await deliverQuestion(questionMessage(publicQuestion(question), pageUrl), {
+    const shown = questionForChat(question, textAround(session, season));
+    const outcome = await deliverQuestion(questionMessage(shown, pageUrl), {
       destination: route === "copy" ? undefined : season.ask,
       sessionTitle: session.title,
       copy: (text) => vscode.env.clipboard.writeText(text),

@@ -88,7 +88,7 @@ describe("a first line that keeps its id", () => {
 });
 
 describe("#private", () => {
-  const published = (file: NoteFileContents) => publicNotes(read(file), () => false).map(({ id }) => id);
+  const published = (file: NoteFileContents) => publicNotes(read(file)).map(({ id }) => id);
 
   it.each(["- [ ] **Question** #private", "## [ ] Question #private"])(
     "in %j keeps the note off the website",

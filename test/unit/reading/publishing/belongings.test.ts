@@ -6,7 +6,9 @@ import { withoutPrivateParts } from "../../../../src/reading/publishing/private-
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
-import { withheldAround } from "../../../../src/reading/publishing/withheld-passages";
+import { questionForChat } from "../../../../src/reading/publishing/public-question";
+import { minuteLines } from "../../../../src/reading/publishing/public-recap";
+import { textAround } from "../../../../src/reading/publishing/withheld-passages";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/session/read-season";
 
@@ -40,6 +42,48 @@ describe("a link to a heading", () => {
     "```\nlist[[#x]]\n```",
   ])("%j stays", (text) => expect(withoutPrivateText(text + sections)).toContain(text));
 
+  it.each([
+    ["[qq plans][1]", "[1]: #qq-plans", "section"],
+    ["[later][One]", '[one]: <#qq-plans> "qq"', "later"],
+    ["[qq plans][]", "[qq plans]: session:s1#qq-plans", "[section](session:s1)"],
+    ["[QQ plans]", "> [qq plans]: #qq-plans-private", "section"],
+  ])("%s, with %s, is published as an inline link is", (link, definition, shown) => {
+    for (const text of [`${link}\n\n${definition}${sections}`, `${link}${sections}\n${definition}\n`]) {
+      expect(withoutPrivateText(text).split("\n")[0]).toBe(shown);
+      expect(withoutPrivateText(text)).not.toMatch(/qq/i);
+    }
+  });
+
+  it.each([
+    ["qq (old) #private", "[qq (old)](#qq%20(old))"],
+    ["qq #private", "[later](#qq 'a title')"],
+    ["qq #private-notes", "[qq](#qq-private-notes)"],
+    ["qq #privateNotes", "[qq](#qq)"],
+    ["qq #work/private", "[qq](#qq-work-private)"],
+    ["Section qq #private", "[later](#section-qq)"],
+  ])("“%s” is not named by %s", (heading, link) =>
+    expect(withoutPrivateText(`${link}\n\n## ${heading}\n`)).not.toContain("qq"),
+  );
+
+  it("is lost from a note unless its words are known to be published", () => {
+    const note = {
+      id: "n-a",
+      kind: "note",
+      done: false,
+      target: { session: "s1" },
+      created: "",
+      modified: "",
+    } as const;
+    const kept = "[b](session:classics/raft#terms) [c](paper.pdf#page=3)";
+    const body = `[qq](session:s9#qq) vscode://idsrg.reading-group/session?id=s9&season=other&at=section-qq ${kept}`;
+    const session = sessionOf("## Open sea");
+    for (const known of [undefined, textAround(session, { sessions: [session] })]) {
+      const [shown] = publicNotes([{ ...note, body }], known);
+      expect(shown?.body).not.toContain("qq");
+      expect(shown?.body).toContain(kept);
+    }
+  });
+
   it("loses the heading in a file without tags, in a field and in a note", () => {
     const body = "See [[Diary#qq]].";
     expect(withoutPrivateParts(`---\nrecap: ["${body}"]\n---\n${body}`)).not.toContain("qq");
@@ -53,9 +97,9 @@ describe("a link to a heading", () => {
     } as const;
     expect(publicNotes([{ ...note, body }])).toMatchObject([{ body: "See [[Diary]]." }]);
     const links = "[a](#qq) [b](Diary.md#qq) [c](session:s1#qq) [d](session:s1#open) [e](#^n-a)";
-    expect(publicNotes([{ ...note, body: links }], (text) => text === "qq")).toMatchObject([
-      { body: "a [b](Diary.md) [c](session:s1) [d](session:s1#open) [e](#^n-a)" },
-    ]);
+    expect(
+      publicNotes([{ ...note, body: links }], { isWithheld: (text) => text === "qq", isPublished: () => true }),
+    ).toMatchObject([{ body: "a [b](Diary.md) [c](session:s1) [d](session:s1#open) [e](#^n-a)" }]);
   });
 });
 
@@ -79,7 +123,24 @@ it("an exported note or brief names no private heading of any session, and no he
   } as const;
   const brief = { title: "", subtitle: "", lists: [{ title: "", items: [{ context: "", text: body }] }] };
   expect(publicBrief(brief, session, season).lists[0]?.items).toMatchObject([{ text: shown }]);
-  expect(publicNotes([note], withheldAround(session, season))).toMatchObject([{ body: shown }]);
+  expect(publicNotes([note], textAround(session, season))).toMatchObject([{ body: shown }]);
+});
+
+it.each(["#privatenotes", "#private-notes", "#private/hr"])("%s covers a question's minutes", (tag) => {
+  const body = `::: point s1.members.1\nqq? ${tag}\n:::\n\n## Minutes\n\n### qq?\n\n- qq\n`;
+  expect(publicSession(sessionOf(body, "groups: [{ id: members, title: Ours }]\n")).body).not.toContain("qq");
+});
+
+it("a tag among a file's properties counts in any case", () =>
+  expect(withoutPrivateParts("---\ntags: [privatenotes]\n---\nqq")).toBe(""));
+
+it("a question or recap that goes to a chat names no private heading", () => {
+  const session = sessionOf("## Open sea\n\n## qq plans #private\n");
+  const text = "[qq plans](session:s1#qq-plans-private)";
+  const open = "[a](session:s1#open-sea)";
+  const question = questionForChat({ text: `${text} ${open}` }, textAround(session, { sessions: [] }));
+  expect(question.text).toBe(`[section](session:s1) ${open}`);
+  expect(minuteLines(`- ${text}`)).toEqual(["[section](session:s1)"]);
 });
 
 it("a private reading takes its sections, questions and groups with it", () => {

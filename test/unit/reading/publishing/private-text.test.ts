@@ -24,10 +24,14 @@ it.each([
   "_Ill #private_",
   "#privateです",
   "#privateNotes",
+  "#privatenotes",
+  "#PRIVATENOTES",
+  "#work/privatenotes",
+  "> [!privatenotes]",
   "#work/PrivateNotes",
 ])("%s is tagged as private", (text) => expect(hasPrivateTag(text)).toBe(true));
 
-it.each(["private", "# private", "#privateer", "#PRIVATEER", "this.#privateField"])(
+it.each(["private", "# private", "this.#privateField", "https://a.example/api#privateKey"])(
   "%s is not tagged as private",
   (text) => expect(hasPrivateTag(text)).toBe(false),
 );

@@ -6,7 +6,7 @@ import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { withheldTest } from "../../../../src/reading/publishing/withheld-passages";
 
 const written = "Leases *expire* in time.\n\nIs our [ledger](a.md) losing writes in time? #private\n\nClocks drift.";
-const isWithheld = withheldTest(written, withoutPrivateText(written));
+const known = { isWithheld: withheldTest(written, withoutPrivateText(written)), isPublished: () => false };
 
 const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
 const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
@@ -19,7 +19,7 @@ it.each([
   ["a highlight on one private word", on("ledger")],
   ["a highlight that runs on into a private line", on("expire in time. Is")],
   ["a view on a private question", note("Is our ledger losing writes in time?\n\nYes.", { answers: "point:1" })],
-])("a website withholds %s", (_, withheld) => expect(publicNotes([withheld], isWithheld)).toEqual([]));
+])("a website withholds %s", (_, withheld) => expect(publicNotes([withheld], known)).toEqual([]));
 
 it.each([
   ["a highlight on public text, with its context", on("expire", "Leases ", " in time.")],
@@ -27,13 +27,13 @@ it.each([
   ["a highlight in a built-in guide", on("A leader sends heartbeats")],
   ["a note that happens to use private words", note("We fear losing writes in time.")],
   ["an answer that happens to use them", note("Why?\n\nIt is losing writes in time.", { answers: "check:1" })],
-])("a website publishes %s", (_, shown) => expect(publicNotes([shown], isWithheld)).toEqual([shown]));
+])("a website publishes %s", (_, shown) => expect(publicNotes([shown], known)).toEqual([shown]));
 
 it.each([
   ["time", "expire in ", ". Is our"],
   ["Clocks drift", "time? #private ", "."],
 ])("a highlight on “%s” is published without the private text beside it", (exact, prefix, suffix) =>
-  expect(publicNotes([on(exact, prefix, suffix)], isWithheld)).toEqual([on(exact)]),
+  expect(publicNotes([on(exact, prefix, suffix)], known)).toEqual([on(exact)]),
 );
 
 it.each([

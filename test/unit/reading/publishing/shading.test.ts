@@ -147,6 +147,7 @@ it.each([
   ["a reading's venue", "  - id: qq5qq", "  - id: b\n    title: zz40zz\n    venue: qq41qq #private\n$&"],
   ["the presenter and the place", "number: 1", "$&\npresenter: qq40qq #private\nwhere: qq41qq #private"],
   ["a heading in a link", "zz13zz", "$& [[#qq33qq]] [[zz40zz#qq41qq|zz42zz]] [qq33qq](#qq33qq) [[#zz26zz]]"],
+  ["a reference link", "zz13zz", "$& [qq40qq][1]\n\n[1]: #qq40qq\n\n#### qq40qq #private\n\n#### Next"],
 ])("shades the private words of %s", (_, before, after) => {
   const text = source.replace(before, after);
   const { shaded, plain } = wordsOn(text);

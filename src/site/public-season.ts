@@ -6,7 +6,7 @@ import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/te
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { publicNotes } from "../reading/publishing/public-notes";
-import { withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
+import { type KnownText, publishedIn, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import { withSuggestedSimulation } from "../reading/ideas/suggest-simulation";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
@@ -45,13 +45,14 @@ export async function publishableSeason(
   const written = { ...source.season, pages: source.pages, about: source.about };
   const redacted = withoutCallLinks(written, [...source.callUrls, ...(await readMovedCalls(folder))]);
   const { pages, about: ownText, ...own } = mayPublish(written, "call-links") ? written : redacted;
+  const guides = [...builtIn, ...ownGuides];
   const isShipped = builtIn.includes(source.season);
   const season = publicSeason(
     isShipped
       ? own
       : {
           ...own,
-          sessions: own.sessions.map((each) => withSuggestedSimulation(borrowGuides(each, [...builtIn, ...ownGuides]))),
+          sessions: own.sessions.map((each) => withSuggestedSimulation(borrowGuides(each, guides))),
         },
   );
   const calls: Disclosure = mayPublish(written, "call-links")
@@ -63,7 +64,8 @@ export async function publishableSeason(
     (callTest ??= withheldTest(JSON.stringify(written.sessions), JSON.stringify(own.sessions)))(passage);
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
-  const notes = await readSeasonNotes(source, season, registry, isWithheld);
+  const isPublished = publishedIn([season, ...guides].flatMap(({ sessions }) => sessions));
+  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished });
   const files = new SeasonFiles({ folder, path, season, pages });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -247,8 +249,9 @@ function describeCommented(notes: readonly Note[], { number }: Session): string 
 async function readSeasonNotes(
   { folder, notesOnPrivateParts }: RedactedFolder,
   season: Season,
+  guides: readonly Season[],
   registry: LabRegistry,
-  isWithheld: WithheldTest,
+  known: KnownText,
 ): Promise<Disclosure & { readonly bySession: SiteSeason["notes"]; readonly filtered: readonly FilteredText[] }> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const files = await readNotesFolder(notesFolder);
@@ -259,9 +262,11 @@ async function readSeasonNotes(
   const copies = new Array<string>();
   let withheldCount = 0;
   for (const session of season.sessions) {
-    const { notes: all, skipped } = await notesOn(files, session, (texts) => notesOnPrivateParts(session.id, texts));
+    const { notes: all, skipped } = await notesOn(files, session, (texts) =>
+      notesOnPrivateParts(session.id, texts, guides),
+    );
     copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
-    const shown = mayPublish(season, "notes") ? publicNotes(all, isWithheld) : [];
+    const shown = mayPublish(season, "notes") ? publicNotes(all, known) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
     const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");

@@ -16,9 +16,10 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 /**
  * More generous than the rule for tags: one in brackets, italics or code, or after a full stop, counts too. So
  * does any level of a nested tag, as in "#work/private", a callout's or an admonition's type, and Dataview's fields.
+ * Tags ignore case, so every longer tag counts like "#privateNotes", unless it is a class's field or a URL's anchor.
  */
 const privateTag =
-  /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?![a-z\d])|\[!private(?:[_/-][\w/-]*)?[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
+  /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?!(?<=[\w./]#private)[a-z\d])(?:[_/-]?[a-z\d])*|\[!private[\w/-]*[\]|]|\bprivate::[ \t]*(?:true|yes)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
 
 export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
 
@@ -44,14 +45,14 @@ export const publicSession = (session: Session): Public<Session> =>
 const lackingIn = <T extends { readonly id: string }>(shown: readonly T[], written: readonly T[]): readonly T[] =>
   written.filter(({ id }) => !shown.some((each) => each.id === id));
 
-/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its private question files. */
+/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its season's private questions. */
 export function privatePoints(
   session: Session,
   shown = session.publicVersion ?? session,
 ): readonly Pick<DiscussionPoint, "id" | "text">[] {
   const groups = lackingIn(shown.groups, session.groups).map(({ id }) => id);
   const published = shown.points.filter(({ group }) => !groups.includes(group));
-  return [...lackingIn(published, session.points), ...(session.privateQuestions ?? [])];
+  return [...lackingIn(published, session.points), ...(session.seasonSecrets?.points ?? [])];
 }
 
 export const isPrivateReading = (session: Session, id: string | undefined): boolean =>

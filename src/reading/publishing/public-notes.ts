@@ -2,13 +2,14 @@
 import { linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
-import { withoutHeadingNames } from "./heading-links";
+import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
-import { isOnWithheldText, nothingWithheld, type WithheldTest } from "./withheld-passages";
+import { isOnWithheldText, nothingKnown, type WithheldTest } from "./withheld-passages";
 
 /** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
-export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld): readonly Public<Note>[] {
+export function publicNotes(notes: readonly Note[], known = nothingKnown): readonly Public<Note>[] {
+  const { isWithheld } = known;
   // A heading is part of the summary, which may be private.
   const kept = notes.flatMap(({ underHeading: _heading, exposedComments: _comments, ...note }) => {
     if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
@@ -17,11 +18,9 @@ export function publicNotes(notes: readonly Note[], isWithheld = nothingWithheld
     return wasOnlyComment ? [] : [shown];
   });
   const ids = new Set(kept.map(({ id }) => id));
-  // The headings of a notes file, and of the vault around it, are never published.
-  const isPrivateHeading = (key: string, file: string): boolean => /^$|\.md$/i.test(file) || isWithheld(key);
   const relabelled = kept.map((note) => ({
     ...note,
-    body: withoutHeadingNames(withoutCopiedLabels(note.body, ids), isPrivateHeading),
+    body: withoutHeadingsInNote(withoutCopiedLabels(note.body, ids), known),
   }));
   return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
 }

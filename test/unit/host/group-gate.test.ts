@@ -117,7 +117,7 @@ describe("the gate", () => {
       await isRefused(writeFile(uri, "Fine.\nSalary (#Private)")),
       await isRefused(new SharedTextFiles().change(uri, () => "Salary #private")),
       await isRefused(passGate(uri, { content: new Uint8Array(1), isPersonal: true })),
-      await isRefused(writeFile(uri, "A #privateer.")),
+      await isRefused(writeFile(uri, "A private word.")),
     ]).toEqual([isGuarded, isGuarded, isGuarded, false]);
   });
 
@@ -295,6 +295,19 @@ it("minutes reach the session without their private lines, even under a question
     await openBoats(services)
   ).call("syncMinutes", { changes: [{ ...change, text: "- Agreed\n- SECRET #private" }] });
   expect([filesWith("Agreed"), filesWith("SECRET")]).toEqual([["sessions/spring/1-boats.md"], []]);
+});
+
+it("the meeting's page is sent no minutes on another session's private question", async () => {
+  const head = "---\nid: s9\nnumber: 9\ntitle: Oars\nwhen: soon\ngroups: [{ id: g, title: Ours }]\n---\n";
+  const files = { "/club/sessions/spring/9-oars.md": `${head}::: point s9.g.1\nWho? #private\n:::\n` };
+  const { services } = await openClub({ files });
+  const changes = ["SECRET", "Plain"].map((text, at) => {
+    return { question: { id: `s9.g.${at + 1}`, text: "Carried over" }, base: noMinutes, answered: false, text };
+  });
+  await (await openBoats(services)).call("syncMinutes", { changes });
+  await services.library.refresh();
+  const { minutes } = await (await openBoats(services)).call("syncMinutes", { changes: [] });
+  expect(minutes).toEqual({ "s9.g.2": { text: "Plain", answered: false } });
 });
 
 it.each(["/reader/page.csv", "/club/page.csv"])("%s is imported without its private row", async (path) => {

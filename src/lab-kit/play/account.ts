@@ -4,7 +4,7 @@ import { deepEqual } from "../../kernel/canonical";
 import type { Phrase } from "../../kernel/phrase";
 import type { TraceEvent } from "../../kernel/trace";
 import { applyVocabulary, formatPhrase, type Presenter } from "../../views/presenter";
-import { sharePredicate, withSharedSubject } from "../../views/shared-subject";
+import { withSharedSubject } from "../../views/shared-subject";
 import { isFault } from "../story/generic-situation";
 import { stepSummaryOf } from "../story/step-summary";
 import { flightsAt } from "./flights";
@@ -65,10 +65,11 @@ function effectLines(turn: Turn, events: readonly TraceEvent[], presenter: Prese
     const sentence = formatPhrase(phrase, presenter);
     if (isHousekeeping(event, phrase) || sentence === "" || told.slice(-MEMORY).includes(sentence)) continue;
     told.push(sentence);
-    if (sharePredicate(phrase, alike[0] ?? [])) lines.pop();
-    else alike = [];
+    const shared = withSharedSubject(phrase, [...alike, phrase], turn.run.model.nodes);
+    if (shared === phrase) alike = [];
+    else lines.pop();
     alike.push(phrase);
-    const text = formatPhrase(withSharedSubject(phrase, alike, turn.run.model.nodes), presenter);
+    const text = formatPhrase(shared, presenter);
     lines.push({ at: event.index + 1, kind: isFault(event.action) ? "fault" : "effect", text });
   }
   return lines;

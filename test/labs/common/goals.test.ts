@@ -7,7 +7,7 @@ import { isWaitingForUser } from "../../../src/lab-kit/play/opening";
 import { replayTurn } from "../../../src/lab-kit/play/replay-turn";
 import { canBeShown } from "../../../src/lab-kit/play/show-me";
 import { startChallenge } from "../../../src/lab-kit/play/start";
-import { isAtRest, latestMove, rewind, type Turn } from "../../../src/lab-kit/play/turn";
+import { isAtRest, isManual, latestMove, movesOf, rewind, type Turn } from "../../../src/lab-kit/play/turn";
 import { openTurn } from "../../../src/webview/player/state/opening";
 import { update } from "../../../src/webview/player/turn/state";
 import { isExhaustive } from "../../sample";
@@ -67,6 +67,15 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the goals of %s:
       const opened = startChallenge(lab, id);
       const isReady = !opening || isAtRest(opened) || isWaitingForUser(opened);
       expect([opened.won, reached(opened), isReady], id).toEqual([[], false, true]);
+    }
+  });
+
+  it("stop the clock wherever their solution catches a message", () => {
+    for (const { id } of lab.play.challenges) {
+      const solved = solve(lab, id);
+      const catches = movesOf(solved).filter(({ move }) => move.kind === "hold" || move.kind === "drop");
+      const rushed = catches.filter(({ before }) => !isManual(solved) && !isWaitingForUser(rewind(solved, before)));
+      expect(rushed, id).toEqual([]);
     }
   });
 

@@ -7,6 +7,8 @@ import { act, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/tur
 import { labs } from "../../../src/labs";
 import { testedRows } from "../selection";
 
+const paid = "Let Attacker pay; Let A find a block";
+
 /** Makes the moves with these labels, and lets the run come to rest after each. */
 function play(id: string, labels: string): Turn {
   let turn = startTurn(labs.find((lab) => lab.id === id)!);
@@ -22,7 +24,7 @@ it.each(
   testedRows([
     ["fast-paxos", "Crash A; Isolate Ann; Isolate Lead", "Reconnect Lead"],
     ["fast-paxos", "Isolate Ann; Pause A; Pause B; Pause C", "Resume A"],
-    ["chain-replication", "Query C", "Send the update “paid” to A"],
+    ["chain-replication", "Query C", "Send the update “buy tea” to A"],
     ["chain-replication", "Isolate B; Query C", "Reconnect B"],
     ["gfs", "Crash S2; Isolate Master; Let Ann append a record", "Reconnect Master"],
     ["kafka", "Crash A; Isolate B; Pause C", "Resume C"],
@@ -45,9 +47,13 @@ it.each(
     ["kafka", "Crash Controller; Crash A", "Only the controller can replace it."],
     ["mapreduce", "Crash W1; Isolate W2; Pause W3", "W1 is down, W3 is paused, and W2 is cut off"],
     ["fast-paxos", "Crash A; Crash B; Pause C", "at least 3 voters. A and B are down, and C is paused."],
-    ["bitcoin", "Let Attacker forge blocks", "can start a new secret branch"],
-    ["bitcoin", "Let Attacker spend again", "can start a new secret branch"],
-    ["bitcoin", "Isolate Shop; Let B find a block", "As far as the shop knows, the payment has 1 confirmation"],
+    ["bitcoin", `${paid}; Let Attacker forge blocks`, "can start a new secret branch"],
+    ["bitcoin", `${paid}; Let Attacker spend again`, "can start a new secret branch"],
+    [
+      "bitcoin",
+      `${paid}; Isolate Shop; Let B find a block`,
+      "As far as the shop knows, the payment has 1 confirmation",
+    ],
     ["physical-clocks", "Isolate P0; Let P0 call P1", "P0's call did not get through."],
     [
       "physical-clocks",

@@ -11,6 +11,7 @@ import { verdictOf, winOf } from "../../../src/lab-kit/play/win";
 import type { SetupOverrides } from "../../../src/lab-kit/settings";
 import { accountText } from "../../../src/lab-kit/story/describe-state";
 import { findLab } from "../../../src/labs/index";
+import { labelLines } from "../drawn-board";
 import { testedRows } from "../selection";
 
 /** Plays "lab" or "lab/goal". Each move waits for a rest, or for the number of steps that precedes it, as in "2:". */
@@ -46,6 +47,7 @@ it.each(
     ["spanner", "Let Ann write at A1; 0:crash A1; 0:crash A2", "Ann has had no reply"],
     ["chain-replication", `cut B C; ${update}; crash C`, "the writer has had no reply"],
     ["bitcoin", "Let Attacker pay; Let A find a block; Let Attacker spend again", "The shop rejects"],
+    ["fast-paxos", "Let Ann propose tea", "E votes for tea"],
     ["raft", "Send the command “x=2” to S1", "acknowledgement, S1 commits “x=2”"],
   ]),
 )("%s, after “%s”, tells “%s”", (id, moves, expected) => {
@@ -58,6 +60,15 @@ it("lets a Paxos leader time out and succeed while its request to a crashed serv
   const held = attempt("paxos/twoValues", "0:crash Lima");
   expect(outlookOf(held).detail).toContain("leaves out Rome");
   expect(outlookOf(settle(held)).headline).toContain("have chosen tea");
+});
+
+it("lets both values win for a reader who holds messages as the hint says, although time passes", () => {
+  const racing = attempt("paxos/twoValues", "0:Propose coffee at Rome", { off: ["promise"] });
+  const [late, warning] = racing.run.last.packets.filter(({ to, message }) =>
+    (message as { type: string }).type === "BeginBallot" ? to === "Lima" : to === "Oslo",
+  );
+  const held = settle(act(racing, { kind: "hold", id: warning!.id }));
+  expect(act(held, { kind: "deliver", id: late!.id }).won).toContain("twoValues");
 });
 
 it("keeps each Paxos server's first request when another server proposes", () => {
@@ -79,10 +90,33 @@ it("explains a win with the values of no earlier violation", () => {
   const moves = "Let P0 tick; Let P0 tick; Let P0 tell P1";
   const turn = settle(attempt("clocks/laterSmaller", moves, { off: ["IR2"] }));
   expect(verdictOf(winOf(turn)!, turn.lab.presenter)).not.toContain("sent at time 1");
+  expect(labelLines(turn, true)).toContain(
+    "callout: Received before it was sent | P1 ignored the message's timestamp.",
+  );
 });
 
 it("leaves the renewals of an idle lease out of the account", () => {
   const turn = settle(attempt("locks", "Let A acquire the lock"));
   expect(turn.run.steps.filter(({ action }) => action.type === "fire").length).toBeGreaterThan(3);
   expect(accountOf(turn, turn.lab.presenter).filter(({ text }) => text.includes("extend"))).toEqual([]);
+});
+
+const labelsAfter = (name: string, moves: string, changes?: SetupOverrides): string =>
+  labelLines(settle(attempt(name, moves, changes)), true).join("\n");
+
+it("draws a commit wait that a crash has interrupted, and does not call that write ordered", () => {
+  const labels = labelsAfter("spanner/undercut", "Let Ann write at A1; 0:crash A1");
+  expect(labels).toMatch(/flag A: timestamp 117[^]*reply A: is never told/);
+  expect(labels).not.toContain("Later write, later timestamp");
+});
+
+it("keeps Spanner's timestamp order up to date after a violation", () => {
+  const moves = "Let Ben write at B1; Let Ann write at A1";
+  expect(labelsAfter("spanner/undercut", moves, { off: ["wait"] })).toContain("order A1.2: Ann");
+});
+
+it("points at the block that spends a coin again, not at the shorter chain", () => {
+  expect(labelsAfter("bitcoin/double-spend", "Let Attacker spend again")).toMatch(
+    /callout: X3 is invalid .*“Reject coins that are already spent”/,
+  );
 });

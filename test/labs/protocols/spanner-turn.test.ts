@@ -47,7 +47,7 @@ it.each([
 });
 
 it("credits the group, not the clocks, when Ben's write follows Ann's in the same log", () => {
-  const turn = without("wait");
+  const turn = without("wait", "two-groups#applied");
   expect(outlookOf(turn).detail).toContain("both groups have this write");
   expect(outlookOf(turn).offer).toEqual(writeAt("A1"));
   const labels = labelsOf(settle(act(turn, writeAt("B1"))));

@@ -121,10 +121,10 @@ it("finds a gap behind a head whose own history ends with a repeated update", ()
   expect(verdictOn(run, "prefix")).toMatch(/^violated/);
 });
 
-it("requires the crashed server to have held the update that is resent", () => {
-  const resends = (step: number) => winsChallenge("chain-replication/resent", [`0:${send("paid")}`, `${step}:crash B`]);
-  // The opening takes seven steps.
-  expect([resends(9), resends(10)]).toEqual([false, true]);
+it("credits a rescue only if the crash stops the update, before or after it reaches the server", () => {
+  const resends = (step: number) =>
+    winsChallenge("chain-replication/resent", [`0:${send("buy tea")}`, `${step}:crash B`]);
+  expect([2, 3, 4].map(resends)).toEqual([true, true, false]);
 });
 
 it("refuses an update that was sent before both its sender and its receiver crashed and rejoined", () => {

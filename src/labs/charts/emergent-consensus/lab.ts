@@ -36,7 +36,7 @@ export default defineStudy<Settings>({
   paper:
     "Team Rocket, “Snowflake to Avalanche: A Novel Metastable Consensus Protocol Family for Cryptocurrencies”, 2018",
   summary:
-    "A hundred nodes start out split between two values. Compare agreeing through a leader with agreeing by repeatedly sampling a few peers.",
+    "Many nodes start out split between two values. Compare agreeing through a leader with agreeing by repeatedly sampling a few peers.",
   simplifications: [
     "All nodes act in rounds, and nodes that have decided still answer.",
     "Signature checks take no time here, although they dominate in real systems.",

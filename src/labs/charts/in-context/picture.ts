@@ -111,7 +111,7 @@ function promptMarks(data: Data, width: number, height: number, progress: number
         `M${source.x + source.width + 14} ${source.y}C${bend} ${source.y} ${bend} ${last.y} ${last.x + last.width + 18} ${last.y}m8 -6l-8 6l9 5`,
         { stroke: "orange", weight: 2, opacity: copied },
       ),
-    kit.text({ x: 18, y: 58 + rows * pitch }, isRight ? `✓ ${how}` : `✗ ${how}: it is at the ${expected}`, {
+    kit.text({ x: 18, y: 58 + rows * pitch }, isRight ? `✓ ${how}` : `✗ ${how}. The right answer is the ${expected}.`, {
       size: width < 400 ? 13 : 14,
       colour: isRight ? "green" : "red",
       opacity: copied,

@@ -70,16 +70,19 @@ function branchesOf(blocks: readonly Block[]): ReadonlyMap<string, Branch> {
   return branches;
 }
 
-function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view: Facts): CellMark {
+/** Returns why honest nodes reject a block, or undefined if they accept it. */
+function flawOf({ id, hasWork }: Block, blocks: readonly Block[], { rules }: Facts) {
+  if (rules.work && !hasWork) return { note: "no proof-of-work", rule: "Require proof-of-work" };
+  const isRespent = rules.unspent && spendsIn(chainTo(id, blocks) ?? []).length > 1;
+  return isRespent ? { note: "coin already spent", rule: "Reject coins that are already spent" } : undefined;
+}
+
+function blockCell(block: Block, blocks: readonly Block[], view: Facts): CellMark {
+  const { id, pays, hasWork } = block;
   const { chain } = view.stateOf("Shop");
   const spends = spendsIn(chainTo(id, blocks) ?? []);
   const isSecret = id.startsWith("X") && containsBlock(view.stateOf("Attacker").secret, id);
-  const flaw =
-    view.rules.work && !hasWork
-      ? "no proof-of-work"
-      : view.rules.unspent && spends.length > 1
-        ? "coin already spent"
-        : "";
+  const flaw = flawOf(block, blocks, view);
   const isFollowed = containsBlock(chain, id);
   const isErased =
     pays === "Shop" &&
@@ -89,7 +92,7 @@ function blockCell({ id, pays, hasWork }: Block, blocks: readonly Block[], view:
   return cell(id, {
     text: pays ? (pays === "Shop" ? "pays shop" : "pays attacker") : `block ${id}`,
     short: id,
-    detail: flaw || note || (hasWork ? undefined : "forged for free"),
+    detail: flaw?.note ?? note ?? (hasWork ? undefined : "forged for free"),
     icon: pays ? "coin" : undefined,
     tint: spends.length > 0 ? `pays ${spends.at(-1)}` : undefined,
     state: flaw || isErased ? "discarded" : isSecret ? "pending" : isFollowed ? "final" : "context",
@@ -136,6 +139,11 @@ function focus(blocks: readonly Block[], shown: (id: string) => string, view: Fa
     return { on: [shown(secret.find(isAttackerBlock)?.id ?? genesis)], title: "The secret chain is longer", text };
   }
   if (!shipped || !blocks.some(isAttackerBlock)) return undefined;
+  const rejected = blocks.findLast((block) => block.height > chain.length && flawOf(block, blocks, view));
+  if (rejected) {
+    const text = `That chain is longer, but breaks the rule “${flawOf(rejected, blocks, view)?.rule}”.`;
+    return { on: [shown(rejected.id)], title: `${rejected.id} is invalid`, text };
+  }
   const text = "To take the coin back, the attacker needs a longer one.";
   return { on: [shown(tipOf(chain))], title: "The shop trusts the longest chain", text };
 }

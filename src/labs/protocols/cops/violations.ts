@@ -26,7 +26,7 @@ export const invariants: Definition<CopsTypes>["invariants"] = {
       if (!early) return undefined;
       const { node, entry, missing } = early;
       return {
-        sentence: `${isInWestDatacentre(node) ? "Alice" : "Bob"} can read the new ${entry.key}, but not the ${entry.key === missing.key ? "version" : missing.key} that it depends on.`,
+        sentence: `The ${isInWestDatacentre(node) ? "west" : "east"} has made the new ${entry.key} visible, but not the ${entry.key === missing.key ? "version" : missing.key} that it depends on.`,
         callout: { title: "A broken link", text: `The ${entry.key} became visible before the ${missing.key}.` },
         on: [slot(node, entry.key), replica(missing.key, node)],
       };

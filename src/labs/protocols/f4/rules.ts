@@ -53,7 +53,7 @@ export const rules: Readonly<Record<Rules | Proposals, Rule<F4Types>>> = {
     inPaper: { phrase: "recovered by decoding any n" },
     protects: "local",
     settings: { failures: 1 },
-    statement: "With a Reed–Solomon (10, 4) code, any ten blocks can reconstruct a lost one.",
+    statement: "With a Reed–Solomon code over n data blocks, any n blocks can reconstruct a lost one.",
     withoutIt: "the parity blocks are plain copies of the last data blocks.",
     cause: causes.anyTen,
   },

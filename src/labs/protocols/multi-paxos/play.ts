@@ -204,6 +204,13 @@ function describeTwoLeaders(view: ParliamentView): WinReport {
 const isPolling = (view: ParliamentView): boolean =>
   runningNodes(view).some(([, { reign }]) => reign?.polls.some(({ number }) => number > reign.from));
 
+/** Returns whether only one server knows of the latest agreed entry, and its announcement can still arrive. */
+function isAboutToAnnounce(view: ParliamentView): boolean {
+  const lengths = view.nodes.map((id) => view.stateOf(id).ledger.passed.length);
+  const informed = lengths.filter((length) => length === Math.max(...lengths));
+  return informed.length === 1 && arriving(view, "Success").length > 0;
+}
+
 export const play: FreePlay<Parliament> = {
   values: ({ nodes }) => ({ ballotMax: 9999, writes: 999, reads: 999, presidents: nodes.length }),
   settings: ["priests", "reading", "site", "detection"],
@@ -221,7 +228,7 @@ export const play: FreePlay<Parliament> = {
       title: "Make the list lose an agreed item",
       hint: "Add an item. When the clock stops, cut both of the leader's lines, so that the others elect a new one.",
       guards: ["latestVote"],
-      pausesAt: (view) => arriving(view, "Success").length === view.nodes.length - 1,
+      pausesAt: isAboutToAnnounce,
       reached: hasLostItem,
       showMe: [addItem, (view) => (arriving(view, "Success").length > 0 ? { kind: "isolate", node: "A" } : undefined)],
     },

@@ -91,8 +91,11 @@ export function situation(view: ShardView): Outlook<Request> {
 const moveOfHotKey = ({ inFlight }: ShardView) =>
   inFlight.find(({ message }) => message.type === "Move" && message.keys.includes(hotKey));
 
+const areKeysMoving = ({ arriving, held }: ShardView): boolean =>
+  held.length === 0 && arriving.length > 0 && arriving.every(({ message }) => message.type === "Move");
+
 function holdHotKey(view: ShardView): Move<Request> | undefined {
-  const moving = moveOfHotKey(view);
+  const moving = areKeysMoving(view) ? moveOfHotKey(view) : undefined;
   return moving && { kind: "hold", id: moving.id };
 }
 
@@ -123,8 +126,7 @@ export const play: FreePlay<ShardTypes> = {
       from: "modulo#stored",
       opening: [ask({ type: "find", key: "Ann" }), findHotKey],
       applies: ({ mode }) => mode !== "hot" && mode !== "tail",
-      pausesAt: ({ arriving, held }) =>
-        held.length === 0 && arriving.length > 0 && arriving.every(({ message }) => message.type === "Move"),
+      pausesAt: areKeysMoving,
       reached: ({ played }) =>
         played.some(({ message, node = "", stateOf }) => message?.type === "Get" && !stateOf(node).lookup?.isFound),
       won: describeMiss,

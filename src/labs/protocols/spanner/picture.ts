@@ -56,8 +56,9 @@ function shownTransactions(
   const lingersFrom = live
     ? (steps.findLast(({ kind }) => ["crash", "pause", "cut"].includes(kind))?.at ?? -1)
     : Infinity;
-  const isShown = ({ id, node, invokedAt, repliedAt }: Transaction): boolean => {
+  const isShown = ({ id, node, invokedAt, repliedAt, interruptedAt }: Transaction): boolean => {
     const { task, open, reading } = stateOf(node);
+    if (live && interruptedAt !== undefined && repliedAt === undefined) return now - interruptedAt < horizon;
     if (repliedAt === undefined)
       return newest - invokedAt < horizon && [task, open, reading].some((pending) => pending?.id === id);
     return newest - repliedAt < 5 * unit && (repliedAt > lingersFrom || now - repliedAt < horizon);
@@ -150,7 +151,7 @@ const describe = ({ id, timestamp, repliedAt, aborted }: Transaction): string =>
 /** `early` is the timestamp that Ben's write would get now, if that is before Ann's. */
 function orderSlots(order: Comparison, early: number | undefined, view: SpannerView): readonly Mark[] {
   return early === undefined
-    ? [0, 1].map((at) =>
+    ? Array.from({ length: Math.max(order.cells.length, 2) }, (_, at) =>
         orderCell(order.cells[at], at, at === 1 && order.isInOrder, at === 1 ? shareSeen(order, view) : ""),
       )
     : [
@@ -319,14 +320,17 @@ function evidenceFor(invariant: string, view: SpannerView): readonly Stamped[] |
 
 function timestampOrder(all: readonly Transaction[], view: SpannerView): Comparison {
   const evidence = view.violation && evidenceFor(view.violation.invariant, view);
-  if (evidence) return { cells: byTimestamp(evidence) };
   const latest = all
     .flatMap((one) => (one.timestamp === undefined || one.aborted ? [] : [{ ...one, at: one.timestamp }]))
     .slice(-2);
+  // In free play, the run goes on after a violation, so the newest transaction joins its evidence.
+  const newest = latest.slice(-1).filter(({ id }) => view.live && evidence && evidence.every((one) => one.id !== id));
+  if (evidence) return { cells: byTimestamp([...evidence, ...newest]) };
   const [first, second] = latest;
   const cells = byTimestamp(latest);
   if (!first || first.isRead || first.repliedAt === undefined) return { cells };
   if (!second) return { cells, focus: first.repliedAt === view.now ? replyFocus(first, view) : undefined };
+  if (second.interruptedAt !== undefined) return { cells };
   if (!view.rules.start || second.isRead || first.repliedAt > second.invokedAt || second.at <= first.at)
     return { cells };
   const text = reasonForOrder(first, second, view);
@@ -488,14 +492,13 @@ function flagItems(id: NodeId, own: Transaction | undefined, { axis }: Period, v
 
 /** Draws a write's commit wait or, if there is none, the time until the reply. */
 function clientItems(own: Transaction, { axis, until, tied }: Period, { live, rules, settings }: SpannerView): Items {
-  const { node, isRead, invokedAt, clock, timestamp, repliedAt, aborted } = own;
+  const { node, isRead, invokedAt, clock, timestamp, repliedAt, aborted, interruptedAt } = own;
+  const endedAt = repliedAt ?? interruptedAt ?? until;
   const group = groupOf(node);
   const name = clientOf(node);
   const gap = (axis[1] - axis[0]) / 80;
   const isCommitWait = timestamp !== undefined && !isRead && !aborted && rules.wait;
-  const waitEnd = isCommitWait
-    ? Math.min(invokedAt + timestamp + settings.epsilon - clock, repliedAt ?? until)
-    : (repliedAt ?? until);
+  const waitEnd = isCommitWait ? Math.min(invokedAt + timestamp + settings.epsilon - clock, endedAt) : endedAt;
   const words = isCommitWait
     ? {
         text: `waits for ${timestamp} to pass`,
@@ -504,7 +507,7 @@ function clientItems(own: Transaction, { axis, until, tied }: Period, { live, ru
     : isRead
       ? { text: "waits" }
       : { text: "in progress", short: "" };
-  const state = repliedAt === undefined && until <= waitEnd ? "pending" : "final";
+  const state = repliedAt === undefined && (until <= waitEnd || interruptedAt !== undefined) ? "pending" : "final";
   const atOnce = shareOf(axis[1] - invokedAt, axis) > (live ? 0.45 : 0.35) ? "and is told at once" : "told";
   const asks = `${name} ${isRead ? "reads" : "writes"}${[" first", " next"][tied.indexOf(own.id)] ?? ""}`;
   const reply = aborted ? "aborted" : repliedAt === invokedAt ? atOnce : `${name} is told`;
@@ -524,7 +527,7 @@ function clientItems(own: Transaction, { axis, until, tied }: Period, { live, ru
       ),
     isCommitWait &&
       waitEnd > invokedAt &&
-      shareOf((repliedAt ?? until) - waitEnd, axis) > 0.3 &&
+      shareOf(endedAt - waitEnd, axis) > 0.3 &&
       pin(
         waitEnd + gap,
         rows.client,
@@ -532,6 +535,9 @@ function clientItems(own: Transaction, { axis, until, tied }: Period, { live, ru
       ),
     repliedAt !== undefined &&
       pin(repliedAt + gap, rows.client, label(`reply ${group}`, reply, { tone: "strong", align: "start" })),
+    repliedAt === undefined &&
+      interruptedAt !== undefined &&
+      pin(interruptedAt + gap, rows.client, label(`reply ${group}`, "is never told", { tone: "bad", align: "start" })),
   ];
 }
 

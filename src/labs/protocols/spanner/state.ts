@@ -307,6 +307,8 @@ export interface Transaction {
   /** The middle of TT.now() when the client got its reply. */
   readonly clockAtReply?: number;
   readonly aborted?: boolean;
+  /** When its node crashed, if it had yet to reply. */
+  readonly interruptedAt?: number;
 }
 
 /** The number of steps searched, which bounds the cost for long runs. */
@@ -317,7 +319,7 @@ export function recentTransactions({
   nodes,
 }: Pick<View<SpannerTypes>, "steps" | "nodes">): readonly Transaction[] {
   const found = new Map<string, Transaction>();
-  for (const { at, clock = at, node = "", recorded, states } of steps.slice(-LOOKBACK)) {
+  for (const { kind, at, clock = at, node = "", recorded, states } of steps.slice(-LOOKBACK)) {
     const machine = states[node];
     if (!machine) continue;
     const update = (id: string | undefined, phases: Partial<Transaction>): void => {
@@ -336,6 +338,8 @@ export function recentTransactions({
         ...(isRead && { timestamp: Number(event.input) }),
       });
     }
+    if (kind === "crash")
+      for (const { id, repliedAt } of found.values()) if (repliedAt === undefined) update(id, { interruptedAt: at });
     const entry = machine.log.entries.at(-1);
     if (entry) {
       const replicas = nodes.filter((other) => groupOf(other) === groupOf(node)).length;

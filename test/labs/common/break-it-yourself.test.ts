@@ -111,7 +111,7 @@ describe("Dynamo without overlapping quorums", () => {
   });
 
   it("says that the clock has stopped whenever it waits in the middle of a race", () => {
-    expect(outcomeIn(waiting).title).toBe("The clock is waiting for you");
+    expect([waiting.playing, outcomeIn(waiting).title]).toEqual([false, "Your move"]);
   });
 
   it("waits for a reader who finds another order of moves, while their messages are in flight", () => {

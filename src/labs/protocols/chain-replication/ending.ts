@@ -1,6 +1,7 @@
 // What the reader last saw, beside the answer that it should agree with.
 import { type Ending, type Observation, type Operation, requestMove, type Trace } from "../lab-kit";
-import { type ChainTypes, master, sequenceOf, updateName, updatesText } from "./state";
+import { isInSequence } from "./properties";
+import { type ChainTypes, master, updateName, updatesText } from "./state";
 
 /** Returns the history that a query returned, or that an update extends. */
 function updatesOf({ kind, input, output }: Operation): readonly number[] {
@@ -27,8 +28,8 @@ export const ending: Ending<ChainTypes> = {
     const seen = updatesOf(read);
     const lacksPartOf = (other: Operation): boolean => updatesOf(other).some((update) => !seen.includes(update));
     const missed = operations.find((other) => (other.returned ?? 0) < read.invoked && lacksPartOf(other));
-    if (!missed && seen.some((update, at) => sequenceOf(update) > at + 1))
-      return [{ ...observationOf(read), text: `sees ${updatesText(seen)}, but not what came before`, isWrong: true }];
+    if (!missed && !isInSequence(seen))
+      return [{ ...observationOf(read), text: `sees ${updatesText(seen)}, out of sequence`, isWrong: true }];
     const earlier = missed ?? write;
     const sight = seen.length > 0 ? `${missed ? "only " : ""}${updatesText(seen)}` : "nothing";
     const text = `${missed ? "then sees" : "sees"} ${sight}`;

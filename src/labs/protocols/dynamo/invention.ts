@@ -20,7 +20,7 @@ export const invention: Invention<DynamoTypes> = {
       question: "Two versions conflict. Which should a replica keep?",
       cards: {
         keepSiblings: { title: "The newer one", text: "Keep the version that arrived last, as most databases do." },
-        clocks: { title: "Leave it open", text: "Store both, and make the next reader sort them out." },
+        clocks: { title: "Leave it open", text: "Keep both versions, and make the next reader merge them." },
         keepSmaller: { title: "The fuller one", text: "Keep the version with more items, so that less is lost." },
       },
     },

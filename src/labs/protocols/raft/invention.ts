@@ -46,15 +46,15 @@ export const invention: Invention<RaftTypes> = {
       cards: {
         ownEntryStored: {
           title: "Write first",
-          text: "Once a majority has it, and you have appended an entry yourself.",
+          text: "Commit it with a majority, once you have appended an entry.",
         },
         ownTerm: {
           title: "Replicate first",
-          text: "Only once a majority has a later entry from your own term.",
+          text: "Commit an old entry only once a majority has one of yours.",
         },
         ownTermAlways: {
           title: "Ask everyone",
-          text: "Once every server has it, or a majority has an entry of yours.",
+          text: "Commit it once all have it, or a majority has one of yours.",
         },
       },
     },

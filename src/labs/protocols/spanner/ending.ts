@@ -61,28 +61,35 @@ function answersIn(world: SpannerWorld): readonly Observation[] {
   return [...completed.map(answerTo), ...waiting].slice(-2);
 }
 
+/** Returns nothing unless the last two answers are those of the album's story. */
+function albumEnding({ operations }: SpannerWorld): readonly Observation[] {
+  const [first, second] = operations.filter(({ returned }) => returned !== undefined).slice(-2);
+  if (first?.kind !== "write" || !second) return [];
+  const owner = { who: ann.name, face: ann.face };
+  if (second.kind === "read") {
+    const count = foldersWithPhoto(first, second);
+    const place = ["neither folder", "one folder", "both folders"][count];
+    return [
+      { ...owner, text: "has moved the photo" },
+      { who: ben.name, face: ben.face, text: `finds it in ${place}`, isWrong: count !== 1 },
+    ];
+  }
+  const isStory = clientOf(first.process) === ann.name && clientOf(second.process) === ben.name;
+  if (!isStory || first.output === second.output) return [];
+  const lock = writeOf(first);
+  const post = writeOf(second);
+  const text = `${post.at < lock.at ? "can" : "cannot"} see Ben's photo`;
+  return [
+    { ...owner, text: "has made the album private" },
+    { who: "The boss", face: "glasses", text, isWrong: isExposed({ lock, post }) },
+  ];
+}
+
 export const ending: Ending<SpannerTypes> = {
   observe(view) {
-    if (view.telling !== "album") return answersIn(view);
-    const [first, second] = view.operations.filter(({ returned }) => returned !== undefined).slice(-2);
-    if (first?.kind !== "write" || !second) return [];
-    const owner = { who: ann.name, face: ann.face };
-    if (second.kind === "read") {
-      const count = foldersWithPhoto(first, second);
-      const place = ["neither folder", "one folder", "both folders"][count];
-      return [
-        { ...owner, text: "has moved the photo" },
-        { who: ben.name, face: ben.face, text: `finds it in ${place}`, isWrong: count !== 1 },
-      ];
-    }
-    const isStory = clientOf(first.process) === ann.name && clientOf(second.process) === ben.name;
-    if (!isStory || first.output === second.output) return [];
-    const lock = writeOf(first);
-    const post = writeOf(second);
-    const text = `${post.at < lock.at ? "can" : "cannot"} see Ben's photo`;
-    return [
-      { ...owner, text: "has made the album private" },
-      { who: "The boss", face: "glasses", text, isWrong: isExposed({ lock, post }) },
-    ];
+    const story = view.telling === "album" ? albumEnding(view) : [];
+    const answers = answersIn(view);
+    const isMissed = answers.some(({ isWrong }) => isWrong) && !story.some(({ isWrong }) => isWrong);
+    return story.length === 0 || isMissed ? answers : story;
   },
 };

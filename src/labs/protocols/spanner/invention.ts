@@ -12,15 +12,15 @@ export const invention: Invention<SpannerTypes> = {
       cards: {
         waitOutError: {
           title: "Wait for the clock",
-          text: "Hide it, and hold the reply, until your clock reads its timestamp.",
+          text: "Hide and hold a write until your clock reads its timestamp.",
         },
         wait: {
           title: "Wait ε longer",
-          text: "Hide it, and hold the reply, until your clock is ε past its timestamp.",
+          text: "Hide and hold a write until your clock is ε past its timestamp.",
         },
         hideInWait: {
           title: "Hold the reply",
-          text: "Show it to readers now, and reply when your clock is ε past it.",
+          text: "Show a write now, but reply when your clock is ε past it.",
         },
       },
     },

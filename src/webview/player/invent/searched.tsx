@@ -13,10 +13,17 @@ interface SearchedProps {
   readonly presenter: Presenter;
 }
 
+const caveatOf = (lab: Lab, { setup, property }: AttackSearch): string | undefined =>
+  lab
+    .build(setup)
+    .properties.find(({ id }) => id === property)
+    ?.caveat?.();
+
 export function Searched({ lab, searches, presenter }: SearchedProps): JSX.Element {
   const say = (text: string): string => applyVocabulary(text, presenter);
   const promises = new Map<string, AttackSearch[]>();
   for (const search of searches) addToGroup(promises, promiseIn(lab, search.setup, search.property), search);
+  const caveats = [...new Set(searches.flatMap((search) => caveatOf(lab, search) ?? []))];
   const parameters = searches[0]?.setup.parameters ?? {};
   const given = lab.rules.filter(
     (rule) => rule.applies?.(parameters) !== false && !flawsOf(lab).some((flaw) => flaw.rule === rule),
@@ -39,6 +46,12 @@ export function Searched({ lab, searches, presenter }: SearchedProps): JSX.Eleme
             ))}
           </div>
         ))}
+        {caveats.length > 0 && (
+          <div>
+            <dt>Caveat</dt>
+            <dd>{say(caveats.join(" "))}</dd>
+          </div>
+        )}
         {given.length > 0 && (
           <div>
             <dt>Given to you from the start</dt>

@@ -6,7 +6,7 @@ import { complaints, runAxe } from "../../editor/axe";
 import { openLab } from "../lab-page";
 
 test("Paxos can be invented by keyboard, by way of two wrong repairs and another act", async () => {
-  const lab = await openLab("lab=paxos", { width: 500, height: 580 });
+  const lab = await openLab("lab=paxos&goal", { width: 500, height: 580 });
   const page = lab.page();
   const result = lab.getByRole("status", { name: "Result" });
   const tray = lab.getByRole("region", { name: "Your move" });

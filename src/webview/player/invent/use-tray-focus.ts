@@ -7,14 +7,16 @@ export function useTrayFocus() {
   useLayoutEffect(() => {
     const element = tray.current;
     if (!element) return undefined;
-    let focused: EventTarget | null = null;
-    const remember = ({ target }: FocusEvent): void =>
-      void (focused = element.contains(target as Node) ? target : null);
-    const restore = (): void => {
-      const isLost = focused instanceof Node && !focused.isConnected && document.activeElement === document.body;
-      if (isLost) element.querySelector<HTMLElement>("button:enabled")?.focus({ preventScroll: true });
+    let focused: Element | undefined;
+    // A focus that is lost falls back on the body or the player, both of which contain the tray.
+    const isLost = (): boolean => focused?.isConnected === false && document.activeElement?.contains(element) === true;
+    const remember = (): void => {
+      const { activeElement } = document;
+      if (!isLost()) focused = activeElement && element.contains(activeElement) ? activeElement : undefined;
     };
-    const observer = new MutationObserver(restore);
+    const observer = new MutationObserver(() => {
+      if (isLost()) element.querySelector<HTMLElement>("button:enabled")?.focus({ preventScroll: true });
+    });
     observer.observe(element, { childList: true, subtree: true });
     document.addEventListener("focusin", remember);
     return () => {

@@ -34,7 +34,7 @@ const accountOf = ({ showing, presenter, cursor, hasEnded }: AccountProps): Acco
 function Promises({ lab, presenter }: AccountProps): JSX.Element {
   return (
     <section class="invent-result tone-plain">
-      <h3>Your design must guarantee</h3>
+      <b>Your design must guarantee</b>
       <ul>
         {promisesOf(lab).map((title) => (
           <li key={title}>{applyVocabulary(title, presenter)}</li>
@@ -48,7 +48,7 @@ function Result({ showing: { harm, ending }, presenter }: AccountProps): JSX.Ele
   const worded = ending.map((one) => ({ ...one, text: applyVocabulary(one.text, presenter) }));
   return (
     <section class={harm ? "invent-result tone-bad" : "invent-result tone-good"} role="status" aria-label="Result">
-      <h3>{applyVocabulary(harm ?? "The attack fails.", presenter)}</h3>
+      <b>{applyVocabulary(harm ?? "The attack fails.", presenter)}</b>
       {ending.length > 0 && <EndingView ending={worded} />}
     </section>
   );

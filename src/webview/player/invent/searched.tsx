@@ -31,7 +31,7 @@ export function Searched({ lab, searches, presenter }: SearchedProps): JSX.Eleme
   return (
     <section class="invent-searched" aria-label="What was searched" tabIndex={0}>
       <div class="invent-result tone-good">
-        <h3>No attack in {formatCount(statesIn(searches), "state")}.</h3>
+        <b>No attack in {formatCount(statesIn(searches), "state")}.</b>
         <p>This is not a proof. The checker tried only small systems, and looked for harm, not for stalls.</p>
       </div>
       <dl>

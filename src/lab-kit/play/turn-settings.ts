@@ -14,7 +14,7 @@ const RANGE_MAX = 15;
 
 export const isSmallCount = (one: Parameter): one is Count => one.kind === "integer" && one.max - one.min <= RANGE_MAX;
 
-/** Returns the settings to offer. A count that the challenge fixes is left out, because the goal depends on its value. */
+/** Returns the settings to offer. A count that the challenge fixes is left out, because the goal depends on it. */
 export function settingsOnOffer(turn: Turn): readonly Parameter[] {
   const { lab, setup } = turn;
   const fixed = challengeOf(turn)?.parameters ?? {};

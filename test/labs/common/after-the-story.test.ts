@@ -39,7 +39,7 @@ it.each(["crash", "isolate", "pause"] as const)("a successor takes writes after 
 
 it("Spanner's leader keeps its lease while a follower is cut off", () => {
   const turn = play(start("spanner"), { kind: "isolate", node: "A3" }, request("A1", { type: "write", groups: "A" }));
-  expect(outlookOf(turn).headline).toMatch(/^Ann's write #2 has committed/);
+  expect(outlookOf(turn).headline).toMatch(/^Ann's write has committed/);
 });
 
 it("replicas gossip by themselves after a story whose sessions were scripted", () => {

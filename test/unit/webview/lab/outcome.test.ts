@@ -75,7 +75,8 @@ it("does not call a run good after a fault", () => {
 it("replays the moves under another setting, and names that setting in the win", () => {
   const paid = play(start("grpc", "falseFailure"), "Make a payment");
   expect(paid.mode.turn.wonAt).toBeUndefined();
-  const hurried = run(update(paid, { kind: "change", changes: { parameters: { deadline: 200 } } }));
+  const replayed = run(update(paid, { kind: "change", changes: { parameters: { deadline: 200 } } }));
+  const hurried = press(replayed, "Play on");
   expect([movesOf(hurried.mode.turn).length, outcome(hurried).tone]).toEqual([1, "won"]);
   expect(outcome(hurried).text).toMatch(/It took the setting “Deadline.*200.*”, with every rule on\.$/);
 });

@@ -172,7 +172,7 @@ it("says that Dynamo's cart is empty, and promises nothing while every node is d
   const opened = start("dynamo", "missed");
   const hinted = play(rewind(opened, opened.from), "Crash B", "Crash C", "Add book at A");
   const dark = play(hinted, "Crash A", "Crash D", "Crash E");
-  expect(outlookOf(dark).detail).toBe("This is hinted handoff.");
+  expect(outlookOf(dark).detail).toBe("This is hinted handoff. A, B, C, D and E are down.");
   const won = play(dark, "Restart B", "Restart C", "Read at B");
   expect(winOf(won)!.told.at(-1)?.text).toBe("sees an empty cart");
 });

@@ -10,10 +10,10 @@ export const invention: Invention<DynamoTypes> = {
     overlap: {
       question: "How many of the three replicas must answer?",
       cards: {
-        writeQuorum: { title: "Fast writes", text: "A write waits for one replica, and a read for two." },
-        readTwice: { title: "Fast reads", text: "A write waits for all three replicas, and a read for one." },
-        overlap: { title: "Split the wait", text: "A write waits for two replicas, and a read for two." },
-        writeTwice: { title: "Thorough reads", text: "A write waits for one replica, and a read for all three." },
+        writeQuorum: { title: "Fast writes", text: "Writes wait for one replica, reads for two." },
+        readTwice: { title: "Fast reads", text: "Writes wait for three replicas, reads for one." },
+        overlap: { title: "Meet halfway", text: "Writes wait for two replicas, reads for two." },
+        writeTwice: { title: "Slow reads", text: "Writes wait for one replica, reads for three." },
       },
     },
     clocks: {

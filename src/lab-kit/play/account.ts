@@ -85,23 +85,27 @@ function goalLines({ journal, cursor, eligible }: Turn, presenter: Presenter): r
   });
 }
 
-/** Returns the account up to the cursor, in order. */
-export function accountOf(turn: Turn, presenter: Presenter): readonly AccountLine[] {
+function tell(turn: Turn, presenter: Presenter): readonly AccountLine[] {
   const { run, cursor } = turn;
   const first = Math.max(turn.from, cursor - STEPS_MAX);
   const moves = movesOf(turn);
   const eventsIn = (from: number, to: number): readonly TraceEvent[] => run.events.slice(Math.max(from, first), to);
   const opening = effectLines(turn, eventsIn(first, moves[0]?.before ?? cursor), presenter);
   const played = moves.flatMap(({ move, before, cursor: after }, nth): readonly AccountLine[] => {
-    const events = [
-      ...eventsIn(before, after).filter(isResponse),
-      ...eventsIn(after, moves[nth + 1]?.before ?? cursor),
-    ];
+    const end = moves[nth + 1]?.before ?? cursor;
+    if (end < first) return [];
+    const events = [...eventsIn(before, after).filter(isResponse), ...eventsIn(after, end)];
     const text = moveLabel({ ...turn, cursor: before }, move, presenter);
     return [{ at: after, kind: "move", text }, ...effectLines(turn, events, presenter)];
   });
   return [...opening, ...played, ...(turn.wasShown ? [] : goalLines(turn, presenter))].toSorted((a, b) => a.at - b.at);
 }
+
+const accounts = memoize((_: Presenter) => new WeakMap<Turn, readonly AccountLine[]>());
+
+/** Returns the account up to the cursor, in order. */
+export const accountOf = (turn: Turn, presenter: Presenter): readonly AccountLine[] =>
+  getOrInsert(accounts(presenter), turn, () => tell(turn, presenter));
 
 /** Says what the step before the cursor did, and why. Returns undefined at the start of the turn. */
 export function stepAtCursor(turn: Turn, presenter: Presenter): { what: string; why: string } | undefined {

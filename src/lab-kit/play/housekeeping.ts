@@ -1,5 +1,5 @@
 // Recognises periodic work, such as renewing a lease, which changes the state but would bury the account's news.
-import { getOrInsert } from "../../base/maps";
+import { getOrInsert, memoize } from "../../base/maps";
 import type { Phrase } from "../../kernel/phrase";
 import type { TraceEvent } from "../../kernel/trace";
 import { heldIds } from "./flights";
@@ -30,12 +30,16 @@ const beginsIdle = (turn: Turn, event: TraceEvent): boolean =>
 const wordingOf = (phrase: Phrase): string =>
   JSON.stringify(phrase.map((part) => (part.kind === "node" ? part : JSON.stringify(part).replaceAll(/[\d.]+/g, ""))));
 
+const headlineChangesIn = memoize(
+  (journal: Turn["journal"]) => new Set(journal.flatMap(({ kind, cursor }) => (kind === "situation" ? cursor : []))),
+);
+
 /**
  * Returns a stateful test, to be called with consecutive steps. A step that changes the headline is never housekeeping.
  * Any other is if its round is idle, or if its round repeats a timer and its sentence only has new numbers.
  */
 export function housekeepingIn(turn: Turn): (event: TraceEvent, phrase: Phrase) => boolean {
-  const headlineChanges = new Set(turn.journal.flatMap(({ kind, cursor }) => (kind === "situation" ? cursor : [])));
+  const headlineChanges = headlineChangesIn(turn.journal);
   const expired = new Set<string>();
   const wordings = new Set<string>();
   const roundOfPacket = new Map<number, Round>();

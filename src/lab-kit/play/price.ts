@@ -4,7 +4,6 @@ import { brokenAssumptions } from "../../kernel/assumptions";
 import type { Presenter } from "../../views/presenter";
 import { valuesText } from "../checks/search-scope";
 import type { Move } from "../public/contract";
-import { rulesBehindWin } from "./blocking-rule";
 import { playSettings } from "./offers";
 import { movesOf, type Turn } from "./turn";
 import { changedValues } from "./turn-settings";
@@ -43,11 +42,9 @@ function rulesClause(turn: Turn, needed: readonly string[], presenter: Presenter
   return turn.lab.rules.length > 0 && turn.setup.off.length === 0 ? ", with every rule on" : "";
 }
 
-/** Returns a sentence or two on the run that reaches goal `id` at the cursor. */
-export function priceOf(turn: Turn, id: string, presenter: Presenter): string {
+/** Returns a sentence or two on the run that reaches a goal at the cursor, and `needed` these rules off to do so. */
+export function priceOf(turn: Turn, needed: readonly string[], presenter: Presenter): string {
   const means = joinList([...faultsIn(turn), ...settingsIn(turn)]) || formatCount(movesOf(turn).length, "move");
-  const isRouted = turn.eligible.some((goal) => goal.id === id && goal.route);
-  const needed = isRouted ? turn.setup.off : rulesBehindWin({ ...turn, challenge: id, wonAt: turn.cursor });
   const [broken] = brokenAssumptions(turn.run, turn.cursor);
   const caveat = broken ? ` It also broke the assumption that ${broken.assumption.text}.` : "";
   return `It took ${means}${rulesClause(turn, needed, presenter)}.${caveat}`;

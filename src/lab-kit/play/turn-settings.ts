@@ -1,4 +1,4 @@
-// The few settings that a turn offers beside its goals, such as the number of servers.
+// The few settings that a turn offers with its rules, such as the number of servers.
 import type { RunSetup } from "../../kernel/model";
 import type { Parameter } from "../lab";
 import { clampParameters, setupFor } from "../settings";

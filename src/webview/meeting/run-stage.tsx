@@ -91,7 +91,9 @@ function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
         playback={playback}
         caption={played.problems[0] ?? (clip.to === 0 ? "Before the run starts" : undefined)}
       >
-        <Button onClick={takeTurn}>Your turn</Button>
+        <Button class="your-turn" onClick={takeTurn}>
+          Your turn
+        </Button>
       </ClipView>
     </div>
   );

@@ -30,10 +30,15 @@ export function TakenClip({ takeover, isSealed, leave, children }: TakenProps): 
   const back = useRef<HTMLSpanElement>(null);
   // The button that began the turn has gone, and the focus with it.
   useLayoutEffect(() => back.current?.closest<HTMLElement>(".player")?.focus({ preventScroll: true }), []);
+  const goBack = (): void => {
+    const stage = back.current?.closest(".stage-frame")?.parentElement;
+    leave();
+    requestAnimationFrame(() => stage?.querySelector<HTMLElement>(".your-turn")?.focus({ preventScroll: true }));
+  };
   return (
     <PlayerView {...{ state, setState, isSealed }} fit="inline">
       <span ref={back}>
-        <Button variant="link" onClick={leave}>
+        <Button variant="link" onClick={goBack}>
           Back to the run
         </Button>
       </span>

@@ -54,7 +54,7 @@ test("a click on a run's picture, or “Your turn”, plays on from its state", 
   });
   await step("the keyboard leaves it and begins another", async () => {
     await stage.getByRole("button", { name: "Back to the run" }).press("Enter");
-    await stage.getByRole("button", { name: "Your turn" }).press("Enter");
+    await stage.getByRole("button", { name: "Your turn" }).and(page.locator(":focus")).press("Enter");
     await player.and(page.locator(":focus")).waitFor();
   });
   await step("an open question cannot be played past", async () => {

@@ -85,7 +85,7 @@ describe("a challenge", () => {
     expect(offersDuplicate(start)).toBe(false);
     const end = payTwice(start);
     expect(end.won).toContain("twice");
-    expect(priceOf(end, "twice", end.lab.presenter)).toContain("broke the assumption that no message is duplicated");
+    expect(priceOf(end, [], end.lab.presenter)).toContain("broke the assumption that no message is duplicated");
   });
 
   it.each([

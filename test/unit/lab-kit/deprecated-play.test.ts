@@ -38,7 +38,6 @@ export default protocol({
 
 const meddle = (turn: Turn, kind: "hold" | "drop"): Turn =>
   settle(act(turn, { kind, id: turn.run.last.packets[0]!.id }));
-const adviceIn = (turn: Turn): string | undefined => challengeOf(turn)!.advice!(turn, false);
 
 it("pauses where its nudge waits, and can be won from there", () => {
   const start = startChallenge(define(true), "lose");
@@ -48,7 +47,7 @@ it("pauses where its nudge waits, and can be won from there", () => {
 
 it("offers the texts of its nudge and of its failure as advice", () => {
   const start = startChallenge(define(true), "lose");
-  expect([adviceIn(start), adviceIn(settle(start))]).toEqual(["It is on its way.", "It has arrived."]);
+  expect([challengeOf(start)!.advice!(start), challengeOf(start)!.failure!(settle(start), true)]).toEqual(["It is on its way.", "It has arrived."]);
 });
 
 it("stops its timers during a hold only if it is patient", () => {

@@ -6,9 +6,10 @@ import { findBlockingRule, forecastOf } from "../../../../src/lab-kit/play/block
 import { worldAt } from "../../../../src/lab-kit/play/lab-play";
 import { moveLabel } from "../../../../src/lab-kit/play/moves";
 import { allMoves, holdMoves } from "../../../../src/lab-kit/play/offers";
+import { replayWithSettings } from "../../../../src/lab-kit/play/replay-turn";
 import { restoreTurn, saveTurn } from "../../../../src/lab-kit/play/saved-turn";
 import { demonstrate, startDemonstration } from "../../../../src/lab-kit/play/show-me";
-import { startChallenge, startTurn } from "../../../../src/lab-kit/play/start";
+import { startChallenge, startTurn, takeOver } from "../../../../src/lab-kit/play/start";
 import { act, isAtRest, latestMove, movesOf, outlookOf, rehearsalOf, settle } from "../../../../src/lab-kit/play/turn";
 import { replayRun } from "../../../../src/lab-kit/runs/replay";
 import { shortRun } from "../../../../src/lab-kit/runs/write-run";
@@ -79,6 +80,30 @@ it("replays the moves under another setting, and names that setting in the win",
   const hurried = press(replayed, "Play on");
   expect([movesOf(hurried.mode.turn).length, outcome(hurried).tone]).toEqual([1, "won"]);
   expect(outcome(hurried).text).toMatch(/It took the setting “Deadline.*200.*”, with every rule on\.$/);
+});
+
+it("loses no move when a setting changes again during its replay", () => {
+  const played = play(start("raft", "lost"), "Crash S3", "Restart S3");
+  const grown = [4, 5].reduce(
+    (state, servers) => update(state, { kind: "change", changes: { parameters: { servers } } }),
+    played,
+  );
+  expect(movesOf(run(grown, 900).mode.turn).map(({ move }) => move.kind)).toEqual(["crash", "restart"]);
+});
+
+it.each(["paxos", "raft", "grpc", "dynamo"])("repeats %s's solutions exactly if no setting changes", (id) => {
+  const lab = findLab(id)!;
+  for (const goal of lab.play.challenges) {
+    const solved = demonstrate(startDemonstration(lab, goal.id));
+    const { run: replayed } = replayWithSettings(solved, {});
+    expect(replayed.steps, goal.id).toEqual(solved.run.steps.slice(0, movesOf(solved).at(-1)!.cursor));
+  }
+});
+
+it("replays a run that was taken over from where the user took it", () => {
+  const usual = startTurn(findLab("raft")!);
+  const taken = act(takeOver({ ...usual, cursor: 3 }), { kind: "crash", node: "S3" });
+  expect([usual.from > 3, replayWithSettings(taken, {}).from]).toEqual([true, 3]);
 });
 
 it("closes the account with the situation in a lull, and with a step's reason after a rewind", () => {
@@ -191,18 +216,16 @@ it("ticks no goal that only a forecast has reached", () => {
   expect([settle(rehearsalOf(turn)).won, forecastOf(turn).won]).toEqual([["overtaken"], []]);
 });
 
-it("lets the reader predict Raft's vote, and then stops on the refusal", () => {
+it("stops on the refusal of Raft's vote", () => {
   const behind = play(start("raft", "lost"), "Crash S3");
   const write = allMoves(behind.mode.turn).find((move) => move.kind === "request" && move.node === "S1")!;
-  const asking = play(
+  const foiled = play(
     behind,
     moveLabel(behind.mode.turn, write),
     "Crash S1",
     "Restart S3",
     "Let S3 stand for election",
   );
-  expect([asking.playing, outcome(asking).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
-  const foiled = press(asking, "Play on");
   expect(outcome(foiled).title).toBe("One rule stopped you: “Vote only for an up-to-date log”");
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("S2");
 });

@@ -51,14 +51,14 @@ it("strikes out the entry that a win has erased", () =>
 
 it("counts the faults of each kind in what a win took", () => {
   const won = play(start("raft", "twoLeaders"), "Crash S3", "Restart S3", "Crash S2", "Restart S2", "Isolate S1");
-  expect(priceOf(won, "twoLeaders", won.lab.presenter)).toBe("It took 2 crashes and an isolation, with every rule on.");
+  expect(priceOf(won, [], won.lab.presenter)).toBe("It took 2 crashes and an isolation, with every rule on.");
 });
 
 it("awards a win that breaks an assumption, and names the assumption", () => {
   const skewed = act(start("spanner", "undercut"), { kind: "clock", node: "A1", by: 30 });
   const won = play(skewed, "Let Ann write at A1", "Let Ben write at B1");
   expect(won.wonAt).toBeDefined();
-  expect(priceOf(won, "undercut", won.lab.presenter)).toMatch(/^It took a clock jump.* broke the assumption that /);
+  expect(priceOf(won, [], won.lab.presenter)).toMatch(/^It took a clock jump.* broke the assumption that /);
 });
 
 it("gives a user's own simulation the whole ending, although its goal says nothing about winning", () => {

@@ -117,7 +117,7 @@ describe("the gate", () => {
       await isRefused(writeFile(uri, "Fine.\nSalary (#Private)")),
       await isRefused(new SharedTextFiles().change(uri, () => "Salary #private")),
       await isRefused(passGate(uri, { content: new Uint8Array(1), isPersonal: true })),
-      await isRefused(writeFile(uri, "A private word.")),
+      await isRefused(writeFile(uri, "A #privateer.")),
     ]).toEqual([isGuarded, isGuarded, isGuarded, false]);
   });
 

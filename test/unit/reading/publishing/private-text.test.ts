@@ -31,7 +31,7 @@ it.each([
   "#work/PrivateNotes",
 ])("%s is tagged as private", (text) => expect(hasPrivateTag(text)).toBe(true));
 
-it.each(["private", "# private", "this.#privateField", "https://a.example/api#privateKey"])(
+it.each(["private", "# private", "#privateer", "#PRIVATEER", "this.#privateField", "https://a.example/api#privateKey"])(
   "%s is not tagged as private",
   (text) => expect(hasPrivateTag(text)).toBe(false),
 );

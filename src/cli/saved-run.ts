@@ -5,6 +5,7 @@ import { errorMessage } from "../base/errors";
 import type { SavedRun } from "../lab-kit/runs/run";
 import { findLab } from "../labs/index";
 import { decodeText } from "../reading/decode-text";
+import { ignoring } from "../wire/failures";
 import { readRunFile } from "../wire/run-text";
 import { UsageError } from "./arguments";
 import { isLabFilePath, loadedUserFile } from "./user-lab";
@@ -60,11 +61,10 @@ function nearestFiles(name: string, folders: readonly string[], depth: number): 
   return found.length > 0 || depth === 0 ? found : nearestFiles(name, below, depth - 1);
 }
 
-/** A folder that cannot be read counts as empty. */
 function entriesOf(folder: string): readonly Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
+  } catch (error) {
+    return ignoring("a folder that cannot be read counts as empty", [])(error);
   }
 }

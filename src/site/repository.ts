@@ -15,6 +15,7 @@ import { mayPublish } from "../reading/publishing/audience";
 import { editField, quoted } from "../reading/session/edit-front-matter";
 import { extractKeptLines } from "../reading/session/kept-lines";
 import type { Season, Session } from "../reading/session/session";
+import { ignoring } from "../wire/failures";
 import {
   callLinkPattern,
   callLinksFile,
@@ -137,9 +138,8 @@ function redactFields(text: string, values: Pick<Session, "where" | "slides" | "
     edits.push(editField("where", (fields) => fields.set("where", quoted(publicPart(where)))));
   try {
     return edits.reduce((result, edit) => edit(result), text);
-  } catch {
-    // Invalid YAML cannot be edited safely, so its links are only warned about.
-    return text;
+  } catch (error) {
+    return ignoring("the links in invalid YAML are only warned about", text)(error);
   }
 }
 

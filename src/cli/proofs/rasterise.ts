@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
+import { ignoring } from "../../wire/failures";
 
 const fontFolders = [
   "/usr/share/fonts",
@@ -22,8 +23,8 @@ const symbolFonts = /^(?:DejaVuSans(?:-Bold)?|Apple Symbols|ZapfDingbats|seguisy
 function filesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name));
-  } catch {
-    return [];
+  } catch (error) {
+    return ignoring("a system has only some of the font folders", [])(error);
   }
 }
 

@@ -2,6 +2,7 @@
 // The editor starts the server on first use. Other assistants start it through a launcher, which is kept up to date.
 import * as vscode from "vscode";
 import { mcpServerCommand, updateMcpLauncher } from "../platform/mcp-command";
+import { ignoring } from "../../wire/failures";
 
 /** The MCP API, available since VS Code 1.101. */
 interface WithAssistants {
@@ -56,8 +57,7 @@ export function registerMcpServer(context: vscode.ExtensionContext): readonly vs
         provideMcpServerDefinitions: () => (vscode.workspace.isTrusted ? [definition()] : []),
       }),
     ];
-  } catch {
-    // In VS Code 1.100 the function exists as a proposed API, and throws when an ordinary extension calls it.
-    return [];
+  } catch (error) {
+    return ignoring("VS Code 1.100 has this function only as a proposed API", [])(error);
   }
 }

@@ -11,9 +11,11 @@ import { ignoring } from "../../wire/failures";
 import type { PaperParts } from "./paper-parts";
 import type { AssumedIdeas } from "./paper-state";
 
-/** Loads the catalogue and searches the paper. The reader can do without ideas, so a failure only leaves none. */
+/** Loads the catalogue and searches the paper. A failure leaves no ideas. */
 export async function findAssumedIdeas({ host }: PaperParts, text: PaperText): Promise<AssumedIdeas> {
-  const { ideas, ...links } = await host.call("background", {}).catch(() => ({ ideas: [], more: {}, guided: [] }));
+  const { ideas, ...links } = await host
+    .call("background", {})
+    .catch(ignoring("the paper can be read without its ideas", { ideas: [], more: {}, guided: [] }));
   return { ...links, found: findIdeas(text, ideas) };
 }
 

@@ -2,6 +2,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { findFloats } from "../../reading/papers/floats";
 import type { PaperContent } from "../../reading/guide-check/source-paper";
+import { ignoring } from "../../wire/failures";
 import { readPaperContent } from "../../wire/paper-content";
 import type { PaperIdentityMessage, PaperPages } from "../../wire/paper-file";
 import { drawFloat } from "./previews/draw-float";
@@ -29,7 +30,9 @@ export const extractPdfContent = (bytes: Uint8Array, call: Call): Promise<PaperC
 
 /** Returns no pages if the file is damaged or needs a password. */
 export const extractPdfText = (bytes: Uint8Array, call: Call): Promise<PaperPages> =>
-  readPdf(bytes, call, extractSearchablePages).catch(() => ({ pages: [] }));
+  readPdf(bytes, call, extractSearchablePages).catch(
+    ignoring("a file that cannot be opened is not searched", { pages: [] }),
+  );
 
 /** Draws a figure or table, given a name such as "Figure 8". Undefined if the paper has no such figure or table. */
 export type FigureRenderer = (name: string) => Promise<HTMLCanvasElement | undefined>;

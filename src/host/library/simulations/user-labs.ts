@@ -275,4 +275,4 @@ async function guideFoldersIn(project: vscode.Uri): Promise<readonly vscode.Uri[
 
 /** Resolves to undefined if the file does not exist. */
 const textOf = (uri: vscode.Uri): Promise<string | undefined> =>
-  Promise.resolve(vscode.workspace.fs.readFile(uri)).then(decodeText, () => undefined);
+  Promise.resolve(vscode.workspace.fs.readFile(uri)).then(decodeText, ignoring("the file may not exist"));

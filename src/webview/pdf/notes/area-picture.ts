@@ -2,14 +2,13 @@
 // another version of the paper has the same picture.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Pixels } from "../../../reading/papers/compare-pictures";
+import { ignoring } from "../../../wire/failures";
 import { htmlElement } from "../../platform/html-element";
 import type { NoteLocation } from "../../notes/note-location";
 import { drawArea } from "../previews/draw-float";
 import type { PaperHost } from "../paper-host";
 
-/**
- * Returns the `picture` field for the note's citation. Never rejects, so that the note is saved even without its image.
- */
+/** Returns the `picture` field for the note's citation. Never rejects. */
 export async function saveAreaPicture(
   pdf: PDFDocumentProxy | undefined,
   location: NoteLocation,
@@ -25,8 +24,8 @@ export async function saveAreaPicture(
     if (!blob) return {};
     const bytes = new Uint8Array(await blob.arrayBuffer());
     return { picture: (await editor("savePicture", { reading, ...name, bytes })).path };
-  } catch {
-    return {};
+  } catch (error) {
+    return ignoring("the note is saved without its image", {})(error);
   }
 }
 
@@ -43,8 +42,8 @@ export async function loadAreaPicture(
     const canvas = htmlElement("canvas", { width: image.width, height: image.height });
     canvas.getContext("2d")?.drawImage(image, 0, 0);
     return canvas;
-  } catch {
-    return undefined;
+  } catch (error) {
+    return ignoring("the image may be missing or damaged")(error);
   }
 }
 

@@ -6,6 +6,7 @@ import { followArea } from "./follow-area";
 import { textWithScripts } from "../../../reading/papers/scripts";
 import { landmarkOf } from "../../../reading/papers/landmarks";
 import type { PageLabels } from "../../../reading/papers/page-labels";
+import { ignoring } from "../../../wire/failures";
 import type { Note } from "../../../wire/note";
 import { areaAt, doubtAt, type NoteLocation, onPage, pageAt } from "../../notes/note-location";
 import { localStorageIfAllowed, trySetItem } from "../../platform/stored";
@@ -124,7 +125,7 @@ export class PaperVersion {
     const lost = onPage(pageAt(former) ?? 1, areaAt(former), { kind: "lost" });
     // One at a time, because each renders parts of pages.
     this.#queue = this.#queue.then(async () => {
-      search.location = await this.#follow(citation).catch(() => lost);
+      search.location = await this.#follow(citation).catch(ignoring("the note is shown as lost", lost));
       this.#onFollowed();
     });
     const search: Search = { location: former, done: this.#queue };

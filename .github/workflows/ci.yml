@@ -24,6 +24,26 @@ jobs:
       # The libraries that ship are bundled, so they are development dependencies too.
       - run: npm audit --package-lock-only --include=dev --audit-level=high
 
+  fresh-seeds:
+    name: Random tests with fresh seeds
+    # A latent bug must not fail an unrelated change, so the other jobs use fixed seeds.
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: lts/*
+          cache: npm
+      # The other properties take their seeds in order.
+      - run: >-
+          npm run test:unit --
+          property/drafts property/notes-file property/planner property/privacy property/schedules property/sheet
+          property/verdicts property/ways-out publishing/random-text
+        env:
+          FUZZ_RUNS: 100
+
   quick:
     name: npm test on ${{ matrix.os }}
     strategy:

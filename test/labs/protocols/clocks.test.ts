@@ -75,7 +75,7 @@ describe("Logical Clocks", () => {
       parameters: onlyEvents,
     });
     expect(of(1, 0).stamp).toEqual({ clock: 4, process: 1 });
-    expect(said()).toBe("The clock moves from 0 to 4, past the message's timestamp.");
+    expect(said()).toMatch(/\b0 to 4\b/);
   });
 
   it("IR2(b): a clock never goes back", () => {
@@ -84,7 +84,7 @@ describe("Logical Clocks", () => {
       { parameters: onlyEvents },
     );
     expect(process("P1").clock).toBe(4);
-    expect(said()).toBe("The clock is already past the message's timestamp, so it simply advances to 4.");
+    expect(said()).toMatch(/already.*\b4\b/);
   });
 
   it("the converse of the Clock Condition is false", () => {

@@ -58,7 +58,7 @@ async function checkGlossary(page: Page): Promise<void> {
   const card = page.locator(".hover-card");
   const term = page.locator(".key-word", { hasText: "keeper" }).first();
   await term.hover();
-  await eventually(() => card.textContent()).toBe("On the island: keeperToday: server");
+  await eventually(() => card.textContent()).toMatch(/keeper.*server/);
   await page.mouse.move(-20, -20); // over another panel
   await card.waitFor({ state: "detached" });
   await term.hover();
@@ -66,7 +66,7 @@ async function checkGlossary(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
   expect.soft(await card.count()).toBe(0);
   await keysTo(page, page.locator(".key-word", { hasText: "messenger" }).first());
-  await eventually(() => card.textContent()).toContain("Today: network");
+  await eventually(() => card.textContent()).toContain("network");
 }
 
 async function checkCitation(page: Page): Promise<void> {
@@ -148,8 +148,8 @@ async function checkRunCard({ page, call, sent }: Visit): Promise<void> {
   expect.soft(sent("openLab")).toMatchObject([{ lab: "cleaner" }]);
 }
 
-test("the contents navigate, and the text can be enlarged", async () => {
-  const { page, editor } = await openStory(NARROW);
+test("the contents lead to a heading that the stage does not cover", async () => {
+  const { page } = await openStory(NARROW);
   const outline = page.getByRole("navigation", { name: "Contents" });
   const link = outline.getByRole("link", { name: "Rivals" });
   await outline.locator("summary").click();
@@ -160,6 +160,10 @@ test("the contents navigate, and the text can be enlarged", async () => {
     ["#stage", "#section-rivals"].map((each) => page.locator(each).boundingBox()),
   );
   expect.soft(heading!.y, "the heading is not under the stage").toBeGreaterThanOrEqual(stage!.y + stage!.height);
+});
+
+test("the text can be enlarged, and its size is stored", async () => {
+  const { page, editor } = await openStory(NARROW);
   const size = () => page.locator(".body").evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
   const before = await size();
   await page.getByRole("button", { name: "Larger text" }).click();

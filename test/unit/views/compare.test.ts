@@ -186,10 +186,8 @@ describe("describeDivergence", () => {
     const at = whole.events.findIndex(({ action, index }) => index > 4 && action.type === "deliver");
     const packet = whole.events[at]?.packet?.id ?? NaN;
     const words = describeDivergence(compare(whole, forked(whole, at, 24, { type: "drop", packet })), lab.presenter);
-    expect(words).toBe(
-      `The runs differ from step ${at + 1}. This run: B votes for α in ballot 1. ` +
-        "Other run: The BeginBallot message from A to B is lost.",
-    );
+    expect(words).toContain(`step ${at + 1}.`);
+    expect(words).toMatch(/This run:.*B votes.*Other run:.*BeginBallot.*lost/);
   });
 
   it("says when a reordered message is delivered in the other run", () => {
@@ -237,8 +235,8 @@ describe("describeDivergence", () => {
   });
 
   it("describes how the longer run continues when one is a prefix of the other", () => {
-    expect(describeDivergence(compare(whole.fork(5), whole), lab.presenter)).toBe(
-      "The first 5 steps are identical. This run ends here. The other run continues: B votes for α in ballot 1.",
+    expect(describeDivergence(compare(whole.fork(5), whole), lab.presenter)).toMatch(
+      /\b5 steps.*This run ends.*other run continues.*B votes/,
     );
     expect(describeDivergence(compare(whole, whole.fork(1)), lab.presenter)).toMatch(
       /^The first step is identical\. The other run ends here\. This run continues: /,

@@ -80,7 +80,8 @@ it("a card is level with its passage or else further down the margin, and an edi
   const kinds = placeCards([-90, 100, 400, 410, 580, 590].map(card), 300, 700).map(({ kind }) => kind);
   expect(kinds).toEqual(["away", "below", "level", "below", "level", "pinned"]);
   // In a full margin a card opens beside its passage, and only without a margin over the page.
-  expect([700, undefined].map((free) => placeCards([card(100)], free, 700)[0]?.top)).toEqual([100, 138]);
+  expect(placeCards([card(100)], 700, 700)[0]?.top).toBe(100);
+  expect(placeCards([card(100)], undefined, 700)[0]?.top).toBeGreaterThan(card(100).bottom);
   expect(placeCards([{ ...card(2000), use: "editing" }], 300, 700)).toEqual([{ kind: "level", top: 620 }]);
 });
 

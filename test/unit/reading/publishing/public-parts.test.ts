@@ -1,0 +1,199 @@
+// What each way out keeps of fields, links, notes, briefs and minutes. "qq" marks a private word.
+import { describe, expect, it } from "vitest";
+import type { Note } from "../../../../src/reading/notes/note";
+import { needsAudience } from "../../../../src/reading/publishing/audience";
+import { findContactDetails } from "../../../../src/reading/publishing/contact-details";
+import { withheldLinks } from "../../../../src/reading/publishing/heading-links";
+import { noteLinkLabel } from "../../../../src/reading/publishing/note-link-labels";
+import { ifUnmarked, isMarkedPrivate, withoutMarkedContext } from "../../../../src/reading/publishing/privacy";
+import {
+  firstLineWithMixedEntries,
+  publicProblems,
+  withoutPrivateFields,
+  withoutPrivateParts,
+} from "../../../../src/reading/publishing/private-fields";
+import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { publicBrief } from "../../../../src/reading/publishing/public-brief";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { isLeftOpen, minuteLines } from "../../../../src/reading/publishing/public-recap";
+import { parse, sessionText } from "../session/session-text";
+
+const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
+const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
+const on = (exact: string, prefix = "", suffix = ""): Pick<Note, "target"> => ({
+  target: { session: "s", quote: { exact, prefix, suffix, start: 3 } },
+});
+
+it.each([
+  [[undefined], true],
+  [["internal", undefined], true],
+  [["internal"], false],
+  [["public", undefined], false],
+] as const)("whether seasons for the audiences %j need asking is %s", (audiences, isNeeded) =>
+  expect(needsAudience(audiences.map((audience) => (audience ? { audience } : {})))).toBe(isNeeded),
+);
+
+it.each(["https://corp.example.org/a", "https://files.corp/a", "415 555 0100"])("%s is a contact detail", (detail) =>
+  expect(findContactDetails(`See ${detail} today`)).toEqual([detail]),
+);
+
+describe("front matter", () => {
+  it.each([
+    ["its id", "  - text: qq\n    id: 'qq #private'\n    more: qq\n"],
+    ["its question", "  - text: qq\n    ask: 'qq #private'\n"],
+    ["a switch on its last line", "  - text: qq\n    private: true\n"],
+    ["a list of tags", "  - text: qq\n    tags: [private]\n"],
+  ])("loses the entry that is private by %s", (_, entry) =>
+    expect(withoutPrivateFields(`list:\n${entry}  - id: b\n`)).toBe("list:\n  - id: b\n"),
+  );
+
+  it("loses a question's evidence as a whole, and only if it is private", () => {
+    const question = (lab: string): string => `check:\n  - ask: Why?\n    lab: '${lab}'\n    caption: qq\n`;
+    expect(withoutPrivateFields(question("qq #private"))).toBe("check:\n  - ask: Why?\n");
+    expect(withoutPrivateFields(question("private-keys"))).toBe(question("private-keys"));
+  });
+
+  it("loses a comment in a value", () => expect(withoutPrivateFields("title: a %%qq%%\n")).toBe('title: "a"\n'));
+
+  it("loses the name of another file's private heading", () => {
+    const source = "---\nstandfirst: See [this](2.md#qq) and [that](2.md#open)\n---\n";
+    expect(withoutPrivateParts(source, { headings: ["qq"] })).toBe(source.replace("#qq", ""));
+    expect(withoutPrivateParts(source)).toBe(source);
+  });
+
+  it("reports only a line that mixes a private entry with a public one", () => {
+    const separate = "one: [a, b]\ntwo:\n  - a\n  - 'qq #private'\n";
+    expect(firstLineWithMixedEntries(separate)).toBeUndefined();
+    expect(firstLineWithMixedEntries(`${separate}three: [a, 'qq #private']\n`)).toBe(4);
+  });
+});
+
+it("reports no problem that could quote a private line", () => {
+  const source = sessionText({}, "Open\n\nqq #private\n");
+  const problemOn = (text: string) =>
+    ({ line: source.split("\n").indexOf(text), message: "Wrong", severity: "warning" }) as const;
+  const problems = [problemOn("Open"), problemOn("qq #private")];
+  expect(publicProblems(problems, source, parse(source).session)).toEqual([problemOn("Open")]);
+});
+
+it("withholds the section of a reading that only the front matter tags", () => {
+  const source = "---\nreadings:\n  - id: r\n    private: true\n---\n<!-- reading: r -->\n## qq\n";
+  expect(withoutPrivateParts(source)).not.toContain("qq");
+});
+
+describe("a link", () => {
+  it.each([
+    ["[[notes#^n-abc|qq]]", "[[notes#^n-abc|note]]"],
+    ["[[notes#^n-abc|note on p. 12]]", "[[notes#^n-abc|note on p. 12]]"],
+    ["[[notes#qq]]", "[[notes]]"],
+    ["[[notes#qq|our plans]]", "[[notes|our plans]]"],
+    ["`code` [[notes#qq]] `code`", "`code` [[notes]] `code`"],
+    ["` [[notes#qq]]", "` [[notes]]"],
+  ])("%s becomes %s in a text without any tag", (written, published) =>
+    expect(withoutPrivateText(written)).toBe(published),
+  );
+
+  it("loses a private heading, whether it is in this file or another", () => {
+    expect(withoutPrivateText('[this](2.md#qq "A title")', { headings: ["qq"] })).toBe("[this](2.md)");
+    const published = withoutPrivateText("[this](#qq) [that](2.md#open)\n\n## qq #private\n");
+    expect(published.trim()).toBe("this [that](2.md#open)");
+  });
+
+  it("is shaded with its label if that repeats any of its headings", () => {
+    const link = "[[notes#plans#qq|qq]]";
+    expect(withheldLinks(link, "[[notes]]")).toEqual([{ link, from: link.indexOf("#"), to: link.indexOf("]]") }]);
+  });
+
+  it("to a note is labelled by the note's page", () =>
+    expect(noteLinkLabel({ citation: { reading: "r", page: "12", quotation: "qq" } })).toBe("note on p. 12"));
+});
+
+describe("a note", () => {
+  it.each([
+    ["section", true],
+    ["passage", false],
+    ["note above", false],
+    ["text below", false],
+  ] as const)("that its %s covers counts as marked by the reader: %s", (coveredBy, isMarked) =>
+    expect(isMarkedPrivate(note("", { coveredBy }))).toBe(isMarked),
+  );
+
+  it("needs no filter unless it has a mark", () =>
+    expect([note("a"), note("%%qq%%")].map(ifUnmarked)).toEqual([note("a"), undefined]));
+
+  it("keeps its passage, but not the marked text around it", () =>
+    expect(withoutMarkedContext(on("a", "qq #private ", " qq"))).toEqual(on("a")));
+
+  it("loses the comments in its quotations", () => {
+    const cited = (text: string): Note =>
+      note("", {
+        citation: {
+          reading: "r",
+          page: "1",
+          quotation: text,
+          around: { prefix: "", suffix: "", start: 0, printed: text },
+        },
+      });
+    expect(publicNotes([cited("a %%qq%%"), note("b\n\nb", on("a %%qq%%"))])).toEqual([
+      cited("a"),
+      note("b\n\nb", on("a")),
+    ]);
+  });
+
+  it("that is all in a comment leaves only its highlight", () => {
+    const citation = { reading: "r", page: "1", quotation: "a" };
+    const notes = [note("%%qq%%"), note("%%qq%%", { citation }), note("")];
+    expect(publicNotes(notes)).toEqual([note("", { citation }), note("")]);
+  });
+
+  it("keeps the definitions that it needs", () => {
+    const kept = note("a[^long] [b]\n\n[^long]: a\n\n[b]: https://a.example");
+    expect(publicNotes([kept])).toEqual([kept]);
+  });
+});
+
+describe("a brief", () => {
+  const hidden = "The ledger loses our writes";
+  const readings = ["id: one, title: One", "id: two, title: 'qq #private'"]
+    .map((fields) => `\n  - { ${fields}, role: primary, kind: paper, authors: [Ada], year: 1998 }`)
+    .join("");
+  const { session } = parse(sessionText({ readings }, `Leases expire in time.\n\n${hidden} #private\n`));
+  const briefOf = (...items: readonly { readonly context: string; readonly text: string }[]) => ({
+    title: "On qq",
+    subtitle: "",
+    lists: [{ title: "Notes", items }],
+  });
+
+  it("omits the items that are tagged, repeat private text or are all in a comment", () => {
+    const kept = [
+      { context: "", text: "Leases expire in time." },
+      { context: "p. 3", text: "" },
+    ];
+    const brief = briefOf(
+      { context: "", text: "qq #private" },
+      { context: "", text: hidden },
+      { context: `p. 3 · ${hidden}`, text: "qq" },
+      { context: "", text: "%%qq%%" },
+      ...kept,
+    );
+    expect(publicBrief(brief, session).lists).toEqual(briefOf(...kept).lists);
+  });
+
+  it("loses its title if that may name a private reading", () => {
+    expect(publicBrief(briefOf(), session).title).not.toContain("qq");
+    expect(publicBrief(briefOf()).title).toBe("On qq");
+  });
+});
+
+describe("minutes", () => {
+  it("become plain lines, without pictures or markers", () => {
+    const minutes = "## Leases\n-\n- 3 - 2 ![a board](board.png)\n\n```lab\nid: paxos\n```\n\n```\nkept\n```";
+    expect(minuteLines(minutes).filter((line) => line !== "```")).toEqual(["Leases", "3 - 2", "kept"]);
+  });
+
+  it.each([
+    ["We disagreed (still open).", true],
+    ["We disagreed; still open!", true],
+    ["We agreed: still open sockets leak", false],
+  ])("that say “%s” leave the question open: %s", (minutes, isOpen) => expect(isLeftOpen(minutes)).toBe(isOpen));
+});

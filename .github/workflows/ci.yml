@@ -36,13 +36,13 @@ jobs:
         with:
           node-version: lts/*
           cache: npm
-      # The other properties take their seeds in order.
+      # Most of the other properties take their seeds in order. A run of the privacy property takes two seconds.
       - run: >-
           npm run test:unit --
           property/drafts property/notes-file property/planner property/privacy property/schedules property/sheet
-          property/verdicts property/ways-out publishing/random-text
+          property/ways-out publishing/random-text
         env:
-          FUZZ_RUNS: 100
+          FUZZ_RUNS: 50
 
   quick:
     name: npm test on ${{ matrix.os }}

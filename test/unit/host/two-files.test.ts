@@ -140,6 +140,21 @@ describe("in a group's folder", () => {
     expect(["First", "In short"].map((words) => folderHas(home, words))).toEqual([true, true]);
   });
 
+  it.each([
+    ["n-2", false],
+    ["n-1", true],
+  ])("text that may continue a private note stays behind when %s leaves: %s", async (id, stays) => {
+    const { store, cache, disk, entry, files, textOf, folderHas } = await startShared();
+    disk.put(
+      files.markdown.path,
+      textOf(files.markdown)!.replace("Second", "Second #private\n\n## Draft\n\nContinued"),
+    );
+    await cache.update(files.markdown);
+    const leaving = (await store.notesOf(entry)).filter((note) => note.id === id);
+    await store.moveToPersonalFolder(entry, files, leaving);
+    expect(["/club", home].map((folder) => folderHas(folder, "Continued"))).toEqual([stays, !stays]);
+  });
+
   it("a pasted picture follows its note there", async () => {
     const { save, store, disk, entry, files } = await startShared();
     const name = "n-abc.pasted.png";

@@ -50,9 +50,9 @@ function describeCut(clip: Clip, label: string): string {
   return `the label “${source.text}”${source.id === undefined ? "" : ` of “${source.id}”`} is cut short at “${label}”`;
 }
 
-/** Names the labels that are cut short in the last picture of a clip that also plays beside the paper. */
-export const marginNotes = (clip: Clip): readonly string[] =>
-  cutLabels(clip, marginSize).map((label) => `In the paper's margin, ${describeCut(clip, label)}.`);
+/** Checks the last picture of a clip that also plays beside the paper. */
+export const marginFaults = (clip: Clip): readonly Fault[] =>
+  cutLabels(clip, marginSize).map((label) => warning(`In the paper's margin, ${describeCut(clip, label)}.`));
 
 /**
  * Checks the last picture of a clip. A board drops its minor labels to keep the others legible, so that is a fault only

@@ -6,7 +6,7 @@ import type { Pair, Side } from "../../lab-kit/story/pair";
 import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../../reading/scenes/scene";
 import { applyVocabulary } from "../../views/presenter";
 import { numbersMissingFrom } from "./claims";
-import { checkLabels, marginNotes } from "./label-faults";
+import { checkLabels, marginFaults } from "./label-faults";
 import { clipPanels, clipPicture } from "./panels";
 import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "./proof";
 import { allWordsOf, clipTranscript, labelsIn, narrationOf, stemsOf } from "./transcript";
@@ -47,12 +47,12 @@ export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSw
       `Ending without it: ${describeEnding(broken.ending)}`,
       `${harm.property === undefined ? "Stuck" : "Harm"}: ${harm.headline}`,
       `Cause: ${harm.cause}`,
-      ...new Set([kept, broken].flatMap((side) => marginNotes(atRest(side)))),
     ],
     faults: [
       ...(isOwn ? [...titleFaults(pair, words), ...orderFaults(pair, words)] : [report(borrowed)]),
       ...(failsAnyway ? [error(`The run fails with “${rule.id}” too.`)] : []),
       ...[kept, broken].flatMap((side) => checkLabels(atRest(side), "").faults),
+      ...[kept, broken].flatMap((side) => marginFaults(atRest(side))),
     ],
     nodes: kept.run.model.nodes.map((node) => lab.presenter.word(node)),
   };

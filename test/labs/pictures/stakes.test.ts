@@ -16,7 +16,6 @@ import type { Clip } from "../../../src/lab-kit/story/clip";
 import { pairOfSwitch } from "../../../src/lab-kit/story/guide-runs";
 import { findLab } from "../../../src/labs/index";
 import { albumProps } from "../../../src/labs/protocols/spanner/album";
-import { ending as albumEnding } from "../../../src/labs/protocols/spanner/ending";
 import { parseSession } from "../../../src/reading/session/parse-session";
 import type { Mark } from "../../../src/views/diagram/board/contract";
 import { masked } from "../../../src/views/diagram/board/masking";
@@ -56,7 +55,7 @@ describe("only the side without the rule harms somebody", () => {
     [time, "spanner/bound", bossSeesIt],
     [time, "spanner/safe", /Ben's phone, in red, shows Uploads with no photo and Party with no photo/],
     [time, "clocks/IR2", /“hears of that” before its cause, “makes it private”/],
-    [time, "clocks/rule-5ii", /The album is yours.*The album is yours/],
+    [time, "clocks/rule-5ii", /The resource is yours.*The resource is yours/],
     [time, "clocks/by-hand", bossSeesIt],
     [grpc, "rollout/unknown", /Your order has no discount/],
     [grpc, "grpc/status", /“Payment failed”, then “Paid €42”/],
@@ -183,11 +182,12 @@ it("spanner/wait: A1's interval keeps up with the true time for as long as that 
 });
 
 it("spanner: the ending, like the picture, finds no victim if the two writes overlap", () => {
-  const operations = [
-    { process: "A1.1", kind: "write", invoked: 0, returned: 2, output: 108 },
-    { process: "B1.1", kind: "write", invoked: 1, returned: 3, output: 100 },
-  ];
-  const boss = albumEnding.observe({ operations, telling: "album" } as never).at(-1);
+  const lab = findLab("spanner")!;
+  const writing = ["A", "B"].reduce(
+    (turn, groups) => act(turn, { kind: "request", node: `${groups}1`, request: { type: "write", groups } }),
+    startTurn(lab, { parameters: { extensions: 0 } }, "telephone#0"),
+  );
+  const boss = lab.ending?.observe(settle(writing, 20)).at(-1);
   expect(boss).toMatchObject({ text: "can see Ben's photo", isWrong: false });
 });
 
@@ -229,4 +229,18 @@ describe("a turn in f4", () => {
     );
     expect(winOf(end)?.report?.title).toBe(title);
   });
+});
+
+it.each([
+  ["grpc", "streams", /Ada's phone/],
+  ["grpc", "throttle", /Ada's phone/],
+  ["f4", "volume-locks", /the moon/],
+  ["spanner", "two-groups", /Ann's phone.*Ben's phone/],
+  ["spanner", "telephone", /Ann's phone.*Ben's phone.*boss/],
+  ["clocks", "crossing", /folder Album/],
+  ["rollout", "old-order", /Your order/],
+])("%s/%s has its people and props without a guide, in a story and in a turn", (id, name, props) => {
+  const lab = findLab(id)!;
+  const turn = startTurn(lab, {}, name);
+  for (const live of [false, true]) expect(shownBy(drawnBoard(turn, live).board.root)).toMatch(props);
 });

@@ -35,17 +35,17 @@ function pictureAt(where: string, step: number | string, options: SceneOptions =
 test("Spanner's interval advances during commit wait, and the client is told only afterwards", () => {
   const gap = (step: string): number => {
     const { keyed } = pictureAt("spanner/one-write", step);
-    const [pole] = keyed(/^flag A box$/);
+    const [pole] = keyed(/^stamp A1.1 box$/);
     const [interval] = keyed(/^interval A box$/);
     return pole?.kind === "box" && interval?.kind === "box" ? interval.x - pole.x : NaN;
   };
   expect(gap("a1-1-told")).toBeGreaterThan(gap("waits"));
-  expect(pictureAt("spanner/one-write", "waits").description).toMatch(/its client is waiting\.$/);
-  expect(pictureAt("spanner/one-write", "a1-1-told").description).toContain("has its reply. Commit wait is over.");
+  expect(pictureAt("spanner/one-write", "waits").labels).not.toContain("Saved");
+  expect(pictureAt("spanner/one-write", "a1-1-told").labels).toContain("Saved");
 });
 
 test("Spanner holds the reply back until replication is complete", () => {
-  expect(pictureAt("spanner/one-write", "waits").labels).toContain("takes 1.3 ms");
+  expect(pictureAt("spanner/one-write", "waits").labels).toContain("✓ 1.3 ms");
   const { labels } = pictureAt("spanner/world", "sure");
   expect(labels).toContain("in progress");
   expect(labels).not.toContain("Ann is told");

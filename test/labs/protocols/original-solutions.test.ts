@@ -112,7 +112,7 @@ it("draws a commit wait that a crash has interrupted, and does not call that wri
 
 it("keeps Spanner's timestamp order up to date after a violation", () => {
   const moves = "Let Ben write at B1; Let Ann write at A1";
-  expect(labelsAfter("spanner/undercut", moves, { off: ["wait"] })).toContain("order A1.2: Ann");
+  expect(labelsAfter("spanner/undercut", moves, { off: ["wait"] })).toContain("stamp A1.2: Ann gets");
 });
 
 it("points at the block that spends a coin again, not at the shorter chain", () => {

@@ -155,14 +155,12 @@ it("reports a tick that has moved to another answer", async () => {
 describe("a mistake in the simulation", () => {
   const paxos = findLab("paxos")!;
   const { session } = parseSession(correct, "1-own.md", knownLabs);
-  const proofWith = (id: string, changes: Partial<Lab>) => {
+  const faultsWith = (id: string, changes: Partial<Lab>): readonly string[] => {
     const guide = playGuide(session, { ...paxos, ...changes });
     const { subjects } = subjectsOf(session, correct, knownLabs);
     const subject = subjects.find((each) => each.id.includes(id))!;
-    return proofOf(guide, subject, "none");
+    return proofOf(guide, subject, "none").faults.map(({ message }) => message);
   };
-  const faultsWith = (id: string, changes: Partial<Lab>): readonly string[] =>
-    proofWith(id, changes).faults.map(({ message }) => message);
 
   it("is a proposal with the wrong verdict", () => {
     const proposals = paxos.proposals.map(
@@ -191,9 +189,7 @@ describe("a mistake in the simulation", () => {
     expect(faultsWith("#again", { picture })).toContainEqual(
       expect.stringMatching(/“Avery\w*longword” of “.+” is cut short at “Avery\w*…”/),
     );
-    expect(proofWith("rule:", { picture }).notes).toContainEqual(
-      expect.stringMatching(/^In the paper's margin, the label/),
-    );
+    expect(faultsWith("rule:", { picture })).toContainEqual(expect.stringMatching(/^In the paper's margin, the label/));
   });
 });
 

@@ -20,6 +20,12 @@ const isFinite = (value: unknown): boolean =>
     ? Object.values(value).every(isFinite)
     : typeof value !== "number" || Number.isFinite(value);
 
+/** The words with which a screen tells its owner to wait end in an ellipsis of their own. */
+const waitingWords = /^(?:(?:Still )?[Pp]aying|Loading|Deleting|Adding|Moving|Opening|(?:Making )?(?:it )?private)…$/;
+
+const isCutShort = ({ text, key }: TextShape): boolean =>
+  /\S…$/.test(text) && !waitingWords.test(text) && !/^(wave|message) /.test(key);
+
 const quoted = ({ text, key }: TextShape): string => `“${text}” [${key}]`;
 
 /** `start` is the diagram of the same run's initial state. */
@@ -44,7 +50,7 @@ export function defectsOf(diagram: Diagram, start: Diagram): readonly string[] {
       ...(isClipped(rect) ? [`${quoted(shape)} is clipped`] : []),
       ...(/undefined|NaN|\[object/.test(shape.text) ? [`${quoted(shape)} shows a missing value`] : []),
       ...(shape.size < SMALLEST_FONT - 0.01 ? [`${quoted(shape)} is under ${SMALLEST_FONT} px`] : []),
-      ...(/\S…$/.test(shape.text) && !/^(wave|message) /.test(shape.key) ? [`${quoted(shape)} is cut short`] : []),
+      ...(isCutShort(shape) ? [`${quoted(shape)} is cut short`] : []),
       ...labels
         .slice(index + 1)
         .filter((other) => overlap(rect, other.rect))

@@ -1,4 +1,4 @@
-// The customers of a guide's story. Each has a phone that follows the order at the local replica.
+// The replicas' customers. Each has a phone that follows the order at the local replica.
 import { draw, type Face, type GridRow, type NodeId, type Notice, type PhoneMark, type View } from "../lab-kit";
 import { findUnsharedEntry } from "./properties";
 import { type AntiEntropyTypes, type Entry, valueName } from "./state";
@@ -24,13 +24,16 @@ function phoneOf(node: NodeId, key: string, view: GossipView): PhoneMark {
   const isLeftOut = isBehind && findUnsharedEntry(view.states, view)?.peer === node;
   const wrong = isUndone || isLeftOut;
   const screen: Notice = held ? { text: valueName(held.value), icon: "cart", wrong } : { text: "no order", wrong };
-  const status = { text: ordered ? `ordered ${valueName(ordered.value)}` : "", wrong: isUndone };
+  const wish = ordered && valueName(ordered.value);
+  const status = { text: wish ? `ordered ${wish}` : "", short: wish && `for ${wish}`, wrong: isUndone };
   const face = faces[view.nodes.indexOf(node) % faces.length];
   const owner = { face, mood: wrong || isStomped ? "sad" : "calm", tint: held?.value } as const;
-  return draw.phone(`${node} customer`, { ...owner, screen, status, wrong, height: 190 });
+  // A turn's buttons may leave no room for a status line, and a detail is then left out.
+  const words = view.live ? { screen: { ...screen, detail: status.text } } : { screen, status };
+  return draw.phone(`${node} customer`, { ...owner, ...words, wrong, height: 190 });
 }
 
 export const customerRow = (key: string, view: GossipView): GridRow => ({
-  head: draw.label("customers", "Customer", { tone: "strong" }),
+  head: draw.label("customers", "Customer", { short: "Buyer", tone: "strong" }),
   cells: view.nodes.map((node) => phoneOf(node, key, view)),
 });

@@ -2,7 +2,7 @@
 // around it both draw them.
 import { draw, type Mood, type NodeMark, type PhoneMark, type Pin } from "../lab-kit";
 
-const faces = ["long hair", "short hair", "curls"] as const;
+const faces = ["long hair", "short hair", "curls", "bun"] as const;
 
 /** The story's six events, by process and in order. */
 export const eventNames = [
@@ -17,7 +17,7 @@ export const shortNames = [
 ] as const;
 
 export const friend = (id: string, process: number, mood?: Mood): NodeMark =>
-  draw.person(id, { face: faces[process], mood, tint: id });
+  draw.person(id, { face: faces[process % faces.length], mood, tint: id });
 
 /** Messages leave downwards and arrive from above, so each name goes on its event's free side. The last
  * name ends `reach` beyond its event, to stay within the lanes. */

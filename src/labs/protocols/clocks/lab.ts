@@ -1,6 +1,5 @@
 // The logical-clocks simulation: settings and goals. One protocol covers plain events, mutual
 // exclusion and telephone calls; a setting limits each, possibly to zero.
-import { albumPicture } from "./album-picture";
 import { protocol } from "../lab-kit";
 import { ending } from "./ending";
 import { measures } from "./measures";
@@ -26,7 +25,7 @@ export default protocol<ClocksTypes>({
     "use them for mutual exclusion, and cause an anomaly with a telephone call.",
   simplifications: [
     "Each step of a process, such as receiving a request and acknowledging it, is one event with one timestamp.",
-    "A process holds the resource for 20 ms, and has at most one request outstanding.",
+    "The resource is drawn as a shared photo album. A process holds it for 20 ms, and has at most one request outstanding.",
     "Vector clocks came after the paper and are shown only for comparison.",
     "A telephone call passes through a node outside the system and counts only towards the bold arrow. The friend makes a request immediately.",
     "A failed process keeps its state, and messages to it wait until it restarts. As the paper assumes, no " +
@@ -128,7 +127,8 @@ export default protocol<ClocksTypes>({
   vocabularies,
   scenarios,
 
-  picture: (states, view) => (view.telling === "album" && albumPicture(view)) || picture(states, view),
+  tints: processes.slice(0, 3),
+  picture,
   situation,
   ending,
   play,

@@ -25,7 +25,7 @@ import {
   telephone,
 } from "./state";
 import { precedes } from "./total-order";
-import { markOf } from "./picture";
+import { markOf } from "./plotted-events";
 
 type ClocksView = PlayView<ClocksTypes>;
 

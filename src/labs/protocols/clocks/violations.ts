@@ -12,7 +12,7 @@ import {
   type Violation,
   type ViolationReport,
 } from "../lab-kit";
-import { COLUMNS_MIN, markOf, nameOf, plotEvents, type PlottedEvent } from "./picture";
+import { COLUMNS_MIN, markOf, nameOf, plotEvents, type PlottedEvent } from "./plotted-events";
 import { areGrantsInOrder } from "./properties";
 import { totalOrderOf } from "./protocol";
 import {

@@ -1,6 +1,6 @@
-// A key store in the guide's story, with the moon's key hanging beside those of the strangers' photos.
+// A key store, with the moon's key hanging beside those of the strangers' photos.
 import { draw, type IllustrationPart, type Mark, type NodeId } from "../lab-kit";
-import type { F4View } from "./picture";
+import type { F4View } from "./read-activity";
 import { nameOf } from "./state";
 
 /** A key that lies on its side, about 62 across, around the origin. */

@@ -15,7 +15,8 @@ import {
   type ViolationReport,
   type World,
 } from "../lab-kit";
-import { blockId, needsOtherCells } from "./picture";
+import { blockId } from "./picture";
+import { needsOtherCells } from "./read-activity";
 import {
   blobsWithoutKeys,
   findExcessRead,

@@ -49,6 +49,6 @@ export const ending: Ending<GrpcTypes> = {
     if (first === "OK" || charges > 1) return [told, chargesOf(charges)];
     // A call that fails may still be charged, whatever the rules.
     const caveat = charges > 0 ? ", though the card is charged" : ", in time";
-    return [told, { who: "The shop", text: `gives one answer${caveat}`, isWrong: charges > 0 }];
+    return [told, { who: "The client", text: `gives one answer${caveat}`, isWrong: charges > 0 }];
   },
 };

@@ -73,7 +73,7 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
   deadline: {
     title: "The deadline expires mid-call",
     question: "What does an expired deadline tell you?",
-    premise: "The server has charged the card. Its reply is still on the way as the shop's 200 ms run out.",
+    premise: "The server has charged the card. Its reply is still on the way as the client's deadline arrives.",
     settings: { deadline: 200 },
     schedule: [callAt(0)],
     watch:
@@ -112,7 +112,7 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
   again: {
     title: "Retrying with a payment ID",
     question: "Is it safe to retry a payment that timed out?",
-    premise: "The card was charged, but the reply came too late. The shop sends the payment again, with the same ID.",
+    premise: "The card was charged, but the reply came too late. The client sends the payment again, with the same ID.",
     opens: true,
     poster: "confirmed",
     settings: { deadline: 200 },
@@ -147,7 +147,7 @@ export const scenarios: Readonly<Record<string, Scenario<GrpcTypes>>> = {
   twice: {
     title: "Retrying without a payment ID",
     question: "What if a retry looks like a new payment?",
-    premise: "The reply came too late, so the shop tried again, without an ID. The card is charged twice.",
+    premise: "The reply came too late, so the client tried again, without an ID. The card is charged twice.",
     poster: "violated",
     settings: { deadline: 200 },
     without: ["number"],

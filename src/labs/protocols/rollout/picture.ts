@@ -39,7 +39,7 @@ const click = (label: string, ...actions: readonly Action[]) => ({
 const highestNumber = (states: Readonly<Record<string, State>>): number => states[system]?.schema.at(-1)?.number ?? 0;
 const reservedCount = (states: Readonly<Record<string, State>>): number => states[system]?.reserved.length ?? 0;
 
-/** Draws Ada's order as the shop would show it to her, for the guide that tells her story. */
+/** Draws Ada's order as the shop would show it to her. */
 function adasOrder({ order }: State): Mark {
   const ada = { name: "Ada", tint: "Ada", face: "bun", height: 50 } as const;
   const discount = order.find(({ name }) => name === "discount");
@@ -61,7 +61,7 @@ function adasOrder({ order }: State): Mark {
 }
 
 export function picture(_: unknown, view: View<RolloutTypes>): Board<never> {
-  const { stateOf, peak, rules, settings, step, live, telling } = view;
+  const { stateOf, peak, rules, settings, step, live } = view;
   const state = stateOf(system);
   const first = initialFields(settings);
   const all = Array.from({ length: Math.max(peak(highestNumber), first.length + (live ? 1 : 0)) }, (__, at) => at + 1);
@@ -120,7 +120,7 @@ export function picture(_: unknown, view: View<RolloutTypes>): Board<never> {
     column(
       [
         plot("rollout", pins, { y: [0, compares && peak(reservedCount) > 0 ? 1.24 : 1], height: 410 }),
-        telling === "order" && adasOrder(state),
+        adasOrder(state),
         callout(focus),
       ],
       {

@@ -1,6 +1,7 @@
 // What the clients have been told. In the album's story, that is what the boss can see, or where Ben finds the photo.
 import type { Ending, Observation, Operation } from "../lab-kit";
 import { type AlbumWrite, ann, ben, isExposed } from "./album";
+import { albumPartOf } from "./album-part";
 import {
   clientEventsIn,
   type CompletedOperation,
@@ -87,7 +88,8 @@ function albumEnding({ operations }: SpannerWorld): readonly Observation[] {
 
 export const ending: Ending<SpannerTypes> = {
   observe(view) {
-    const story = view.telling === "album" ? albumEnding(view) : [];
+    const part = albumPartOf(view, view.steps);
+    const story = part === "privacy" || part === "move" ? albumEnding(view) : [];
     const answers = answersIn(view);
     const isMissed = answers.some(({ isWrong }) => isWrong) && !story.some(({ isWrong }) => isWrong);
     return story.length === 0 || isMissed ? answers : story;

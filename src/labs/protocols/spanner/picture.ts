@@ -1,5 +1,5 @@
-// A card for each Paxos group, with its client, its replicas and its timeline. The order of the timestamps, and in free
-// play the rows, go below the cards or beside them.
+// Ann's and Ben's phones, each beside a card with the replicas and the timeline of a Paxos group. The order of the
+// timestamps, and in free play the rows, go below the cards or beside them.
 import {
   type Board,
   type BoardFocus,
@@ -10,12 +10,14 @@ import {
   type Mark,
   type MarkList,
   type NodeId,
+  type PhoneMark,
   type Pin,
   type PlotMark,
   type Stroke,
   type Tick,
   type View,
 } from "../lab-kit";
+import { ann, ben } from "./album";
 import { describeClock } from "./narration";
 import {
   clientEventsIn,
@@ -41,7 +43,7 @@ import {
 } from "./state";
 import { findInversion, findMissedWrite } from "./violations";
 
-const { board, callout, cell, column, label, person, pin, plot, row, server, space, stroke } = draw;
+const { board, callout, cell, column, label, phone, pin, plot, row, server, space, stroke } = draw;
 type SpannerView = View<SpannerTypes>;
 
 /** Returns each group's latest transaction, unless it ended too long ago to share an axis with the newest. */
@@ -76,18 +78,13 @@ export function picture(_: unknown, view: SpannerView): Board<Message> {
   const period = periodOf(shown, speakers, view);
   const order = timestampOrder(all, view);
   const isReplicated = nodes.length > groups.length;
-  const isAboutToCall =
-    !view.live && !isReplicated && all.length === 1 && shown[0]?.repliedAt !== undefined && writesNext("B1", view);
-  const early = isReplicated ? undefined : prematureTimestamp(all, view);
   const stall = stallOf(all, view);
   const cards = speakers.flatMap((id, at) => {
     const group = groupOf(id);
     const own = latestIn(groupOf(id));
-    const line = stall
-      ? stallTimeline(stall, view)
-      : timeline(id, own, period, view, own ? undefined : isAboutToCall ? "unknown" : early);
+    const line = stall ? stallTimeline(stall, view) : timeline(id, own, period, view);
     const card = isReplicated ? groupCard(group, line, stall !== undefined, view) : serverCard(id, line, view);
-    return [at > 0 && !isReplicated && space(0.5), row([clientMark(group, view), card], { gap: "tight" })];
+    return [at > 0 && !isReplicated && space(0.5), row([clientPhone(group, all, view), card], { gap: "tight" })];
   });
   const [first, second] = shown.toSorted((a, b) => a.invokedAt - b.invokedAt);
   const isCall =
@@ -98,10 +95,10 @@ export function picture(_: unknown, view: SpannerView): Board<Message> {
     !second.isRead &&
     !first.aborted &&
     (first.repliedAt ?? Infinity) <= second.invokedAt;
-  const caller = isCall ? groupOf(first.node) : isAboutToCall ? "A" : undefined;
+  const caller = isCall ? groupOf(first.node) : undefined;
   const summary = [
     view.live && isReplicated && rowVersions(groups, view),
-    row(orderSlots(order, early, view), { title: "Timestamp order", gap: "tight" }),
+    row(orderSlots(order, view), { title: "Timestamp order", gap: "tight" }),
     callout(order.focus),
   ];
   return board(
@@ -128,43 +125,15 @@ export function picture(_: unknown, view: SpannerView): Board<Message> {
   );
 }
 
-/** Returns the timestamp that Ben's coming write would get during Ann's commit wait, if it is earlier than hers. */
-function prematureTimestamp([first, second]: readonly Transaction[], view: SpannerView): number | undefined {
-  const { live, rules, now, settings, whole } = view;
-  if (live || !rules.start || second || first?.node !== "A1" || first.isRead || first.repliedAt !== undefined)
-    return undefined;
-  if (!whole.steps.some(({ node, request }) => node === "B1" && request?.type === "write")) return undefined;
-  const latest = Math.ceil(now + clockError("B1", view) + settings.epsilon);
-  return first.timestamp !== undefined && latest < first.timestamp ? latest : undefined;
-}
-
-function writesNext(node: NodeId, { steps, whole }: SpannerView): boolean {
-  const next = whole.steps[steps.length];
-  return next?.node === node && next.request?.type === "write";
-}
-
 const describe = ({ id, timestamp, repliedAt, aborted }: Transaction): string =>
   aborted
     ? `${transactionName(id)} was aborted.`
     : `${transactionName(id)} has ${timestamp === undefined ? "no timestamp yet" : `timestamp ${timestamp}`}, and its client ${repliedAt === undefined ? "is waiting" : "has its reply"}.`;
 
-/** `early` is the timestamp that Ben's write would get now, if that is before Ann's. */
-function orderSlots(order: Comparison, early: number | undefined, view: SpannerView): readonly Mark[] {
-  return early === undefined
-    ? Array.from({ length: Math.max(order.cells.length, 2) }, (_, at) =>
-        orderCell(order.cells[at], at, at === 1 && order.isInOrder, at === 1 ? shareSeen(order, view) : ""),
-      )
-    : [
-        cell("order if now", {
-          text: `${clientOf("B")}?`,
-          detail: `would get ${early}`,
-          tint: clientOf("B"),
-          state: "pending",
-          width: 1.4,
-        }),
-        orderCell(order.cells[0], 1),
-      ];
-}
+const orderSlots = (order: Comparison, view: SpannerView): readonly Mark[] =>
+  Array.from({ length: Math.max(order.cells.length, 2) }, (_, at) =>
+    orderCell(order.cells[at], at, at === 1 && order.isInOrder, at === 1 ? shareSeen(order, view) : ""),
+  );
 
 /** Says how much of a write to both groups the read after it has seen, with a leading space, or else nothing. */
 function shareSeen({ cells }: Comparison, view: SpannerView): string {
@@ -182,7 +151,7 @@ function orderCell(
 ): Mark {
   const sign = isRight ? "success" : undefined;
   return one
-    ? cell(`order ${one.id}`, {
+    ? cell(`stamp ${one.id}`, {
         text: `${clientOf(one.id)}${seen}`,
         short: clientOf(one.id),
         detail: `at ${one.at}`,
@@ -213,7 +182,7 @@ function rowVersions(groups: readonly string[], view: SpannerView): Mark {
     const head = label(`row ${group}`, group, { tone: "strong", width: 0.2 });
     return row([head, ...cells, cell(`row ${group} lock`, { ...lock, size: "small" })], { gap: "tight" });
   });
-  return column(rows, { title: "Row versions and locks", gap: "tight" });
+  return column(rows, { title: "Versions and locks", gap: "tight" });
 }
 
 function leaseText(group: string, view: SpannerView): string {
@@ -227,7 +196,17 @@ const contactIn = (group: string, view: SpannerView): NodeId =>
   [leaderOf(group, view), ...membersOf(group, view)].find((id) => id !== undefined && !view.down.includes(id)) ??
   `${group}1`;
 
-function clientMark(group: string, view: SpannerView): Mark {
+/** Returns what a client has been told about its latest transaction. */
+function screenOf(own: Transaction | undefined): Pick<PhoneMark, "screen" | "mood"> {
+  if (!own) return { screen: { photos: [{ of: "hills" }] } };
+  if (own.aborted) return { screen: { sign: "failure", text: "Failed" }, mood: "sad" };
+  if (own.repliedAt !== undefined)
+    return { screen: { sign: "success", text: own.isRead ? "Read" : "Saved" }, mood: "glad" };
+  if (own.interruptedAt !== undefined) return { screen: { sign: "unknown", text: "No reply" }, mood: "sad" };
+  return { screen: { sign: "waiting", text: "Wait" } };
+}
+
+function clientPhone(group: string, all: readonly Transaction[], view: SpannerView): Mark {
   const writes = [
     { type: "write", groups: group },
     { type: "write", groups: "A and B" },
@@ -238,7 +217,9 @@ function clientMark(group: string, view: SpannerView): Mark {
   const requests = isWriting ? writes : [...writes, { type: "update" }, { type: "read" }];
   // A row that another client has locked takes no writes, so a click then starts a read.
   const click = { label: name, prompt: isLocked(view.stateOf(node)) && !isWriting ? "Read" : "Write", node, requests };
-  return person(name, { nameAt: "below", tint: name, click });
+  const own = all.findLast((one) => groupOf(one.node) === group);
+  const look = { ...(group === "A" ? ann : ben), ...screenOf(own), spin: view.now / 20, width: 76, height: 100 };
+  return phone(name, { ...look, click: view.live ? click : undefined });
 }
 
 function serverCard(id: NodeId, holds: Mark, view: SpannerView): Mark {
@@ -334,7 +315,7 @@ function timestampOrder(all: readonly Transaction[], view: SpannerView): Compari
   if (!view.rules.start || second.isRead || first.repliedAt > second.invokedAt || second.at <= first.at)
     return { cells };
   const text = reasonForOrder(first, second, view);
-  const focus = { on: [`order ${second.id}`], title: "Later write, later timestamp", text };
+  const focus = { on: [`stamp ${second.id}`], title: "Later write, later timestamp", text };
   return { cells, isInOrder: true, focus };
 }
 
@@ -345,7 +326,7 @@ function replyFocus({ id, node, at }: Transaction & Stamped, { rules, now }: Spa
   if (!rules.start) return undefined;
   if (!rules.wait && at > now)
     return {
-      on: [`order ${id}`, `flag ${group}`],
+      on: [`stamp ${id}`, `flag ${group}`],
       title: `${name} is told too early`,
       text: `Timestamp ${at} is still in the future.`,
     };
@@ -599,17 +580,8 @@ function lockText(id: NodeId, { stateOf }: SpannerView): string {
   return owner ? `locked for ${transactionName(owner.id)}${waiter ? `; ${clientOf(waiter.id)} waits` : ""}` : "";
 }
 
-/**
- * Draws the timeline of a group as the replica `id` sees it. `own` is the latest transaction that began there, and
- * `next` is the timestamp that a write still to come would get now.
- */
-function timeline(
-  id: NodeId,
-  own: Transaction | undefined,
-  period: Period,
-  view: SpannerView,
-  next: number | "unknown" | undefined,
-): PlotMark {
+/** Draws the timeline of a group as the replica `id` sees it. `own` is the latest transaction that began there. */
+function timeline(id: NodeId, own: Transaction | undefined, period: Period, view: SpannerView): PlotMark {
   const { nodes, settings } = view;
   const group = groupOf(id);
   const isReplicated = nodes.length > settings.groups;
@@ -628,33 +600,6 @@ function timeline(
     ...flagItems(id, own, period, view),
     ...clockItems(id, own, period, view),
     ...(own ? clientItems(own, period, view) : []),
-    ...(typeof next === "number"
-      ? [
-          upright(`pole if now ${group}`, next, pole, { tint: clientOf(id), style: "dashed" }),
-          pin(
-            next,
-            rows.flag,
-            cell(`flag if now ${group}`, {
-              text: `would get ${next}`,
-              icon: "flag",
-              size: "small",
-              tint: clientOf(id),
-              state: "pending",
-            }),
-          ),
-        ]
-      : []),
-    next === "unknown" &&
-      pin(
-        period.until,
-        rows.client,
-        cell(`next ${group}`, {
-          text: `${clientOf(id)} writes next: which timestamp?`,
-          icon: "flag",
-          size: "small",
-          state: "pending",
-        }),
-      ),
     ...(own && isReplicated ? replicationItems(own, period) : []),
     ...(own ? safeTimeItems(id, period, view) : leaseItems(id, period, view)),
     lock !== "" &&

@@ -238,7 +238,7 @@ export const scenarios: Readonly<Record<string, SpannerScenario>> = {
     title: "A telephone call after a commit",
     question: "Can a later write get an earlier timestamp?",
     premise: "Ann writes first, at a server whose clock is fast. Ben will write second, at one whose clock is slow.",
-    spotlight: { on: "order A1.1", text: "If Ben wrote now, Ann would seem to come second" },
+    spotlight: { on: "stamp A1.1", text: "If Ben wrote now, Ann would seem to come second" },
     poster: "a1-1-chosen",
     opens: true,
 

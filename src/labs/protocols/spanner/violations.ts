@@ -141,7 +141,7 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<SpannerTypes>) 
 
 type Failure = Run<SpannerTypes> & SpannerWorld;
 
-const orderMarks = (...ids: readonly string[]): readonly string[] => ids.map((id) => `order ${id}`);
+const orderMarks = (...ids: readonly string[]): readonly string[] => ids.map((id) => `stamp ${id}`);
 
 function reportInversion(run: Failure): ViolationReport | undefined {
   const found = findInversion(run);

@@ -80,8 +80,8 @@ function drawPage(pen: Pen, { id, wrong }: PhoneMark, body: Box): Box {
   return grow(sheet, -3);
 }
 
-function drawStatus(pen: Pen, key: string, status: Notice, bar: Box): void {
-  const { text, sign, wrong } = status;
+function drawStatus(pen: Pen, key: string, status: NonNullable<PhoneMark["status"]>, bar: Box): void {
+  const { short, sign, wrong } = status;
   const indent = hasSign(status) ? pen.size * 1.45 : 0;
   const usual = sign === "success" ? "green" : "ink";
   const font = {
@@ -89,6 +89,8 @@ function drawStatus(pen: Pen, key: string, status: Notice, bar: Box): void {
     colour: wrong ? "red" : usual,
     within: bar.width - indent,
   } as const;
+  const isTooLong = pen.width(status.text, { bold: font.bold, size: LEGIBLE_SIZE }) > font.within;
+  const text = short !== undefined && isTooLong ? short : status.text;
   const x = bar.x + (bar.width + indent) / 2;
   const y = bar.y + bar.height / 2;
   drawSign(pen, key, status, { x: x - pen.width(text, font) / 2 - indent * 0.6, y }, pen.size * 1.25);

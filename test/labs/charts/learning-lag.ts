@@ -8,7 +8,7 @@ import {
   type World,
 } from "../../../src/labs/charts/bandits/bench";
 import { frozenWeights } from "../../../src/labs/charts/bandits/contenders";
-import { racingTheChange, ranked, surpriseIds } from "../../../src/labs/charts/bandits/stored-results";
+import { ranked, surpriseIds } from "../../../src/labs/charts/bandits/stored-results";
 
 /** Runs one of the closing article's experiments, and returns its lag as it is stored: in whole milliseconds. */
 export const lagOf = (at: Partial<BenchSettings>, seed: number): number =>
@@ -23,7 +23,7 @@ export const storedExperiments: readonly { readonly key: string; readonly at: Pa
   ...experimentsOn([{ period: "never" }, { slow: "Atlantic" }, { writers: "Mumbai" }], ranked),
   ...experimentsOn(
     periods.slice(1).map((period) => ({ period })),
-    racingTheChange,
+    ["fixed", "stopwatch", "learner"],
   ),
   ...experimentsOn(
     surpriseIds.map((surprise) => ({ surprise })),

@@ -7,7 +7,6 @@ import { type SurpriseId, surprises } from "./surprises";
 export const SEEDS = 20;
 
 export const ranked = ["fixed", "stopwatch", "patched", "learner"] as const;
-export const racingTheChange = ["fixed", "stopwatch", "learner"] as const;
 export const surpriseIds = Object.keys(surprises) as readonly SurpriseId[];
 
 /** A world that differs from the calm one in at most one setting. */

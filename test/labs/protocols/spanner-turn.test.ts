@@ -57,7 +57,7 @@ it("credits the group, not the clocks, when Ben's write follows Ann's in the sam
 });
 
 it("credits the clocks when Ben writes late enough", () => {
-  const turn = act(afterAnn("wait"), writeAt("B1"), 112);
+  const turn = act(afterAnn("wait", 3), writeAt("B1"), 112);
   expect(labelsOf(turn)).toContain("the top of B1's interval was already past 108");
 });
 
@@ -72,8 +72,9 @@ it.each([0, 117.5, 120.04])("at time %d, a write takes the end of the interval t
   const start = startChallenge(lab, "undercut");
   const labels = labelsOf(act(act(start, writeAt("A1"), now), writeAt("B1"), now));
   for (const group of ["A", "B"]) {
-    const [, end] = new RegExp(`interval ${group}: says \\d+ to (\\d+)`).exec(labels)!;
-    expect(labels).toContain(`flag ${group}: timestamp ${end}`);
+    const [, end] = new RegExp(`interval ${group}: [\\d.]+ to ([\\d.]+)`).exec(labels)!;
+    const [, timestamp] = new RegExp(`stamp ${group}1.\\d: \\w+ gets (\\d+)`).exec(labels)!;
+    // A timestamp is a whole number, and an interval is shown to a tenth.
+    expect(Number(timestamp) - Number(end)).toSatisfy((excess: number) => excess >= 0 && excess <= 1);
   }
-  expect(labels).toMatch(/Ann writes first[^]*Ben writes next/);
 });

@@ -137,7 +137,7 @@ it("offers no stepper for a count that the goal fixes", () => {
 
 it("repairs f4's disk with a second click, and then no longer counts its failure", () => {
   const click = (turn: Turn, block: number): Turn => {
-    const target = layoutOf(turn).diagram.targets.find(({ key }) => key === `Cell A block ${block}`)!;
+    const target = layoutOf(turn).diagram.targets.find(({ key }) => key === `Cell A rack ${block + 1}`)!;
     return act(turn, movesFor(turn, { kind: "target", target })[0]!);
   };
   const fresh = start("f4", "alone");

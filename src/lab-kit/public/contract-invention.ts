@@ -4,7 +4,7 @@ import type { RuleOf, Types } from "./contract-node";
 export interface RepairCard {
   /** A command of a few words: "Ask a majority". */
   readonly title: string;
-  /** One sentence of at most about 80 characters. */
+  /** One sentence of at most about 80 characters. Every card of a flaw names a cost, or none does. */
   readonly text: string;
 }
 

@@ -1,10 +1,14 @@
 // “Invent it”, with every choice of cards in every simulation that offers it.
 import { beforeAll, describe, expect, it } from "vitest";
+import { runToEnd } from "../../../src/base/generators";
+import { defaultSearchBounds } from "../../../src/checker/search/bounds";
+import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ablation";
 import { findLab } from "../../../src/labs/index";
 import { playSteps } from "../../../src/lab-kit/invent/attack";
 import { flawsOf, offIn, repairsIn } from "../../../src/lab-kit/invent/design";
 import { type Game, isInvented, newGame, type Round, tryRepair, withResult } from "../../../src/lab-kit/invent/game";
 import { showAttack, showTrial } from "../../../src/lab-kit/invent/showing";
+import { leftToItself } from "../../../src/lab-kit/story/continuations";
 import { describeEnding } from "../../../src/lab-kit/story/ending";
 import { isExhaustive } from "../../sample";
 import { checkerOf, walkGames } from "../invent";
@@ -98,6 +102,25 @@ describe.runIf(isTested("paxos"))("inventing Paxos", () => {
     const design = ["B2", "promise", "latestVote", "ledger"];
     expect(isInvented(lab, withResult(lab, { ...newGame, design }, { attack: undefined, searches: [] }))).toBe(false);
   });
+});
+
+it.runIf(isTested("chain-replication"))("a head that awaits the tail does not reply on its neighbour's receipt", () => {
+  const lab = findLab("chain-replication")!;
+  const off = offIn(lab, ["tailAnswers", "tailReads", "tailAcknowledges"]);
+  const setup = { ...modelCheckingSetup(lab, flawsOf(lab)[0]!.rule.broken), off };
+  const { complete, violations } = runToEnd(searchSafety(lab, { setup, bounds: defaultSearchBounds }));
+  expect([complete, violations.length]).toEqual([true, 0]);
+
+  const { run } = leftToItself(playSteps(lab, setup, checkerOf(lab, statesMax)(newGame).attack!.steps.slice(0, 1)));
+  const replies = run.events.filter(({ recorded }) => recorded?.some(({ type }) => type === "answer"));
+  expect(replies.map(({ node }) => node)).toEqual(["A"]);
+});
+
+it.runIf(isTested("grpc"))("a card is judged with the kind of call that its round uses", () => {
+  const misfits = flawsOf(findLab("grpc")!).flatMap(({ rule, repairs }) =>
+    repairs.filter(({ proposal }) => (proposal ?? rule).broken.parameters["kind"] !== rule.broken.parameters["kind"]),
+  );
+  expect(misfits.map(({ id }) => id)).toEqual([]);
 });
 
 it.runIf(isTested("spanner"))("a request that followed a reply still waits for it in the replay", () => {

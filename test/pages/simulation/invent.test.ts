@@ -22,13 +22,15 @@ test("Paxos can be invented by keyboard, by way of two wrong repairs and another
     await button("Skip to the end").waitFor();
     await page.keyboard.press("End");
     await result.waitFor();
-    expect(await tray.locator("button:focus").count(), `the focus after “${name}”`).toBe(1);
+    expect(await tray.locator(":focus").count(), `the focus after “${name}”`).toBe(1);
   };
 
   await press("Invent it");
   await eventually(() => tray.textContent()).toContain("Everything is kept in memory.");
   await watch("Attack my design");
   expect(await result.textContent()).toContain("Two different values were chosen");
+  await page.keyboard.press("Enter");
+  expect(await tray.locator("h2:focus").allTextContents()).toEqual(["How many servers must a ballot hear from?"]);
   expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
   await watch("Ask most of them");
   expect(await result.textContent()).toContain("The attack fails.");
@@ -51,10 +53,10 @@ test("Paxos can be invented by keyboard, by way of two wrong repairs and another
     "Follow the latest",
   ]);
   await watch("Attack it again");
-  await watch("Save the promises");
+  await watch("Forget votes");
   expect(await tray.textContent()).toMatch(/does not stop it\.Two quorums may have just one server in common/);
   await press("Choose another repair");
-  await watch("Save both");
+  await watch("Forget replies");
 
   await press("Attack it again");
   await press("Cancel");
@@ -64,4 +66,6 @@ test("Paxos can be invented by keyboard, by way of two wrong repairs and another
   const ending = await lab.getByRole("region", { name: "Your design" }).textContent();
   expect(ending).toMatch(/5 attacks led you to 4 rules.*quorums of any two ballots.*§2\.1.*This is not a proof/);
   expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
+  await press("Invent it another way");
+  await eventually(() => tray.locator("button:focus").allTextContents()).toEqual(["Attack my design"]);
 }, 240_000);

@@ -11,7 +11,7 @@ export const invention: Invention<ChainTypes> = {
       question: "When is an update confirmed?",
       cards: {
         wholeChain: { title: "Halfway down", text: "The middle server replies, once a majority has the update." },
-        tailReplies: { title: "At the far end", text: "The last server replies, although the client never asked it." },
+        tailReplies: { title: "At the far end", text: "The last server replies, once the update has reached it." },
         tailAnswers: {
           title: "After a round trip",
           text: "The head replies, once the last server's acknowledgement is back.",
@@ -21,12 +21,9 @@ export const invention: Invention<ChainTypes> = {
     tailReads: {
       question: "Which servers may answer a query?",
       cards: {
-        tailKnowsFirst: {
-          title: "Any, with care",
-          text: "Any server answers, and leaves out its unacknowledged updates.",
-        },
-        tailAlone: { title: "Any that is idle", text: "A server answers only if it has no unacknowledged update." },
-        tailReads: { title: "Just one", text: "The tail answers every query, however busy it gets." },
+        tailKnowsFirst: { title: "Any server", text: "Any server answers, and leaves out its unacknowledged updates." },
+        tailAlone: { title: "An idle server", text: "A server answers only if it has no unacknowledged update." },
+        tailReads: { title: "The last server", text: "The tail answers, with every update that has reached it." },
       },
     },
     missing: {

@@ -172,7 +172,7 @@ function label(message: Message): MessageLook {
       return {
         name: "Acknowledgement",
         detail: String(sequenceOf(message.update)),
-        says: `tail has “${updateName(message.update)}”`,
+        says: `${message.isReceipt ? "I have" : "tail has"} “${updateName(message.update)}”`,
       };
     case "Join":
       return { says: "may I rejoin?" };

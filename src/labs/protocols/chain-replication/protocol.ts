@@ -14,6 +14,8 @@ import {
   sequenceOf,
 } from "./state";
 
+type MessageOf<T extends Message["type"]> = Extract<Message, { readonly type: T }>;
+
 // §3: updates and queries.
 
 /** The timer that runs between applying an update and forwarding it. */
@@ -27,6 +29,11 @@ function acknowledge({ previous }: ChainNode, update: number, here: Here): void 
   if (previous !== null) here.send(previous, { type: "Acknowledgement", update });
 }
 
+/** Tells the predecessor that this server has an update, which the tail may still lack. */
+function sendReceipt({ previous }: ChainNode, update: number, here: Here): void {
+  if (previous !== null) here.send(previous, { type: "Acknowledgement", update, isReceipt: true });
+}
+
 /** Only the tail replies to an update, once it has applied it. Without the rule, the head replies as soon as it has. */
 const replier = ({ rules }: Here): "head" | "tail" => (rules.tailReplies ? "tail" : "head");
 
@@ -38,7 +45,7 @@ function isDelegated({ previous }: ChainNode, { rules }: Here): boolean {
 /** Replies to the clients that sent these updates. */
 function replyToClients(updates: readonly number[], here: Here): void {
   if (replier(here) !== "tail" || updates.length === 0) return;
-  why.replies(here);
+  why.replies(updates, here);
   for (const update of updates) here.respond(null, clientOf(update));
 }
 
@@ -63,7 +70,7 @@ function apply(server: ChainNode, updates: readonly number[], here: Here): Chain
   if (next !== null) {
     if (waiting.length === 0) here.setTimer(forwardTimer, 10);
     // Only the tail originates acknowledgements. Under the proposal, every server does.
-    if (!here.rules.tailAcknowledges) acknowledge(server, lastUpdate({ history }), here);
+    if (!here.rules.tailAcknowledges) sendReceipt(server, lastUpdate({ history }), here);
     why.holdsPending(previous, here);
     return { ...server, history, waiting: [...waiting, ...updates] };
   }
@@ -83,6 +90,26 @@ function forward(server: ChainNode, here: Here): ChainNode {
   if (next === null) return server;
   sendUpdates(server, next, waiting, here);
   return { ...server, waiting: [], sent: [...sent, ...waiting] };
+}
+
+function onAcknowledgement(server: ChainNode, message: MessageOf<"Acknowledgement">, _: NodeId, here: Here): ChainNode {
+  const { update: done, isReceipt } = message;
+  // The tail's acknowledgement travels back along the whole chain.
+  if (here.rules.tailAcknowledges) {
+    acknowledge(server, done, here);
+    why.forgets(done, here);
+  }
+  const isCovered = (number: number): boolean => sequenceOf(number) <= sequenceOf(done);
+  const cleared = { ...server, sent: server.sent.filter((number) => !isCovered(number)) };
+  // [tailAnswers] The tail has already replied. Under the proposal, the head does so now.
+  if (here.rules.tailAnswers) return cleared;
+
+  // With receipts as well, the head still waits for the tail's acknowledgement, so that has to be passed on.
+  const owed = [...(server.unanswered ?? []), ...server.sent.filter(isCovered)];
+  if (isReceipt) return { ...cleared, unanswered: owed };
+  if (!here.rules.tailAcknowledges) acknowledge(server, done, here);
+  if (!isDelegated(server, here)) replyToClients(owed.filter(isCovered), here);
+  return { ...cleared, unanswered: server.unanswered?.filter((number) => !isCovered(number)) };
 }
 
 const pendingUpdates = ({ sent, waiting }: ChainNode): readonly number[] => [...sent, ...waiting];
@@ -124,13 +151,13 @@ function spliceOut(state: ChainNode, server: NodeId, hasCrashed: boolean, here: 
 
 /** The tail has failed, so its predecessor takes over and completes the pending updates. */
 function becomeTail(server: ChainNode, here: Here): ChainNode {
-  const done = [...server.sent, ...server.waiting];
+  const done = [...(server.unanswered ?? []), ...server.sent, ...server.waiting];
   here.clearTimer(forwardTimer);
   // The old tail may already have replied for the updates in `sent`, so reply only for the rest.
   if (!isDelegated(server, here)) replyToClients(here.rules.tailAnswers ? server.waiting : done, here);
   if (done.length > 0) acknowledge(server, lastUpdate(server), here);
   why.becomesTail(done, here);
-  return { ...server, next: null, sent: [], waiting: [] };
+  return { ...server, next: null, sent: [], waiting: [], unanswered: undefined };
 }
 
 /** Switches to a new successor, first resending the updates that it has missed. */
@@ -149,8 +176,6 @@ function connectToSuccessor(server: ChainNode, next: NodeId, last: number, here:
 
 // §3.1: extending a chain. The master appends a restarted server, and the usual repair links it to its predecessor,
 // which sends its whole history. The newcomer serves nothing until that copy arrives.
-
-type MessageOf<T extends Message["type"]> = Extract<Message, { readonly type: T }>;
 
 function askToRejoin(server: ChainNode, here: Here): ChainNode {
   const life = (server.life ?? 0) + 1;
@@ -212,7 +237,18 @@ export const handlers: Handlers<ChainTypes> = {
     chain: self === master ? nodes : [],
     takeovers: [],
   }),
-  volatile: ["member", "previous", "next", "history", "waiting", "sent", "joining", "successorLife", "nextLife"],
+  volatile: [
+    "member",
+    "previous",
+    "next",
+    "history",
+    "waiting",
+    "sent",
+    "joining",
+    "successorLife",
+    "nextLife",
+    "unanswered",
+  ],
   onCrash: (_, self) => (self === master ? [] : [{ to: master, message: { type: "Crashed" } }]),
   channels: "fifo",
   onStart: (state, { self, nodes }) => {
@@ -265,18 +301,7 @@ export const handlers: Handlers<ChainTypes> = {
       why.ignoresStranger(isCurrent, here);
       return server;
     },
-    Acknowledgement: (server, { update: done }, _, here) => {
-      // The tail's acknowledgement travels back along the whole chain.
-      if (here.rules.tailAcknowledges) {
-        acknowledge(server, done, here);
-        why.forgets(done, here);
-      }
-      const completed = server.sent.filter((number) => sequenceOf(number) <= sequenceOf(done));
-      // [tailAnswers] The tail has already replied. Under the proposal, the head does so now.
-      if (!here.rules.tailAnswers && !isDelegated(server, here)) replyToClients(completed, here);
-
-      return { ...server, sent: server.sent.filter((number) => !completed.includes(number)) };
-    },
+    Acknowledgement: onAcknowledgement,
     Crashed: (state, _, from, here) => spliceOut(state, from, true, here),
     /** Figure 3, message 1: the master names a server's new predecessor. The reply is message 2. */
     NewPredecessor: (server, { previous }, from, here) => {

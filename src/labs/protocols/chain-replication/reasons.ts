@@ -3,7 +3,16 @@ import { type NodeId, phrase, ruleRef } from "../lab-kit";
 import { type ChainNode, type Here, sequenceOf, updatesText } from "./state";
 
 export const why = {
-  replies: (here: Here): void => here.cite("tailReplies"),
+  replies(updates: readonly number[], here: Here): void {
+    const { rules, self } = here;
+    here.cite("tailReplies");
+    if (rules.wholeChain && rules.tailAnswers) return;
+    here.explain(
+      () =>
+        phrase`${self} replies to the ${updates.length > 1 ? "clients" : "client"}, now that ${rules.wholeChain ? "the tail" : "a majority"} has ${updatesText(updates)}.`,
+      { section: "§3" },
+    );
+  },
   repliesEarly: (here: Here): void =>
     here.explain(
       () => phrase`${here.self} replies to the client immediately, because ${ruleRef("tailReplies")} is off.`,

@@ -31,7 +31,7 @@ const proposals: Readonly<Record<Proposals, Rule<ChainTypes>>> = {
       instead: "Every server answers queries, and leaves out the updates for which it has no acknowledgement yet.",
       verdict: "breaks",
       reason:
-        "The tail replies to the writer before its acknowledgement has travelled back up the chain. A query in between misses a completed update.",
+        "An update is complete at the tail before its acknowledgement has travelled back up the chain. In between, a query at the tail sees the new value, and a later query further up still gets the old one.",
       changes: "tailReads",
     },
   },
@@ -90,7 +90,7 @@ const proposals: Readonly<Record<Proposals, Rule<ChainTypes>>> = {
       instead: "The head replies to an update when the tail's acknowledgement reaches it.",
       verdict: "works",
       reason:
-        "The update has still reached the tail before the client hears of it, which is all that §3 needs. The reply takes longer, and is lost if the head crashes first.",
+        "The update has still reached the tail before the client hears of it, which is all that §3 needs. The reply takes longer, and may be lost if the head crashes first.",
       changes: "tailReplies",
       unlike: ["tailReplies", "missing"],
     },

@@ -12,6 +12,8 @@ export interface ChainNode {
   readonly successorLife?: number | undefined;
   /** The successor's life, if it has rejoined. Updates are addressed to that life. */
   readonly nextLife?: number | undefined;
+  /** Under two proposals together, the updates that have left the Sent list before the tail's acknowledgement. */
+  readonly unanswered?: readonly number[] | undefined;
   /** Whether the server believes that it is in the chain. */
   readonly member: boolean;
   /** The predecessor and successor; null at the head and the tail respectively. */
@@ -38,7 +40,7 @@ type Lives = { readonly copyFor?: number; readonly life?: number };
 
 export type Message =
   | { readonly type: "Update"; readonly updates: readonly number[]; readonly life?: number }
-  | { readonly type: "Acknowledgement"; readonly update: number }
+  | { readonly type: "Acknowledgement"; readonly update: number; readonly isReceipt?: true }
   /** The failure detector's notification to the master. */
   | { readonly type: "Crashed" }
   /** Messages 1 to 3 of Figure 3; a new head has no predecessor, and a new tail no successor. */

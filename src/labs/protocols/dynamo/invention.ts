@@ -10,18 +10,18 @@ export const invention: Invention<DynamoTypes> = {
     overlap: {
       question: "How many of the three replicas must answer?",
       cards: {
-        writeQuorum: { title: "Fast writes", text: "Writes wait for one replica, reads for two." },
-        readTwice: { title: "Fast reads", text: "Writes wait for three replicas, reads for one." },
-        overlap: { title: "Meet halfway", text: "Writes wait for two replicas, reads for two." },
-        writeTwice: { title: "Slow reads", text: "Writes wait for one replica, reads for three." },
+        writeQuorum: { title: "Write 1, read 2", text: "Writes wait for one replica, reads for two." },
+        readTwice: { title: "Write 3, read 1", text: "Writes wait for three replicas, reads for one." },
+        overlap: { title: "Write 2, read 2", text: "Writes wait for two replicas, reads for two." },
+        writeTwice: { title: "Write 1, read 3", text: "Writes wait for one replica, reads for three." },
       },
     },
     clocks: {
-      question: "Two versions conflict. Which should a replica keep?",
+      question: "Two versions conflict. What should a replica do?",
       cards: {
-        keepSiblings: { title: "The newer one", text: "Keep the version that arrived last, as most databases do." },
-        clocks: { title: "Leave it open", text: "Keep both versions, and make the next reader merge them." },
-        keepSmaller: { title: "The fuller one", text: "Keep the version with more items, so that less is lost." },
+        keepSiblings: { title: "Let time decide", text: "Keep the version that arrived last, and drop the other." },
+        clocks: { title: "Let a reader decide", text: "Keep the versions apart, until a reader merges them." },
+        keepSmaller: { title: "Let size decide", text: "Keep the version with more items, and drop the other." },
       },
     },
   },

@@ -26,11 +26,11 @@ export const invention: Invention<GrpcTypes> = {
       premise: "This time, the response is a receipt of several lines.",
       cards: {
         commitEarly: {
-          title: "Retry if it is early",
+          title: "Retry until halfway",
           text: "Try again, unless half of the response has already arrived.",
         },
         neverResume: { title: "Retry and skip", text: "Try again, and discard as many lines as you have passed on." },
-        commit: { title: "Give up", text: "Report a failure if any part of the response has arrived." },
+        commit: { title: "Retry until it starts", text: "Try again, unless some of the response has already arrived." },
       },
     },
     first: {
@@ -39,10 +39,7 @@ export const invention: Invention<GrpcTypes> = {
       cards: {
         first: { title: "The first to start", text: "Keep the response that begins first, and cancel the other." },
         firstToBegin: { title: "The first to finish", text: "Let both responses run, and stop when either one ends." },
-        cancelLosers: {
-          title: "The first, quietly",
-          text: "Keep the response that begins first, and ignore the other.",
-        },
+        eitherWins: { title: "The original", text: "Use the second response only until the original one begins." },
       },
     },
   },

@@ -60,12 +60,20 @@ export const why = {
     here.explain("A second request may overtake the first, which cuts tail latency.", {
       section: "§ A6, “Hedging Policy”",
     }),
-  commits: (attempt: Attempt, here: Here) =>
+  awaitsOriginal: (here: Here) =>
+    here.explain("This response is only a stand-in, so the client keeps the original request open.", {
+      rule: "eitherWins",
+    }),
+  commits: (attempt: Attempt, others: readonly Attempt[], here: Here) =>
     here.explain(
-      () =>
-        here.rules.first
-          ? phrase`The first response commits the call to stream ${valueRef(attempt.stream)}, so the client ${here.rules.cancelLosers ? "cancels" : "ignores"} its other requests.`
-          : phrase`${ruleRef("first")} is off, so the client keeps its other requests open too.`,
+      () => {
+        if (!here.rules.first)
+          return phrase`${ruleRef("first")} is off, so the client keeps its other requests open too.`;
+        const stream = valueRef(attempt.stream);
+        return others.some(({ headers }) => headers)
+          ? phrase`The client switches to stream ${stream}, and cancels the response that had already begun.`
+          : phrase`The first response commits the call to stream ${stream}, so the client ${here.rules.cancelLosers ? "cancels" : "ignores"} its other requests.`;
+      },
       { rule: "first" },
     ),
   reconnects: (toResend: readonly Attempt[], lastStream: number, here: Here) =>

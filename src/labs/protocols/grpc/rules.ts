@@ -182,4 +182,20 @@ export const proposals: Readonly<Record<Proposals, Rule<GrpcTypes>>> = {
       play: { kind: "server", hedge: 100 },
     },
   },
+  eitherWins: {
+    title: "A hedged request can beat the original",
+    statement: "A response to a hedged request cancels the earlier requests too.",
+    section: "§ A6, “Hedging Policy”",
+    protects: "twice",
+    settings: { kind: "server", hedge: 100 },
+    proposal: {
+      text: "A hedged request is only a stand-in. Could the client switch back to the original if that is answered after all?",
+      instead: "A response cancels only the requests that were sent after its own. Earlier ones stay open.",
+      verdict: "breaks",
+      reason:
+        "By then, the application may have part of the stand-in's response, which cannot be taken back. The original starts from the beginning, so that part arrives twice.",
+      changes: "first",
+      play: { kind: "server", hedge: 100 },
+    },
+  },
 };

@@ -123,7 +123,8 @@ export type Proposals =
   | "rememberIds"
   | "commitEarly"
   | "neverResume"
-  | "firstToBegin";
+  | "firstToBegin"
+  | "eitherWins";
 export interface GrpcTypes {
   readonly state: GrpcNode;
   readonly message: Message;

@@ -5,7 +5,7 @@ import type { Synod } from "./state";
 export const invention: Invention<Synod> = {
   name: "Paxos",
   naive:
-    "Three servers must agree on one value. Any of them may open a numbered ballot, vote for the value that it wants, and call that chosen. Everything is kept in memory.",
+    "A cluster of any size must agree on one value. Any server may open a numbered ballot, vote for the value that it wants, and call that chosen. Everything is kept in memory.",
   flaws: {
     B2: {
       question: "How many servers must a ballot hear from?",
@@ -47,13 +47,19 @@ export const invention: Invention<Synod> = {
       },
     },
     ledger: {
-      question: "Disk writes are slow. What must survive a crash?",
+      question: "Disk writes are slow. What may a server forget in a crash?",
       cards: {
-        durablePromise: { title: "Save the votes", text: "Write each vote to disk, since only votes decide anything." },
-        ledger: { title: "Save both", text: "Write each promise and each vote to disk, at twice the cost." },
+        durablePromise: {
+          title: "Forget promises",
+          text: "Let a crash erase the promises that you made. Write the rest to disk.",
+        },
+        ledger: {
+          title: "Forget replies",
+          text: "Let a crash erase the replies that you collected. Write the rest to disk.",
+        },
         durableVote: {
-          title: "Save the promises",
-          text: "Write each promise to disk, since others hold the votes too.",
+          title: "Forget votes",
+          text: "Let a crash erase the votes that you cast. Write the rest to disk.",
         },
       },
     },

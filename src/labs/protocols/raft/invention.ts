@@ -18,26 +18,38 @@ export const invention: Invention<RaftTypes> = {
           title: "If it withdraws",
           text: "Vote once per term, but a candidate may withdraw and back a rival.",
         },
-        oneVote: { title: "In the next term", text: "Vote once per term, even if that means that the vote is split." },
+        oneVote: { title: "In the next term", text: "Vote once, and clear your vote when you hear of a later term." },
       },
     },
     upToDate: {
-      question: "Which candidates should a voter refuse?",
+      question: "How should a voter compare a candidate's log with its own?",
       cards: {
-        termFirst: { title: "Shorter logs", text: "Refuse a candidate whose log has fewer entries than yours." },
-        upToDate: {
-          title: "Older or shorter",
-          text: "Refuse an older last term, or the same one with fewer entries.",
+        termFirst: {
+          title: "By length",
+          text: "Refuse a candidate whose log has fewer entries, whatever their terms.",
         },
-        lengthToo: { title: "Older logs", text: "Refuse a candidate whose last entry is from an older term." },
+        upToDate: {
+          title: "By last entry",
+          text: "Refuse a candidate whose last entry ranks lower, by term and then index.",
+        },
+        lengthToo: {
+          title: "By last term",
+          text: "Refuse a candidate whose last entry has an older term, whatever its index.",
+        },
       },
     },
     disk: {
-      question: "Disk writes are slow. What must survive a crash?",
+      question: "Disk writes are slow. What may a server forget in a crash?",
       cards: {
-        disk: { title: "Save everything", text: "Write your term, vote and log to disk before every reply." },
-        durableVote: { title: "Save the log", text: "Write your term and log. No election outlasts a reboot." },
-        durableLog: { title: "Save the vote", text: "Write your term and vote. The leader will refill your log." },
+        disk: { title: "Forget your role", text: "Let a crash erase your role in this term. Write the rest to disk." },
+        durableVote: {
+          title: "Forget your vote",
+          text: "Let a crash erase your vote in this term. Write the rest to disk.",
+        },
+        durableLog: {
+          title: "Forget your log",
+          text: "Let a crash erase the entries in your log. Write the rest to disk.",
+        },
       },
     },
     ownTerm: {

@@ -28,11 +28,17 @@ export const invention: Invention<SpannerTypes> = {
       question: "Which undecided writes must a read wait for?",
       cards: {
         participantWaits: {
-          title: "Its own writes",
-          text: "Wait for earlier writes that this server is coordinating.",
+          title: "Your own writes",
+          text: "Catch up to the read's timestamp. Wait for earlier writes that you coordinate.",
         },
-        earlierOnly: { title: "All writes", text: "Wait until this server has no undecided write of any age." },
-        safe: { title: "Earlier writes", text: "Wait for earlier writes in which this server has any part." },
+        earlierOnly: {
+          title: "Any open write",
+          text: "Catch up to the read's timestamp. Wait for your undecided writes of any age.",
+        },
+        safe: {
+          title: "Earlier writes",
+          text: "Catch up to the read's timestamp. Wait for earlier writes that involve you.",
+        },
       },
     },
   },

@@ -116,6 +116,16 @@ function lockRequested({ self, before, after, sent }: ReplicaStep, owner: string
     : phrase`${self} locks its row for ${name} and returns the current version.`;
 }
 
+function readReceived({ self, after }: ReplicaStep, id: string, at: number, from: NodeId): Phrase {
+  if (!after.waiting.some((read) => read.id === id))
+    return phrase`${self} returns its row to ${from} as of timestamp ${at}.`;
+  const undecided = after.log.entries.filter(({ applied }) => !applied);
+  // A write with a later timestamp does not hold the safe time back.
+  return undecided.length > 0 && undecided.every((entry) => entry.at > at)
+    ? phrase`${self} holds ${from}'s read at timestamp ${at}.`
+    : phrase`${self} holds ${from}'s read until its safe time reaches ${at}.`;
+}
+
 function resultReceived(step: ReplicaStep, id: string, from: NodeId): Phrase {
   const { self, before, after } = step;
   const name = transactionRef(id);
@@ -176,9 +186,7 @@ function describeDelivery(message: Message, from: NodeId, step: ReplicaStep): Ph
         ? phrase`${self} releases its lock, because ${transactionRef(message.id)} has aborted.`
         : phrase`${self} learns that ${transactionRef(message.id)} no longer wants its lock.`;
     case "read":
-      return after.waiting.some(({ id }) => id === message.id)
-        ? phrase`${self} holds ${from}'s read until its safe time reaches ${message.at}.`
-        : phrase`${self} returns its row to ${from} as of timestamp ${message.at}.`;
+      return readReceived(step, message.id, message.at, from);
     case "found":
       return resultReceived(step, message.id, from);
     case "pass":

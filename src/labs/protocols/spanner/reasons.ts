@@ -123,7 +123,7 @@ export const why = {
   blocksRead: (read: Read, open: Entry, here: Here) =>
     here.explain(
       () =>
-        phrase`The read at ${read.at} must wait, because ${transactionRef(open.id)} is undecided${open.at <= read.at ? " and could still commit at or before that timestamp" : ""}.`,
+        phrase`The read at ${read.at} must wait, because ${transactionRef(open.id)} is undecided${open.at <= read.at ? " and could still commit at or before that timestamp" : ", although it can only commit at a later timestamp"}.`,
       { rule: "safe" },
     ),
   finds(at: number, all: readonly (readonly [string, number])[], here: Here) {

@@ -187,11 +187,12 @@ export const proposals: Readonly<Record<Proposals, Rule<SpannerTypes>>> = {
     section: "§4.1.3",
     protects: "snapshot",
     proposal: {
-      text: "Comparing timestamps is fiddly. Could a read simply wait until its replica has no undecided write at all?",
-      instead: "A read waits for every undecided write at its replica, whatever the timestamps.",
+      text: "Once a replica has caught up to a read's timestamp, could it simply wait until it has no undecided write at all?",
+      instead:
+        "A read waits until its replica has caught up to the read's timestamp, and has no undecided write of any age.",
       verdict: "works",
       reason:
-        "It waits for everything that the safe time of §4.1.3 requires, and more. The price is that even a read of the distant past queues behind new writes, and a busy replica may never serve it.",
+        "Provided that the replica has caught up, this waits for everything that the safe time of §4.1.3 requires, and more. The price is that even a read of the distant past queues behind new writes, and a busy replica may never serve it.",
       changes: "safe",
       unlike: ["safe"],
     },

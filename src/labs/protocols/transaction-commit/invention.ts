@@ -12,7 +12,7 @@ export const invention: Invention<CommitTypes> = {
       cards: {
         unanimous: {
           title: "When most say yes",
-          text: "Commit with a majority, so that one slow server cannot block it.",
+          text: "Commit with a majority, and abort if there is none at the timeout.",
         },
         silenceAborts: {
           title: "When none says no",
@@ -24,7 +24,7 @@ export const invention: Invention<CommitTypes> = {
     wait: {
       question: "A server has said yes, and hears nothing. What now?",
       cards: {
-        wait: { title: "Keep waiting", text: "Keep asking the coordinator, for ever if need be." },
+        wait: { title: "Ask the source", text: "Ask the coordinator until it answers, and do as it says." },
         coordinatorDecides: {
           title: "Count the votes",
           text: "Ask the others, and commit if they have all said yes too.",
@@ -36,11 +36,14 @@ export const invention: Invention<CommitTypes> = {
       },
     },
     disk: {
-      question: "Disk writes are slow. Which decisions must be logged?",
+      question: "Disk writes are slow. What must the coordinator log?",
       cards: {
-        logCommit: { title: "Log the aborts", text: "They are rare. After a crash, no record means commit." },
-        disk: { title: "Log them all", text: "Write each decision to disk before announcing it." },
-        logAbort: { title: "Log the commits", text: "Announce aborts unlogged. After a crash, no record means abort." },
+        logCommit: {
+          title: "Log aborts",
+          text: "Write an abort to disk before announcing it. No record means commit.",
+        },
+        disk: { title: "Log decisions", text: "Write a decision to disk before announcing it. No record means abort." },
+        logAbort: { title: "Log commits", text: "Write a commit to disk before announcing it. No record means abort." },
       },
     },
   },

@@ -12,6 +12,14 @@ const proposalReason = (missing: readonly NodeId[], { rules, self }: Here): Phra
       ? phrase`The reported votes may already have been chosen, so ${self} must keep them.`
       : phrase`No vote was reported for ${nodeList(missing)}, so none can have been chosen and Aborted is safe.`;
 
+function waitingReason(ready: readonly NodeId[], needed: number, here: Here): Phrase {
+  if (needed < here.nodes.length) return phrase`${here.self} has ${ready.length} of the ${needed} votes that it needs.`;
+  const missing = nodeList(missingFrom(ready, here));
+  return here.rules.silenceAborts
+    ? phrase`${here.self} cannot commit without ${missing}.`
+    : phrase`${here.self} waits for ${missing}, but only until its timeout.`;
+}
+
 export const why = {
   votes: (ownVote: Vote, here: Here) =>
     here.explain(
@@ -21,9 +29,11 @@ export const why = {
           : phrase`${here.self} may abort on its own because it has not yet voted to commit.`,
       { section: "§3.1" },
     ),
-  awaitsVotes: (ready: readonly NodeId[], here: Here) =>
-    here.explain(() => phrase`${here.self} cannot commit without ${nodeList(missingFrom(ready, here))}.`, {
-      rule: "all",
+  awaitsVotes: (ready: readonly NodeId[], needed: number, here: Here) =>
+    here.explain(() => waitingReason(ready, needed, here), { rule: "all" }),
+  presumesYes: ({ ready }: Server, here: Here) =>
+    here.explain(() => phrase`${here.self} takes the silence of ${nodeList(missingFrom(ready, here))} for a yes.`, {
+      rule: "silenceAborts",
     }),
   commits(ready: readonly NodeId[], here: Here) {
     if (!here.rules.unanimous) here.explain(() => phrase`${nodeList(ready)} are a majority.`, { rule: "unanimous" });

@@ -14,7 +14,9 @@ export function Hand({ flaw, beaten, presenter, choose }: HandProps): JSX.Elemen
   const question = applyVocabulary(flaw.question, presenter);
   return (
     <>
-      <h2 aria-live="polite">{question}</h2>
+      <h2 aria-live="polite" tabIndex={-1}>
+        {question}
+      </h2>
       <div class="invent-hand" role="group" aria-label={question}>
         {flaw.repairs.map((repair) => {
           const isBeaten = beaten.includes(repair.id);

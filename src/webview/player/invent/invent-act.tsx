@@ -1,6 +1,6 @@
 // The third act, “Invent it”. The checker attacks the user's design in a worker, until it finds no further attack.
 import type { JSX } from "preact";
-import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Game, newGame, withResult } from "../../../lab-kit/invent/game";
 import { showAttack, type Showing, showNaive, showTrial } from "../../../lab-kit/invent/showing";
 import type { Lab } from "../../../lab-kit/lab";
@@ -34,12 +34,15 @@ export function InventAct({ game = newGame, setGame, openPaper, ...options }: In
   const { phase, design } = game;
   const search = useSearch(lab, "");
   const showing = useShowing(lab, game);
+  const [hasRestarted, setHasRestarted] = useState(false);
+  const restart = (): void => {
+    setHasRestarted(true);
+    setGame(newGame);
+  };
   const attack = (): void =>
     search.start(attackSearchId, { design }, (result) => setGame(withResult(lab, game, result)));
   useLayoutEffect(() => (phase.kind === "searching" ? attack() : search.cancel()), [phase]);
   if (phase.kind === "survived")
-    return (
-      <Invented {...options} {...{ game, openPaper }} searches={phase.searches} restart={() => setGame(newGame)} />
-    );
-  return <Duel {...options} {...{ game, setGame, showing, search, attack }} />;
+    return <Invented {...options} {...{ game, openPaper, restart }} searches={phase.searches} />;
+  return <Duel {...options} {...{ game, setGame, showing, search, attack }} takesFocus={hasRestarted} />;
 }

@@ -22,6 +22,8 @@ export interface TrayProps {
   readonly search: SearchController;
   /** Starts the checker's search again. */
   readonly attack: () => void;
+  /** Whether the tray takes the focus when it appears. */
+  readonly takesFocus: boolean;
   readonly hasEnded: boolean;
   readonly skip: () => void;
 }
@@ -125,7 +127,7 @@ function RoundTray(props: RoundProps): JSX.Element {
 
 export function InventTray(props: TrayProps): JSX.Element {
   const { phase } = props.game;
-  const tray = useTrayFocus();
+  const tray = useTrayFocus(props.takesFocus);
   return (
     <section class="tray invent-tray" aria-label="Your move" ref={tray}>
       {phase.kind === "naive" && <Naive {...props} />}

@@ -1,8 +1,12 @@
 // Keeps a keyboard user's place in a tray whose controls are replaced at every move.
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-/** When the focused control in the tray disappears, the focus goes to the first one that takes its place. */
-export function useTrayFocus() {
+/** A question comes before its cards, so that a late Enter does not choose one. */
+const focusFirstIn = (tray: HTMLElement): void =>
+  tray.querySelector<HTMLElement>("h2[tabindex], button:enabled")?.focus({ preventScroll: true });
+
+/** When the focused control in the tray disappears, the focus goes to whatever takes its place. */
+export function useTrayFocus(takesFocus: boolean) {
   const tray = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const element = tray.current;
@@ -15,10 +19,11 @@ export function useTrayFocus() {
       if (!isLost()) focused = activeElement && element.contains(activeElement) ? activeElement : undefined;
     };
     const observer = new MutationObserver(() => {
-      if (isLost()) element.querySelector<HTMLElement>("button:enabled")?.focus({ preventScroll: true });
+      if (isLost()) focusFirstIn(element);
     });
     observer.observe(element, { childList: true, subtree: true });
     document.addEventListener("focusin", remember);
+    if (takesFocus) focusFirstIn(element);
     return () => {
       observer.disconnect();
       document.removeEventListener("focusin", remember);

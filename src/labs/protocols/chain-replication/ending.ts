@@ -40,6 +40,8 @@ export const ending: Ending<ChainTypes> = {
       .toSorted((a, b) => (a.returned ?? 0) - (b.returned ?? 0))
       .at(-1);
     const tail = view.stateOf(master).chain.at(-1);
-    return last?.kind === "write" && tail !== undefined ? requestMove(tail, { type: "read" }) : undefined;
+    if (tail === undefined) return undefined;
+    const hasNews = last?.kind === "write" || !isInSequence(view.stateOf(tail).history);
+    return hasNews ? requestMove(tail, { type: "read" }) : undefined;
   },
 };

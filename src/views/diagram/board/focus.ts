@@ -101,7 +101,11 @@ export function focusShapes(
     return subject ? [{ ...subject, id, rect: subject.outline ?? subject.rect }] : [];
   });
   const conflict = focus.violation === "conflict" ? conflictShapes(focus.on, canvas) : [];
-  const best = focus.title === "" ? undefined : layOutCallout(focus, subjects[0]?.rect, room, canvas);
+  const layOut = (words: BoardFocus) => layOutCallout(words, subjects[0]?.rect, room, canvas);
+  const full = focus.title === "" ? undefined : layOut(focus);
+  // On a board without room for a callout, a violation's title may fit where its text does not.
+  const isTooLarge = full?.hidesText && !room && focus.violation;
+  const best = isTooLarge ? layOut({ ...focus, text: undefined }) : full;
   const callout = isOptional && best?.hidesText ? undefined : best?.callout;
   if (callout) canvas.occupied.push({ rect: callout.plate, cost: 3 });
   if (callout?.pointer) occupyRoute(callout.pointer.points, canvas);

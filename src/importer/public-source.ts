@@ -2,7 +2,7 @@
 import { splitIntoLines } from "../reading/markdown/block-model";
 import { hasPrivateTag } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
-import { isPrivateFile } from "../reading/publishing/private-text";
+import { isPrivateFile } from "../reading/publishing/private-files";
 import type { GroupPage } from "./page";
 import { readGroupPage } from "./read-page";
 import { toMarkdown } from "./text/markdown";
@@ -15,7 +15,10 @@ export interface PublicSource {
 
 export function publicSource(written: string): PublicSource {
   // In Jekyll's themes, "share: false" only hides the buttons for social media.
-  const isMarked = hasPrivateTag(written) || written.includes("%%") || isPrivateFile(written.replace(/^share:.*/m, ""));
+  const isMarked =
+    hasPrivateTag(written) ||
+    written.includes("%%") ||
+    isPrivateFile(written.replace(/^(?:share|draft|published):.*/gm, ""));
   if (!isMarked) return { text: written, privateLines: 0 };
   const json = withoutPrivateJson(written);
   if (json) return json;

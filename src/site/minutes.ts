@@ -3,7 +3,6 @@ import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/meeting
 import { escapeMarkdown } from "../reading/export/text-as-markdown";
 import { isMinutesTitle } from "../reading/meeting/minutes-title";
 import { pointComment } from "../reading/publishing/block-roles";
-import { parseDay, parseInstant } from "../reading/schedule/instant";
 import { guideAuthor } from "../reading/session/point-header";
 import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/session/session";
@@ -14,13 +13,6 @@ export const holdsMinutes = (session: Session): boolean =>
   currentSections(session).some(
     ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== plainMinutesAnchor || level > 2),
   );
-
-/** A day begins this much earlier in the easternmost time zone than in UTC. */
-const DAY_LEAD_MS = 14 * 3_600_000;
-
-/** A meeting that has no date counts as begun. */
-export const hasBegun = ({ meeting = "" }: Session, now: number): boolean =>
-  (parseInstant(meeting) ?? (parseDay(meeting) ?? now) - DAY_LEAD_MS) <= now;
 
 /** The headings of minutes omit the askers, so that a site can withhold names by removing them from the questions. */
 function withAskers(lines: readonly string[], { points }: Session): readonly string[] {

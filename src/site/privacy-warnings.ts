@@ -1,13 +1,28 @@
 // Warns of text that its author may take for private, but that is published, or would be after reformatting.
-import { allBlocks, type Block, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
+import { ellipsise } from "../base/text";
+import { allBlocks, type Block, fencedLines, readBlocks, splitIntoLines } from "../reading/markdown/block-model";
 import { findFrontMatter } from "../reading/markdown/front-matter";
 import { isLeadIn } from "../reading/publishing/block-roles";
 import { firstLineWithMixedEntries } from "../reading/publishing/private-fields";
-import { firstLineWithheldByLayout, isDeclaredPrivate, outlyingTagLine } from "../reading/publishing/private-text";
+import { doubtfulTagLine, isDeclaredPrivate, outlyingTagLine } from "../reading/publishing/private-files";
+import { firstLineWithheldByLayout } from "../reading/publishing/private-text";
 
 /** The subjects of papers, such as private keys and confidential computing, are exempt. */
 const saysPrivate =
   /\b(?:private(?![ -](?:information retrieval|set intersection|keys?|clouds?|blockchains?|networks?)\b)|confidential(?! computing)|(?:do not|don['’]t) (?:publish|share))\b/i;
+
+/** The other marks that an author may expect to withhold text. */
+const otherMarks = [
+  /(?<=^|\s)#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
+  /\b(?:PRIVATE|CONFIDENTIAL)\b(?! KEY)/,
+  /[([{<](?:private|confidential)[)\]}>]|\[\[(?:confidential|secret)\]\]|\[!(?:confidential|secret)\]|(?<!\w)@private\b|class="private"|🔒/iu,
+  /^\W*(?:status|visibility|access|privacy)\W+(?:private|confidential)\W*$|^\W*(?:private|confidential)\W*$|\b(?:publish|share)::\s*(?:false|no)\b/i,
+  /\b(?:off the record|not for (?:publication|the (?:web)?site)|(?:do not|don['’]t) publish|keep (?:this|it) private)\b/i,
+];
+
+const hasOtherMark = (line: string): boolean => otherMarks.some((mark) => mark.test(line.replace(/`[^`]*`/g, "")));
+
+const excerptLengthMax = 80;
 
 /** Returns a block's title: that of a section, a folded part or a callout, or a label such as "Private:". */
 function titleOf(block: Block, lines: readonly string[]): string {
@@ -22,13 +37,23 @@ function titleOf(block: Block, lines: readonly string[]): string {
 /** Takes a published text, and the titles that it has outside its Markdown. */
 export function titleWarnings(place: string, markdown: string, titles: readonly string[] = []): readonly string[] {
   const lines = splitIntoLines(markdown);
-  const blocks = saysPrivate.test(markdown) ? allBlocks(readBlocks(markdown)) : [];
-  return [...new Set([...titles, ...blocks.map((block) => titleOf(block, lines))])]
-    .filter((title) => saysPrivate.test(title))
-    .map((title) => `${place} publishes “${title}”. To withhold it, add #private to that title.`);
+  const blocks = saysPrivate.test(markdown) || lines.some(hasOtherMark) ? readBlocks(markdown) : [];
+  const titled = allBlocks(blocks).filter((block) => saysPrivate.test(titleOf(block, lines)));
+  const skipped = new Set([...fencedLines(blocks), ...titled.map(({ start }) => start)]);
+  const named = [...titles.filter((title) => saysPrivate.test(title)), ...titled.map((block) => titleOf(block, lines))];
+  const marked = lines.filter((line, at) => !skipped.has(at) && hasOtherMark(line));
+  const warnings = (texts: readonly string[], noun: string): readonly string[] =>
+    [...new Set(texts)].map((text) => `${place} publishes “${text}”. To withhold it, add #private to that ${noun}.`);
+  return [
+    ...warnings(named, "title"),
+    ...warnings(
+      marked.map((line) => ellipsise(line.trim(), excerptLengthMax)),
+      "line",
+    ),
+  ];
 }
 
-/** Warns where a tag withholds more than its author may expect. Takes a file as it was written. */
+/** Warns where a tag withholds more or less than its author may expect. Takes a file as it was written. */
 export function reachWarnings(path: string, source: string): readonly string[] {
   if (isDeclaredPrivate(source)) return [];
   const warning = (line: number | undefined, offset: number, message: string): readonly string[] =>
@@ -42,6 +67,11 @@ export function reachWarnings(path: string, source: string): readonly string[] {
     );
   const { opening = "", yaml = "", bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
   return [
+    ...warning(
+      doubtfulTagLine(source),
+      0,
+      "The tag here covers only the blocks next to it. To withhold the whole file, move #private to its title.",
+    ),
     ...warning(
       firstLineWithMixedEntries(yaml),
       splitIntoLines(opening).length - 1,

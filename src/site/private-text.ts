@@ -9,12 +9,9 @@ import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { findComments } from "../reading/publishing/comments";
 import { publicSeason, type PublicSeason } from "../reading/publishing/privacy";
 import { withoutPrivateParts } from "../reading/publishing/private-fields";
-import {
-  isPrivateFile,
-  withoutNames,
-  withoutPrivateText,
-  withoutTaggedSeasonText,
-} from "../reading/publishing/private-text";
+import { isPrivateFile, withoutTaggedSeasonText } from "../reading/publishing/private-files";
+import { withoutNames, withoutPrivateText } from "../reading/publishing/private-text";
+import { hasBegun } from "../reading/publishing/public-minutes";
 import { nothingWithheld, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
 import { extractKeptLines, filterKeptLines } from "../reading/session/kept-lines";
 import type { GroupPage } from "../importer/page";
@@ -29,7 +26,7 @@ import { borrowGuides, readSeason } from "../reading/typesetting";
 import { callUrlsOf } from "./call-links";
 import { numberedSessions, publishingHint } from "./disclosure";
 import type { FilteredText } from "./leak-check";
-import { hasBegun, holdsMinutes } from "./minutes";
+import { holdsMinutes } from "./minutes";
 import { reachWarnings } from "./privacy-warnings";
 import { folderName, type SeasonFolder } from "./read-season-folder";
 

@@ -6,7 +6,7 @@ import type { Note } from "../reading/notes/note";
 import { authorOfNotes } from "../reading/notes/note-author";
 import { type NoteFileContents, readNotes } from "../reading/notes/notes";
 import { isPrivateNote } from "../reading/publishing/privacy";
-import { isPrivateFile } from "../reading/publishing/private-text";
+import { isPrivateNotesFile } from "../reading/publishing/private-files";
 import type { Session } from "../reading/session/session";
 import { listFolder, readText } from "./files";
 
@@ -81,7 +81,9 @@ export async function notesOn(
     files.flatMap((file) => [...file.notes.filter(isPrivateNote).map(({ id }) => id), ...alsoPrivate(file)]),
   );
   const notes = originals.flatMap((file) => {
-    const hasPrivateCopy = copies.some(({ member, markdown }) => member === file.member && isPrivateFile(markdown));
+    const hasPrivateCopy = copies.some(
+      ({ member, markdown }) => member === file.member && isPrivateNotesFile(markdown),
+    );
     return file.notes.map((note): Note => {
       const isCovered = !isPrivateNote(note) && (hasPrivateCopy || privateIds.has(note.id));
       return { ...note, author: file.member || "The organiser", ...(isCovered && { coveredBy: "file" }) };

@@ -5,7 +5,7 @@ import { decodeText } from "../reading/decode-text";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
 import { hasPrivateTag } from "../reading/publishing/privacy";
-import { isPrivateFile } from "../reading/publishing/private-text";
+import { isPrivateFile } from "../reading/publishing/private-files";
 import { isDrawingPath } from "../reading/scenes/drawing-steps";
 import type { Season } from "../reading/session/session";
 import { sessionPath } from "../wire/site-links";

@@ -135,6 +135,8 @@ export const plannerHostContract = {
   openSession: { params: z.object({ key: text, atMinutes: z.boolean() }) },
   /** Returns the message that announces the next meeting, which is empty if none is planned. */
   announcement: { params: emptySchema, result: z.object({ text }) },
+  /** Returns the plan as a spreadsheet's rows, without anything private. */
+  rows: { params: z.object({ plan: planSchema, noteColumns: list(text) }), result: z.object({ text }) },
   goTo: { params: z.object({ destination }) },
 } as const satisfies RpcContract;
 

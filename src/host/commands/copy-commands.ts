@@ -1,6 +1,7 @@
 // The commands that copy a citation, BibTeX or a link to the clipboard.
 import * as vscode from "vscode";
 import { formatBibtex, formatOwnBibtex, formatPlainCitation } from "../../reading/page/citation";
+import { publicSession } from "../../reading/publishing/privacy";
 import { writePlaceLink, writeRunLink } from "../../wire/link-text";
 import { treeNodeOf, resolveOrPickReading, resolveSession } from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
@@ -23,12 +24,13 @@ async function copyCitation(services: FeatureServices, subject: unknown): Promis
   if (selection) await copy(formatPlainCitation(selection.reading), vscode.l10n.t("Citation copied"));
 }
 
-/** Copies one reading, or all the readings of a session. */
+/** Copies one reading, or all the public readings of a session. */
 async function copyBibtex(services: FeatureServices, subject: unknown): Promise<void> {
   const node = treeNodeOf(subject);
   const title = vscode.l10n.t("Select a reading to copy as BibTeX");
   const selection = node?.kind === "session" ? undefined : await resolveOrPickReading(services, subject, title);
-  const readings = node?.kind === "session" ? node.entry.session.readings : selection ? [selection.reading] : [];
+  const readings =
+    node?.kind === "session" ? publicSession(node.entry.session).readings : selection ? [selection.reading] : [];
   const isOwn = (node?.kind === "session" ? node.entry : selection?.entry)?.origin === "pdf";
   const text = isOwn ? formatOwnBibtex(readings) : readings.map(formatBibtex).join("\n");
   if (readings.length > 0) await copy(text, vscode.l10n.t("BibTeX copied"));

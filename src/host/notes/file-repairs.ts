@@ -17,7 +17,7 @@ import type { NoteChange } from "../../reading/notes/note-change";
 import { readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
 import { withCoverAsTag } from "../../reading/publishing/privacy";
-import { isPrivateFile } from "../../reading/publishing/private-text";
+import { isPrivateNotesFile } from "../../reading/publishing/private-files";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder } from "../library/note-folders";
 import type { NoteFiles } from "../library/note-locations";
@@ -80,7 +80,7 @@ export class FileRepairs {
       throw new Error(
         vscode.l10n.t("“{0}” is another notes file. To use it anyway, delete its “idsrg” property.", baseName(chosen)),
       );
-    if (folder.kind !== "personal" && isPrivateFile(content))
+    if (folder.kind !== "personal" && isPrivateNotesFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
     if (file !== chosen) await passGate(file, { content });
     const { anchors } = files;

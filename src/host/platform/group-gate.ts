@@ -1,6 +1,7 @@
 // The gate for everything that the extension writes. A group's folder is read by its members, and often by anyone who
 // can see its repository, so it takes nothing personal and no new line tagged #private.
 import * as vscode from "vscode";
+import { findFrontMatter } from "../../reading/markdown/front-matter";
 import { hasPrivateTag, newPrivateLineTest } from "../../reading/publishing/privacy";
 import { isSameFolder, listFolder, userHome } from "./files";
 import { errorWithRemedy } from "./save-error";
@@ -21,11 +22,20 @@ export async function passGate(target: vscode.Uri, outgoing: Outgoing): Promise<
 
 const excerptLengthMax = 80;
 
+/** A field's name includes its indentation. */
+const nameOf = (line: string): string | undefined => /^[ -]*\w+:/.exec(line)?.[0];
+
+/** A field that is tagged already, such as a private presenter, may take another value. */
+const taggedFields = (text: string): readonly string[] =>
+  (findFrontMatter(text)?.yaml ?? "").split("\n").filter((line) => hasPrivateTag(line) && nameOf(line) !== undefined);
+
 function objectionTo({ content, known = "", isPersonal }: Outgoing): string | undefined {
   if (isPersonal)
     return vscode.l10n.t("This export is personal, so it cannot go in the group's folder. Save it somewhere else.");
   if (typeof content !== "string" || !hasPrivateTag(content)) return undefined;
-  const line = content.split("\n").find(newPrivateLineTest(known));
+  const tagged = new Set(taggedFields(known).map(nameOf));
+  const edited = taggedFields(content).filter((field) => tagged.has(nameOf(field)));
+  const line = content.split("\n").find(newPrivateLineTest([known, ...edited].join("\n")));
   return (
     line &&
     vscode.l10n.t("Text tagged #private cannot go in the group's folder: “{0}”", line.trim().slice(0, excerptLengthMax))

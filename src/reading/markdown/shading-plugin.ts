@@ -1,5 +1,6 @@
 // Marks the blocks that are withheld as private, so that their author's page can shade them.
 import type { MarkdownIt, StateCore, StateInline, Token } from "markdown-it";
+import { htmlAttributes } from "./escape";
 import type { Attributes } from "./escape";
 
 /** The environment's key for the set of withheld lines, from 0. */
@@ -40,7 +41,18 @@ function shadeLink(state: StateInline, silent: boolean): boolean {
   return true;
 }
 
+export const isDiagram = (fenceInfo: string): boolean => /^mermaid\b/i.test(fenceInfo.trim());
+
+/** In Mermaid, a comment runs to the end of its line, and "%%{ … }%%" is a directive. */
+export const diagramComment = /(?<!\})%%(?!\{).*/g;
+
 export function shadingPlugin(md: MarkdownIt): void {
+  const { fence } = md.renderer.rules;
+  md.renderer.rules["fence"] = (tokens, at, options, env, renderer) => {
+    const html = fence?.(tokens, at, options, env, renderer) ?? "";
+    if (!withheldLinesIn(env) || !isDiagram(tokens[at]?.info ?? "")) return html;
+    return html.replace(diagramComment, `<span${htmlAttributes(shaded)}>$&</span>`);
+  };
   md.inline.ruler.before("text", "shading", shadeLink);
   md.core.ruler.after("block", "shading", ({ env, src, tokens }) => {
     const withheld = withheldLinesIn(env);

@@ -6,7 +6,8 @@ import { isDashedHeading, isOnlyTags, opensWithTags } from "../publishing/block-
 import { findComments } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 import { withParagraphsJoined } from "../publishing/private-blocks";
-import { isPrivateFile, withheldLines } from "../publishing/private-text";
+import { isPrivateNotesFile } from "../publishing/private-files";
+import { withheldLines } from "../publishing/private-text";
 import type { Note } from "./note";
 import { splitLead } from "./note-line";
 import { notesInTaggedItems } from "./note-nesting";
@@ -75,7 +76,7 @@ interface Covers {
 
 export function coversIn(file: NotesFile, markdown: string): Covers {
   const { parts } = file;
-  const isFilePrivate = isPrivateFile(markdown);
+  const isFilePrivate = isPrivateNotesFile(markdown);
   const scopes = hasPrivateMarks(markdown) ? scopesOf(file) : [];
   if (!isFilePrivate && scopes.length === 0) return { notes: new Map(), summary: undefined };
   const notes = new Map<string, Note["coveredBy"]>();

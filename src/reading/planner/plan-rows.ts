@@ -1,5 +1,6 @@
 // Writes a plan as rows that can be pasted into a spreadsheet, and from there back into the planner.
 import { collapseWhitespace } from "../../base/text";
+import type { Public } from "../publishing/privacy";
 import { splitNotes } from "./notes";
 import { inDateOrder, type Plan, type PlannedMeeting } from "./plan";
 
@@ -9,7 +10,10 @@ function formatCell(value: string): string {
   return text.startsWith('"') ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-export function formatRows({ meetings, daysOff }: Plan, noteColumns: readonly string[]): string {
+export function formatRows(
+  { meetings, daysOff }: Public<Pick<Plan, "meetings" | "daysOff">>,
+  noteColumns: readonly string[],
+): string {
   const cellsOf = ({ status, title, presenter, papers, where = "", notes }: PlannedMeeting): readonly string[] => [
     status === "cancelled" ? `Cancelled: ${title}` : title,
     presenter,

@@ -7,10 +7,13 @@ import { hasPrivateTag } from "./privacy";
 
 export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
 
+/** More generous than `pointComment`, because minutes that are written by hand may give any status. */
+export const opensPointMinutes = (line: string): boolean => /^\s*<!--\s*point:(?:(?!-->).)*-->\s*$/i.test(line);
+
 export const textOf = ({ start, end }: Block, lines: readonly string[]): string => lines.slice(start, end).join("\n");
 
 /** Matches a tag, or Obsidian's id of a block. A link's "#place" is neither. */
-const tagOrId = /(?<=^|[\s*_])(?:#[\p{L}\p{N}/-]+|\^[\w-]+$)/gu;
+const tagOrId = /(?<=^|[\s*_])(?:#[\p{L}\p{N}/-]+|\[\[private\]\]|\^[\w-]+$)/giu;
 
 /** Returns a paragraph's words on one line, without comments and tags. Empty for any other block. */
 const proseOf = (block: Block | undefined, lines: readonly string[]): string =>
@@ -20,23 +23,45 @@ const proseOf = (block: Block | undefined, lines: readonly string[]): string =>
 
 export const isOnlyTags = (text: string): boolean =>
   hasPrivateTag(text) &&
-  !/[\p{L}\p{N}]/u.test(text.replace(/#[\p{L}\p{N}_/-]+|private::\s*\w+|^\W*tags?::?|\^[\w-]+\s*$/giu, ""));
+  !/[\p{L}\p{N}]/u.test(
+    text.replace(/#[\p{L}\p{N}_/-]+|\[\[private\]\]|private::\s*\w+|^\W*tags?::?|\^[\w-]+\s*$/giu, ""),
+  );
 
 /** Whether a block consists of tags alone, "#private" among them. Such a block is about its surroundings. */
 export const isLoneTag = (block: Block | undefined, lines: readonly string[]): boolean =>
   (block?.kind === "paragraph" || block?.kind === "comment") && isOnlyTags(textOf(block, lines));
+
+/** Whether a block is a vault's list of tags, "#private" among them, as opposed to that tag alone. */
+export const isTagList = (block: Block | undefined, lines: readonly string[]): boolean =>
+  block?.kind === "paragraph" && isLoneTag(block, lines) && /#.*#|^\W*tags?:/is.test(textOf(block, lines));
 
 /** Text may follow directly below the line of tags. */
 export const startsWithTagLine = (block: Block | undefined, lines: readonly string[]): boolean =>
   isLoneTag(block, lines) || (block?.kind === "paragraph" && isOnlyTags(lines[block.start] ?? ""));
 
 const field = /^[\s*_>+-]*(?:[\p{L} ]{1,24}[*_]*:|[\d :./-]+$)/u;
-const tagsField = /^[\s*_>+-]*(?:tags?|status)[*_]*:/i;
+const tagsField = /^[\s*_>+-]*(?:tags?|status|visibility|access|privacy)[*_]*:/i;
+
+/** Omits the blank lines, and a callout's title. */
+const entriesOf = ({ start, end }: Block, lines: readonly string[]): readonly string[] =>
+  lines.slice(start, end).filter((line) => !/^[\s>]*(?:$|\\?\[!)/.test(line));
+
+const mayListProperties = (block: Block, lines: readonly string[]): boolean =>
+  block.kind === "paragraph" ||
+  block.kind === "list" ||
+  (block.kind === "quote" && /^[\s>]*\\?\[!/.test(lines[block.start] ?? ""));
+
+const linkOrTag = /\[\[[^\]]*\]\]|\[[^\]]*\]\([^)]*\)|#[\p{L}\p{N}_/-]+|\b(?:back(?: to)?|up|prev(?:ious)?|next)\b/giu;
+
+/** Whether a block holds only properties, tags and links to other pages, as the top of a vault's page does. */
+export const isPreamble = (block: Block, lines: readonly string[]): boolean =>
+  mayListProperties(block, lines) &&
+  entriesOf(block, lines).every((line) => field.test(line) || !/[\p{L}\p{N}]/u.test(line.replace(linkOrTag, "")));
 
 /** Whether a block lists properties, as a vault's templates do ("Created: …", "Tags: …"), and tags them as private. */
 export function isTaggedProperties(block: Block | undefined, lines: readonly string[]): boolean {
-  if (block?.kind !== "paragraph" && block?.kind !== "list") return false;
-  const own = lines.slice(block.start, block.end).filter((line) => line.trim() !== "");
+  if (!block || !mayListProperties(block, lines)) return false;
+  const own = entriesOf(block, lines);
   return own.some((line) => tagsField.test(line) && hasPrivateTag(line)) && own.every((line) => field.test(line));
 }
 

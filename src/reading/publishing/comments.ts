@@ -2,6 +2,8 @@
 // in Obsidian, and one that is never closed hides the rest of the text there.
 import { allBlocks, type Block, readIntendedBlocks } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
+import { diagramComment, isDiagram } from "../markdown/shading-plugin";
+import { endOfRangeAt } from "./private-ranges";
 
 export interface Comment {
   /** Offsets in the text. `to` is exclusive. */
@@ -42,7 +44,7 @@ const isCode = (block: Block): boolean =>
 
 /**
  * The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment, but an indented
- * block that is a single "%%" comment is one.
+ * block that is a single "%%" comment is one. So are a diagram's comment, and a range between two marking comments.
  */
 export function findComments(markdown: string, blocks?: readonly Block[]): readonly Comment[] {
   if (!mayHaveComment(markdown)) return [];
@@ -60,10 +62,20 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
     const leaf = leaves[next];
     const isInLeaf = leaf !== undefined && offsetOf(leaf.start) <= from;
     const closing = commentMarks.get(mark);
-    if (isInLeaf && isCode(leaf) && !isIndentedComment(leaf)) marks.lastIndex = offsetOf(leaf.end);
-    else if (closing !== undefined) {
+    if (isInLeaf && isCode(leaf) && !isIndentedComment(leaf)) {
+      marks.lastIndex = offsetOf(leaf.end);
+      if (leaf.kind === "fence" && isDiagram(leaf.info))
+        for (const { 0: text, index } of markdown.slice(from, marks.lastIndex).matchAll(diagramComment))
+          comments.push({
+            from: from + index,
+            to: from + index + text.length,
+            opening: "%%",
+            isClosed: true,
+            overruns: undefined,
+          });
+    } else if (closing !== undefined) {
       const at = markdown.indexOf(closing, marks.lastIndex);
-      marks.lastIndex = at < 0 ? markdown.length : at + closing.length;
+      marks.lastIndex = endOfRangeAt(markdown, from) ?? (at < 0 ? markdown.length : at + closing.length);
       const to = marks.lastIndex;
       const overruns = isInLeaf && to > offsetOf(leaf.end) ? offsetOf(leaf.end) : undefined;
       comments.push({ from, to, opening: mark, isClosed: at >= 0, overruns });

@@ -16,7 +16,7 @@ import {
   isPicture,
   isUnfinished,
   opensWithTags,
-  pointComment,
+  opensPointMinutes,
   textOf,
 } from "./block-roles";
 import { withoutSyntaxComments } from "./comments";
@@ -53,7 +53,8 @@ export function withParagraphsJoined(
   ignoresLayout = false,
 ): readonly Block[] {
   const isProse = ({ kind, start }: Block): boolean =>
-    kind === "paragraph" || (kind === "comment" && withoutSyntaxComments(lines[start] ?? "") !== "");
+    kind === "paragraph" ||
+    (kind === "comment" && withoutSyntaxComments(lines[start] ?? "") !== "" && !opensPointMinutes(lines[start] ?? ""));
   const continues = (block: Block, last: Block): boolean => {
     if (last.end === block.start && !ignoresLayout) return true;
     const isAtComment = startsWithComment.test(textOf(block, lines)) || endsWithComment.test(textOf(last, lines));
@@ -303,7 +304,7 @@ function sectionOpenedAt(position: Position, text: MarkedText): LineRange | unde
 }
 
 const isPointComment = ({ kind, start }: Block, { lines }: MarkedText): boolean =>
-  kind === "comment" && pointComment.test(lines[start] ?? "");
+  kind === "comment" && opensPointMinutes(lines[start] ?? "");
 
 /** Returns the lines from one block up to another. The comments directly above a block go with it. */
 function rangeBetween({ blocks, end }: Position, first: number, next: number): LineRange {

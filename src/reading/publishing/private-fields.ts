@@ -7,7 +7,8 @@ import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
 import { withoutHeadingNames } from "./heading-links";
 import { hasPrivateMarks, hasPrivateTag, privatePoints, type Public } from "./privacy";
-import { type AlsoWithheld, isPrivateFile, listsPrivate, withoutPrivateText } from "./private-text";
+import { isPrivateFile, listsPrivate } from "./private-files";
+import { type AlsoWithheld, withoutPrivateText } from "./private-text";
 
 /** Returns an empty text for a file that is private as a whole. */
 export function withoutPrivateParts(source: string, also?: AlsoWithheld): string {

@@ -4,7 +4,7 @@ import type { SeasonSecrets } from "../session/session";
 import { headingKeys, linkedPlaces, withoutHeadingNames } from "./heading-links";
 import { hasPrivateTag } from "./privacy";
 import { withoutPrivateParts } from "./private-fields";
-import { isPrivateFile } from "./private-text";
+import { isPrivateFile } from "./private-files";
 import { withheldTest } from "./withheld-passages";
 
 /** A reading may be private by its fields, without a tag. */

@@ -1,20 +1,15 @@
 // Removes the private parts of a Markdown text: comments, and whatever a tag "#private" covers.
-import { lettersAndDigits } from "../../base/text";
-import { allBlocks, type Block, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
-import { findFrontMatter } from "../markdown/front-matter";
+import {
+  allBlocks,
+  type Block,
+  fencedLines,
+  linesOfBlock,
+  readIntendedBlocks,
+  splitIntoLines,
+} from "../markdown/block-model";
 import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import type { DiscussionPoint } from "../session/session";
-import {
-  isInvisible,
-  isLoneTag,
-  isOnlyTags,
-  isPicture,
-  isTaggedProperties,
-  onlyPictures,
-  pointComment,
-  startsWithTagLine,
-} from "./block-roles";
 import {
   findComments,
   firstOverrunningComment,
@@ -27,12 +22,14 @@ import {
 } from "./comments";
 import { hasHeadingLink, headingKeys, labelKey, withoutHeadingNames } from "./heading-links";
 import { hasNoteLink, withoutCopiedLabels } from "./note-link-labels";
-import { hasPrivateTag, newPrivateLineTest, type Public, withoutPrivateTags } from "./privacy";
+import { hasPrivateTag, newPrivateLineTest, type Public } from "./privacy";
 import { coveredRanges, withParagraphsJoined } from "./private-blocks";
+import { linesInRanges } from "./private-ranges";
+import { linesNaming, linesQuoting } from "./repeated-questions";
 
 export interface AlsoWithheld {
   readonly minutes?: boolean;
-  /** Private points. Their minutes go too, whether a comment or only their heading links them. */
+  /** Private points. Their minutes go too, as does any block that repeats them. */
   readonly points?: readonly Pick<DiscussionPoint, "id" | "text">[];
   /** The ids of private readings, whose sections go. */
   readonly readings?: readonly string[];
@@ -180,7 +177,7 @@ function lineAt(offsets: readonly number[], offset: number): number {
   return low;
 }
 
-/** A question that is covered marks its follow-ups in turn, wherever they stand. */
+/** A question that is covered marks its follow-ups and its minutes in turn, wherever they stand. */
 function coveredLines(lines: readonly string[], blocks: readonly Block[], rules: Rules): ReadonlySet<number> {
   const { ignoresLayout } = rules;
   const tree = withParagraphsJoined(blocks, lines, ignoresLayout);
@@ -194,9 +191,12 @@ function coveredLines(lines: readonly string[], blocks: readonly Block[], rules:
     const covered = new Set([...marked, ...ranges.flatMap(linesOfBlock)]);
     const ids = new Set(rules.points?.map(({ id }): string | undefined => id));
     for (const { id, line, under } of points) if (covered.has(line) || (under && ids.has(under))) ids.add(id);
-    const added = points.filter(({ id, line }) => ids.has(id) && !covered.has(line));
+    const added = [
+      ...points.flatMap(({ id, line }) => (ids.has(id) && !covered.has(line) ? line : [])),
+      ...linesNaming(ids, lines, blocks).filter((line) => !marked.has(line)),
+    ];
     if (added.length === 0) return covered;
-    for (const { line } of added) marked.add(line);
+    for (const line of added) marked.add(line);
   }
 }
 
@@ -206,18 +206,19 @@ function markedLines(
   { known = "", minutes = false, points = [], readings = [] }: Rules,
 ): readonly number[] {
   const isTagged = newPrivateLineTest(known);
-  const questions = new Set(points.map(({ text }) => lettersAndDigits(withoutPrivateTags(text))));
-  const isWithheldTitle = (title: string): boolean =>
-    (minutes && isMinutesTitle(title)) || questions.has(lettersAndDigits(title));
-  const opensWithheldPart = (block: Block): boolean => {
-    if (block.kind === "heading") return isWithheldTitle(block.text);
-    if (block.kind === "container") return isWithheldTitle(block.rest);
-    const point = block.kind === "comment" ? pointComment.exec(lines[block.start] ?? "")?.[1] : undefined;
-    return points.some(({ id }) => id === point);
-  };
+  const opensMinutes = (block: Block): boolean =>
+    (block.kind === "heading" && isMinutesTitle(block.text)) ||
+    (block.kind === "container" && isMinutesTitle(block.rest));
+  const knownLines = new Set(splitIntoLines(known));
   return [
     ...lines.flatMap((line, at) => (isTagged(line) ? at : [])),
-    ...allBlocks(blocks).flatMap((block) => (opensWithheldPart(block) ? block.start : [])),
+    ...linesInRanges(lines, fencedLines(blocks)).filter((at) => !knownLines.has(lines[at] ?? "")),
+    ...allBlocks(blocks).flatMap((block) => (minutes && opensMinutes(block) ? block.start : [])),
+    ...linesQuoting(
+      points.map(({ text }) => text),
+      lines,
+      blocks,
+    ),
     ...headingsOfReadings(readings, lines, blocks),
   ];
 }
@@ -262,76 +263,6 @@ function withUnusedDefinitions(
   );
   if (unused.length === 0) return withheld;
   return withUnusedDefinitions(new Set([...withheld, ...unused.flatMap(linesOfBlock)]), lines, blocks);
-}
-
-/** Enough for a banner, a comment, a title and a line of tags below it. */
-const headLines = 40;
-
-/** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-const privateAmongTags =
-  /(?<![\p{L}\p{N}_-])private(?![_-]?(?:information[_-]?retrieval|set[_-]?intersection|key|cloud|blockchain))/iu;
-
-export const listsPrivate = (tags: string): boolean => privateAmongTags.test(tags);
-
-/** Returns the block that tags a text from below a final rule, as in many vaults. Only footnotes may follow. */
-function taggedFooter(blocks: readonly Block[], lines: readonly string[]): Block | undefined {
-  const shown = blocks.filter((block) => !isInvisible(block, lines));
-  const [rule, last] = (shown.at(-1)?.kind === "rule" ? shown.slice(0, -1) : shown).slice(-2);
-  return rule?.kind === "rule" && (isLoneTag(last, lines) || isTaggedProperties(last, lines)) ? last : undefined;
-}
-
-/**
- * Returns the 0-based line of the footer, or of the properties around the title, whose tag makes a whole file private.
- * Its author may have meant less, so publishing points it out.
- */
-export function outlyingTagLine(source: string): number | undefined {
-  if (!hasPrivateTag(source)) return undefined;
-  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
-  const body = source.slice(bodyOffset);
-  const lines = splitIntoLines(body);
-  if (!lines.some((line) => isOnlyTags(line) || (/tag|status/i.test(line) && hasPrivateTag(line)))) return undefined;
-  const blocks = readIntendedBlocks(body);
-  const [first, second] = blocks.filter((block) => !isInvisible(block, lines) && !isPicture(block, lines));
-  const top = first?.kind === "heading" && first.level === 1 ? second : first;
-  const block = isTaggedProperties(top, lines) ? top : taggedFooter(blocks, lines);
-  return block && bodyLine + block.start;
-}
-
-export const isPrivateFile = (source: string): boolean =>
-  isDeclaredPrivate(source) || outlyingTagLine(source) !== undefined;
-
-/** A season cannot do without its settings, so an outlying tag in its file covers only the text below them. */
-export const withoutTaggedSeasonText = (source: string): string =>
-  isDeclaredPrivate(source) || outlyingTagLine(source) === undefined
-    ? source
-    : source.slice(0, findFrontMatter(source)?.bodyOffset ?? 0);
-
-/** Whether a whole file is private: by its properties, a tag in its title, or a line of tags at its top. */
-export function isDeclaredPrivate(source: string): boolean {
-  if (!/private|publi|share/i.test(source)) return false;
-  const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
-  const fieldText = (name: string): string =>
-    new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, "im").exec(yaml)?.[0] ?? "";
-  const tags = fieldText("tags?");
-  if (listsPrivate(tags) || [tags, fieldText("title")].some(hasPrivateTag)) return true;
-  if (/:\s*["']?(?:true|yes)\b/i.test(fieldText("private"))) return true;
-  if (/:\s*["']?private["']?\s*$/i.test(fieldText("(?:visibility|access)"))) return true;
-  // The switches of Obsidian Publish, and of the plugins that replace it.
-  if (["publish", "dg-publish", "public", "share"].some((name) => /:\s*["']?(?:false|no)\b/i.test(fieldText(name))))
-    return true;
-  const lines = source
-    .slice(bodyOffset)
-    .trimStart()
-    .split(/\r\n?|\n/, headLines);
-  if (!lines.some(hasPrivateTag)) return false;
-  const isDecoration = ({ start, end }: Block): boolean => {
-    const text = lines.slice(start, end).join("\n");
-    return !hasPrivateTag(text) && onlyPictures.test(withoutComments(text));
-  };
-  const blocks = readIntendedBlocks(lines.join("\n")).filter((block) => !isDecoration(block));
-  const [first, second] = withParagraphsJoined(blocks, lines);
-  const isTitle = first?.kind === "heading" && first.level === 1;
-  return isTitle ? hasPrivateTag(first.text) || startsWithTagLine(second, lines) : startsWithTagLine(first, lines);
 }
 
 /** Removes the names from questions. The guide's own label stays. */

@@ -2,6 +2,7 @@
 // field's own comments.
 import { type Document, isMap, isNode, isScalar, type Pair, parseDocument, Scalar } from "yaml";
 import { findFrontMatter } from "../markdown/front-matter";
+import { hasPrivateTag } from "../publishing/privacy";
 
 export type TextEdit = (text: string) => string;
 
@@ -69,8 +70,10 @@ export function setValue(
     const parent = fields.getIn(path.slice(0, -1));
     const key = findPair(parent, path.at(-1))?.key;
     fields.deleteIn(path);
+    // A tag that outlived its field would cover the field above.
+    const remark = hasPrivateTag(`#${comment}`) ? null : comment;
     fields.comment =
-      [fields.comment, isNode(key) && key.commentBefore, commentBefore, comment].filter(Boolean).join("\n") || null;
+      [fields.comment, isNode(key) && key.commentBefore, commentBefore, remark].filter(Boolean).join("\n") || null;
   }
 }
 

@@ -5,7 +5,7 @@ import type { MarkdownContext } from "../markdown/markdown-context";
 import { isQuestionFile } from "../meeting/question-files";
 import { guideNames } from "../papers/known-papers";
 import { withoutPrivateParts } from "../publishing/private-fields";
-import { withoutTaggedSeasonText } from "../publishing/private-text";
+import { withoutTaggedSeasonText } from "../publishing/private-files";
 import { YamlFields } from "./fields";
 import { withFiledQuestions } from "./filed-questions";
 import { isGuideFolder } from "./guide-folder";

@@ -8,7 +8,7 @@ import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meetin
 import type { Reading, Season, Session } from "../../reading/session/session";
 import { callService } from "../call-links";
 import type { SiteContent } from "../content";
-import { hasBegun } from "../minutes";
+import { hasBegun } from "../../reading/publishing/public-minutes";
 import { formatSize } from "../season-files";
 import { Icon } from "../../views/icon";
 import { assignedReadings, type Entry, isInstruction, readerUrl } from "./guides";

@@ -49,6 +49,7 @@ async function open(folder?: Folder) {
         today,
       }),
       announcement: () => ({ text: "" }),
+      rows: () => ({ text: "" }),
       keepDraft: ({ draft }) => (host.isStalled ? new Promise<void>(() => {}) : void (host.draft = draft)),
       save: ({ base, plan }) => {
         host.folder = applied(host.folder!, changesFor(host.folder!, base, plan));

@@ -80,6 +80,37 @@ describe("the code", () => {
     ]);
   });
 
+  it("copies or exports only what is filtered, or what is the reader's own for a reason given here", () => {
+    const reasons = {
+      "host/commands/authoring/export-season.ts": "takes a public season",
+      "host/commands/copy-commands.ts": "cites the reading that the reader picks, or a session's public readings",
+      "host/commands/export-session.ts": "takes a public session, and public notes unless the reader consents",
+      "host/commands/guides/copy-mcp-configuration.ts": "copies a setting",
+      "host/commands/guides/draft-guide.ts": "copies a request about the paper that the reader has just shared",
+      "host/commands/note-commands.ts": "takes public notes unless the reader consents",
+      "host/library/web-links.ts": "copies a link, which holds ids",
+      "host/panels/library-panel.ts": "copies the citations of the reader's own papers",
+      "host/panels/paper/annotated-copy.ts": "saves a PDF with public notes",
+      "host/panels/session/ask-handlers.ts": "takes a public question",
+      "host/panels/session/note-link-handlers.ts": "copies the passage of a paper that the reader has selected",
+      "host/panels/session/path-handlers.ts": "takes a public brief",
+      "host/panels/simulation/lab-handlers.ts": "copies from a simulation",
+      "host/panels/simulation/run-sharing.ts": "copies or saves a run",
+      "webview/meeting/use-meeting.ts": "takes a public recap",
+      "webview/pages/planner/actions.ts": "takes a public plan, or the announcement of a public season",
+      "webview/pages/session/main.tsx": "copies the citation whose button the reader presses",
+      "webview/pdf/notes/paper-notes.ts": "copies the passage of a paper that the reader has selected",
+      "webview/pdf/notes/selected-text.ts": "copies the passage of a paper that the reader has selected",
+      "webview/pdf/paper-bar.tsx": "copies the open paper's citation",
+      "webview/ui/status.ts": "defines copyText",
+    };
+    const wayOut =
+      /clipboard\.write|clipboardData\??\.setData|\b(?:copyText|copyToClipboard|downloadFile)\b|await saveExport\(/;
+    // A website has no private sessions, and the article's copyText copies a DOM node.
+    const files = filesMatching(wayOut, "host", "webview").filter((path) => !/^webview\/(?:site|article)\//.test(path));
+    expect(files, "Take a Public value, and list the file here.").toEqual(Object.keys(reasons));
+  });
+
   it("asks where to save an export in one place", () => {
     expect(filesMatching(/showSaveDialog/, "host")).toEqual(["host/library/save-export.ts"]);
   });
@@ -98,6 +129,15 @@ describe("the code", () => {
 });
 
 describe("the gate", () => {
+  it("lets a tagged field take another value, but no other field take a tag", async () => {
+    await openClub();
+    const known = "---\npresenter: Mei #private\n---\n";
+    const pass = (content: string) => passGate(uriOf(sessionFile), { content, known });
+    await expect(pass(known.replace("Mei", '"Jo"'))).resolves.toBeUndefined();
+    await expect(pass(known.replace("presenter", "where"))).rejects.toThrow("#private");
+    await expect(pass(`${known}presenter: Jo #private`)).rejects.toThrow("#private");
+  });
+
   it.each([
     ["/club/a.txt", true],
     ["/club/site/deep/a.txt", true],

@@ -5,6 +5,7 @@ import { markLines, unusedIn } from "../../../src/importer/unused/lines";
 import { planRows } from "../../../src/importer/unused/rows";
 import { editPlan, meetingOn, type PlanEdit } from "../../../src/reading/planner/edit-plan";
 import { formatRows } from "../../../src/reading/planner/plan-rows";
+import { publicPlan } from "../../../src/reading/publishing/public-plan";
 import { describeEdits } from "../../../src/reading/planner/review-plan";
 import { planChanges } from "../../../src/reading/planner/write-plan";
 import { applied, type Folder, problemsIn, today } from "../reading/planner/season-folder";
@@ -150,7 +151,7 @@ it("copies the schedule as rows that change nothing when they are pasted back", 
     { kind: "remove", key: kafka },
     { kind: "skip", key: borg },
   );
-  const rows = formatRows(savedPlan(folder), ["Notes"]);
+  const rows = formatRows(publicPlan(savedPlan(folder), undefined), ["Notes"]);
   expect(rows.split("\n")).toEqual([
     "Date\tPaper\tPresenter\tLink\tRoom\tNotes",
     "2027-02-02\tRaft\tAna\t\t\tSections 1-5 only",

@@ -2,6 +2,7 @@
 // for use in other programs.
 import * as vscode from "vscode";
 import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
+import { withoutUnpublishedMinutes } from "../../../reading/publishing/public-minutes";
 import { baseName } from "../../platform/files";
 import { calendar } from "../../../reading/schedule/calendar";
 import { writeGroupPage } from "../../../importer/write-page";
@@ -32,7 +33,7 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
   if (season === undefined) return;
   const folder = vscode.Uri.parse(season.folder, true);
   const page = (uri: vscode.Uri): string =>
-    writeGroupPage(publicSeason(season.season), (file) =>
+    writeGroupPage(withoutUnpublishedMinutes(publicSeason(season.season), Date.now()), (file) =>
       relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),
     );
   await save(page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));

@@ -11,6 +11,8 @@ import { libraryPapers } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
 import { findProblem } from "../../../reading/planner/review-plan";
 import { publicSeason } from "../../../reading/publishing/privacy";
+import { publicPlan } from "../../../reading/publishing/public-plan";
+import { formatRows } from "../../../reading/planner/plan-rows";
 import {
   type PdfTarget,
   type PlanDraft,
@@ -155,6 +157,10 @@ class PlannerPanel {
         if (entry) await sessions.follow(entry.uri, entry, atMinutes ? minutesAnchorOf(entry.session) : undefined);
       },
       announcement: async () => ({ text: announcementOf(await this.#entry()) }),
+      rows: async ({ plan, noteColumns }) => {
+        const entry = this.#season === undefined ? undefined : await this.#entry();
+        return { text: formatRows(publicPlan(plan, entry?.season), noteColumns) };
+      },
       goTo: ({ destination }) =>
         void this.#goTo(destination).then(undefined, (why) => library.log.warn(errorMessage(why))),
     };

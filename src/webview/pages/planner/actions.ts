@@ -26,6 +26,7 @@ export interface Actions extends PaperActions, ImportActions {
   readonly lookUp: (key: string, link: string) => void;
   readonly openSession: (key: string, atMinutes: boolean) => void;
   readonly copyAnnouncement: () => void;
+  readonly copyRows: (noteColumns: readonly string[]) => void;
   readonly goTo: (destination: PlannerDestination) => void;
 }
 
@@ -118,6 +119,8 @@ export function createActions(
     lookUp: (key, link) => void lookUp(key, link).catch(fail),
     openSession: (key, atMinutes) => void call("openSession", { key, atMinutes }).catch(fail),
     copyAnnouncement: () => void copyAnnouncement().catch(fail),
+    copyRows: (noteColumns) =>
+      withPlan(({ plan }) => void call("rows", { plan, noteColumns }).then(({ text }) => copyText(text), fail)),
     goTo: (destination) => void call("goTo", { destination }).catch(fail),
   };
 }

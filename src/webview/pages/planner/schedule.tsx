@@ -5,9 +5,7 @@ import { readGroupPage } from "../../../importer/read-page";
 import { isProse, type MarkedLine, markLines, unusedIn } from "../../../importer/unused/lines";
 import { marksOf } from "../../../importer/unused/marks";
 import { planRows } from "../../../importer/unused/rows";
-import { formatRows } from "../../../reading/planner/plan-rows";
 import { Button } from "../../ui/button";
-import { copyText } from "../../ui/status";
 import type { PlannerProps } from "./actions";
 import { Differences } from "./differences";
 import { pageOf } from "./import-actions";
@@ -73,7 +71,7 @@ export function Schedule({ state, actions }: PlannerProps): JSX.Element {
         )}
         {page && isHidden && toggle}
         {!page && all.length > 0 && (
-          <Button variant="link" onClick={() => copyText(formatRows(plan, rules.columns))}>
+          <Button variant="link" onClick={() => actions.copyRows(rules.columns)}>
             Copy for a spreadsheet
           </Button>
         )}

@@ -3,9 +3,9 @@ import { expect, it } from "vitest";
 import { audienceChange, audienceOf, mayPublish } from "../../../../src/reading/publishing/audience";
 import { hasPrivateTag, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateFields } from "../../../../src/reading/publishing/private-fields";
+import { isPrivateFile } from "../../../../src/reading/publishing/private-files";
 import {
   firstLineWithheldByLayout,
-  isPrivateFile,
   withoutNames,
   withoutPrivateText,
 } from "../../../../src/reading/publishing/private-text";

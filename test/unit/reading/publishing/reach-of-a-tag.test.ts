@@ -4,14 +4,16 @@ import { describe, expect, it } from "vitest";
 import { commentTexts, withoutComments } from "../../../../src/reading/publishing/comments";
 import { hasPrivateTag } from "../../../../src/reading/publishing/privacy";
 import {
-  type AlsoWithheld,
-  firstLineWithheldByLayout,
   isPrivateFile,
   outlyingTagLine,
+  withoutTaggedSeasonText,
+} from "../../../../src/reading/publishing/private-files";
+import {
+  type AlsoWithheld,
+  firstLineWithheldByLayout,
   withheldLines,
   withoutNewPrivateText,
   withoutPrivateText,
-  withoutTaggedSeasonText,
 } from "../../../../src/reading/publishing/private-text";
 
 const lines = (text: string): string => text.replaceAll("|", "\n").replaceAll("¦", "|");

@@ -1,0 +1,171 @@
+// The other ways in which a vault marks or repeats private text. Words that start with "qq" are private.
+import { describe, expect, it } from "vitest";
+import { renderPage } from "../../../../src/reading/page/page";
+import { editPlan } from "../../../../src/reading/planner/edit-plan";
+import { formatRows } from "../../../../src/reading/planner/plan-rows";
+import { withoutComments } from "../../../../src/reading/publishing/comments";
+import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
+import {
+  isPrivateFile,
+  isPrivateNotesFile,
+  withoutTaggedSeasonText,
+} from "../../../../src/reading/publishing/private-files";
+import { withoutUnpublishedMinutes } from "../../../../src/reading/publishing/public-minutes";
+import { publicPlan } from "../../../../src/reading/publishing/public-plan";
+import { reachWarnings, titleWarnings } from "../../../../src/site/privacy-warnings";
+import { edited, parseFolder, planOf } from "../planner/season-folder";
+
+const lines = (text: string): string => text.replaceAll("¶", "\n\n").replaceAll("/n", "\n");
+const file = (number: number, fields: string, body = ""): string =>
+  lines(`---/nid: s${number}/nnumber: ${number}/nmeeting: 2027-02-0${number}/n${fields}/n---¶${body}\n`);
+const wordsIn = (text: string): readonly string[] => text.match(/(?:qq|zz)\w*/g) ?? [];
+
+/** The published text must have exactly the public words, and the page must shade exactly the others. */
+function expectWithheld(body: string): void {
+  const { season } = parseFolder({ "1.md": file(1, "title: A/ngroups: [{ id: q, title: Q }]", body) });
+  const session = season.sessions[0]!;
+  const shown = wordsIn(body).filter((word) => word.startsWith("zz"));
+  expect(wordsIn(publicSession(session).body)).toEqual(shown);
+  const html = renderPage(season, session, [], { lab: () => undefined, ids: [] });
+  const open: boolean[] = [];
+  let plain = "";
+  for (const [, tag = "", words] of html.replace(/<(nav|template)\b.*?<\/\1>/gs, "").matchAll(/(<[^>]*>)([^<]*)/g)) {
+    if (tag.startsWith("</")) open.pop();
+    else if (!/^<(?:br|hr|img|input)\b|\/>$/.test(tag)) open.push(tag.includes(' data-private=""'));
+    if (!open.includes(true)) plain += ` ${words}`;
+  }
+  expect(wordsIn(plain)).toEqual(shown);
+}
+
+describe.each(["Did the qqbird migration cause our outage?", "Why qq?"])("the minutes of “%s”", (question) => {
+  it.each([
+    "### Q? (Jo)¶qq1¶qq2",
+    "### Q2: Q?¶- qq1",
+    "**Q?**¶- qq1",
+    "1. Q?/n    - qq1/n2. zz3",
+    "### [qq1](point:s1.q.1)¶- qq2",
+    "### qq1 (s1.q.1)¶- qq2",
+    "**[qq1](point:s1.q.1)**¶- qq2",
+    "<!-- point: s1.q.1 open -->/n### qq1¶qq2",
+    "<!-- point: s1.q.1 left open -->/nqq1¶qq2",
+    "<!-- see s1.q.1 -->/n### qq1¶qq2",
+  ])("are withheld and shaded as %s", (minutes) =>
+    expectWithheld(
+      `## Discussion¶::: point s1.q.1/n${question} #private/n:::¶## Minutes¶zz1.¶${minutes.replace("Q?", question)}¶### zz2 (s1.q.10)`,
+    ),
+  );
+});
+
+it.each([
+  "zz1¶a¶#private/start¶qq1¶qq2¶qq3¶#private/end¶b¶zz2",
+  "zz1¶<!-- private -->/nqq1/n<!-- /private -->¶zz2",
+  "zz1.¶%% begin private %%¶qq1¶## qq2¶qq3¶%% end private %%¶zz2",
+  "zz1¶qq1 <!-- private -->qq2<!-- /private -->¶zz2",
+  "zz1¶qq1 <!-- private -->¶zz2",
+  "zz1.¶<!-- private:start -->¶qq1¶qq2",
+  "zz1 `<!-- private -->`¶```/n<!-- private -->/n```¶zz2",
+  "zz1¶qq1 [[Private]]¶zz2 [[Private keys]]",
+  "zz1¶```mermaid/n%%{init: zz2}%%/ngraph TD/n  %% qq1/n  zz3 --> zz4 %% qq2/n```¶```c/nzz5 %% zz6/n```",
+])("withholds and shades %s", expectWithheld);
+
+it("takes a marked range in a note for a comment", () =>
+  expect(withoutComments("a <!-- private -->qq<!-- /private --> b")).toBe("a b"));
+
+describe("a whole file", () => {
+  it.each([
+    "# A¶[[Home]] | [[Club]]¶#club #private¶b",
+    "Up: [[Home]]¶# A¶Created: today¶---¶#private¶b",
+    "# A¶← [Back](a.md)/n#club #private¶b",
+    "# A¶b¶c¶#club #private",
+    "# A¶b¶c¶Tags: [[private]]",
+    "# A¶> [!info] Metadata/n> Status: #private¶b",
+    "# A¶visibility:: private¶b",
+    ...[
+      "status: private",
+      "status:/n  - draft/n  - Private",
+      "visibility: [private]",
+      "draft: true",
+      "published: false",
+    ].map((field) => `---/n${field}/n---/nb`),
+  ])("is private as %s", (source) => expect(isPrivateFile(lines(source))).toBe(true));
+
+  it.each([
+    "# A¶b¶c¶#private",
+    "# A¶Some words.¶#club #private¶b",
+    "# A¶[[Home]]¶#private/start¶b¶#private/end¶c",
+    "---/nstatus: private beta/ndraft: false/n---/nb",
+  ])("is not private as %s", (source) => expect(isPrivateFile(lines(source))).toBe(false));
+
+  it("of notes is not private by the tags of its last note", () =>
+    expect(isPrivateNotesFile(lines("# A¶b¶c¶#club #private"))).toBe(false));
+
+  it("keeps a season's settings, and so still publishes", () =>
+    expect(withoutTaggedSeasonText(lines("---/nid: a/nstatus:/n  - private/ndraft: true/ntitle: b/n---/nqq"))).toBe(
+      lines("---/nid: a/ntitle: b/n---/n"),
+    ));
+});
+
+describe("the review", () => {
+  it.each(["# A¶b¶c¶#private", "# A¶Some words.¶#club #private¶b"])("warns of the short reach in %s", (source) =>
+    expect(reachWarnings("a.md", lines(source)).join()).toContain("only the blocks next to it"),
+  );
+
+  it.each([
+    "a #confidential",
+    "- a #do-not-publish",
+    "PRIVATE: a",
+    "a. PRIVATE - b",
+    "a (private)",
+    "Status: private",
+    "<private>a</private>",
+    "Off the record, a",
+  ])("warns of %s", (text) => expect(titleWarnings("a.md", text)).toHaveLength(1));
+
+  it("does not warn of a paper's subject, a link or code", () =>
+    expect(titleWarnings("a.md", lines("A private key, [b](#secret).¶```/n#secret/n```"))).toEqual([]));
+});
+
+describe("the planner", () => {
+  const folder = {
+    "1.md": file(
+      1,
+      "title: zz1 %%qq1%%/npresenter: qq2 #private/nwhere: qq3 #private",
+      "```page/nNotes: zz2/nNotes: qq4 #private/n```",
+    ),
+    "2.md": file(2, "title: qq5/ntags: [private]"),
+    "3.md": file(
+      3,
+      "title: zz3/nreadings:/n  - id: r/n    role: primary/n    kind: paper/n    link: https://qq6.example/n    title: b #private",
+    ),
+  };
+
+  it("copies nothing private, whether saved or only typed", () => {
+    const copied = (plan = planOf(folder)) =>
+      wordsIn(formatRows(publicPlan(plan, parseFolder(folder).season), ["Notes"]));
+    expect(copied()).toEqual(["zz1", "zz2", "zz3"]);
+    const edits = [
+      { kind: "describe", key: "1.md", field: "presenter", text: "qq7" },
+      { kind: "describe", key: "3.md", field: "presenter", text: "zz4 %%qq8%%" },
+      { kind: "describe", key: "3.md", field: "where", text: "qq9 #private" },
+    ] as const;
+    expect(copied(edits.reduce(editPlan, planOf(folder)))).toEqual(["zz1", "zz2", "zz3", "zz4"]);
+  });
+
+  it("removes a tag with its field", () =>
+    expect(edited(folder, [{ kind: "describe", key: "1.md", field: "presenter", text: "" }])["1.md"]).toBe(
+      folder["1.md"].replace(/presenter.*\n/, ""),
+    ));
+});
+
+it.each([
+  ["internal", ["zz1"]],
+  ["public", []],
+])("the group's page has the minutes that an %s site has", (audience, expected) => {
+  const { season } = parseFolder({
+    "season.md": `---\nid: a\ntitle: A\naudience: ${audience}\n---\n`,
+    "1.md": file(1, "title: A", "## Minutes¶- zz1"),
+    "3.md": file(3, "title: B", "## Minutes¶- qq1"),
+  });
+  const { sessions } = withoutUnpublishedMinutes(publicSeason(season), Date.parse("2027-02-02T00:00Z"));
+  expect(sessions.flatMap(({ body }) => wordsIn(body))).toEqual(expected);
+});

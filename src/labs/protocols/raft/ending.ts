@@ -44,7 +44,8 @@ function followUp(view: RaftView): Move<Request> | undefined {
 function electionAfterCrash(view: RaftView): readonly Observation[] {
   const contest = contestIn(view);
   const hasWon = (id: string): boolean => view.steps.some((step) => leadsIn(step, id, contest?.term));
-  const former = contest?.candidates.find((id) => hasWon(id) && !leadsIn(view, id, contest.term));
+  const hasCrashed = (id: string): boolean => view.steps.some(({ down }) => down.includes(id));
+  const former = contest?.candidates.find((id) => hasWon(id) && hasCrashed(id) && !leadsIn(view, id, contest.term));
   const rival = contest?.candidates.find((id) => id !== former);
   if (!contest || former === undefined || rival === undefined) return [];
   return [

@@ -216,16 +216,18 @@ it("ticks no goal that only a forecast has reached", () => {
   expect([settle(rehearsalOf(turn)).won, forecastOf(turn).won]).toEqual([["overtaken"], []]);
 });
 
-it("stops on the refusal of Raft's vote", () => {
+it("lets the reader predict Raft's vote, and then stops on the refusal", () => {
   const behind = play(start("raft", "lost"), "Crash S3");
   const write = allMoves(behind.mode.turn).find((move) => move.kind === "request" && move.node === "S1")!;
-  const foiled = play(
+  const asking = play(
     behind,
     moveLabel(behind.mode.turn, write),
     "Crash S1",
     "Restart S3",
     "Let S3 stand for election",
   );
+  expect([asking.playing, outcome(asking).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
+  const foiled = press(asking, "Play on");
   expect(outcome(foiled).title).toBe("One rule stopped you: “Vote only for an up-to-date log”");
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("S2");
 });

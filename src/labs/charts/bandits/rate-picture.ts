@@ -59,6 +59,18 @@ function lessOrMore(percent: number): string {
   return percent === 0 ? "the same" : `${Math.abs(percent)} % ${percent > 0 ? "less" : "more"}`;
 }
 
+/** Names the savings just above `point`. They go to its right, where the curve is lower, if they fit there. */
+function savingLabels(period: Period, point: kit.Point, right: number, size: number): kit.Marks {
+  const fitsRight = point.x + 9 * size < right;
+  return adaptive.map((contender, nth) =>
+    kit.text(
+      { x: point.x + (fitsRight ? 10 : -10), y: point.y - (1.3 + 1.3 * nth) * size },
+      `${contenderNames[contender]}: ${signed(savingAt(period, contender))}`,
+      { size, bold: true, align: fitsRight ? "start" : "end", halo: true, colour: contenderHues[contender] },
+    ),
+  );
+}
+
 function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], size: number): kit.Marks {
   const left = box.x + 3.6 * size;
   const right = box.x + box.width - 12;
@@ -84,6 +96,8 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
   const ticks = periods.map((period) => ({ at: xOf(period), text: periodNames[period], bold: period === current }));
   const stops = revealed.map((period) => ({ value: period, x: xOf(period), text: describePeriod(period) }));
   const titles = ["Lag saved against the fixed rule", "Saved against fixed rule"];
+  const highest = Math.max(0, ...adaptive.map((contender) => savingAt(current, contender)));
+  const labelled = { x: xOf(current), y: Math.max(yOf(highest), top + 2.9 * size) };
   const track = bottom + SLIDER_HEIGHT / 2 - 2;
   return [
     kit.text({ x: box.x, y: box.y + size / 2 + 1 }, kit.firstFitting(titles, box.width, { size, bold: true }), {
@@ -101,6 +115,7 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
     kit.line(loss, { x: right, y: loss.y }, { stroke: contenderHues.fixed, weight: 1.5 }),
     kit.line({ x: xOf(current), y: top }, { x: xOf(current), y: track }, { stroke: "ink", dash: [3, 3] }),
     curves,
+    savingLabels(current, labelled, right, size),
     kit.text({ x: right - 6, y: top + 2 }, "faster change →", { size, colour: "muted", align: "end", halo: true }),
     revealed.length < periods.length &&
       kit.text({ x: xOf("0.3"), y: yOf(20) }, "?", { size: 22, bold: true, align: "middle", halo: true }),
@@ -116,21 +131,6 @@ function savingPlot(box: kit.Box, current: Period, revealed: readonly Period[], 
       { label: "Time between changes", parameter: "period", stops, value: current, track },
     ),
   ];
-}
-
-/** Draws the curve, with the savings at the chosen rate. */
-function drawCurve({ period }: Rate, box: kit.Box, revealed: readonly Period[], size: number): kit.Marks {
-  const isPartial = revealed.length < periods.length;
-  const scores = adaptive
-    .toReversed()
-    .map((contender, nth) =>
-      kit.text(
-        { x: box.width * (isPartial ? 0.85 : 1) - 8, y: box.y + ((isPartial ? 3.4 : 4.4) + 1.5 * nth) * size },
-        `${contenderNames[contender]}: ${signed(savingAt(period, contender))}`,
-        { size, bold: true, align: "end", halo: true, colour: contenderHues[contender] },
-      ),
-    );
-  return [savingPlot(box, period, revealed, size), scores];
 }
 
 function congestionMap({ from, faults = [] }: Conditions, box: kit.Box, size: number): kit.Marks {
@@ -168,7 +168,7 @@ function drawChurn(churn: Churn, view: kit.ChartView): kit.Marks {
     return nth <= view.progress * changes.length && congestionMap(conditions, box, size);
   });
   const plot = { x: 0, y: height + 2, width: view.width - 8, height: view.height - height - 2 };
-  return [maps, drawCurve(churn, plot, slowPeriods, size)];
+  return [maps, savingPlot(plot, churn.period, slowPeriods, size)];
 }
 
 function headline({ period }: Rate): kit.Headline {
@@ -207,7 +207,12 @@ export const ratePicture = kit.definePicture<BenchSettings, Rate>({
   ignoresSettings: true,
   compute: ({ period }) => ({ period }),
   draw: (rate, view) =>
-    drawCurve(rate, { x: 0, y: 0, width: view.width - 8, height: view.height }, periods, kit.fontSizes(view).large),
+    savingPlot(
+      { x: 0, y: 0, width: view.width - 8, height: view.height },
+      rate.period,
+      periods,
+      kit.fontSizes(view).large,
+    ),
   headline,
   describe,
   table: () => tableOf(periods),

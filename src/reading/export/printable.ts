@@ -61,8 +61,8 @@ function runOf(reference: PictureReference): string {
 }
 
 /**
- * Whether the SVG contains only shapes and text. This matters because pictures come from a webview and end up in a file
- * that is opened elsewhere.
+ * Whether the SVG contains only shapes, text and embedded PNG images. This matters because pictures come from a webview
+ * and end up in a file that is opened elsewhere.
  */
 export function isSafeSvg(svg: string): boolean {
   const tags = [...svg.matchAll(/<\/?([A-Za-z][\w-]*)((?:"[^"]*"|[^">])*)>/g)];
@@ -74,10 +74,18 @@ export function isSafeSvg(svg: string): boolean {
       ([, name = "", rest = ""]) =>
         allowedTags.has(name) &&
         !/url\(/i.test(rest) &&
-        !/\s(?:on\w+|href|xlink:href|style|src)\s*=/i.test(rest.replaceAll(/"[^"]*"/g, '""')),
+        !/\s(?:on\w+|href|xlink:href|style|src)\s*=/i.test(attributeNames(name, rest)),
     )
   );
 }
+
+const embeddedPng = /^ href="data:image\/png;base64,[A-Za-z\d+/=]*"$/;
+
+/** Empties a tag's attribute values, and omits the source of an image that is an embedded PNG. */
+const attributeNames = (tag: string, attributes: string): string =>
+  attributes.replaceAll(/( href=)?"[^"]*"/g, (whole, name = "") =>
+    tag === "image" && embeddedPng.test(whole) ? "" : `${name}""`,
+  );
 
 /** Returns a standalone SVG file with the style sheet embedded, or undefined if the picture is unsafe. */
 export function standaloneSvg(svg: string, css: string): string | undefined {
@@ -99,6 +107,7 @@ const allowedTags = new Set([
   "line",
   "polygon",
   "polyline",
+  "image",
   "title",
   "desc",
 ]);

@@ -47,7 +47,10 @@ it("pauses where its nudge waits, and can be won from there", () => {
 
 it("offers the texts of its nudge and of its failure as advice", () => {
   const start = startChallenge(define(true), "lose");
-  expect([challengeOf(start)!.advice!(start), challengeOf(start)!.failure!(settle(start), true)]).toEqual(["It is on its way.", "It has arrived."]);
+  expect([challengeOf(start)!.advice!(start), challengeOf(start)!.failure!(settle(start), true)]).toEqual([
+    "It is on its way.",
+    "It has arrived.",
+  ]);
 });
 
 it("stops its timers during a hold only if it is patient", () => {

@@ -332,6 +332,8 @@ describe("exported SVG pictures", () => {
       '<svg onload="x"></svg>',
       '<svg><a href="x"></a></svg>',
       '<svg><image href="x"/></svg>',
+      '<svg><image href="data:image/svg+xml;base64,AAAA"/></svg>',
+      '<svg><image href="data:image/png;base64,AAAA" onload="x"/></svg>',
       "<p>x</p>",
       '<svg><path style="x"/></svg>',
       '<svg><path fill="url(http://x)"/></svg>',

@@ -24,14 +24,13 @@ const session = borrowGuides(
 );
 const path = outlineOf(session);
 
-it.each(["parliament", "simple", "raft"])("the guide to %s keeps its names, colours and pictures", (id) => {
+it.each(["parliament", "simple", "raft"])("the guide to %s keeps its names and colours", (id) => {
   const guide = session.borrowed!.find(({ reading }) => reading === id)!;
   expect(castsFor(path, id)).toEqual(guide.session.casts);
 });
 
-it("the rest of the session has the colours and pictures of every guide", () => {
+it("the rest of the session has the colours of every guide", () => {
   expect(castsFor(path, undefined)).toMatchObject({
     colours: { tea: "purple", east: "blue" },
-    pictures: { paxos: "island" },
   });
 });

@@ -277,7 +277,7 @@ export default protocol<Percolator>({
       const unpublished = v?.isLocked ? "pending" : "discarded";
       const contents = [
         v && ({ text: `$${v.value}`, state: v.commit ? "final" : unpublished } as const),
-        v?.isLocked ? { text: name === primary ? "primary" : `see ${primary}` } : undefined,
+        v?.isLocked ? { text: name === primary ? "primary" : `→ ${primary}` } : undefined,
         v?.commit ? { text: `from ${v.commit}` } : undefined,
       ];
       const cells = contents.map((content, at) =>
